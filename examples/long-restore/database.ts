@@ -9,6 +9,9 @@ import * as z from 'zod';
 /** The form that Amazon RDS gives to the secrets of its databases. */
 const Credentials = z.object({ username: z.string(), password: z.string() });
 
+/** A table's comment names its owner. Until the table is complete, the comment begins with this text. */
+const RESTORING = 'restoring for ';
+
 export interface Progress {
   /** Id of the last row that was copied. */
   readonly copiedTo: number;
@@ -39,7 +42,7 @@ export async function makeTable(client: Client, owner: string, name: string): Pr
   const table = client.escapeIdentifier(name);
   await client.query(
     `CREATE TABLE ${table} (LIKE archive.${table} INCLUDING ALL); COMMENT ON TABLE ${table} IS `
-    + `${client.escapeLiteral(owner)}`,
+    + client.escapeLiteral(RESTORING + owner),
   );
 }
 
@@ -59,18 +62,22 @@ export async function progressOf(client: Client, name: string): Promise<Progress
   return progress ?? { copiedTo: 0, newestId: 0 };
 }
 
-/** Drops the table, if this resource owns it. "Not found" counts as dropped. */
-export async function dropTable(client: Client, owner: string, name: string): Promise<void> {
-  if ((await ownerOfTable(client, name)) === owner) {
-    await client.query(`DROP TABLE IF EXISTS ${client.escapeIdentifier(name)}`);
-  }
+export async function finishTable(client: Client, owner: string, name: string): Promise<void> {
+  await client.query(`COMMENT ON TABLE ${client.escapeIdentifier(name)} IS ${client.escapeLiteral(owner)}`);
 }
 
-/** The comment that marks whose table it is; undefined for no table, or one without it. */
-export async function ownerOfTable(client: Client, name: string): Promise<string | undefined> {
-  const { rows } = await client.query<{ owner: string | null }>(
-    "SELECT obj_description(to_regclass($1), 'pg_class') AS owner",
+export async function dropTable(client: Client, name: string): Promise<void> {
+  await client.query(`DROP TABLE IF EXISTS ${client.escapeIdentifier(name)}`);
+}
+
+/** What the table's comment says; undefined if the table does not exist, or belongs to somebody else. */
+export async function stateOf(
+  client: Client, owner: string, name: string,
+): Promise<'restoring' | 'finished' | undefined> {
+  const { rows } = await client.query<{ mark: string | null }>(
+    "SELECT obj_description(to_regclass($1), 'pg_class') AS mark",
     [client.escapeIdentifier(name)],
   );
-  return rows[0]?.owner ?? undefined;
+  if (rows[0]?.mark === owner) return 'finished';
+  return rows[0]?.mark === RESTORING + owner ? 'restoring' : undefined;
 }

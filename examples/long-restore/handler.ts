@@ -3,40 +3,52 @@
  */
 import { restoredTable } from './contract';
 import {
-  copyRows, dropTable, makeTable, ownerOfTable, progressOf, withDatabase, type Progress,
+  copyRows, dropTable, finishTable, makeTable, progressOf, stateOf, withDatabase, type Progress,
 } from './database';
 import { defineHandler } from 'cdk-custom-resource-kit/runtime';
 
 export const handler = defineHandler(restoredTable, {
+  // If the stack has left the table behind or retained it, `create` adopts it.
   create: async ({ properties: { name }, checkpoint, owner }) =>
     withDatabase(async (client) => {
-      await checkpoint(makeTable(client, owner, name), () => name);
-      return { physicalResourceId: name, pending: await progressOf(client, name) };
+      const state = await stateOf(client, owner, name);
+      if (state === undefined) await checkpoint(makeTable(client, owner, name), () => name);
+      const progress = await progressOf(client, name);
+      if (state === 'finished') return { physicalResourceId: name, ...outputsOf(progress) };
+      return { physicalResourceId: name, pending: progress };
     }),
 
   // What is pending is shown while the stack waits, and in the reason if its time runs out.
-  poll: async ({ physicalResourceId: name, properties }) =>
+  poll: async ({ physicalResourceId: name, properties, owner }) =>
     withDatabase(async (client) => {
       await copyRows(client, name, properties.rowsAtATime);
       const progress = await progressOf(client, name);
-      return progress.copiedTo === progress.newestId ? outputsOf(progress) : { pending: progress };
+      if (progress.copiedTo !== progress.newestId) return { pending: progress };
+      await finishTable(client, owner, name);
+      return outputsOf(progress);
     }),
 
   read: async ({ physicalResourceId: name, owner }) =>
-    withDatabase(async (client) =>
-      (await ownerOfTable(client, name)) === owner
-        ? { ...outputsOf(await progressOf(client, name)), properties: { name } }
-        : undefined,
-    ),
+    withDatabase(async (client) => {
+      if (await stateOf(client, owner, name) === undefined) return undefined;
+      return { ...outputsOf(await progressOf(client, name)), properties: { name } };
+    }),
 
   update: async ({ physicalResourceId: name }) =>
     withDatabase(async (client) => outputsOf(await progressOf(client, name))),
 
   delete: async ({ physicalResourceId: name, owner }) =>
-    withDatabase(async (client) => dropTable(client, owner, name)),
+    withDatabase(async (client) => {
+      if (await stateOf(client, owner, name) !== undefined) await dropTable(client, name);
+    }),
 
-  deleteUnknown: async ({ properties: { name = '' }, owner }) =>
-    withDatabase(async (client) => dropTable(client, owner, name)),
+  // A finished table stays, because the stack may have retained it before the interrupted Create.
+  deleteUnknown: async ({ properties: { name = '' }, owner, log }) =>
+    withDatabase(async (client) => {
+      const state = await stateOf(client, owner, name);
+      if (state === 'restoring') await dropTable(client, name);
+      if (state === 'finished') log.warn('a finished table is left behind', { name });
+    }),
 });
 
 function outputsOf({ copiedTo }: Progress) {

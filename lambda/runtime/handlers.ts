@@ -58,6 +58,9 @@ export interface ResourceHandlers<P, O, Name extends string, State> {
    * token, and deletes it. A name is not enough, because the thing with that name may belong to somebody
    * else. It is not called if `create` has thrown, because a thing that was retained may have the name.
    *
+   * If the thing holds data, delete it only while it is unfinished. A finished thing may be one that the
+   * stack has retained earlier.
+   *
    * @default - nothing is deleted, and the log says so
    */
   deleteUnknown?: 'delete' | ((request: ResourceRequest<Partial<P>, Name>) => unknown);

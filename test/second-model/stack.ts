@@ -201,8 +201,8 @@ export class Stack {
       if (thing && thing === this.world.find(physicalId)) this.world.kept.set(thing.id, thing);
       return;
     }
-    // docs/faults.md, "Limits": `deleteUnknown` may delete a retained thing that is declared again.
-    if (/^(Database|BucketObject)/.test(name) && /^shop-|::unknown$/.test(physicalId)) {
+    // docs/faults.md, "Limits": a retained object goes if an interrupted Create was about to overwrite it.
+    if (name === 'BucketObject' && /^shop-|::unknown$/.test(physicalId)) {
       for (const kept of this.world.kept.values()) {
         const isOwn = new RegExp(`/${name}( |$)`).test(kept.mark);
         if (isOwn && kept.name === saidBy(properties).name) this.world.kept.delete(kept.id);

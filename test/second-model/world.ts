@@ -30,6 +30,9 @@ export type Fault =
 /** The mark of things that are not the stack's. */
 export const STRANGER = 'somebody else';
 
+/** The size of a database that is still being restored. */
+const UNFINISHED = 'restoring';
+
 export class World {
   /** What people can read, which is warnings and events, and what happened between. */
   readonly words: string[] = [];
@@ -199,11 +202,14 @@ export function kindsOf(version: Version, world: World): Kinds {
     kind('Database', {
       create: async ({ properties: given, owner, defaultPhysicalResourceId: id }) => {
         const wanted = saidBy(given);
-        if (!things.has(id)) await world.make({ ...wanted, id, mark: owner });
+        if (!things.has(id)) await world.make({ ...wanted, size: UNFINISHED, id, mark: owner });
         await world.resize(id, wanted.size);
         return outputsOf(wanted);
       },
-      deleteUnknown: 'delete',
+      deleteUnknown: async ({ defaultPhysicalResourceId: id, log }) => {
+        if (things.get(id)?.size === UNFINISHED) await world.remove(id);
+        else log.warn('a finished database, if there is one, is left behind');
+      },
     }),
   ]);
 }

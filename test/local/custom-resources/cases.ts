@@ -110,7 +110,7 @@ export const AWS_CALLS: readonly Case[] = [
     },
   },
   {
-    name: '`Vpc`: its default security group is closed',
+    name: '`Vpc` with `restrictDefaultSecurityGroup`',
     add: (stack) => void new Vpc(stack, 'Vpc', { maxAzs: 1, natGateways: 0 }),
   },
   {
@@ -152,7 +152,7 @@ def handler(event, context):
     add: (stack, version) => {
       new BucketDeployment(stack, 'Deployment', { sources: [Source.data('a.txt', String(version))], destinationBucket: new Bucket(stack, 'Target') });
     },
-    standIn: 'it needs the layer with the AWS CLI, and layers are not supported locally',
+    standIn: 'it needs the AWS CLI layer, and layers are not supported locally',
   },
 ];
 
@@ -165,7 +165,7 @@ export function table(): string {
         : `| ${name} | a stand-in: ${standIn} | – |`,
     );
   return [
-    '| custom resource | here | needs |',
+    '| custom resource | local result | requires |',
     '|---|---|---|',
     ...rows(OWN_CODE, 'nothing'),
     ...rows(IN_PYTHON, 'Python'),

@@ -63,7 +63,11 @@ export class ExecutionEnvironment {
   ) {
     const { programs, environment, processes } = dependencies;
     api.listener = {
-      next: () => this.onNext(),
+      next: () => {
+        // What the handler left running stops here and goes on in the next invocation.
+        this.process.signal('SIGSTOP');
+        this.endPhase?.({ kind: 'next' });
+      },
       // The first answer counts.
       answered: (answer) => { this.answer ??= answer; },
       initFailed: (body) => this.endPhase?.({ kind: 'init-error', body }),
@@ -111,12 +115,6 @@ export class ExecutionEnvironment {
     return this.heapExhausted && end.kind === 'exit' ? { kind: 'memory', exit: end.exit } : end;
   }
 
-  private onNext(): void {
-    // What the handler left running stops here and goes on in the next invocation.
-    this.process.signal('SIGSTOP');
-    this.endPhase?.({ kind: 'next' });
-  }
-
   private onLine(stream: 'stdout' | 'stderr', text: string): void {
     const { definition: { functionName }, logStreamName, requestId } = this;
     if (stream === 'stderr' && text.includes(HEAP_EXHAUSTED)) this.heapExhausted = true;
@@ -125,9 +123,6 @@ export class ExecutionEnvironment {
     this.dependencies.onLog({ functionName, logStreamName, stream, requestId, time: new Date(), message });
   }
 }
-
-/** Where Lambda's own PATH ends; a function may start the tools of this machine. */
-const FALLBACK_PATH = '/usr/local/bin:/usr/bin:/bin';
 
 /**
  * The environment variables of a function's process. Later members win: the function's own variables, then
@@ -148,7 +143,7 @@ function childEnvironment(
 ): Record<string, string> {
   const { region } = parseFunctionArn(definition.functionArn);
   return {
-    PATH: process.env.PATH ?? FALLBACK_PATH,
+    PATH: process.env.PATH ?? '/usr/local/bin:/usr/bin:/bin', // a function may start this machine's tools
     LANG: 'en_US.UTF-8',
     TZ: ':UTC',
     ...definition.environment,

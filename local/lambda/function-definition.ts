@@ -118,23 +118,20 @@ export const LATEST = '$LATEST';
 
 const FUNCTION_ARN = /^(arn:aws[a-z-]*:lambda:([a-z0-9-]+):\d{12}:function:([A-Za-z0-9_-]{1,64}))(?::(\$LATEST|[A-Za-z0-9_-]+))?$/;
 
+type FunctionReference = Readonly<Record<'functionArn' | 'qualifiedArn' | 'functionName' | 'region', string>>;
+
 /**
  * The parts of a function ARN; an ARN without a version or alias means `$LATEST`.
  *
  * @throws when the text is not the ARN of a Lambda function
  * @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-versions.html
  */
-export function parseFunctionArn(arn: string): NonNullable<ReturnType<typeof tryParseFunctionArn>> {
-  const reference = tryParseFunctionArn(arn);
-  if (reference !== undefined) return reference;
-  throw new Error('functionArn: expected arn:aws:lambda:REGION:ACCOUNT:function:NAME, with or without a version or '
-    + `alias, got ${JSON.stringify(arn)}`);
-}
-
-/** As `parseFunctionArn`; undefined for anything else, such as the ARN of a queue. */
-export function tryParseFunctionArn(arn: string) {
+export function parseFunctionArn(arn: string): FunctionReference {
   const [, functionArn, region, functionName, qualifier = LATEST] = FUNCTION_ARN.exec(arn) ?? [];
-  if (functionArn === undefined || region === undefined || functionName === undefined) return undefined;
+  if (functionArn === undefined || region === undefined || functionName === undefined) {
+    const expected = 'arn:aws:lambda:REGION:ACCOUNT:function:NAME, with or without a version or alias';
+    throw new Error(`functionArn: expected ${expected}, got ${JSON.stringify(arn)}`);
+  }
   // The first is the key of the function, the second that of an asynchronous configuration.
   return { functionArn, qualifiedArn: `${functionArn}:${qualifier}`, functionName, region };
 }

@@ -54,6 +54,8 @@ export class FunctionProcess {
   private readonly outputClosed: Promise<void>;
   private readonly cutters: readonly LineCutter[];
   private killed = false;
+  /** After the exit, another process may get the id. */
+  private exited = false;
 
   public constructor({ program: { command, args, environment: wanted }, folder, environment, onLine }: ProcessSettings) {
     this.child = spawn(command, args, {
@@ -69,7 +71,8 @@ export class FunctionProcess {
       this.child.once('error', (error) => resolve({ kind: 'not-started', reason: error.message }));
       this.child.once('exit', (status, signal) => {
         // What it started in the background ends with it.
-        signalGroup(this.child.pid, 'SIGKILL');
+        this.signal('SIGKILL');
+        this.exited = true;
         resolve({ kind: 'exit', exit: { status, signal } });
       });
     });
@@ -89,7 +92,13 @@ export class FunctionProcess {
 
   /** Sends a signal to the process and everything it started. */
   public signal(signal: NodeJS.Signals): void {
-    if (!this.exited) signalGroup(this.pid, signal);
+    if (this.exited || this.pid === undefined) return;
+    try {
+      process.kill(-this.pid, signal);
+    } catch (error) {
+      // ESRCH: all are gone; EPERM is how macOS says that only the dead are left.
+      if (!isRecord(error) || (error.code !== 'ESRCH' && error.code !== 'EPERM')) throw error;
+    }
   }
 
   /** Ends the process with everything it started. Resolves when it is gone and its output was read. */
@@ -112,8 +121,7 @@ export class FunctionProcess {
   public watchMemory(megabytes: number, exceeded: () => void): () => void {
     const timer = setInterval(() => {
       if (usedKilobytes(this.pid) > megabytes * KB_PER_MB) exceeded();
-    }, MEMORY_INTERVAL_MS);
-    timer.unref();
+    }, MEMORY_INTERVAL_MS).unref();
     return () => clearInterval(timer);
   }
 
@@ -122,22 +130,6 @@ export class FunctionProcess {
     await turn();
     await turn();
     for (const cutter of this.cutters) cutter.end();
-  }
-
-  /** Its id may be another process's by then. */
-  private get exited(): boolean {
-    return this.child.exitCode !== null || this.child.signalCode !== null;
-  }
-}
-
-/** Sends a signal to a process and its children; does nothing when all of them have ended. */
-function signalGroup(pid: number | undefined, signal: NodeJS.Signals): void {
-  if (pid === undefined) return;
-  try {
-    process.kill(-pid, signal);
-  } catch (error) {
-    // ESRCH: all are gone; EPERM is how macOS says that only the dead are left.
-    if (!isRecord(error) || (error.code !== 'ESRCH' && error.code !== 'EPERM')) throw error;
   }
 }
 

@@ -3,7 +3,6 @@
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-concurrency.html
  */
-import { randomBytes } from 'node:crypto';
 import { AttemptResult, attemptResult } from './attempt';
 import { EnvironmentDependencies, ExecutionEnvironment, PhaseEnd } from './execution-environment';
 import { FunctionDefinition } from './function-definition';
@@ -42,19 +41,10 @@ export class FunctionRunner {
   private activeAt = 0;
 
   public constructor(
-    private definition: FunctionDefinition,
+    public definition: FunctionDefinition,
     private readonly dependencies: EnvironmentDependencies,
     private readonly options: LambdaHostOptions,
   ) {}
-
-  public get functionName(): string {
-    return this.definition.functionName;
-  }
-
-  /** @throws when this machine cannot run it */
-  public assertRunnable(): void {
-    this.dependencies.programs.of(this.definition);
-  }
 
   /** Later events run the new definition; environments of the old one end after what they run. */
   public async replace(definition: FunctionDefinition): Promise<void> {
@@ -141,7 +131,7 @@ export class FunctionRunner {
     }
     const payload = reachable(definition, attempt.payload);
     const ended = init.kind === 'next'
-      ? await environment.invoke({ ...attempt, payload, deadlineMs, traceId: traceId() })
+      ? await environment.invoke({ ...attempt, payload, deadlineMs })
       : { end: init };
     const { process, logStreamName } = environment;
     if (process.alive && definition === this.definition && !this.removed) this.idle.push(environment);
@@ -167,9 +157,4 @@ export class FunctionRunner {
 function reachable({ runtime, network }: FunctionDefinition, event: string): string {
   const urls = runtime.startsWith('provided') ? Object.entries(network?.replacedUrls ?? {}) : [];
   return urls.reduce((text, [url, onThisMachine]) => text.replaceAll(url, onThisMachine), event);
-}
-
-function traceId(): string {
-  const seconds = Math.floor(Date.now() / MS_PER_SECOND).toString(16);
-  return `Root=1-${seconds}-${randomBytes(12).toString('hex')};Parent=${randomBytes(8).toString('hex')};Sampled=0`;
 }

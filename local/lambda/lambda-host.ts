@@ -8,7 +8,6 @@ import {
 import { EnvironmentDependencies } from './execution-environment';
 import {
   AsyncInvokeConfiguration, checkAsyncConfiguration, checkDefinition, FunctionDefinition, parseFunctionArn,
-  tryParseFunctionArn,
 } from './function-definition';
 import { AttemptReport, FunctionRunner } from './function-runner';
 import { InvocationRecord, InvocationResult, LogLine } from './invocation';
@@ -32,7 +31,6 @@ export class LambdaHost {
   private readonly lines: LogLine[] = [];
   private readonly closing = new AbortController();
   private readonly dependencies: EnvironmentDependencies;
-  private closed: Promise<void> | undefined;
 
   public constructor(private readonly options: LambdaHostOptions = {}) {
     if (process.platform === 'win32') throw new Error('LambdaHost: functions are frozen by signals that Windows lacks; run it on Linux, macOS or WSL');
@@ -138,7 +136,7 @@ export class LambdaHost {
   public async invoke(functionArn: string, payload: unknown): Promise<InvocationResult> {
     const runner = this.runnableRunner(functionArn);
     const event = newEvent(functionArn, payload);
-    const { functionName } = runner;
+    const { functionName } = runner.definition;
     if (runner.throttled) throw new Error(`TooManyRequestsException: function ${functionName} is throttled: its reserved concurrency is 0`);
     if (runner.inactive) throw new Error(`ResourceNotReadyException: function ${functionName} is inactive, it was idle for too long`);
     const report = await this.activity.track(() => this.run(runner, event, { invocationType: 'RequestResponse', attempt: 1 }));
@@ -191,20 +189,15 @@ export class LambdaHost {
   }
 
   /** Kills every child and drops what waits; may be called again. */
-  public close(): Promise<void> {
-    this.closed ??= this.end();
-    return this.closed;
-  }
-
-  /** Everything here waits either for a time or for a process: both end, and all who wait hear of it. */
-  private async end(): Promise<void> {
+  public async close(): Promise<void> {
+    // All work waits for a time or for a process, and both end here.
     this.closing.abort();
     await this.activity.track(() => this.dependencies.processes.close());
     await this.activity.idle();
   }
 
   private runnersOf(functionName: string): readonly FunctionRunner[] {
-    return [...this.runners.values()].filter((runner) => runner.functionName === functionName);
+    return [...this.runners.values()].filter(({ definition }) => definition.functionName === functionName);
   }
 
   private waitMs(event: AsyncEvent): number {
@@ -216,8 +209,9 @@ export class LambdaHost {
     const { requestId, functionArn } = event;
     const report = await runner.run(event);
     // An attempt that the end of the host cut off says nothing about the function.
-    if (this.closed !== undefined) return report;
-    this.options.observe?.({ functionName: runner.functionName, functionArn, requestId, ...about, ...report });
+    if (this.closing.signal.aborted) return report;
+    const { functionName } = runner.definition;
+    this.options.observe?.({ functionName, functionArn, requestId, ...about, ...report });
     return report;
   }
 
@@ -232,15 +226,14 @@ export class LambdaHost {
     const { onSuccess, onFailure } = this.configurationOf(event);
     const destinationArn = condition === 'Success' ? onSuccess : onFailure;
     if (destinationArn === undefined && condition !== 'Success') event.onGivenUp?.(describe(end));
-    if (destinationArn === undefined || this.closed !== undefined) return;
+    if (destinationArn === undefined || this.closing.signal.aborted) return;
     const { functionArn, requestId, onGivenUp } = event;
     const record = (of: string): string => `record of event ${requestId} for ${of} dropped:`;
     const { functionName } = parseFunctionArn(functionArn);
     if (this.options.faults?.destinationDenied?.({ functionName, destinationArn, condition }) === true) {
       return this.say(`${record(functionName)} ${destinationArn} may not be called`);
     }
-    const destination = tryParseFunctionArn(destinationArn);
-    if (destination !== undefined && this.runners.has(destination.functionArn)) {
+    if (destinationArn.startsWith('arn:') && this.findFunction(destinationArn) !== undefined) {
       return this.invokeAsync(destinationArn, destinationRecord(event, end), onGivenUp);
     }
     this.say(`${record(functionArn)} its destination ${destinationArn} is no function of this host`);
@@ -248,7 +241,7 @@ export class LambdaHost {
 
   private inBackground(work: () => Promise<void>): void {
     this.activity.track(work).catch((error: unknown) => {
-      if (this.closed === undefined) this.say(messageOf(error));
+      if (!this.closing.signal.aborted) this.say(messageOf(error));
     });
   }
 
@@ -260,15 +253,15 @@ export class LambdaHost {
     this.assertOpen();
     const runner = this.runners.get(parseFunctionArn(functionArn).functionArn);
     if (runner !== undefined) {
-      runner.assertRunnable();
+      this.dependencies.programs.of(runner.definition); // throws if this machine cannot run it
       return runner;
     }
-    const names = [...this.runners.values()].map(({ functionName }) => functionName);
+    const names = [...this.runners.values()].map(({ definition }) => definition.functionName);
     throw new Error(`function not found: ${functionArn}; ${names.length === 0 ? 'the host has none' : `the host has ${names.join(', ')}`}`);
   }
 
   private assertOpen(): void {
-    if (this.closed !== undefined) throw new Error('the Lambda host is closed');
+    if (this.closing.signal.aborted) throw new Error('the Lambda host is closed');
   }
 }
 

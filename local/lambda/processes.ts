@@ -14,13 +14,6 @@ pids=
 while read -r line; do pids=$line; done
 for pid in $pids; do kill -s KILL -- "-$pid"; done`;
 
-/** Those that have children: one listener for all, however many hosts there are. */
-const owners = new Set<Processes>();
-
-function signalAll(): void {
-  for (const owner of owners) owner.signalAll();
-}
-
 export class Processes {
   private readonly running = new Set<FunctionProcess>();
   private keeper: ChildProcess | undefined;
@@ -29,7 +22,7 @@ export class Processes {
   /** @throws when the host is closed: nothing starts any more */
   public start(settings: ProcessSettings): FunctionProcess {
     if (this.closed) throw new Error('the Lambda host is closed');
-    this.keeper ??= this.startKeeper();
+    this.keeper ??= startKeeper();
     const started = new FunctionProcess(settings);
     this.running.add(started);
     this.tellKeeper();
@@ -45,35 +38,21 @@ export class Processes {
   public async close(): Promise<void> {
     this.closed = true;
     await Promise.all([...this.running].map(async (process) => process.kill()));
-    owners.delete(this);
-    if (owners.size === 0) process.removeListener('exit', signalAll);
     this.keeper?.stdin?.end();
     this.keeper = undefined;
-  }
-
-  /** Kills every process, for want of time for more. */
-  public signalAll(): void {
-    for (const process of this.running) process.signal('SIGKILL');
-  }
-
-  private startKeeper(): ChildProcess {
-    if (owners.size === 0) process.once('exit', signalAll);
-    owners.add(this);
-    // A group of its own: an interrupt from the terminal must not end it before its work is done.
-    const keeper = spawn('/bin/sh', ['-c', KEEPER], {
-      detached: true,
-      stdio: ['pipe', 'ignore', 'ignore'],
-      env: {},
-    });
-    keeper.unref();
-    if (keeper.stdin instanceof Socket) keeper.stdin.unref();
-    // When there is no shell to start, children still end with this process, unless it is killed.
-    keeper.on('error', () => undefined);
-    keeper.stdin?.on('error', () => undefined);
-    return keeper;
   }
 
   private tellKeeper(): void {
     this.keeper?.stdin?.write(`${[...this.running].flatMap(({ pid }) => pid ?? []).join(' ')}\n`);
   }
+}
+
+function startKeeper(): ChildProcess {
+  // A group of its own: an interrupt from the terminal must not end it before its work is done.
+  const keeper = spawn('/bin/sh', ['-c', KEEPER], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
+  keeper.unref();
+  if (keeper.stdin instanceof Socket) keeper.stdin.unref();
+  // On a machine without a shell, only `close` ends the children.
+  for (const emitter of [keeper, keeper.stdin]) emitter.on('error', () => undefined);
+  return keeper;
 }

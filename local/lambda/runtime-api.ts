@@ -3,6 +3,7 @@
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/runtimes-api.html
  */
+import { randomBytes } from 'node:crypto';
 import { createServer, IncomingMessage, Server, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { addressOf, listenOnLoopback } from '../loopback';
@@ -29,8 +30,6 @@ export interface RuntimeInvocation {
   /** When the invocation is cut off, in milliseconds since 1970. */
   readonly deadlineMs: number;
 
-  readonly traceId: string;
-
   /** The event as JSON. */
   readonly payload: string;
 }
@@ -55,10 +54,8 @@ export interface RuntimeListener {
 /** An HTTP server on the loopback interface; it keeps no process alive. */
 export class RuntimeApi {
   public static async start(): Promise<RuntimeApi> {
-    const server = createServer({ maxHeaderSize: MAX_HEADER_BYTES });
     // An idle runtime holds its request for the next event as long as it lives.
-    server.keepAliveTimeout = 0;
-    server.requestTimeout = 0;
+    const server = createServer({ maxHeaderSize: MAX_HEADER_BYTES, keepAliveTimeout: 0, requestTimeout: 0 });
     await listenOnLoopback(server);
     return new RuntimeApi(server);
   }
@@ -89,7 +86,7 @@ export class RuntimeApi {
       'Lambda-Runtime-Aws-Request-Id': invocation.requestId,
       'Lambda-Runtime-Deadline-Ms': String(invocation.deadlineMs),
       'Lambda-Runtime-Invoked-Function-Arn': invocation.invokedFunctionArn,
-      'Lambda-Runtime-Trace-Id': invocation.traceId,
+      'Lambda-Runtime-Trace-Id': traceId(),
       'Content-Length': Buffer.byteLength(invocation.payload),
     });
     response.end(invocation.payload);
@@ -101,7 +98,11 @@ export class RuntimeApi {
   }
 
   private handle({ method, url: path = '' }: IncomingMessage, body: Buffer, response: ServerResponse): void {
-    if (method === 'GET' && path === `${VERSION}/invocation/next`) return this.handleNext(response);
+    if (method === 'GET' && path === `${VERSION}/invocation/next`) {
+      this.waiting = response;
+      this.current = undefined;
+      return this.listener?.next();
+    }
     const [, requestId, kind] = /^\/2018-06-01\/runtime\/invocation\/([^/]+)\/(response|error)$/.exec(path) ?? [];
     if (method === 'POST' && requestId !== undefined && (kind === 'response' || kind === 'error')) {
       const isCurrent = this.current?.requestId === decodeURIComponent(requestId);
@@ -113,12 +114,6 @@ export class RuntimeApi {
       return this.listener?.initFailed(body.toString('utf8'));
     }
     reply(response, 404, { errorType: 'NotFound', errorMessage: `no ${method} ${path} in the Runtime API` });
-  }
-
-  private handleNext(response: ServerResponse): void {
-    this.waiting = response;
-    this.current = undefined;
-    this.listener?.next();
   }
 
   private handleAnswer(kind: 'response' | 'error', body: Buffer, response: ServerResponse): void {
@@ -135,7 +130,11 @@ export class RuntimeApi {
 }
 
 function reply(response: ServerResponse, status: number, body: object): void {
-  const text = JSON.stringify(body);
-  response.writeHead(status, { 'Content-Type': 'application/json', 'Content-Length': Buffer.byteLength(text) });
-  response.end(text);
+  response.statusCode = status;
+  response.setHeader('Content-Type', 'application/json').end(JSON.stringify(body));
+}
+
+function traceId(): string {
+  const hex = (bytes: number): string => randomBytes(bytes).toString('hex');
+  return `Root=1-${Math.floor(Date.now() / 1000).toString(16)}-${hex(12)};Parent=${hex(8)};Sampled=0`;
 }

@@ -3,7 +3,7 @@ import { findRuntimeClient } from '../../local/lambda/runtimes/node/node-program
 import { aFunction, aHost } from '../local/lambda/fixture';
 
 test('Amazon\'s client runs functions wherever it is installed', () => {
-  expect(findRuntimeClient().name).toBe('aws-lambda-ric');
+  expect(findRuntimeClient()).toEqual([expect.stringContaining('/aws-lambda-ric/')]);
 });
 
 test('an unhandled rejection ends the process', async () => {

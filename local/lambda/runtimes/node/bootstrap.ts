@@ -7,10 +7,12 @@
  * @see https://docs.aws.amazon.com/lambda/latest/dg/runtimes-custom.html
  * @see https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html
  */
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { Agent, IncomingHttpHeaders, request as httpRequest } from 'node:http';
 import { createRequire } from 'node:module';
 import { basename, join, resolve as resolvePath } from 'node:path';
+import { text as textOf } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { format } from 'node:util';
 
@@ -39,26 +41,10 @@ class RuntimeFault extends Error {
 }
 
 /** A POST if there is a body. */
-function call(path: string, body?: string, headers: Record<string, string> = {}): Promise<Reply> {
-  return new Promise((resolve, reject) => {
-    const length = Buffer.byteLength(body ?? '');
-    const own = { 'Content-Type': 'application/json', 'Content-Length': length, ...headers };
-    const options = body === undefined ? { agent } : { agent, method: 'POST', headers: own };
-    const request = httpRequest(`${API}${path}`, options, (response) => {
-      let text = '';
-      response.setEncoding('utf8');
-      response.on('data', (chunk: string) => (text += chunk));
-      response.on('end', () => resolve({ headers: response.headers, body: text }));
-      response.on('error', reject);
-    });
-    request.on('error', reject);
-    request.end(body);
-  });
-}
-
-function header(headers: IncomingHttpHeaders, name: string): string {
-  const value = headers[name];
-  return typeof value === 'string' ? value : '';
+async function call(path: string, body?: string): Promise<Reply> {
+  const request = httpRequest(`${API}${path}`, { agent, method: body === undefined ? 'GET' : 'POST' });
+  const [response] = await once(request.end(body), 'response');
+  return { headers: response.headers, body: await textOf(response) };
 }
 
 /** One line a message, so that one message is one log event. */
@@ -89,10 +75,11 @@ function describe(error: unknown): { errorType: string; errorMessage: string; tr
   }
 }
 
-async function postError(path: string, error: unknown): Promise<void> {
-  const description = describe(error);
-  const errorType = encodeURIComponent(description.errorType);
-  await call(path, JSON.stringify(description), { 'Lambda-Runtime-Function-Error-Type': errorType });
+/** Logs the error, and tells Lambda that the running phase has failed. */
+async function report(label: string, error: unknown): Promise<void> {
+  const description = JSON.stringify(describe(error));
+  console.error(label, `\t${description}`);
+  await call(currentRequestId ? `/invocation/${currentRequestId}/error` : '/init/error', description);
 }
 
 async function importModule(file: string, name: string): Promise<object> {
@@ -131,7 +118,7 @@ async function loadHandler(root: string, name: string): Promise<Handler> {
     const why = handler === undefined ? 'undefined or not exported' : 'not a function';
     throw new RuntimeFault('Runtime.HandlerNotFound', `${name} is ${why}`);
   }
-  if (handler.length > 2 && !hasCallbacks()) {
+  if (handler.length > 2 && !HAS_CALLBACKS) {
     throw new RuntimeFault(
       'Runtime.CallbackHandlerDeprecated',
       'ERROR: AWS Lambda has removed support for callback-based function handlers starting with Node.js 24. '
@@ -143,14 +130,11 @@ async function loadHandler(root: string, name: string): Promise<Handler> {
 }
 
 /** Runtimes up to nodejs22.x hand a callback to handlers that declare it. */
-function hasCallbacks(): boolean {
-  const major = /nodejs(\d+)\.x$/.exec(process.env.AWS_EXECUTION_ENV ?? '')?.[1];
-  return major !== undefined && Number(major) <= 22;
-}
+const HAS_CALLBACKS = Number(/nodejs(\d+)\.x$/.exec(process.env.AWS_EXECUTION_ENV ?? '')?.[1]) <= 22;
 
 /** A handler that returns no promise answers by its callback, or its context, in runtimes that have them. */
 function runHandler(handler: Handler, event: unknown, context: Context): Promise<unknown> {
-  if (!hasCallbacks()) return Promise.resolve(handler(event, context));
+  if (!HAS_CALLBACKS) return Promise.resolve(handler(event, context));
   return new Promise((resolve, reject) => {
     // An event loop that runs empty before the handler answered is an answer, too: null.
     const ranEmpty = () => resolve(null);
@@ -176,7 +160,7 @@ function runHandler(handler: Handler, event: unknown, context: Context): Promise
 }
 
 function contextOf(headers: IncomingHttpHeaders, requestId: string) {
-  const deadlineMs = Number(header(headers, 'lambda-runtime-deadline-ms'));
+  const deadlineMs = Number(headers['lambda-runtime-deadline-ms']);
   return {
     callbackWaitsForEmptyEventLoop: true,
     functionName: process.env.AWS_LAMBDA_FUNCTION_NAME,
@@ -184,7 +168,7 @@ function contextOf(headers: IncomingHttpHeaders, requestId: string) {
     memoryLimitInMB: process.env.AWS_LAMBDA_FUNCTION_MEMORY_SIZE,
     logGroupName: process.env.AWS_LAMBDA_LOG_GROUP_NAME,
     logStreamName: process.env.AWS_LAMBDA_LOG_STREAM_NAME,
-    invokedFunctionArn: header(headers, 'lambda-runtime-invoked-function-arn'),
+    invokedFunctionArn: headers['lambda-runtime-invoked-function-arn'],
     awsRequestId: requestId,
     getRemainingTimeInMillis: () => deadlineMs - Date.now(),
   };
@@ -192,19 +176,15 @@ function contextOf(headers: IncomingHttpHeaders, requestId: string) {
 
 async function invokeOnce(handler: Handler): Promise<void> {
   const { headers, body } = await call('/invocation/next');
-  const requestId = header(headers, 'lambda-runtime-aws-request-id');
-  currentRequestId = requestId;
-  process.env._X_AMZN_TRACE_ID = header(headers, 'lambda-runtime-trace-id');
-  const path = `/invocation/${encodeURIComponent(requestId)}`;
+  currentRequestId = String(headers['lambda-runtime-aws-request-id']);
+  process.env._X_AMZN_TRACE_ID = String(headers['lambda-runtime-trace-id']);
   let answer: string;
   try {
-    const result = await runHandler(handler, JSON.parse(body), contextOf(headers, requestId));
-    answer = stringify(result);
+    answer = stringify(await runHandler(handler, JSON.parse(body), contextOf(headers, currentRequestId)));
   } catch (error) {
-    console.error('Invoke Error', `\t${JSON.stringify(describe(error))}`);
-    return postError(`${path}/error`, error);
+    return report('Invoke Error', error);
   }
-  await call(`${path}/response`, answer);
+  await call(`/invocation/${currentRequestId}/response`, answer);
 }
 
 function stringify(result: unknown): string {
@@ -217,13 +197,10 @@ function stringify(result: unknown): string {
 
 /** The invocation that runs gets the error; between two, nobody is left to tell. */
 function endBy(error: unknown, label: string, status: number): void {
-  console.error(label, `\t${JSON.stringify(describe(error))}`);
-  const id = currentRequestId;
-  const phase = id === undefined ? 'init' : `invocation/${encodeURIComponent(id)}`;
   // The connection of the main loop may be waiting for an event.
   agent.maxSockets = Infinity;
   const exit = () => process.exit(status);
-  postError(`/${phase}/error`, error).then(exit, exit);
+  report(label, error).then(exit, exit);
 }
 
 async function main(): Promise<void> {
@@ -233,14 +210,11 @@ async function main(): Promise<void> {
     const fault = new RuntimeFault('Runtime.UnhandledPromiseRejection', String(reason));
     endBy(fault, 'Unhandled Promise Rejection', EXIT_UNHANDLED_REJECTION);
   });
-  let handler: Handler;
-  try {
-    handler = await loadHandler(process.env.LAMBDA_TASK_ROOT ?? '', process.env._HANDLER ?? '');
-  } catch (error) {
-    console.error('Init Error', `\t${JSON.stringify(describe(error))}`);
-    await postError('/init/error', error);
+  const { LAMBDA_TASK_ROOT = '', _HANDLER = '' } = process.env;
+  const handler = await loadHandler(LAMBDA_TASK_ROOT, _HANDLER).catch(async (error: unknown) => {
+    await report('Init Error', error);
     return process.exit(1);
-  }
+  });
   for (;;) await invokeOnce(handler);
 }
 

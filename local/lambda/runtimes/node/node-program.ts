@@ -7,27 +7,20 @@ import { createRequire } from 'node:module';
 import { dirname, extname, join } from 'node:path';
 import { FunctionDefinition } from '../../function-definition';
 import { Program } from '../../function-process';
+import { LambdaHostOptions } from '../../lambda-host-options';
 
 /** Amazon's Node.js runtime client, or a small one of this package's that needs no compiler to install. */
 export type RuntimeClientName = 'aws-lambda-ric' | 'bootstrap';
 
-/** How Node.js is told to run the client. */
-export interface RuntimeClient {
-  readonly name: RuntimeClientName;
-
-  /** Arguments for Node.js, after its own options. */
-  readonly args: readonly string[];
-}
-
 /**
- * The client that runs functions.
+ * The arguments that make Node.js run the client.
  *
  * Without a `wish` it is `aws-lambda-ric` if the working directory or this package finds that, else the
  * bootstrap.
  *
  * @throws when `aws-lambda-ric` is asked for and not installed
  */
-export function findRuntimeClient(wish?: RuntimeClientName): RuntimeClient {
+export function findRuntimeClient(wish?: RuntimeClientName): readonly string[] {
   const client = wish === 'bootstrap' ? undefined : tryAwsLambdaRic();
   if (client === undefined && wish === 'aws-lambda-ric') {
     throw new Error('runtimeClient: aws-lambda-ric is not installed; '
@@ -36,13 +29,12 @@ export function findRuntimeClient(wish?: RuntimeClientName): RuntimeClient {
   return client ?? bootstrap();
 }
 
-function tryAwsLambdaRic(): RuntimeClient | undefined {
+function tryAwsLambdaRic(): readonly string[] | undefined {
   for (const from of [join(process.cwd(), 'index.js'), __filename]) {
     try {
       const entry = createRequire(from).resolve('aws-lambda-ric');
       // The client cannot start without its native part, which `npm --ignore-scripts` leaves out.
-      const isComplete = existsSync(join(dirname(entry), 'rapid-client.node'));
-      if (isComplete) return { name: 'aws-lambda-ric', args: [entry] };
+      if (existsSync(join(dirname(entry), 'rapid-client.node'))) return [entry];
     } catch {
       // Not installed as seen from here.
     }
@@ -54,14 +46,12 @@ function tryAwsLambdaRic(): RuntimeClient | undefined {
  * The compiled bootstrap lies next to this file. Where this package runs from its TypeScript sources (its
  * own tests) there is none: Node.js gets the text, with the types removed.
  */
-function bootstrap(): RuntimeClient {
-  const extension = extname(__filename);
-  const file = join(__dirname, `bootstrap${extension}`);
-  if (extension === '.js') return { name: 'bootstrap', args: [file] };
+function bootstrap(): readonly string[] {
+  const file = join(__dirname, `bootstrap${extname(__filename)}`);
+  if (file.endsWith('.js')) return [file];
   const { transformSync }: typeof import('esbuild') = createRequire(__filename)('esbuild');
   const target = { loader: 'ts', format: 'cjs', platform: 'node', target: 'node20' } as const;
-  const { code } = transformSync(readFileSync(file, 'utf8'), target);
-  return { name: 'bootstrap', args: ['-e', code] };
+  return ['-e', transformSync(readFileSync(file, 'utf8'), target).code];
 }
 
 /** Next to this file, where it runs from its sources and where it was compiled. */
@@ -77,10 +67,12 @@ const HEAP_SHARE = 0.9;
  */
 const SWITCHED_OFF = { 'require-module': ['nodejs20.x', 'nodejs22.x'], 'detect-module': ['nodejs22.x'] };
 
-/** @param node the executable */
-export function nodeProgram(
-  { runtime, environment, memorySizeMb }: FunctionDefinition, node: string, client: RuntimeClient,
-): Program {
+export function nodeProgram(definition: FunctionDefinition, options: LambdaHostOptions): Program {
+  const { runtime, environment, memorySizeMb } = definition;
+  // Amazon's client has no callbacks since its version 4. Lambda has them up to nodejs22.x:
+  // https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html
+  const hasCallbacks = Number(/\d+/.exec(runtime)?.[0]) <= 22;
+  const { node = process.execPath, runtimeClient = hasCallbacks ? 'bootstrap' : undefined } = options;
   const wished = environment.NODE_OPTIONS?.split(/\s+/) ?? [];
   const switchedOff = Object.entries(SWITCHED_OFF)
     .filter(([name, runtimes]) => runtimes.includes(runtime) && !wished.includes(`--experimental-${name}`))
@@ -88,7 +80,7 @@ export function nodeProgram(
   const heap = `--max-old-space-size=${Math.floor(memorySizeMb * HEAP_SHARE)}`;
   return {
     command: node,
-    args: [heap, ...switchedOff, ...PRELOADS, ...client.args],
+    args: [heap, ...switchedOff, ...PRELOADS, ...findRuntimeClient(runtimeClient)],
     environment: { CUSTOM_RESOURCE_KIT_PROJECT: process.cwd() },
   };
 }

@@ -21,7 +21,8 @@ Module._resolveFilename = function (name, ...others) {
   } catch (error) {
     const [, client] = /^@aws-sdk\/([\w-]+)$/.exec(name) ?? [];
     if (client === undefined) throw error;
-    return ofProject(name) ?? standIn(client) ?? missing(name);
+    const standIn = join(__dirname, 'sdk', `${client}.cjs`);
+    return ofProject(name) ?? (existsSync(standIn) ? standIn : missing(name));
   }
 };
 
@@ -31,11 +32,6 @@ function ofProject(name) {
   } catch {
     return undefined;
   }
-}
-
-function standIn(client) {
-  const file = join(__dirname, 'sdk', `${client}.cjs`);
-  return existsSync(file) ? file : undefined;
 }
 
 function missing(name) {

@@ -16,7 +16,6 @@ import os
 import sys
 import time
 import traceback
-from urllib.parse import quote
 
 API = "/2018-06-01/runtime"
 
@@ -62,11 +61,8 @@ class LogHandler(logging.Handler):
         sys.stdout.write(f"[{record.levelname}]\t{moment}.{int(record.msecs):03d}Z\t{self.request_id}\t{self.format(record)}\n")
 
 
-def call(connection, method, path, body=None, error_type=None):
-    headers = {} if body is None else {"Content-Type": "application/json"}
-    if error_type is not None:
-        headers["Lambda-Runtime-Function-Error-Type"] = error_type
-    connection.request(method, API + path, body, headers)
+def call(connection, method, path, body=None):
+    connection.request(method, API + path, body)
     response = connection.getresponse()
     return response.headers, response.read()
 
@@ -89,27 +85,21 @@ def load_handler(name):
     return getattr(module, function_name)
 
 
-def description(error, request_id=""):
-    """Lambda's description of whatever was raised."""
+def name_and_trace(error):
     if isinstance(error, RuntimeFault):
-        return {"errorMessage": str(error), "errorType": error.name, "requestId": request_id, "stackTrace": error.trace or []}
+        return error.name, error.trace or []
     frames = traceback.extract_tb(error.__traceback__)
-    while frames and frames[0].filename == __file__:
-        del frames[0]
-    return {
-        "errorMessage": str(error),
-        "errorType": type(error).__name__,
-        "requestId": request_id,
-        "stackTrace": traceback.format_list([(frame.filename, frame.lineno, frame.name, frame.line) for frame in frames]),
-    }
+    return type(error).__name__, traceback.format_list([tuple(f) for f in frames if f.filename != __file__])
 
 
-def log_error(described):
-    """One line, with carriage returns for line breaks, so that it is one log event."""
-    trace = "".join(described["stackTrace"])
-    head = f'[ERROR] {described["errorType"]}: {described["errorMessage"]}'
-    text = f"{head}\nTraceback (most recent call last):\n{trace}" if trace else head
+def report(connection, path, error, request_id=""):
+    """Logs the error, and tells Lambda. Carriage returns keep the trace in one log event."""
+    name, trace = name_and_trace(error)
+    head = f"[ERROR] {name}: {error}"
+    text = f"{head}\nTraceback (most recent call last):\n{''.join(trace)}" if trace else head
     sys.stdout.write(text.replace("\n", "\r") + "\n")
+    described = {"errorMessage": str(error), "errorType": name, "requestId": request_id, "stackTrace": trace}
+    call(connection, "POST", f"{path}/error", json.dumps(described))
 
 
 def as_number(value):
@@ -128,25 +118,16 @@ def marshalled(result):
         raise RuntimeFault("Runtime.MarshalError", f"Unable to marshal response: {error}") from error
 
 
-def unmarshalled(body):
-    try:
-        return json.loads(body)
-    except Exception as error:
-        raise RuntimeFault("Runtime.UnmarshalError", f"Unable to unmarshal input: {error}") from error
-
-
 def invoke_once(connection, handler):
     headers, body = call(connection, "GET", "/invocation/next")
     context = LambdaContext(headers)
     LogHandler.request_id = context.aws_request_id
     os.environ["_X_AMZN_TRACE_ID"] = headers["Lambda-Runtime-Trace-Id"] or ""
-    path = f"/invocation/{quote(context.aws_request_id, safe='')}"
+    path = f"/invocation/{context.aws_request_id}"
     try:
-        answer = marshalled(handler(unmarshalled(body), context))
+        answer = marshalled(handler(json.loads(body), context))
     except Exception as error:
-        described = description(error, context.aws_request_id)
-        log_error(described)
-        call(connection, "POST", f"{path}/error", json.dumps(described), described["errorType"])
+        report(connection, path, error, context.aws_request_id)
     else:
         call(connection, "POST", f"{path}/response", answer)
 
@@ -157,9 +138,7 @@ def main():
     try:
         handler = load_handler(os.environ["_HANDLER"])
     except Exception as error:
-        described = description(error)
-        log_error(described)
-        call(connection, "POST", "/init/error", json.dumps(described), described["errorType"])
+        report(connection, "/init", error)
         sys.exit(1)
     while True:
         invoke_once(connection, handler)

@@ -23,8 +23,6 @@ hosts = {address.rpartition(":")[0] for address in routes}
 
 original_getaddrinfo = socket.getaddrinfo
 original_connect = socket.socket.connect
-original_wrap_socket = ssl.SSLContext.wrap_socket
-original_wrap_bio = ssl.SSLContext.wrap_bio
 
 
 def getaddrinfo(host, port, *args, **kwargs):
@@ -77,5 +75,5 @@ def trusting(wrap):
 socket.getaddrinfo = getaddrinfo
 socket.socket.connect = connect
 socket.socket.connect_ex = connect_ex
-ssl.SSLContext.wrap_socket = trusting(original_wrap_socket)
-ssl.SSLContext.wrap_bio = trusting(original_wrap_bio)
+ssl.SSLContext.wrap_socket = trusting(ssl.SSLContext.wrap_socket)
+ssl.SSLContext.wrap_bio = trusting(ssl.SSLContext.wrap_bio)

@@ -16,13 +16,10 @@ export interface Python {
 /** A script in the place of the executable may first look for a version. */
 const PROBE_TIMEOUT_MS = 10_000;
 
-/** The oldest that the bootstrap runs on. */
-const LEAST_MINOR = 8;
-
+/** Prints the executable and whether it has Amazon's client. The bootstrap needs Python 3.8. */
 const PROBE = `
-import importlib.util, json, sys
-client = importlib.util.find_spec("awslambdaric")
-print(json.dumps([sys.executable, sys.version_info[0], sys.version_info[1], client is not None]))`;
+import importlib.util, sys
+if sys.version_info >= (3, 8): print(sys.executable, importlib.util.find_spec("awslambdaric") is not None)`;
 
 /**
  * The interpreter for functions of this runtime: the one that is wished for, else the runtime's own version,
@@ -37,9 +34,9 @@ export function findPython(
 ): Python {
   const names = python === undefined ? [runtime, 'python3', 'python'] : [python];
   for (const name of names) {
-    const found = probe(name);
-    if (found === undefined) continue;
-    const { executable, hasClient } = found;
+    const { stdout } = spawnSync(name, ['-c', PROBE], { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
+    const [, executable, hasClient] = /^(.+) (?:(True)|False)$/m.exec(stdout ?? '') ?? [];
+    if (executable === undefined) continue;
     if (runtimeClient === 'aws-lambda-ric' && !hasClient) {
       throw new Error(`runtimeClient: awslambdaric is not installed for ${executable}; `
         + `install it with ${executable} -m pip install awslambdaric, or leave the choice to the host`);
@@ -47,39 +44,24 @@ export function findPython(
     const isOurs = !hasClient || runtimeClient === 'bootstrap';
     return { executable, client: isOurs ? 'bootstrap' : 'aws-lambda-ric' };
   }
-  throw new Error(`${where}: runtime ${JSON.stringify(runtime)} needs Python 3.${LEAST_MINOR} or later `
+  throw new Error(`${where}: runtime ${JSON.stringify(runtime)} needs Python 3.8 or later `
     + `on this machine, got none by the name of ${names.join(', ')}; `
     + 'install it (apt-get install python3, brew install python3), or name it by the option python');
 }
 
-function probe(name: string): { readonly executable: string; readonly hasClient: boolean } | undefined {
-  const { status, stdout } = spawnSync(name, ['-c', PROBE], { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
-  if (status !== 0) return undefined;
-  const told: unknown = JSON.parse(stdout);
-  const [executable, major, minor, hasClient]: readonly unknown[] = Array.isArray(told) ? told : [];
-  const isFit = major === 3 && Number(minor) >= LEAST_MINOR;
-  if (!isFit || typeof executable !== 'string' || executable === '') return undefined;
-  return { executable, hasClient: hasClient === true };
+/** Runs a script that lies next to this file. A string literal of JSON is valid in Python, too. */
+function script(file: string): string {
+  return `runpy.run_path(${JSON.stringify(join(__dirname, file))}, run_name="__main__")`;
 }
 
-/** Next to this file, where it runs from its sources and where it was compiled. */
-const BOOTSTRAP = join(__dirname, 'bootstrap.py');
-const PRELUDE = ['network.py', 'packages.py'].map((file) => `runpy.run_path(${text(join(__dirname, file))})`);
-
 export function pythonProgram({ handler }: FunctionDefinition, { executable, client }: Python): Program {
-  const run = client === 'bootstrap'
-    ? `runpy.run_path(${text(BOOTSTRAP)}, run_name="__main__")`
-    : 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
+  const amazons = 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
+  const run = client === 'bootstrap' ? script('bootstrap.py') : amazons;
   return {
     command: executable,
     // As text, so that modules are looked for in the working directory, which is the folder of the code.
-    args: ['-u', '-c', ['import runpy', ...PRELUDE, run].join('\n'), handler],
+    args: ['-uc', ['import runpy', script('network.py'), script('packages.py'), run].join('\n'), handler],
     // Lambda's folder of the code is read-only; here it is an asset, which must stay as it is.
     environment: { PYTHONDONTWRITEBYTECODE: '1' },
   };
-}
-
-/** A text literal of JSON is one of Python. */
-function text(path: string): string {
-  return JSON.stringify(path);
 }

@@ -5,7 +5,7 @@
 import { findRuntimeClient } from '../../../../../local/lambda/runtimes/node/node-program';
 
 test('without Amazon\'s client the bootstrap of this package runs functions', () => {
-  expect(findRuntimeClient().name).toBe('bootstrap');
+  expect(findRuntimeClient()).toEqual(findRuntimeClient('bootstrap'));
 });
 
 test('a client that is asked for must be installed', () => {

@@ -2,6 +2,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { createServer, IncomingMessage, Server, ServerResponse } from 'node:http';
 import { Server as NetServer } from 'node:net';
+import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createServer as createTlsServer } from 'node:tls';
 import { certificateFor } from './certificate';
@@ -75,7 +76,7 @@ export class ResponseStore {
   private constructor(private readonly server: Server, private readonly now: () => number, public readonly entrance?: Entrance) {
     this.endpoint = addressOf(server);
     this.origin = entrance === undefined ? `http://${this.endpoint}` : `https://${entrance.host}`;
-    server.on('request', (request: IncomingMessage, response: ServerResponse) => this.receive(request, response));
+    server.on('request', (request, response) => void this.receive(request, response));
   }
 
   /** A URL for the answer to one request, good for two hours from `issuedAt` (default: now). */
@@ -99,49 +100,36 @@ export class ResponseStore {
     return this.closed;
   }
 
-  private receive(request: IncomingMessage, response: ServerResponse): void {
-    const object = this.objects.get(keyOf(request.url ?? ''));
-    const chunks: Buffer[] = [];
-    request.on('data', (chunk: Buffer) => chunks.push(chunk));
-    request.on('error', () => undefined);
-    request.once('close', () => {
-      if (!request.complete) this.note(object, request, INCOMPLETE_BODY);
-    });
-    request.once('end', () => {
-      const bytes = Buffer.concat(chunks);
-      const exchange = { request, bytes, response };
-      if (object === undefined) return this.refuse(undefined, exchange, SIGNATURE_DOES_NOT_MATCH);
-      object.attempts += 1;
-      const attempt = { url: object.url, attempt: object.attempts, method: request.method ?? '', body: bytes.toString('utf8') };
-      return this.answer(object, exchange, this.fault?.(attempt));
-    });
-  }
+  private async receive(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { url = '', method = '' } = request;
+    const object = this.objects.get(keyOf(url));
+    const note = ({ status, code }: Pick<Refusal, 'status' | 'code'>): void => {
+      object?.refuse({ method, status, why: code, time: new Date(this.now()) });
+    };
+    const refuse = (refusal: Refusal): void => {
+      note(refusal);
+      sendRefusal(response, refusal);
+    };
+    const bytes = await buffer(request).catch(() => undefined);
+    if (bytes === undefined) return note(INCOMPLETE_BODY);
+    if (object === undefined) return refuse(SIGNATURE_DOES_NOT_MATCH);
 
-  private answer(object: StoredObject, exchange: Exchange, fault: StoreFault | undefined): void {
-    const { request, bytes } = exchange;
-    if (fault === undefined) return this.put(object, exchange);
-    if (fault === 'hang') return this.note(object, request, { status: 0, code: 'hang' });
-    if (fault === 'reset') {
-      this.note(object, request, { status: 0, code: 'reset' });
-      request.socket.destroy();
-      return undefined;
+    object.attempts += 1;
+    const fault = this.fault?.({ url: object.url, attempt: object.attempts, method, body: bytes.toString() });
+    if (fault === 'reset') request.socket.destroy();
+    if (fault === 'reset' || fault === 'hang') return note({ status: 0, code: fault });
+    if (fault !== undefined && 'status' in fault) {
+      const { status, stored } = fault;
+      if (stored === true) object.store(this.stored(request, bytes));
+      return refuse({ status, code: FAULT_CODES.get(status) ?? 'Fault', message: 'ordered by the test' });
     }
-    if ('delayMs' in fault) {
-      void delay(fault.delayMs, undefined, { ref: false }).then(() => this.put(object, exchange));
-      return undefined;
-    }
-    if (fault.stored === true) object.store(this.stored(request, bytes));
-    return this.refuse(object, exchange, { status: fault.status, code: FAULT_CODES.get(fault.status) ?? 'Fault', message: 'ordered by the test' });
-  }
+    if (fault !== undefined) await delay(fault.delayMs, undefined, { ref: false });
 
-  private put(object: StoredObject, exchange: Exchange): void {
-    const { request, bytes, response } = exchange;
     const refusal = this.check(object, request);
-    if (refusal !== undefined) return this.refuse(object, exchange, refusal);
+    if (refusal !== undefined) return refuse(refusal);
     object.store(this.stored(request, bytes));
-    response.writeHead(200, { 'ETag': `"${createHash('md5').update(bytes).digest('hex')}"`, 'Content-Length': 0, ...requestIds(), 'Server': 'AmazonS3' });
-    response.end();
-    return undefined;
+    const eTag = `"${createHash('md5').update(bytes).digest('hex')}"`;
+    response.writeHead(200, { ...headersOfS3(), 'ETag': eTag, 'Content-Length': 0 }).end();
   }
 
   private stored(request: IncomingMessage, bytes: Buffer) {
@@ -160,25 +148,12 @@ export class ResponseStore {
     if (request.headers['content-length'] === undefined) return MISSING_CONTENT_LENGTH;
     return object.check(request.headers, new Date(this.now()));
   }
-
-  private refuse(object: StoredObject | undefined, { request, response }: Exchange, refusal: Refusal): void {
-    this.note(object, request, refusal);
-    const ids = requestIds();
-    const body = request.method === 'HEAD' ? '' : refusalBody(refusal, ids['x-amz-request-id']);
-    response.writeHead(refusal.status, { 'Content-Type': 'application/xml', 'Content-Length': Buffer.byteLength(body), ...ids, 'Server': 'AmazonS3' });
-    response.end(body);
-  }
-
-  private note(object: StoredObject | undefined, request: IncomingMessage, { status, code }: Pick<Refusal, 'status' | 'code'>): void {
-    object?.refuse({ method: request.method ?? '', status, why: code, time: new Date(this.now()) });
-  }
 }
 
-/** A request that has arrived whole, and its response. */
-interface Exchange {
-  readonly request: IncomingMessage;
-  readonly bytes: Buffer;
-  readonly response: ServerResponse;
+function sendRefusal(response: ServerResponse, refusal: Refusal): void {
+  const headers = { ...headersOfS3(), 'Content-Type': 'application/xml' };
+  const body = response.req.method === 'HEAD' ? '' : refusalBody(refusal, headers['x-amz-request-id']);
+  response.writeHead(refusal.status, { ...headers, 'Content-Length': Buffer.byteLength(body) }).end(body);
 }
 
 /** Takes HTTPS for CloudFormation's own host. */
@@ -203,6 +178,7 @@ function keyOf(path: string): string {
   return path.split('?')[0] ?? '';
 }
 
-function requestIds(): { 'x-amz-request-id': string; 'x-amz-id-2': string } {
-  return { 'x-amz-request-id': randomBytes(8).toString('hex').toUpperCase(), 'x-amz-id-2': randomBytes(32).toString('base64') };
+function headersOfS3(): Record<'Server' | 'x-amz-request-id' | 'x-amz-id-2', string> {
+  const id = randomBytes(8).toString('hex').toUpperCase();
+  return { 'Server': 'AmazonS3', 'x-amz-request-id': id, 'x-amz-id-2': randomBytes(32).toString('base64') };
 }

@@ -1,11 +1,9 @@
-/** Whether a value is a JSON object. */
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
+export { isRecord, membersOf } from '../lambda/runtime/text/values';
 
 /** What an error says, also one of another realm, as test runners make them; anything can be thrown. */
 export function messageOf(error: unknown): string {
-  return isRecord(error) && typeof error.message === 'string' ? error.message : String(error);
+  const { message } = Object(error);
+  return typeof message === 'string' ? message : String(error);
 }
 
 /** The JSON that a text holds; a text that holds none is kept as it is. */

@@ -5,7 +5,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { isRecord } from '../../json';
+import { isRecord, membersOf } from '../../json';
 import { creationOrder } from '../stack/dependency-graph';
 
 /** A folder, or an object that knows its folder, such as what the CDK's `app.synth()` returns. */
@@ -41,11 +41,10 @@ export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
     [id, new Set(Array.isArray(given) ? given.filter((other) => artifacts.has(other)) : [])])));
   return creationOrder(dependencies).flatMap((id) => {
     const artifact = artifacts.get(id) ?? {};
-    switch (artifact.type) {
-      case 'aws:cloudformation:stack': return [stackOf(id, artifact, directory)];
-      case 'cdk:cloud-assembly': return readStacks(join(directory, text(propertiesOf(artifact).directoryName) ?? `assembly-${id}`));
-      default: return [];
-    }
+    if (artifact.type === 'aws:cloudformation:stack') return [stackOf(id, artifact, directory)];
+    if (artifact.type !== 'cdk:cloud-assembly') return [];
+    const { directoryName = `assembly-${id}` } = membersOf(artifact.properties);
+    return readStacks(join(directory, String(directoryName)));
   });
 }
 
@@ -86,17 +85,12 @@ type Artifact = Readonly<Record<string, unknown>>;
 function artifactsOf(directory: string): ReadonlyMap<string, Artifact> {
   const file = join(directory, 'manifest.json');
   if (!existsSync(file)) throw new Error(`assembly: "${directory}" holds no manifest.json; give the folder that cdk synth writes`);
-  const manifest = readJson(file);
-  const entries = isRecord(manifest) && isRecord(manifest.artifacts) ? Object.entries(manifest.artifacts) : [];
-  return new Map(entries.flatMap(([id, artifact]): [string, Artifact][] => (isRecord(artifact) ? [[id, artifact]] : [])));
-}
-
-function propertiesOf({ properties }: Artifact): Artifact {
-  return isRecord(properties) ? properties : {};
+  const { artifacts } = membersOf(readJson(file));
+  return new Map(Object.entries(membersOf(artifacts)).map(([id, artifact]) => [id, membersOf(artifact)]));
 }
 
 function stackOf(id: string, artifact: Artifact, directory: string): AssemblyStack {
-  const properties = propertiesOf(artifact);
+  const properties = membersOf(artifact.properties);
   const templateFile = text(properties.templateFile);
   if (templateFile === undefined) throw new Error(`assembly: artifact "${id}" in "${directory}" names no templateFile`);
   const [, accountId, region] = /^aws:\/\/([^/]+)\/(.+)$/.exec(text(artifact.environment) ?? '') ?? [];
@@ -116,18 +110,13 @@ function text(value: unknown): string | undefined {
 
 /** What the assembly publishes, by its asset manifests; paths are as seen from its folder. */
 export function publishedFiles(directory: string) {
-  return [...artifactsOf(directory).values()].flatMap((artifact) => {
-    const file = artifact.type === 'cdk:asset-manifest' ? text(propertiesOf(artifact).file) : undefined;
-    return file === undefined ? [] : filesOf(readJson(join(directory, file)));
-  });
-}
-
-function filesOf(manifest: unknown) {
-  const files = isRecord(manifest) && isRecord(manifest.files) ? Object.values(manifest.files) : [];
-  return files.flatMap((file) => {
-    if (!isRecord(file) || !isRecord(file.source) || !isRecord(file.destinations)) return [];
-    const { path } = file.source;
-    return Object.values(file.destinations).flatMap((destination) => (
-      isRecord(destination) && typeof path === 'string' ? [{ objectKey: String(destination.objectKey), path }] : []));
+  const entriesIn = (value: unknown) => Object.values(membersOf(value)).map(membersOf);
+  const manifests = [...artifactsOf(directory).values()]
+    .filter(({ type }) => type === 'cdk:asset-manifest')
+    .map(({ properties }) => membersOf(readJson(join(directory, String(membersOf(properties).file)))));
+  return manifests.flatMap(({ files }) => entriesIn(files)).flatMap(({ source, destinations }) => {
+    const { path } = membersOf(source);
+    if (typeof path !== 'string') return [];
+    return entriesIn(destinations).map(({ objectKey }) => ({ objectKey: String(objectKey), path }));
   });
 }

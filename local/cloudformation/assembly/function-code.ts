@@ -115,14 +115,11 @@ function unzip(file: string, folder: string): void {
     const name = archive.toString('utf8', at + 46, nameEnd);
     const path = join(folder, name);
     if (!path.startsWith(join(folder, sep))) throw new Error(`"${name}" lies outside of the archive`);
-    if (name.endsWith('/')) {
-      mkdirSync(path, { recursive: true });
-    } else {
-      mkdirSync(dirname(path), { recursive: true });
-      // Linux keeps the rights there, such as that to execute `bootstrap`.
-      const mode = archive.readUInt16LE(at + 40) % 0o1000;
-      writeFileSync(path, contentAt(archive, at), mode === 0 ? {} : { mode });
-    }
+    const isFolder = name.endsWith('/');
+    mkdirSync(isFolder ? path : dirname(path), { recursive: true });
+    // Linux keeps the permissions there, such as that to execute `bootstrap`.
+    const mode = archive.readUInt16LE(at + 40) % 0o1000;
+    if (!isFolder) writeFileSync(path, contentAt(archive, at), mode === 0 ? {} : { mode });
     at = nameEnd + archive.readUInt16LE(at + 30) + archive.readUInt16LE(at + 32);
   }
 }

@@ -37,9 +37,7 @@ export interface Exchanged {
 }
 
 /** `cancelled` ends the wait, not the work of the provider. */
-export interface WaitLimits extends Pick<ResourceRequest, 'cancelled' | 'tell'> {
-  readonly timeoutSeconds: number;
-}
+type WaitLimits = Pick<ResourceRequest, 'cancelled' | 'tell'> & { readonly timeoutSeconds: number };
 
 export async function exchange(
   unsent: UnsentRequest, { timeoutSeconds, cancelled, tell }: WaitLimits, settings: ExchangeSettings,

@@ -4,6 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref.html
  */
 import { failedText, INVALID_PHYSICAL_ID, RESPONSE_TOO_LONG } from './texts';
+import { isText } from '../../../lambda/runtime/text/values';
 import { MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES, MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
 import { isRecord, jsonOrText } from '../../json';
 import { Outcome } from '../resources/resource-provider';
@@ -69,23 +70,17 @@ export function readResponse(body: string, request: CustomResourceRequest): Outc
   }
   const { Status: status, PhysicalResourceId: physicalId, Reason: reason } = response;
   if (status !== 'SUCCESS' && status !== 'FAILED') return refused('Invalid Status: must be SUCCESS or FAILED');
-  if (!isPhysicalId(physicalId)) return refused(INVALID_PHYSICAL_ID);
+  const isId = isText(physicalId) && Buffer.byteLength(physicalId) <= MAX_PHYSICAL_ID_BYTES;
+  if (!isId) return refused(INVALID_PHYSICAL_ID);
   if (status === 'FAILED') {
     if (typeof reason !== 'string') return refused('Invalid Reason: a FAILED response must give one');
     return { ok: false, physicalId, reason: failedText(reason, request.RequestId) };
   }
-  return readSuccess(physicalId, response);
-}
-
-function readSuccess(physicalId: string, { Data: data = {}, NoEcho: noEcho = false }: Readonly<Record<string, unknown>>): Outcome {
+  const { Data: data = {}, NoEcho: noEcho = false } = response;
   // Wording seen in public for a list or a text.
   if (!isRecord(data)) return refused('Value of property Data must be an object with String (or simple type) properties');
   if (typeof noEcho !== 'boolean') return refused('Invalid NoEcho: must be a boolean');
   return { ok: true, physicalId, attributes: toValueObject(withoutNulls(data)), noEcho };
-}
-
-function isPhysicalId(id: unknown): id is string {
-  return typeof id === 'string' && id !== '' && Buffer.byteLength(id) <= MAX_PHYSICAL_ID_BYTES;
 }
 
 function refused(reason: string): Outcome {

@@ -87,7 +87,7 @@ export class AwsResourceProvider implements ResourceProvider {
 
   async delete(thing: ResourceDeletion): Promise<Outcome> {
     return this.guarded('Delete', thing, async () => {
-      const standIn = await refusalOf(async () => this.emulator?.remove(thing));
+      const standIn = await this.emulator?.remove(thing).then(() => undefined, refusalText);
       this.local.remove?.(thing);
       return { ok: true, physicalId: thing.physicalId, attributes: {}, noEcho: false, standIn };
     });
@@ -130,12 +130,11 @@ export class AwsResourceProvider implements ResourceProvider {
     const { local, emulator } = this;
     const attributes = 'attributes' in request ? request.attributes : {};
     const result = await local.result?.(request);
-    let made: Success = { ok: true, physicalId: standInId, attributes, noEcho: false, ...result };
-    const standIn = await refusalOf(async () => {
-      if (emulator !== undefined) made = { ...made, ...await emulate(request, emulator) };
-    });
+    const asStandIn = (error: unknown): Partial<Success> => ({ standIn: refusalText(error) });
+    const real = emulator && await emulate(request, emulator).catch(asStandIn);
+    const made: Success = { ok: true, physicalId: standInId, attributes, noEcho: false, ...result, ...real };
     local.put?.({ ...request, physicalId: made.physicalId });
-    return { ...made, standIn: standIn ?? made.standIn };
+    return made;
   }
 
   private identity(request: ResourceRequest): Value | undefined {
@@ -151,15 +150,10 @@ export class AwsResourceProvider implements ResourceProvider {
   }
 }
 
-/** @returns why the emulator does not do it; undefined = it was done */
-async function refusalOf(work: () => Promise<void>): Promise<string | undefined> {
-  try {
-    await work();
-    return undefined;
-  } catch (error) {
-    if (error instanceof EmulatorRefusal) return `the emulator refuses it: ${error.message}`;
-    throw error;
-  }
+/** @throws any error that is no refusal of the emulator */
+function refusalText(error: unknown): string {
+  if (error instanceof EmulatorRefusal) return `the emulator refuses it: ${error.message}`;
+  throw error;
 }
 
 async function emulate(request: ResourceRequest, emulator: Emulator): Promise<Partial<Success>> {

@@ -3,10 +3,10 @@
  *
  * By hand, since a client of AWS's would be a dependency: https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/CommonParameters.html
  */
-import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ResourceDeletion, ResourceRequest, Success } from './resource-provider';
-import { isRecord, jsonOrText } from '../../json';
+import { sha256 } from '../../../lambda/runtime/text/hash';
+import { jsonOrText, membersOf } from '../../json';
 import { Value } from '../template/value';
 
 const POLL_MS = 100;
@@ -119,8 +119,8 @@ export class Emulator {
   /** @param name with or without a version @returns undefined if the emulator has none */
   async ssmParameter(name: string, region: string): Promise<string | undefined> {
     const answer = await this.ask('ssm', region, 'AmazonSSM.GetParameter', { Name: name });
-    const { Parameter: parameter } = isRecord(answer) ? answer : {};
-    return isRecord(parameter) && typeof parameter.Value === 'string' ? parameter.Value : undefined;
+    const { Value: value } = membersOf(membersOf(answer).Parameter);
+    return typeof value === 'string' ? value : undefined;
   }
 
   /** For services that speak JSON. */
@@ -155,8 +155,7 @@ export class Emulator {
 function stackNameOf({ stack, logicalId }: ResourceRequest): string {
   const name = `${stack.stackName}-${logicalId}`;
   if (name.length <= MAX_NAME_LENGTH) return name;
-  const hash = createHash('sha256').update(name).digest('hex').slice(0, HASH_LENGTH);
-  return `${name.slice(0, MAX_NAME_LENGTH - HASH_LENGTH - 1)}-${hash}`;
+  return `${name.slice(0, MAX_NAME_LENGTH - HASH_LENGTH - 1)}-${sha256(name).slice(0, HASH_LENGTH)}`;
 }
 
 function throwIfRefused(answer: string): void {

@@ -32,9 +32,8 @@ export async function createResources(operation: StackOperation, cancelled?: Abo
   operation.stackStatus('CREATE_IN_PROGRESS', 'User Initiated');
   const { plan } = operation.stack;
   const failure = await goForward(operation, plan, async (step) => operation.create(step), cancelled);
-  if (failure !== undefined) return failure;
-  operation.stackStatus('CREATE_COMPLETE');
-  return undefined;
+  if (failure === undefined) operation.stackStatus('CREATE_COMPLETE');
+  return failure;
 }
 
 /**

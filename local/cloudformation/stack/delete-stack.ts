@@ -53,16 +53,11 @@ export async function deleteHeld(operation: StackOperation, { phase, retains }: 
   const things = new Map([...resources].sort(([a], [b]) => order.indexOf(a) - order.indexOf(b)));
   const dependencies = new Map([...things].map(([id, { dependsOn }]) => [id, new Set([...dependsOn].filter((other) => things.has(other)))]));
   const due = creationOrder(dependencies).flatMap((id) => things.get(id) ?? []).reverse();
-  const failed = await inParallel({
-    order: due,
-    waitsFor: dependentsAmong(due),
-    onFailure: 'go on',
-    work: async (thing) => {
-      if (retains(thing.deletionPolicy, thing.logicalId)) operation.skipDelete(thing);
-      else if (await operation.delete(thing, phase) !== undefined) return false;
-      resources.delete(thing.logicalId);
-      return true;
-    },
+  const failed = await dependentsFirst(due, async (thing) => {
+    if (retains(thing.deletionPolicy, thing.logicalId)) operation.skipDelete(thing);
+    else if (await operation.delete(thing, phase) !== undefined) return false;
+    resources.delete(thing.logicalId);
+    return true;
   });
   return failed.map(({ logicalId }) => logicalId);
 }
@@ -82,16 +77,10 @@ export async function cleanUp(operation: StackOperation, plan: Plan, things: rea
     .map((thing) => ({ ...thing, dependsOn: plan.dependencies.get(thing.logicalId) ?? new Set<string>() }));
   const due = inDeletionOrder([...things, ...nested], plan);
   let givenUp = false;
-  await inParallel({
-    order: due,
-    waitsFor: dependentsAmong(due),
-    onFailure: 'go on',
-    work: async (thing) => {
-      const deleted = await tryToDelete(operation, thing);
-      givenUp ||= !deleted;
-      // What could not be deleted is given up, so nothing waits for it.
-      return true;
-    },
+  await dependentsFirst(due, async (thing) => {
+    if (!await tryToDelete(operation, thing)) givenUp = true;
+    // What could not be deleted is given up, so nothing waits for it.
+    return true;
   });
   return givenUp;
 }
@@ -112,7 +101,11 @@ async function tryToDelete(operation: StackOperation, thing: ResourceState): Pro
   return false;
 }
 
-/** What depends on each thing. Things are the keys, because one logical id may stand for several. */
-function dependentsAmong(all: readonly ResourceState[]) {
-  return new Map(all.map((thing) => [thing, all.filter(({ dependsOn }) => dependsOn.has(thing.logicalId))]));
+/** Works on each thing after those that depend on it. One logical id may stand for several things. */
+async function dependentsFirst<T extends ResourceState>(
+  order: readonly T[], work: (thing: T) => Promise<boolean>,
+): Promise<readonly T[]> {
+  const dependentsOf = ({ logicalId }: T) => order.filter(({ dependsOn }) => dependsOn.has(logicalId));
+  const waitsFor = new Map(order.map((thing) => [thing, dependentsOf(thing)]));
+  return inParallel({ order, waitsFor, onFailure: 'go on', work });
 }

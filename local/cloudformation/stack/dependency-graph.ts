@@ -16,12 +16,11 @@ export type Dependencies = ReadonlyMap<string, ReadonlySet<string>>;
  */
 export function creationOrder(dependencies: Dependencies): readonly string[] {
   const done = new Set<string>();
-  let waiting = [...dependencies.keys()];
-  while (waiting.length > 0) {
+  while (done.size < dependencies.size) {
+    const waiting = [...dependencies.keys()].filter((id) => !done.has(id));
     const ready = waiting.find((id) => [...dependencies.get(id) ?? []].every((other) => done.has(other)));
     if (ready === undefined) throw new TemplateError('', `Circular dependency between resources: [${cycle(dependencies, waiting).join(', ')}]`);
     done.add(ready);
-    waiting = waiting.filter((id) => id !== ready);
   }
   return [...done];
 }
@@ -57,12 +56,9 @@ export async function inParallel<Id>(
   { order, waitsFor, onFailure, cancelled, work }: ParallelWork<Id>,
 ): Promise<readonly Id[]> {
   const failure = new AbortController();
-  const { signal } = failure;
+  const signal = AbortSignal.any([failure.signal, cancelled ?? failure.signal]);
   // Everything that runs listens: Node.js warns of more than ten.
   setMaxListeners(0, signal);
-  const onCancel = (): void => failure.abort();
-  if (cancelled?.aborted === true) onCancel();
-  cancelled?.addEventListener('abort', onCancel);
   const results = new Map<Id, Promise<Result>>();
 
   const run = async (id: Id): Promise<Result> => {
@@ -81,7 +77,6 @@ export async function inParallel<Id>(
 
   for (const id of order) results.set(id, run(id));
   await Promise.allSettled(results.values());
-  cancelled?.removeEventListener('abort', onCancel);
   const ended = await Promise.all(results.values());
   return order.filter((_, index) => ended[index] === 'failed');
 }

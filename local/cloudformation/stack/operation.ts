@@ -55,9 +55,12 @@ export interface Step {
   readonly cancelled: AbortSignal;
 }
 
-export type UpdateResult =
-  | { readonly kind: 'unchanged' | 'updated' }
-  | { readonly kind: 'failed'; readonly reason: string; readonly touched: boolean };
+export interface UpdateResult {
+  /** Whether the thing was asked to change, so that a rollback has to ask it again. */
+  readonly touched: boolean;
+  /** Why it failed. */
+  readonly reason?: string;
+}
 
 type Thing = Pick<ResourceState, 'physicalId'> & Partial<Pick<ResourceState, 'attributes' | 'noEcho'>>;
 
@@ -80,13 +83,8 @@ export class StackOperation {
       this.resourceStatus(resource, 'CREATE_FAILED', { reason: wanted });
       return wanted;
     }
-    const outcome = await this.unlessClosed(this.settings.registry(resource.type).create({
-      ...wanted,
-      stack: this.stack,
-      phase: 'forward',
-      cancelled,
-      tell: this.teller(wanted, 'CREATE_IN_PROGRESS'),
-    }));
+    const request = { ...this.request(wanted, 'CREATE_IN_PROGRESS'), cancelled };
+    const outcome = await this.unlessClosed(this.settings.registry(resource.type).create(request));
     const { physicalId } = outcome;
     if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId });
     if (!outcome.ok) {
@@ -102,7 +100,7 @@ export class StackOperation {
     const wanted = await this.evaluated(plan, resource);
     if (typeof wanted === 'string') {
       this.resourceStatus(resource, 'UPDATE_FAILED', { physicalId: before.physicalId, reason: wanted });
-      return { kind: 'failed', reason: wanted, touched: false };
+      return { reason: wanted, touched: false };
     }
     // A nested stack is always asked: it alone knows whether anything in it changed.
     // https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-stack.html ("initiates an update to its nested stacks")
@@ -110,31 +108,24 @@ export class StackOperation {
     const isAlwaysAsked = isCalledAgain || resource.type === STACK_TYPE;
     if (!isAlwaysAsked && sameValue(stringify(wanted.properties), stringify(before.properties))) {
       this.hold(wanted, before);
-      return { kind: 'unchanged' };
+      return { touched: false };
     }
-    const { physicalId: oldId, properties: oldProperties } = before;
+    const { physicalId: oldId, properties: oldProperties, attributes } = before;
     this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId: oldId });
-    const outcome = await this.unlessClosed(this.settings.registry(resource.type).update({
-      ...wanted,
-      stack: this.stack,
-      phase: 'forward',
-      cancelled,
-      tell: this.teller(wanted, 'UPDATE_IN_PROGRESS', oldId),
-      physicalId: oldId,
-      oldProperties,
-      attributes: before.attributes,
-    }));
+    const old = { physicalId: oldId, oldProperties, attributes };
+    const request = { ...this.request(wanted, 'UPDATE_IN_PROGRESS', oldId), ...old, cancelled };
+    const outcome = await this.unlessClosed(this.settings.registry(resource.type).update(request));
     const { physicalId = oldId } = outcome;
     if (!outcome.ok) {
       const touched = outcome.untouched !== true;
       if (touched) this.hold(wanted, { ...before, physicalId });
       this.resourceStatus(resource, 'UPDATE_FAILED', { physicalId, reason: outcome.reason });
-      return { kind: 'failed', reason: outcome.reason, touched };
+      return { reason: outcome.reason, touched };
     }
     this.hold(wanted, outcome);
     if (physicalId !== oldId) this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId, reason: this.replacementReason(resource) });
     this.resourceStatus(resource, 'UPDATE_COMPLETE', { physicalId, reason: standInText(outcome) });
-    return { kind: 'updated' };
+    return { touched: true };
   }
 
   /** Takes a resource back from what it is now to what it was before the update. @returns why it failed */
@@ -147,9 +138,8 @@ export class StackOperation {
       this.completeUpdate(original, original);
       return undefined;
     }
-    const outcome = await this.unlessClosed(provider.update({
-      ...original, stack: this.stack, phase: 'rollback', physicalId, oldProperties, tell: this.teller(original, 'UPDATE_IN_PROGRESS', physicalId),
-    }));
+    const request = { ...this.request(original, 'UPDATE_IN_PROGRESS', physicalId), oldProperties };
+    const outcome = await this.unlessClosed(provider.update({ ...request, physicalId, phase: 'rollback' }));
     if (!outcome.ok) {
       this.resourceStatus(original, 'UPDATE_FAILED', { physicalId: outcome.physicalId ?? physicalId, reason: outcome.reason });
       return outcome.reason;
@@ -162,15 +152,11 @@ export class StackOperation {
   async delete(thing: ResourceState, phase: Phase): Promise<string | undefined> {
     const { physicalId } = thing;
     this.resourceStatus(thing, 'DELETE_IN_PROGRESS', { physicalId });
-    const outcome = await this.unlessClosed(this.settings.registry(thing.type).delete({
-      ...thing, stack: this.stack, phase, tell: this.teller(thing, 'DELETE_IN_PROGRESS', physicalId),
-    }));
-    if (outcome.ok) {
-      this.resourceStatus(thing, 'DELETE_COMPLETE', { physicalId, reason: standInText(outcome) });
-      return undefined;
-    }
-    this.resourceStatus(thing, 'DELETE_FAILED', { physicalId, reason: outcome.reason });
-    return outcome.reason;
+    const request = { ...this.request(thing, 'DELETE_IN_PROGRESS', physicalId), phase };
+    const outcome = await this.unlessClosed(this.settings.registry(thing.type).delete(request));
+    const reason = outcome.ok ? standInText(outcome) : outcome.reason;
+    this.resourceStatus(thing, outcome.ok ? 'DELETE_COMPLETE' : 'DELETE_FAILED', { physicalId, reason });
+    return outcome.ok ? undefined : reason;
   }
 
   /** Whether the thing is a nested stack whose clean-up waits for this stack's. */
@@ -213,13 +199,12 @@ export class StackOperation {
     }
   }
 
-  private teller(resource: PlannedResource, status: ResourceStatus, physicalId?: string): (news: string) => void {
-    const tell = (news: string): void => {
-      this.resourceStatus(resource, status, { physicalId, reason: HERE + news });
-    };
+  /** What a provider gets on the way forward. Its news become events with this status. */
+  private request<R extends PlannedResource>(resource: R, status: ResourceStatus, physicalId?: string) {
+    const tell = (news: string) => this.resourceStatus(resource, status, { physicalId, reason: HERE + news });
     const madeUp = madeUpIn(resource.properties);
     if (madeUp !== undefined) tell(madeUp);
-    return tell;
+    return { ...resource, stack: this.stack, phase: 'forward', tell } as const;
   }
 
   private replacementReason(resource: PlannedResource): string {

@@ -5,29 +5,26 @@ import { stackScope } from './scope';
 import { StackOutput, StackState } from './stack-state';
 import { evaluate } from '../template/evaluate';
 import { scalarText } from '../template/stringify';
-import { isScalar, NO_VALUE, NoValue, TemplateError, UnavailableValueError, Value } from '../template/value';
+import { isScalar, TemplateError, UnavailableValueError, Value } from '../template/value';
 
 /** @returns the outputs, or why they cannot be had: that fails the stack */
 export function evaluateOutputs(operation: StackOperation, plan: Plan): ReadonlyMap<string, StackOutput> | string {
   const scope = stackScope(plan, operation.stack, operation.settings);
+  const text = (given: Value, path: string): string => {
+    const value = evaluate(given, scope, path);
+    if (isScalar(value)) return scalarText(value);
+    throw new TemplateError(path, 'Template format error: Output values must be strings');
+  };
   try {
-    const outputs = new Map(plan.outputs.map(({ name, value, exportName }): [string, StackOutput] => {
-      const path = `/Outputs/${name}`;
-      return [name, {
-        value: text(evaluate(value, scope, `${path}/Value`), `${path}/Value`),
-        exportName: exportName === undefined ? undefined : text(evaluate(exportName, scope, `${path}/Export/Name`), `${path}/Export/Name`),
-      }];
-    }));
+    const outputs = new Map(plan.outputs.map(({ name, value, exportName }): [string, StackOutput] => [name, {
+      value: text(value, `/Outputs/${name}/Value`),
+      exportName: exportName === undefined ? undefined : text(exportName, `/Outputs/${name}/Export/Name`),
+    }]));
     return refusedOutputs(operation.stack, operation.settings.stacks.values(), outputs) ?? outputs;
   } catch (error) {
     if (error instanceof UnavailableValueError || error instanceof TemplateError) return error.message;
     throw error;
   }
-}
-
-function text(value: Value | NoValue, path: string): string {
-  if (value === NO_VALUE || !isScalar(value)) throw new TemplateError(path, 'Template format error: Output values must be strings');
-  return scalarText(value);
 }
 
 /**

@@ -4,7 +4,7 @@
  * Everything that CloudFormation would refuse before it touches the stack is refused here.
  */
 import { creationOrder, Dependencies } from './dependency-graph';
-import { isPseudoParameter, StackIdentity, templateScope, unresolved } from './template-scope';
+import { PSEUDO_PARAMETERS, StackIdentity, templateScope, unresolved } from './template-scope';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { conditionOf, evaluateConditions } from '../template/conditions';
 import { evaluate, SUPPORTED_FUNCTIONS, unsupported } from '../template/evaluate';
@@ -93,10 +93,7 @@ export function makePlan(stack: StackIdentity, source: PlanSource, before?: Plan
   return { template, givenParameters, parameters, conditions, resources, outputs, dependencies, imports, order: creationOrder(dependencies) };
 }
 
-interface Names {
-  readonly template: Template;
-  readonly resources: ReadonlyMap<string, ResourceDefinition>;
-}
+type Names = Pick<Plan, 'template'> & Pick<Template, 'resources'>;
 
 function dependenciesOf({ logicalId, dependsOn }: ResourceDefinition, implicit: readonly Reference[], names: Names): ReadonlySet<string> {
   checkReferences(implicit, names, 'Resources');
@@ -110,7 +107,7 @@ function checkReferences(asked: readonly Reference[], { template, resources }: N
   for (const { name, kind, path } of asked) {
     if (resources.has(name)) continue;
     if (kind === 'Fn::GetAtt') throw new TemplateError(path, `Template error: instance of Fn::GetAtt references undefined resource ${name}`);
-    if (!template.parameters.has(name) && !isPseudoParameter(name)) unresolved(name, path, block);
+    if (!template.parameters.has(name) && !PSEUDO_PARAMETERS.has(name)) unresolved(name, path, block);
   }
 }
 

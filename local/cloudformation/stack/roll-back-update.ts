@@ -44,12 +44,9 @@ export async function restoreResources(operation: StackOperation, update: Unfini
       return reason === undefined;
     },
   });
-  if (firstReason !== undefined) {
-    operation.stackStatus('UPDATE_ROLLBACK_FAILED', failedToText('update', failed));
-    return firstReason;
-  }
-  operation.stackStatus('UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS');
-  return undefined;
+  if (firstReason === undefined) operation.stackStatus('UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS');
+  else operation.stackStatus('UPDATE_ROLLBACK_FAILED', failedToText('update', failed));
+  return firstReason;
 }
 
 /** Deletes what the update made, in the nested stacks too. */
@@ -111,14 +108,11 @@ async function restore(operation: StackOperation, { before, changed, failed, sur
 export function checkSkipped(root: StackState, skipped: readonly string[], stacks: ReadonlyMap<string, StackState>): void {
   const unfit = skipped.filter((name) => {
     const dot = name.indexOf('.');
-    const stack = dot < 0 ? root : stacks.get(name.slice(0, dot));
-    return stack === undefined || !isFit(stack, name.slice(dot + 1));
+    const { update } = (dot < 0 ? root : stacks.get(name.slice(0, dot))) ?? {};
+    const logicalId = name.slice(dot + 1);
+    return !update?.changed.has(logicalId) || update.restored.has(logicalId);
   });
   if (unfit.length > 0) throw new Error(`resourcesToSkip: only resources whose rollback failed can be skipped, got [${unfit.join(', ')}]`);
   const nested = skipped.filter((id) => root.resources.get(id)?.type === STACK_TYPE);
   if (nested.length > 0) throw new Error(`resourcesToSkip: name what failed in the nested stack, as NestedStackName.LogicalId, got [${nested.join(', ')}]`);
-}
-
-function isFit({ update }: StackState, logicalId: string): boolean {
-  return update !== undefined && update.changed.has(logicalId) && !update.restored.has(logicalId);
 }

@@ -4,14 +4,14 @@
  * What stands behind resources is a port, so that tests can play a provider in process.
  */
 import { createStack } from './create-stack';
-import { deleteStack, retainsByPolicy } from './delete-stack';
+import { deleteStack, Retains, retainsByPolicy } from './delete-stack';
 import { checkUpdate, describe, resultOf, StackDescription, StackResult } from './descriptions';
 import { NestedStackProvider } from './nested-stacks';
 import { OperationSettings, StackEngineSettings, StackOperation } from './operation';
 import { refusedOutputs } from './outputs';
 import { checkChangedTypes, isSamePlan, PlanSource } from './plan';
 import { checkSkipped, rollBackUpdate } from './roll-back-update';
-import { planNow, SsmSource } from './ssm-parameters';
+import { planNow } from './ssm-parameters';
 import { newStack, StackState } from './stack-state';
 import { partition, StackIdentity } from './template-scope';
 import { updateStack } from './update-stack';
@@ -25,16 +25,20 @@ export type StackSource = PlanSource & Pick<AssemblyStack, 'stackName' | 'region
 const DEFAULT_REGION = 'us-east-1';
 const DEFAULT_ACCOUNT_ID = '123456789012';
 
+/** @returns why it failed */
+type Work = (operation: StackOperation) => Promise<string | undefined>;
+
 export class StackEngine {
   private readonly stacks = new Map<string, StackState>();
-  private readonly closed: Promise<never>;
+  private readonly settings: OperationSettings & { readonly stacks: Map<string, StackState> };
 
-  constructor(private readonly settings: StackEngineSettings) {
-    this.closed = new Promise((_, reject) => {
+  constructor(settings: StackEngineSettings) {
+    const closed = new Promise<never>((_, reject) => {
       settings.closing.addEventListener('abort', () => reject(new Error('closed while an operation was under way')));
     });
     // There may be no operation.
-    this.closed.catch(() => undefined);
+    closed.catch(() => undefined);
+    this.settings = { ...settings, closed, stacks: this.stacks };
   }
 
   /** Creates or updates a stack. @throws for what CloudFormation would refuse before it touches the stack */
@@ -42,12 +46,10 @@ export class StackEngine {
     const stack = this.existing(source.stackName);
     if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED') return this.create(source, stack);
     checkUpdate(stack);
-    const plan = await planNow(stack, source, this.ssm, stack.plan);
+    const plan = await planNow(stack, source, this.settings, stack.plan);
     checkChangedTypes(stack.plan, plan);
     if (isSamePlan(stack.plan, plan)) return resultOf(stack, [], undefined);
-    const operation = this.operation(stack);
-    const failure = await updateStack(operation, plan);
-    return resultOf(stack, operation.events, failure);
+    return this.run(stack, async (operation) => updateStack(operation, plan));
   }
 
   /** @param skipped logical ids, and `NestedStackName.LogicalId` for what is in a nested stack */
@@ -59,9 +61,8 @@ export class StackEngine {
       throw new Error(`Stack:${stack.stackId} is in ${stack.status} state and can not continue its rollback.`);
     }
     checkSkipped(stack, skipped, this.stacks);
-    const operation = this.operation(stack, skipped);
-    const failure = await rollBackUpdate(operation, update, 'User Initiated', skipped);
-    return resultOf(stack, operation.events, failure);
+    const rollBack: Work = async (operation) => rollBackUpdate(operation, update, 'User Initiated', skipped);
+    return this.run(stack, rollBack, skipped);
   }
 
   /**
@@ -82,9 +83,8 @@ export class StackEngine {
     }
     const refusal = refusedOutputs(stack, this.stacks.values());
     if (refusal !== undefined) throw new Error(refusal);
-    const operation = this.operation(stack);
-    const failure = await deleteStack(operation, { retains: (policy, id) => retained.includes(id) || retainsByPolicy(policy, id) });
-    return resultOf(stack, operation.events, failure);
+    const retains: Retains = (policy, id) => retained.includes(id) || retainsByPolicy(policy, id);
+    return this.run(stack, async (operation) => deleteStack(operation, { retains }));
   }
 
   /** @throws if there never was such a stack */
@@ -117,17 +117,12 @@ export class StackEngine {
   /** @param failed an earlier creation: as `cdk deploy` does, it is deleted first */
   private async create(source: StackSource, failed?: StackState): Promise<StackResult> {
     const identity = this.newIdentity(source);
-    const stack = newStack(identity, await planNow(identity, source, this.ssm));
+    const stack = newStack(identity, await planNow(identity, source, this.settings));
     const deletion = failed && await this.destroy(failed.stackName);
     if (deletion?.failed === true) return deletion;
     this.stacks.set(stack.stackName, stack);
-    const operation = this.operation(stack);
-    const failure = await createStack(operation);
-    return resultOf(stack, [...deletion?.events ?? [], ...operation.events], failure);
-  }
-
-  private get ssm(): SsmSource {
-    return { stacks: this.stacks, ssmParameter: this.settings.ssmParameter };
+    const creation = await this.run(stack, createStack);
+    return { ...creation, events: [...deletion?.events ?? [], ...creation.events] };
   }
 
   private newIdentity({ stackName, region: own, accountId: ownAccount }: StackSource): StackIdentity {
@@ -135,6 +130,7 @@ export class StackEngine {
     const accountId = this.settings.accountId ?? ownAccount ?? DEFAULT_ACCOUNT_ID;
     return { stackName, region, accountId, stackId: `arn:${partition(region)}:cloudformation:${region}:${accountId}:stack/${stackName}/${this.settings.ids.uuid()}` };
   }
+
   private known(stackName: string): StackState {
     const stack = this.stacks.get(stackName);
     if (stack === undefined) throw new Error(`stackName: Stack with id ${stackName} does not exist; deploy it first`);
@@ -146,19 +142,13 @@ export class StackEngine {
     return stack?.status === 'DELETE_COMPLETE' ? undefined : stack;
   }
 
-  private operation(root: StackState, skipped: readonly string[] = []): StackOperation {
-    const { ssm, stacks, closed } = this;
-    const { ids, registry } = this.settings;
+  private async run(root: StackState, work: Work, skipped: readonly string[] = []): Promise<StackResult> {
     const events: StackEvent[] = [];
     const nested = new NestedStackProvider({
-      ...ssm, stacks, ids, skipped, operation: (child) => new StackOperation(child, settings, events),
+      ...this.settings, skipped, operation: (child) => new StackOperation(child, settings, events),
     });
-    const settings: OperationSettings = {
-      ...this.settings,
-      stacks,
-      closed,
-      registry: (type) => (type === STACK_TYPE ? nested : registry(type)),
-    };
-    return new StackOperation(root, settings, events);
+    const registry = (type: string) => (type === STACK_TYPE ? nested : this.settings.registry(type));
+    const settings: OperationSettings = { ...this.settings, registry };
+    return resultOf(root, events, await work(new StackOperation(root, settings, events)));
   }
 }

@@ -118,12 +118,12 @@ export function lockStateFile(file: string): () => void {
     const fix = `wait until it has ended; if it has, remove "${lock}"`;
     throw new Error(`"${file}" is in use by process ${String(id)} on ${String(host)}: ${fix}`, { cause });
   }
-  const unlock = (): void => rmSync(lock, { force: true });
-  process.once('exit', unlock);
-  return () => {
+  const unlock = (): void => {
     process.off('exit', unlock);
-    unlock();
+    rmSync(lock, { force: true });
   };
+  process.on('exit', unlock);
+  return unlock;
 }
 
 function isRunning(processId: number): boolean {
@@ -173,14 +173,7 @@ export function stateOfText(text: string, place: string): SavedState | undefined
     return typeof value[FOLDER] === 'string' ? new AssemblyFolder(resolve(place, value[FOLDER])) : value;
   });
   if (isStateVersion2(state)) return readStateVersion2(state, place);
-  return isSavedState(state) ? state : undefined;
-}
-
-function isSavedState(value: unknown): value is SavedState {
-  return (
-    isRecord(value)
-    && value.format === FORMAT
-    && value.folder instanceof AssemblyFolder
-    && Array.isArray(value.stacks)
-  );
+  const { format, folder, stacks } = isRecord(state) ? state : {};
+  const isOurs = format === FORMAT && folder instanceof AssemblyFolder && Array.isArray(stacks);
+  return isOurs ? { folder, stacks } : undefined;
 }

@@ -36,7 +36,7 @@ export function unresolved(name: string, path: string, block: 'Resources' | 'Out
 }
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/pseudo-parameter-reference.html */
-const PSEUDO_PARAMETERS = new Map<string, (stack: StackIdentity) => Value | NoValue>([
+export const PSEUDO_PARAMETERS = new Map<string, (stack: StackIdentity) => Value | NoValue>([
   ['AWS::AccountId', ({ accountId }) => accountId],
   ['AWS::NotificationARNs', () => []],
   ['AWS::NoValue', () => NO_VALUE],
@@ -46,10 +46,6 @@ const PSEUDO_PARAMETERS = new Map<string, (stack: StackIdentity) => Value | NoVa
   ['AWS::StackName', ({ stackName }) => stackName],
   ['AWS::URLSuffix', ({ region }) => (partition(region) === 'aws-cn' ? 'amazonaws.com.cn' : 'amazonaws.com')],
 ]);
-
-export function isPseudoParameter(name: string): boolean {
-  return PSEUDO_PARAMETERS.has(name);
-}
 
 /** https://docs.aws.amazon.com/whitepapers/latest/aws-fault-isolation-boundaries/partitions.html */
 export function partition(region: string): string {

@@ -13,12 +13,9 @@ import { UnfinishedUpdate } from './stack-state';
 /** @returns why it failed; undefined = it was updated */
 export async function updateStack(operation: StackOperation, plan: Plan): Promise<string | undefined> {
   const { update, failure } = await updateResources(operation, plan, operation.settings.cancelled);
-  if (failure !== undefined) {
-    await rollBackUpdate(operation, update, failure.stackReason);
-    return failure.reason;
-  }
-  await cleanUpUpdate(operation, update);
-  return undefined;
+  if (failure === undefined) await cleanUpUpdate(operation, update);
+  else await rollBackUpdate(operation, update, failure.stackReason);
+  return failure?.reason;
 }
 
 /**
@@ -77,8 +74,8 @@ async function createOrUpdate(operation: StackOperation, update: UnfinishedUpdat
     update.created.add(logicalId);
     return operation.create(step);
   }
-  const result = await operation.update(step, before);
-  if (result.kind === 'failed') update.failed.add(logicalId);
-  if (result.kind === 'updated' || (result.kind === 'failed' && result.touched)) update.changed.add(logicalId);
-  return result.kind === 'failed' ? result.reason : undefined;
+  const { touched, reason } = await operation.update(step, before);
+  if (reason !== undefined) update.failed.add(logicalId);
+  if (touched) update.changed.add(logicalId);
+  return reason;
 }

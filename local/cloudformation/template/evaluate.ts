@@ -51,10 +51,8 @@ export function evaluate(value: Value, scope: Scope, path: string): Value | NoVa
 
 /** The same for an object that is no function itself, such as a resource's `Properties`. */
 export function evaluateMembers(value: ValueObject, scope: Scope, path: string): ValueObject {
-  const members: [string, Value][] = [];
-  for (const [key, member] of Object.entries(value)) {
+  return Object.fromEntries(Object.entries(value).flatMap(([key, member]) => {
     const result = evaluate(member, scope, `${path}/${key}`);
-    if (result !== NO_VALUE) members.push([key, result]);
-  }
-  return Object.fromEntries(members);
+    return result === NO_VALUE ? [] : [[key, result]];
+  }));
 }

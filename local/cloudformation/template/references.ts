@@ -51,9 +51,8 @@ export function referencesOf({ name, argument, path }: FunctionCall): readonly R
     }
     case 'Fn::Sub':
       return subReferences(argument, path).map((text): Reference => {
-        const dot = text.indexOf('.');
-        if (dot < 0) return { name: text, kind: 'Ref', path };
-        return { name: text.slice(0, dot), kind: 'Fn::GetAtt', attribute: text.slice(dot + 1), path };
+        const [target = '', attribute] = text.split(/\.(.*)/s);
+        return { name: target, kind: attribute === undefined ? 'Ref' : 'Fn::GetAtt', attribute, path };
       });
     default:
       return [];

@@ -76,7 +76,7 @@ function parseResource(logicalId: string, definition: ValueObject, path: string)
     logicalId,
     type,
     properties: objectAt(definition, 'Properties', path),
-    dependsOn: dependsOn(definition.DependsOn, path),
+    dependsOn: dependsOn(definition, path),
     condition: stringAt(definition, 'Condition', path),
     deletionPolicy: policyAt(definition, 'DeletionPolicy', path),
     updateReplacePolicy: policyAt(definition, 'UpdateReplacePolicy', path),
@@ -96,15 +96,11 @@ function parseOutput(name: string, definition: ValueObject, path: string): Outpu
   return { name, value, condition: stringAt(definition, 'Condition', path), exportName: objectAt(definition, 'Export', path).Name };
 }
 
-function dependsOn(value: Value | undefined, path: string): readonly string[] {
-  if (value === undefined) return [];
-  const members = isList(value) ? value : [value];
-  return members.map((member) => {
-    if (typeof member !== 'string') {
-      throw new TemplateError(`${path}/DependsOn`, 'Template format error: Every DependsOn value must be a string or a list of strings');
-    }
-    return member;
-  });
+function dependsOn({ DependsOn: given = [] }: ValueObject, path: string): readonly string[] {
+  const members = isList(given) ? given : [given];
+  if (members.every((member) => typeof member === 'string')) return members;
+  const words = 'Template format error: Every DependsOn value must be a string or a list of strings';
+  throw new TemplateError(`${path}/DependsOn`, words);
 }
 
 function policyAt(definition: ValueObject, key: 'DeletionPolicy' | 'UpdateReplacePolicy', path: string): DeletionPolicy {

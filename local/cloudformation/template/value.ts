@@ -3,6 +3,7 @@
  *
  * Parsed once from `unknown`; everything after works on `Value`.
  */
+import { canonicalJson } from '../../../lambda/runtime/text/hash';
 import { isRecord } from '../../json';
 
 export type Scalar = string | number | boolean;
@@ -58,15 +59,7 @@ export function toValueObject(value: unknown, path = ''): ValueObject {
 
 /** Whether two values are the same; the order of keys does not count. */
 export function sameValue(a: Value | undefined, b: Value | undefined): boolean {
-  if (a === b) return true;
-  if (a === undefined || b === undefined) return false;
-  if (isList(a)) return isList(b) && a.length === b.length && a.every((member, index) => sameValue(member, b[index]));
-  if (isObject(a)) {
-    if (!isObject(b)) return false;
-    const keys = Object.keys(a);
-    return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && sameValue(a[key], b[key]));
-  }
-  return false;
+  return canonicalJson(a) === canonicalJson(b);
 }
 
 /**

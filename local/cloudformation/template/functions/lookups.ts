@@ -1,6 +1,6 @@
 /** Functions that look something up: `Ref`, `Fn::GetAtt`, `Fn::FindInMap`, `Fn::ImportValue`, `Fn::GetStackOutput`, `Fn::If`. */
-import { argumentList, Call, Intrinsic, textArgument } from './intrinsic';
-import { isList, isObject, NO_VALUE, TemplateError, Value } from '../value';
+import { argumentList, Intrinsic, textArgument } from './intrinsic';
+import { isList, isObject, membersOf, NO_VALUE, TemplateError, Value } from '../value';
 
 const ref: Intrinsic = (argument, call) => {
   if (typeof argument !== 'string') throw new TemplateError(call.path, 'Template format error: Every Ref must be a string');
@@ -17,15 +17,9 @@ const GET_ATT_WORDS = 'Template error: every Fn::GetAtt object requires two non-
 
 /** Both forms: `["Thing", "Arn"]` and `"Thing.Arn"`; the attribute may hold dots. */
 export function getAttTarget(argument: Value, path: string): { logicalId: string; attribute: Value } {
-  if (typeof argument === 'string') {
-    const dot = argument.indexOf('.');
-    if (dot > 0 && dot < argument.length - 1) return { logicalId: argument.slice(0, dot), attribute: argument.slice(dot + 1) };
-  } else if (isList(argument)) {
-    const [logicalId, attribute] = argument;
-    if (argument.length === 2 && typeof logicalId === 'string' && logicalId !== '' && attribute !== undefined && attribute !== '') {
-      return { logicalId, attribute };
-    }
-  }
+  const parts = typeof argument === 'string' ? argument.split(/\.(.*)/s, 2) : argument;
+  const [logicalId, attribute = ''] = isList(parts) && parts.length === 2 ? parts : [];
+  if (typeof logicalId === 'string' && logicalId !== '' && attribute !== '') return { logicalId, attribute };
   throw new TemplateError(path, GET_ATT_WORDS);
 }
 
@@ -34,17 +28,12 @@ const findInMap: Intrinsic = (argument, call) => {
   const list = argumentList(argument, call, { words, lengths: [3, 4] });
   const key = (index: number): string => textArgument(list[index], call, { words, at: `/${index}` });
   const [map, top, second] = [key(0), key(1), key(2)];
-  const found = call.scope.mapping(map, top, second) ?? fallback(list[3], call);
-  if (found === undefined) throw new TemplateError(call.path, `Template error: Unable to get mapping for ${map}::${top}::${second}`);
-  return found;
+  // The language extension has a fourth argument.
+  const { DefaultValue: fallback = { Ref: 'AWS::NoValue' } } = membersOf(list[3]);
+  const found = call.scope.mapping(map, top, second) ?? call.evaluate(fallback, '/3/DefaultValue');
+  if (found !== NO_VALUE) return found;
+  throw new TemplateError(call.path, `Template error: Unable to get mapping for ${map}::${top}::${second}`);
 };
-
-/** The fourth argument of the language extension: `{ DefaultValue: … }`. */
-function fallback(value: Value | undefined, call: Call): Value | undefined {
-  if (value === undefined || !isObject(value) || value.DefaultValue === undefined) return undefined;
-  const result = call.evaluate(value.DefaultValue, '/3/DefaultValue');
-  return result === NO_VALUE ? undefined : result;
-}
 
 const importValue: Intrinsic = (argument, call) => {
   const name = textArgument(argument, call, { words: 'Template error: the attribute in Fn::ImportValue must be a string or a function that returns a string' });

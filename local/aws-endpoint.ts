@@ -3,7 +3,8 @@
  *
  * What is not on this machine is passed on to the emulator that the functions' other calls go to.
  */
-import { createServer, IncomingMessage, request as httpRequest, Server, ServerResponse } from 'node:http';
+import { once } from 'node:events';
+import { createServer, IncomingMessage, request as httpRequest, Server } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { buffer } from 'node:stream/consumers';
 import { StackDescription } from './cloudformation/stack/descriptions';
@@ -31,7 +32,7 @@ export interface AwsEndpointOptions {
 interface Answer {
   /** @default 200 */
   readonly status?: number;
-  readonly headers?: Readonly<Record<string, string>>;
+  readonly headers?: IncomingMessage['headers'];
   readonly body?: unknown;
 }
 
@@ -53,18 +54,15 @@ export class AwsEndpoint {
       AWS_ENDPOINT_URL_SFN: url,
       ...options.emulator && { AWS_ENDPOINT_URL: options.emulator, AWS_ENDPOINT_URL_CLOUDFORMATION: url },
     };
-    server.on('request', (request, response) => void this.receive(request, response));
+    server.on('request', async (request, response) => {
+      const { status = 200, headers, body } = await this.answerOf(request).catch(refusal);
+      response.writeHead(status, headers).end(body instanceof Buffer ? body : JSON.stringify(body));
+    });
   }
 
   public close(): void {
     this.server.close();
     this.server.closeAllConnections();
-  }
-
-  private async receive(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { status = 200, headers, body } = await this.answerOf(request).catch(refusal);
-    response.writeHead(status, headers);
-    response.end(body instanceof Buffer ? body : JSON.stringify(body));
   }
 
   private async answerOf(request: IncomingMessage): Promise<Answer> {
@@ -115,14 +113,11 @@ export class AwsEndpoint {
       const name = asked === START_EXECUTION ? 'StateMachineDoesNotExist' : 'ResourceNotFoundException';
       throw Object.assign(new Error(reason), { name });
     }
-    return new Promise((resolve, reject) => {
-      const send = emulator.startsWith('https:') ? httpsRequest : httpRequest;
-      send(new URL(url, emulator), { method, headers }, (response) => {
-        const given = Object.entries(response.headers).map(([name, value]) => [name, String(value)]);
-        const answer = { status: response.statusCode, headers: Object.fromEntries(given) };
-        buffer(response).then((content) => resolve({ ...answer, body: content }), reject);
-      }).on('error', reject).end(body);
-    });
+    const send = emulator.startsWith('https:') ? httpsRequest : httpRequest;
+    // After the response has begun, reading it reports errors.
+    const sent = send(new URL(url, emulator), { method, headers }).on('error', () => undefined).end(body);
+    const [response] = await once(sent, 'response');
+    return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
   }
 }
 

@@ -1,7 +1,7 @@
 /** Texts of `--help` and `--version`. */
 import { createRequire } from 'node:module';
 import { isRecord } from '../json';
-import { CommandName, COMMANDS, optionDefinition, OptionName } from './arguments/options';
+import { CommandName, COMMANDS, OptionDefinition, OptionName, OPTIONS } from './arguments/options';
 
 export const PROGRAM = 'cdk-custom-resource-kit';
 
@@ -13,10 +13,6 @@ const EXIT_CODES = `Exit codes:
 
 /** Widest option with its value, and a gap. */
 const OPTION_WIDTH = 28;
-
-export function helpText(command?: CommandName): string {
-  return command === undefined ? overview() : commandHelp(command);
-}
 
 export function version(): string {
   const manifest: unknown = createRequire(__filename)(`${PROGRAM}/package.json`);
@@ -35,7 +31,8 @@ npx ${PROGRAM} <command> --help shows the options of a command, --version the ve
 ${EXIT_CODES}`;
 }
 
-function commandHelp(command: CommandName): string {
+export function helpText(command?: CommandName): string {
+  if (command === undefined) return overview();
   const { usage, summary, options } = COMMANDS[command];
   return `Usage: npx ${PROGRAM} ${usage} [options]\n
 ${summary.charAt(0).toUpperCase()}${summary.slice(1)}.\n
@@ -45,7 +42,7 @@ ${EXIT_CODES}`;
 }
 
 function optionHelp(name: OptionName): string {
-  const { value, text } = optionDefinition(name);
+  const { value, text }: OptionDefinition = OPTIONS[name];
   const head = `--${name}${value === undefined ? '' : ` ${value}`}`;
   return text.map((line, index) => `  ${(index === 0 ? head : '').padEnd(OPTION_WIDTH)}${line}\n`).join('');
 }

@@ -40,16 +40,11 @@ export async function callHandler(handler: LambdaFunction, call: HandlerCall): P
   });
   let timer: NodeJS.Timeout | undefined;
   const end = await new Promise<CallEnd>((resolve) => {
-    timer = setTimeout(
-      () => resolve({ kind: 'running', seconds: call.seconds }),
-      call.seconds * MS_PER_SECOND,
-    );
-    // Who waits for the answer keeps the process alive. A handler that nobody waits for any longer must not: the
-    // process may be a test runner's.
-    timer.unref();
+    const { seconds } = call;
+    // An abandoned handler must not keep a test runner alive.
+    timer = setTimeout(() => resolve({ kind: 'running', seconds }), seconds * MS_PER_SECOND).unref();
     const scope = {
-      onOutput: (chunk: string | Uint8Array) =>
-        lines.add(typeof chunk === 'string' ? chunk : decoder.write(Buffer.from(chunk))),
+      onOutput: (chunk: Buffer) => lines.add(decoder.write(chunk)),
       onExit: (status: number) => resolve({ kind: 'exited', status }),
     };
     runInScope(scope, async () => settled(handler, call)).then(

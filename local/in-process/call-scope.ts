@@ -10,7 +10,7 @@ import { setImmediate } from 'node:timers';
 
 export interface CallScope {
   /** Told instead of writing to stdout. */
-  onOutput(chunk: string | Uint8Array): void;
+  onOutput(chunk: Buffer): void;
   /** Told instead of ending the process. */
   onExit(status: number): void;
 }
@@ -18,10 +18,6 @@ export interface CallScope {
 /** Thrown by `process.exit`, since what stands behind it must not run. */
 class ExitCalled extends Error {
   public override readonly name = 'ExitCalled';
-
-  constructor(public readonly status: number) {
-    super(`the process would have ended with exit status ${status}`);
-  }
 }
 
 type Done = (error?: Error | null) => void;
@@ -59,30 +55,21 @@ function guardExit(): void {
     if (scope === undefined) return exit(code);
     const status = Number(code ?? process.exitCode ?? 0);
     scope.onExit(status);
-    throw new ExitCalled(status);
+    throw new ExitCalled(`the process would have ended with exit status ${status}`);
   };
   ours.add(process.exit);
 }
 
-/**
- * @returns what takes the guard away again: the stream outlives the test file that this module was loaded for
- */
+/** @returns a function that removes the guard, because the stream outlives the test file */
 function guardStdout(): () => void {
   const { stdout } = process;
   const before = Object.getOwnPropertyDescriptor(stdout, 'write');
   const write = stdout.write.bind(stdout);
-  const guarded = (
-    chunk: string | Uint8Array,
-    encodingOrDone?: BufferEncoding | Done,
-    done?: Done,
-  ): boolean => {
-    const [encoding, whenDone] =
-      typeof encodingOrDone === 'function' ? [undefined, encodingOrDone] : [encodingOrDone, done];
+  const guarded = (chunk: string | Uint8Array, second?: BufferEncoding | Done, third?: Done): boolean => {
+    const [encoding, whenDone] = typeof second === 'function' ? [undefined, second] : [second, third];
     const scope = scopes.getStore();
     if (scope === undefined) return write(chunk, encoding, whenDone);
-    scope.onOutput(
-      typeof chunk === 'string' && encoding !== undefined ? Buffer.from(chunk, encoding) : chunk,
-    );
+    scope.onOutput(typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk));
     if (whenDone !== undefined) setImmediate(callBack, whenDone);
     return true;
   };
@@ -94,10 +81,7 @@ function guardStdout(): () => void {
   };
 }
 
-/**
- * Ending the process when the output is written is the usual way: the end was told, and nobody is there to
- * catch it.
- */
+/** Handlers often call `process.exit` in this callback, where no caller would catch `ExitCalled`. */
 function callBack(whenDone: Done): void {
   try {
     whenDone();

@@ -63,7 +63,9 @@ export class InProcessFunction {
     const { end, answer } = await this.run(request, invocation);
     invocation.end = end;
     if (pending.puts.length > 0) return;
-    if (answer === undefined) onGivenUp([howItEnded(end), ...refusals(pending)].join('; ').replaceAll(pending.url, '[ResponseURL]'));
+    const refusals = pending.refused.map(({ method, status, why }) => `${method} refused: ${status} ${why}`);
+    const reason = [howItEnded(end), ...refusals].join('; ').replaceAll(pending.url, '[ResponseURL]');
+    if (answer === undefined) onGivenUp(reason);
     else invocation.returned = { body: JSON.stringify(answer) };
   }
 
@@ -147,9 +149,4 @@ function howItEnded(end: CallEnd): string {
     case 'running': return `the handler was still running after ${end.seconds} s, its timeout`;
     default: return unreachable(end);
   }
-}
-
-/** S3's reasons for not taking what was sent. */
-function refusals({ refused }: PendingResponse): string[] {
-  return refused.map(({ method, status, why }) => `${method} refused: ${status} ${why}`);
 }

@@ -57,20 +57,13 @@ export const DEFAULT_TIMEOUT_SECONDS = 4;
 const MAX_TIMEOUT_SECONDS = 1_800;
 
 /** @throws for an option that AWS would refuse */
-export function checkOptions({
-  resourceType = 'Custom::Resource',
-  timeout = DEFAULT_TIMEOUT_SECONDS,
-}: LocalResourceOptions): void {
-  if (!RESOURCE_TYPE.test(resourceType)) {
-    throw new Error(
-      'LocalResource: resourceType must be Custom::Name or AWS::CloudFormation::CustomResource, at most 60 '
-      + `characters, got "${resourceType}"`,
-    );
+export function checkOptions({ resourceType, timeout }: LocalResourceOptions): void {
+  if (resourceType !== undefined && !RESOURCE_TYPE.test(resourceType)) {
+    const allowed = 'Custom::Name or AWS::CloudFormation::CustomResource, at most 60 characters';
+    throw new Error(`LocalResource: resourceType must be ${allowed}, got "${resourceType}"`);
   }
-  if (!(timeout > 0 && timeout <= MAX_TIMEOUT_SECONDS)) {
-    throw new Error(
-      `LocalResource: timeout must be greater than 0 and at most ${MAX_TIMEOUT_SECONDS} seconds, got `
-      + `${timeout}`,
-    );
+  if (timeout !== undefined && !(timeout > 0 && timeout <= MAX_TIMEOUT_SECONDS)) {
+    const allowed = `greater than 0 and at most ${MAX_TIMEOUT_SECONDS} seconds`;
+    throw new Error(`LocalResource: timeout must be ${allowed}, got ${timeout}`);
   }
 }

@@ -4,6 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref-requests.html
  */
 import { randomUUID } from 'node:crypto';
+import { isPlain } from '../../src/contract/values';
 import { typesOf } from '../../src/property-types';
 import { CreateRequest, DeleteRequest, UpdateRequest } from '../cloudformation/protocol/request';
 import { stringifyObject } from '../cloudformation/template/stringify';
@@ -87,13 +88,9 @@ function plain(value: unknown, path: string): unknown {
   if (Array.isArray(value)) return value.map((member: unknown, index) => plain(member, `${path}[${index}]`));
   if (value === null) return 'null';
   if (typeof value !== 'object') return value;
-  const prototype: unknown = Object.getPrototypeOf(value);
-  // Also an object literal of another realm: test runners load test files into one of their own.
-  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
-    throw new Error(
-      `${path}: expected text, numbers, booleans, lists or plain objects, got an instance of `
-      + `${value.constructor.name}`,
-    );
+  if (!isPlain(value)) {
+    const got = `an instance of ${value.constructor.name}`;
+    throw new Error(`${path}: expected text, numbers, booleans, lists or plain objects, got ${got}`);
   }
   return Object.fromEntries(Object.entries(value)
     .filter(([, member]) => member !== undefined)

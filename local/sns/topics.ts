@@ -134,13 +134,9 @@ export class Topics {
     const [messageId, publishedAt] = [this.deps.uuid(), this.deps.now()];
     for (const [subscriptionArn, functionArn] of subscribed) {
       const delivery: TopicDelivery = { topicArn, subscriptionArn, functionArn, messageId, message };
-      const deps: DeliveryDependencies = {
-        ...this.deps.options,
-        invoke: () => this.deps.invokeAsync(functionArn, notification(delivery, subject, publishedAt)),
-        sleep: this.deps.sleep,
-      };
+      const invoke = () => this.deps.invokeAsync(functionArn, notification(delivery, subject, publishedAt));
       // What still waits when everything closes is dropped.
-      deliver(delivery, deps).catch(() => undefined);
+      deliver(delivery, { ...this.deps.options, invoke, sleep: this.deps.sleep }).catch(() => undefined);
     }
   }
 
@@ -163,13 +159,8 @@ export interface DeliveryDependencies extends TopicOptions, Pick<TopicDependenci
  */
 export async function deliver(delivery: TopicDelivery, deps: DeliveryDependencies): Promise<void> {
   const again = deps.faults?.redeliveries?.(delivery) ?? [];
-  await Promise.all([
-    attempt(delivery, deps),
-    ...again.map(async (ms) => {
-      await deps.sleep(ms);
-      await attempt(delivery, deps);
-    }),
-  ]);
+  const later = async (ms: number): Promise<void> => deps.sleep(ms).then(async () => attempt(delivery, deps));
+  await Promise.all([attempt(delivery, deps), ...again.map(later)]);
 }
 
 /** The first try is made at once, within this call. */

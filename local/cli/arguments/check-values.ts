@@ -104,19 +104,13 @@ export function executable(option: keyof typeof LANGUAGES, path: string | undefi
 export function report(path: string | undefined): string | undefined {
   if (path === undefined) return undefined;
   if (extname(path).toLowerCase() !== '.html') refuse('report', 'expected a file that ends in .html', path);
-  checkFolder('report', path);
-  return path;
+  return fileToWrite('report', path);
 }
 
-/** @returns the path, whether or not there is such a file already */
-export function state(path: string | undefined): string | undefined {
-  if (path !== undefined) checkFolder('state', path);
-  return path;
-}
-
-/** Before an operation, not after it: what it did is not to be lost. */
-function checkFolder(option: string, file: string): void {
-  const folder = dirname(resolve(file));
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;
-  refuse(option, `there is no folder ${JSON.stringify(folder)}; make it first`);
+/** Checks the folder before an operation, so that its result is not lost afterwards. */
+export function fileToWrite(option: string, path: string | undefined): string | undefined {
+  if (path === undefined) return undefined;
+  const folder = dirname(resolve(path));
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return path;
+  return refuse(option, `there is no folder ${JSON.stringify(folder)}; make it first`);
 }

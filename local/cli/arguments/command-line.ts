@@ -102,7 +102,7 @@ function stackCommand(options: ReadOptions) {
   const [assembly = ''] = options.positionals;
   return {
     assembly,
-    state: check.state(options.text('state')),
+    state: check.fileToWrite('state', options.text('state')),
     json: options.has('json'),
     settings: {
       region: check.region(options.text('region')),

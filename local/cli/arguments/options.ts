@@ -87,11 +87,3 @@ export const COMMANDS: Readonly<Record<CommandName, CommandDefinition>> = {
 export function isCommandName(name: string): name is CommandName {
   return Object.hasOwn(COMMANDS, name);
 }
-
-export function isOptionName(name: string): name is OptionName {
-  return Object.hasOwn(OPTIONS, name);
-}
-
-export function optionDefinition(name: OptionName): OptionDefinition {
-  return OPTIONS[name];
-}

@@ -1,6 +1,6 @@
 /** From the words of the command line to options and positionals, checked against what the command takes. */
 import { parseArgs } from 'node:util';
-import { CommandName, COMMANDS, isOptionName, optionDefinition, OptionName, OPTIONS } from './options';
+import { CommandName, COMMANDS, OptionDefinition, OptionName, OPTIONS } from './options';
 import { UsageError } from '../usage-error';
 
 export interface ReadOptions {
@@ -12,13 +12,7 @@ export interface ReadOptions {
 }
 
 /** One option as it was written. */
-interface OptionToken {
-  readonly name: string;
-  readonly rawName: string;
-  readonly value?: string;
-  /** Whether the value stands behind a "=". */
-  readonly inlineValue?: boolean;
-}
+type OptionToken = Extract<NonNullable<ReturnType<typeof parseArgs>['tokens']>[number], { kind: 'option' }>;
 
 const TYPES = {
   ...Object.fromEntries(Object.entries(OPTIONS).map(([name, definition]) => (
@@ -42,7 +36,7 @@ export function readOptions(command: CommandName, words: readonly string[]): Rea
     list = undefined;
     if (token.kind !== 'option') continue;
     const name = checkedName(command, token);
-    const { list: isList = false, repeatable = false } = optionDefinition(name);
+    const { list: isList, repeatable }: OptionDefinition = OPTIONS[name];
     const before = values.get(name) ?? [];
     const isTwice = before.length > 0 && !repeatable && !isList;
     if (isTwice) throw new UsageError(`--${name}: given twice, give it once`, command);
@@ -61,13 +55,14 @@ export function readOptions(command: CommandName, words: readonly string[]): Rea
 
 function checkedName(command: CommandName, { name, rawName }: OptionToken): OptionName {
   const { options } = COMMANDS[command];
-  if (isOptionName(name) && options.includes(name)) return name;
+  const found = options.find((option) => option === name);
+  if (found !== undefined) return found;
   const known = options.map((option) => `--${option}`).join(', ');
   throw new UsageError(`unknown option "${rawName}"; ${command} takes ${known}`, command);
 }
 
 function checkedValue(command: CommandName, name: OptionName, { value, inlineValue }: OptionToken): string {
-  const { value: wanted } = optionDefinition(name);
+  const { value: wanted }: OptionDefinition = OPTIONS[name];
   const got = value === undefined ? 'nothing' : JSON.stringify(value);
   if (wanted === undefined) {
     if (value !== undefined) throw new UsageError(`--${name}: takes no value, got ${got}`, command);

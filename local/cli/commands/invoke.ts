@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { createEvent, deleteEvent, updateEvent } from '../../in-process/raw-events';
 import { isRecord, jsonOrText } from '../../json';
 import { InvocationResult } from '../../lambda/invocation';
@@ -52,7 +52,10 @@ async function findFunction(cloudFormation: LocalCloudFormation, { state, stack:
 
 /** @param file `-` is the standard input */
 async function readEvent(file: string, io: Io): Promise<unknown> {
-  const text = file === '-' ? await io.readStdin() : readFile(file);
+  const text = file === '-' ? await io.readStdin() : await readFile(file, 'utf8').catch((cause: unknown) => {
+    const fix = 'give a file that holds the event as JSON, or - for the standard input';
+    throw new UsageError(`--event: "${file}" cannot be read; ${fix}`, 'invoke', { cause });
+  });
   try {
     return JSON.parse(text);
   } catch (cause) {
@@ -69,43 +72,25 @@ async function readEvent(file: string, io: Io): Promise<unknown> {
  * An event that was copied from a real stack must not answer for that stack.
  */
 export function answeredAt(event: unknown, url: string): unknown {
-  if (isRequest(event)) return { ...standIns(event), ...event, ResponseURL: url };
+  if (isRequest(event)) return { ...EVENTS.get(event.RequestType)?.(), ...event, ResponseURL: url };
   if (!isRecord(event) || !Array.isArray(event.Records)) return event;
   return { ...event, Records: event.Records.map((record: unknown) => answeredRecord(record, url)) };
 }
 
 function answeredRecord(record: unknown, url: string): unknown {
   if (!isRecord(record) || !isRecord(record.Sns) || typeof record.Sns.Message !== 'string') return record;
-  return { ...record, Sns: { ...record.Sns, Message: answeredMessage(record.Sns.Message, url) } };
+  const request = jsonOrText(record.Sns.Message);
+  if (!isRequest(request)) return record;
+  return { ...record, Sns: { ...record.Sns, Message: JSON.stringify(answeredAt(request, url)) } };
 }
 
-function answeredMessage(message: string, url: string): string {
-  const request = jsonOrText(message);
-  return isRequest(request) ? JSON.stringify(answeredAt(request, url)) : message;
-}
-
-/** Every field that CloudFormation sends with such a request. */
-function standIns({ RequestType: type }: Readonly<Record<string, unknown>>): object {
-  switch (type) {
-    case 'Create': return createEvent();
-    case 'Update': return updateEvent();
-    case 'Delete': return deleteEvent();
-    // The handler shall see what CloudFormation would never send.
-    default: return {};
-  }
-}
+/** Every field that CloudFormation sends, by the type of the request. */
+const EVENTS = new Map<unknown, () => object>([
+  ['Create', createEvent], ['Update', updateEvent], ['Delete', deleteEvent],
+]);
 
 function isRequest(event: unknown): event is Readonly<Record<string, unknown>> {
   return isRecord(event) && typeof event.RequestType === 'string';
-}
-
-function readFile(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (cause) {
-    const fix = 'give a file that holds the event as JSON, or - for the standard input';
-    throw new UsageError(`--event: "${file}" cannot be read; ${fix}`, 'invoke', { cause });
-  }
 }
 
 export interface InvocationReport {

@@ -1,7 +1,6 @@
-/**
- * Takes signed URLs out of what the command line shows, because anybody who has one can answer its request.
- */
+/** Hides signed URLs in the output, because anybody who has one can answer its request. */
 import { withoutSignedUrls } from '../../../lambda/runtime/text/secrets';
+import { escapeXml } from '../../store/refusal';
 
 export { withoutSignedUrls as mask };
 
@@ -11,9 +10,7 @@ export function maskedJson(value: unknown): string | undefined {
     typeof member === 'string' ? withoutSignedUrls(member) : member));
 }
 
-const ENTITIES = new Map([['&', '&amp;'], ['<', '&lt;'], ['>', '&gt;'], ['"', '&quot;'], ['\'', '&#39;']]);
-
 /** Text as it may stand in contents and attributes of HTML; its secrets are masked. */
 export function escape(text: string): string {
-  return withoutSignedUrls(text).replace(/[&<>"']/g, (character) => ENTITIES.get(character) ?? character);
+  return escapeXml(withoutSignedUrls(text)).replaceAll('"', '&quot;').replaceAll('\'', '&#39;');
 }

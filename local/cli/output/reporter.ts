@@ -36,7 +36,9 @@ export class TextReporter implements Reporter {
   }
 
   log(line: LogLine | HostMessage): void {
-    this.screen.write(logText(line));
+    const source = 'functionName' in line ? line.functionName : 'lambda';
+    const head = `${line.time.toISOString().slice(11, 19)} | ${source} | `;
+    this.screen.write(line.message.split('\n').map((text) => `${head}${text}\n`).join(''));
   }
 
   result(result: StackResult): void {
@@ -100,11 +102,4 @@ export class JsonReporter implements Reporter {
   private line(record: object): void {
     this.screen.write(`${maskedJson(record)}\n`);
   }
-}
-
-/** `12:00:00 | function | line`; what the host itself says has no function. */
-export function logText(line: LogLine | HostMessage): string {
-  const time = line.time.toISOString().slice(11, 19);
-  const source = 'functionName' in line ? line.functionName : 'lambda';
-  return line.message.split('\n').map((text) => `${time} | ${source} | ${text}\n`).join('');
 }

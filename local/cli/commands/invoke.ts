@@ -57,7 +57,7 @@ async function readEvent(file: string, io: Io): Promise<unknown> {
     throw new UsageError(`--event: "${file}" cannot be read; ${fix}`, 'invoke', { cause });
   });
   try {
-    return JSON.parse(text);
+    return JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch (cause) {
     // Not the parser's message: it quotes the event, which may hold secrets.
     const source = file === '-' ? 'the standard input' : `"${file}"`;

@@ -24,6 +24,14 @@ test('the function gets the event as it is, with its environment, and no custom 
   });
 });
 
+test('an event file may begin with a byte order mark', async () => {
+  writeFileSync(FILE, '\uFEFF{"a":1}\r\n');
+
+  const { stdout } = await runCli(['invoke', anApp(), 'Demo', 'Provider', '--event', FILE, '--json']);
+
+  expect(records(stdout).at(-1)).toMatchObject({ payload: { echo: { a: 1 } } });
+});
+
 test('a request is answered here, never at the ResponseURL of the event', async () => {
   const { code, stdout } = await runCli(['invoke', anApp(), 'Demo', 'Provider', '--event', '-'], { stdin: JSON.stringify({ ...CREATE, ResourceProperties: { Size: 'big' } }) });
 

@@ -123,8 +123,8 @@ export class Outcome {
     if (kind.contract || !isText(OutputNames)) return;
     const missing = OutputNames.split(',').filter((name) => !returned.includes(name));
     if (missing.length === 0) return;
-    const got = returned.length === 0 ? 'none' : returned.join(', ');
-    log.warn(`outputs: the stack declares ${missing.join(', ')} as well, got ${got}; what reads them fails`);
+    const got = returned.length === 0 ? 'no outputs' : `only ${returned.join(', ')}`;
+    log.warn(`outputs: the stack declares ${missing.join(', ')}, but the handler returned ${got}`);
   }
 
   /** The response that has the function polled. @throws if the function cannot be polled */

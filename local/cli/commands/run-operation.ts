@@ -27,7 +27,7 @@ export async function runOperation(operation: OperationCommand, io: Io, work: Wo
   // Only a deployment can begin without a stack.
   if (command !== 'deploy') checkStateExists(operation);
   if (state === undefined) {
-    if (command !== 'deploy') io.stderr.write('nothing is changed: add the --state FILE that deploy had\n');
+    if (command !== 'deploy') io.stderr.write('--state is missing: give the file that deploy wrote\n');
     return runAlone(operation, io, work);
   }
   const unlock = await usable('--state', () => lockStateFile(state));

@@ -44,6 +44,8 @@ export class TextReporter implements Reporter {
   result(result: StackResult): void {
     const { stackName, status, failed, reason, events, outputs } = result;
     this.screen.showStatus('');
+    const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
+    if (isUnknown) return this.screen.write(`\n${stackName}: no deployment is known, nothing to do\n`);
     const hint = hintFor(result, this.options);
     if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
@@ -63,6 +65,8 @@ export class TextReporter implements Reporter {
 function hintFor(result: StackResult, { logs, watch }: TextOptions): string | undefined {
   const { status, failed, reason = '', events } = result;
   if (/No module named 'boto(3|core)'/.test(reason)) return 'Lambda brings boto3; here, pip install boto3';
+  const [, output] = /Vendor response doesn't contain (\S+) attribute/.exec(reason) ?? [];
+  if (output) return `Create and Update must both return ${output}: in outputs, or in Data if relayed`;
   if (status === 'DELETE_FAILED') {
     return 'destroy runs the deployed code, as AWS does; --retain-resources ID leaves a resource behind';
   }

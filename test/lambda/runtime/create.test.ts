@@ -64,7 +64,7 @@ test('an output that the stack declares, and create forgets, is named in the log
 
   expect(requests.server.response).toMatchObject({ Status: 'SUCCESS' });
   expect(runtime.log).toContainEqual(expect.objectContaining({
-    level: 'warn', message: 'outputs: the stack declares port as well, got id, PORT; what reads them fails',
+    level: 'warn', message: 'outputs: the stack declares port, but the handler returned only id, PORT',
   }));
 });
 

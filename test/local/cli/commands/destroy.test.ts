@@ -6,7 +6,7 @@ import { records, runCli } from '../support/run-cli';
 
 test('without the state of a deployment there is nothing to delete, and that is told', async () => {
   const { code, stdout, stderr } = await runCli(['destroy', anApp()]);
-  expect({ code, stdout, stderr }).toEqual({ code: 0, stdout: '\nDemo: DELETE_COMPLETE, nothing to do\n', stderr: 'nothing is changed: add the --state FILE that deploy had\n' });
+  expect({ code, stdout, stderr }).toEqual({ code: 0, stdout: '\nDemo: no deployment is known, nothing to do\n', stderr: '--state is missing: give the file that deploy wrote\n' });
 });
 
 test('--json tells the same', async () => {

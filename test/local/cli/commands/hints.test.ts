@@ -35,6 +35,14 @@ test('after a Delete that failed, destroy and deploy name the way out', async ()
   expect((await runCli(['deploy', ...words])).stderr).toContain('and retain the resources that fail.');
 });
 
+test('an output that the handler did not return is named, with the fix', async () => {
+  const Queue = { Type: 'AWS::SQS::Queue', Properties: { QueueName: { 'Fn::GetAtt': ['Thing', 'host'] } } };
+
+  expect((await runCli(['deploy', anApp({}, { Queue })])).stdout).toContain(
+    'hint: Create and Update must both return host: in outputs, or in Data if relayed\n',
+  );
+});
+
 test('a missing boto3 is to be installed, not bundled', async () => {
   const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason: "No module named 'boto3'" })]);
 

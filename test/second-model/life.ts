@@ -94,7 +94,7 @@ export function aLife(seed: number): Life {
     Object.fromEntries(names.filter(() => chance(probability)).map((name) => [name, make()])));
 
   const names = Object.keys(some(['User', 'User2', 'Record', 'Client', 'Database', 'Database2', 'BucketObject'], 0.4, () => true)).slice(0, 3);
-  // docs/handlers.md, "Contracts change": the default of a property in `replaceOn` stays.
+  // docs/handlers.md, "When the contract changes": the default of a property in `replaceOn` stays.
   const differences = ['renamed', 'strict', 'regions', one(['larger', 'fixed'])];
   let version: Version = some(differences, 0.3, () => true as const);
   return {

@@ -70,7 +70,7 @@ export class Stack {
     this.provider = new Provider(world, readings.isCold);
   }
 
-  /** Whether AWS, docs/handlers.md ("Contracts change") and docs/faults.md ("Limits") do not exclude it. */
+  /** Whether AWS and our docs allow it: handlers.md, "When the contract changes"; faults.md, "Limits". */
   allows({ version = {}, template = {}, drift, noRollback }: Deployment): boolean {
     const isOther = this.resources.size > 0 && !isDeepStrictEqual(version, this.version);
     if (isOther && (noRollback || drift !== undefined)) return false;

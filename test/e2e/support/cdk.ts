@@ -19,7 +19,7 @@ export async function cdk(
   { environment = {}, exitStatus = 0 }: CdkOptions = {},
 ): Promise<void> {
   await new Promise<void>((resolve, reject) => {
-    const env = { ...process.env, NO_COLOR: '1', CI: 'true', ...environment };
+    const env = { ...process.env, NO_COLOR: '1', CI: 'true', NODE_EXTRA_CA_CERTS: '', ...environment };
     execFile(
       process.execPath,
       [CDK, ...args, '--no-notices'],

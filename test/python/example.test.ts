@@ -9,8 +9,10 @@ import { App } from 'aws-cdk-lib';
 import { PYTHON, reasonOf } from './support';
 import { FlagService } from '../../demo/services/flag-service';
 import { FeatureFlagStack, FeatureFlagStackProps } from '../../examples/python-handler/stack';
+import { deleteEvent } from '../../local/in-process/raw-events';
 import { LocalCloudFormation } from '../../local/local-cloudformation';
 import { LocalCloudFormationOptions } from '../../local/local-cloudformation-options';
+import { UNKNOWN } from '../../src/wire';
 import { runCli } from '../local/cli/support/run-cli';
 
 let service: FlagService;
@@ -65,6 +67,21 @@ test('an error that is raised fails the resource with its message, and the rollb
   expect(reasonOf(result.reason)).toMatch(
     /^flag "new-checkout" is not of this stack; choose another name, or delete that flag \(ValueError\) \(log group of function \S+, request [0-9a-f-]{36}\)$/);
   expect(service.flags.get('new-checkout')).toEqual({ owner: 'somebody else', enabled: true });
+});
+
+test('the Delete after an interrupted Create leaves a flag that the stack had before', async () => {
+  const stack = open(synthesized());
+  await stack.deploy();
+  const { stackId: StackId, functions } = await stack.stack();
+  const [, arn = ''] = Object.entries(functions).find(([id]) => !id.includes('Responder')) ?? [];
+  const LogicalResourceId = service.flags.get('new-checkout')?.owner.split('/').at(-1);
+  const resource = { StackId, LogicalResourceId, ResourceProperties: { Name: 'new-checkout' } };
+
+  await stack.lambda.invoke(arn, deleteEvent({ ...resource, PhysicalResourceId: UNKNOWN }));
+  expect([...service.flags.keys()]).toEqual(['new-checkout']);
+
+  await stack.lambda.invoke(arn, deleteEvent({ ...resource, PhysicalResourceId: 'new-checkout' }));
+  expect([...service.flags.keys()]).toEqual([]);
 });
 
 test('an update that fails rolls back to what was there', async () => {

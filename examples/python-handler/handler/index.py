@@ -23,7 +23,8 @@ def handler(event, _context):
     ours = flag is None or flag["owner"] == owner
 
     if event["RequestType"] == "Delete":
-        if flag is not None and ours:
+        # After a failed Create, the id is a placeholder. The flag stays, because it may be a retained one.
+        if flag is not None and ours and event["PhysicalResourceId"] == name:
             call("DELETE", name)
         return None
     if not ours:

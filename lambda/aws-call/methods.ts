@@ -148,7 +148,7 @@ async function resultOf(read: SentRead | undefined, run: Run): Promise<Result> {
     const missing = read.outputPaths?.filter((path) => found?.outputs?.[path] === undefined) ?? [];
     if (found !== undefined && missing.length === 0) return found;
     if (run.now() > end) {
-      const problem = found ? `has answered no ${missing.join(', ')}` : 'does not find what was made';
+      const problem = found ? `has answered no ${missing.join(', ')}` : 'cannot find the new thing';
       throw new Error(`${nameOf(read)} ${problem}`);
     }
     await run.sleep(PAUSE, run.signal);

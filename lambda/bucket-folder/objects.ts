@@ -115,7 +115,7 @@ function leaveAlone({ log, key }: ObjectPlace, { owner, turn }: Found): void {
   log.warn('left alone: not this request\'s object', { key, owner, turn });
 }
 
-export const GIVEN_UP = 'CloudFormation has given this request up: a newer one works on the folder';
+export const GIVEN_UP = 'CloudFormation has abandoned this request: a newer one works on the folder';
 
 /** Deletes an object if the folder wrote it, and no newer request has. @returns whether there was one */
 export async function remove(place: ObjectPlace, writer: Writer): Promise<boolean> {

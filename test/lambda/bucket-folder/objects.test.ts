@@ -6,7 +6,7 @@ import { remove, write, type Writer } from '../../../lambda/bucket-folder/object
 import type { Before } from '../../../lambda/bucket-folder/plan';
 import type { ObjectPlace } from '../../../lambda/s3/place';
 
-const GIVEN_UP = 'CloudFormation has given this request up: a newer one works on the folder';
+const GIVEN_UP = 'CloudFormation has abandoned this request: a newer one works on the folder';
 
 let s3: TinyS3;
 let place: ObjectPlace;

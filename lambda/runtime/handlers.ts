@@ -102,6 +102,11 @@ export interface RollbackNeedsRead<P, O, Name extends string> {
   read(request: PhysicalResourceRequest<P, Name>): Awaitable<FoundWith<O, P> | null | undefined>;
 }
 
+/** The same without a signature. With one in a union, the compiler would not type the request of `read`. */
+export interface HasRead {
+  readonly read: CallableFunction;
+}
+
 /** The methods of a resource whose thing is never replaced. */
 export interface OnlyInPlace {
   readonly update: CallableFunction;
@@ -114,9 +119,7 @@ export type ContractHandlers<P, O, Name extends string, ReplaceOn extends string
   Name,
   State
 >
-  & ([ReplaceOn] extends [never]
-    ? OnlyInPlace | RollbackNeedsRead<P, O, Name>
-    : RollbackNeedsRead<P, O, Name>);
+  & ([ReplaceOn] extends [never] ? OnlyInPlace | HasRead : RollbackNeedsRead<P, O, Name>);
 
 /** Names of the top-level properties. */
 export type NameOf<Input> = Input extends unknown ? keyof Input & string : never;
@@ -143,8 +146,7 @@ interface PlainOnlyInPlace extends OnlyInPlace {
 }
 
 /** The methods without a contract. */
-export type Handlers<State = unknown> = PlainHandlers<State>
-  & (PlainOnlyInPlace | RollbackNeedsRead<Properties, Outputs, string>);
+export type Handlers<State = unknown> = PlainHandlers<State> & (PlainOnlyInPlace | HasRead);
 
 /** A handler with a contract. `defineHandlers` puts several behind one function. */
 export interface ContractHandler extends LambdaHandler {

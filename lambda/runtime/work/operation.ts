@@ -22,6 +22,9 @@ const REPLACING = 'replaces a thing: if this is cut off, the new one is left beh
 const UNDOING = 'a replacement is rolled back: if it was cut off, what it made is left behind '
   + 'until it is tried again';
 
+const RENAMED_IN_PLACE = 'has changed, but the physical id keeps its old value: '
+  + 'if the property names the thing, add it to replaceOn';
+
 const OF_ANOTHER_CONTRACT = 'if another version of the contract has made the thing, it has another id, '
   + 'and is left behind';
 
@@ -128,6 +131,8 @@ export class Operation {
     // finished, and the resource still has its own thing.
     const isUndone = thing === this.#own && differences.length > 0;
     if (isUndone) this.#task.log.warn(UNDOING);
+    const renamed = methodRequest.changed.find((name) => methodRequest.oldProperties[name] === thing.id);
+    if (renamed && differences.length === 0) this.#task.log.warn(`${renamed} ${RENAMED_IN_PLACE}`);
     return this.#change(thing, subject, isUndone ? before.defaultId : undefined);
   }
 

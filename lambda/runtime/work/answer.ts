@@ -106,7 +106,8 @@ function timedOutText(request: CustomResourceRequest, timetable: Timetable, now:
   const { RequestType: requestType, poll } = request;
   const { receivedAt, waitingTime, answerDueAt, invocationEndsAt } = timetable;
   const timedOut = `${requestType} timed out after ${duration(now - receivedAt)}`;
-  if (answerDueAt === invocationEndsAt) return `${timedOut}: raise timeout of the provider`;
+  const fix = 'raise timeout of the provider, or look for a call that never finishes';
+  if (answerDueAt === invocationEndsAt) return `${timedOut}: ${fix}`;
   // CloudFormation has waited since the first invocation, not since this poll.
   if (poll) return timeIsOverText({ requestType, pending: poll.Pending, time: waitingTime, now });
   return `${timedOut}: raise ${SERVICE_TIMEOUT}`;

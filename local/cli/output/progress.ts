@@ -5,8 +5,12 @@ import { PendingWork } from '../../step-functions/step-functions';
 /** Shorter waits show no progress: a line that flashes tells nothing. */
 const LONG_MS = 2000;
 
-/** Silence before the first line that stays; each one doubles it, so that an hour takes a dozen lines. */
+/** Silence before the first line that stays. Each line doubles it, up to the longest silence. */
 const FIRST_SILENCE_MS = 5000;
+const LONGEST_SILENCE_MS = 25_000;
+
+/** For a wait of 15 seconds without any news. */
+const ADVICE = { afterMs: 15_000, text: '; if it hangs, press Ctrl+C and retry with --logs' };
 
 interface Waiting {
   readonly logicalId: string;
@@ -42,7 +46,8 @@ export class Progress {
   text(now: number): string {
     const [oldest, ...others] = [...this.waiting.values()].filter(({ since }) => now - since >= LONG_MS);
     if (oldest === undefined) return '';
-    const news = oldest.news === undefined ? '' : `, ${oldest.news}`;
+    const advice = now - oldest.since < ADVICE.afterMs ? '' : ADVICE.text;
+    const news = oldest.news === undefined ? advice : `, ${oldest.news}`;
     const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
     return `${oldest.logicalId} ${oldest.status} for ${Math.floor((now - oldest.since) / 1000)} s${news}${more}`;
   }
@@ -52,7 +57,7 @@ export class Progress {
     const text = this.text(now);
     if (text === '' || now - this.silentSince < this.silenceMs) return '';
     this.silentSince = now;
-    this.silenceMs *= 2;
+    this.silenceMs = Math.min(this.silenceMs * 2, LONGEST_SILENCE_MS);
     return text;
   }
 }

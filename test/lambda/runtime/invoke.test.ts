@@ -132,7 +132,7 @@ describe('deadline', () => {
     expect(signal?.aborted).toBe(true);
     expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: UNKNOWN });
     expect(server.response.Reason).toMatch(
-      /^Create timed out after 0\.\d s: raise timeout of the provider \(log group /,
+      /^Create timed out after 0\.\d s: raise timeout of the provider, or look for a call that never finishes \(log group /,
     );
   });
 

@@ -42,7 +42,20 @@ test('another operation on the same resource counts from its own start', () => {
   expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0), anEvent('Thing', 'DELETE_IN_PROGRESS', 4000)], 7000)).toBe('Thing DELETE_IN_PROGRESS for 3 s');
 });
 
-test('where a line stays there is one after five seconds without an event, then ever more seldom', () => {
+test('a long wait without news tells what to do', () => {
+  expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 15_000)).toBe('Thing CREATE_IN_PROGRESS for 15 s; if it hangs, press Ctrl+C and retry with --logs');
+});
+
+test('a long wait prints a line at least every 25 seconds', () => {
+  const observer = new Progress();
+  observer.observe(anEvent('Thing', 'CREATE_IN_PROGRESS', 0));
+
+  const lines = [1, 2, 3, 4, 5, 6].map((count) => observer.textAfterSilence(START + count * 25_000));
+
+  expect(lines).not.toContain('');
+});
+
+test('where a line stays there is one after five seconds without an event, then more seldom', () => {
   const observer = new Progress();
   const secondsWithLine = (from: number, to: number): readonly number[] =>
     Array.from({ length: to - from }, (_, index) => from + index).filter(

@@ -49,7 +49,9 @@ export class Processes {
 
 function startKeeper(): ChildProcess {
   // A group of its own: an interrupt from the terminal must not end it before its work is done.
-  const keeper = spawn('/bin/sh', ['-c', KEEPER], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
+  // It gets no variables, because `TMOUT` would make it kill the children early.
+  const options = { detached: true, env: {} };
+  const keeper = spawn('/bin/sh', ['-c', KEEPER], { ...options, stdio: ['pipe', 'ignore', 'ignore'] });
   keeper.unref();
   if (keeper.stdin instanceof Socket) keeper.stdin.unref();
   // On a machine without a shell, only `close` ends the children.

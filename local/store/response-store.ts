@@ -118,7 +118,7 @@ export class ResponseStore {
     const fault = this.fault?.({ url: object.url, attempt: object.attempts, method, body: bytes.toString() });
     if (fault === 'reset') request.socket.destroy();
     if (fault === 'reset' || fault === 'hang') return note({ status: 0, code: fault });
-    if (fault !== undefined && 'status' in fault) {
+    if (fault !== undefined && !('delayMs' in fault)) {
       const { status, stored } = fault;
       if (stored === true) object.store(this.stored(request, bytes));
       return refuse({ status, code: FAULT_CODES.get(status) ?? 'Fault', message: 'ordered by the test' });

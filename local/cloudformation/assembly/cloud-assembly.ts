@@ -113,7 +113,8 @@ export function publishedFiles(directory: string) {
   const entriesIn = (value: unknown) => Object.values(membersOf(value)).map(membersOf);
   const manifests = [...artifactsOf(directory).values()]
     .filter(({ type }) => type === 'cdk:asset-manifest')
-    .map(({ properties }) => membersOf(readJson(join(directory, String(membersOf(properties).file)))));
+    .flatMap(({ properties }) => text(membersOf(properties).file) ?? [])
+    .map((file) => membersOf(readJson(join(directory, file))));
   return manifests.flatMap(({ files }) => entriesIn(files)).flatMap(({ source, destinations }) => {
     const { path } = membersOf(source);
     if (typeof path !== 'string') return [];

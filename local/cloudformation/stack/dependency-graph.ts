@@ -56,7 +56,7 @@ export async function inParallel<Id>(
   { order, waitsFor, onFailure, cancelled, work }: ParallelWork<Id>,
 ): Promise<readonly Id[]> {
   const failure = new AbortController();
-  const signal = AbortSignal.any([failure.signal, cancelled ?? failure.signal]);
+  const signal = cancelled === undefined ? failure.signal : AbortSignal.any([failure.signal, cancelled]);
   // Everything that runs listens: Node.js warns of more than ten.
   setMaxListeners(0, signal);
   const results = new Map<Id, Promise<Result>>();

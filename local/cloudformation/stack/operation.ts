@@ -83,7 +83,7 @@ export class StackOperation {
       this.resourceStatus(resource, 'CREATE_FAILED', { reason: wanted });
       return wanted;
     }
-    const request = { ...this.request(wanted, 'CREATE_IN_PROGRESS'), cancelled };
+    const request = { ...this.prepare(wanted, 'CREATE_IN_PROGRESS'), cancelled };
     const outcome = await this.unlessClosed(this.settings.registry(resource.type).create(request));
     const { physicalId } = outcome;
     if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId });
@@ -113,7 +113,7 @@ export class StackOperation {
     const { physicalId: oldId, properties: oldProperties, attributes } = before;
     this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId: oldId });
     const old = { physicalId: oldId, oldProperties, attributes };
-    const request = { ...this.request(wanted, 'UPDATE_IN_PROGRESS', oldId), ...old, cancelled };
+    const request = { ...this.prepare(wanted, 'UPDATE_IN_PROGRESS', oldId), ...old, cancelled };
     const outcome = await this.unlessClosed(this.settings.registry(resource.type).update(request));
     const { physicalId = oldId } = outcome;
     if (!outcome.ok) {
@@ -138,7 +138,7 @@ export class StackOperation {
       this.completeUpdate(original, original);
       return undefined;
     }
-    const request = { ...this.request(original, 'UPDATE_IN_PROGRESS', physicalId), oldProperties };
+    const request = { ...this.prepare(original, 'UPDATE_IN_PROGRESS', physicalId), oldProperties };
     const outcome = await this.unlessClosed(provider.update({ ...request, physicalId, phase: 'rollback' }));
     if (!outcome.ok) {
       this.resourceStatus(original, 'UPDATE_FAILED', { physicalId: outcome.physicalId ?? physicalId, reason: outcome.reason });
@@ -152,7 +152,7 @@ export class StackOperation {
   async delete(thing: ResourceState, phase: Phase): Promise<string | undefined> {
     const { physicalId } = thing;
     this.resourceStatus(thing, 'DELETE_IN_PROGRESS', { physicalId });
-    const request = { ...this.request(thing, 'DELETE_IN_PROGRESS', physicalId), phase };
+    const request = { ...this.prepare(thing, 'DELETE_IN_PROGRESS', physicalId), phase };
     const outcome = await this.unlessClosed(this.settings.registry(thing.type).delete(request));
     const reason = outcome.ok ? standInText(outcome) : outcome.reason;
     this.resourceStatus(thing, outcome.ok ? 'DELETE_COMPLETE' : 'DELETE_FAILED', { physicalId, reason });
@@ -199,8 +199,8 @@ export class StackOperation {
     }
   }
 
-  /** What a provider gets on the way forward. Its news become events with this status. */
-  private request<R extends PlannedResource>(resource: R, status: ResourceStatus, physicalId?: string) {
+  /** Reports stand-ins among the properties, and makes the request. Its news become events of `status`. */
+  private prepare<R extends PlannedResource>(resource: R, status: ResourceStatus, physicalId?: string) {
     const tell = (news: string) => this.resourceStatus(resource, status, { physicalId, reason: HERE + news });
     const madeUp = madeUpIn(resource.properties);
     if (madeUp !== undefined) tell(madeUp);

@@ -4,7 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-attribute-dependson.html
  */
 import { intrinsicCall } from './functions/intrinsic';
-import { getAttTarget, ifArguments } from './functions/lookups';
+import { getAttTarget, ifArguments, splitAtFirstDot } from './functions/lookups';
 import { subReferences } from './functions/texts';
 import { Scope } from './scope';
 import { isList, isObject, Value } from './value';
@@ -51,7 +51,7 @@ export function referencesOf({ name, argument, path }: FunctionCall): readonly R
     }
     case 'Fn::Sub':
       return subReferences(argument, path).map((text): Reference => {
-        const [target = '', attribute] = text.split(/\.(.*)/s);
+        const [target = '', attribute] = splitAtFirstDot(text);
         return { name: target, kind: attribute === undefined ? 'Ref' : 'Fn::GetAtt', attribute, path };
       });
     default:

@@ -19,16 +19,17 @@ export class Programs {
 
   /** @throws when functions of this runtime cannot run on this machine */
   public of(definition: FunctionDefinition): Program {
-    const { functionName, runtime, refusal } = definition;
-    // The language comes first, because other refusals follow from it. An image has no runtime.
-    if (!RUNNABLE.test(runtime) && (runtime !== '' || refusal === undefined)) {
+    const { functionName, runtime, refusal, codePath } = definition;
+    // The language comes first, because other refusals follow from it.
+    const isImage = runtime === '' && refusal !== undefined;
+    if (!isImage && !RUNNABLE.test(runtime)) {
       const why = 'functions of nodejs, python and provided (an executable named bootstrap) runtimes can';
       throw new Error(`function ${functionName}: runtime "${runtime}" cannot run on this machine; ${why}`);
     }
     if (refusal !== undefined) throw new Error(`function ${functionName}: ${refusal}`);
     if (runtime.startsWith('python')) return pythonProgram(definition, this.python(functionName, runtime));
     // A missing executable fails the invocation as in Lambda: `Runtime.InvalidEntrypoint`.
-    if (!runtime.startsWith('node')) return { command: resolve(definition.codePath, 'bootstrap'), args: [] };
+    if (runtime.startsWith('provided')) return { command: resolve(codePath, 'bootstrap'), args: [] };
     if (this.options.node === undefined) this.compareNode(runtime);
     return nodeProgram(definition, this.options);
   }

@@ -48,8 +48,10 @@ const DEFAULT_HOST_BITS = 8;
 
 /** @returns the first `count` blocks with `hostBits` host bits; undefined = `block` holds not so many */
 function cidrBlocks(block: string, count: number, hostBits = DEFAULT_HOST_BITS): string[] | undefined {
-  const octets = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\/(\d+)$/.exec(block)?.slice(1).map(Number) ?? [];
-  const prefix = octets.pop();
+  const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})\/(\d{1,2})$/.exec(block);
+  const numbers = match?.slice(1).map(Number) ?? [];
+  const prefix = numbers[4];
+  const octets = numbers.slice(0, 4);
   if (prefix === undefined || prefix > ADDRESS_BITS || octets.some((octet) => octet > 255)) return undefined;
   if (!Number.isInteger(count) || count < 1 || count > MAX_COUNT) return undefined;
   if (!Number.isInteger(hostBits) || hostBits < 1 || hostBits > ADDRESS_BITS - prefix) return undefined;

@@ -15,9 +15,11 @@ const getAtt: Intrinsic = (argument, call) => {
 
 const GET_ATT_WORDS = 'Template error: every Fn::GetAtt object requires two non-empty parameters, the resource name and the resource attribute';
 
+export const splitAtFirstDot = (text: string): readonly string[] => text.split(/\.(.*)/s, 2);
+
 /** Both forms: `["Thing", "Arn"]` and `"Thing.Arn"`; the attribute may hold dots. */
 export function getAttTarget(argument: Value, path: string): { logicalId: string; attribute: Value } {
-  const parts = typeof argument === 'string' ? argument.split(/\.(.*)/s, 2) : argument;
+  const parts = typeof argument === 'string' ? splitAtFirstDot(argument) : argument;
   const [logicalId, attribute = ''] = isList(parts) && parts.length === 2 ? parts : [];
   if (typeof logicalId === 'string' && logicalId !== '' && attribute !== '') return { logicalId, attribute };
   throw new TemplateError(path, GET_ATT_WORDS);
@@ -29,8 +31,9 @@ const findInMap: Intrinsic = (argument, call) => {
   const key = (index: number): string => textArgument(list[index], call, { words, at: `/${index}` });
   const [map, top, second] = [key(0), key(1), key(2)];
   // The language extension has a fourth argument.
-  const { DefaultValue: fallback = { Ref: 'AWS::NoValue' } } = membersOf(list[3]);
-  const found = call.scope.mapping(map, top, second) ?? call.evaluate(fallback, '/3/DefaultValue');
+  const { DefaultValue: given } = membersOf(list[3]);
+  const fallback = () => (given === undefined ? NO_VALUE : call.evaluate(given, '/3/DefaultValue'));
+  const found = call.scope.mapping(map, top, second) ?? fallback();
   if (found !== NO_VALUE) return found;
   throw new TemplateError(call.path, `Template error: Unable to get mapping for ${map}::${top}::${second}`);
 };

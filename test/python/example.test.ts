@@ -74,7 +74,7 @@ test('the Delete after an interrupted Create leaves a flag that the stack had be
   await stack.deploy();
   const { stackId: StackId, functions } = await stack.stack();
   const [, arn = ''] = Object.entries(functions).find(([id]) => !id.includes('Responder')) ?? [];
-  const LogicalResourceId = service.flags.get('new-checkout')?.owner.split('/').at(-1);
+  const LogicalResourceId = String(service.flags.get('new-checkout')?.owner).split('/').at(-1);
   const resource = { StackId, LogicalResourceId, ResourceProperties: { Name: 'new-checkout' } };
 
   await stack.lambda.invoke(arn, deleteEvent({ ...resource, PhysicalResourceId: UNKNOWN }));

@@ -73,7 +73,8 @@ export class Stack {
   /** Whether AWS and our docs allow it: handlers.md, "When the contract changes"; faults.md, "Limits". */
   allows({ version = {}, template = {}, drift, noRollback }: Deployment): boolean {
     const isOther = this.resources.size > 0 && !isDeepStrictEqual(version, this.version);
-    if (isOther && (noRollback || drift !== undefined)) return false;
+    const isLost = [...this.resources.values()].some(({ thing, hasFailed }) => !thing && !hasFailed);
+    if (isOther && (noRollback || drift !== undefined || isLost)) return false;
     return [...this.resources].every(([name, { properties: before }]) => {
       const declared = template[name];
       const after = declared && propertiesOf({ name: 'a', ...declared }, version, typeOf(name));

@@ -22,8 +22,8 @@ const REPLACING = 'replaces a thing: if this is cut off, the new one is left beh
 const UNDOING = 'a replacement is rolled back: if it was cut off, what it made is left behind '
   + 'until it is tried again';
 
-const RENAMED_IN_PLACE = 'has changed, but the physical id keeps its old value: '
-  + 'if the property names the thing, add it to replaceOn';
+const RENAMED_IN_PLACE = 'has changed, but the physical id keeps its old value. If it names the thing: '
+  + 'change it back and deploy, add it to replaceOn and deploy, then change it again';
 
 const OF_ANOTHER_CONTRACT = 'if another version of the contract has made the thing, it has another id, '
   + 'and is left behind';

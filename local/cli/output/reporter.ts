@@ -18,7 +18,7 @@ export interface Reporter {
   tick(now: number): void;
 }
 
-type TextOptions = StackEventPrinterOptions & { readonly logs?: boolean; readonly watch?: boolean };
+type TextOptions = StackEventPrinterOptions & Readonly<{ logs?: boolean; watch?: boolean; state?: string }>;
 
 /** What became of custom resources, or every event, as the CDK's command line shows them; logs between them, outputs at the end. */
 export class TextReporter implements Reporter {
@@ -62,7 +62,7 @@ export class TextReporter implements Reporter {
   }
 }
 
-function hintFor(result: StackResult, { logs, watch }: TextOptions): string | undefined {
+function hintFor(result: StackResult, { logs, watch, state }: TextOptions): string | undefined {
   const { status, failed, reason = '', events } = result;
   if (/No module named 'boto(3|core)'/.test(reason)) return 'Lambda brings boto3; here, pip install boto3';
   const [, output] = /Vendor response doesn't contain (\S+) attribute/.exec(reason) ?? [];
@@ -72,6 +72,8 @@ function hintFor(result: StackResult, { logs, watch }: TextOptions): string | un
   }
   const wasHandlerCalled = events.some(({ type }) => isCustomResource(type));
   if (failed) return wasHandlerCalled && !logs ? '--logs shows what the functions have logged' : undefined;
+  const why = state === undefined ? 'there is no --state FILE' : `${state} held no deployment of it`;
+  if (status === 'CREATE_COMPLETE' && events.length > 0) return `this is a new stack, because ${why}`;
   if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return undefined;
   if (events.length === 0) return 'if you have changed the app, run cdk synth first';
   if (status !== 'UPDATE_COMPLETE') return undefined;

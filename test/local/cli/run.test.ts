@@ -80,7 +80,7 @@ test('deploy without a name deploys all stacks, each after those that it depends
   const { code, stdout } = await runCli(['deploy', app]);
 
   expect(code).toBe(0);
-  expect(stdout.match(/^\w+: .*$/gm)).toEqual(['Producer: CREATE_COMPLETE, complete', 'Consumer: CREATE_COMPLETE, complete']);
+  expect(stdout.match(/^[A-Z]\w+: .*$/gm)).toEqual(['Producer: CREATE_COMPLETE, complete', 'Consumer: CREATE_COMPLETE, complete']);
 });
 
 test('destroy without a name deletes all stacks, each before those that it depends on', async () => {

@@ -36,5 +36,5 @@ export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20
 (cd "$stage" && "$root/node_modules/.bin/jsii" --silence-warnings=reserved-word "$@")
 rm -rf lib
 cp -r "$stage/lib" lib
-node_modules/.bin/tsx scripts/load-when-used.ts
+node --import tsx scripts/load-when-used.ts
 cp "$stage/.jsii" .jsii

@@ -62,6 +62,8 @@ pnpm_git() {
   project pnpm-git "git+file://$root#$COMMIT"
   # pnpm runs the scripts of those packages alone that the project names.
   printf 'onlyBuiltDependencies: [esbuild, "cdk-custom-resource-kit@git+file://%s#%s"]\n' "$root" "$COMMIT" >pnpm-workspace.yaml
+  # pnpm builds the package inside its store. The build has to work where no socket's path fits (108 bytes).
+  echo "storeDir: $work/a-store-in-a-home-folder-with-a-long-name" >>pnpm-workspace.yaml
   pnpm install --no-frozen-lockfile
   deploys pnpm exec
 }

@@ -14,7 +14,8 @@ export async function logGroups(): Promise<readonly string[]> {
   return answer.logGroups.map(({ logGroupName }) => logGroupName);
 }
 
-async function ask(operation: string, input: object): Promise<unknown> {
+/** Retries as the SDK does, because the engine fails if a group changes while it is listed. */
+async function ask(operation: string, input: object, retries = 5): Promise<unknown> {
   const response = await fetch(process.env.AWS_ENDPOINT_URL ?? '', {
     method: 'POST',
     headers: {
@@ -24,7 +25,8 @@ async function ask(operation: string, input: object): Promise<unknown> {
     },
     body: JSON.stringify(input),
   });
-  return response.json();
+  const answer: unknown = await response.json();
+  return response.status >= 500 && retries > 0 ? ask(operation, input, retries - 1) : answer;
 }
 
 function isLog(value: unknown): value is { readonly events: readonly { readonly message: string }[] } {

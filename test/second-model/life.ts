@@ -97,19 +97,24 @@ export function aLife(seed: number): Life {
   // docs/handlers.md, "When the contract changes": the default of a property in `replaceOn` stays.
   const differences = ['renamed', 'strict', 'regions', one(['larger', 'fixed'])];
   let version: Version = some(differences, 0.3, () => true as const);
+  let template: Deployment['template'];
   return {
     rollbackNamesOld: chance(0.5),
     isCold: chance(0.5),
-    deployments: Array.from({ length: 1 + Math.floor(random() * 5) }, () => {
-      if (chance(0.3)) version = some(differences, 0.3, () => true as const);
-      return {
-        version,
-        template: some(names, 0.85, () => ({
+    deployments: Array.from({ length: 1 + Math.floor(random() * 6) }, () => {
+      const isTriedAgain = template && chance(0.25);
+      if (!isTriedAgain) {
+        if (chance(0.3)) version = some(differences, 0.3, () => true as const);
+        template = some(names, 0.85, () => ({
           name: one(['a', 'b', 'c']),
           size: one([undefined, '1', '5', '9']),
           region: one([undefined, 'eu', 'us']),
           retain: chance(0.15),
-        })),
+        }));
+      }
+      return {
+        version,
+        template,
         // Who has the name of a user that is gone, `update` does not ask.
         drift: names.includes('User2') ? undefined : chance(0.1) && one(names),
         faults: some([...'0123456'], 0.2, () => one(FAULTS)),

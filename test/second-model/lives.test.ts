@@ -16,6 +16,10 @@ beforeAll(() => void jest.useFakeTimers({ doNotFake: ['setImmediate', 'nextTick'
 const [regions, renamed, fixed] = [{ regions: true }, { renamed: true }, { fixed: true }] as const;
 const siblingFails = true;
 
+function twoTries(deployment: Deployment): Deployment[] {
+  return [{ ...deployment, faults: { 0: 'cancelled' } }, { ...deployment, siblingFails }];
+}
+
 test.each<[string, Deployment[]]>([
   ['a contract changes, and the first thing under it is cut off', [
     {}, { version: regions, template: { Database: {} }, faults: { 0: 'crashes' } },
@@ -53,9 +57,22 @@ test.each<[string, Deployment[]]>([
     { version: { ...regions, ...fixed, strict: true }, template: { Database: {} } },
     { version: { ...regions, ...fixed }, template: { Database: { size: '9' } }, siblingFails },
   ]],
+  ['a contract gains a key, and a second try takes over the cancelled replacement and is rolled back', [
+    { template: { Database: {} } },
+    ...twoTries({ version: fixed, template: { Database: { size: '9' } } }),
+  ]],
+  ['the same, while the contract refuses the old properties', [
+    { template: { Database: { size: '9' } } },
+    ...twoTries({ version: { ...fixed, strict: true }, template: { Database: { size: '5' } } }),
+  ]],
+  ['the same, long after the contract has changed', [
+    { template: { Database: {} } }, { version: renamed, template: { Database: {} } },
+    ...twoTries({ version: renamed, template: { Database: { name: 'b' } } }),
+  ]],
 ])('%s', async (_what, deployments) => {
   for (const rollbackNamesOld of [undefined, true] as const) {
     expect(await play({ rollbackNamesOld, deployments })).toBeUndefined();
+    expect(await play({ rollbackNamesOld, deployments, isCold: true })).toBeUndefined();
   }
 });
 

@@ -38,6 +38,11 @@ export interface Identity {
    * ones again.
    */
   readonly sentDigest: string;
+  /**
+   * The default ids that a thing may have if a contract with the same `replaceOn` made it of these
+   * properties. That contract may have had other defaults, so the values that `read` returned fill the gaps.
+   */
+  possibleDefaultIds(told: Properties): readonly string[];
 }
 
 /** Properties as CloudFormation sent them, and as the contract reads them. */
@@ -53,7 +58,12 @@ export function identityOf(
 ): Identity {
   const names = namesIn(replaceOn, properties);
   const values = withTexts(Object.fromEntries(names.map((name) => [name, saidBy(properties, name)])));
-  const defaultId = defaultIdOf({ stackId: StackId, logicalId: LogicalResourceId }, values);
+  const idOf = (all: Properties): string => {
+    const keys = Object.entries(all).filter(([name]) => replaceOn === 'all' || replaceOn.includes(name));
+    const place = { stackId: StackId, logicalId: LogicalResourceId };
+    return defaultIdOf(place, withTexts(Object.fromEntries(keys)));
+  };
+  const defaultId = idOf(values);
   const isRefused = properties.issues.length > 0;
   const texts = (from: object): readonly string[] =>
     Object.values(from).filter((value) => typeof value === 'string');
@@ -64,6 +74,7 @@ export function identityOf(
     texts: texts(isRefused ? properties.given : values),
     isRefused,
     sentDigest: sha256(canonicalJson(authorsProperties(sent))).slice(0, FINGERPRINT_LENGTH),
+    possibleDefaultIds: (told) => [defaultId, idOf(told), idOf({ ...told, ...properties.given })],
   };
 }
 

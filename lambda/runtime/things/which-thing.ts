@@ -4,8 +4,9 @@
  */
 import { isDefaultId } from './default-id';
 import { hasNewProperties, type Difference, type Identity } from './identity';
-import { isMadeOf, isNamedBy, thingOf, type Thing } from './thing';
+import { isMadeOf, isNamedBy, physicalIdFor, thingOf, type Thing } from './thing';
 import { refuse } from '../text/reason';
+import { isRecord, membersOf } from '../text/values';
 
 export interface Change {
   /** The resource's thing; `undefined` if its Create failed. */
@@ -40,29 +41,44 @@ export interface Change {
  * @returns the existing thing; `undefined` if it has to be made
  */
 export async function whichThing(change: Change): Promise<Thing | undefined> {
-  const { own, wanted, differences, isTakingBack, read } = change;
+  const { own, differences, isTakingBack, read } = change;
   if (own) {
     const former = formerThing(own, change);
     if (former && await isThere(former, read)) return former;
     if (differences.length === 0) return own;
+    const original = mayGoBackToDefault(own, change) && await underDefaultId(change);
+    if (original) return original;
     const isWanted = await hasWhatIsWanted(own, change);
     if (isWanted === undefined && !isTakingBack) refuse(unknownText(own, differences));
     if (isWanted !== false) return own;
   }
-  const byDefaultId = thingOf(wanted.defaultId);
-  const mayBeThere = !own || isDefaultId(own.physicalId);
-  return mayBeThere && await isThere(byDefaultId, read) ? byDefaultId : undefined;
+  return underDefaultId(change);
 }
 
 /** The other thing that the resource had with the new properties, if `own` or this environment knows it. */
-function formerThing(own: Thing, { former, wanted, before, differences }: Change): Thing | undefined {
+function formerThing(own: Thing, { former, wanted }: Change): Thing | undefined {
   if (former && former.physicalId !== own.physicalId) return former;
-  if (own.digestBeforeReplacement === wanted.sentDigest) return own.replaced;
-  // A rollback may restore a contract that refuses the replacement's properties. If it goes back to a
-  // default, neither the id of `own` nor `read` shows the change. But the old thing has its default id.
-  const isBackToDefault = before.isRefused && differences.some(({ isGiven }) => !isGiven);
-  const mayBeReplacement = isDefaultId(own.physicalId) && !isMadeOf(own, wanted);
-  return isBackToDefault && mayBeReplacement ? thingOf(wanted.defaultId) : undefined;
+  return own.digestBeforeReplacement === wanted.sentDigest ? own.replaced : undefined;
+}
+
+/**
+ * A rollback may restore a contract that refuses the replacement's properties. If it goes back to a default,
+ * neither the id of `own` nor `read` shows the change. But the old thing has its default id.
+ */
+function mayGoBackToDefault(own: Thing, { wanted, before, differences }: Change): boolean {
+  return before.isRefused && differences.some(({ isGiven }) => !isGiven) && !isMadeOf(own, wanted);
+}
+
+/** The existing thing with the new default id: a rollback returns to it, or an earlier try has left it. */
+async function underDefaultId({ own, wanted, before, read }: Change): Promise<Thing | undefined> {
+  const id = wanted.defaultId;
+  if ((own && !isDefaultId(own.physicalId)) || !await read(id)) return undefined;
+  if (!own || isMadeOf(own, before)) return thingOf(id);
+  const { properties: told } = membersOf(await read(own.id));
+  // A rollback has to answer with the short id that CloudFormation knows.
+  if (!isRecord(told) || before.possibleDefaultIds(told).includes(own.id)) return thingOf(id);
+  // `own` was made under another `replaceOn`. No rollback could compute its id, so the new id holds it.
+  return thingOf(physicalIdFor({ id, identity: wanted, replaced: own, oldIdentity: before }));
 }
 
 async function isThere({ id, isShortened }: Thing, read: Change['read']): Promise<boolean> {

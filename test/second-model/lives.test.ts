@@ -69,6 +69,10 @@ test.each<[string, Deployment[]]>([
     { template: { Database: {} } }, { version: renamed, template: { Database: {} } },
     ...twoTries({ version: renamed, template: { Database: { name: 'b' } } }),
   ]],
+  ['two Creates under two contracts hang, and deleteUnknown finds what the first has made', [
+    {}, { template: { Database: { retain: true } }, faults: { 0: 'hangs' } },
+    { version: regions, template: { Database: {} }, faults: { 0: 'hangs' } },
+  ]],
 ])('%s', async (_what, deployments) => {
   for (const rollbackNamesOld of [undefined, true] as const) {
     expect(await play({ rollbackNamesOld, deployments })).toBeUndefined();

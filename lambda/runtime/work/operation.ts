@@ -191,6 +191,7 @@ export class Operation {
       // A failed Create has left something, and nobody knows its id. The author has declared `deleteUnknown`,
       // or `#isNothingToDelete` would have ended this Delete.
       if (typeof handlers.deleteUnknown === 'function') {
+        log.info(`deleteUnknown gets the default id: ${OF_ANOTHER_CONTRACT}`, { PhysicalResourceId: id });
         return this.#deletedOrPending(await handlers.deleteUnknown(methodRequest), physicalId);
       }
       log.warn(`deletes by the default id: ${OF_ANOTHER_CONTRACT}`, { PhysicalResourceId: id });

@@ -71,7 +71,7 @@ export class World {
 
   /** The thing that a physical id stands for. */
   find(physicalId: string): Thing | undefined {
-    const [id = ''] = physicalId.split('~~'); // docs/faults.md, "Rollback": the author's id comes first
+    const [id = ''] = physicalId.split('~~'); // docs/rollbacks.md: the author's id comes first
     return this.things.get(id) ?? [...this.things.values()].find(({ mark }) => mark.endsWith(` ${id}`));
   }
 
@@ -198,7 +198,7 @@ export function kindsOf(version: Version, world: World): Kinds {
         return { physicalResourceId: id, ...outputsOf(wanted) };
       },
     }),
-    // docs/handlers.md, "Work that takes longer": the default id also tells what a cut-off Create has made.
+    // docs/polling.md: the default id also tells what a cut-off Create has made.
     kind('Database', {
       create: async ({ properties: given, owner, defaultPhysicalResourceId: id }) => {
         const wanted = saidBy(given);

@@ -80,6 +80,24 @@ test.each<[string, Deployment[]]>([
   }
 });
 
+// docs/faults.md, "Limits". No request says which contract a rollback will run. Only longer ids would help,
+// and they would change the `Ref` of resources that users have.
+describe('a contract gets back the key that a thing with a default id was made under', () => {
+  const template = { Database: {} };
+  const before: Deployment[] = [{ version: regions, template }, { template }];
+  const replacing: Deployment = { version: regions, template: { Database: { name: 'b' } }, siblingFails };
+
+  test('known limit: a rollback loses the thing if the same deployment has replaced it', async () => {
+    expect((await play({ deployments: [...before, replacing] }))?.[0]).toMatch(/^Database was made again/);
+  });
+
+  test('a rollback finds the thing if the contract is deployed first', async () => {
+    const deployments = [...before, { version: regions, template }, replacing];
+
+    expect(await play({ deployments, isCold: true })).toBeUndefined();
+  });
+});
+
 test(`${SECOND_LIFE ?? `${SECOND_LIVES} lives`}: nothing is lost, left behind without a word, or stuck`, async () => {
   for (let seed = Number(SECOND_FROM); seed < Number(SECOND_FROM) + Number(SECOND_LIVES); seed += 1) {
     const life = SECOND_LIFE === undefined ? aLife(seed) : JSON.parse(SECOND_LIFE);

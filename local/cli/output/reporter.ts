@@ -6,6 +6,7 @@ import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
 import { ownWords } from '../../cloudformation/protocol/texts';
 import { StackResult } from '../../cloudformation/stack/descriptions';
+import { jsonOrText, membersOf } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 import { HostMessage } from '../../lambda/lambda-host-options';
 
@@ -38,7 +39,10 @@ export class TextReporter implements Reporter {
   log(line: LogLine | HostMessage): void {
     const source = 'functionName' in line ? line.functionName : 'lambda';
     const head = `${line.time.toISOString().slice(11, 19)} | ${source} | `;
-    this.screen.write(line.message.split('\n').map((text) => `${head}${text}\n`).join(''));
+    const { error, ...entry } = membersOf(jsonOrText(line.message));
+    const hasTrace = typeof error === 'string' && error.includes('\n');
+    const message = hasTrace ? `${JSON.stringify(entry)}\n${error}` : line.message;
+    this.screen.write(message.split('\n').map((text) => `${head}${text}\n`).join(''));
   }
 
   result(result: StackResult): void {
@@ -72,7 +76,7 @@ function hintFor(result: StackResult, { logs, watch, state }: TextOptions): stri
   }
   const wasHandlerCalled = events.some(({ type }) => isCustomResource(type));
   if (failed) return wasHandlerCalled && !logs ? '--logs shows what the functions have logged' : undefined;
-  const why = state === undefined ? 'there is no --state FILE' : `${state} held no deployment of it`;
+  const why = state === undefined ? 'there is no --state FILE' : `${state} held no working deployment`;
   if (status === 'CREATE_COMPLETE' && events.length > 0) return `this is a new stack, because ${why}`;
   if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return undefined;
   if (events.length === 0) return 'if you have changed the app, run cdk synth first';

@@ -27,9 +27,7 @@ export class Screen implements EventOutput {
     this.showStatus(status);
   }
 
-  /**
-   * Replaces the line below everything written; empty = there is none. Not on a terminal, nothing is shown.
-   */
+  /** Replaces the progress line on a terminal. An empty text removes the line. */
   showStatus(text: string): void {
     if (!this.isTTY || text === this.status) return;
     // 0 is how some terminals say that they do not know.

@@ -24,3 +24,17 @@ test('what is waited for is said on every kind of output', () => {
     /Thing CREATE_IN_PROGRESS for 6 s$/,
   );
 });
+
+test('a stack trace in a log entry is printed line by line', () => {
+  let printed = '';
+  const message = JSON.stringify({ message: 'failed', error: 'Error: no\n    at create (user.ts:3:9)' });
+
+  new TextReporter(new Screen({ write: (text) => { printed += text; } })).log({ time: new Date(0), message });
+
+  expect(printed.split('\n')).toEqual([
+    '00:00:00 | lambda | {"message":"failed"}',
+    '00:00:00 | lambda | Error: no',
+    '00:00:00 | lambda |     at create (user.ts:3:9)',
+    '',
+  ]);
+});

@@ -47,9 +47,9 @@ export class Progress {
     const [oldest, ...others] = [...this.waiting.values()].filter(({ since }) => now - since >= LONG_MS);
     if (oldest === undefined) return '';
     const advice = now - oldest.since < ADVICE.afterMs ? '' : ADVICE.text;
-    const news = oldest.news === undefined ? advice : `, ${oldest.news}`;
     const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
-    return `${oldest.logicalId} ${oldest.status} for ${Math.floor((now - oldest.since) / 1000)} s${news}${more}`;
+    const end = oldest.news === undefined ? more + advice : `, ${oldest.news}${more}`;
+    return `${oldest.logicalId} ${oldest.status} for ${Math.floor((now - oldest.since) / 1000)} s${end}`;
   }
 
   /** The same for outputs where a line stays: empty most of the time. */

@@ -46,6 +46,12 @@ test('a long wait without news tells what to do', () => {
   expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 15_000)).toBe('Thing CREATE_IN_PROGRESS for 15 s; if it hangs, press Ctrl+C and retry with --logs');
 });
 
+test('the advice follows the number of other resources', () => {
+  const events = ['First', 'Second'].map((name) => anEvent(name, 'CREATE_IN_PROGRESS', 0));
+
+  expect(progress(events, 15_000)).toContain('for 15 s (and 1 more); if it hangs');
+});
+
 test('a long wait prints a line at least every 25 seconds', () => {
   const observer = new Progress();
   observer.observe(anEvent('Thing', 'CREATE_IN_PROGRESS', 0));

@@ -2,7 +2,7 @@ export { isRecord, membersOf } from '../lambda/runtime/text/values';
 
 /** What an error says, also one of another realm, as test runners make them; anything can be thrown. */
 export function messageOf(error: unknown): string {
-  const { message } = Object(error);
+  const { message }: { readonly message?: unknown } = Object(error);
   return typeof message === 'string' ? message : String(error);
 }
 

@@ -102,7 +102,10 @@ export interface RollbackNeedsRead<P, O, Name extends string> {
   read(request: PhysicalResourceRequest<P, Name>): Awaitable<FoundWith<O, P> | null | undefined>;
 }
 
-/** The same without a signature. With one in a union, the compiler would not type the request of `read`. */
+/**
+ * Methods that include `read`. It has no signature here, because the compiler does not infer the type of the
+ * request from a signature inside a union.
+ */
 export interface HasRead {
   readonly read: CallableFunction;
 }

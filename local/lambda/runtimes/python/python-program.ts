@@ -35,13 +35,13 @@ export function findPython(
   const names = python === undefined ? [runtime, 'python3', 'python'] : [python];
   for (const name of names) {
     const { stdout } = spawnSync(name, ['-c', PROBE], { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
-    const [, executable, hasClient] = /^(.+) (?:(True)|False)$/m.exec(stdout ?? '') ?? [];
+    const [, executable, hasClient] = /^(.+) (True|False)$/m.exec(stdout ?? '') ?? [];
     if (executable === undefined) continue;
-    if (runtimeClient === 'aws-lambda-ric' && !hasClient) {
+    if (runtimeClient === 'aws-lambda-ric' && hasClient === 'False') {
       throw new Error(`runtimeClient: awslambdaric is not installed for ${executable}; `
         + `install it with ${executable} -m pip install awslambdaric, or leave the choice to the host`);
     }
-    const isOurs = !hasClient || runtimeClient === 'bootstrap';
+    const isOurs = hasClient === 'False' || runtimeClient === 'bootstrap';
     return { executable, client: isOurs ? 'bootstrap' : 'aws-lambda-ric' };
   }
   throw new Error(`${where}: runtime ${JSON.stringify(runtime)} needs Python 3.8 or later `

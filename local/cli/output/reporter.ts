@@ -76,7 +76,7 @@ function hintFor(result: StackResult, { logs, watch, state }: TextOptions): stri
   }
   const wasHandlerCalled = events.some(({ type }) => isCustomResource(type));
   if (failed) return wasHandlerCalled && !logs ? '--logs shows what the functions have logged' : undefined;
-  const why = state === undefined ? 'there is no --state FILE' : `${state} held no working deployment`;
+  const why = state === undefined ? 'there is no --state FILE' : `${state} had no stack to update`;
   if (status === 'CREATE_COMPLETE' && events.length > 0) return `this is a new stack, because ${why}`;
   if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return undefined;
   if (events.length === 0) return 'if you have changed the app, run cdk synth first';

@@ -9,7 +9,7 @@ test('a deployment that calls no handler says why', async () => {
   const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
   const printedFor = async (app: string) => (await runCli(['deploy', app, '--state', state])).stdout;
 
-  expect(await printedFor(anApp())).toContain(`hint: this is a new stack, because ${state} held no working deployment\n`);
+  expect(await printedFor(anApp())).toContain(`hint: this is a new stack, because ${state} had no stack to update\n`);
   expect(await printedFor(anApp())).toContain('hint: if you have changed the app, run cdk synth first\n');
   expect(await printedFor(anApp({}, { Queue: { Type: 'AWS::SQS::Queue' } }))).toContain(
     'hint: handlers run only if a property changes; deploy --watch runs them after each change\n',

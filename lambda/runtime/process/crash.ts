@@ -6,6 +6,8 @@
 import { ENDED_ERROR } from '../../../src/wire';
 import { membersOf } from '../text/values';
 
+const REJECTION = 'unhandledRejection';
+
 export interface CrashWatch {
   /** Rejects with the first such error. */
   readonly crashed: Promise<never>;
@@ -13,8 +15,12 @@ export interface CrashWatch {
   end(): void;
 }
 
-/** Without a listener, Node.js would end the process before the request is answered. */
-export function watchForCrash(): CrashWatch {
+/**
+ * Without a listener, Node.js would end the process before the request is answered.
+ *
+ * @param onRejection gets the error of a promise that nobody awaited, before Lambda ends the process for it
+ */
+export function watchForCrash(onRejection: (error: unknown) => void = () => {}): CrashWatch {
   let hasCrashed = false;
   let reject: (error: unknown) => void = () => {};
   const crashed = new Promise<never>((_resolve, rejectCrashed) => { reject = rejectCrashed; });
@@ -28,6 +34,8 @@ export function watchForCrash(): CrashWatch {
   const { exit } = process;
   // In Lambda, the process belongs to the function. Elsewhere it may be that of a test runner.
   if (process.env.AWS_LAMBDA_RUNTIME_API) {
+    // Only beside Lambda's own listener, because Node.js takes a rejection for handled if anybody listens.
+    if (process.listenerCount(REJECTION) > 0) process.prependOnceListener(REJECTION, onRejection);
     process.exit = (code) => {
       if (hasCrashed) return exit.call(process, code);
       const status = Number(code ?? process.exitCode ?? 0);
@@ -39,6 +47,7 @@ export function watchForCrash(): CrashWatch {
   }
   const end = (): void => {
     process.off('uncaughtException', listener);
+    process.off(REJECTION, onRejection);
     process.exit = exit;
   };
   return { crashed, hasCrashed: () => hasCrashed, end };

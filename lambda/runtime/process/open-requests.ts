@@ -25,7 +25,9 @@ export function watchRequests(): RequestWatch {
   watches.add(open);
   const begun = (message: unknown): void => {
     const { request } = membersOf(message);
-    const { origin, host } = membersOf(request);
+    const { origin, host, path } = membersOf(request);
+    // Lambda's runtime client reports a crash. That is no request of the handler.
+    if (isText(path) && path.startsWith('/2018-06-01/runtime/')) return;
     // In tests, several invocations may share a process: nobody can tell whose request it is.
     if (watches.size === 1) open.set(request, isText(origin) ? new URL(origin).host : String(host));
   };

@@ -25,11 +25,12 @@ afterAll(async () => {
 beforeEach(() => server.clear());
 
 /** Invokes a handler once, like a Lambda runtime client that then waits for the next request. */
-async function invoke(create: string, remaining = 20_000): Promise<{ status: number | null; log: string }> {
+async function invoke(create: string, remaining = 20_000, client = '') {
   writeFileSync(
     path.join(folder, 'host.js'),
     `
     const { defineHandler } = require('./runtime.js');
+    ${client}
     const handler = defineHandler({ create: ${create}, update() {}, delete() {} });
     const end = Date.now() + ${remaining};
     handler(${JSON.stringify(aCreate({ ResponseURL: server.url }))}, { getRemainingTimeInMillis: () => end - Date.now() }).then(
@@ -64,6 +65,20 @@ test.each<[string, string, RegExp?]>([
 
   expect(server.response).toMatchObject({ Status: 'FAILED', Reason: expect.stringMatching(reason) });
   expect(log).not.toContain(SIGNATURE);
+});
+
+test('a promise that fails during the answer is named, and Lambda\'s report of it is no mistake', async () => {
+  const client = `
+    const api = require('http').createServer(() => {}).listen(0, '127.0.0.1');
+    process.on('unhandledRejection', () => require('http').get({
+      host: '127.0.0.1', port: api.address().port, path: '/2018-06-01/runtime/invocation/1/error',
+    }));`;
+  const create = 'async () => { setImmediate(() => Promise.reject(new Error("boom"))) }';
+
+  const { log } = await invoke(create, undefined, client);
+
+  expect(log).toContain('"the handler did not await a promise, and it failed: boom","level":"warn"');
+  expect(log).not.toContain('had responded');
 });
 
 test('a crash without a checkpoint: it is unknown whether anything was made; the process ends', async () => {

@@ -73,6 +73,10 @@ test.each<[string, Deployment[]]>([
     {}, { template: { Database: { retain: true } }, faults: { 0: 'hangs' } },
     { version: regions, template: { Database: {} }, faults: { 0: 'hangs' } },
   ]],
+  ['a retained replacement is tried again, and two processes get the request', [
+    { template: { Client: {} } }, { template: { Client: { name: 'b', retain: true } }, siblingFails },
+    { template: { Client: { name: 'b' } }, faults: { 0: 'twice at once' } },
+  ]],
 ])('%s', async (_what, deployments) => {
   for (const rollbackNamesOld of [undefined, true] as const) {
     expect(await play({ rollbackNamesOld, deployments })).toBeUndefined();

@@ -22,6 +22,10 @@ const REPLACING = 'replaces a thing: if this is cut off, the new one is left beh
 const UNDOING = 'a replacement is rolled back: if it was cut off, what it made is left behind '
   + 'until it is tried again';
 
+/** Only this execution environment remembers the thing, so another one would call `create`. */
+const USED_AGAIN = 'exists from an earlier deployment, and is used again: '
+  + 'if a second delivery of this request has made a new thing, that is left behind';
+
 const RENAMED_IN_PLACE = 'has changed, but the physical id keeps its old value. If it names the thing: '
   + 'change it back and deploy, add it to replaceOn and deploy, then change it again';
 
@@ -133,7 +137,9 @@ export class Operation {
     if (isUndone) this.#task.log.warn(UNDOING);
     const renamed = methodRequest.changed.find((name) => methodRequest.oldProperties[name] === thing.id);
     if (renamed && differences.length === 0) this.#task.log.warn(`${renamed} ${RENAMED_IN_PLACE}`);
-    return this.#change(thing, subject, isUndone ? before.defaultId : undefined);
+    const response = await this.#change(thing, subject, isUndone ? before.defaultId : undefined);
+    if (thing === things.former && !isTakingBack) this.#task.log.warn(`"${thing.id}" ${USED_AGAIN}`);
+    return response;
   }
 
   /** Changes an existing thing as the properties say. */

@@ -10,7 +10,7 @@ const FIRST_SILENCE_MS = 5000;
 const LONGEST_SILENCE_MS = 25_000;
 
 /** For a wait of 15 seconds without any news. */
-const ADVICE = { afterMs: 15_000, text: '; if it hangs, press Ctrl+C and retry with --logs' };
+const ADVICE = { afterMs: 15_000, text: '; stuck? Ctrl+C, then use --logs --timeout 20' };
 
 interface Waiting {
   readonly logicalId: string;

@@ -43,13 +43,13 @@ test('another operation on the same resource counts from its own start', () => {
 });
 
 test('a long wait without news tells what to do', () => {
-  expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 15_000)).toBe('Thing CREATE_IN_PROGRESS for 15 s; if it hangs, press Ctrl+C and retry with --logs');
+  expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 15_000)).toBe('Thing CREATE_IN_PROGRESS for 15 s; stuck? Ctrl+C, then use --logs --timeout 20');
 });
 
 test('the advice follows the number of other resources', () => {
   const events = ['First', 'Second'].map((name) => anEvent(name, 'CREATE_IN_PROGRESS', 0));
 
-  expect(progress(events, 15_000)).toContain('for 15 s (and 1 more); if it hangs');
+  expect(progress(events, 15_000)).toContain('for 15 s (and 1 more); stuck?');
 });
 
 test('a long wait prints a line at least every 25 seconds', () => {

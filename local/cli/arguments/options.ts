@@ -63,7 +63,7 @@ export const COMMANDS: Readonly<Record<CommandName, CommandDefinition>> = {
     options: ['parameters', 'watch', ...OF_OPERATIONS],
   },
   'destroy': {
-    usage: 'destroy <cdk.out> [stack]',
+    usage: 'destroy <cdk.out> [stack] --state FILE',
     summary: 'delete the stack; without a name, all stacks',
     options: ['retain-resources', ...OF_OPERATIONS],
   },

@@ -14,7 +14,7 @@ import {
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
 import { renderReport } from '../report/render-report';
-import { ExitCode } from '../usage-error';
+import { ExitCode, UsageError } from '../usage-error';
 import { WatchedApp } from '../watched-app';
 
 /** How often the progress line counts on. */
@@ -27,8 +27,8 @@ export async function runOperation(operation: OperationCommand, io: Io, work: Wo
   // Only a deployment can begin without a stack.
   if (command !== 'deploy') checkStateExists(operation);
   if (state === undefined) {
-    if (command !== 'deploy') io.stderr.write('--state is missing: give the file that deploy wrote\n');
-    return runAlone(operation, io, work);
+    if (command === 'deploy') return runAlone(operation, io, work);
+    throw new UsageError('--state is missing: give the file that deploy --state wrote', command);
   }
   const unlock = await usable('--state', () => lockStateFile(state));
   try {

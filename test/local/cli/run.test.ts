@@ -32,7 +32,7 @@ test('a manifest that is no JSON is named', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'broken-'));
   writeFileSync(join(folder, 'manifest.json'), '{');
 
-  const { code, stderr } = await runCli(['destroy', folder]);
+  const { code, stderr } = await runCli(['deploy', folder]);
 
   expect(code).toBe(2);
   expect(stderr).toContain(`cdk-custom-resource-kit: ${folder}: cannot be read as a cloud assembly: `);

@@ -4,13 +4,22 @@ import { join } from 'node:path';
 import { anApp } from '../support/app';
 import { records, runCli } from '../support/run-cli';
 
-test('without the state of a deployment there is nothing to delete, and that is told', async () => {
+test('without --state nothing can be deleted, so the command is refused', async () => {
   const { code, stdout, stderr } = await runCli(['destroy', anApp()]);
-  expect({ code, stdout, stderr }).toEqual({ code: 0, stdout: '\nDemo: no deployment is known, nothing to do\n', stderr: '--state is missing: give the file that deploy wrote\n' });
+
+  expect([code, stdout]).toEqual([2, '']);
+  expect(stderr).toContain('--state is missing: give the file that deploy --state wrote\n');
 });
 
-test('--json tells the same', async () => {
-  const { stdout } = await runCli(['destroy', anApp(), 'Demo', '--json']);
+test('a stack that is deleted already is no failure, in text and in JSON', async () => {
+  const words = [anApp(), 'Demo', '--state', join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json')];
+  await runCli(['deploy', ...words]);
+  await runCli(['destroy', ...words]);
+
+  expect(await runCli(['destroy', ...words])).toMatchObject({
+    code: 0, stdout: '\nDemo: no deployment is known, nothing to do\n',
+  });
+  const { stdout } = await runCli(['destroy', ...words, '--json']);
   expect(records(stdout)).toEqual([{ record: 'result', stackName: 'Demo', status: 'DELETE_COMPLETE', failed: false, outputs: {} }]);
 });
 

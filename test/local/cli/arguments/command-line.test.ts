@@ -21,7 +21,7 @@ describe('what is refused says what was got, what is allowed and what to do', ()
     ['an unknown command', ['synth'], 'expected a command of deploy, destroy, continue-update-rollback, list, invoke, got "synth"'],
     ['a name that every object has', ['toString'], 'expected a command of deploy, destroy, continue-update-rollback, list, invoke, got "toString"'],
     ['no assembly', ['deploy'], 'expected deploy <cdk.out> [stack], got no arguments'],
-    ['one argument too many', ['destroy', 'cdk.out', 'A', 'B'], 'expected destroy <cdk.out> [stack], got one too many: "B"'],
+    ['one argument too many', ['destroy', 'cdk.out', 'A', 'B'], 'expected destroy <cdk.out> [stack] --state FILE, got one too many: "B"'],
     ['an unknown option', ['deploy', 'cdk.out', '--wait'], `unknown option "--wait"; deploy takes ${EVERY_DEPLOY_OPTION}`],
     ['an option of another command', ['deploy', 'cdk.out', '--event', 'x'], `unknown option "--event"; deploy takes ${EVERY_DEPLOY_OPTION}`],
     ['an unknown short option', ['deploy', 'cdk.out', '-x'], `unknown option "-x"; deploy takes ${EVERY_DEPLOY_OPTION}`],

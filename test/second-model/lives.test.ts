@@ -6,7 +6,8 @@
  * printed: `SECOND_LIFE='{"deployments":…}'` plays it again.
  */
 import { aLife, play, shortened } from './life';
-import type { Deployment } from './stack';
+import { Stack, type Deployment } from './stack';
+import { World } from './world';
 
 const { SECOND_LIVES = '150', SECOND_FROM = '1', SECOND_LIFE } = process.env;
 
@@ -82,6 +83,17 @@ test.each<[string, Deployment[]]>([
     expect(await play({ rollbackNamesOld, deployments })).toBeUndefined();
     expect(await play({ rollbackNamesOld, deployments, isCold: true })).toBeUndefined();
   }
+});
+
+test('a rollback answers with the original id, also if read omits a key that has its default', async () => {
+  const stack = new Stack(new World(), {});
+  const version = { ...regions, ...fixed, hidesRegion: true } as const;
+  await stack.deploy({ version: { ...version, strict: true }, template: { Database: {} } });
+  const original = stack.resources.get('Database')!.physicalId;
+
+  await stack.deploy({ version, template: { Database: { size: '9' } }, siblingFails });
+
+  expect(stack.resources.get('Database')?.physicalId).toBe(original);
 });
 
 // docs/faults.md, "Limits". No request says which contract a rollback will run. Only longer ids would help,

@@ -104,6 +104,8 @@ export interface Version {
   readonly fixed?: true;
   /** There is a property `region`, and another region is another thing. */
   readonly regions?: true;
+  /** `read` does not return the region. */
+  readonly hidesRegion?: true;
 }
 
 export type Properties = Readonly<Partial<Record<'name' | 'login' | 'key' | 'size' | 'limit' | 'text' | 'region' | 'bucketName', string>>>;
@@ -141,7 +143,8 @@ export function kindsOf(version: Version, world: World): Kinds {
   };
   const properties: z.ZodType<Properties, Properties> = z.object(shape);
   const outputsOf = ({ size }: Wanted) => ({ outputs: { size } });
-  const told = { ...version, strict: undefined }; // a thing may be larger than the contract allows today
+  // A thing may be larger than the contract allows today.
+  const told = { ...version, strict: undefined, regions: version.hidesRegion ? undefined : version.regions };
   const found = (thing?: Thing) => thing && { ...outputsOf(thing), properties: propertiesOf(thing, told) };
   const kind = (type: string, methods: Pick<Methods, 'create'> & Partial<Methods>): [string, Kind] => [`Custom::${type}`, {
     contract: defineResource({

@@ -39,10 +39,10 @@ export interface Identity {
    */
   readonly sentDigest: string;
   /**
-   * The default ids that a thing may have if a contract with the same `replaceOn` made it of these
-   * properties. That contract may have had other defaults, so the values that `read` returned fill the gaps.
+   * Whether a contract with the same `replaceOn` may have made this default id of these properties. It may
+   * have had other defaults, so the values that `read` returned fill the gaps. If a gap stays, it may have.
    */
-  possibleDefaultIds(told: Properties): readonly string[];
+  mayHaveMade(id: string, told: Properties): boolean;
 }
 
 /** Properties as CloudFormation sent them, and as the contract reads them. */
@@ -74,7 +74,11 @@ export function identityOf(
     texts: texts(isRefused ? properties.given : values),
     isRefused,
     sentDigest: sha256(canonicalJson(authorsProperties(sent))).slice(0, FINGERPRINT_LENGTH),
-    possibleDefaultIds: (told) => [defaultId, idOf(told), idOf({ ...told, ...properties.given })],
+    mayHaveMade: (id, told) => {
+      const known = { ...told, ...properties.given };
+      const hasGap = replaceOn === 'all' ? isRefused : names.some((name) => !(name in known));
+      return hasGap || id === idOf(told) || id === idOf(known);
+    },
   };
 }
 

@@ -76,7 +76,7 @@ async function underDefaultId({ own, wanted, before, read }: Change): Promise<Th
   if (!own || isMadeOf(own, before)) return thingOf(id);
   const { properties: told } = membersOf(await read(own.id));
   // A rollback has to answer with the short id that CloudFormation knows.
-  if (!isRecord(told) || before.possibleDefaultIds(told).includes(own.id)) return thingOf(id);
+  if (!isRecord(told) || before.mayHaveMade(own.id, told)) return thingOf(id);
   // `own` was made under another `replaceOn`. No rollback could compute its id, so the new id holds it.
   return thingOf(physicalIdFor({ id, identity: wanted, replaced: own, oldIdentity: before }));
 }

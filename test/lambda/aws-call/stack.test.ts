@@ -81,7 +81,9 @@ test.each([[true, ['CreateSecret', 'DeleteSecret']], [undefined, ['CreateSecret'
     } finally {
       await cloudFormation.close();
     }
-    expect(aws.actions.filter((action) => action !== 'DescribeSecret')).toEqual(changes);
+    // A slow responder may ask AWS for the state machine after the rollback has deleted it.
+    const polling = ['DescribeSecret', 'StartExecution'];
+    expect(aws.actions.filter((action) => !polling.includes(action))).toEqual(changes);
   },
 );
 

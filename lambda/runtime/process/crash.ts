@@ -20,7 +20,7 @@ export interface CrashWatch {
  *
  * @param onRejection gets the error of a promise that nobody awaited, before Lambda ends the process for it
  */
-export function watchForCrash(onRejection: (error: unknown) => void = () => {}): CrashWatch {
+export function watchForCrash(onRejection: (error: unknown) => void): CrashWatch {
   let hasCrashed = false;
   let reject: (error: unknown) => void = () => {};
   const crashed = new Promise<never>((_resolve, rejectCrashed) => { reject = rejectCrashed; });

@@ -18,6 +18,8 @@ export interface Service {
   readonly lastUpdates: LastUpdates;
   /** Whether no other process can get the same request, and nobody may read the log, as in a unit test. */
   readonly isInTest: boolean;
+  /** Whether the handler runs on a laptop: in a unit test, or in the Lambda host of local/. */
+  readonly isLocal: boolean;
   /** The methods and the contract for a resource type. */
   kindOf(resourceType: string): Kind;
   now(): number;
@@ -30,13 +32,15 @@ export interface Service {
 
 export function serve(kindOf: Service['kindOf']): LambdaHandler {
   refuseOldNode();
+  const isInTest = process.env.AWS_LAMBDA_RUNTIME_API === undefined;
   const service: Service = {
     put,
     kindOf,
     endProcess,
     pastAnswers: new PastAnswers(),
     lastUpdates: new LastUpdates(),
-    isInTest: process.env.AWS_LAMBDA_RUNTIME_API === undefined,
+    isInTest,
+    isLocal: isInTest || process.env.CUSTOM_RESOURCE_KIT_PROJECT !== undefined,
     now: Date.now,
     sleep: async (ms) => new Promise((resolve) => void setTimeout(resolve, ms)),
     write: (line) => void process.stdout.write(`${line}\n`),

@@ -82,6 +82,42 @@ describe('in a folder of its own,', () => {
     }
   });
 
+  test.each([
+    ['await new Promise(() => {})', 'create has run for 5 s, and waits at handler.ts:3, '
+      + 'but no timer or connection is open: does a promise never call resolve?'],
+    ['await new Promise((resolve) => setTimeout(resolve, 9000))', 'create has run for 5 s, and waits at handler.ts:3'],
+    ['new Promise((resolve) => setTimeout(resolve, 9000))',
+      'create returned before the promise from handler.ts:3 had settled: is an await missing?'],
+  ])('a bundled handler with `%s` gets a warning that names the line', async (statement, warning) => {
+    const runtime = JSON.stringify(join(__dirname, '../../assets/runtime/index.js'));
+    writeFileSync(join(folder, 'handler.ts'), `import { defineHandler } from ${runtime};
+      export const handler = defineHandler({
+        async create() { ${statement}; },
+        update() {},
+        delete() {},
+      });`);
+    const app = anApp();
+    const stack = new Stack(app, 'Pending', { env: { region: 'eu-west-1', account: '111122223333' } });
+    const handler = ProviderHandler.fromEntry(join(folder, 'handler'));
+    const provider = new ResourceProvider(stack, 'Provider', { handler });
+    new TypedCustomResource(stack, 'Thing', { provider, resourceType: 'Custom::Thing' });
+    let onWarning: (line: string) => void = () => {};
+    const warned = new Promise<string>((resolve) => { onWarning = resolve; });
+    const cloudFormation = new LocalCloudFormation(app.synth(), {
+      lambda: { log: ({ message }) => message.includes('"level":"warn"') && onWarning(message) },
+    });
+    try {
+      // Closing ends the deployment that waits.
+      cloudFormation.deploy().catch(() => undefined);
+
+      const { message } = JSON.parse(await warned);
+
+      expect(message.replace(/\S*(handler.ts:\d+):\d+/, '$1')).toBe(warning);
+    } finally {
+      await cloudFormation.close();
+    }
+  });
+
   test('a provider that works on one request at a time lets a rollback wait for the Update that was given up: the old state comes last', async () => {
     const synthesized = (text: string, other: string): string => {
       const app = anApp();

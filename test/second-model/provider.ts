@@ -62,6 +62,7 @@ export class Provider {
       write: (line) => { if (!isKilled) write(line); },
       endProcess: async () => { this.pastAnswers = new PastAnswers(); },
       isInTest: false,
+      isLocal: false,
       now: Date.now,
       sleep,
     });

@@ -40,6 +40,7 @@ export function aRuntime(handlers: Partial<Kind['handlers']> = {}, overrides: Pa
     pastAnswers: new PastAnswers(),
     lastUpdates: new LastUpdates(mkdtempSync(join(tmpdir(), 'environment-'))),
     isInTest: false,
+    isLocal: false,
     ...overrides,
   };
   return {

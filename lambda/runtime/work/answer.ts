@@ -6,6 +6,7 @@
 import { Operation } from './operation';
 import type { Task } from './task';
 import { NOTHING_MADE } from '../../../src/wire';
+import { withPromisesWatched } from '../process/open-promises';
 import { publishError } from '../process/publish-error';
 import type { Timetable } from '../protocol/deadline';
 import { SERVICE_TIMEOUT, timeIsOverText } from '../protocol/poll';
@@ -33,6 +34,8 @@ export interface Received {
   readonly log: Logger;
   /** Rejects with an error that nobody caught. */
   readonly crashed: Promise<never>;
+  /** Logs a warning that begins with the name of the author's method. */
+  warnOfMethod(predicate: string): void;
 }
 
 export interface Answer {
@@ -63,14 +66,14 @@ export async function answerTo(received: Received, service: Service): Promise<An
 
 async function workOn(request: CustomResourceRequest, received: Received, service: Service): Promise<Answer> {
   const { timetable: { deadline, answerDueAt, waitingTime }, lambdaContext, secrets, log } = received;
-  const { lastUpdates, isInTest, now, sleep } = service;
+  const { lastUpdates, isInTest, isLocal, now, sleep } = service;
   const kind = service.kindOf(request.ResourceType);
   secrets.addNames(kind.contract?.secretOutputs ?? []);
   const recalled = lastUpdates.recall(request);
 
   const times = { deadline: new Date(deadline), waitingTime, now };
   const task = { request, kind, log, secrets, ...times, lambdaContext, recalled };
-  const answer = await inTime(task, received);
+  const answer = await inTime(task, received, isLocal);
   const hasFailedByItself = answer.response.Status === 'FAILED' && !answer.goingOn;
   // If little time is left, the pause is a part of it.
   const pauseMs = Math.min(PAUSE_BEFORE_FAILURE_MS, (answerDueAt - now()) / 40);
@@ -79,11 +82,12 @@ async function workOn(request: CustomResourceRequest, received: Received, servic
 }
 
 /** Lets the methods work until the deadline, or until something crashes. Then it answers in their place. */
-async function inTime(task: Omit<Task, 'signal'>, { timetable, crashed }: Received): Promise<Answer> {
+async function inTime(task: Omit<Task, 'signal'>, received: Received, isLocal: boolean): Promise<Answer> {
+  const { timetable, crashed, warnOfMethod } = received;
   const { request, deadline, log, now } = task;
   const controller = new AbortController();
   const operation = new Operation({ ...task, signal: controller.signal });
-  const running = operation.run();
+  const running = isLocal ? withPromisesWatched(async () => operation.run(), warnOfMethod) : operation.run();
   let timer: NodeJS.Timeout | undefined;
   const timeUp = new Promise<never>((_resolve, reject) => {
     const giveUp = (): void => reject(new Error(timedOutText(request, timetable, now())));

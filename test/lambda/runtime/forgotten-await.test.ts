@@ -1,6 +1,7 @@
-/** Requests that a method begins and does not await: each case is how people call APIs. */
+/** Work that a method begins and does not await: each case is how people call APIs. */
 import { readFile } from 'node:fs/promises';
 import { createServer, get, type Server } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Client } from 'pg';
 import { defineHandler } from '../../../lambda/runtime';
 import { LocalResource } from '../../../local';
@@ -37,6 +38,10 @@ async function connectAsToADatabase(): Promise<void> {
   await client.connect().catch(() => undefined);
 }
 
+async function drop(): Promise<void> {
+  await sleep(300);
+}
+
 beforeAll(async () => {
   server = await listening();
   url = urlOf(server);
@@ -67,11 +72,39 @@ test.each<[string, () => unknown]>([
   ['fetch', () => void fetch(url).catch(() => undefined)],
   ['http', () => void get(url, (response) => response.resume()).on('error', () => undefined)],
 ])('a call by %s that was not awaited is told, with the method', async (_client, remove) => {
-  expect(await warningsOf(remove)).toEqual([
+  expect(await warningsOf(remove)).toContainEqual(
     expect.stringMatching(
       /^delete returned before 127\.0\.0\.1(:\d+)? had responded: await all that it begins$/,
     ),
-  ]);
+  );
+});
+
+test.each<[string, () => unknown]>([
+  ['an async function', () => void drop()],
+  ['a promise with a catch', () => void drop().catch(() => undefined)],
+  ['the callback of forEach', () => ['bob'].forEach(drop)],
+  ['Promise.all', () => void Promise.all([drop()])],
+  ['a timer', () => void sleep(300)],
+  ['a file', () => void readFile(__filename)],
+])('%s that was not awaited is told, with its line', async (name, remove) => {
+  const lines = (await readFile(__filename, 'utf8')).split('\n');
+  const place = `${__filename}:${lines.findIndex((line) => line.includes(`['${name}', `)) + 1}`;
+
+  const [warning, ...others] = await warningsOf(remove);
+
+  expect(String(warning).replace(/:\d+ had/, ' had')).toBe(
+    `delete returned before the promise from ${place} had settled: is an await missing?`,
+  );
+  expect(others).toEqual([]);
+});
+
+test('a promise that the test makes meanwhile is not taken for one of the method', async () => {
+  const warnings = warningsOf(async () => sleep(100));
+  await sleep(50);
+  const other = drop();
+
+  expect(await warnings).toEqual([]);
+  await other;
 });
 
 test('a connection to a database is told unless it was awaited', async () => {
@@ -79,13 +112,14 @@ test('a connection to a database is told unless it was awaited', async () => {
   const warnings = await warningsOf(() => { working = connectAsToADatabase(); });
   await working;
 
-  expect(warnings).toEqual(['delete returned before a server had responded: await all that it begins']);
+  expect(warnings).toContain('delete returned before a server had responded: await all that it begins');
   expect(await warningsOf(connectAsToADatabase)).toEqual([]);
 });
 
 test.each<[string, () => unknown]>([
   ['awaited, though its body was not read', () => fetch(`${url}quick`)],
-  ['for a file, which the AWS SDK reads in the background', () => void readFile(__filename)],
+  ['awaited, for a file', () => readFile(__filename)],
+  ['the loser of a race', () => Promise.race([readFile(__filename), drop()])],
   ['refused', () => fetch(closed).catch(() => undefined)],
   ['refused, by http', () => new Promise((resolve) => void get(closed).on('error', resolve))],
   ['given up', () => fetch(url, { signal: abortedOnArrival() }).catch(() => undefined)],

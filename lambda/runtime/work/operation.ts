@@ -6,6 +6,7 @@ import { Outcome } from './outcome';
 import { idIn, isPending } from './result';
 import { changesNothing, subjectOf, type Subject, type Task } from './task';
 import { formatIssue } from '../../../src/contract/issues';
+import { authorsProperties } from '../../../src/property-types';
 import { fateOf, NOTHING_MADE, UNKNOWN, type Fate } from '../../../src/wire';
 import { publishError } from '../process/publish-error';
 import type { Poll } from '../protocol/poll';
@@ -18,6 +19,10 @@ import type { Awaitable, PhysicalResourceRequest } from '../types';
 
 /** Logged before, because a rollback may run older code, which knows nothing of the replacement. */
 const REPLACING = 'replaces a thing: if this is cut off, the new one is left behind until it is tried again';
+
+/** `deleteUnknown` is not asked then, because it could find a thing that the stack has retained. */
+const UNNOTED = 'create threw: if it had already made something, that is left behind. '
+  + 'A handler can prevent this with checkpoint';
 
 const UNDOING = 'a replacement is rolled back: if it was cut off, what it made is left behind '
   + 'until it is tried again';
@@ -58,13 +63,14 @@ export class Operation {
    * @throws only after `cutOff`, which has answered the request
    */
   async run(): Promise<Response> {
-    const { signal, log, lambdaContext } = this.#task;
+    const { request, signal, log, lambdaContext } = this.#task;
     try {
       const response = await this.#work();
       signal.throwIfAborted();
       return response;
     } catch (error) {
-      log.error('failed', { error });
+      // Without a contract, a misspelt property often is the cause.
+      log.error('failed', { properties: Object.keys(authorsProperties(request.ResourceProperties)), error });
       publishError({ lambdaContext, error });
       if (!signal.aborted) return this.#outcome.failed(error);
       await this.#outcome.deleteWhatCameTooLate();
@@ -105,10 +111,7 @@ export class Operation {
       const createRequest = { ...subject.methodRequest, checkpoint, setPhysicalResourceId };
       returned = await this.#task.kind.handlers.create(createRequest);
     } catch (error) {
-      if (noted === undefined) {
-        const risk = 'if it has made something by then, that is left behind';
-        this.#task.log.warn(`create failed without a checkpoint: ${risk}`);
-      }
+      if (noted === undefined) this.#task.log.warn(UNNOTED);
       throw error;
     }
     const id = idIn(returned) ?? noted ?? subject.wanted.defaultId;

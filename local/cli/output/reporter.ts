@@ -2,6 +2,7 @@
 import { maskedJson } from './mask';
 import { Progress } from './progress';
 import { Screen } from './screen';
+import { handlersId } from '../../../src/wire';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
 import { ownWords } from '../../cloudformation/protocol/texts';
@@ -78,10 +79,24 @@ function hintFor(result: StackResult, { logs, watch, state }: TextOptions): stri
   if (failed) return wasHandlerCalled && !logs ? '--logs shows what the functions have logged' : undefined;
   const why = state === undefined ? 'there is no --state FILE' : `${state} had no stack to update`;
   if (status === 'CREATE_COMPLETE' && events.length > 0) return `this is a new stack, because ${why}`;
-  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return undefined;
+  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return renamedIn(events);
   if (events.length === 0) return 'if you have changed the app, run cdk synth first';
   if (status !== 'UPDATE_COMPLETE') return undefined;
   return 'handlers run only if a property changes; deploy --watch runs them after each change';
+}
+
+/** A renamed construct is a new resource, and CloudFormation then deletes the old one: the same thing. */
+function renamedIn(events: readonly StackEvent[]): string | undefined {
+  const things = events.filter(({ type }) => isCustomResource(type))
+    .map((event) => ({ ...event, id: handlersId(event.physicalId ?? '') }));
+  for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {
+    const heir = things.find((made) => made.status === 'CREATE_COMPLETE' && made.type === type
+      && made.id === id && made.logicalId !== logicalId);
+    if (heir === undefined) continue;
+    return `${logicalId} was deleted, and ${heir.logicalId} has the same physical ID "${id}". Unless delete `
+      + 'checks the ownership mark, that thing is gone: keep the logical ID when you rename a construct';
+  }
+  return undefined;
 }
 
 /** One object a line; `record` says which kind it is. */

@@ -25,6 +25,25 @@ test('what is waited for is said on every kind of output', () => {
   );
 });
 
+test.each([
+  ['has the same id is told', 'bob~~0c4d9f12', true],
+  ['has another id is no mistake', 'alice', false],
+])('a deleted resource whose successor %s', (_case, physicalId, isTold) => {
+  let printed = '';
+  const events: StackEvent[] = [
+    { ...EVENT, logicalId: 'BobUser', status: 'CREATE_COMPLETE', physicalId },
+    { ...EVENT, logicalId: 'Bob', status: 'DELETE_COMPLETE', physicalId: 'bob' },
+  ];
+  const hint = 'hint: Bob was deleted, and BobUser has the same physical ID "bob". Unless delete checks the '
+    + 'ownership mark, that thing is gone: keep the logical ID when you rename a construct\n';
+
+  new TextReporter(new Screen({ write: (text) => { printed += text; } })).result({
+    stackName: 'Demo', status: 'UPDATE_COMPLETE', failed: false, events, outputs: {},
+  });
+
+  expect(printed).toBe(`${isTold ? hint : ''}\nDemo: UPDATE_COMPLETE, complete\n`);
+});
+
 test('a stack trace in a log entry is printed line by line', () => {
   let printed = '';
   const message = JSON.stringify({ message: 'failed', error: 'Error: no\n    at create (user.ts:3:9)' });

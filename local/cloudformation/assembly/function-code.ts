@@ -52,7 +52,8 @@ export class FunctionCode {
     const asset = findAsset(objectKey, this.kept === undefined ? [directory] : [directory, this.kept]);
     if (asset === undefined) {
       const wanted = `a file asset with the object key "${objectKey}"`;
-      throw new Error(`Code: no asset manifest in "${directory}" has ${wanted}`);
+      const lost = `, and "${this.kept}" has lost its copy: restore it, or synthesize the deployed code`;
+      throw new Error(`Code: no asset manifest in "${directory}" has ${wanted}${this.kept ? lost : ''}`);
     }
     if (statSync(asset, { throwIfNoEntry: false })?.isDirectory()) return asInLambda(asset);
     const folder = this.newFolder();

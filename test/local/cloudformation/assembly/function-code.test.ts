@@ -75,3 +75,11 @@ test('an asset that is neither folder nor zip file, and an unknown object, are r
   expect(() => new FunctionCode().folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x'))
     .toThrow(new Error(`Code: no asset manifest in "${directory}" has a file asset with the object key "xyz.zip"`));
 });
+
+test('if the folder beside the state file has lost the code, too, the error names that folder', () => {
+  const directory = writeAssembly({ stacks: {} });
+  const code = Object.assign(new FunctionCode(), { kept: 'local.json.code' });
+
+  expect(() => code.folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x'))
+    .toThrow('"xyz.zip", and "local.json.code" has lost its copy: restore it, or synthesize the deployed code');
+});

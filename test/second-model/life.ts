@@ -31,7 +31,7 @@ export async function play({ deployments, ...readings }: Life): Promise<readonly
 }
 
 /** What is said of things that nobody knows by name. */
-const SAID = /is left behind$|nobody knows what was made|DELETE_SKIPPED|DELETE_FAILED/;
+const SAID = /is left behind($|[.] )|nobody knows what was made|DELETE_SKIPPED|DELETE_FAILED/;
 
 function check({ resources }: Stack, { things, kept, words }: World): void {
   const expected = [...[...resources.values()].flatMap(({ thing }) => thing ?? []), ...kept.values()];
@@ -78,6 +78,8 @@ function* shorterOnes(life: Life): Generator<Life> {
   }
 }
 
+const RESOURCES = ['User', 'User2', 'Record', 'Client', 'Database', 'Database2', 'Cluster', 'BucketObject'];
+
 const FAULTS: readonly Fault[] = ['refused', 'stops half-way', 'crashes', 'hangs', 'cancelled', 'twice', 'twice at once'];
 
 /** A random life, the same for the same seed. Values are few, so that they come back. */
@@ -93,7 +95,8 @@ export function aLife(seed: number): Life {
   const some = <T>(names: readonly string[], probability: number, make: () => T): Record<string, T> => (
     Object.fromEntries(names.filter(() => chance(probability)).map((name) => [name, make()])));
 
-  const names = Object.keys(some(['User', 'User2', 'Record', 'Client', 'Database', 'Database2', 'BucketObject'], 0.4, () => true)).slice(0, 3);
+  // With one resource, all faults and changes meet the same thing.
+  const names = chance(0.5) ? [one(RESOURCES)] : Object.keys(some(RESOURCES, 0.35, () => true)).slice(0, 3);
   // docs/handlers.md, "When the contract changes": the default of a property in `replaceOn` stays.
   const differences = ['renamed', 'strict', 'regions', one(['larger', 'fixed'])];
   let version: Version = some(differences, 0.3, () => true as const);

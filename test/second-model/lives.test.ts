@@ -96,21 +96,33 @@ test('a rollback answers with the original id, also if read omits a key that has
   expect(stack.resources.get('Database')?.physicalId).toBe(original);
 });
 
-// docs/faults.md, "Limits". No request says which contract a rollback will run. Only longer ids would help,
-// and they would change the `Ref` of resources that users have.
-describe('a contract gets back the key that a thing with a default id was made under', () => {
-  const template = { Database: {} };
-  const before: Deployment[] = [{ version: regions, template }, { template }];
-  const replacing: Deployment = { version: regions, template: { Database: { name: 'b' } }, siblingFails };
+describe('a contract gets back the key that a thing was made under, and a replacement is rolled back', () => {
+  const lifeOf = (name: string): Deployment[] => [
+    { version: regions, template: { [name]: {} } },
+    { template: { [name]: {} } },
+    { version: regions, template: { [name]: { name: 'b' } }, siblingFails },
+  ];
 
-  test('known limit: a rollback loses the thing if the same deployment has replaced it', async () => {
-    expect((await play({ deployments: [...before, replacing] }))?.[0]).toMatch(/^Database was made again/);
+  test.each(['Cluster', 'User', 'Record', 'Client'])('a %s, which has an id of its own, stays', async (name) => {
+    expect(await play({ deployments: lifeOf(name), isCold: true })).toBeUndefined();
   });
 
-  test('a rollback finds the thing if the contract is deployed first', async () => {
-    const deployments = [...before, { version: regions, template }, replacing];
+  // docs/faults.md, "Limits". The id would have to hold all earlier ids, and 1,024 bytes hold about 16 of
+  // them. After that no rollback would work, so a default id stays short.
+  test('known limit: a thing whose id is the default id is lost', async () => {
+    const stack = new Stack(new World(), {});
+    const [first = {}, second = {}, replacing = {}] = lifeOf('Database');
+    await stack.deploy(first);
+    await stack.deploy(second);
 
-    expect(await play({ deployments, isCold: true })).toBeUndefined();
+    expect(stack.allows(replacing)).toBe(false);
+    await expect(stack.deploy(replacing)).rejects.toThrow(/^Database was made again/);
+  });
+
+  test('that thing stays if the contract is deployed first', async () => {
+    const [first = {}, second = {}, replacing = {}] = lifeOf('Database');
+
+    expect(await play({ deployments: [first, second, first, replacing], isCold: true })).toBeUndefined();
   });
 });
 

@@ -65,6 +65,8 @@ export class Stack {
   /** A deployment without a rollback has failed. */
   private isPaused = false;
   private readonly requestIds = new Map<string, string>();
+  /** The `replaceOn` that each physical id was first answered under. */
+  private readonly keysAtBirth = new Map<string, readonly string[]>();
 
   constructor(private readonly world: World, private readonly readings: Readings) {
     this.provider = new Provider(world, readings.isCold);
@@ -75,15 +77,19 @@ export class Stack {
     const isOther = this.resources.size > 0 && !isDeepStrictEqual(version, this.version);
     const isLost = [...this.resources.values()].some(({ thing, hasFailed }) => !thing && !hasFailed);
     if (isOther && (noRollback || drift !== undefined || isLost)) return false;
-    return [...this.resources].every(([name, { properties: before }]) => {
+    return [...this.resources].every(([name, { properties: before, physicalId }]) => {
       const declared = template[name];
       const after = declared && propertiesOf({ name: 'a', ...declared }, version, typeOf(name));
       const keys = keysOf(typeOf(name), version);
       if (!after) return true;
       // UG/stack-failure-options.html: without a rollback, nothing can be replaced.
       const old = keysOf(typeOf(name), this.version);
-      const isOlder = typeOf(name) === 'Database' && old.some((key) => !keys.includes(key)); // docs/faults.md, "Limits"
-      const mustStay = old.filter((key) => noRollback || isOlder || !keys.includes(key));
+      const leaving = old.filter((key) => noRollback || !keys.includes(key));
+      // docs/faults.md, "Limits": a thing whose id is the default id is not replaced in the deployment that
+      // brings back the `replaceOn` that it was made under.
+      const isUndone = typeOf(name) === 'Database' && !isDeepStrictEqual(keys, old)
+        && isDeepStrictEqual(keys, this.keysAtBirth.get(physicalId));
+      const mustStay = isUndone ? [...old, ...keys] : leaving;
       return areSame(mustStay, before, after) && keys.every((key) => !(key in before) || key in after);
     });
   }
@@ -132,7 +138,6 @@ export class Stack {
 
   /** UG/using-cfn-updating-stacks-monitor-stack.html: what was updated gets what it had. What is new goes. */
   private async rollBack(): Promise<void> {
-    const { rollbackNamesOld } = this.readings;
     this.isPaused = false;
     if (this.stable) this.run(this.stable.version); // first, since the others depend on the function
     const surplus: [string, Resource][] = [];
@@ -141,9 +146,16 @@ export class Stack {
       const after = before && await this.takeBack(name, before);
       if (after) this.resources.set(name, after);
       if (after?.physicalId !== now.physicalId) surplus.push([name, now]);
-      if (rollbackNamesOld && before && after?.physicalId !== before.physicalId) surplus.push([name, before]);
+      // https://github.com/aws/aws-cdk/pull/19188: with another id, the original goes, too.
+      const known = [now.physicalId, after?.physicalId];
+      if (before && !known.includes(before.physicalId)) surplus.push([name, before]);
     }
     for (const [name, resource] of surplus) await this.remove(name, resource);
+    // A rollback need not bring back a thing that somebody had deleted before the deployment.
+    for (const [name, resource] of this.resources) {
+      const isGone = !this.stable?.resources.get(name)?.thing && !this.world.find(resource.physicalId);
+      if (isGone) this.resources.set(name, { ...resource, thing: undefined });
+    }
     if (this.stable) this.stable = { ...this.stable, resources: new Map(this.resources) };
   }
 
@@ -188,6 +200,8 @@ export class Stack {
     if (before?.thing && isMeant && thing.born !== before.thing.born) {
       throw new Wrong(`${name} was made again: ${JSON.stringify(before.thing)}`);
     }
+    const keys = keysOf(typeOf(name), this.version);
+    if (!this.keysAtBirth.has(physicalId)) this.keysAtBirth.set(physicalId, keys);
     // A retained thing that is taken over is the stack's again: docs/faults.md, "Limits".
     if (thing.mark !== STRANGER) this.world.kept.delete(thing.id);
     return { properties, retain, physicalId, thing };

@@ -161,6 +161,20 @@ export function kindsOf(version: Version, world: World): Kinds {
       ...methods,
     },
   }];
+  // docs/polling.md: the default id also tells what a cut-off Create has made.
+  const restoring = (idOf: (defaultId: string) => string): Pick<Methods, 'create' | 'deleteUnknown'> => ({
+    create: async ({ properties: given, owner, defaultPhysicalResourceId }) => {
+      const [wanted, id] = [saidBy(given), idOf(defaultPhysicalResourceId)];
+      if (!things.has(id)) await world.make({ ...wanted, size: UNFINISHED, id, mark: owner });
+      await world.resize(id, wanted.size);
+      return { physicalResourceId: id, ...outputsOf(wanted) };
+    },
+    deleteUnknown: async ({ defaultPhysicalResourceId, log }) => {
+      const id = idOf(defaultPhysicalResourceId);
+      if (things.get(id)?.size === UNFINISHED) await world.remove(id);
+      else log.warn('a finished database, if there is one, is left behind');
+    },
+  });
 
   return new Map([
     // docs/first-contract.md: the stack chooses the name, and a mark tells whose it is.
@@ -201,18 +215,8 @@ export function kindsOf(version: Version, world: World): Kinds {
         return { physicalResourceId: id, ...outputsOf(wanted) };
       },
     }),
-    // docs/polling.md: the default id also tells what a cut-off Create has made.
-    kind('Database', {
-      create: async ({ properties: given, owner, defaultPhysicalResourceId: id }) => {
-        const wanted = saidBy(given);
-        if (!things.has(id)) await world.make({ ...wanted, size: UNFINISHED, id, mark: owner });
-        await world.resize(id, wanted.size);
-        return outputsOf(wanted);
-      },
-      deleteUnknown: async ({ defaultPhysicalResourceId: id, log }) => {
-        if (things.get(id)?.size === UNFINISHED) await world.remove(id);
-        else log.warn('a finished database, if there is one, is left behind');
-      },
-    }),
+    kind('Database', restoring((defaultId) => defaultId)),
+    // docs/handlers.md, "When the contract changes": an id of the handler's own.
+    kind('Cluster', restoring((defaultId) => `cluster-${defaultId}`)),
   ]);
 }

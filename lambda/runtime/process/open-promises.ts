@@ -96,10 +96,10 @@ function authorsPlaceIn(frames: readonly string[]): string | undefined {
     // A constructor keeps its promises to itself, and an "async" frame has not made the call.
     if (/^ +at (new (?!Promise )|async )/.test(frame)) return undefined;
     const mapped = withSources(frame);
-    // The map of a bundle names the author's files alone. A unit test has no bundle.
-    const isOwn = process.env.AWS_LAMBDA_RUNTIME_API ? mapped !== frame : !/node_modules|node:/.test(frame);
+    // In a bundle, only the source map tells whose code a frame is. A unit test has no bundle.
+    const isKnown = mapped !== frame || process.env.AWS_LAMBDA_RUNTIME_API === undefined;
     const [, place] = /(?:[(]|at )([^()]+:\d+:\d+)[)]?$/.exec(mapped) ?? [];
-    if (isOwn && place !== undefined) return place;
+    if (isKnown && place !== undefined && !/node_modules|^node:/.test(place)) return place;
   }
   return undefined;
 }

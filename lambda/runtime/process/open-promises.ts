@@ -15,19 +15,30 @@ const FRAMES = 4;
 
 const LONG_WAIT_SECONDS = 5;
 
+/** Logs a warning that begins with the name of the author's method. */
+type Warn = (predicate: string) => void;
+
 /** Where a promise was made. */
 interface Origin {
   /** Whether `await` or `then` has made it out of another promise. */
   readonly isDerived: boolean;
   /** Node.js formats it only when it is read. */
-  readonly stack?: string;
+  readonly stack?: unknown;
 }
 
-/** Runs the work on a request, and warns of promises that stay pending. */
+/**
+ * Runs the work on a request, and warns of promises that stay pending.
+ *
+ * @param signal ends the watch, because work that was cut off may never end
+ */
 export async function withPromisesWatched(
   work: () => Promise<Response>,
-  warn: (predicate: string) => void,
+  signal: AbortSignal,
+  warn: Warn,
 ): Promise<Response> {
+  // The real timers, because a unit test may have replaced the global ones.
+  const timers = process.getBuiltinModule('timers');
+  const pipesOfTheLog = process.getActiveResourcesInfo().filter((name) => name === 'PipeWrap').length;
   const scope = new (process.getBuiltinModule('async_hooks').AsyncLocalStorage)<true>();
   const pending = new Map<Promise<unknown>, Origin>();
   let count = 0;
@@ -40,14 +51,18 @@ export async function withPromisesWatched(
   };
   const settled = (promise: Promise<unknown>): void => void pending.delete(promise);
   const stop = process.getBuiltinModule('v8').promiseHooks.createHook({ init, settled });
-  const timer = setTimeout(() => warnOfLongWait([...pending.values()], warn), LONG_WAIT_SECONDS * 1000);
-  timer.unref();
+  const timer = timers.setTimeout(() => {
+    // The timer of the runtime's deadline is always there.
+    const isIdle = process.getActiveResourcesInfo().length <= pipesOfTheLog + 1;
+    warnOfLongWait([...pending.values()], isIdle, warn);
+  }, LONG_WAIT_SECONDS * 1000).unref();
   const end = (): void => {
     stop();
     scope.disable();
     pending.clear();
-    clearTimeout(timer);
+    timers.clearTimeout(timer);
   };
+  signal.addEventListener('abort', end);
   try {
     const response = await scope.run(true, work);
     if (response.Status !== 'FAILED') warnOfMissingAwait([...pending.values()], warn);
@@ -57,7 +72,7 @@ export async function withPromisesWatched(
   }
 }
 
-function warnOfMissingAwait(pending: readonly Origin[], warn: (predicate: string) => void): void {
+function warnOfMissingAwait(pending: readonly Origin[], warn: Warn): void {
   // The losers of a race stay pending, and that is no mistake.
   const isRace = (frames: readonly string[]): boolean => /[.](race|any) [(]<anonymous>/.test(frames.join());
   if (pending.map(framesOf).some((frames) => isRace(frames) && authorsPlaceIn(frames))) return;
@@ -67,11 +82,9 @@ function warnOfMissingAwait(pending: readonly Origin[], warn: (predicate: string
   if (oldest) warn(`returned before the promise from ${oldest} had settled: is an await missing?`);
 }
 
-function warnOfLongWait(pending: readonly Origin[], warn: (predicate: string) => void): void {
+function warnOfLongWait(pending: readonly Origin[], isIdle: boolean, warn: Warn): void {
   const newest = pending.map(framesOf).map(authorsPlaceIn).reverse().find(Boolean);
   if (!newest) return;
-  // The pipes of the log and the timer of the runtime's deadline are always there.
-  const isIdle = process.getActiveResourcesInfo().filter((resource) => resource !== 'PipeWrap').length <= 1;
   const cause = isIdle ? ', but no timer or connection is open: does a promise never call resolve?' : '';
   warn(`has run for ${LONG_WAIT_SECONDS} s, and waits at ${newest}${cause}`);
 }
@@ -85,9 +98,9 @@ function withStack(origin: Origin, hook: CallableFunction): Origin {
   return origin;
 }
 
-function framesOf({ stack = '' }: Origin): readonly string[] {
-  const frames = stack.split('\n').slice(1).filter((frame) => !frame.includes('internal/promise_hooks'));
-  return frames.slice(0, FRAMES);
+function framesOf({ stack }: Origin): readonly string[] {
+  const [, ...frames] = String(stack).split('\n');
+  return frames.filter((frame) => !frame.includes('internal/promise_hooks')).slice(0, FRAMES);
 }
 
 /** The first frame in the author's code, as `file:line:column`; undefined for a library's own promise. */

@@ -4,9 +4,11 @@ import type { SourceMap } from 'node:module';
 /** File, line and column of a frame. */
 const PLACE = /(?<=[(]|at (?:async )?)([^()\n]+):(\d+):(\d+)/g;
 
+/** By file. A function's code does not change while its process runs. */
+const maps = new Map<string, SourceMap | undefined>();
+
 /** @param stack of an error */
 export function withSources(stack: string): string {
-  const maps = new Map<string, SourceMap | undefined>();
   return stack.replace(PLACE, (place, file: string, line: string, column: string) => {
     if (!maps.has(file)) maps.set(file, mapBeside(file));
     const found = maps.get(file)?.findEntry(Number(line) - 1, Number(column) - 1);

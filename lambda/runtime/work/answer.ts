@@ -87,7 +87,8 @@ async function inTime(task: Omit<Task, 'signal'>, received: Received, isLocal: b
   const { request, deadline, log, now } = task;
   const controller = new AbortController();
   const operation = new Operation({ ...task, signal: controller.signal });
-  const running = isLocal ? withPromisesWatched(async () => operation.run(), warnOfMethod) : operation.run();
+  const run = async (): Promise<Response> => operation.run();
+  const running = isLocal ? withPromisesWatched(run, controller.signal, warnOfMethod) : run();
   let timer: NodeJS.Timeout | undefined;
   const timeUp = new Promise<never>((_resolve, reject) => {
     const giveUp = (): void => reject(new Error(timedOutText(request, timetable, now())));

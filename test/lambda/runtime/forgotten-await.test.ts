@@ -107,6 +107,18 @@ test('a promise that the test makes meanwhile is not taken for one of the method
   await other;
 });
 
+test('a method that was cut off is no longer watched', async () => {
+  const stop = jest.fn();
+  const createHook = jest.spyOn(process.getBuiltinModule('v8').promiseHooks, 'createHook').mockReturnValue(stop);
+  const create = async () => new Promise<void>(() => {});
+
+  const { status } = await new LocalResource(defineHandler({ create, update() {}, delete() {} }), { timeout: 0.2 }).create();
+
+  // One watch for the Create, and one for the Delete that follows.
+  expect([status, createHook.mock.calls.length, stop.mock.calls.length]).toEqual(['FAILED', 2, 2]);
+  createHook.mockRestore();
+});
+
 test('a connection to a database is told unless it was awaited', async () => {
   let working: Promise<unknown> | undefined;
   const warnings = await warningsOf(() => { working = connectAsToADatabase(); });

@@ -18,6 +18,7 @@
  * - src/private/properties/template.ts: how the template holds the values, and the types of tokens
  * - src/private/properties/size.ts: `bytesSent`, which counts numbers and booleans as text
  * - src/s3/private/content.ts: how `ObjectSource.json` writes the values
+ * - src/contract/validate.ts: `withScalar`, if a contract is to read such a value out of a text
  * - src/typed/types.ts: `OrToken`, for constructs of contracts
  * - lambda/runtime/things/identity.ts: `withTexts`, for the ids of things
  * - local/in-process/raw-events.ts: the values that `LocalResource` takes

@@ -9,8 +9,8 @@
  *     PropertyTypes  {"port":0,"rules":["",{"port":0}],"tls":false}
  *
  * The format is frozen, because a rollback runs an older bundle on newer resources: the types that exist must
- * not change. You may add a type. Give it a text as its example, because older bundles then read its values
- * as text. This file imports nothing.
+ * not change. You may add a type. Mark it with a word such as `"date"`, because older bundles then leave its
+ * values as text. This file imports nothing.
  *
  * To add a type of property, change this file, and
  *

@@ -129,12 +129,11 @@ function leavesThisPackage({ ResourceProperties, OldResourceProperties }: Receiv
 /** The function failed, or never ran. */
 function withoutResult(record: InvocationRecord): Finding {
   const cause = causeOf(record);
-  // Another poll would fail like this one: the code does not load, or the relayed function has thrown an
-  // error.
+  // The code does not load, or a relayed function has thrown. That fails the request at once, even in a poll.
   if (cause.nothingMade) {
     const answer = failureAnswer(record, cause);
-    // Lambda may call a function twice for one request. If the first call made the thing, the second one
-    // fails.
+    // For a relayed function the failure is a guess, because Lambda may have called it twice, and the first
+    // call may have succeeded.
     return record.isRelayed ? guessed(answer, { mayBeLate: false }) : known(answer);
   }
   const unfinished = afterLostPoll(record);

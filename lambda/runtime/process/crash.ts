@@ -34,7 +34,8 @@ export function watchForCrash(onRejection: (error: unknown) => void): CrashWatch
   const { exit } = process;
   // In Lambda, the process belongs to the function. Elsewhere it may be that of a test runner.
   if (process.env.AWS_LAMBDA_RUNTIME_API) {
-    // Only beside Lambda's own listener, because Node.js takes a rejection for handled if anybody listens.
+    // After an unhandled rejection, Lambda's own listener ends the process, and the responder answers. Ours
+    // only logs. Alone it would hide the rejection, because Node.js takes it for handled if anybody listens.
     if (process.listenerCount(REJECTION) > 0) process.prependOnceListener(REJECTION, onRejection);
     process.exit = (code) => {
       if (hasCrashed) return exit.call(process, code);

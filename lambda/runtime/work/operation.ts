@@ -17,10 +17,10 @@ import { isMadeOf, thingOf, type Thing } from '../things/thing';
 import { whichThing } from '../things/which-thing';
 import type { Awaitable, PhysicalResourceRequest } from '../types';
 
-/** Logged before, because a rollback may run older code, which knows nothing of the replacement. */
+/** Logged before `create`, because a rollback may run older code, which knows nothing of the replacement. */
 const REPLACING = 'replaces a thing: if this is cut off, the new one is left behind until it is tried again';
 
-/** `deleteUnknown` is not asked then, because it could find a thing that the stack has retained. */
+/** After a throw, the runtime does not call `deleteUnknown`, because it could delete a retained thing. */
 const UNNOTED = 'create threw: if it had already made something, that is left behind. '
   + 'A handler can prevent this with checkpoint';
 

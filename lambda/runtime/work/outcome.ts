@@ -56,8 +56,8 @@ export class Outcome {
     const { request: { StackId, LogicalResourceId }, kind } = this.#task;
     const own = this.#own;
     if (own && id === own.id) {
-      // An id of another library, such as `app-7`, does not say what the thing was made of. So the runtime
-      // cannot know whether `app-7` has to be replaced. `create` may have taken the thing over.
+      // An id of another library, such as `app-7`, does not say what the thing was made of. If `create`
+      // returns `app-7` again, it has adopted the thing and replaced nothing, so the id stays.
       const tellsNothing = own.fingerprint === undefined && !isMadeOf(own, before) && !isNamedBy(own, before);
       if (tellsNothing || this.#isGone) return own.physicalId;
       refuse(`create returned "${id}", the id of the thing to be replaced: a new thing needs another one`);
@@ -169,7 +169,7 @@ export class Outcome {
   }
 
   /**
-   * Deletes what a request has made that was cut off, except for the thing that the answer to a Create names.
+   * After a cut-off, deletes what the methods have made, except for the thing that a Create's answer names.
    */
   async deleteWhatCameTooLate(): Promise<void> {
     const { kind, log } = this.#task;

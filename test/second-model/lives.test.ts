@@ -66,6 +66,10 @@ test.each<[string, Deployment[]]>([
     { template: { Database: { size: '9' } } },
     ...twoTries({ version: { ...fixed, strict: true }, template: { Database: { size: '5' } } }),
   ]],
+  ['the same, while the contract also has a new key with a default', [
+    { template: { Database: { size: '9' } } },
+    ...twoTries({ version: { ...regions, strict: true }, template: { Database: { region: 'us' } } }),
+  ]],
   ['the same, long after the contract has changed', [
     { template: { Database: {} } }, { version: renamed, template: { Database: {} } },
     ...twoTries({ version: renamed, template: { Database: { name: 'b' } } }),

@@ -73,12 +73,17 @@ function mayGoBackToDefault(own: Thing, { wanted, before, differences }: Change)
 async function underDefaultId({ own, wanted, before, read }: Change): Promise<Thing | undefined> {
   const id = wanted.defaultId;
   if ((own && !isDefaultId(own.physicalId)) || !await read(id)) return undefined;
-  if (!own || isMadeOf(own, before)) return thingOf(id);
+  if (!own || hasOldProperties(own, before)) return thingOf(id);
   const { properties: told } = membersOf(await read(own.id));
   // A rollback has to answer with the short id that CloudFormation knows.
   if (!isRecord(told) || before.mayHaveMade(own.id, told)) return thingOf(id);
   // `own` was made under another `replaceOn`. No rollback could compute its id, so the new id holds it.
   return thingOf(physicalIdFor({ id, identity: wanted, replaced: own, oldIdentity: before }));
+}
+
+/** Properties that the contract refuses lack its defaults, so their fingerprint may fit by chance. */
+function hasOldProperties(own: Thing, before: Identity): boolean {
+  return isMadeOf(own, before) && !before.isRefused;
 }
 
 async function isThere({ id, isShortened }: Thing, read: Change['read']): Promise<boolean> {
@@ -92,8 +97,7 @@ async function isThere({ id, isShortened }: Thing, read: Change['read']): Promis
 async function hasWhatIsWanted(own: Thing, change: Change): Promise<boolean | undefined> {
   const { wanted, before, differences, read } = change;
   if (isMadeOf(own, wanted)) return true;
-  // Properties that the contract refuses lack its defaults, so that they may only seem to be others.
-  if (isMadeOf(own, before) && !before.isRefused) return false;
+  if (hasOldProperties(own, before)) return false;
   const found = await read(own.id);
   if (!found) return false;
   const told = hasNewProperties(found, differences);

@@ -74,6 +74,11 @@ test.each<[string, Deployment[]]>([
     { template: { Database: {} } }, { version: renamed, template: { Database: {} } },
     ...twoTries({ version: renamed, template: { Database: { name: 'b' } } }),
   ]],
+  ['a retained replacement is rolled back, and the old contract then makes the same change in place', [
+    { template: { Client: {} } },
+    { version: fixed, template: { Client: { size: '9', retain: true } }, siblingFails },
+    { template: { Client: { size: '9' } } },
+  ]],
   ['two Creates under two contracts hang, and deleteUnknown finds what the first has made', [
     {}, { template: { Database: { retain: true } }, faults: { 0: 'hangs' } },
     { version: regions, template: { Database: {} }, faults: { 0: 'hangs' } },

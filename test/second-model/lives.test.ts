@@ -135,6 +135,38 @@ describe('a contract gets back the key that a thing was made under, and a replac
   });
 });
 
+// docs/faults.md, "Limits". The same request could be a rollback, which has to answer with the old id.
+describe.each<[string, RegExp, (retain?: true) => Deployment[]]>([
+  ['in place', /^Client was made again/, (retain) => [
+    { template: { Client: { retain: true } } },
+    { version: fixed, template: { Client: { size: '9', retain } } },
+    { template: { Client: { size: '9', retain } } },
+    { template: { Client: { retain } } },
+  ]],
+  ['by a replacement that is rolled back', /^lost or changed: {"name":"b"/, (retain) => [
+    { template: { User: { retain: true } } },
+    { version: regions, template: { User: { name: 'b', retain } } },
+    { template: { User: { name: 'b', retain } } },
+    { template: { User: { retain } }, siblingFails },
+  ]],
+])('after a change of the contract, a stack goes back to the properties of a retained thing %s', (_how, loss, lifeOf) => {
+  /** Counts the things. The model may object to the switch itself, which RETAIN does not prevent. */
+  async function thingsAfter(deployments: readonly Deployment[]): Promise<number> {
+    const world = new World();
+    const stack = new Stack(world, { isCold: true });
+    for (const deployment of deployments) await stack.deploy(deployment).catch(() => undefined);
+    return world.things.size;
+  }
+
+  test('known limit: the resource loses its newer thing', async () => {
+    expect((await play({ deployments: lifeOf(), isCold: true }))?.[0]).toMatch(loss);
+  });
+
+  test('both things stay if the resource keeps RETAIN', async () => {
+    expect(await thingsAfter(lifeOf(true))).toBe(2);
+  });
+});
+
 test(`${SECOND_LIFE ?? `${SECOND_LIVES} lives`}: nothing is lost, left behind without a word, or stuck`, async () => {
   for (let seed = Number(SECOND_FROM); seed < Number(SECOND_FROM) + Number(SECOND_LIVES); seed += 1) {
     const life = SECOND_LIFE === undefined ? aLife(seed) : JSON.parse(SECOND_LIFE);

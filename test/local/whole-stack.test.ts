@@ -7,8 +7,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Duration, Stack } from 'aws-cdk-lib';
 import { Vpc } from 'aws-cdk-lib/aws-ec2';
+import { Code, Function, Runtime } from 'aws-cdk-lib/aws-lambda';
 import { InvocationRecord, LocalCloudFormation } from '../../local';
-import { ProviderHandler, ProviderTransport, ResourceProvider, ResourceProviderProps, TypedCustomResource } from '../../src';
+import {
+  ProviderHandler, ProviderTransport, RelayProvider, ResourceProvider, ResourceProviderProps,
+  TypedCustomResource,
+} from '../../src';
 import { anApp } from '../src/support';
 
 const NETWORK = { vpcId: 'vpc-12345678', availabilityZones: ['eu-west-1a'], privateSubnetIds: ['subnet-12345678'] };
@@ -49,6 +53,26 @@ test.each<[string, (stack: Stack) => Partial<ResourceProviderProps>]>([
     for (const [id, , reason] of FAILURES) expect(reasons.get(id)).toMatch(new RegExp(`Message returned: .*${reason}`));
     expect(invocations.filter(({ attempt }) => attempt > 1)).toEqual([]);
     expect(JSON.stringify([events, written])).not.toMatch(/X-Amz-Signature|X-Amz-Credential/);
+  } finally {
+    await cloudFormation.close();
+  }
+});
+
+test('a deployment says which booleans a relayed function would take for true', async () => {
+  const app = anApp();
+  const stack = new Stack(app, 'Relayed', { env: { region: 'eu-west-1', account: '111122223333' } });
+  const code = Code.fromInline('exports.handler = async () => {};');
+  const handler = new Function(stack, 'Function', { code, handler: 'index.handler', runtime: Runtime.NODEJS_22_X });
+  const provider = new RelayProvider(stack, 'Provider', { handler });
+  const properties = { upper: false, lower: true, text: 'false' };
+  new TypedCustomResource(stack, 'Thing', { provider, resourceType: 'Custom::Thing', properties });
+  const cloudFormation = new LocalCloudFormation(app.synth());
+  try {
+    const { events } = await cloudFormation.deploy();
+
+    expect(events.flatMap(({ reason }) => (reason?.startsWith('here: ') ? reason : []))).toEqual([
+      'here: the function gets upper as the string "false", which counts as true in a plain if',
+    ]);
   } finally {
     await cloudFormation.close();
   }

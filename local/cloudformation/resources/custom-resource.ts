@@ -6,6 +6,8 @@
 import {
   Outcome, Phase, refused, ResourceDeletion, ResourceProvider, ResourceRequest, ResourceUpdate,
 } from './resource-provider';
+import { restoredProperties } from '../../../src/property-types';
+import { RELAY_ALIAS_PREFIX } from '../../../src/wire';
 import { exchange, Exchanged, ExchangeSettings } from '../protocol/exchange';
 import { CustomResourceRequest, serviceTimeoutSeconds, UnsentRequest } from '../protocol/request';
 import { missingAttributeText, ownWords, SERVICE_TOKEN_CHANGED } from '../protocol/texts';
@@ -67,6 +69,9 @@ export class CustomResourceProvider implements ResourceProvider {
       const got = String(properties.ServiceTimeout);
       return refused(`ServiceTimeout must be a whole number of seconds from 1 to 3600, got "${got}"`);
     }
+    for (const name of relayedAsFalse(unsent)) {
+      request.tell?.(`the function gets ${name} as the string "false", which counts as true in a plain if`);
+    }
     const cancelled = this.settings.variants.requestsInFlight === 'cancel' ? request.cancelled : undefined;
     const { request: sent, outcome: answered } = await exchange(unsent, { timeoutSeconds, cancelled, tell: request.tell }, this.settings);
     this.lastRequests.set(`${stack.stackId}|${logicalId}`, sent.RequestId);
@@ -88,6 +93,13 @@ export class CustomResourceProvider implements ResourceProvider {
   private knownId(request: CustomResourceRequest, { stackName }: StackIdentity): string {
     return request.RequestType === 'Create' ? `${stackName}-${request.LogicalResourceId}-${this.settings.ids.suffix()}` : request.PhysicalResourceId;
   }
+}
+
+/** A relayed function has no runtime of this package, which would restore the booleans. */
+function relayedAsFalse({ RequestType, ServiceToken, ResourceProperties }: UnsentRequest): readonly string[] {
+  if (RequestType === 'Delete' || !ServiceToken.includes(RELAY_ALIAS_PREFIX)) return [];
+  const properties = restoredProperties(ResourceProperties);
+  return Object.keys(properties).filter((name) => properties[name] === false);
 }
 
 function common({ stack, logicalId, type, properties }: ResourceRequest): Omit<UnsentRequest, 'RequestType'> & { ResourceProperties: ValueObject } {

@@ -75,6 +75,10 @@ function hintFor(result: StackResult, { logs, watch, state }: TextOptions): stri
   if (status === 'DELETE_FAILED') {
     return 'destroy runs the deployed code, as AWS does; --retain-resources ID leaves a resource behind';
   }
+  const isNew = events.some((event) => event.status === 'CREATE_FAILED');
+  if (status === 'UPDATE_ROLLBACK_COMPLETE' && isNew && /already exists|exists already/i.test(reason)) {
+    return 'if you have renamed the construct, keep its old logical ID with overrideLogicalId';
+  }
   const wasHandlerCalled = events.some(({ type }) => isCustomResource(type));
   if (failed) return wasHandlerCalled && !logs ? '--logs shows what the functions have logged' : undefined;
   const why = state === undefined ? 'there is no --state FILE' : `${state} had no stack to update`;

@@ -44,6 +44,20 @@ test.each([
   expect(printed).toBe(`${isTold ? hint : ''}\nDemo: UPDATE_COMPLETE, complete\n`);
 });
 
+test.each([
+  ['CREATE_FAILED', 'if you have renamed the construct, keep its old logical ID with overrideLogicalId'],
+  ['UPDATE_FAILED', '--logs shows what the functions have logged'],
+] as const)('an update that ends with %s because the thing exists gets the hint "%s"', (status, hint) => {
+  let printed = '';
+  const failure = { failed: true, reason: 'role "bob" already exists', events: [{ ...EVENT, status }] };
+
+  new TextReporter(new Screen({ write: (text) => { printed += text; } })).result({
+    stackName: 'Demo', status: 'UPDATE_ROLLBACK_COMPLETE', ...failure, outputs: {},
+  });
+
+  expect(printed.split('\n')[0]).toBe(`hint: ${hint}`);
+});
+
 test('a stack trace in a log entry is printed line by line', () => {
   let printed = '';
   const message = JSON.stringify({ message: 'failed', error: 'Error: no\n    at create (user.ts:3:9)' });

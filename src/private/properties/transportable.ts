@@ -95,7 +95,7 @@ function fixFor(value: unknown): string {
   if (typeof value !== 'object') return 'pass a string, number, boolean, list or plain object';
   if (value instanceof Duration) return 'pass .toSeconds()';
   if (value instanceof Size) return 'pass .toMebibytes()';
-  if (value instanceof Date) return 'pass .toISOString()';
+  if (value instanceof Date) return 'pass .toISOString(), and in a contract expect that string';
   if (value instanceof Map) return 'pass Object.fromEntries(map)';
   if (value instanceof Set) return 'pass [...set]';
   if (ArrayBuffer.isView(value)) return 'pass it as base64 text';

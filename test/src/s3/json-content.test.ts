@@ -87,7 +87,7 @@ describe('an error names the place', () => {
   const allowed = 'must be a string, number, boolean, list, plain object or token';
   test.each<[string, unknown, string]>([
     ['of a duration', { a: [1, { b: Duration.seconds(5) }] }, `source.a[1].b ${allowed}, got a Duration; pass .toSeconds()`],
-    ['of a date', { at: new Date(0) }, `source.at ${allowed}, got a Date; pass .toISOString()`],
+    ['of a date', { at: new Date(0) }, `source.at ${allowed}, got a Date; pass .toISOString(), and in a contract expect that string`],
     ['of the whole', Buffer.from('x'), `source ${allowed}, got a Buffer; pass it as base64 text`],
     ['of a number that has lost digits', 2 ** 60, `source ${allowed}, got 1152921504606847000, which has lost digits; pass it as a string`],
     ['of a token in the name of a member', { a: { [Aws.REGION]: 1 } }, 'source.a must have literal keys, got a token as key; put the value in a member instead'],

@@ -111,8 +111,9 @@ test('a method that was cut off is no longer watched', async () => {
   const stop = jest.fn();
   const createHook = jest.spyOn(process.getBuiltinModule('v8').promiseHooks, 'createHook').mockReturnValue(stop);
   const create = async () => new Promise<void>(() => {});
+  const handler = defineHandler({ create, update() {}, delete() {} });
 
-  const { status } = await new LocalResource(defineHandler({ create, update() {}, delete() {} }), { timeout: 0.2 }).create();
+  const { status } = await new LocalResource(handler, { timeout: 0.2 }).create();
 
   // One watch for the Create, and one for the Delete that follows.
   expect([status, createHook.mock.calls.length, stop.mock.calls.length]).toEqual(['FAILED', 2, 2]);

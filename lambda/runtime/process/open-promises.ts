@@ -108,11 +108,20 @@ function authorsPlaceIn(frames: readonly string[]): string | undefined {
   for (const frame of frames) {
     // A constructor keeps its promises to itself, and an "async" frame has not made the call.
     if (/^ +at (new (?!Promise )|async )/.test(frame)) return undefined;
-    const mapped = withSources(frame);
-    // In a bundle, only the source map tells whose code a frame is. A unit test has no bundle.
-    const isKnown = mapped !== frame || process.env.AWS_LAMBDA_RUNTIME_API === undefined;
-    const [, place] = /(?:[(]|at )([^()]+:\d+:\d+)[)]?$/.exec(mapped) ?? [];
-    if (isKnown && place !== undefined && !/node_modules|^node:/.test(place)) return place;
+    const place = placeIn(withSources(frame));
+    // If no source map leads out of the runtime's bundle, the frame may belong to any library in it.
+    if (place !== undefined && !/node_modules|^node:/.test(place) && !isInRuntimesFile(place)) return place;
   }
   return undefined;
+}
+
+function placeIn(frame = ''): string | undefined {
+  return /(?:[(]|at )([^()]+:\d+:\d+)[)]?$/.exec(frame)?.[1];
+}
+
+/** Asks the stack for the runtime's file, because an ES module has no `__filename`. */
+function isInRuntimesFile(place: string): boolean {
+  const [here] = framesOf(withStack({ isDerived: false }, withStack));
+  const fileOf = (text = ''): string => text.replace(/:\d+:\d+$/, '');
+  return fileOf(place) === fileOf(placeIn(here));
 }

@@ -1,7 +1,12 @@
 /** Work that a method begins and does not await: each case is how people call APIs. */
+import { mkdtempSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer, get, type Server } from 'node:http';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { buildSync } from 'esbuild';
 import { Client } from 'pg';
 import { defineHandler } from '../../../lambda/runtime';
 import { LocalResource } from '../../../local';
@@ -105,6 +110,17 @@ test('a promise that the test makes meanwhile is not taken for one of the method
 
   expect(await warnings).toEqual([]);
   await other;
+});
+
+test('a bundle without a source map gets no warning, because a library may own the promise', async () => {
+  const file = join(mkdtempSync(join(tmpdir(), 'bundle-')), 'index.js');
+  const contents = `import { defineHandler } from '../../../lambda/runtime';
+    export const handler = defineHandler({ create() { new Promise(() => {}); }, update() {}, delete() {} });`;
+  buildSync({ stdin: { contents, resolveDir: __dirname }, bundle: true, platform: 'node', outfile: file });
+
+  const { logs } = await new LocalResource(createRequire(__filename)(file).handler).create();
+
+  expect(logs.map(({ message }) => message)).toEqual(['received', 'answered']);
 });
 
 test('a method that was cut off is no longer watched', async () => {

@@ -116,8 +116,8 @@ describe('a contract gets back the key that a thing was made under, and a replac
     expect(await play({ deployments: lifeOf(name), isCold: true })).toBeUndefined();
   });
 
-  // docs/faults.md, "Limits". The id would have to hold all earlier ids, and 1,024 bytes hold about 16 of
-  // them. After that no rollback would work, so a default id stays short.
+  // docs/faults.md, "Limits". A long id would hold all earlier ids, and 1,024 bytes hold about 16 of them.
+  // The replacement that overflows it could not be rolled back, so a default id stays short.
   test('known limit: a thing whose id is the default id is lost', async () => {
     const stack = new Stack(new World(), {});
     const [first = {}, second = {}, replacing = {}] = lifeOf('Database');

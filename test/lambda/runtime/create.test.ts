@@ -249,3 +249,12 @@ test('eight requests at once keep their answers apart', async () => {
     ...['0', '2', '4', '6'].map((name) => `id-${name} late ${name}`),
   ]);
 });
+
+test('the log of a failure names the properties without their values, so that a misspelt one shows', async () => {
+  const { handle, runtime } = noting({ create: fails('size is NaN') });
+
+  await handle(create({ byte: 'four' }));
+
+  expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'failed', properties: ['byte'] }));
+  expect(runtime.text).not.toContain('four');
+});

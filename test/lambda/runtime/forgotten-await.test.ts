@@ -1,4 +1,5 @@
 /** Work that a method begins and does not await: each case is how people call APIs. */
+import { EventEmitter, once } from 'node:events';
 import { mkdtempSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createServer, get, type Server } from 'node:http';
@@ -104,12 +105,38 @@ test.each<[string, () => unknown]>([
 });
 
 test('a promise that the test makes meanwhile is not taken for one of the method', async () => {
-  const warnings = warningsOf(async () => sleep(100));
-  await sleep(50);
+  const events = new EventEmitter();
+  const warnings = warningsOf(async () => {
+    events.emit('deleting');
+    await once(events, 'made');
+  });
+  await once(events, 'deleting');
   const other = drop();
+  events.emit('made');
 
   expect(await warnings).toEqual([]);
   await other;
+});
+
+test('a method with more than 10,000 promises is not watched', async () => {
+  const remove = async (): Promise<void> => {
+    void drop();
+    for (let count = 0; count <= 10_000; count += 1) await Promise.resolve();
+  };
+
+  expect(await warningsOf(remove)).toEqual([]);
+});
+
+test('with a longer timeout, a unit test is told where a method waits', async () => {
+  const toldByNode = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+  const handler = defineHandler({ async create() { await sleep(5_200); }, update() {}, delete() {} });
+
+  const { logs } = await new LocalResource(handler, { timeout: 10 }).create();
+
+  toldByNode.mockRestore();
+  expect(logs.filter(({ level }) => level === 'warn').map(({ message }) => message)).toEqual([
+    expect.stringContaining(`create has run for 5 s, and waits at ${__filename}:`),
+  ]);
 });
 
 test('a bundle without a source map gets no warning, because a library may own the promise', async () => {

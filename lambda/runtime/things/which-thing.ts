@@ -57,7 +57,7 @@ export async function whichThing(change: Change): Promise<Thing | undefined> {
 
 /** The other thing that the resource had with the new properties, if `own` or this environment knows it. */
 function formerThing(own: Thing, { former, wanted, differences }: Change): Thing | undefined {
-  // If this contract replaces nothing here, then `former` was made by another contract, and rolled back.
+  // A change in place keeps `own`, even if another contract once made `former` for the same change.
   if (former && former.physicalId !== own.physicalId && differences.length > 0) return former;
   return own.digestBeforeReplacement === wanted.sentDigest ? own.replaced : undefined;
 }

@@ -69,7 +69,6 @@ export class Operation {
       signal.throwIfAborted();
       return response;
     } catch (error) {
-      // Without a contract, a misspelt property often is the cause.
       log.error('failed', { properties: Object.keys(authorsProperties(request.ResourceProperties)), error });
       publishError({ lambdaContext, error });
       if (!signal.aborted) return this.#outcome.failed(error);

@@ -75,22 +75,23 @@ function hintFor(result: StackResult, { logs, watch, state }: TextOptions): stri
   if (status === 'DELETE_FAILED') {
     return 'destroy runs the deployed code, as AWS does; --retain-resources ID leaves a resource behind';
   }
-  const isNew = events.some((event) => event.status === 'CREATE_FAILED');
-  if (status === 'UPDATE_ROLLBACK_COMPLETE' && isNew && /already exists|exists already/i.test(reason)) {
+  const saysExists = /already exists|exists already/i.test(reason);
+  const hasFailedCreate = events.some((event) => event.status === 'CREATE_FAILED');
+  if (status === 'UPDATE_ROLLBACK_COMPLETE' && hasFailedCreate && saysExists) {
     return 'if you have renamed the construct, keep its old logical ID with overrideLogicalId';
   }
   const wasHandlerCalled = events.some(({ type }) => isCustomResource(type));
   if (failed) return wasHandlerCalled && !logs ? '--logs shows what the functions have logged' : undefined;
   const why = state === undefined ? 'there is no --state FILE' : `${state} had no stack to update`;
   if (status === 'CREATE_COMPLETE' && events.length > 0) return `this is a new stack, because ${why}`;
-  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return renamedIn(events);
+  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return hintOfRename(events);
   if (events.length === 0) return 'if you have changed the app, run cdk synth first';
   if (status !== 'UPDATE_COMPLETE') return undefined;
   return 'handlers run only if a property changes; deploy --watch runs them after each change';
 }
 
-/** A renamed construct is a new resource, and CloudFormation then deletes the old one: the same thing. */
-function renamedIn(events: readonly StackEvent[]): string | undefined {
+/** A renamed construct is a new resource. If it has the old one's id, the old one's Delete may delete it. */
+function hintOfRename(events: readonly StackEvent[]): string | undefined {
   const things = events.filter(({ type }) => isCustomResource(type))
     .map((event) => ({ ...event, id: handlersId(event.physicalId ?? '') }));
   for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {

@@ -129,7 +129,9 @@ test('a method with more than 10,000 promises is not watched', async () => {
 
 test('with a longer timeout, a unit test is told where a method waits', async () => {
   const toldByNode = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  const handler = defineHandler({ async create() { await sleep(5_200); }, update() {}, delete() {} });
+  // The runtime as users get it, because its source files would count as the author's.
+  const built: { defineHandler: typeof defineHandler } = createRequire(__filename)('../../../assets/runtime');
+  const handler = built.defineHandler({ async create() { await sleep(5_200); }, update() {}, delete() {} });
 
   const { logs } = await new LocalResource(handler, { timeout: 10 }).create();
 

@@ -66,7 +66,7 @@ fi
 
 "$root/scripts/install.sh" scripts/tools
 check 'the programs fit the types' "$bin/tsc" --project .
-for folder in */deployed; do
+for folder in */api; do
   version=$(dirname "$folder")
   check "$version: API for TypeScript" "$bin/tsx" compare-api.ts "$version/api" "$root/api"
   check "$version: API for every language" compare_jsii "$version"
@@ -74,6 +74,10 @@ for folder in */deployed; do
   synth "$version" crash LAST=two CRASH=yes
   synth "$version" changed LAST=two CONNECTIONS=9
   check "$version: what it has deployed goes on" "$bin/tsx" play.ts "$version"
+done
+# A folder with a check.sh plays a scenario of its own, such as the upgrade of one ready-made resource.
+for script in */check.sh; do
+  [ ! -f "$script" ] || check "$(dirname "$script")" bash "$script"
 done
 echo "$passed passed, $failed failed"
 [ "$failed" -eq 0 ]

@@ -57,7 +57,7 @@ class Responder extends Construct {
     super(stack, RESPONDER_ID);
     const options = sharedFunctionOptions(this);
     const { environmentEncryption } = options;
-    const logGroup = ownLogGroup(this, options);
+    const logGroup = options.logGroup ?? ownLogGroup(this, options);
     const { arn } = stateMachineOf(stack);
     const startable = isRoleMadeBefore(this) ? stateMachineOf(stack, '*').arn : arn;
     const statements = [writeLogs(logGroup), startExecution(startable)];

@@ -1,5 +1,7 @@
-/** Options of the functions that a stack's resources share, set for a stack, a stage or an app. */
+/** Options of the functions that resources share, set on a resource, a stack, a stage or an app. */
 import { RemovalPolicy, Stack } from 'aws-cdk-lib';
+import * as ec2 from 'aws-cdk-lib/aws-ec2';
+import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { IConstruct } from 'constructs';
@@ -46,15 +48,91 @@ export interface SharedFunctionOptions {
    * @default - logs are encrypted with a key that CloudWatch Logs owns
    */
   readonly logKey?: kms.IKey;
+
+  /**
+   * An existing log group to write to, instead of `logRetention`, `logRemovalPolicy` and `logKey`.
+   *
+   * @default - each function has its own log group
+   */
+  readonly logGroup?: logs.ILogGroup;
+
+  /**
+   * The execution role. Lambda must be able to assume it. The permissions that the function needs are
+   * attached to it. The responder keeps its own role.
+   *
+   * @default - each function has its own role
+   */
+  readonly role?: iam.IRole;
+
+  /**
+   * Set this to true if `role` cannot be modified, and already has the permissions that synth prints.
+   *
+   * @default false
+   */
+  readonly roleHasPermissions?: boolean;
+
+  /**
+   * The VPC to run in. It needs a NAT gateway, or an endpoint for each service that the function calls. The
+   * responder stays outside, and delivers the responses to CloudFormation.
+   *
+   * @default - the functions do not run in your VPC
+   */
+  readonly vpc?: ec2.IVpc;
+
+  /**
+   * The subnets to run in. Requires `vpc`.
+   *
+   * @default - the VPC's private subnets
+   */
+  readonly vpcSubnets?: ec2.SubnetSelection;
+
+  /**
+   * The security groups to run with. Requires `vpc`.
+   *
+   * @default - each function has its own security group, which allows all outbound traffic
+   */
+  readonly securityGroups?: ec2.ISecurityGroup[];
+
+  /**
+   * Memory in MB, from 128 to 10240. It does not apply to the responder.
+   *
+   * @default - 256 for `BucketObject`, 512 for `AwsCall`, and 1024 for `BucketFolder` and `BucketEmptier`
+   */
+  readonly memorySize?: number;
 }
 
-const optionsOf = new WeakMap<IConstruct, SharedFunctionOptions>();
+/**
+ * The props that configure the function behind a ready-made resource.
+ *
+ * Resources of one class share a function in each stack, and the first of them configures it. The others may
+ * repeat an option or omit it. To use different options, set `functionId`.
+ */
+export interface SharedFunctionProps extends SharedFunctionOptions {
+  /**
+   * Selects a separate function, with its own options and permissions. Resources of one class with the same
+   * `functionId` share it. Letters and digits only.
+   *
+   * CloudFormation cannot move a deployed resource to another function, so set this on new resources only.
+   *
+   * @default - the function that all resources of this class share in the stack
+   */
+  readonly functionId?: string;
+
+  /**
+   * The name of the function. It cannot change after the first deployment.
+   *
+   * @default - CloudFormation generates a name
+   */
+  readonly functionName?: string;
+}
+
+const configured = new WeakMap<IConstruct, SharedFunctionOptions>();
 
 /** Sets the options of all stacks in a scope. Options of an inner scope win. */
 export function setSharedFunctionOptions(scope: IConstruct, options: SharedFunctionOptions): void {
   const made = scope.node.findAll().find(({ node }) => node.id === RESPONDER_ID);
   if (made === undefined) {
-    optionsOf.set(scope, { ...optionsOf.get(scope), ...options });
+    configured.set(scope, overrideOptions(configured.get(scope) ?? {}, options));
     return;
   }
   throw misuse(
@@ -64,6 +142,28 @@ export function setSharedFunctionOptions(scope: IConstruct, options: SharedFunct
   );
 }
 
+/** The options that apply in the stack of `scope`. */
 export function sharedFunctionOptions(scope: IConstruct): SharedFunctionOptions {
-  return Object.assign({}, ...Stack.of(scope).node.scopes.map((around) => optionsOf.get(around)));
+  return Stack.of(scope).node.scopes.map((around) => configured.get(around) ?? {}).reduce(overrideOptions);
+}
+
+type OptionName = keyof SharedFunctionOptions;
+
+/** The outer options that an inner option cancels, because they describe something that it replaces. */
+const CANCELS: Readonly<Partial<Record<string, readonly OptionName[]>>> = {
+  logGroup: ['logRetention', 'logRemovalPolicy', 'logKey'],
+  logRetention: ['logGroup'],
+  logRemovalPolicy: ['logGroup'],
+  logKey: ['logGroup'],
+  role: ['roleHasPermissions'],
+  vpc: ['vpcSubnets', 'securityGroups'],
+};
+
+/** Applies the options that `inner` sets on top of `outer`. */
+export function overrideOptions(
+  outer: SharedFunctionOptions, inner: SharedFunctionOptions,
+): SharedFunctionOptions {
+  const set = Object.entries(inner).filter(([, value]) => value !== undefined);
+  const cancelled = new Set<string>(set.flatMap(([name]) => CANCELS[name] ?? []));
+  return Object.fromEntries([...Object.entries(outer).filter(([name]) => !cancelled.has(name)), ...set]);
 }

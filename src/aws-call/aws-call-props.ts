@@ -2,6 +2,7 @@
 import { Duration, RemovalPolicy } from 'aws-cdk-lib';
 import { PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
 import { OutputType } from '../output-type';
+import { SharedFunctionProps } from '../shared-functions';
 
 /** One call of an AWS API. */
 export interface AwsApiCall {
@@ -135,7 +136,7 @@ export interface AwsChangeCall extends AwsApiCall {
 }
 
 /** Properties of an `AwsCall`. */
-export interface AwsCallProps {
+export interface AwsCallProps extends SharedFunctionProps {
   /**
    * Makes the thing.
    *

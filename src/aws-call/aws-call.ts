@@ -7,9 +7,8 @@ import { AwsCallProps } from './aws-call-props';
 import { grantCall, sentCall } from './private/calls';
 import { AWS_CALL_TYPE, fieldReference, SentCalls, TOKEN_REFERENCE } from './wire';
 import { misuse, spelled } from '../private/checks';
+import { getSharedProvider } from '../private/provider/shared-provider';
 import { ProviderHandler } from '../provider-handler';
-import { ResourceProvider } from '../resource-provider';
-import { sharedFunctionOptions } from '../shared-functions';
 import { secretsShown } from '../typed/shown-secrets';
 import { TypedCustomResource } from '../typed-custom-resource';
 
@@ -50,22 +49,25 @@ export class AwsCall extends Construct implements iam.IGrantable {
   /** The thing's physical id. */
   public readonly physicalResourceId: string;
 
+  /** The execution role of the function, for bucket, key and trust policies that must name it. */
+  public readonly handlerRole: iam.IRole;
+
   private readonly resource: TypedCustomResource;
 
   constructor(scope: Construct, id: string, props: AwsCallProps) {
     super(scope, id);
-    const { outputs = {}, secretOutputs = [], resources, serviceTokenLogicalId } = props;
+    const { outputs = {}, secretOutputs = [], resources } = props;
     checkCalls(this, props);
-    const provider = ResourceProvider.getOrCreate(this, PROVIDER_NAME, {
+    const provider = getSharedProvider(this, {
+      name: PROVIDER_NAME,
       handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.handler'),
       description: 'Sends the calls of AwsCall resources (cdk-custom-resource-kit)',
-      ...sharedFunctionOptions(this),
       timeout: Duration.minutes(5),
       totalTimeout: Duration.hours(1),
       // Loading a client takes a processor.
       memorySize: 512,
-      serviceTokenLogicalId,
-    });
+    }, props);
+    this.handlerRole = provider.role;
     this.resource = new TypedCustomResource(this, 'Resource', {
       provider,
       resourceType: props.resourceType ?? AWS_CALL_TYPE,

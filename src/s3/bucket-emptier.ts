@@ -7,10 +7,10 @@ import { Construct, IConstruct } from 'constructs';
 import { ownBucket, retentionFaults } from './private/emptier-checks';
 import { regionOf } from './private/region';
 import { BUCKET_EMPTIER_TYPE, EMPTIER_TAG, EmptierProperties } from './wire';
+import { getSharedProvider } from '../private/provider/shared-provider';
 import { explained, inFindings } from '../private/rights/permissions';
 import { ProviderHandler } from '../provider-handler';
-import { ResourceProvider } from '../resource-provider';
-import { sharedFunctionOptions } from '../shared-functions';
+import { SharedFunctionProps } from '../shared-functions';
 import { TypedCustomResource } from '../typed-custom-resource';
 
 /** Name of the provider that all emptiers of a stack share. */
@@ -20,7 +20,7 @@ const PROVIDER_NAME = 'BucketEmptier';
 const CODE_FOLDER = path.join(__dirname, '..', '..', 'assets', 's3');
 
 /** Properties of a `BucketEmptier`. */
-export interface BucketEmptierProps {
+export interface BucketEmptierProps extends SharedFunctionProps {
   /**
    * The bucket to empty, with `removalPolicy: RemovalPolicy.DESTROY`.
    *
@@ -49,19 +49,23 @@ export interface BucketEmptierProps {
  * Limits: objects under Object Lock cannot be deleted. No directory buckets.
  */
 export class BucketEmptier extends Construct {
+  /** The execution role of the function, for bucket, key and trust policies that must name it. */
+  public readonly handlerRole: iam.IRole;
+
   constructor(scope: Construct, id: string, props: BucketEmptierProps) {
     super(scope, id);
     const { bucket, importedBucketName } = props;
     const own = ownBucket(this, props);
-    const provider = ResourceProvider.getOrCreate(this, PROVIDER_NAME, {
+    const provider = getSharedProvider(this, {
+      name: PROVIDER_NAME,
       handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.bucketEmptier'),
       description: 'Empties buckets before they are deleted (cdk-custom-resource-kit)',
-      ...sharedFunctionOptions(this),
       timeout: Duration.minutes(15),
       totalTimeout: Duration.hours(1),
       // About half a processor, which reading lists and writing deletions needs.
       memorySize: 1024,
-    });
+    }, props);
+    this.handlerRole = provider.role;
     const properties: EmptierProperties = {
       bucketName: bucket.bucketName,
       region: regionOf(this, bucket),

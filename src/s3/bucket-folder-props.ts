@@ -1,6 +1,7 @@
 import { RemovalPolicy } from 'aws-cdk-lib';
 import * as cloudfront from 'aws-cdk-lib/aws-cloudfront';
 import * as s3 from 'aws-cdk-lib/aws-s3';
+import { SharedFunctionProps } from '../shared-functions';
 
 /** Headers of some files of a `BucketFolder`. */
 export interface FolderHeaders {
@@ -43,7 +44,7 @@ export interface FolderHeaders {
 }
 
 /** Properties of a `BucketFolder`. */
-export interface BucketFolderProps {
+export interface BucketFolderProps extends SharedFunctionProps {
   /**
    * The bucket for the files: one of the app, or an imported one.
    *

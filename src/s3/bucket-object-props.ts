@@ -2,9 +2,10 @@ import { Duration, RemovalPolicy } from 'aws-cdk-lib';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { ObjectSource } from './object-source';
+import { SharedFunctionProps } from '../shared-functions';
 
 /** Properties of a `BucketObject`. */
-export interface BucketObjectProps {
+export interface BucketObjectProps extends SharedFunctionProps {
   /**
    * The bucket for the object: one of the app, or an imported one.
    *

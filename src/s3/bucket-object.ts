@@ -1,5 +1,6 @@
 /** An object in a bucket, which a deployment writes. */
 import * as path from 'path';
+import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { BucketObjectProps } from './bucket-object-props';
 import { checkObjectProps } from './private/object-checks';
@@ -8,10 +9,9 @@ import { hasSpecials } from './private/policy-text';
 import { regionOf } from './private/region';
 import { BUCKET_OBJECT_TYPE } from './wire';
 import { OutputType } from '../output-type';
+import { getSharedProvider } from '../private/provider/shared-provider';
 import { ACKNOWLEDGED_RULES } from '../private/rights/permissions';
 import { ProviderHandler } from '../provider-handler';
-import { ResourceProvider } from '../resource-provider';
-import { sharedFunctionOptions } from '../shared-functions';
 import { TypedCustomResource } from '../typed-custom-resource';
 
 /** Name of the provider that all objects of a stack share. */
@@ -76,6 +76,9 @@ export class BucketObject extends Construct {
    */
   public readonly objectUrl: string;
 
+  /** The execution role of the function, for bucket, key and trust policies that must name it. */
+  public readonly handlerRole: iam.IRole;
+
   /**
    * What is written, for whatever may write the same.
    *
@@ -88,11 +91,12 @@ export class BucketObject extends Construct {
     checkObjectProps(this, props);
     this._target = props;
     const content = props.source._bind(this);
-    const provider = ResourceProvider.getOrCreate(this, PROVIDER_NAME, {
+    const provider = getSharedProvider(this, {
+      name: PROVIDER_NAME,
       handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.bucketObject'),
       description: 'Puts objects into buckets (cdk-custom-resource-kit)',
-      ...sharedFunctionOptions(this),
-    });
+    }, props);
+    this.handlerRole = provider.role;
     const resource = new TypedCustomResource(this, 'Resource', {
       provider,
       resourceType: BUCKET_OBJECT_TYPE,

@@ -1,6 +1,8 @@
 /** Options of the functions that this package makes by itself, as platform teams set them for a whole app. */
 import { RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
+import * as ec2 from 'aws-cdk-lib/aws-ec2';
+import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -13,6 +15,7 @@ import {
   ObjectSource,
   ResourceProvider,
   SharedFunctionOptions,
+  SharedFunctionProps,
   TypedCustomResource,
 } from '../../src';
 
@@ -136,4 +139,79 @@ test('options that come too late are an error', () => {
   ).toBe(
     'Stack: options of shared functions must be set before the first provider is made, got Stack/CustomResourceKitResponder already; set them earlier',
   );
+});
+
+const aRole = (stack: Stack, id = 'Role'): iam.Role =>
+  new iam.Role(stack, id, { assumedBy: new iam.ServicePrincipal('lambda.amazonaws.com') });
+
+test('a role, a VPC and a log group for the stack reach every function, but the responder takes only the log group', () => {
+  const stack = aStackWith((scope) => ({
+    role: aRole(scope), vpc: new ec2.Vpc(scope, 'Vpc'), logGroup: new logs.LogGroup(scope, 'Logs'), memorySize: 2048,
+  }));
+
+  const read = ({ Properties: { Role, VpcConfig, LoggingConfig, MemorySize } }: Record<string, any>) => [
+    Role['Fn::GetAtt'][0].startsWith('Role'), VpcConfig !== undefined, LoggingConfig.LogGroup.Ref.startsWith('Logs'), MemorySize,
+  ];
+  const shared = [[true, true, true, 2048]];
+  expect(valuesOf(stack, 'AWS::Lambda::Function', read)).toEqual({
+    Provider: [[false, false, false, 256]],
+    responder: [[false, false, true, 128]],
+    objects: shared,
+    folders: shared,
+    emptiers: shared,
+    calls: shared,
+  });
+  // It throws for a circular dependency.
+  Template.fromStack(stack);
+});
+
+type Declare = (stack: Stack, id: string, props: SharedFunctionProps) => { readonly handlerRole: iam.IRole };
+
+const aBucket = (stack: Stack, id: string): s3.Bucket =>
+  new s3.Bucket(stack, `${id}Bucket`, { removalPolicy: RemovalPolicy.DESTROY });
+
+describe.each(Object.entries<Declare>({
+  AwsCall: (stack, id, props) =>
+    new AwsCall(stack, id, { onCreate: { service: 'IAM', action: 'createAccountAlias' }, resources: ['*'], ...props }),
+  BucketObject: (stack, id, props) =>
+    new BucketObject(stack, id, { bucket: aBucket(stack, id), key: 'a', source: ObjectSource.string('a'), ...props }),
+  BucketFolder: (stack, id, props) =>
+    new BucketFolder(stack, id, { bucket: aBucket(stack, id), path: aFolder({ 'index.html': 'a' }), ...props }),
+  BucketEmptier: (stack, id, props) => new BucketEmptier(stack, id, { bucket: aBucket(stack, id), ...props }),
+}))('%s', (name, declare) => {
+  const functionsIn = (stack: Stack): Record<string, any>[] => Object.entries(resourcesOf(stack))
+    .filter(([id, { Type }]) => Type === 'AWS::Lambda::Function' && id.startsWith(`ResourceProvider${name}`))
+    .map(([, { Properties }]) => Properties);
+
+  test('the first resource configures the function, and later ones may repeat or omit its options', () => {
+    const stack = new Stack(anApp(), 'Stack');
+    const resources = [{ ...options, memorySize: undefined }, options, {}]
+      .map((props, index) => declare(stack, `R${index}`, props));
+    const options = { role: aRole(stack), logGroup: new logs.LogGroup(stack, 'Logs'), functionName: 'mine' };
+
+    const resources = [{ ...options, memorySize: undefined }, options, {}].map((props, index) => declare(stack, `R${index}`, props));
+
+    expect(resources.every(({ handlerRole }) => handlerRole === options.role)).toBe(true);
+    expect(functionsIn(stack)).toMatchObject([
+      { FunctionName: 'mine', MemorySize: 2048, LoggingConfig: { LogGroup: stack.resolve(options.logGroup.logGroupName) } },
+    ]);
+  });
+
+  test('an option that the existing function does not have is an error', () => {
+    const stack = new Stack(anApp(), 'Stack');
+    declare(stack, 'First', {});
+
+    expect(messageOf(() => declare(stack, 'Second', { role: aRole(stack) }))).toBe(
+      'Stack/Second: This resource shares its function with Stack/First, which configured a different role. Pass the same value to both, or set functionId to give this resource a separate function.',
+    );
+  });
+
+  test('functionId selects a separate function', () => {
+    const stack = new Stack(anApp(), 'Stack');
+    declare(stack, 'Public', {});
+    declare(stack, 'Private', { functionId: 'InVpc', vpc: new ec2.Vpc(stack, 'Vpc') });
+    declare(stack, 'AlsoPrivate', { functionId: 'InVpc' });
+
+    expect(functionsIn(stack).map(({ VpcConfig }) => VpcConfig !== undefined)).toEqual([false, true]);
+  });
 });

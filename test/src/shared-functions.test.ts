@@ -185,8 +185,9 @@ describe.each(Object.entries<Declare>({
 
   test('the first resource configures the function, and later ones may repeat or omit its options', () => {
     const stack = new Stack(anApp(), 'Stack');
-    const resources = [{ ...options, memorySize: undefined }, options, {}]
-      .map((props, index) => declare(stack, `R${index}`, props));
+    ResourceProvider.configureSharedFunctions(stack, {
+      logRetention: logs.RetentionDays.ONE_YEAR, memorySize: 2048,
+    });
     const options = { role: aRole(stack), logGroup: new logs.LogGroup(stack, 'Logs'), functionName: 'mine' };
 
     const resources = [{ ...options, memorySize: undefined }, options, {}].map((props, index) => declare(stack, `R${index}`, props));

@@ -2,10 +2,11 @@
 import { LocalLogEntry } from './call-handler';
 import { LambdaContext } from './lambda-context';
 import { RESOURCE_TYPE } from '../../src/wire';
+import { Variants } from '../cloudformation/protocol/variants';
 import { OldResourceOptions } from '../old-names';
 import { PutAttempt, StoreFault } from '../store/response-store';
 
-export interface LocalResourceOptions extends OldResourceOptions {
+export interface LocalResourceOptions extends Partial<Variants>, OldResourceOptions {
   /**
    * `Custom::Name` or `AWS::CloudFormation::CustomResource`. A handler of several types goes by it.
    *

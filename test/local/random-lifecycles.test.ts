@@ -11,8 +11,8 @@ import { VARIANTS } from '../../local/cloudformation/protocol/variants';
 import { fateOf } from '../../src/wire';
 import { RUNS } from '../support/fuzz';
 
-/** Each is a whole life. */
-const LIVES = Math.ceil(RUNS / 100);
+/** Whole lifecycles for each variant. */
+const LIVES = Math.ceil(RUNS * 0.08 / VARIANTS.length);
 const NAMES = ['First', 'Second', 'Third'] as const;
 type Name = typeof NAMES[number];
 

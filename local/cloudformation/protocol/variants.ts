@@ -6,12 +6,16 @@ import { SEEN_ON_AWS } from './seen-on-aws';
  */
 export interface Variants {
   /**
-   * The physical id that the Update of a rollback carries after a finished replacement: `new` = the
-   * replacement's, `old` = the one before.
+   * What the rollback sends after an Update responded with another physical ID.
    *
-   * @default 'new'
+   * `none` = no Update, only a Delete for the new ID; the resource gets back its old ID and attributes. Users
+   * report this after a `FAILED` response (https://github.com/aws/aws-cdk/issues/22670 and 30012).
+   * `new` and `old` = an Update with the properties swapped, which carries the replacement's ID or the one
+   * before. After a `FAILED` response it carries the ID that `failedUpdatePhysicalId` selects.
+   *
+   * @default 'none'
    */
-  readonly rollbackPhysicalId: 'old' | 'new';
+  readonly rollbackPhysicalId: 'none' | 'old' | 'new';
 
   /**
    * What becomes of a custom resource's request that is under way when another resource fails.
@@ -35,14 +39,25 @@ export interface Variants {
 }
 
 export const DEFAULT_VARIANTS: Variants = {
-  rollbackPhysicalId: 'new', requestsInFlight: 'cancel', failedUpdatePhysicalId: 'answered', ...SEEN_ON_AWS,
+  rollbackPhysicalId: 'none', requestsInFlight: 'cancel', failedUpdatePhysicalId: 'answered', ...SEEN_ON_AWS,
 };
+
+/** The variants that the options name, and the default for the others. */
+export function selectVariants(options: Partial<Variants>): Variants {
+  return {
+    rollbackPhysicalId: options.rollbackPhysicalId ?? DEFAULT_VARIANTS.rollbackPhysicalId,
+    requestsInFlight: options.requestsInFlight ?? DEFAULT_VARIANTS.requestsInFlight,
+    failedUpdatePhysicalId: options.failedUpdatePhysicalId ?? DEFAULT_VARIANTS.failedUpdatePhysicalId,
+  };
+}
+
+const ROLLBACKS = ['new', 'old', 'none'] as const;
 
 /**
  * Every combination, to run a test under each:
  * `test.each(VARIANTS)('…', async (variants) => new LocalCloudFormation(assembly, variants) …)`.
  */
-export const VARIANTS: readonly Variants[] = (['new', 'old'] as const).flatMap((rollbackPhysicalId) =>
+export const VARIANTS: readonly Variants[] = ROLLBACKS.flatMap((rollbackPhysicalId) =>
   (['cancel', 'wait'] as const).flatMap((requestsInFlight) =>
     (['answered', 'request'] as const).map((failedUpdatePhysicalId) => ({
       rollbackPhysicalId,

@@ -32,11 +32,13 @@ export interface CustomResourceSettings extends ExchangeSettings {
 }
 
 export class CustomResourceProvider implements ResourceProvider {
-  public readonly updatesBackFromReplacement = true;
+  public readonly updatesBackFromReplacement: boolean;
   /** Request that each thing's attributes came from, for the text about a missing one. */
   private readonly lastRequests = new Map<string, string>();
 
-  constructor(private readonly settings: CustomResourceSettings) {}
+  constructor(private readonly settings: CustomResourceSettings) {
+    this.updatesBackFromReplacement = settings.variants.rollbackPhysicalId !== 'none';
+  }
 
   async create(request: ResourceRequest): Promise<Outcome> {
     return this.send(request, { ...common(request), RequestType: 'Create' });

@@ -61,7 +61,7 @@ export function refused(reason: string): Failure {
 
 export interface ResourceProvider {
   /**
-   * How a rollback undoes a finished replacement: true = with another Update, as for custom resources;
+   * How a rollback undoes an update that changed the physical ID: true = with another Update;
    * false = the old thing, which still exists, simply stands again.
    */
   readonly updatesBackFromReplacement: boolean;

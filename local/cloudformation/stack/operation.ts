@@ -208,7 +208,7 @@ export class StackOperation {
   }
 
   private replacementReason(resource: PlannedResource): string {
-    return this.settings.registry(resource.type).updatesBackFromReplacement
+    return isCustomResource(resource.type)
       ? 'Requested update required the provider to create a new physical resource'
       : 'Requested update requires the creation of a new physical resource; hence creating one.';
   }

@@ -1,6 +1,7 @@
 /**
- * The way back from a failed update: every resource that was asked to change is asked to change back, in the order of their
- * dependencies (so that functions have their old code before they are called); then what the update made is deleted.
+ * The rollback of a failed update, in the order of the dependencies, so that functions have their old code
+ * before they are invoked. A resource that kept its physical ID is updated back, and one that was replaced
+ * gets its old thing back without a request. Then the cleanup deletes what the update created.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-monitor-stack.html
  */
@@ -83,10 +84,8 @@ async function restore(operation: StackOperation, { before, changed, failed, sur
     stack.resources.set(id, original);
     return undefined;
   }
-  // After a failed Update, the Update that leads back names the id that the failure named. After a finished replacement it probably names the new thing;
-  // no documentation says so, so the caller chooses.
-  const namesCurrent = failed.has(id) || settings.variants.rollbackPhysicalId === 'new';
-  const { physicalId } = namesCurrent ? current : original;
+  const namesOriginal = settings.variants.rollbackPhysicalId === 'old' && !failed.has(id);
+  const { physicalId } = namesOriginal ? original : current;
   const reason = await operation.updateBack({ ...current, physicalId }, original);
   if (reason !== undefined) return reason;
   // Whatever the stack knew of and does not hold any more is deleted, the original too when the provider answers with another id:

@@ -154,7 +154,7 @@ describe('where requests in flight are waited for', () => {
     cloud.answer(cloud.requests[0], { PhysicalResourceId: 'thing-2' });
     const result = await deployment;
 
-    expect(cloud.sent()).toEqual(['Update thing-1', 'Update thing-2', 'Delete thing-2']);
+    expect(cloud.sent()).toEqual(['Update thing-1', 'Delete thing-2']);
     expect(result).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', reason: 'no capacity' });
   });
 });

@@ -233,9 +233,9 @@ describe('update', () => {
 
     expect(result).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', outputs: { Id: 'id-1' } });
     expect(cloud.sent()).toEqual([
-      'Update id-1', 'New Create', 'Last Update last', 'Update id-2', 'Last Update last', 'New Delete new', 'Delete id-2',
+      'Update id-1', 'New Create', 'Last Update last', 'Last Update last', 'New Delete new', 'Delete id-2',
     ]);
-    expect(cloud.requests[3]).toMatchObject({ ResourceProperties: { Size: '1', Id: 'id-1' }, OldResourceProperties: { Size: '2', Id: 'id-2' } });
+    expect(cloud.requests.at(-1)).toMatchObject({ ResourceProperties: { Size: '2', Id: 'id-2' } });
     expect(cloud.describe('Demo-Nested-SUFFIX000001')).toEqual({ ...before, status: 'UPDATE_ROLLBACK_COMPLETE' });
     expect(lines(result.events).slice(-8)).toEqual([
       'Demo/Last UPDATE_COMPLETE',
@@ -312,7 +312,7 @@ describe('a rollback that fails inside', () => {
   });
 
   async function stuck(): Promise<ScriptedCloud> {
-    const cloud = new ScriptedCloud(byProperties);
+    const cloud = new ScriptedCloud(byProperties, { rollbackPhysicalId: 'new' });
     await deploy(cloud, template(1));
     cloud.script = (request) => (
       request.LogicalResourceId === 'Thing' && request.ResourceProperties.Size === '1' ? { Status: 'FAILED', Reason: 'no way back', PhysicalResourceId: 'id-2' } : byProperties(request));

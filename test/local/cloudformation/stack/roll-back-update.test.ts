@@ -1,4 +1,6 @@
-import { aSibling, aTemplate, CloudOptions, Script, ScriptedCloud, statuses, TOKEN } from '../../support/scripted-cloud';
+import {
+  aSibling, aTemplate, aThing, CloudOptions, Script, ScriptedCloud, statuses, TOKEN,
+} from '../../support/scripted-cloud';
 
 const byId: Script = (request) => ({ PhysicalResourceId: String(request.ResourceProperties.Id ?? 'thing-1') });
 const FAILING_SIBLING: CloudOptions = {
@@ -39,8 +41,21 @@ describe('after a failed Update', () => {
     ]);
   });
 
-  test('a failure that carried another id makes that id the thing\'s: the old one is deleted when the rollback answers yet another', async () => {
+  test('a failure with another ID is followed only by a Delete for that ID', async () => {
     const cloud = await created({ Size: 1 }, {});
+    cloud.script = ({ RequestType }) => (
+      { Status: RequestType === 'Update' ? 'FAILED' : 'SUCCESS', Reason: 'no', PhysicalResourceId: 'other' });
+
+    const result = await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'old' }) }));
+
+    expect(cloud.sent()).toEqual(['Update thing-1', 'Delete other']);
+    expect(cloud.requests[1]?.ResourceProperties.Size).toBe('2');
+    expect(result.status).toBe('UPDATE_ROLLBACK_COMPLETE');
+    expect(cloud.describe().resources.Thing?.physicalId).toBe('thing-1');
+  });
+
+  test('a reverse Update carries the failure\'s ID, and a third ID in its response deletes both', async () => {
+    const cloud = await created({ Size: 1 }, { rollbackPhysicalId: 'new' });
     cloud.script = (request) => {
       if (request.RequestType === 'Delete') return { PhysicalResourceId: 'x' };
       return request.ResourceProperties.Size === '2' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'log-stream-2' } : { PhysicalResourceId: 'log-stream-3' };
@@ -109,6 +124,42 @@ describe('after a finished update in place, when a sibling fails', () => {
 });
 
 describe('after a finished replacement, when a sibling fails', () => {
+  test('only the new ID is deleted, and the resource gets back its ID, attributes and NoEcho', async () => {
+    const cloud = await created({ Id: 'a' }, FAILING_SIBLING, ({ ResourceProperties: { Id } }) => (
+      { PhysicalResourceId: Id, Data: { Name: Id }, NoEcho: Id === 'a' }));
+    const before = cloud.describe().resources.Thing;
+
+    const result = await cloud.deploy(aTemplate({ Id: 'b' }, { Sibling: aSibling({ Value: 'new' }) }));
+
+    expect(cloud.sent()).toEqual(['Update a', 'Delete b']);
+    expect(cloud.requests[1]?.ResourceProperties.Id).toBe('b');
+    expect(cloud.describe().resources.Thing).toEqual(before);
+    expect(statuses(result.events).slice(-4)).toEqual([
+      'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'Thing DELETE_IN_PROGRESS',
+      'Thing DELETE_COMPLETE', 'Demo UPDATE_ROLLBACK_COMPLETE',
+    ]);
+  });
+
+  test('the Delete waits for a rollback that is continued from a saved state', async () => {
+    const cloud = new ScriptedCloud(byId);
+    const template = (Id: string): unknown => aTemplate({ Id }, { Last: aThing({ Of: { Ref: 'Thing' } }) });
+    await cloud.deploy(template('a'));
+    cloud.requests.length = 0;
+    cloud.script = (request) => (request.LogicalResourceId === 'Thing'
+      ? byId(request)
+      : { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'thing-1' });
+    await cloud.deploy(template('b'));
+    expect(cloud.sent()).toEqual(['Update a', 'Last Update thing-1', 'Last Update thing-1']);
+    cloud.requests.length = 0;
+    cloud.reload();
+
+    const result = await cloud.continueUpdateRollback(['Last']);
+
+    expect(result.status).toBe('UPDATE_ROLLBACK_COMPLETE');
+    expect(cloud.sent()).toEqual(['Delete b']);
+    expect(cloud.describe().resources.Thing?.physicalId).toBe('a');
+  });
+
   test.each([
     ['new', ['Update a', 'Update b', 'Delete b']],
     ['old', ['Update a', 'Update a', 'Delete b']],
@@ -128,7 +179,7 @@ describe('after a finished replacement, when a sibling fails', () => {
   });
 
   test('a provider that makes a third thing loses both others', async () => {
-    const cloud = await created({ Id: 'a' }, FAILING_SIBLING);
+    const cloud = await created({ Id: 'a' }, { ...FAILING_SIBLING, rollbackPhysicalId: 'new' });
     let made = 0;
     cloud.script = (request) => ({ PhysicalResourceId: request.RequestType === 'Delete' ? 'x' : `made-${made += 1}` });
 
@@ -178,6 +229,7 @@ test('a thing whose UpdateReplacePolicy retains is not deleted in the rollback e
 
   await cloud.deploy(template('b', 'new'));
 
-  expect(cloud.sent()).toEqual(['Update a', 'Update b']);
+  expect(cloud.sent()).toEqual(['Update a']);
+  expect(cloud.describe().resources.Thing?.physicalId).toBe('a');
 });
 

@@ -10,7 +10,7 @@ exports.handler = async (event) => {
   if (properties.Do === 'throw') throw new Error('thrown by the handler');
   if (['silent', `silent-${type}`].includes(properties.Do)) return undefined;
   const fails = properties.Do === `fail-${type}` || (properties.Do === 'fail' && type !== 'Delete');
-  await answer(request, fails ? { Status: 'FAILED', Reason: properties.Reason ?? `no <answer> & ${request.ResponseURL}`, PhysicalResourceId: 'half-made' } : {
+  await answer(request, fails ? { Status: 'FAILED', Reason: properties.Reason ?? `no <answer> & ${request.ResponseURL}`, PhysicalResourceId: request.PhysicalResourceId ?? 'half-made' } : {
     Status: 'SUCCESS',
     PhysicalResourceId: request.PhysicalResourceId ?? `thing-${properties.Size}`,
     Data: { Arn: `arn:thing-${properties.Size}`, Endpoint: process.env.AWS_ENDPOINT_URL ?? 'aws' },

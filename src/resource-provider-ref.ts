@@ -4,7 +4,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import { IConstruct } from 'constructs';
 
 /** A provider of custom resources: a `ResourceProvider`, a `RelayProvider`, or an imported one. */
-export interface IResourceProvider extends IConstruct, iam.IGrantable {
+export interface IResourceProvider extends IConstruct, iam.IGrantable, IAttachesPolicies {
   /** The ARN that resources name as their `ServiceToken`. It must never change while a resource uses it. */
   readonly serviceToken: string;
 
@@ -14,6 +14,19 @@ export interface IResourceProvider extends IConstruct, iam.IGrantable {
   /** `ServiceTimeout` of the resources that do not set their own, if there is such a default. */
   readonly serviceTimeout?: Duration;
 
+  // Programs of 6b3743b and d5a1e96 call this method, and providers written for 8cd59d2 do not have it. Of
+  // the types that jsii compiles, only an optional `any` allows both.
+  /**
+   * `(policy: iam.Policy) => void`: attaches a policy to the provider's role. Your own provider can omit it.
+   *
+   * @deprecated use `grantPrincipal`: its permissions last until the provider's last resource is deleted
+   * @jsii ignore
+   */
+  readonly attachInlinePolicy?: any;
+}
+
+/** `attachInlinePolicy` in the other languages. jsii copies the members of a base that is not exported. */
+interface IAttachesPolicies {
   /**
    * Attaches a policy to the provider's role.
    *
@@ -22,7 +35,7 @@ export interface IResourceProvider extends IConstruct, iam.IGrantable {
    * @param policy the policy, with its statements
    * @deprecated use `grantPrincipal`: its rights last until the last resource of the provider is deleted
    */
-  attachInlinePolicy(policy: iam.Policy): void;
+  attachInlinePolicy?(policy: iam.Policy): void;
 }
 
 /** An imported provider. */

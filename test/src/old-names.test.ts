@@ -1,7 +1,8 @@
 /** What apps of earlier versions call. */
 import * as iam from 'aws-cdk-lib/aws-iam';
+import { Construct } from 'constructs';
 import { aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf } from './support';
-import { ResourceProvider } from '../../src';
+import { IResourceProvider, ResourceProvider, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
 
@@ -30,4 +31,20 @@ test('attachInlinePolicy: a role that is not known is an error that prints the p
   expect(messageOf(() => provider.attachInlinePolicy(policy))).toMatch(
     /add this policy to the role .*sqs:SendMessage/s,
   );
+});
+
+test('an own provider needs no attachInlinePolicy: the grants of its resources go to its principal', () => {
+  class CompanyProvider extends Construct implements IResourceProvider {
+    public readonly serviceToken = TOKEN;
+    public readonly grantPrincipal = iam.Role.fromRoleName(this, 'Role', 'company-provider');
+  }
+  const stack = aStack();
+  const provider = new CompanyProvider(stack, 'Provider');
+
+  const user = new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User' });
+  iam.Grant.addToPrincipal({ grantee: user, actions: ['sqs:SendMessage'], resourceArns: ['*'] });
+
+  const { User, ...others } = resourcesOf(stack);
+  expect(User?.Properties.ServiceToken).toBe(TOKEN);
+  expect(Object.values(others).map(({ Properties }) => Properties.Roles)).toEqual([['company-provider']]);
 });

@@ -1,4 +1,5 @@
 /** The types of the methods that an author writes, with or without a contract. */
+import type { Received } from './omittable';
 import type {
   Awaitable, CreateRequest, HandlerResult, LambdaHandler, NewThing, Outputs, PendingResult,
   PhysicalResourceRequest, PollRequest, Properties, ResourceRequest,
@@ -38,8 +39,13 @@ export type ResultOrPending<O, State> = ResultWith<O> | PendingResult<State>;
 /** The same of `create`. */
 export type NewResultOrPending<O, State> = NewResultWith<O> | (PendingResult<State> & NewThing);
 
-/** The methods behind a custom resource. Each returns or throws, or returns a promise. */
-export interface ResourceHandlers<P, O, Name extends string, State> {
+/**
+ * The methods behind a custom resource. Each returns or throws, or returns a promise.
+ *
+ * @typeParam Supplied the omittable members that requests are known to have. `defineHandler` sets it. By
+ * default there are none, so that a test can call a method with a request that it writes by hand.
+ */
+export interface ResourceHandlers<P, O, Name extends string, State, Supplied = unknown> {
   /**
    * Changes the thing in place. The thing keeps its id. Name properties that cannot change in place in
    * `replaceOn`.
@@ -50,7 +56,9 @@ export interface ResourceHandlers<P, O, Name extends string, State> {
    * With `'replace'`, every change makes a new thing with `create`. CloudFormation deletes the old one after
    * the whole stack is updated. Declare `read`, too.
    */
-  update: 'replace' | ((request: PhysicalResourceRequest<P, Name>) => Awaitable<ResultOrPending<O, State>>);
+  update: 'replace' | ((
+    request: Received<PhysicalResourceRequest<P, Name>, Supplied>,
+  ) => Awaitable<ResultOrPending<O, State>>);
   /**
    * Handles the Delete after a Create that was cut off or cancelled, so that the id of the thing is unknown.
    *
@@ -63,14 +71,14 @@ export interface ResourceHandlers<P, O, Name extends string, State> {
    *
    * @default - nothing is deleted, and the log says so
    */
-  deleteUnknown?: 'delete' | ((request: ResourceRequest<Partial<P>, Name>) => unknown);
+  deleteUnknown?: 'delete' | ((request: Received<ResourceRequest<Partial<P>, Name>, Supplied>) => unknown);
   /** Makes the thing. */
-  create(request: CreateRequest<P, Name>): Awaitable<NewResultOrPending<O, State>>;
+  create(request: Received<CreateRequest<P, Name>, Supplied>): Awaitable<NewResultOrPending<O, State>>;
   /**
    * Deletes the thing. If the thing does not exist, return. What it returns does not count, except for
    * `{ pending }` if there is a `poll`.
    */
-  delete(request: PhysicalResourceRequest<Partial<P>, Name>): unknown;
+  delete(request: Received<PhysicalResourceRequest<Partial<P>, Name>, Supplied>): unknown;
   /**
    * Reads the thing with the id `physicalResourceId`: its outputs, and in `properties` its values of those in
    * `replaceOn`. `undefined` if the thing does not exist, or does not belong to this resource.
@@ -80,7 +88,9 @@ export interface ResourceHandlers<P, O, Name extends string, State> {
    *
    * @default - none, which is only right if the thing is never replaced
    */
-  read?(request: PhysicalResourceRequest<P, Name>): Awaitable<FoundWith<O, P> | null | undefined>;
+  read?(
+    request: Received<PhysicalResourceRequest<P, Name>, Supplied>,
+  ): Awaitable<FoundWith<O, P> | null | undefined>;
   /**
    * Returns the result of work that `create`, `update` or `delete` has begun, or `{ pending }` again if it is
    * not done. If it throws, the request fails.
@@ -91,15 +101,19 @@ export interface ResourceHandlers<P, O, Name extends string, State> {
    * Declare `deleteUnknown`, too. If the deployment fails in the meantime, CloudFormation cancels the Create,
    * and sends a Delete without the thing's id.
    */
-  poll?(request: PollRequest<P, Name, State>): Awaitable<ResultOrPending<O, State> | void>;
+  poll?(
+    request: Received<PollRequest<P, Name, State>, Supplied>,
+  ): Awaitable<ResultOrPending<O, State> | void>;
 }
 
 /**
  * `read` is necessary if things are replaced, because a rollback has to find out whether the old thing still
  * exists.
  */
-export interface RollbackNeedsRead<P, O, Name extends string> {
-  read(request: PhysicalResourceRequest<P, Name>): Awaitable<FoundWith<O, P> | null | undefined>;
+export interface RollbackNeedsRead<P, O, Name extends string, Supplied = unknown> {
+  read(
+    request: Received<PhysicalResourceRequest<P, Name>, Supplied>,
+  ): Awaitable<FoundWith<O, P> | null | undefined>;
 }
 
 /**
@@ -116,13 +130,9 @@ export interface OnlyInPlace {
 }
 
 /** The methods for a contract that replaces on changes of `ReplaceOn`. */
-export type ContractHandlers<P, O, Name extends string, ReplaceOn extends string, State> = ResourceHandlers<
-  P,
-  O,
-  Name,
-  State
->
-  & ([ReplaceOn] extends [never] ? OnlyInPlace | HasRead : RollbackNeedsRead<P, O, Name>);
+export type ContractHandlers<P, O, Name extends string, ReplaceOn extends string, State, Supplied = unknown> =
+  ResourceHandlers<P, O, Name, State, Supplied>
+  & ([ReplaceOn] extends [never] ? OnlyInPlace | HasRead : RollbackNeedsRead<P, O, Name, Supplied>);
 
 /** Names of the top-level properties. */
 export type NameOf<Input> = Input extends unknown ? keyof Input & string : never;
@@ -134,7 +144,8 @@ export type MethodsFor<C, State = unknown> =
     : never;
 
 /** The methods without a contract, with or without `read`. */
-export interface PlainHandlers<State> extends ResourceHandlers<Properties, Outputs, string, State> {
+export interface PlainHandlers<State, Supplied = unknown>
+  extends ResourceHandlers<Properties, Outputs, string, State, Supplied> {
   /**
    * Properties that replace the thing if they change. `create` makes a new thing, and CloudFormation deletes
    * the old one. Declare `read`, too.
@@ -149,7 +160,8 @@ interface PlainOnlyInPlace extends OnlyInPlace {
 }
 
 /** The methods without a contract. */
-export type Handlers<State = unknown> = PlainHandlers<State> & (PlainOnlyInPlace | HasRead);
+export type Handlers<State = unknown, Supplied = unknown> =
+  PlainHandlers<State, Supplied> & (PlainOnlyInPlace | HasRead);
 
 /** A handler with a contract. `defineHandlers` puts several behind one function. */
 export interface ContractHandler extends LambdaHandler {

@@ -20,14 +20,6 @@ export function isFirstDeployedWith6b3743b(scope: IConstruct): boolean {
   throw misuse(scope, `context ${CONTEXT_KEY} must be "6b3743b", got ${JSON.stringify(version)}; ${fix}`);
 }
 
-/** Providers whose handler replaces things and has no `read`. */
-const withoutRead = new WeakSet<IConstruct>();
-
-/** Notes such a provider. Only that version accepted it without a warning. */
-export function noteHandlerWithoutRead(provider: IConstruct): void {
-  withoutRead.add(provider);
-}
-
 /**
  * Whether the template holds the author's properties only, without `PropertyTypes` and `OutputNames`.
  *
@@ -37,16 +29,15 @@ export function noteHandlerWithoutRead(provider: IConstruct): void {
  */
 export function hasAuthorsPropertiesOnly(
   resourceScope: IConstruct,
-  { provider, resourceType, properties = {} }: Resource,
+  { resourceType, properties = {} }: Resource,
 ): boolean {
   // That version sent JSON with tokens in another form, so an Update comes in any case. Without types, its
   // numbers would become text.
   if (resourceType === BUCKET_OBJECT_TYPE && 'json' in properties) return false;
-  return withoutRead.has(provider) || isFirstDeployedWith6b3743b(resourceScope);
+  return isFirstDeployedWith6b3743b(resourceScope);
 }
 
 interface Resource {
-  readonly provider: IConstruct;
   readonly resourceType: string;
   readonly properties?: Readonly<Record<string, unknown>>;
 }

@@ -1,6 +1,6 @@
 import { Bucket } from 'aws-cdk-lib/aws-s3';
-import { aProject, aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf } from './support';
-import { BucketObject, ObjectSource, OutputType, ProviderHandler, ResourceProvider, TypedCustomResource } from '../../src';
+import { aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf } from './support';
+import { BucketObject, ObjectSource, OutputType, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
 
@@ -35,20 +35,6 @@ test('numbers in a JSON object stay numbers there', () => {
 
   const [config] = Object.values(resourcesOf(stack)).filter(({ Type }) => Type === 'Custom::BucketObject');
   expect(config?.Properties).toHaveProperty('PropertyTypes');
-});
-
-test('a handler that replaces things without read gets the properties as that version sent them', () => {
-  const folder = aProject({
-    'key.js': `
-      const { defineHandler } = require('cdk-custom-resource-kit/runtime');
-      exports.handler = defineHandler({ create: async () => {}, update: 'replace', delete: async () => {} });`,
-  });
-  const stack = aStack();
-  const provider = new ResourceProvider(stack, 'Provider', { handler: ProviderHandler.fromEntry(`${folder}/key`) });
-
-  new TypedCustomResource(stack, 'Key', { provider, resourceType: 'Custom::Key', properties: { size: 5 } });
-
-  expect(Object.keys(resourcesOf(stack).Key?.Properties ?? {})).toEqual(['ServiceToken', 'size', 'ServiceTimeout']);
 });
 
 test('another version is an error', () => {

@@ -219,7 +219,7 @@ describe('fromEntry', () => {
     const folder = aProject({
       'user.js': `
         const { defineHandler } = require('cdk-custom-resource-kit/runtime');
-        exports.handler = defineHandler({ create: async () => {}, update: 'replace', delete: async () => {} });`,
+        exports.handler = defineHandler({ create() {}, update() {}, delete() {}, replaceOn: ['name'] });`,
     });
     const stack = aStack();
 

@@ -6,7 +6,7 @@ import { Annotations, AssetHashType, DockerImage, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { misuse } from '../checks';
-import { noteHandlerWithoutRead } from '../first-version';
+import { noteHandlersWithoutRead } from '../without-read';
 import { resolveEntry } from './entry';
 import { BuildResult, findEsbuild, isBuildFailure, Metafile, renderMessage, tryResolve } from './esbuild';
 import { buildInFormat } from './format';
@@ -45,18 +45,19 @@ export function bundleEntry(scope: IConstruct, source: EntrySource, target: Entr
   const entry = path.basename(found.entry);
   checkNoCdk(scope, result.metafile, entry);
   if (!target.hasLayers) checkExternalModules(scope, result.metafile, source.externalModules);
-  // Stacks that are not selected are not deployed, so their handlers need no test.
+  const { fault, warnings, handlers } = rehearse(result, {
+    entry,
+    exportName: source.exportName,
+    isPolled: target.isPolled,
+  });
+  // Also in a stack that is not selected, because a selected stack may have resources of this provider.
+  noteHandlersWithoutRead(scope, handlers);
+  // A fault in a stack that is not deployed must not stop the others.
   if (Stack.of(scope).bundlingRequired) {
-    const { fault, warnings } = rehearse(result, {
-      entry,
-      exportName: source.exportName,
-      isPolled: target.isPolled,
-    });
     if (fault !== '') throw misuse(scope, `handler entry ${found.entry} must ${fault}`);
     for (const warning of warnings) {
       Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:handler', warning);
     }
-    if (warnings.length > 0) noteHandlerWithoutRead(scope);
   }
   for (const warning of result.warnings) {
     Annotations.of(scope).addWarningV2(

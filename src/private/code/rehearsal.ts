@@ -1,4 +1,4 @@
-/** Loads a bundle once at synth, to report what `defineHandler` refuses before the deployment. */
+/** Loads a bundle once at synth, to learn which handlers it defines and what `defineHandler` rejects. */
 import { spawnSync } from 'child_process';
 import * as path from 'path';
 import type { BuildResult } from './esbuild';
@@ -24,12 +24,24 @@ interface Rehearsed {
   readonly isPolled: boolean;
 }
 
+/** What one call of `defineHandler` was given. */
+export interface DefinedHandler {
+  /** Whether `update` is `'replace'`. */
+  readonly alwaysReplaces: boolean;
+  readonly hasRead: boolean;
+  readonly hasContract: boolean;
+}
+
 /** What a bundle reported. */
 export interface Rehearsal {
   /** What is wrong, to complete "the entry must …"; empty if nothing is. */
   readonly fault: string;
+  /** For the user only: no template depends on them. */
   readonly warnings: readonly string[];
+  readonly handlers: readonly DefinedHandler[];
 }
+
+const NOTHING_REPORTED: Rehearsal = { fault: '', warnings: [], handlers: [] };
 
 export function rehearse(
   { outputFiles, metafile }: BuildResult,
@@ -38,7 +50,7 @@ export function rehearse(
   const bundle = outputFiles.find((file) => file.path.endsWith('.js'))?.contents ?? new Uint8Array();
   // esbuild knows the exports of an ES module, so that only a missing `defineHandler` would show here.
   const isCommonJs = metafile.inputs[entry]?.format === 'cjs';
-  if (!isCommonJs && !Buffer.from(bundle).includes('defineHandler: ')) return { fault: '', warnings: [] };
+  if (!isCommonJs && !Buffer.from(bundle).includes('defineHandler')) return NOTHING_REPORTED;
   const { stdout } = spawnSync(process.execPath, [PROGRAM, exportName, String(isPolled)], {
     input: bundle,
     env: ENVIRONMENT,
@@ -46,5 +58,5 @@ export function rehearse(
     encoding: 'utf8',
   });
   // There is no output if the bundle has ended the process, or took too long.
-  return stdout === '' ? { fault: '', warnings: [] } : JSON.parse(stdout);
+  return stdout === '' ? NOTHING_REPORTED : JSON.parse(stdout);
 }

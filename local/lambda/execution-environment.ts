@@ -6,7 +6,7 @@
 import { FunctionDefinition, LATEST, parseFunctionArn } from './function-definition';
 import { FunctionProcess, ProcessEnd, ProcessExit } from './function-process';
 import { LogLine, newLogStreamName } from './invocation';
-import { Processes } from './processes';
+import { Processes, removeFolder } from './processes';
 import { RuntimeAnswer, RuntimeApi, RuntimeInvocation } from './runtime-api';
 import { Programs } from './runtimes/programs';
 
@@ -37,11 +37,18 @@ const HEAP_EXHAUSTED = 'JavaScript heap out of memory';
 const KILLED: ProcessExit = { status: null, signal: 'SIGKILL' };
 
 export class ExecutionEnvironment {
-  /** Starts the process, and with it the Init phase: see `endOfPhase`. @throws when the host is closed */
-  public static async start(definition: FunctionDefinition, dependencies: EnvironmentDependencies): Promise<ExecutionEnvironment> {
+  /**
+   * Starts the process, and with it the Init phase: see `endOfPhase`.
+   *
+   * @param temporaryFolder stands for `/tmp`
+   * @throws when the host is closed
+   */
+  public static async start(
+    definition: FunctionDefinition, dependencies: EnvironmentDependencies, temporaryFolder: string,
+  ): Promise<ExecutionEnvironment> {
     const api = await RuntimeApi.start();
     try {
-      return new ExecutionEnvironment(definition, dependencies, api);
+      return new ExecutionEnvironment(definition, dependencies, api, temporaryFolder);
     } catch (error) {
       api.close();
       throw error;
@@ -60,6 +67,7 @@ export class ExecutionEnvironment {
     private readonly definition: FunctionDefinition,
     private readonly dependencies: EnvironmentDependencies,
     private readonly api: RuntimeApi,
+    public readonly temporaryFolder: string,
   ) {
     const { programs, environment, processes } = dependencies;
     api.listener = {
@@ -72,14 +80,21 @@ export class ExecutionEnvironment {
       answered: (answer) => { this.answer ??= answer; },
       initFailed: (body) => this.endPhase?.({ kind: 'init-error', body }),
     };
+    const own = { logStreamName: this.logStreamName, runtimeApi: api.endpoint, temporaryFolder };
     this.process = processes.start({
       program: programs.of(definition),
       folder: definition.codePath,
-      environment: childEnvironment(definition, { logStreamName: this.logStreamName, runtimeApi: api.endpoint }, environment),
+      environment: childEnvironment(definition, own, environment),
       onLine: (stream, text) => this.onLine(stream, text),
     });
     void this.process.ended.then(() => api.close());
     this.phase = this.newPhase();
+  }
+
+  /** Ends the process and removes the temporary folder. */
+  public async end(): Promise<void> {
+    await this.process.kill();
+    await removeFolder(this.temporaryFolder);
   }
 
   /** Runs one event; a process that did not come back for the next one has been killed. */
@@ -138,14 +153,16 @@ export class ExecutionEnvironment {
  */
 function childEnvironment(
   definition: FunctionDefinition,
-  { logStreamName, runtimeApi }: Readonly<Record<'logStreamName' | 'runtimeApi', string>>,
+  own: Readonly<Record<'logStreamName' | 'runtimeApi' | 'temporaryFolder', string>>,
   extra: Readonly<Record<string, string>>,
 ): Record<string, string> {
+  const { logStreamName, runtimeApi, temporaryFolder } = own;
   const { region } = parseFunctionArn(definition.functionArn);
   return {
     PATH: process.env.PATH ?? '/usr/local/bin:/usr/bin:/bin', // a function may start this machine's tools
     LANG: 'en_US.UTF-8',
     TZ: ':UTC',
+    TMPDIR: temporaryFolder,
     ...definition.environment,
     AWS_REGION: region,
     AWS_DEFAULT_REGION: region,

@@ -2,6 +2,7 @@
  * Runs one function: as many execution environments as it needs at the same time, each for one event at a time, used again when free.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-concurrency.html
+ * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtime-environment.html (failures, and /tmp)
  */
 import { AttemptResult, attemptResult } from './attempt';
 import { EnvironmentDependencies, ExecutionEnvironment, PhaseEnd } from './execution-environment';
@@ -30,6 +31,7 @@ export type AttemptReport = AttemptResult
   & Pick<InvocationRecord, 'durationMs' | 'coldStart' | 'logStreamName'>;
 
 export class FunctionRunner {
+  /** Also those whose process has ended: the next process starts with their temporary folder. */
   private readonly idle: ExecutionEnvironment[] = [];
   /** Those that have a process, idle or not. */
   private readonly all = new Set<ExecutionEnvironment>();
@@ -90,7 +92,7 @@ export class FunctionRunner {
 
   /** Ends the environments that are free. */
   private async endIdle(): Promise<void> {
-    await Promise.all(this.idle.splice(0).map(async ({ process }) => process.kill()));
+    await Promise.all(this.idle.splice(0).map(async (environment) => environment.end()));
   }
 
   /**
@@ -118,35 +120,33 @@ export class FunctionRunner {
   private async runNow(attempt: Attempt): Promise<AttemptReport> {
     const { definition, options: { initTimeoutMs = INIT_TIMEOUT_MS } } = this;
     const { timeoutSeconds } = definition;
-    const warm = this.takeIdle();
-    let environment = warm ?? await this.start(definition);
+    const last = this.idle.pop();
+    const warm = last?.process.alive === true ? last : undefined;
+    // Lambda resets an environment after a crash or a timeout, and the reset does not clear /tmp.
+    const folder = last?.temporaryFolder ?? this.dependencies.processes.createFolder();
+    let environment = warm ?? await this.start(definition, folder);
     let init: PhaseEnd = { kind: 'next' };
     if (warm === undefined) init = await environment.endOfPhase(Date.now() + initTimeoutMs);
     const started = Date.now();
     const deadlineMs = started + timeoutSeconds * MS_PER_SECOND;
     if (init.kind !== 'next') {
       // A failed Init phase runs again within the invocation, for as long as the function may run.
-      environment = await this.start(definition);
+      environment = await this.start(definition, folder);
       init = await environment.endOfPhase(deadlineMs);
     }
     const payload = reachable(definition, attempt.payload);
     const ended = init.kind === 'next'
       ? await environment.invoke({ ...attempt, payload, deadlineMs })
       : { end: init };
-    const { process, logStreamName } = environment;
-    if (process.alive && definition === this.definition && !this.removed) this.idle.push(environment);
-    else await process.kill();
+    const { logStreamName } = environment;
+    if (definition === this.definition && !this.removed) this.idle.push(environment);
+    else await environment.end();
     const result = attemptResult(attempt.requestId, timeoutSeconds, ended);
     return { ...result, durationMs: Date.now() - started, logStreamName, coldStart: warm === undefined };
   }
 
-  private takeIdle(): ExecutionEnvironment | undefined {
-    const environment = this.idle.pop();
-    return environment === undefined || environment.process.alive ? environment : this.takeIdle();
-  }
-
-  private async start(definition: FunctionDefinition): Promise<ExecutionEnvironment> {
-    const environment = await ExecutionEnvironment.start(definition, this.dependencies);
+  private async start(definition: FunctionDefinition, folder: string): Promise<ExecutionEnvironment> {
+    const environment = await ExecutionEnvironment.start(definition, this.dependencies, folder);
     this.all.add(environment);
     void environment.process.ended.then(() => this.all.delete(environment));
     return environment;

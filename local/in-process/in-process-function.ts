@@ -2,6 +2,7 @@
 import { CallEnd, callHandler, LambdaFunction, LocalLogEntry } from './call-handler';
 import { lambdaContext } from './lambda-context';
 import { DEFAULT_TIMEOUT_SECONDS, LocalResourceOptions } from './options';
+import { RuntimeNotes } from './runtime-notes';
 import { lastingChannel } from '../../lambda/runtime/process/channel';
 import { ERRORS, PublishedError } from '../../lambda/runtime/process/publish-error';
 import { waitingTimeOf } from '../../lambda/runtime/protocol/deadline';
@@ -35,6 +36,7 @@ type Answer = Readonly<Record<string, unknown>>;
 export class InProcessFunction {
   /** By `ResponseURL`. */
   private readonly invocations = new Map<string, Invocation>();
+  private readonly notes = new RuntimeNotes();
   /** It keeps no process alive. */
   private store: Promise<ResponseStore> | undefined;
   private lastRequest: CustomResourceRequest | undefined;
@@ -97,7 +99,7 @@ export class InProcessFunction {
     let event: object = request;
     let ageMs = 0;
     for (let Attempt = 1; ; Attempt += 1) {
-      const end = await this.call(event, invocation);
+      const end = await this.notes.provide(request, async () => this.call(event, invocation));
       const answer = returnedAnswer(end, request);
       if (answer?.Status !== PENDING) return { end, answer };
       const { PhysicalResourceId, Pending, Existed } = answer;

@@ -104,6 +104,12 @@ const MAX_POLICIES_OF_ROLE = 10;
 export const MAX_POLICIES_OF_RIGHTS = MAX_POLICIES_OF_ROLE / 2;
 
 /**
+ * Characters of the inline policies that take the grants for which no managed policy is left: again half of
+ * a role's, after 2,048 characters for the function's own permissions.
+ */
+export const MAX_INLINE_GRANT_CHARACTERS = (MAX_INLINE_POLICY_CHARACTERS - 2048) / 2;
+
+/**
  * Characters that policies cannot hold:
  * https://docs.aws.amazon.com/IAM/latest/APIReference/API_PutRolePolicy.html
  */

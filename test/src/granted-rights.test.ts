@@ -1,4 +1,5 @@
-import { App, Stack } from 'aws-cdk-lib';
+import { App, Aspects, Aws, CfnCondition, CfnResource, Fn, Stack } from 'aws-cdk-lib';
+import { Template } from 'aws-cdk-lib/assertions';
 import * as dynamodb from 'aws-cdk-lib/aws-dynamodb';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -124,8 +125,8 @@ describe('rights of many resources', () => {
     for (let n = 0; n < 500; n += 1) provider.grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
 
     expect(messageOf(() => resourcesOf(stack))).toBe(
-      'Stack/Provider: rights of the resources must fit into 5 managed policies, got 7; '
-      + 'grant what many resources need to the provider once, for example for a common prefix of their names, or make a second provider',
+      'Stack/Provider: The permissions of these resources do not fit into the policies of one role. Grant what many resources need once, '
+      + 'for example with a common prefix in the ARN. Or move some resources to a second provider, which for a ready-made resource means setting functionId.',
     );
   });
 
@@ -133,10 +134,45 @@ describe('rights of many resources', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     whenComplete(provider, () => {
-      for (const name of ['A', 'B', 'C', 'D', 'E', 'F']) provider.grantPrincipal.addToPrincipalPolicy(connectAs(name));
+      for (let n = 0; n < 40; n += 1) provider.grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
     });
 
-    expect(messageOf(() => resourcesOf(stack))).toContain('must fit into 5 managed policies, got 6;');
+    expect(messageOf(() => resourcesOf(stack))).toContain('do not fit into the policies of one role');
+  });
+
+  test('go into inline policies when a chain of resources needs more policies than the role has slots', () => {
+    const stack = aStack();
+    const provider = aProvider(stack);
+    let previous = aUser(stack, provider, 'First');
+    for (let n = 0; n < 20; n += 1) {
+      const statement = new iam.PolicyStatement({ actions: ['secretsmanager:RotateSecret'], resources: [previous.getAttString('arn')] });
+      previous = aUser(stack, provider, `Next${n}`);
+      previous.grantPrincipal.addToPrincipalPolicy(statement);
+    }
+
+    // `Template` throws for a circular dependency.
+    const template = Template.fromStack(stack);
+    template.resourceCountIs(POLICY, 5);
+    template.resourceCountIs('AWS::IAM::Policy', 15);
+    for (let n = 0; n < 20; n += 1) {
+      expect(dependenciesOf(stack, `Next${n}`).filter((id) => id.includes('Rights'))).toHaveLength(1);
+    }
+  });
+
+  test('exist under the condition of their resource, even if an aspect sets it', () => {
+    const stack = aStack();
+    const provider = aProvider(stack);
+    const condition = new CfnCondition(stack, 'Wanted', { expression: Fn.conditionEquals(Aws.REGION, 'eu-west-1') });
+    const users = ['Always', 'Sometimes', 'Removed'].map((name) => aUser(stack, provider, name));
+    for (const user of users.slice(0, 2)) user.grantPrincipal.addToPrincipalPolicy(connectAs(user.node.id));
+    stack.node.tryRemoveChild('Removed');
+    Aspects.of(stack.node.findChild('Sometimes')).add({
+      visit: (node) => { if (CfnResource.isCfnResource(node)) node.cfnOptions.condition = condition; },
+    });
+
+    const policies = Object.values(Template.fromStack(stack).findResources(POLICY))
+      .map(({ Condition, Properties }) => [Properties.PolicyDocument.Statement[0].Resource.split('/').pop(), Condition]);
+    expect(Object.fromEntries(policies)).toStrictEqual({ Always: undefined, Sometimes: 'Wanted' });
   });
 });
 

@@ -15,16 +15,17 @@
  * is gone too early.
  */
 import { createHash } from 'crypto';
-import { CfnResource, Stack } from 'aws-cdk-lib';
+import { CfnCondition, CfnResource, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct, DependencyGroup } from 'constructs';
 import { attachPolicy, GivenRole } from './attach-policy';
+import { charactersOf } from './characters';
 import { CustomResourcesBefore } from './custom-resources-before';
 import { packed } from './packed-statements';
 import { acknowledge, isExplained } from './permissions';
 import { referredTo } from './referred-to';
 import { misuse } from '../checks';
-import { MAX_POLICIES_OF_RIGHTS, NOT_IN_POLICIES } from '../quotas';
+import { MAX_INLINE_GRANT_CHARACTERS, MAX_POLICIES_OF_RIGHTS, NOT_IN_POLICIES } from '../quotas';
 import { whenComplete } from '../when-complete';
 
 /** Who needs a right: the provider, or one of its resources. */
@@ -39,17 +40,34 @@ interface Grant {
   readonly statement: iam.PolicyStatement;
 }
 
+type Policy = iam.ManagedPolicy | iam.Policy;
+
+const TOO_MANY_GRANTS = 'The permissions of these resources do not fit into the policies of one role. Grant '
+  + 'what many resources need once, for example with a common prefix in the ARN. Or move some resources to a '
+  + 'second provider, which for a ready-made resource means setting functionId.';
+
+/** A policy that is about to be created. */
+interface PlannedPolicy {
+  readonly scope: Construct;
+  /** A hash of the content, so that a permission that is granted twice is in one policy. */
+  readonly hash: string;
+  readonly document: iam.PolicyDocument;
+  readonly characters: number;
+  readonly condition?: CfnCondition;
+  readonly grants: readonly Grant[];
+}
+
 export class GrantedRights {
   private grants: Grant[] = [];
   private isAppComplete = false;
-  /** By construct path. */
-  private readonly policies = new Map<string, iam.ManagedPolicy>();
+  private readonly unvisited = new Set<Construct>();
+  /** By the path of their scope, and their hash. */
+  private readonly policies = new Map<string, Policy>();
+  private managedPolicies = 0;
+  private inlineCharacters = 0;
 
   constructor(private readonly provider: Construct, private readonly role: GivenRole) {
-    whenComplete(provider, () => {
-      this.isAppComplete = true;
-      this.makePolicies();
-    });
+    this.awaitAspects(provider);
   }
 
   public add(statement: iam.PolicyStatement, holder: Holder): iam.AddToPrincipalPolicyResult {
@@ -57,6 +75,17 @@ export class GrantedRights {
     // Aspects of the app may grant rights after `whenComplete` has run.
     if (this.isAppComplete) this.makePolicies();
     return { statementAdded: true, policyDependable: holder.policiesToCome };
+  }
+
+  /** Delays the policies until the app's aspects have visited a construct. They may add a condition. */
+  public awaitAspects(construct: Construct): void {
+    this.unvisited.add(construct);
+    whenComplete(construct, () => {
+      this.unvisited.delete(construct);
+      for (const other of this.unvisited) if (isInApp(other)) return;
+      this.isAppComplete = true;
+      this.makePolicies();
+    });
   }
 
   /** Makes policies for the grants since the last call. */
@@ -71,47 +100,68 @@ export class GrantedRights {
         [...customResources.beforeValue(statement.toStatementJson(), holder.scope)]
           .map(({ node }) => node.path)
           .sort(),
+        // The grants of a conditional resource may refer to resources that exist only under its condition.
+        findCondition(holder)?.node.path,
         // The reasons for statements of this package must not hide findings of cdk-nag in the author's.
         isExplained(statement),
       ]),
     );
-    for (const group of groups) this.makePoliciesOf(group);
-    if (this.policies.size > MAX_POLICIES_OF_RIGHTS) throw misuse(this.provider, tooMuch(this.policies.size));
-  }
-
-  /** Makes policies for grants that may share them. */
-  private makePoliciesOf(grants: readonly [Grant, ...Grant[]]): void {
-    const [{ holder }] = grants;
-    const scope = Stack.of(holder.scope) === Stack.of(this.provider) ? this.provider : holder.scope;
-    const granted = grants.map(({ statement }) => statement);
-    for (const statements of packed(scope, granted)) {
-      const policy = this.policyOf(scope, statements);
-      acknowledge(policy, granted);
-      for (const { policiesToCome } of new Set(grants.map((grant) => grant.holder))) {
+    const planned = groups.flatMap((group) => this.planPolicies(group));
+    // The largest policies take the managed slots.
+    planned.sort((one, other) => other.characters - one.characters || (one.hash < other.hash ? -1 : 1));
+    for (const plan of planned) {
+      const key = `${plan.scope.node.path}/${plan.hash}`;
+      const policy = this.policies.get(key) ?? this.createPolicy(plan);
+      this.policies.set(key, policy);
+      acknowledge(policy, plan.grants.map(({ statement }) => statement));
+      for (const { policiesToCome } of new Set(plan.grants.map(({ holder }) => holder))) {
         policiesToCome.add(policy);
       }
     }
   }
 
-  /**
-   * The policy with these statements. Its id is made of them, so that a right that is granted twice is in one
-   * policy.
-   */
-  private policyOf(scope: Construct, statements: iam.PolicyStatement[]): iam.ManagedPolicy {
-    const document = new iam.PolicyDocument({ statements, minimize: true });
-    const resolved: unknown = Stack.of(scope).resolve(document);
-    checkCharacters(scope, resolved);
-    const content = [resolved, referredTo(document, scope).map(givenNames)];
-    const id = `Rights${createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 8)}`;
-    const path = `${scope.node.path}/${id}`;
-    const known = this.policies.get(path);
-    if (known !== undefined) return known;
+  /** Packs grants that may share policies. */
+  private planPolicies(grants: readonly [Grant, ...Grant[]]): PlannedPolicy[] {
+    const [{ holder }] = grants;
+    const stack = Stack.of(holder.scope);
+    const scope = stack === Stack.of(this.provider) ? this.provider : holder.scope;
+    const condition = findCondition(holder);
+    return packed(scope, grants.map(({ statement }) => statement)).map((statements) => {
+      const document = new iam.PolicyDocument({ statements, minimize: true });
+      const resolved: unknown = stack.resolve(document);
+      checkCharacters(scope, resolved);
+      const content = [resolved, referredTo(document, scope).map(givenNames)];
+      if (condition !== undefined) content.push(condition.node.path);
+      const hash = createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 8);
+      return { scope, hash, document, characters: charactersOf(resolved), condition, grants };
+    });
+  }
 
-    const policy = new iam.ManagedPolicy(scope, id, { document });
-    this.policies.set(path, policy);
+  /** Creates a managed policy while the role has a slot for one, and an inline policy after that. */
+  private createPolicy({ scope, hash, document, characters, condition }: PlannedPolicy): Policy {
+    const isManaged = this.managedPolicies < MAX_POLICIES_OF_RIGHTS;
+    if (isManaged) this.managedPolicies += 1;
+    else this.inlineCharacters += characters;
+    if (this.inlineCharacters > MAX_INLINE_GRANT_CHARACTERS) throw misuse(this.provider, TOO_MANY_GRANTS);
+
+    const policy = isManaged
+      ? new iam.ManagedPolicy(scope, `Rights${hash}`, { document })
+      : new iam.Policy(scope, `InlineRights${hash}`, { document });
+    const resource = policy.node.defaultChild;
+    if (condition && CfnResource.isCfnResource(resource)) resource.cfnOptions.condition = condition;
     attachPolicy(this.provider, policy, this.role);
     return policy;
   }
+}
+
+function findCondition({ scope: { node: { defaultChild: resource } } }: Holder): CfnCondition | undefined {
+  return CfnResource.isCfnResource(resource) ? resource.cfnOptions.condition : undefined;
+}
+
+/** No aspect visits a construct that the app has removed. */
+function isInApp(construct: Construct): boolean {
+  const [, ...below] = construct.node.scopes;
+  return below.every((one) => one.node.scope?.node.tryFindChild(one.node.id) === one);
 }
 
 /**
@@ -136,14 +186,6 @@ function checkCharacters(scope: Construct, document: unknown): void {
     scope,
     `a policy must hold characters up to U+00FF only, got ${JSON.stringify(character)}; write "*" in its `
     + 'place',
-  );
-}
-
-function tooMuch(count: number): string {
-  return (
-    `rights of the resources must fit into ${MAX_POLICIES_OF_RIGHTS} managed policies, got ${count}; `
-    + 'grant what many resources need to the provider once, for example for a common prefix of their names, '
-    + 'or make a second provider'
   );
 }
 

@@ -26,6 +26,7 @@ export class ProviderPrincipal implements iam.IPrincipal {
   /** The principal of one resource. If the provider is imported, it is the provider's principal. */
   public static ofResource(resource: Construct, { grantPrincipal }: iam.IGrantable): iam.IPrincipal {
     if (!(grantPrincipal instanceof ProviderPrincipal)) return grantPrincipal;
+    grantPrincipal.rights.awaitAspects(resource.node.defaultChild ?? resource);
     return new ProviderPrincipal(grantPrincipal.role, grantPrincipal.rights, {
       scope: resource,
       policiesToCome: new DependencyGroup(),

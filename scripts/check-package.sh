@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 # Rides in every wheel and jar, so its size is everybody's download.
-readonly MAX_TARBALL_BYTES=640000
+readonly MAX_TARBALL_BYTES=660000
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -16,7 +16,7 @@ echo "tarball: $bytes bytes"
 [ "$bytes" -le "$MAX_TARBALL_BYTES" ] || { echo "tarball: more than $MAX_TARBALL_BYTES bytes"; exit 1; }
 
 files=$(tar -tzf "$tarball")
-for wanted in package/.jsii package/assets/s3/index.js package/assets/responder/index.js package/assets/runtime/index.js package/lib/index.js package/README.md package/LICENSE; do
+for wanted in package/.jsii package/assets/s3/index.js package/assets/responder/index.js package/assets/runtime/index.js package/assets/contract/index.mjs package/lib/index.js package/README.md package/LICENSE; do
   grep -qx "$wanted" <<<"$files" || { echo "tarball: $wanted is missing"; exit 1; }
 done
 unwanted=$(grep -E '^package/(src|lambda|local|test|examples|demo|bench|scripts|docs|\.ci|\.projen)' <<<"$files" || true)

@@ -1,10 +1,10 @@
 /** The types of the methods that an author writes, with or without a contract. */
-import type { Received } from './omittable';
 import type {
   Awaitable, CreateRequest, HandlerResult, LambdaHandler, NewThing, Outputs, PendingResult,
   PhysicalResourceRequest, PollRequest, Properties, ResourceRequest,
 } from './types';
 import type { Contract, OutputsOf } from '../../src/contract';
+import type { Received } from '../../src/contract/compat/omittable';
 
 /** Results without an id, because only `create` gives a thing its id. */
 export interface KeepsId {

@@ -1,4 +1,6 @@
 /** A contract: plain data that the construct and the runtime read. */
+import { OldMembers } from './compat/old-methods';
+import { Omittable } from './compat/omittable';
 import { OutputsOf, OutputTable } from './outputs';
 import { isStandardSchema, StandardSchema } from './standard-schema';
 
@@ -10,7 +12,8 @@ import { isStandardSchema, StandardSchema } from './standard-schema';
  * @typeParam Outputs    names and types of the outputs
  * @typeParam ReplaceOn  names of the properties whose change replaces the thing
  */
-export interface Contract<Input, Properties, Outputs extends OutputTable, ReplaceOn extends string = string> {
+export interface Contract<Input, Properties, Outputs extends OutputTable, ReplaceOn extends string = string>
+  extends Omittable<OldMembers<Properties>> {
   /** The resource's type in the template. */
   readonly resourceType: string;
   /** Validates the properties. */

@@ -1,5 +1,6 @@
 /** `defineResource` declares a custom resource, for the stack and for the handler. */
 import { RESOURCE_TYPE } from '../wire';
+import { addOldMembers } from './compat/old-methods';
 import { AnyContract, Contract } from './contract';
 import { MEMBERS, TakenOutputName, TakenPropertyName } from './names';
 import { declarationsOf, OutputTable, Plain } from './outputs';
@@ -125,5 +126,5 @@ export function defineResource(definition: UncheckedDefinition): AnyContract {
   if (unknown !== undefined) {
     throw new Error(`${resourceType}: secretOutputs names "${unknown}", which is not an output`);
   }
-  return { resourceType, properties, outputs, replaceOn, secretOutputs };
+  return addOldMembers({ resourceType, properties, outputs, replaceOn, secretOutputs });
 }

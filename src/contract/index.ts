@@ -9,6 +9,7 @@ export type { OutputKind, OutputsOf, OutputTable } from './outputs';
 export type { StandardSchema } from './standard-schema';
 export type {
   ContractAttributes, ContractSchema, NoOutputs, OutputDeclaration, OutputMap, Validated,
-} from './old-names';
+} from './compat/old-names';
+export { coerce } from './compat/coerce';
 export { defineResource } from './define-resource';
 export { formatIssue } from './issues';

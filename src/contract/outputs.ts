@@ -1,4 +1,5 @@
 /** The outputs of a contract: a table of names and types for the compiler, the construct and the runtime. */
+import { Issue } from './issues';
 import { typeName } from './values';
 
 /** What the handler returns for each type of output. */
@@ -68,6 +69,14 @@ export function outputFaults(
   table: OutputTable,
   returned: Readonly<Record<string, unknown>>,
 ): readonly string[] {
+  return findOutputIssues(table, returned).map(({ path, message }) => `${path}: ${message}`);
+}
+
+/** The same, as issues. */
+export function findOutputIssues(
+  table: OutputTable,
+  returned: Readonly<Record<string, unknown>>,
+): readonly Issue[] {
   const wrong = declarationsOf(table).filter(
     ({ name, kind, optional }) => !fits(returned[name], kind, optional),
   );
@@ -75,8 +84,14 @@ export function outputFaults(
     (name) => !Object.hasOwn(table, name) && returned[name] !== undefined,
   );
   return [
-    ...wrong.map(({ name, kind }) => `${name}: expected ${kind}, got ${given(returned[name])}`),
-    ...undeclared.map((name) => `${name}: not an output of the contract; declare it or leave it out`),
+    ...wrong.map(({ name, kind }) => ({
+      path: name,
+      message: `expected ${kind}, got ${given(returned[name])}`,
+    })),
+    ...undeclared.map((path) => ({
+      path,
+      message: 'not an output of the contract; declare it or leave it out',
+    })),
   ];
 }
 

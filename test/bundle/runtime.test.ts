@@ -51,3 +51,10 @@ test.each([['runtime', runtime], ['responder', responder]])('loading the %s load
   expect(typeof getBuiltinModule).toBe('function');
   expect(typeof module.exports.handler).toBe('function');
 });
+
+test('a handler gets the deprecated coerce only if it imports it', () => {
+  const hasCoerce = (name: string): boolean => (
+    bundled(`export { ${name} } from 'cdk-custom-resource-kit/contract';`).code.includes('patternProperties'));
+
+  expect([hasCoerce('defineResource'), hasCoerce('coerce')]).toEqual([false, true]);
+});

@@ -1,8 +1,8 @@
 /** Names of types from earlier versions. */
-import { AnyContract, ContractOutputs } from './contract';
-import { Issue } from './issues';
-import { OutputKind, OutputTable } from './outputs';
-import { StandardSchema } from './standard-schema';
+import { AnyContract, ContractOutputs } from '../contract';
+import { Issue } from '../issues';
+import { OutputKind, OutputTable } from '../outputs';
+import { StandardSchema } from '../standard-schema';
 
 /** @deprecated use `ContractOutputs` */
 export type ContractAttributes<C extends AnyContract> = ContractOutputs<C>;
@@ -25,7 +25,7 @@ export interface OutputDeclaration {
 /** @deprecated use `OutputTable` */
 export type OutputMap = OutputTable;
 
-/** @deprecated nothing returns it any more */
+/** @deprecated only deprecated methods return it */
 export type Validated<Value> =
   | { readonly valid: true; readonly value: Value }
   | { readonly valid: false; readonly issues: readonly Issue[] };

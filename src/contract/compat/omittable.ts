@@ -1,5 +1,5 @@
 /**
- * Lets a request gain members without breaking programs.
+ * Lets an interface, such as a request, gain members without breaking programs.
  *
  * A test that writes a request by hand needs a new member to be optional. A function that reads the member
  * needs it never to be `undefined`. Both name the same type, so `?` alone serves only the first.

@@ -26,6 +26,7 @@ async function execute(line: CommandLine, io: Io): Promise<ExitCode> {
   switch (line.command) {
     case 'deploy': return runOperation(line, io, async (local, stackName) => local.deploy(stackName, line));
     case 'destroy': return runOperation(line, io, async (local, stackName) => local.destroy(stackName, line));
+    case 'rollback': return runOperation(line, io, async (local, stackName) => local.rollback(stackName));
     case 'continue-update-rollback': return runOperation(line, io, async (local, stackName) => local.continueUpdateRollback(stackName, line));
     case 'list': return list(line, io);
     case 'invoke': return invoke(line, io);

@@ -134,3 +134,43 @@ test.each(VARIANTS)('under %j, what exists is what was asked for, or what was be
     }
   }), { numRuns: LIVES });
 });
+
+test('after any attempts without rollback, a stable stack has what it declares and nothing else', async () => {
+  const anAttempt = fc.record({
+    wishes: fc.record({ First: aWish, Second: aWish, Third: aWish }, { requiredKeys: [] }),
+    fault: aFault.filter(({ kind }) => kind !== 'is silent'),
+    next: fc.constantFrom('deploy', 'deploy', 'rollback', 'destroy'),
+  });
+  const variants = fc.record({
+    rollbackPhysicalId: fc.constantFrom('none', 'new'),
+    retriedCreate: fc.constantFrom('create-first', 'delete-first'),
+    failedUpdateWithoutRollback: fc.constantFrom('reverted', 'kept'),
+  });
+  const someAttempts = fc.array(anAttempt, { maxLength: 8 });
+  await fc.assert(fc.asyncProperty(variants, someAttempts, async (chosen, attempts) => {
+    const world: World = new Map();
+    let stable: World = new Map();
+    let fault: Fault = { kind: 'none' };
+    const cloud = new ScriptedCloud((request) => provide(world, request, fault), {
+      ...chosen,
+      failures: ({ logicalId }) => (logicalId === 'Sibling' && fault.kind === 'sibling fails' ? 'no' : undefined),
+    });
+    cloud.rollsBack = false;
+    for (const [version, attempt] of attempts.entries()) {
+      fault = attempt.fault;
+      const { failed } = await cloud.deploy(template(attempt.wishes, version));
+      fault = { kind: 'none' };
+      cloud.reload();
+      if (!failed) stable = expected(attempt.wishes);
+      if (attempt.next === 'destroy') {
+        await cloud.destroy();
+        stable = new Map();
+      } else if (failed && attempt.next === 'rollback') {
+        await cloud.rollback();
+      } else if (failed) {
+        continue;
+      }
+      expect(new Map([...world].sort())).toEqual(new Map([...stable].sort()));
+    }
+  }), { numRuns: LIVES * 8, seed: 1 });
+});

@@ -8,7 +8,9 @@ import { UsageError } from '../usage-error';
 /** What every command takes that works on stacks. */
 export type StackCommand = ReturnType<typeof stackCommand>;
 export type Operation = ReturnType<typeof operation>;
-export type OperationCommand = ReturnType<typeof deployment | typeof destruction | typeof continuation>;
+export type OperationCommand = ReturnType<
+  typeof deployment | typeof destruction | typeof rollingBack | typeof continuation
+>;
 export type ListCommand = ReturnType<typeof listing>;
 export type InvokeCommand = ReturnType<typeof invocation>;
 
@@ -29,6 +31,7 @@ export function parseCommandLine([name, ...words]: readonly string[]): CommandLi
   switch (name) {
     case 'deploy': return deployment(options);
     case 'destroy': return destruction(options);
+    case 'rollback': return rollingBack(options);
     case 'continue-update-rollback': return continuation(options);
     case 'list': return listing(options);
     case 'invoke': return invocation(options);
@@ -58,7 +61,9 @@ function deployment(options: ReadOptions) {
   const watch = options.has('watch');
   const parameters = check.parameters(options.texts('parameters'));
   const command = 'deploy' as const;
-  return { command, ...common, settings: { ...settings, updateUnchanged: watch }, parameters, watch };
+  const rollback = !options.has('no-rollback');
+  const all = { ...settings, updateUnchanged: watch };
+  return { command, ...common, settings: all, parameters, watch, rollback };
 }
 
 function destruction(options: ReadOptions) {
@@ -68,6 +73,10 @@ function destruction(options: ReadOptions) {
     throw new UsageError('--retain-resources: needs --state, the file of a deletion that failed', command);
   }
   return { command, ...operation(options), retainResources };
+}
+
+function rollingBack(options: ReadOptions) {
+  return { command: 'rollback' as const, ...operation(options) };
 }
 
 function continuation(options: ReadOptions) {

@@ -1,5 +1,5 @@
 /** Every command and option, once: what is parsed is what the help shows. */
-export type CommandName = 'deploy' | 'destroy' | 'continue-update-rollback' | 'list' | 'invoke';
+export type CommandName = 'deploy' | 'destroy' | 'rollback' | 'continue-update-rollback' | 'list' | 'invoke';
 
 export interface OptionDefinition {
   /** What stands for the value in the help; absent = the option takes none. */
@@ -39,6 +39,9 @@ export const OPTIONS = {
     list: true,
     text: ['logical ids of resources whose rollback failed, to be taken for rolled back;', 'NestedStackName.ID for one of a nested stack'],
   },
+  'no-rollback': {
+    text: ['after a failure, keep what succeeded, as cdk deploy --no-rollback and --express do'],
+  },
   'watch': { text: ['after each change of the app: synthesize it, deploy it, and call its handlers'] },
   'event': { value: 'FILE', text: ['the event, as JSON; - reads the standard input'] },
   'verbose': { text: ['print every event, not only what became of custom resources and what failed'] },
@@ -60,12 +63,17 @@ export const COMMANDS: Readonly<Record<CommandName, CommandDefinition>> = {
   'deploy': {
     usage: 'deploy <cdk.out> [stack]',
     summary: 'create the stack, or update it; without a name, all stacks',
-    options: ['parameters', 'watch', ...OF_OPERATIONS],
+    options: ['parameters', 'no-rollback', 'watch', ...OF_OPERATIONS],
   },
   'destroy': {
     usage: 'destroy <cdk.out> [stack] --state FILE',
     summary: 'delete the stack; without a name, all stacks',
     options: ['retain-resources', ...OF_OPERATIONS],
+  },
+  'rollback': {
+    usage: 'rollback <cdk.out> [stack] --state FILE',
+    summary: 'roll back a deployment that failed with --no-rollback',
+    options: OF_OPERATIONS,
   },
   'continue-update-rollback': {
     usage: 'continue-update-rollback <cdk.out> [stack] --state FILE',

@@ -73,13 +73,14 @@ async function runAlone(operation: OperationCommand, io: Io, work: Work): Promis
     onPending: (pending) => reporter.progress.observePending(pending),
   });
   const timer = setInterval(() => reporter.tick(Date.now()), TICK_MS);
-  const { command, state } = operation;
+  const { state } = operation;
   let isWorking = false;
   let isInterrupted = false;
   const interrupt = async (): Promise<void> => {
     if (isWorking && !isInterrupted) {
       isInterrupted = true;
-      const next = command === 'deploy' ? 'rolling back' : 'stopping after this stack';
+      const rollsBack = operation.command === 'deploy' && operation.rollback;
+      const next = rollsBack ? 'rolling back' : 'stopping after this stack';
       io.stderr.write(`${next}; press Ctrl+C again to stop at once, whatever is left behind\n`);
       return cloudFormation.cancel();
     }

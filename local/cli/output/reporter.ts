@@ -75,6 +75,9 @@ function hintFor(result: StackResult, { logs, watch, state }: TextOptions): stri
   if (status === 'DELETE_FAILED') {
     return 'destroy runs the deployed code, as AWS does; --retain-resources ID leaves a resource behind';
   }
+  if (state !== undefined && (status === 'CREATE_FAILED' || status === 'UPDATE_FAILED')) {
+    return 'deploy --no-rollback retries from here; rollback returns to the last stable state';
+  }
   const saysExists = /already exists|exists already/i.test(reason);
   const hasFailedCreate = events.some((event) => event.status === 'CREATE_FAILED');
   if (status === 'UPDATE_ROLLBACK_COMPLETE' && hasFailedCreate && saysExists) {

@@ -39,6 +39,13 @@ export const CREATION_CANCELLED = 'Resource creation cancelled';
  */
 export const UPDATE_CANCELLED = 'Resource update cancelled';
 
+/**
+ * https://github.com/aws/aws-cdk-cli/issues/1931. Reports name only AWS's own types, whose replacement
+ * CloudFormation knows in advance. None shows it for a custom resource that returns another physical ID.
+ */
+export const REPLACEMENT_WITHOUT_ROLLBACK
+  = 'Replacement type updates not supported on stack with disable-rollback.';
+
 /** https://github.com/convox/rack/issues/2142 */
 export function failedToText(verb: 'create' | 'update' | 'delete', logicalIds: readonly string[]): string {
   return `The following resource(s) failed to ${verb}: [${logicalIds.join(', ')}].`;

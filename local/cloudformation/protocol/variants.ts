@@ -36,10 +36,38 @@ export interface Variants {
    * @default 'answered'
    */
   readonly failedUpdatePhysicalId: 'answered' | 'request';
+
+  /**
+   * What a deployment without rollback sends after an Update that failed.
+   *
+   * `reverted` = that resource alone is rolled back at once, with the function's new code. AWS documents this
+   * for resources in general:
+   * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/stack-failure-options.html.
+   * `kept` = nothing. Either way, the retry's `OldResourceProperties` are those of the last success.
+   *
+   * @default 'reverted'
+   */
+  readonly failedUpdateWithoutRollback?: 'reverted' | 'kept';
+
+  /**
+   * When the retry of a Create that failed without rollback sends the Delete for the failed physical ID.
+   *
+   * `create-first` = in the cleanup, unless the new Create returns the same ID. An update deletes nothing
+   * before its cleanup, according to https://github.com/aws/aws-cdk/blob/main/docs/CLOUDFORMATION.md.
+   * `delete-first` = before the new Create.
+   *
+   * @default 'create-first'
+   */
+  readonly retriedCreate?: 'create-first' | 'delete-first';
 }
 
 export const DEFAULT_VARIANTS: Variants = {
-  rollbackPhysicalId: 'none', requestsInFlight: 'cancel', failedUpdatePhysicalId: 'answered', ...SEEN_ON_AWS,
+  rollbackPhysicalId: 'none',
+  requestsInFlight: 'cancel',
+  failedUpdatePhysicalId: 'answered',
+  failedUpdateWithoutRollback: 'reverted',
+  retriedCreate: 'create-first',
+  ...SEEN_ON_AWS,
 };
 
 /** The variants that the options name, and the default for the others. */
@@ -48,13 +76,16 @@ export function selectVariants(options: Partial<Variants>): Variants {
     rollbackPhysicalId: options.rollbackPhysicalId ?? DEFAULT_VARIANTS.rollbackPhysicalId,
     requestsInFlight: options.requestsInFlight ?? DEFAULT_VARIANTS.requestsInFlight,
     failedUpdatePhysicalId: options.failedUpdatePhysicalId ?? DEFAULT_VARIANTS.failedUpdatePhysicalId,
+    failedUpdateWithoutRollback:
+      options.failedUpdateWithoutRollback ?? DEFAULT_VARIANTS.failedUpdateWithoutRollback,
+    retriedCreate: options.retriedCreate ?? DEFAULT_VARIANTS.retriedCreate,
   };
 }
 
 const ROLLBACKS = ['new', 'old', 'none'] as const;
 
 /**
- * Every combination, to run a test under each:
+ * Every combination that matters for deployments with rollback, to run a test under each:
  * `test.each(VARIANTS)('…', async (variants) => new LocalCloudFormation(assembly, variants) …)`.
  */
 export const VARIANTS: readonly Variants[] = ROLLBACKS.flatMap((rollbackPhysicalId) =>

@@ -14,7 +14,7 @@ import {
 } from './resource-provider';
 import { messageOf } from '../../json';
 import { Settings } from '../protocol/ports';
-import { CREATION_CANCELLED, UPDATE_CANCELLED } from '../protocol/texts';
+import { CREATION_CANCELLED, REPLACEMENT_WITHOUT_ROLLBACK, UPDATE_CANCELLED } from '../protocol/texts';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
 import { isList, membersOf, sameValue, Value, ValueObject } from '../template/value';
@@ -81,6 +81,7 @@ export class AwsResourceProvider implements ResourceProvider {
     return this.guarded('Update', request, async () => {
       const before = this.identity({ ...request, properties: request.oldProperties });
       const isTheSame = sameValue(this.identity(request), before);
+      if (!isTheSame && request.disableRollback === true) return refused(REPLACEMENT_WITHOUT_ROLLBACK);
       return this.make(request, isTheSame ? request.physicalId : this.newId(request));
     });
   }

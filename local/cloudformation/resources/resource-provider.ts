@@ -28,6 +28,8 @@ export interface ResourceUpdate extends ResourceRequest {
   readonly physicalId: string;
   readonly oldProperties: ValueObject;
   readonly attributes: ValueObject;
+  /** The deployment is one without rollback. */
+  readonly disableRollback?: boolean;
 }
 
 export interface ResourceDeletion extends ResourceRequest {

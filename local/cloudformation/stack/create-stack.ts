@@ -1,5 +1,5 @@
 /**
- * Creates a stack; a failure rolls everything back.
+ * Creates a stack; a failure rolls everything back, unless rollback is disabled.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/stack-failure-options.html
  */
@@ -15,12 +15,24 @@ import { CREATION_CANCELLED, failedToText, UPDATE_CANCELLED } from '../protocol/
 export async function createStack(operation: StackOperation): Promise<string | undefined> {
   const failure = await createResources(operation, operation.settings.cancelled);
   if (failure === undefined) return undefined;
-  operation.stackStatus('ROLLBACK_IN_PROGRESS', `${failure.stackReason} Rollback requested by user.`);
-  // `RetainExceptOnCreate` keeps nothing that this very operation made.
-  const failed = await deleteHeld(operation, { phase: 'rollback', retains: (policy) => policy === 'Retain' });
-  if (failed.length === 0) operation.stackStatus('ROLLBACK_COMPLETE');
-  else operation.stackStatus('ROLLBACK_FAILED', failedToText('delete', failed));
+  if (operation.settings.disableRollback) operation.stackStatus('CREATE_FAILED', failure.stackReason);
+  else await rollBackCreation(operation, `${failure.stackReason} Rollback requested by user.`);
   return failure.reason;
+}
+
+/**
+ * @param reason what the stack's own event says
+ * @returns why it failed
+ */
+export async function rollBackCreation(
+  operation: StackOperation, reason: string,
+): Promise<string | undefined> {
+  operation.stackStatus('ROLLBACK_IN_PROGRESS', reason);
+  // `RetainExceptOnCreate` keeps nothing that the creation made.
+  const failed = await deleteHeld(operation, { phase: 'rollback', retains: (policy) => policy === 'Retain' });
+  const failure = failed.length === 0 ? undefined : failedToText('delete', failed);
+  operation.stackStatus(failure === undefined ? 'ROLLBACK_COMPLETE' : 'ROLLBACK_FAILED', failure);
+  return failure;
 }
 
 /**
@@ -51,7 +63,7 @@ export async function goForward(
   const failed = await inParallel({
     order: plan.order,
     waitsFor: plan.dependencies,
-    onFailure: 'cancel',
+    onFailure: operation.settings.disableRollback === true ? 'go on' : 'cancel',
     cancelled,
     work: async (id, signal) => {
       const resource = plan.resources.get(id);
@@ -71,7 +83,7 @@ export async function goForward(
 }
 
 function failureText(failed: readonly string[], update?: UnfinishedUpdate): string {
-  const created = failed.filter((id) => update === undefined || update.created.has(id));
+  const created = failed.filter((id) => update?.failed.has(id) !== true);
   const updated = failed.filter((id) => !created.includes(id));
   if (updated.length === 0) return failedToText('create', created);
   if (created.length === 0) return failedToText('update', updated);

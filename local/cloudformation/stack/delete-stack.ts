@@ -6,7 +6,8 @@
 import { creationOrder, inParallel } from './dependency-graph';
 import { StackOperation } from './operation';
 import { Plan } from './plan';
-import { ResourceState } from './stack-state';
+import { ResourceState, StackState } from './stack-state';
+import { isCustomResource } from '../events/stack-event';
 import { failedToText } from '../protocol/texts';
 import { Phase } from '../resources/resource-provider';
 import { DeletionPolicy } from '../template/template';
@@ -23,7 +24,6 @@ export async function deleteStack(
     return operation.events.find(({ status, stackId }) => status === 'DELETE_FAILED' && stackId === stack.stackId)?.reason;
   }
   stack.outputs = new Map();
-  stack.update = undefined;
   operation.stackStatus('DELETE_COMPLETE');
   return undefined;
 }
@@ -48,6 +48,7 @@ export interface Deletion {
  * @returns logical ids that could not be deleted
  */
 export async function deleteHeld(operation: StackOperation, { phase, retains }: Deletion): Promise<readonly string[]> {
+  await abandonUpdate(operation);
   const { resources, plan: { order } } = operation.stack;
   // Sorted, so that the order does not tell of how long each creation took.
   const things = new Map([...resources].sort(([a], [b]) => order.indexOf(a) - order.indexOf(b)));
@@ -60,6 +61,33 @@ export async function deleteHeld(operation: StackOperation, { phase, retains }: 
     return true;
   });
   return failed.map(({ logicalId }) => logicalId);
+}
+
+/** Deletes the custom resources that an unfinished update has replaced, while their providers still exist. */
+async function abandonUpdate(operation: StackOperation): Promise<void> {
+  const { stack } = operation;
+  if (stack.update === undefined) return;
+  const { plan, before, surplus } = stack.update;
+  const replaced = notHeld(stack, [...before.values(), ...surplus])
+    .filter(({ type }) => isCustomResource(type));
+  await cleanUp(operation, plan, withoutRetained(operation, replaced, ({ createFailed, ...thing }) => (
+    (createFailed ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain')));
+  stack.update = undefined;
+}
+
+/** The things that the stack does not hold. Of several with one physical ID, the last one counts. */
+export function notHeld(stack: StackState, things: readonly ResourceState[]): readonly ResourceState[] {
+  const byId = new Map(things.map((thing) => [`${thing.logicalId}/${thing.physicalId}`, thing]));
+  return [...byId.values()].filter(({ logicalId, physicalId }) => (
+    stack.resources.get(logicalId)?.physicalId !== physicalId));
+}
+
+/** Reports the retained things as skipped. @returns the others */
+export function withoutRetained(
+  operation: StackOperation, things: readonly ResourceState[], isRetained: (thing: ResourceState) => boolean,
+): readonly ResourceState[] {
+  for (const thing of things.filter(isRetained)) operation.skipDelete(thing);
+  return things.filter((thing) => !isRetained(thing));
 }
 
 /**
@@ -103,9 +131,19 @@ async function tryToDelete(operation: StackOperation, thing: ResourceState): Pro
 
 /** Works on each thing after those that depend on it. One logical id may stand for several things. */
 async function dependentsFirst<T extends ResourceState>(
-  order: readonly T[], work: (thing: T) => Promise<boolean>,
+  things: readonly T[], work: (thing: T) => Promise<boolean>,
 ): Promise<readonly T[]> {
-  const dependentsOf = ({ logicalId }: T) => order.filter(({ dependsOn }) => dependsOn.has(logicalId));
-  const waitsFor = new Map(order.map((thing) => [thing, dependentsOf(thing)]));
+  const dependentsOf = ({ logicalId }: T) => things.filter(({ dependsOn }) => dependsOn.has(logicalId));
+  const waitsFor = new Map(things.map((thing) => [thing, dependentsOf(thing)]));
+  // Things from several attempts are in no single template, so no plan has their order.
+  const order: T[] = [];
+  const visited = new Set<T>();
+  const visit = (thing: T): void => {
+    if (visited.has(thing)) return;
+    visited.add(thing);
+    waitsFor.get(thing)?.forEach(visit);
+    order.push(thing);
+  };
+  things.forEach(visit);
   return inParallel({ order, waitsFor, onFailure: 'go on', work });
 }

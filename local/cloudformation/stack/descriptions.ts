@@ -1,5 +1,5 @@
 /** What users see of a stack and of an operation on it. */
-import { ResourceState, StackState } from './stack-state';
+import { isPaused, ResourceState, StackState } from './stack-state';
 import { StackEvent, StackStatus } from '../events/stack-event';
 import { functionArn } from '../resources/names';
 import { Value } from '../template/value';
@@ -64,7 +64,12 @@ export function resultOf(stack: StackState, events: readonly StackEvent[], failu
 }
 
 /** @throws if the stack's status allows no deployment */
-export function checkUpdate(stack: StackState): void {
+export function checkUpdate(stack: StackState, disableRollback: boolean): void {
+  // CloudFormation's first sentence: https://github.com/aws/aws-cdk-cli/issues/1973
+  if (isPaused(stack) && !disableRollback) {
+    throw new Error(`${stack.stackName}: This stack is currently in a non-terminal [${stack.status}] state. `
+      + 'Deploy it without rollback again (--no-rollback, or rollback: false), or roll it back first.');
+  }
   if (stack.status === 'UPDATE_ROLLBACK_FAILED' || stack.status === 'DELETE_FAILED') {
     const fix = stack.status === 'DELETE_FAILED'
       ? 'Delete it again, and retain the resources that fail.'

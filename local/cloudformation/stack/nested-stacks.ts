@@ -14,7 +14,7 @@ import { refusedOutputs } from './outputs';
 import { checkChangedTypes, isSamePlan, Plan, PlanSource } from './plan';
 import { cleanUpRollback, restoreResources } from './roll-back-update';
 import { planNow, SsmSource } from './ssm-parameters';
-import { newStack, ResourceState, StackState, UnfinishedUpdate } from './stack-state';
+import { isPaused, newStack, ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { StackIdentity } from './template-scope';
 import { cleanUpUpdate, updateResources } from './update-stack';
 import { messageOf } from '../../json';
@@ -33,6 +33,7 @@ export interface NestedStackSettings extends SsmSource {
   readonly ids: Ids;
   /** Things that a continued rollback leaves as they are, as `NestedStackName.LogicalId`. */
   readonly skipped: readonly string[];
+  readonly disableRollback: boolean;
   operation(stack: StackState): StackOperation;
 }
 
@@ -41,8 +42,8 @@ const MAX_STACK_NAME_LENGTH = 128;
 
 export class NestedStackProvider implements ResourceProvider {
   public readonly updatesBackFromReplacement = false;
-  /** Ids of stacks that this very operation made. */
-  private readonly made = new Set<string>();
+  /** IDs of stacks that are deleted because their creation is rolled back. */
+  private readonly uncreated = new Set<string>();
 
   constructor(private readonly settings: NestedStackSettings) {}
 
@@ -52,7 +53,6 @@ export class NestedStackProvider implements ResourceProvider {
     if (typeof plan === 'string') return refused(plan);
     const child = newStack(identity, plan, request.stack.stackId);
     this.settings.stacks.set(child.stackName, child);
-    this.made.add(child.stackId);
     const operation = this.settings.operation(child);
     const failure = await createResources(operation, request.cancelled);
     if (failure === undefined) return done(child);
@@ -68,21 +68,25 @@ export class NestedStackProvider implements ResourceProvider {
     if (phase === 'rollback') return child.update === undefined ? done(child) : this.rollBack(child, child.update);
     const plan = await this.plan(child, request, child).catch(messageOf);
     if (typeof plan === 'string') return refused(plan);
-    if (isSamePlan(child.plan, plan)) return done(child);
+    if (!isPaused(child) && isSamePlan(child.plan, plan)) return done(child);
     const operation = this.settings.operation(child);
     const { failure } = await updateResources(operation, plan, cancelled);
     if (failure === undefined) return done(child);
-    operation.stackStatus('UPDATE_ROLLBACK_IN_PROGRESS', failure.stackReason);
+    const status = this.settings.disableRollback ? 'UPDATE_FAILED' : 'UPDATE_ROLLBACK_IN_PROGRESS';
+    operation.stackStatus(status, failure.stackReason);
     return notUpdated(child);
   }
 
-  async delete({ physicalId, phase }: ResourceDeletion): Promise<Outcome> {
+  async delete({ physicalId, phase, logicalId, stack }: ResourceDeletion): Promise<Outcome> {
     const child = this.existing(physicalId);
     const gone: Outcome = { ok: true, physicalId, attributes: {}, noEcho: false };
     if (child === undefined) return gone;
     const refusal = refusedOutputs(child, this.settings.stacks.values());
-    // `RetainExceptOnCreate` keeps nothing that this very operation made.
-    const retains: Retains = this.made.has(physicalId) ? (policy) => policy === 'Retain' : retainsByPolicy;
+    const isNew = phase === 'rollback' || this.uncreated.has(stack.stackId)
+      || this.existing(stack.stackId)?.update?.created.has(logicalId) === true;
+    if (isNew) this.uncreated.add(physicalId);
+    // `RetainExceptOnCreate` keeps nothing that was created since the last stable state.
+    const retains: Retains = isNew ? (policy) => policy === 'Retain' : retainsByPolicy;
     const failure = refusal ?? await deleteStack(this.settings.operation(child), { phase, retains });
     if (failure === undefined) return gone;
     // https://github.com/aws-ia/taskcat/issues/414
@@ -107,9 +111,9 @@ export class NestedStackProvider implements ResourceProvider {
 
   /** @param before the stack that is updated @throws for what CloudFormation would refuse */
   private async plan(identity: StackIdentity, request: ResourceRequest, before?: StackState): Promise<Plan> {
-    if (before !== undefined) checkUpdate(before);
+    if (before !== undefined) checkUpdate(before, this.settings.disableRollback);
     const plan = await planNow(identity, nestedSource(request.properties, request.folder), this.settings);
-    if (before !== undefined) checkChangedTypes(before.plan, plan);
+    if (before !== undefined) checkChangedTypes(before.resources, plan);
     return plan;
   }
 

@@ -37,6 +37,8 @@ export interface StackEngineSettings extends Settings, Pick<SsmSource, 'ssmParam
 export interface OperationSettings extends StackEngineSettings, SsmSource {
   /** Rejects when everything closes. */
   readonly closed: Promise<never>;
+  /** See `without-rollback.ts`. */
+  readonly disableRollback?: boolean;
 }
 
 /** Why a stack's way forward ended. */
@@ -62,7 +64,11 @@ export interface UpdateResult {
   readonly reason?: string;
 }
 
-type Thing = Pick<ResourceState, 'physicalId'> & Partial<Pick<ResourceState, 'attributes' | 'noEcho'>>;
+type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted'>
+  & Partial<Pick<ResourceState, 'attributes' | 'noEcho'>>;
+
+/** How a resource's statuses begin: `UPDATE_ROLLBACK` where it is rolled back on its own, without its stack. */
+export type UpdateKind = 'UPDATE' | 'UPDATE_ROLLBACK';
 
 export class StackOperation {
   /** @param events where the operation's events go; a nested stack's go to those of its root */
@@ -86,7 +92,8 @@ export class StackOperation {
     const request = { ...this.prepare(wanted, 'CREATE_IN_PROGRESS'), cancelled };
     const outcome = await this.unlessClosed(this.settings.registry(resource.type).create(request));
     const { physicalId } = outcome;
-    if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId });
+    const createFailed = !outcome.ok || undefined;
+    if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId, createFailed });
     if (!outcome.ok) {
       this.resourceStatus(resource, 'CREATE_FAILED', outcome);
       return outcome.reason;
@@ -112,7 +119,8 @@ export class StackOperation {
     }
     const { physicalId: oldId, properties: oldProperties, attributes } = before;
     this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId: oldId });
-    const old = { physicalId: oldId, oldProperties, attributes };
+    const { disableRollback } = this.settings;
+    const old = { physicalId: oldId, oldProperties, attributes, disableRollback };
     const request = { ...this.prepare(wanted, 'UPDATE_IN_PROGRESS', oldId), ...old, cancelled };
     const outcome = await this.unlessClosed(this.settings.registry(resource.type).update(request));
     const { physicalId = oldId } = outcome;
@@ -129,22 +137,25 @@ export class StackOperation {
   }
 
   /** Takes a resource back from what it is now to what it was before the update. @returns why it failed */
-  async updateBack(current: ResourceState, original: ResourceState): Promise<string | undefined> {
+  async updateBack(
+    current: ResourceState, original: ResourceState, kind: UpdateKind,
+  ): Promise<string | undefined> {
     const { physicalId, properties: oldProperties } = current;
-    this.resourceStatus(original, 'UPDATE_IN_PROGRESS', { physicalId });
+    this.resourceStatus(original, `${kind}_IN_PROGRESS`, { physicalId });
     const provider = this.settings.registry(original.type);
     const wasReplaced = physicalId !== original.physicalId;
     if (wasReplaced && !provider.updatesBackFromReplacement) {
-      this.completeUpdate(original, original);
+      this.completeUpdate(original, original, kind);
       return undefined;
     }
-    const request = { ...this.prepare(original, 'UPDATE_IN_PROGRESS', physicalId), oldProperties };
+    const request = { ...this.prepare(original, `${kind}_IN_PROGRESS`, physicalId), oldProperties };
     const outcome = await this.unlessClosed(provider.update({ ...request, physicalId, phase: 'rollback' }));
     if (!outcome.ok) {
-      this.resourceStatus(original, 'UPDATE_FAILED', { physicalId: outcome.physicalId ?? physicalId, reason: outcome.reason });
+      const failure = { physicalId: outcome.physicalId ?? physicalId, reason: outcome.reason };
+      this.resourceStatus(original, `${kind}_FAILED`, failure);
       return outcome.reason;
     }
-    this.completeUpdate(original, outcome);
+    this.completeUpdate(original, outcome, kind);
     return undefined;
   }
 
@@ -166,9 +177,9 @@ export class StackOperation {
   }
 
   /** @param thing what the resource is from now on */
-  completeUpdate(resource: PlannedResource, thing: Thing): void {
+  completeUpdate(resource: PlannedResource, thing: Thing, kind: UpdateKind = 'UPDATE'): void {
     this.hold(resource, thing);
-    this.resourceStatus(resource, 'UPDATE_COMPLETE', { physicalId: thing.physicalId });
+    this.resourceStatus(resource, `${kind}_COMPLETE`, { physicalId: thing.physicalId });
   }
 
   skipDelete(thing: ResourceState): void {
@@ -181,8 +192,10 @@ export class StackOperation {
   }
 
   /** What the stack holds under the logical id from now on. @param resource with its properties evaluated */
-  private hold(resource: PlannedResource, { physicalId, attributes = {}, noEcho = false }: Thing): void {
-    this.stack.resources.set(resource.logicalId, { ...resource, physicalId, attributes, noEcho });
+  private hold(resource: PlannedResource, thing: Thing): void {
+    const { physicalId, attributes = {}, noEcho = false, createFailed, attempted } = thing;
+    const held = { ...resource, physicalId, attributes, noEcho, createFailed, attempted };
+    this.stack.resources.set(resource.logicalId, held);
   }
 
   /** @returns the resource with its properties evaluated, or why they cannot be */
@@ -222,7 +235,8 @@ export class StackOperation {
 
   private emit(event: Omit<StackEvent, 'timestamp' | 'stackName' | 'stackId'>): void {
     const { stackName, stackId } = this.stack;
-    const full: StackEvent = { timestamp: new Date(), stackName, stackId, ...event };
+    const timestamp = new Date();
+    const full: StackEvent = { timestamp, stackName, stackId, ...event };
     this.events.push(full);
     this.settings.onEvent?.(full);
   }

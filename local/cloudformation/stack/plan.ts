@@ -137,11 +137,12 @@ export function isSamePlan(a: Plan, b: Plan): boolean {
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-customresource.html (the type cannot change in
  * an update); the words are those of https://github.com/aws-quickstart/quickstart-amazon-eks/issues/361
  *
+ * @param held the stack's resources
  * @throws if a resource changes its type
  */
-export function checkChangedTypes(oldPlan: Plan, plan: Plan): void {
+export function checkChangedTypes(held: Plan['resources'], plan: Plan): void {
   const changed = [...plan.resources.values()]
-    .filter(({ logicalId, type }) => (oldPlan.resources.get(logicalId)?.type ?? type) !== type)
+    .filter(({ logicalId, type }) => (held.get(logicalId)?.type ?? type) !== type)
     .map(({ logicalId }) => logicalId);
   if (changed.length > 0) {
     throw new Error('Update of resource type is not permitted. '

@@ -5,10 +5,11 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-monitor-stack.html
  */
-import { cleanUp, inDeletionOrder } from './delete-stack';
+import { rollBackCreation } from './create-stack';
+import { cleanUp, inDeletionOrder, notHeld, withoutRetained } from './delete-stack';
 import { inParallel } from './dependency-graph';
-import { StackOperation } from './operation';
-import { StackState, UnfinishedUpdate } from './stack-state';
+import { StackOperation, UpdateKind } from './operation';
+import { ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { STACK_TYPE } from '../events/stack-event';
 import { failedToText } from '../protocol/texts';
 
@@ -20,6 +21,7 @@ import { failedToText } from '../protocol/texts';
 export async function rollBackUpdate(
   operation: StackOperation, update: UnfinishedUpdate, reason: string, skipped: readonly string[] = [],
 ): Promise<string | undefined> {
+  if (update.retriesCreation) return rollBackCreation(operation, reason);
   operation.stackStatus('UPDATE_ROLLBACK_IN_PROGRESS', reason);
   const failure = await restoreResources(operation, update, skipped);
   if (failure === undefined) await cleanUpRollback(operation, update);
@@ -55,12 +57,10 @@ export async function cleanUpRollback(operation: StackOperation, { plan, created
   const { stack } = operation;
   const made = [...created].flatMap((id) => stack.resources.get(id) ?? []);
   for (const { logicalId } of made) stack.resources.delete(logicalId);
-  const due = inDeletionOrder([...made, ...surplus], plan).filter((thing) => {
-    // `RetainExceptOnCreate` keeps nothing that this very operation made.
-    const isRetained = (created.has(thing.logicalId) ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain';
-    if (isRetained) operation.skipDelete(thing);
-    return !isRetained;
-  });
+  const things = inDeletionOrder(notHeld(stack, [...surplus, ...made]), plan);
+  // `RetainExceptOnCreate` keeps nothing that this very update made.
+  const due = withoutRetained(operation, things, (thing) => (
+    (created.has(thing.logicalId) ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain'));
   await cleanUp(operation, plan, due);
   stack.update = undefined;
   operation.stackStatus('UPDATE_ROLLBACK_COMPLETE');
@@ -75,18 +75,38 @@ function skip(operation: StackOperation, { before, restored }: UnfinishedUpdate,
 }
 
 /** @returns why it failed */
-async function restore(operation: StackOperation, { before, changed, failed, surplus }: UnfinishedUpdate, id: string): Promise<string | undefined> {
-  const { stack, settings } = operation;
-  const original = before.get(id);
-  const current = stack.resources.get(id);
-  if (original === undefined || current === undefined) return undefined;
-  if (!changed.has(id)) {
-    stack.resources.set(id, original);
+async function restore(
+  operation: StackOperation, update: UnfinishedUpdate, id: string,
+): Promise<string | undefined> {
+  const { resources } = operation.stack;
+  const original = update.before.get(id);
+  const held = resources.get(id);
+  if (original === undefined || held === undefined) return undefined;
+  if (!update.changed.has(id)) {
+    resources.set(id, original);
     return undefined;
   }
+  // Attempts without rollback may have changed the original in place before they replaced it.
+  const changedOriginal = [...update.surplus].reverse().find(({ logicalId, physicalId }) => (
+    logicalId === id && physicalId === original.physicalId && physicalId !== held.physicalId));
+  if (changedOriginal !== undefined) update.surplus.push(held);
+  const last = changedOriginal ?? held;
+  const current = { ...last, properties: last.attempted ?? last.properties };
+  return undoUpdate(operation, update, { current, original }, 'UPDATE');
+}
+
+/** Rolls back one resource, and notes what the cleanup has to delete. @returns why it failed */
+export async function undoUpdate(
+  operation: StackOperation,
+  { failed, surplus }: UnfinishedUpdate,
+  { current, original }: Readonly<Record<'current' | 'original', ResourceState>>,
+  kind: UpdateKind,
+): Promise<string | undefined> {
+  const { stack, settings } = operation;
+  const id = original.logicalId;
   const namesOriginal = settings.variants.rollbackPhysicalId === 'old' && !failed.has(id);
   const { physicalId } = namesOriginal ? original : current;
-  const reason = await operation.updateBack({ ...current, physicalId }, original);
+  const reason = await operation.updateBack({ ...current, physicalId }, original, kind);
   if (reason !== undefined) return reason;
   // Whatever the stack knew of and does not hold any more is deleted, the original too when the provider answers with another id:
   // https://github.com/aws/aws-cdk/pull/19188 tells of resources lost so.

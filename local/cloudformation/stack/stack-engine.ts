@@ -3,23 +3,26 @@
  *
  * What stands behind resources is a port, so that tests can play a provider in process.
  */
-import { createStack } from './create-stack';
+import { createStack, rollBackCreation } from './create-stack';
 import { deleteStack, Retains, retainsByPolicy } from './delete-stack';
 import { checkUpdate, describe, resultOf, StackDescription, StackResult } from './descriptions';
-import { NestedStackProvider } from './nested-stacks';
+import { NestedStackProvider, NestedStackSettings } from './nested-stacks';
 import { OperationSettings, StackEngineSettings, StackOperation } from './operation';
 import { refusedOutputs } from './outputs';
 import { checkChangedTypes, isSamePlan, PlanSource } from './plan';
 import { checkSkipped, rollBackUpdate } from './roll-back-update';
 import { planNow } from './ssm-parameters';
-import { newStack, StackState } from './stack-state';
+import { isPaused, newStack, StackState } from './stack-state';
 import { partition, StackIdentity } from './template-scope';
 import { updateStack } from './update-stack';
 import { AssemblyStack } from '../assembly/cloud-assembly';
 import { STACK_TYPE, StackEvent } from '../events/stack-event';
 
 /** A stack as it shall be. */
-export type StackSource = PlanSource & Pick<AssemblyStack, 'stackName' | 'region' | 'accountId'>;
+export interface StackSource extends PlanSource, Pick<AssemblyStack, 'stackName' | 'region' | 'accountId'> {
+  /** @default true */
+  readonly rollback?: boolean;
+}
 
 /** What a stack without an environment gets: the account id of AWS's own examples. */
 const DEFAULT_REGION = 'us-east-1';
@@ -27,6 +30,8 @@ const DEFAULT_ACCOUNT_ID = '123456789012';
 
 /** @returns why it failed */
 type Work = (operation: StackOperation) => Promise<string | undefined>;
+
+type RunOptions = Partial<Pick<NestedStackSettings, 'skipped' | 'disableRollback'>>;
 
 export class StackEngine {
   private readonly stacks = new Map<string, StackState>();
@@ -45,11 +50,32 @@ export class StackEngine {
   async deploy(source: StackSource): Promise<StackResult> {
     const stack = this.existing(source.stackName);
     if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED') return this.create(source, stack);
-    checkUpdate(stack);
-    const plan = await planNow(stack, source, this.settings, stack.plan);
-    checkChangedTypes(stack.plan, plan);
-    if (isSamePlan(stack.plan, plan)) return resultOf(stack, [], undefined);
-    return this.run(stack, async (operation) => updateStack(operation, plan));
+    const disableRollback = source.rollback === false;
+    checkUpdate(stack, disableRollback);
+    const lastPlan = stack.update?.plan ?? stack.plan;
+    const plan = await planNow(stack, source, this.settings, lastPlan);
+    checkChangedTypes(stack.resources, plan);
+    if (!isPaused(stack) && isSamePlan(stack.plan, plan)) return resultOf(stack, [], undefined);
+    return this.run(stack, async (operation) => updateStack(operation, plan), { disableRollback });
+  }
+
+  /**
+   * Returns a paused stack to its last stable state. As `cdk rollback` does, it also continues a rollback.
+   *
+   * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_RollbackStack.html
+   */
+  async rollback(stackName: string): Promise<StackResult> {
+    const stack = this.known(stackName);
+    const { update, status } = stack;
+    if (stack.parentId !== undefined) {
+      throw new Error(`stackName: ${stackName} is a nested stack. Roll back its root stack.`);
+    }
+    if (!isPaused(stack) && status !== 'UPDATE_ROLLBACK_FAILED') {
+      throw new Error(`${stackName} is in ${status} state, so there is nothing to roll back.`);
+    }
+    return this.run(stack, async (operation) => (update === undefined
+      ? rollBackCreation(operation, 'User Initiated')
+      : rollBackUpdate(operation, update, 'User Initiated')));
   }
 
   /** @param skipped logical ids, and `NestedStackName.LogicalId` for what is in a nested stack */
@@ -62,7 +88,7 @@ export class StackEngine {
     }
     checkSkipped(stack, skipped, this.stacks);
     const rollBack: Work = async (operation) => rollBackUpdate(operation, update, 'User Initiated', skipped);
-    return this.run(stack, rollBack, skipped);
+    return this.run(stack, rollBack, { skipped });
   }
 
   /**
@@ -121,7 +147,7 @@ export class StackEngine {
     const deletion = failed && await this.destroy(failed.stackName);
     if (deletion?.failed === true) return deletion;
     this.stacks.set(stack.stackName, stack);
-    const creation = await this.run(stack, createStack);
+    const creation = await this.run(stack, createStack, { disableRollback: source.rollback === false });
     return { ...creation, events: [...deletion?.events ?? [], ...creation.events] };
   }
 
@@ -142,13 +168,17 @@ export class StackEngine {
     return stack?.status === 'DELETE_COMPLETE' ? undefined : stack;
   }
 
-  private async run(root: StackState, work: Work, skipped: readonly string[] = []): Promise<StackResult> {
+  private async run(root: StackState, work: Work, options: RunOptions = {}): Promise<StackResult> {
+    const { skipped = [], disableRollback = false } = options;
     const events: StackEvent[] = [];
     const nested = new NestedStackProvider({
-      ...this.settings, skipped, operation: (child) => new StackOperation(child, settings, events),
+      ...this.settings,
+      skipped,
+      disableRollback,
+      operation: (child) => new StackOperation(child, settings, events),
     });
     const registry = (type: string) => (type === STACK_TYPE ? nested : this.settings.registry(type));
-    const settings: OperationSettings = { ...this.settings, registry };
+    const settings: OperationSettings = { ...this.settings, registry, disableRollback };
     return resultOf(root, events, await work(new StackOperation(root, settings, events)));
   }
 }

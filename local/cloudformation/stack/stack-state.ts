@@ -11,6 +11,10 @@ export interface ResourceState extends PlannedResource {
   readonly attributes: ValueObject;
   /** The provider asked that attributes be masked wherever the resource is shown. */
   readonly noEcho: boolean;
+  /** Its Create failed, so a retry creates it again. */
+  readonly createFailed?: true;
+  /** Properties of an Update that failed and was not rolled back. */
+  readonly attempted?: ValueObject;
 }
 
 /** An update until its clean-up is over: what it did so far, and how far the way back went. */
@@ -30,6 +34,8 @@ export interface UnfinishedUpdate {
   readonly restored: Set<string>;
   /** Things that the stack does not hold any more, to be deleted at the end. */
   readonly surplus: ResourceState[];
+  /** It retries a creation that failed without rollback: there is no stable state to return to. */
+  readonly retriesCreation?: true;
 }
 
 export interface StackState extends StackIdentity {
@@ -40,7 +46,7 @@ export interface StackState extends StackIdentity {
   readonly resources: Map<string, ResourceState>;
   /** Id of the stack that this one is nested in; undefined = it is a root. */
   readonly parentId?: string;
-  /** Also in `UPDATE_ROLLBACK_FAILED`. */
+  /** Also in `UPDATE_ROLLBACK_FAILED` and `UPDATE_FAILED`. */
   update?: UnfinishedUpdate;
   outputs: ReadonlyMap<string, StackOutput>;
 }
@@ -52,4 +58,9 @@ export interface StackOutput {
 
 export function newStack(identity: StackIdentity, plan: Plan, parentId?: string): StackState {
   return { ...identity, plan, parentId, status: 'CREATE_IN_PROGRESS', resources: new Map(), outputs: new Map() };
+}
+
+/** Whether a deployment without rollback has failed, and nothing has followed yet. */
+export function isPaused({ status }: StackState): boolean {
+  return status === 'CREATE_FAILED' || status === 'UPDATE_FAILED';
 }

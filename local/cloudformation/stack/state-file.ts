@@ -48,9 +48,15 @@ const AFTER_AN_INTERRUPTION: Partial<Record<StackStatus, StackStatus>> = {
   DELETE_IN_PROGRESS: 'DELETE_FAILED',
 };
 
-/** A stack as it is if nobody goes on with what is under way. */
-export function asInterrupted(stack: StackState): StackState {
-  return { ...stack, status: AFTER_AN_INTERRUPTION[stack.status] ?? stack.status };
+/** The stacks as they are if the operation that is under way never continues. */
+export function asInterrupted(stacks: readonly StackState[]): readonly StackState[] {
+  // Under a root that is paused or whose rollback failed, a nested stack keeps waiting for its cleanup.
+  const isUnderWay = ({ parentId, status }: StackState): boolean => {
+    const parent = stacks.find(({ stackId }) => stackId === parentId);
+    return parent === undefined ? status in AFTER_AN_INTERRUPTION : isUnderWay(parent);
+  };
+  return stacks.map((stack) => (
+    isUnderWay(stack) ? { ...stack, status: AFTER_AN_INTERRUPTION[stack.status] ?? stack.status } : stack));
 }
 
 /** Whatever ends the process meanwhile, the file is the old one or the new one, and its code is there. */

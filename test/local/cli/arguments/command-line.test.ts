@@ -5,7 +5,7 @@ import { parseCommandLine } from '../../../../local/cli/arguments/command-line';
 import { UsageError } from '../../../../local/cli/usage-error';
 
 const FOLDER = mkdtempSync(join(tmpdir(), 'command-line-'));
-const EVERY_DEPLOY_OPTION = '--parameters, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --timeout, --strict, --verbose, --logs, --report, --json, --help';
+const EVERY_DEPLOY_OPTION = '--parameters, --no-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --timeout, --strict, --verbose, --logs, --report, --json, --help';
 
 function refusal(words: readonly string[]): string {
   try {
@@ -17,9 +17,9 @@ function refusal(words: readonly string[]): string {
 
 describe('what is refused says what was got, what is allowed and what to do', () => {
   test.each<[string, readonly string[], string]>([
-    ['no command', [], 'expected a command of deploy, destroy, continue-update-rollback, list, invoke, got nothing'],
-    ['an unknown command', ['synth'], 'expected a command of deploy, destroy, continue-update-rollback, list, invoke, got "synth"'],
-    ['a name that every object has', ['toString'], 'expected a command of deploy, destroy, continue-update-rollback, list, invoke, got "toString"'],
+    ['no command', [], 'expected a command of deploy, destroy, rollback, continue-update-rollback, list, invoke, got nothing'],
+    ['an unknown command', ['synth'], 'expected a command of deploy, destroy, rollback, continue-update-rollback, list, invoke, got "synth"'],
+    ['a name that every object has', ['toString'], 'expected a command of deploy, destroy, rollback, continue-update-rollback, list, invoke, got "toString"'],
     ['no assembly', ['deploy'], 'expected deploy <cdk.out> [stack], got no arguments'],
     ['one argument too many', ['destroy', 'cdk.out', 'A', 'B'], 'expected destroy <cdk.out> [stack] --state FILE, got one too many: "B"'],
     ['an unknown option', ['deploy', 'cdk.out', '--wait'], `unknown option "--wait"; deploy takes ${EVERY_DEPLOY_OPTION}`],
@@ -79,6 +79,7 @@ test('deploy reads everything it takes, options before, between and after its ar
     command: 'deploy',
     assembly: 'cdk.out',
     stack: 'Demo',
+    rollback: true,
     settings: {
       region: 'us-gov-west-1',
       accountId: '111122223333',

@@ -398,3 +398,51 @@ test('exports of a nested stack are exports of the account', async () => {
     reason: `Embedded stack ${stackId} was not successfully deleted: Export shared cannot be deleted as it is in use by Importer`,
   });
 });
+
+describe('without rollback', () => {
+  const template = (child: Template, Do = 'nothing'): Template => (
+    { Resources: { Nested: aNested(child), Last: aThing({ Do }, { DependsOn: 'Nested' }) } });
+
+  async function paused(...attempts: readonly Template[]): Promise<ScriptedCloud> {
+    const cloud = new ScriptedCloud(byProperties);
+    cloud.rollsBack = false;
+    for (const each of attempts) {
+      await deploy(cloud, each);
+      cloud.reload();
+    }
+    cloud.requests.length = 0;
+    return cloud;
+  }
+
+  test('a nested stack whose creation failed keeps what succeeded, and is retried', async () => {
+    const cloud = await paused(template(aChild({}, { Bad: aThing({ Do: 'fail-Create', Id: 'half' }) })));
+    expect(cloud.describe('Demo-Nested-SUFFIX000001').status).toBe('CREATE_FAILED');
+
+    const result = await deploy(cloud, template(aChild({}, { Bad: aThing() })));
+
+    expect(cloud.sent()).toEqual(['Bad Create', 'Last Create', expect.stringMatching(/^Bad Delete/)]);
+    expect(result.status).toBe('UPDATE_COMPLETE');
+    expect(cloud.describe('Demo-Nested-SUFFIX000001').status).toBe('UPDATE_COMPLETE');
+  });
+
+  test.each([
+    ['a retry', (cloud: ScriptedCloud) => deploy(cloud, template(aChild({ Id: 'b' }))), ['Delete a']],
+    ['a rollback', (cloud: ScriptedCloud) => cloud.rollback(), ['Delete b']],
+    ['a deletion', (cloud: ScriptedCloud) => cloud.destroy(), ['Delete a', 'Last Delete last', 'Delete b']],
+  ])('a replacement in a nested stack is cleaned up by %s of the root', async (_, operation, sent) => {
+    const cloud = await paused(template(aChild({ Id: 'a' })), template(aChild({ Id: 'b' }), 'fail-Update'));
+
+    expect((await operation(cloud)).failed).toBe(false);
+
+    expect(cloud.sent()).toEqual(sent);
+  });
+
+  test('a later rollback deletes what RetainExceptOnCreate would keep in a new nested stack', async () => {
+    const child = { Resources: { Thing: aThing({}, { DeletionPolicy: 'RetainExceptOnCreate' }) } };
+    const cloud = await paused({ Resources: { Last: aThing() } }, template(child, 'fail-Update'));
+
+    await cloud.rollback();
+
+    expect(cloud.sent()).toEqual(['Delete thing']);
+  });
+});

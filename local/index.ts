@@ -9,7 +9,7 @@ export { renderEvents, StackEventPrinter, type StackEventPrinterOptions } from '
 export type { EventOutput } from './cloudformation/events/stack-event-printer';
 export type { FailureRule, ResourceOperation } from './cloudformation/resources/aws-resource';
 export type { Phase } from './cloudformation/resources/resource-provider';
-export type { PendingAnswer, RemoteProviders } from './cloudformation/protocol/ports';
+export type { Clock, Ids, PendingAnswer, RemoteProviders } from './cloudformation/protocol/ports';
 export type { CreateRequest, CustomResourceRequest, DeleteRequest, UpdateRequest } from './cloudformation/protocol/request';
 export { VARIANTS, type Variants } from './cloudformation/protocol/variants';
 export { TemplateError } from './cloudformation/template/value';
@@ -31,4 +31,4 @@ export { createEvent, deleteEvent, updateEvent } from './in-process/raw-events';
 export type { CreateEvent, DeleteEvent, EventOverrides, UpdateEvent } from './in-process/raw-events';
 export type { LocalResourceResult } from './in-process/result';
 export { succeeded } from './succeeded';
-export type { Clock, DeleteEventOverrides, Ids, UpdateEventOverrides } from './old-names';
+export type { DeleteEventOverrides, UpdateEventOverrides } from './old-names';

@@ -11,6 +11,22 @@ afterEach(async () => {
   await Promise.all(open.splice(0).map((cloudFormation) => cloudFormation.close()));
 });
 
+test('events take their time from clock, and their IDs from ids', async () => {
+  const now = new Date('2030-01-02T03:04:05Z');
+  const template = { Resources: { Bucket: { Type: 'AWS::S3::Bucket' } } };
+  const cloudFormation = new LocalCloudFormation(writeAssembly({ stacks: { Demo: { template } } }), {
+    clock: { now: () => now },
+    ids: { uuid: () => 'uuid', suffix: () => 'SUFFIX' },
+  });
+  open.push(cloudFormation);
+
+  const { events } = await cloudFormation.deploy();
+
+  expect(events.at(-2)).toMatchObject({
+    timestamp: now, stackId: expect.stringMatching(/\/Demo\/uuid$/), physicalId: expect.stringMatching(/suffix$/i),
+  });
+});
+
 interface AppOptions {
   readonly version?: string;
   readonly responder?: boolean;

@@ -235,7 +235,7 @@ export class StackOperation {
 
   private emit(event: Omit<StackEvent, 'timestamp' | 'stackName' | 'stackId'>): void {
     const { stackName, stackId } = this.stack;
-    const timestamp = new Date();
+    const timestamp = this.settings.clock?.now() ?? new Date();
     const full: StackEvent = { timestamp, stackName, stackId, ...event };
     this.events.push(full);
     this.settings.onEvent?.(full);

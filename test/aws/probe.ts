@@ -6,6 +6,8 @@ import { PREFIX, type Account } from './account';
 export interface Thing {
   /** Start of the physical id. That of an Update tells which id the request named: `two after one`. */
   readonly Id?: string;
+  /** An Update returns the ID of its request instead. */
+  readonly KeepsId?: 'yes';
   /** Requests that are answered `FAILED`. */
   readonly Fails?: 'Create' | 'Update' | '';
   /** Seconds before the answer. */
@@ -26,23 +28,38 @@ export interface Thing {
 /** By logical id. */
 type Things = Readonly<Record<string, Thing>>;
 
+/** A request to the resource `Thing`. */
+export interface Received {
+  readonly type: 'Create' | 'Update' | 'Delete';
+  /** Its `PhysicalResourceId`. */
+  readonly id?: string;
+  /** The property `Id` in `OldResourceProperties`. */
+  readonly from?: string;
+  /** The property `Id` in `ResourceProperties`. */
+  readonly to: string;
+}
+
 /** What the function says in an answer. */
 interface Told {
   readonly Value?: unknown;
   /** What S3 said to each conditional answer of earlier requests. */
   readonly statuses: readonly number[];
+  readonly received: readonly Received[];
 }
 
 /** Runs in Lambda, and rides in the template: at most 4,096 characters. */
 const CODE = `
 const statuses = [];
+const received = [];
 const pause = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
 
 exports.handler = async (event) => {
   const { requestPayload: request = event } = event;
   const { RequestType, RequestId, StackId, LogicalResourceId, PhysicalResourceId: old } = request;
-  const { Id = 'thing', Fails, Seconds = 0, Again, Throws, Value } = request.ResourceProperties;
+  const { Id = 'thing', KeepsId, Fails, Seconds = 0, Again, Throws, Value } = request.ResourceProperties;
   const isDelete = RequestType === 'Delete';
+  const from = request.OldResourceProperties?.Id;
+  if (LogicalResourceId === 'Thing') received.push({ type: RequestType, id: old, from, to: Id });
   if (Throws && !isDelete && request === event) throw new Error('as told');
   if (!isDelete) await pause(Seconds);
 
@@ -50,9 +67,9 @@ exports.handler = async (event) => {
     const body = JSON.stringify({
       Status: Fails === RequestType ? 'FAILED' : 'SUCCESS',
       Reason: JSON.stringify({ RequestId }),
-      PhysicalResourceId: isDelete ? old : old === undefined ? Id : Id + ' after ' + old,
+      PhysicalResourceId: old === undefined ? Id : isDelete || KeepsId ? old : Id + ' after ' + old,
       RequestId, StackId, LogicalResourceId,
-      Data: isDelete ? undefined : { Told: JSON.stringify({ Value, statuses }) },
+      Data: isDelete ? undefined : { Told: JSON.stringify({ Value, statuses, received }) },
     });
     return (await fetch(request.ResponseURL, { method: 'PUT', headers, body: Buffer.from(body) })).status;
   };
@@ -94,7 +111,23 @@ export class ProbeStack {
 
   /** Deploys one thing, and returns what its function says. */
   async told(thing: Thing): Promise<Told> {
-    const { Outputs: [output] = [] } = await this.deploy({ Thing: thing });
+    return this.read('Thing', { Thing: thing });
+  }
+
+  /**
+   * The requests that `Thing` has received, which events do not show. A new resource asks the function.
+   *
+   * @param things what the stack holds now, so that no further request is sent
+   */
+  async received(things: Things): Promise<readonly Received[]> {
+    const { received } = await this.read('Witness', { ...things, Witness: {} });
+    if (received[0]?.type !== 'Create') throw new Error('Lambda used a second process: try again');
+    return received;
+  }
+
+  private async read(logicalId: string, things: Things): Promise<Told> {
+    const { Outputs = [] } = await this.deploy(things);
+    const output = Outputs.find(({ OutputKey }) => OutputKey === logicalId);
     if (output?.OutputValue === undefined) throw new Error(await this.firstFailure());
     return JSON.parse(output.OutputValue);
   }

@@ -1,6 +1,7 @@
 /** What no page of AWS tells. `ask` deploys something, and reads in CloudFormation's events what AWS did. */
 import { PutBucketPolicyCommand, PutObjectCommand } from '@aws-sdk/client-s3';
 import { filler, type ProbeStack } from './probe';
+import { ROLLBACK_QUESTIONS } from './rollback-questions';
 import { DEFAULT_VARIANTS } from '../../local/cloudformation/protocol/variants';
 
 export interface Answer {
@@ -21,28 +22,7 @@ export interface Question {
 }
 
 export const QUESTIONS: readonly Question[] = [
-  {
-    id: 'rollbackPhysicalId',
-    question: 'Which physical id does the rollback of a finished replacement name?',
-    readings: { new: 'that of the new thing', old: 'that of the old thing' },
-    local: DEFAULT_VARIANTS.rollbackPhysicalId,
-    ask: async (stack) => {
-      await stack.deploy({ Thing: { Id: 'one' }, Next: { Fails: '', DependsOn: 'Thing' } });
-      await stack.deploy({ Thing: { Id: 'two' }, Next: { Fails: 'Update', DependsOn: 'Thing' } });
-      return idOfRollback(stack, { 'one': 'old', 'two after one': 'new' });
-    },
-  },
-  {
-    id: 'failedUpdatePhysicalId',
-    question: 'Which physical id counts after an Update that was answered FAILED with a new one?',
-    readings: { answered: 'that of the answer', request: 'the one before' },
-    local: DEFAULT_VARIANTS.failedUpdatePhysicalId,
-    ask: async (stack) => {
-      await stack.deploy({ Thing: { Id: 'one' } });
-      await stack.deploy({ Thing: { Id: 'two', Fails: 'Update' } });
-      return idOfRollback(stack, { 'one': 'request', 'two after one': 'answered' });
-    },
-  },
+  ...ROLLBACK_QUESTIONS,
   {
     id: 'requestsInFlight',
     question: 'Another resource fails while a Create is under way: does CloudFormation wait for its answer?',
@@ -66,8 +46,8 @@ export const QUESTIONS: readonly Question[] = [
     readings: { repeated: 'yes', new: 'no' },
     local: 'new',
     ask: async (stack) => {
-      await stack.deploy({ Thing: {} });
-      const failing = { Thing: { Fails: 'Update' } } as const;
+      await stack.deploy({ Thing: { KeepsId: 'yes' } });
+      const failing = { Thing: { KeepsId: 'yes', Fails: 'Update' } } as const;
       for (const rollback of [true, true, false, false]) await stack.deploy(failing, { rollback });
       const reasons = (await stack.events()).map(({ ResourceStatusReason = '' }) => ResourceStatusReason);
       const ids = reasons.flatMap((reason) => reason.match(/(?<="RequestId":")[^"]+/) ?? []);
@@ -152,18 +132,6 @@ export const QUESTIONS: readonly Question[] = [
     },
   },
 ];
-
-/**
- * After a failed update, the thing's id tells which id the Update of the rollback named.
- *
- * @param readings by that id
- */
-async function idOfRollback(stack: ProbeStack, readings: Readonly<Record<string, string>>): Promise<Answer> {
-  const ids = (await stack.events()).map(({ PhysicalResourceId = '' }) => PhysicalResourceId);
-  const [named] = ids.flatMap((id) => id.match(/(?<=^one after ).+/) ?? []);
-  if (named === undefined) return { did: 'sent no Update in the rollback' };
-  return { did: `named "${named}"`, reading: readings[named] };
-}
 
 /** Answers a request three times on condition, last after 10 seconds. The next request tells what S3 said. */
 async function answeredThrice(stack: ProbeStack) {

@@ -49,7 +49,7 @@ async function main(): Promise<number> {
     return await mayGoOn(`deletes what earlier runs left, which is ${names}`) ? cleanUp(account, PREFIX) : 1;
   }
   const run = `${PREFIX}${randomBytes(3).toString('hex')}`;
-  const plan = `makes 13 stacks and a bucket named ${run}…, and deletes them in the end`;
+  const plan = `makes 18 stacks and a bucket named ${run}…, and deletes them in the end`;
   if (!await mayGoOn(`${plan}. It takes ten minutes, and costs a few cents`)) return 1;
   deleteWhenStopped();
   let rows: readonly Row[] = [];

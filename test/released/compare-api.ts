@@ -1,103 +1,48 @@
 /**
- * Finds names that the API had in an earlier version and has no more, and what takes more now than it took then:
- * `tsx compare-api.ts BEFORE NOW`, two folders as scripts/api-report.ts writes them. BEFORE/gone.txt lists what is
- * gone on purpose, each with its reason.
+ * Finds changes of the API that break programs of an earlier version: `tsx compare-api.ts BEFORE NOW JSII`.
+ *
+ * BEFORE and NOW are folders as scripts/api-report.ts writes them, and JSII is today's assembly.
+ * BEFORE/gone.txt lists what is gone on purpose, each with its reason.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import * as ts from 'typescript';
+import { compareAssemblies } from './compare-jsii';
+import { compareReports } from './compare-typescript';
 
-interface Entry {
-  readonly isOptional: boolean;
-  readonly requiredParameters: number;
+/** Only this package creates these objects, so they may gain required members. */
+const RESULTS = [
+  'InvocationResult', 'LocalResourceResult', 'ResourceDescription', 'StackDescription', 'StackResult',
+].map((name) => `local ${name}`);
+
+/** Breaks that cannot be undone, by version. */
+const ACCEPTED: Readonly<Record<string, readonly string[]>> = {
+  // Only `defineResource` could create a contract in that version.
+  '6b3743b': ['contract', 'runtime', 'typed'].map((entry) => (
+    `${entry} Contract.properties: required, and new`)),
+  // The versions before and after it have the method, and jsii has no optional methods.
+  '8cd59d2': ['jsii IResourceProvider.attachInlinePolicy: required, and new'],
+};
+
+const read = (...parts: string[]): string => readFileSync(path.join(...parts), 'utf8');
+
+function listExpected(before: string): readonly string[] {
+  const gone = existsSync(path.join(before, 'gone.txt')) ? read(before, 'gone.txt').split('\n') : [];
+  const version = path.basename(path.dirname(path.resolve(before)));
+  return [...gone.map((line) => line.replace(/ \| .*/, '')), ...ACCEPTED[version] ?? []];
 }
 
-type Members = ReadonlyMap<string, Entry>;
-
-/** What one entry point exports: each name, with the members of interfaces and classes. */
-type Surface = ReadonlyMap<string, { readonly entry: Entry; readonly members?: Members }>;
-
-function surfaceOf(file: string): Surface {
-  const { statements } = ts.createSourceFile(file, readFileSync(file, 'utf8'), ts.ScriptTarget.Latest);
-  const named = statements.flatMap((node) => namesOf(node).map((name): [string, ts.Statement] => [name, node]));
-  const declarations = new Map(named);
-  return new Map(named.filter(([, node]) => isExported(node)).map(([name, node]) => (
-    [name, { entry: entryOf(node), members: membersOf(node, declarations) }])));
+function isGainOfResult(fault: string): boolean {
+  return fault.endsWith(': required, and new') && RESULTS.some((name) => fault.startsWith(`${name}.`));
 }
 
-function isExported(node: ts.Statement): boolean {
-  const modifiers = ts.canHaveModifiers(node) ? ts.getModifiers(node) ?? [] : [];
-  return modifiers.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword);
-}
-
-function namesOf(node: ts.Statement): readonly string[] {
-  const declarations = ts.isVariableStatement(node) ? node.declarationList.declarations : [node];
-  return declarations.flatMap((declaration) => {
-    const name = ts.getNameOfDeclaration(declaration as ts.Declaration);
-    return name && ts.isIdentifier(name) ? [name.text] : [];
-  });
-}
-
-/** With those that are inherited. Undefined for a type of another kind, such as a union. */
-function membersOf(node: ts.Statement, declarations: ReadonlyMap<string, ts.Statement>): Members | undefined {
-  if (!ts.isInterfaceDeclaration(node) && !ts.isClassDeclaration(node)) return undefined;
-  const inherited = (node.heritageClauses ?? []).flatMap(({ types }) => types).flatMap(({ expression }) => {
-    const base = ts.isIdentifier(expression) ? declarations.get(expression.text) : undefined;
-    return [...(base && membersOf(base, declarations)) ?? []];
-  });
-  const own = [...node.members].map((member): [string, Entry] => {
-    const name = member.name && ts.isIdentifier(member.name) ? member.name.text : 'constructor';
-    return [name, entryOf(member)];
-  });
-  return new Map([...inherited, ...own]);
-}
-
-function entryOf(node: ts.Node): Entry {
-  const parameters = ts.isFunctionLike(node) ? [...node.parameters] : [];
-  const required = parameters.filter((parameter) => !isMarked(parameter) && parameter.dotDotDotToken === undefined);
-  return { isOptional: isMarked(node), requiredParameters: required.length };
-}
-
-/** By a question mark. */
-function isMarked(node: ts.Node): boolean {
-  return 'questionToken' in node && node.questionToken !== undefined;
-}
-
-function faultsOf(before: Surface, now: Surface): readonly string[] {
-  return [...before].flatMap(([name, was]) => {
-    const is = now.get(name);
-    if (is === undefined) return [`${name}: gone`];
-    const members = is.members && was.members ? faultsOfMembers(was.members, is.members) : [];
-    return [...narrowed(was.entry, is.entry), ...members].map((fault) => `${name}${fault}`);
-  });
-}
-
-function faultsOfMembers(before: Members, now: Members): readonly string[] {
-  const isOnlyOptions = [...before.values()].every(({ isOptional }) => isOptional);
-  const required = [...now].filter(([, { isOptional }]) => !isOptional).map(([name]) => name);
-  const added = required.filter((name) => isOnlyOptions && !before.has(name));
-  return [
-    ...[...before].flatMap(([name, was]) => {
-      const is = now.get(name);
-      return (is === undefined ? [': gone'] : narrowed(was, is)).map((fault) => `.${name}${fault}`);
-    }),
-    ...added.map((name) => `.${name}: required, and new`),
-  ];
-}
-
-function narrowed(was: Entry, is: Entry): readonly string[] {
-  if (was.isOptional && !is.isOptional) return [': required now'];
-  return is.requiredParameters > was.requiredParameters ? [': takes more arguments'] : [];
-}
-
-const [before = '', now = ''] = process.argv.slice(2);
-const listed = path.join(before, 'gone.txt');
-const lines = existsSync(listed) ? readFileSync(listed, 'utf8').split('\n') : [];
-const onPurpose = lines.map((line) => line.split(' | ')[0]);
-const faults = readdirSync(before).filter((file) => file.endsWith('.d.ts.txt')).flatMap((file) => {
-  const [was, is] = [before, now].map((folder) => surfaceOf(path.join(folder, file)));
-  return was && is ? faultsOf(was, is).map((fault) => `${file.replace('.d.ts.txt', '')} ${fault}`) : [];
-});
-const unexpected = faults.filter((fault) => !onPurpose.includes(fault));
+const [before = '', now = '', jsii = ''] = process.argv.slice(2);
+const faults = [
+  ...readdirSync(before).filter((file) => file.endsWith('.d.ts.txt')).flatMap((file) => (
+    compareReports(read(before, file), read(now, file)).map((fault) => `${file.split('.')[0]} ${fault}`))),
+  ...compareAssemblies(JSON.parse(read(before, 'jsii.json')), JSON.parse(read(jsii))).map((fault) => (
+    `jsii ${fault}`)),
+];
+const expected = listExpected(before);
+const unexpected = faults.filter((fault) => !expected.includes(fault) && !isGainOfResult(fault));
 for (const fault of unexpected) console.log(`✗ ${fault}`);
 process.exitCode = unexpected.length === 0 ? 0 : 1;

@@ -68,7 +68,8 @@ fi
 check 'the programs fit the types' "$bin/tsc" --project .
 for folder in */api; do
   version=$(dirname "$folder")
-  check "$version: API for TypeScript" "$bin/tsx" compare-api.ts "$version/api" "$root/api"
+  check "$version: API for TypeScript, and own implementations" \
+    "$bin/tsx" compare-api.ts "$version/api" "$root/api" "$kit/.jsii"
   check "$version: API for every language" compare_jsii "$version"
   synth "$version" same LAST=two
   synth "$version" crash LAST=two CRASH=yes

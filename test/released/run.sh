@@ -38,7 +38,7 @@ store() {
   synth "$1" deployed/assembly
   "$bin/tsx" play.ts store "$1"
   # Nothing reads these.
-  rm "$1"/deployed/assembly/{tree,validation-report,*.metadata}.json
+  rm -f "$1"/deployed/assembly/{tree,validation-report,*.metadata}.json
   cp "$root"/api/*.txt "$1/api"
   node >"$1/api/jsii.json" -p "JSON.stringify(JSON.parse(fs.readFileSync('$kit/.jsii')), (name, value) => (
     ['docs', 'locationInModule', 'symbolId', 'readme', 'dependencyClosure'].includes(name) ? undefined : value))"

@@ -26,7 +26,8 @@ interface Declared {
 }
 
 /** Fields of an event that a test decides itself. Numbers and booleans in its properties become text, as CloudFormation sends them. */
-export type EventOverrides<Event> = Partial<Omit<Event, 'RequestType' | keyof Declared>> & Pick<Declared, keyof Declared & keyof Event>;
+export type EventOverrides<Event = CreateEvent> =
+  Partial<Omit<Event, 'RequestType' | keyof Declared>> & Pick<Declared, keyof Declared & keyof Event>;
 
 /**
  * The event of a Create; fields that are not given are plausible ones.

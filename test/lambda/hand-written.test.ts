@@ -34,6 +34,9 @@ const PROGRAMS = {
     plain.poll?.(poll);
     typed.delete({ ...own, physicalResourceId: 'a' });`,
 
+  'the overrides of an event need no type argument, as in 6b3743b': `
+    const overrides: import('../../../local').EventOverrides = { ResourceProperties: { size: 5 } };`,
+
   'omittable members are read without a check for undefined': `
     interface Extended extends CreateRequest { readonly region: string }
     async function read(request: Extended, part: Pick<ResourceRequest, 'owner' | 'owns'>): Promise<string[]> {

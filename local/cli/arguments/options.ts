@@ -40,7 +40,7 @@ export const OPTIONS = {
     text: ['logical ids of resources whose rollback failed, to be taken for rolled back;', 'NestedStackName.ID for one of a nested stack'],
   },
   'no-rollback': {
-    text: ['after a failure, keep what succeeded, as cdk deploy --no-rollback and --express do'],
+    text: ['after a failure, keep what succeeded, as cdk deploy --no-rollback does'],
   },
   'watch': { text: ['after each change of the app: synthesize it, deploy it, and call its handlers'] },
   'event': { value: 'FILE', text: ['the event, as JSON; - reads the standard input'] },

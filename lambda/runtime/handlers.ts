@@ -6,7 +6,7 @@ import type {
 import type { Contract, OutputsOf } from '../../src/contract';
 import type { Received } from '../../src/contract/compat/omittable';
 
-/** Results without an id, because only `create` gives a thing its id. */
+/** Results without an ID: those of `read` and `poll`. */
 export interface KeepsId {
   readonly physicalResourceId?: never;
 }
@@ -28,7 +28,7 @@ export type FoundWith<O, P = Properties> = Exclude<ResultWith<O>, void> & {
   readonly properties?: Partial<P>;
 };
 
-/** What `create` returns: a result, and the id of the thing. */
+/** What `create` and `update` return: a result, and the id of the thing. */
 export type NewResultWith<O> = Record<never, never> extends O
   ? (HandlerResult<O> & NewThing) | void
   : HandlerResult<O> & NewThing & { readonly outputs: O };
@@ -36,7 +36,7 @@ export type NewResultWith<O> = Record<never, never> extends O
 /** A result, or that it is pending. */
 export type ResultOrPending<O, State> = ResultWith<O> | PendingResult<State>;
 
-/** The same of `create`. */
+/** The same of `create` and `update`. */
 export type NewResultOrPending<O, State> = NewResultWith<O> | (PendingResult<State> & NewThing);
 
 /**
@@ -47,18 +47,31 @@ export type NewResultOrPending<O, State> = NewResultWith<O> | (PendingResult<Sta
  */
 export interface ResourceHandlers<P, O, Name extends string, State, Supplied = unknown> {
   /**
-   * Changes the thing in place. The thing keeps its id. Name properties that cannot change in place in
-   * `replaceOn`.
+   * Changes the thing in place. List properties that cannot change in place in `replaceOn`.
    *
    * It must be able to start from any state, because CloudFormation rolls back with another Update that has
    * old and new properties swapped.
    *
-   * With `'replace'`, every change makes a new thing with `create`. CloudFormation deletes the old one after
-   * the whole stack is updated. Declare `read`, too.
+   * Return no `physicalResourceId`, unless the method has created another thing: for a different ID,
+   * CloudFormation deletes the old thing, or the new one if the deployment fails.
+   *
+   * With `'replace'`, every change creates a new thing with `create`. CloudFormation deletes the old one
+   * after the whole stack is updated. Declare `read`, too. It then supplies the outputs and `noEcho` whenever
+   * an Update keeps the thing.
    */
   update: 'replace' | ((
     request: Received<PhysicalResourceRequest<P, Name>, Supplied>,
-  ) => Awaitable<ResultOrPending<O, State>>);
+  ) => Awaitable<NewResultOrPending<O, State>>);
+  /**
+   * Calls `create` if `update` throws and `read` does not find the thing, even if the new thing gets another
+   * ID. CloudFormation then deletes the old ID.
+   *
+   * Set it only if `read` and `delete` go by `physicalResourceId`, and `read` throws when it cannot tell.
+   * Otherwise a failed update may delete a live thing.
+   *
+   * @default false - a missing thing is created again only if it keeps its ID. Otherwise the Update fails
+   */
+  recreateIfMissing?: boolean;
   /**
    * Handles the Delete after a Create that was cut off or cancelled, so that the id of the thing is unknown.
    *
@@ -83,8 +96,9 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
    * Reads the thing with the id `physicalResourceId`: its outputs, and in `properties` its values of those in
    * `replaceOn`. `undefined` if the thing does not exist, or does not belong to this resource.
    *
-   * A rollback needs it to find out whether the old thing still exists. If `update` fails and `read` finds
-   * nothing, the runtime makes the thing again.
+   * The runtime calls it if the physical ID does not show the thing's `replaceOn` values, before it reuses an
+   * earlier thing, and after `update` has thrown. It may pass an ID that does not exist. Throw if you cannot
+   * tell whether the thing exists.
    *
    * @default - none, which is only right if the thing is never replaced
    */
@@ -107,8 +121,8 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
 }
 
 /**
- * `read` is necessary if things are replaced, because a rollback has to find out whether the old thing still
- * exists.
+ * `read` is necessary if things are replaced, because a rollback may have to find out which values the
+ * thing has.
  */
 export interface RollbackNeedsRead<P, O, Name extends string, Supplied = unknown> {
   read(

@@ -8,8 +8,8 @@ import { refuseOldNode } from './process/refuse-old-node';
 import { PastAnswers } from './protocol/past-answers';
 import { put, type Put } from './protocol/put';
 import type { LambdaHandler } from './types';
+import { LastUpdates } from './update/last-updates';
 import type { Kind } from './work/kind';
-import { LastUpdates } from './work/last-updates';
 
 /** What the runtime needs from outside, and what it keeps from one invocation to the next. */
 export interface Service {

@@ -93,12 +93,11 @@ test('every kind of provider is moved in place, and back when the deployment fai
   const published = synthesized((stack) => after(stack, old, 'moved'), 'after');
 
   expect(await move(deployed, [moved, published])).toEqual(['CREATE_COMPLETE', 'UPDATE_ROLLBACK_COMPLETE', 'UPDATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE']);
-  // Nothing has changed, although numbers and booleans were texts before: only the outputs are asked for.
-  for (const id of Object.keys(OLD)) expect([id, ...callsOf(id)]).toEqual([id, 'old Create', 'read bob', 'old Update', 'read bob', 'delete bob']);
-  expect(callsOf('Published')).toEqual(['old Create', 'read bob', 'delete bob']);
+  // Nothing has changed, although numbers and booleans were strings before: `update` gets no changed names.
+  for (const id of Object.keys(OLD)) expect([id, ...callsOf(id)]).toEqual([id, 'old Create', 'update bob', 'old Update', 'update bob', 'delete bob']);
+  expect(callsOf('Published')).toEqual(['old Create', 'update bob', 'delete bob']);
   const update = `update ${SDK_CALL} Name Size Rules Delete InstallLatestAwsSdk`;
-  const read = `read ${SDK_CALL}`;
-  expect(callsOf(SDK_CALL)).toEqual([read, update, read, update, `delete ${SDK_CALL}`]);
+  expect(callsOf(SDK_CALL)).toEqual([update, update, `delete ${SDK_CALL}`]);
 });
 
 function callsOf(logicalId: string): string[] {

@@ -1,6 +1,6 @@
 /** A life: how it is made, played and shortened. */
 import { createHash } from 'node:crypto';
-import { Stack, Wrong, type Deployment, type Readings } from './stack';
+import { Stack, Stuck, Wrong, type Deployment, type Readings } from './stack';
 import { STRANGER, World, type Fault, type Thing, type Version } from './world';
 
 export interface Life extends Readings {
@@ -25,15 +25,13 @@ export async function play({ deployments, ...readings }: Life): Promise<readonly
     check(stack, world);
     return undefined;
   } catch (error) {
+    if (error instanceof Stuck) return undefined;
     if (error instanceof Wrong) return [error.message, ...world.words];
     throw error;
   }
 }
 
-/** What is said of things that nobody knows by name. */
-const SAID = /is left behind($|[.] )|nobody knows what was made|DELETE_SKIPPED|DELETE_FAILED/;
-
-function check({ resources }: Stack, { things, kept, words }: World): void {
+function check({ resources }: Stack, { things, kept, mayBeOrphaned }: World): void {
   const expected = [...[...resources.values()].flatMap(({ thing }) => thing ?? []), ...kept.values()];
   for (const thing of expected) {
     if (things.get(thing.id) !== thing) throw new Wrong(`lost or changed: ${JSON.stringify(thing)}`);
@@ -43,13 +41,7 @@ function check({ resources }: Stack, { things, kept, words }: World): void {
     const resource = resources.get(owner);
     // What a failed Create has made is deleted upon the next operation, if there is no rollback.
     if (resource?.hasFailed || expected.includes(thing)) continue;
-    const told = words.slice(thing.born).filter((line) => line.startsWith(`${owner}: `));
-    // Of a replacement that is cut off, it is told just before the thing is made.
-    const isCutOff = /cancelled →|→ FAILED/.test(told.find((line) => line.includes(' → ')) ?? '');
-    const isForetold = isCutOff && words[thing.born - 2]?.startsWith(`${owner}: replaces a thing`);
-    if (!isForetold && !told.some((line) => SAID.test(line) || line.includes(`"${thing.id}" `))) {
-      throw new Wrong(`left behind without a word: ${JSON.stringify(thing)}`);
-    }
+    if (!mayBeOrphaned.has(thing.born)) throw new Wrong(`orphaned: ${JSON.stringify(thing)}`);
     const { name, region } = resource?.thing ?? {};
     if (owner.startsWith('User') && name === thing.name && region === thing.region) {
       throw new Wrong(`not taken over: ${JSON.stringify(thing)}`);
@@ -102,7 +94,7 @@ export function aLife(seed: number): Life {
   let version: Version = some(differences, 0.3, () => true as const);
   let template: Deployment['template'];
   return {
-    rollbackNamesOld: chance(0.5),
+    reverseUpdate: one([undefined, undefined, 'new', 'old'] as const),
     isCold: chance(0.5),
     deployments: Array.from({ length: 1 + Math.floor(random() * 6) }, () => {
       const isTriedAgain = template && chance(0.25);

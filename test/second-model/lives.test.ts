@@ -88,9 +88,9 @@ test.each<[string, Deployment[]]>([
     { template: { Client: { name: 'b' } }, faults: { 0: 'twice at once' } },
   ]],
 ])('%s', async (_what, deployments) => {
-  for (const rollbackNamesOld of [undefined, true] as const) {
-    expect(await play({ rollbackNamesOld, deployments })).toBeUndefined();
-    expect(await play({ rollbackNamesOld, deployments, isCold: true })).toBeUndefined();
+  for (const reverseUpdate of [undefined, 'new', 'old'] as const) {
+    expect(await play({ reverseUpdate, deployments })).toBeUndefined();
+    expect(await play({ reverseUpdate, deployments, isCold: true })).toBeUndefined();
   }
 });
 
@@ -113,13 +113,17 @@ describe('a contract gets back the key that a thing was made under, and a replac
   ];
 
   test.each(['Cluster', 'User', 'Record', 'Client'])('a %s, which has an id of its own, stays', async (name) => {
-    expect(await play({ deployments: lifeOf(name), isCold: true })).toBeUndefined();
+    expect(await play({ deployments: lifeOf(name), isCold: true, reverseUpdate: 'new' })).toBeUndefined();
+  });
+
+  test('a thing whose id is the default id stays if the rollback is only a Delete', async () => {
+    expect(await play({ deployments: lifeOf('Database'), isCold: true })).toBeUndefined();
   });
 
   // docs/faults.md, "Limits". A long id would hold all earlier ids, and 1,024 bytes hold about 16 of them.
   // The replacement that overflows it could not be rolled back, so a default id stays short.
-  test('known limit: a thing whose id is the default id is lost', async () => {
-    const stack = new Stack(new World(), {});
+  test('known limit of the reverse Update: a thing whose id is the default id is lost', async () => {
+    const stack = new Stack(new World(), { reverseUpdate: 'new' });
     const [first = {}, second = {}, replacing = {}] = lifeOf('Database');
     await stack.deploy(first);
     await stack.deploy(second);
@@ -131,43 +135,36 @@ describe('a contract gets back the key that a thing was made under, and a replac
   test('that thing stays if the contract is deployed first', async () => {
     const [first = {}, second = {}, replacing = {}] = lifeOf('Database');
 
-    expect(await play({ deployments: [first, second, first, replacing], isCold: true })).toBeUndefined();
+    const deployments = [first, second, first, replacing];
+
+    expect(await play({ deployments, isCold: true, reverseUpdate: 'new' })).toBeUndefined();
   });
 });
 
-// docs/faults.md, "Limits". The same request could be a rollback, which has to answer with the old id.
-describe.each<[string, RegExp, (retain?: true) => Deployment[]]>([
-  ['in place', /^Client was made again/, (retain) => [
+// The same request could be the rollback of a replacement, which would have to respond with the old ID.
+test.each<[string, Deployment[]]>([
+  ['in place', [
     { template: { Client: { retain: true } } },
-    { version: fixed, template: { Client: { size: '9', retain } } },
-    { template: { Client: { size: '9', retain } } },
-    { template: { Client: { retain } } },
+    { version: fixed, template: { Client: { size: '9', retain: true } } },
+    { template: { Client: { size: '9' } } },
+    { template: { Client: {} } },
   ]],
-  ['by a replacement that is rolled back', /^lost or changed: {"name":"b"/, (retain) => [
+  ['by a replacement that is rolled back', [
     { template: { User: { retain: true } } },
-    { version: regions, template: { User: { name: 'b', retain } } },
-    { template: { User: { name: 'b', retain } } },
-    { template: { User: { retain } }, siblingFails },
+    { version: regions, template: { User: { name: 'b', retain: true } } },
+    { template: { User: { name: 'b' } } },
+    { template: { User: {} }, siblingFails },
   ]],
-])('after a change of the contract, a stack goes back to the properties of a retained thing %s', (_how, loss, lifeOf) => {
-  /** Counts the things. The model may object to the switch itself, which RETAIN does not prevent. */
-  async function thingsAfter(deployments: readonly Deployment[]): Promise<number> {
-    const world = new World();
-    const stack = new Stack(world, { isCold: true });
-    for (const deployment of deployments) await stack.deploy(deployment).catch(() => undefined);
-    return world.things.size;
-  }
+])('after a change of the contract, going back to a retained thing %s loses nothing', async (_how, deployments) => {
+  const world = new World();
+  const stack = new Stack(world, { isCold: true });
 
-  test('known limit: the resource loses its newer thing', async () => {
-    expect((await play({ deployments: lifeOf(), isCold: true }))?.[0]).toMatch(loss);
-  });
+  for (const deployment of deployments) await stack.deploy(deployment);
 
-  test('both things stay if the resource keeps RETAIN', async () => {
-    expect(await thingsAfter(lifeOf(true))).toBe(2);
-  });
+  expect(world.things.size).toBe(2);
 });
 
-test(`${SECOND_LIFE ?? `${SECOND_LIVES} lives`}: nothing is lost, left behind without a word, or stuck`, async () => {
+test(`${SECOND_LIFE ?? `${SECOND_LIVES} lives`}: nothing is lost, or orphaned or stuck without a cause`, async () => {
   for (let seed = Number(SECOND_FROM); seed < Number(SECOND_FROM) + Number(SECOND_LIVES); seed += 1) {
     const life = SECOND_LIFE === undefined ? aLife(seed) : JSON.parse(SECOND_LIFE);
     if (!await play(life)) continue;

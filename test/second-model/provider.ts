@@ -9,8 +9,8 @@ import { invoke } from '../../lambda/runtime/invoke';
 import { PastAnswers } from '../../lambda/runtime/protocol/past-answers';
 import { createLogger } from '../../lambda/runtime/text/logger';
 import { Secrets } from '../../lambda/runtime/text/secrets';
+import { LastUpdates } from '../../lambda/runtime/update/last-updates';
 import type { Kind } from '../../lambda/runtime/work/kind';
-import { LastUpdates } from '../../lambda/runtime/work/last-updates';
 import { aFailure } from '../support/records';
 import { aContext, type RequestEvent } from '../support/requests';
 
@@ -49,8 +49,8 @@ export class Provider {
     const answers: Answer[] = [];
     const take = (body: string) => { answers.push(JSON.parse(body)); return 200; };
     const write = (line: string) => {
-      const { level, message } = JSON.parse(line);
-      if (level !== 'info' || message.includes('left behind')) world.words.push(`${String(event.LogicalResourceId)}: ${message}`);
+      const { level, message, rules } = JSON.parse(line);
+      if (level !== 'info' || rules) world.words.push(`${String(event.LogicalResourceId)}: ${message} ${rules ?? ''}`);
     };
     let isKilled = false;
     const killed = new Promise<void>((resolve) => { world.crash = () => { isKilled = true; resolve(); }; });

@@ -29,10 +29,10 @@ export interface Deployment {
 /** What AWS's documentation leaves open: either way must go well. */
 export interface Readings {
   /**
-   * The Update that takes back a replacement names the old thing: https://github.com/aws/aws-cdk/issues/27199
-   * shows no id.
+   * A finished replacement is rolled back by an Update, which names the new thing or the old one. By default
+   * there is only a Delete for the new ID, as in https://github.com/aws/aws-cdk/issues/22670.
    */
-  readonly rollbackNamesOld?: true;
+  readonly reverseUpdate?: 'new' | 'old';
   /** Lambda starts a process for each request. */
   readonly isCold?: true;
 }
@@ -47,8 +47,16 @@ interface Resource {
   readonly thing?: Thing;
 }
 
+interface Result extends Answer {
+  /** Whether a fault, or another owner's thing, explains a failure. */
+  readonly hasCause: boolean;
+}
+
 /** What must not happen. */
 export class Wrong extends Error {}
+
+/** A rollback has failed where docs/rollbacks.md allows that. The lifecycle ends here. */
+export class Stuck extends Error {}
 
 const ORIGIN = 'https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com';
 
@@ -64,6 +72,7 @@ export class Stack {
   private faults: (Fault | undefined)[] = [];
   /** A deployment without a rollback has failed. */
   private isPaused = false;
+  private hasChangedContract = false;
   private readonly requestIds = new Map<string, string>();
   /** The `replaceOn` that each physical id was first answered under. */
   private readonly keysAtBirth = new Map<string, readonly string[]>();
@@ -87,8 +96,8 @@ export class Stack {
       const leaving = old.filter((key) => noRollback || !keys.includes(key));
       // docs/faults.md, "Limits": a thing whose id is the default id is not replaced in the deployment that
       // brings back the `replaceOn` that it was made under.
-      const isUndone = typeOf(name) === 'Database' && !isDeepStrictEqual(keys, old)
-        && isDeepStrictEqual(keys, this.keysAtBirth.get(physicalId));
+      const isUndone = this.readings.reverseUpdate && typeOf(name) === 'Database'
+        && !isDeepStrictEqual(keys, old) && isDeepStrictEqual(keys, this.keysAtBirth.get(physicalId));
       const mustStay = isUndone ? [...old, ...keys] : leaving;
       return areSame(mustStay, before, after) && keys.every((key) => !(key in before) || key in after);
     });
@@ -159,10 +168,12 @@ export class Stack {
     if (this.stable) this.stable = { ...this.stable, resources: new Map(this.resources) };
   }
 
-  /** Another Update, with old and new properties swapped. */
+  /** If the ID has stayed the same: another Update, with old and new properties swapped. */
   private async takeBack(name: string, before: Resource): Promise<Resource> {
     const now = this.resources.get(name) ?? before;
-    const physicalId = this.readings.rollbackNamesOld ? before.physicalId : now.physicalId;
+    const { reverseUpdate } = this.readings;
+    if (now.physicalId !== before.physicalId && reverseUpdate === undefined) return before;
+    const physicalId = reverseUpdate === 'old' ? before.physicalId : now.physicalId;
     // docs/faults.md, "Limits": a rollback may not find the way from an older thing to the newer one.
     const isOlder = now.thing && before.thing && now.thing.born < before.thing.born;
     const thing = isOlder ? undefined : before.thing;
@@ -180,13 +191,28 @@ export class Stack {
     // UG/crpg-ref-requesttypes-update.html: an Update is sent when properties have changed.
     const isSame = before && !before.hasFailed && isDeepStrictEqual(before.properties, properties);
     if (isSame) return { ...before, retain };
-    const { Status, PhysicalResourceId: physicalId } = before
+    const { world, readings } = this;
+    const { Status, PhysicalResourceId: physicalId, hasCause } = before
       ? await this.ask(name, anUpdate, {
         PhysicalResourceId: before.physicalId,
         ResourceProperties: properties,
         OldResourceProperties: before.properties,
       }, phase)
       : await this.ask(name, aCreate, { ResourceProperties: properties });
+    const isMissing = before !== undefined && !world.find(before.physicalId);
+    if (Status === 'FAILED' && !hasCause) {
+      const wasReplaced = before?.physicalId !== this.stable?.resources.get(name)?.physicalId;
+      if (phase && ((isMissing && readings.isCold) || wasReplaced)) throw new Stuck();
+      // Only a thing whose ID cannot be predicted is not created again.
+      const staysMissing = isMissing && !phase && typeOf(name) !== 'Database';
+      // docs/rollbacks.md: the rules for the reverse Update reject a return to a thing that was let go.
+      const isAmbiguous = !phase && this.hasChangedContract && world.mayBeOrphaned.size > 0;
+      if (!staysMissing && !isAmbiguous) throw new Wrong(`${name} failed, although nothing was wrong`);
+    }
+    // The rollback of an Update that found the thing missing has nothing to restore.
+    if (Status === 'SUCCESS' && phase && !before?.thing && !world.find(physicalId)) {
+      return { properties, retain, physicalId };
+    }
     if (Status === 'FAILED') {
       if (before && physicalId !== before.physicalId) throw new Wrong(`a failed Update gives ${name} another id: ${physicalId}`);
       return { properties, retain, physicalId, hasFailed: true, thing: before?.thing };
@@ -213,6 +239,7 @@ export class Stack {
     // TR/aws-attribute-deletionpolicy.html, TR/aws-attribute-updatereplacepolicy.html
     if (retain) {
       this.world.words.push(`${name}: DELETE_SKIPPED ${physicalId}`);
+      this.#letGo(physicalId);
       if (thing && thing === this.world.find(physicalId)) this.world.kept.set(thing.id, thing);
       return;
     }
@@ -227,10 +254,18 @@ export class Stack {
     // skipped.
     for (let tries = 0; tries < 3; tries += 1) {
       const about = { PhysicalResourceId: physicalId, ResourceProperties: properties };
-      const { Status } = await this.ask(name, aDelete, about);
+      const { Status, hasCause } = await this.ask(name, aDelete, about);
       if (Status === 'SUCCESS') return;
+      if (!hasCause) throw new Wrong(`${name} was not deleted, although nothing was wrong`);
     }
     this.world.words.push(`${name}: DELETE_FAILED ${physicalId}`);
+    this.#letGo(physicalId);
+  }
+
+  /** CloudFormation no longer manages a thing, and its events show that. */
+  #letGo(physicalId: string): void {
+    const thing = this.world.find(physicalId);
+    if (thing) this.world.mayBeOrphaned.add(thing.born);
   }
 
   /** Somebody deletes a thing by hand: nobody can expect it any more. */
@@ -243,11 +278,12 @@ export class Stack {
   }
 
   private run(version: Version): void {
+    this.hasChangedContract ||= this.resources.size > 0 && !isDeepStrictEqual(version, this.version);
     if (!isDeepStrictEqual(version, this.version) || this.resources.size === 0) this.provider.deploy(version);
     this.version = version;
   }
 
-  private async ask(name: string, request: typeof aCreate, fields: object, phase = ''): Promise<Answer> {
+  private async ask(name: string, request: typeof aCreate, fields: object, phase = ''): Promise<Result> {
     const { world } = this;
     const fault = this.faults.shift();
     Object.assign(world, { fault, hasConflict: false });
@@ -257,19 +293,27 @@ export class Stack {
     this.requestIds.set(name + request.name, RequestId);
     const about = { RequestId, ResponseURL: aSignedUrl(ORIGIN), LogicalResourceId: name, ResourceType: `Custom::${typeOf(name)}` };
     const event = request({ ...about, ...fields });
+    const bornBefore = world.words.length;
     const answer = await this.provider.answerTo(event, fault);
+    // docs/faults.md: after these faults, CloudFormation may not learn the ID of a new thing.
+    const isInterrupted = fault !== undefined && fault !== 'refused' && !fault.startsWith('twice');
+    const wasMissing = event.RequestType === 'Update' && !world.find(String(event.PhysicalResourceId));
+    for (const { born } of world.things.values()) {
+      const mayBeOrphaned = isInterrupted || (wasMissing && answer.Status === 'FAILED');
+      if (born > bornBefore && mayBeOrphaned) world.mayBeOrphaned.add(born);
+    }
 
     const { Status, PhysicalResourceId, Reason = '' } = answer;
     const what = [phase, event.RequestType, JSON.stringify(fields), fault].filter(Boolean).join(' ');
     const reason = Reason.replace(/ \(log group .*/, '');
     world.words.push(`${name}: ${what} → ${Status} ${PhysicalResourceId} ${reason}`);
-    if (Status === 'FAILED' && HARMLESS.includes(fault) && (phase || !world.hasConflict)) {
-      throw new Wrong(`${name} failed, although nothing was wrong: ${reason}`);
-    }
-    if (fault !== 'cancelled' || phase || event.RequestType === 'Delete') return answer;
+    const hasCause = !HARMLESS.includes(fault) || (!phase && world.hasConflict);
+    const isCancelled = fault === 'cancelled' && !phase && event.RequestType !== 'Delete';
+    if (!isCancelled) return { ...answer, hasCause };
     // https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1814: it invents an id for
     // what it has not heard of.
-    return { Status: 'FAILED', PhysicalResourceId: String(event.PhysicalResourceId ?? `shop-${name}-1ABCDEFGHIJK`) };
+    const id = String(event.PhysicalResourceId ?? `shop-${name}-1ABCDEFGHIJK`);
+    return { Status: 'FAILED', PhysicalResourceId: id, hasCause: true };
   }
 }
 

@@ -34,11 +34,13 @@ export const STRANGER = 'somebody else';
 const UNFINISHED = 'restoring';
 
 export class World {
-  /** What people can read, which is warnings and events, and what happened between. */
+  /** What has happened, for the report of a failing lifecycle. No verdict depends on it. */
   readonly words: string[] = [];
   readonly things = new Map<string, Thing>();
   /** Things that nobody may delete: those of others, and those that CloudFormation retained. */
   readonly kept = new Map<string, Thing>();
+  /** Things that may exist without a resource, by `born`. */
+  readonly mayBeOrphaned = new Set<number>();
   fault?: Fault;
   /** A handler refused to take what is somebody else's. */
   hasConflict = false;
@@ -207,6 +209,7 @@ export function kindsOf(version: Version, world: World): Kinds {
     }),
     // docs/handlers.md, "Make things that can be found again": a checkpoint, and a second step.
     kind('Client', {
+      recreateIfMissing: true,
       create: async ({ properties: given, owner, checkpoint, idempotencyToken }) => {
         const wanted = saidBy(given);
         const making = world.make({ ...wanted, id: `token-${idempotencyToken}`, mark: owner });

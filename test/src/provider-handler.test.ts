@@ -226,8 +226,7 @@ describe('fromEntry', () => {
     new ResourceProvider(stack, 'Provider', { handler: ProviderHandler.fromEntry(path.join(folder, 'user')) });
 
     expect(Annotations.fromStack(stack).findWarning('/Stack/Provider', Match.anyValue()).map(({ entry }) => entry.data)).toEqual([
-      'defineHandler: what this handler makes can be replaced, so it needs read: without it, a rollback makes a replaced thing anew, '
-      + 'and what it held is lost [ack: cdk-custom-resource-kit:handler]',
+      expect.stringMatching(/^defineHandler: .* no read.*\[ack: cdk-custom-resource-kit:handler\]$/),
     ]);
   });
 

@@ -7,8 +7,8 @@ import { invoke } from '../../lambda/runtime/invoke';
 import { PastAnswers } from '../../lambda/runtime/protocol/past-answers';
 import { put } from '../../lambda/runtime/protocol/put';
 import type { Service } from '../../lambda/runtime/service';
+import { LastUpdates } from '../../lambda/runtime/update/last-updates';
 import type { Kind, Methods } from '../../lambda/runtime/work/kind';
-import { LastUpdates } from '../../lambda/runtime/work/last-updates';
 
 export interface TestRuntime {
   /** Lines of the log, parsed. */

@@ -4,7 +4,7 @@ import type { ReadProperties } from '../../../src/contract/validate';
 import { authorsProperties } from '../../../src/property-types';
 import type { CustomResourceRequest } from '../protocol/request';
 import { canonicalJson, sha256 } from '../text/hash';
-import { isPlain, isRecord, membersOf } from '../text/values';
+import { isPlain } from '../text/values';
 import type { Properties } from '../types';
 
 /** Names of the properties whose change replaces the thing. */
@@ -38,11 +38,6 @@ export interface Identity {
    * ones again.
    */
   readonly sentDigest: string;
-  /**
-   * Whether a contract with the same `replaceOn` may have made this default id of these properties. It may
-   * have had other defaults, so the values that `read` returned fill the gaps. If a gap stays, it may have.
-   */
-  mayHaveMade(id: string, told: Properties): boolean;
 }
 
 /** Properties as CloudFormation sent them, and as the contract reads them. */
@@ -58,12 +53,7 @@ export function identityOf(
 ): Identity {
   const names = namesIn(replaceOn, properties);
   const values = withTexts(Object.fromEntries(names.map((name) => [name, saidBy(properties, name)])));
-  const idOf = (all: Properties): string => {
-    const keys = Object.entries(all).filter(([name]) => replaceOn === 'all' || replaceOn.includes(name));
-    const place = { stackId: StackId, logicalId: LogicalResourceId };
-    return defaultIdOf(place, withTexts(Object.fromEntries(keys)));
-  };
-  const defaultId = idOf(values);
+  const defaultId = defaultIdOf({ stackId: StackId, logicalId: LogicalResourceId }, values);
   const isRefused = properties.issues.length > 0;
   const texts = (from: object): readonly string[] =>
     Object.values(from).filter((value) => typeof value === 'string');
@@ -74,11 +64,6 @@ export function identityOf(
     texts: texts(isRefused ? properties.given : values),
     isRefused,
     sentDigest: sha256(canonicalJson(authorsProperties(sent))).slice(0, FINGERPRINT_LENGTH),
-    mayHaveMade: (id, told) => {
-      const known = { ...told, ...properties.given };
-      const hasGap = replaceOn === 'all' ? isRefused : names.some((name) => !(name in known));
-      return hasGap || id === idOf(told) || id === idOf(known);
-    },
   };
 }
 
@@ -94,13 +79,15 @@ export function changedNames(now: ReadProperties, before: ReadProperties): strin
 /** A property in `replaceOn` that an Update changes. */
 export interface Difference {
   readonly name: string;
+  /** The new and the old value. Either may be a default. */
   readonly now: unknown;
-  /**
-   * Undefined if the stack did not give it, because another version of the contract may have another default.
-   */
   readonly before: unknown;
-  /** Whether the stack gives the new value. Otherwise it is a default. */
+  /** Whether the stack sets the new value. The thing may have been created with another default. */
   readonly isGiven: boolean;
+  /** The same for the old value. */
+  readonly wasGiven: boolean;
+  /** Whether the value has only moved between this property and one that the other side does not have. */
+  readonly isRenamed: boolean;
 }
 
 export function differencesOf(
@@ -114,26 +101,33 @@ export function differencesOf(
     .map((name) => ({
       name,
       now: saidBy(now, name),
-      before: Object.hasOwn(before.given, name) ? saidBy(before, name) : undefined,
+      before: saidBy(before, name),
       isGiven: Object.hasOwn(now.given, name),
+      wasGiven: Object.hasOwn(before.given, name),
+      isRenamed: isRenamed(name, now.given, before.given) || isRenamed(name, before.given, now.given),
     }));
 }
 
 /**
- * Whether the thing has the new properties, by those that `read` returned; undefined if these fit both or
- * neither.
+ * Whether a thing has the new or the old values, according to the `properties` that `read` returned.
+ *
+ * @returns undefined if they do not show it
  */
-export function hasNewProperties(found: unknown, differences: readonly Difference[]): boolean | undefined {
-  const { properties: told } = membersOf(found);
-  if (!isRecord(told)) return undefined;
-  // Only properties that the stack gives count. Another version of the contract may have had another default.
-  const others = differences.filter(
-    ({ name, now, before, isGiven }) => isGiven && !isMeant(told[name], now, before),
-  );
-  if (others.length === 0) return true;
-  return others.some(({ name, now, before }) => before === undefined || isMeant(told[name], before, now))
-    ? false
-    : undefined;
+export function compareObserved(
+  observed: Properties | undefined,
+  differences: readonly Difference[],
+): 'new' | 'old' | undefined {
+  const verdicts = differences.map(({ name, now, before, isGiven, wasGiven }) => {
+    if (observed === undefined || !Object.hasOwn(observed, name)) return undefined;
+    if (matchesObserved(observed[name], now, before)) return 'new';
+    const hasOldValue = matchesObserved(observed[name], before, now);
+    // The stack no longer sets the value that the thing has. That may ask for the default, or roll back a
+    // deployment that only wrote down the thing's value.
+    if (!isGiven) return hasOldValue ? undefined : 'new';
+    return hasOldValue || !wasGiven ? 'old' : undefined;
+  });
+  if (verdicts.includes('old')) return 'old';
+  return verdicts.includes(undefined) ? undefined : 'new';
 }
 
 /** It is no change to write a default explicitly, or to send a number that was a text before. */
@@ -141,15 +135,20 @@ function hasChanged(name: string, now: ReadProperties, before: ReadProperties): 
   if (isSame(saidBy(now, name), saidBy(before, name))) return false;
   // Properties that the contract refuses have no defaults, so compare them as given.
   const isRefused = now.issues.length > 0 || before.issues.length > 0;
-  if (!isRefused) return true;
-  return !isSame(now.given[name], before.given[name]) && !isRenamed(name, now.given, before.given);
+  return !isRefused || !isSame(now.given[name], before.given[name]);
 }
 
-/** Whether a property has only got another name. */
-function isRenamed(name: string, now: Properties, before: Properties): boolean {
-  const [those, others] = Object.hasOwn(now, name) ? [now, before] : [before, now];
-  const goneNames = Object.keys(others).filter((other) => !Object.hasOwn(those, other));
-  return goneNames.some((other) => isSame(others[other], those[name]));
+/**
+ * Whether only `one` has the property, and its value occurs in a property that only `other` has. There it may
+ * be nested, or part of a JSON string, as in the `Create` property of aws-cdk-lib's `AwsCustomResource`.
+ */
+function isRenamed(name: string, one: Properties, other: Properties): boolean {
+  if (!Object.hasOwn(one, name) || Object.hasOwn(other, name)) return false;
+  const value = canonicalJson(withTexts(one)[name]);
+  const escaped = JSON.stringify(value).slice(1, -1);
+  return Object.entries(withTexts(other))
+    .filter(([otherName]) => !Object.hasOwn(one, otherName))
+    .some(([, holder]) => [value, escaped].some((form) => canonicalJson(holder).includes(form)));
 }
 
 function isSame(one: unknown, other: unknown): boolean {
@@ -160,9 +159,9 @@ function isSame(one: unknown, other: unknown): boolean {
  * Whether `read` returned this value. Some services write names in small letters, so case counts only if
  * nothing else changes.
  */
-function isMeant(told: unknown, value: unknown, other: unknown): boolean {
-  const [small, ofValue, ofOther] = [told, value, other].map((one) => textOf(one).toLowerCase());
-  return ofValue === ofOther ? isSame(told, value) : small === ofValue;
+function matchesObserved(observed: unknown, value: unknown, other: unknown): boolean {
+  const [small, ofValue, ofOther] = [observed, value, other].map((one) => textOf(one).toLowerCase());
+  return ofValue === ofOther ? isSame(observed, value) : small === ofValue;
 }
 
 /** The value is in an object, because JSON then tells null from undefined. */

@@ -82,6 +82,10 @@ interface NewThing {
 
 /** The id that CloudFormation gets for a new thing. */
 export function physicalIdFor({ id, identity, replaced, oldIdentity }: NewThing): string {
+  // An Update that restores all the earlier properties may be a rollback. If that responded with another
+  // physical ID for the original thing, CloudFormation would delete it.
+  const original = replaced?.digestBeforeReplacement === identity.sentDigest ? replaced.replaced : undefined;
+  if (original?.id === id && !original.isShortened) return original.physicalId;
   // The default id of the old properties can be computed again, so it is not stored. If the contract refuses
   // the old properties, their defaults are unknown, and the id has to be stored.
   const canBeComputed = replaced?.physicalId === oldIdentity.defaultId && !oldIdentity.isRefused;

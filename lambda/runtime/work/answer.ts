@@ -69,10 +69,9 @@ async function workOn(request: CustomResourceRequest, received: Received, servic
   const { lastUpdates, isInTest, isLocal, now, sleep } = service;
   const kind = service.kindOf(request.ResourceType);
   secrets.addNames(kind.contract?.secretOutputs ?? []);
-  const recalled = lastUpdates.recall(request);
 
   const times = { deadline: new Date(deadline), waitingTime, now };
-  const task = { request, kind, log, secrets, ...times, lambdaContext, recalled };
+  const task = { request, kind, log, secrets, ...times, lambdaContext, lastUpdates };
   const answer = await inTime(task, received, isLocal);
   const hasFailedByItself = answer.response.Status === 'FAILED' && !answer.goingOn;
   // If little time is left, the pause is a part of it.

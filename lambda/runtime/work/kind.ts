@@ -14,6 +14,7 @@ import type {
 export interface Methods {
   readonly update: 'replace' | ((request: PhysicalResourceRequest) => unknown);
   readonly deleteUnknown?: 'delete' | ((request: ResourceRequest) => unknown);
+  readonly recreateIfMissing?: boolean;
   create(request: CreateRequest): unknown;
   delete(request: PhysicalResourceRequest): unknown;
   read?(request: PhysicalResourceRequest): unknown;

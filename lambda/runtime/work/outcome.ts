@@ -12,7 +12,7 @@ import { failed, pending, placeOf, succeeded, type Response } from '../protocol/
 import { messageOf, refuse } from '../text/reason';
 import { bytesOf, isText, membersOf } from '../text/values';
 import { canReplace } from '../things/identity';
-import { isMadeOf, isNamedBy, physicalIdFor, type Thing } from '../things/thing';
+import { physicalIdFor, type Thing } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
 
 /** Something that this request has made. */
@@ -25,8 +25,6 @@ interface Made {
 
 export class Outcome {
   readonly #task: Task;
-  /** The thing that the resource had before the request. */
-  readonly #own: Thing | undefined;
   /**
    * What the request has made. The last one is the resource's new thing. There are others if the author noted
    * several.
@@ -36,12 +34,9 @@ export class Outcome {
   #answeredId: string | undefined;
   readonly #problems: string[] = [];
   #noEcho: boolean;
-  /** Somebody has deleted the thing that the resource had. */
-  #isGone = false;
 
-  constructor(task: Task, own: Thing | undefined) {
+  constructor(task: Task) {
     this.#task = task;
-    this.#own = own;
     this.#noEcho = (task.kind.contract?.secretOutputs ?? []).length > 0;
   }
 
@@ -49,43 +44,34 @@ export class Outcome {
    * Notes a new thing.
    *
    * @param id the id that the handler gave it
+   * @param replaced the thing whose place it takes
    * @returns its id in CloudFormation
    * @throws for an id that CloudFormation cannot use
    */
-  note(id: string, { methodRequest, wanted, before, differences }: Subject): string {
-    const { request: { StackId, LogicalResourceId }, kind } = this.#task;
-    const own = this.#own;
-    if (own && id === own.id) {
-      // An id of another library, such as `app-7`, does not say what the thing was made of. If `create`
-      // returns `app-7` again, it has adopted the thing and replaced nothing, so the id stays.
-      const tellsNothing = own.fingerprint === undefined && !isMadeOf(own, before) && !isNamedBy(own, before);
-      if (tellsNothing || this.#isGone) return own.physicalId;
-      refuse(`create returned "${id}", the id of the thing to be replaced: a new thing needs another one`);
-    }
-    const about = { ...methodRequest, physicalResourceId: id };
+  note(id: string, subject: Subject, replaced?: Thing): string {
+    const about = { ...subject.methodRequest, physicalResourceId: id };
     const others = this.#made.filter((made) => idOf(made) !== id);
+    // Noted first without a physical ID, so that the thing is deleted if its ID is rejected.
     this.#made = [...others, { about }];
-    if (fateOf(id, StackId, LogicalResourceId) !== undefined || id.includes(ID_SEPARATOR)) {
-      const expected = 'expected none that looks like one of this package\'s or CloudFormation\'s own';
-      refuse(`physicalResourceId: ${expected}, got "${id}"`);
-    }
-    // If somebody has deleted `bob` by hand, `create` makes `bob` again, and replaces nothing. So the id
-    // stays `bob`. With a longer id, CloudFormation would see a second thing, and delete the first: `bob`.
-    const replaced = differences.length === 0 ? undefined : own;
-    const isBare = !canReplace(replaceOnOf(kind));
-    const thing = { id, identity: wanted, replaced, oldIdentity: before };
-    const physicalId = isBare ? id : physicalIdFor(thing);
-    const bytes = bytesOf(physicalId) - '""'.length;
-    if (bytes > MAX_PHYSICAL_ID_BYTES) {
-      refuse(`physicalResourceId: expected at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${bytes}`);
-    }
+    const physicalId = this.buildPhysicalId(id, subject, replaced);
     this.#made = [...others, { about, physicalId }];
     return physicalId;
   }
 
-  /** Notes that the resource's thing does not exist any more, so that `create` may use its id again. */
-  noteGone(): void {
-    this.#isGone = true;
+  /** The physical ID for the handler's ID of a new thing. @throws for one that CloudFormation cannot use */
+  buildPhysicalId(id: string, { wanted, before }: Subject, replaced?: Thing): string {
+    const { request: { StackId, LogicalResourceId }, kind } = this.#task;
+    if (fateOf(id, StackId, LogicalResourceId) !== undefined || id.includes(ID_SEPARATOR)) {
+      const expected = 'expected none that looks like one of this package\'s or CloudFormation\'s own';
+      refuse(`physicalResourceId: ${expected}, got "${id}"`);
+    }
+    const isBare = !canReplace(replaceOnOf(kind));
+    const physicalId = isBare ? id : physicalIdFor({ id, identity: wanted, replaced, oldIdentity: before });
+    const bytes = bytesOf(physicalId) - '""'.length;
+    if (bytes > MAX_PHYSICAL_ID_BYTES) {
+      refuse(`physicalResourceId: expected at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${bytes}`);
+    }
+    return physicalId;
   }
 
   /** Notes a thing that an earlier invocation of this request has begun to make. */
@@ -110,6 +96,12 @@ export class Outcome {
     this.#warnOfMissingOutputs(Object.keys(data ?? {}));
     if (noEcho && data) secrets.addValues(Object.values(data).flat());
     return succeeded({ request, physicalId, noEcho: this.#noEcho, data });
+  }
+
+  /** The response to a rollback whose thing is gone. */
+  doneWithoutOutputs(): Response {
+    const { request } = this.#task;
+    return succeeded({ request, physicalId: request.PhysicalResourceId, noEcho: this.#noEcho });
   }
 
   /**
@@ -194,9 +186,8 @@ export class Outcome {
   /**
    * The id in the answer to a failure; undefined if a Create made nothing that has an id.
    *
-   * After a failed Update it is the id of the old thing, also if the Update should have replaced that thing.
-   * AWS does not document what CloudFormation does with another id. It may take the replacement for done, and
-   * delete the old thing.
+   * After a failed Update it is the request's ID, also if the Update was to replace the thing. With another
+   * ID, some users have lost the original (https://github.com/aws/aws-cdk/pull/19188).
    */
   #idInFailure(): string | undefined {
     const { RequestType, PhysicalResourceId } = this.#task.request;

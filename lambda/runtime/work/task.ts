@@ -1,16 +1,17 @@
 /** A request to be worked on, and what its properties mean for the author's methods and for the thing. */
 import { readBy, replaceOnOf, type Kind } from './kind';
-import type { Recalled } from './last-updates';
 import type { Issue } from '../../../src/contract';
+import { formatIssue } from '../../../src/contract/issues';
 import { asGiven } from '../../../src/contract/validate';
 import { authorsProperties, restoredProperties } from '../../../src/property-types';
 import type { WaitingTime } from '../protocol/deadline';
 import type { CustomResourceRequest } from '../protocol/request';
-import { canonicalJson, sha256 } from '../text/hash';
+import { sha256 } from '../text/hash';
 import type { Secrets } from '../text/secrets';
 import { isText } from '../text/values';
 import { changedNames, differencesOf, identityOf, type Difference, type Identity } from '../things/identity';
 import type { Logger, ResourceRequest } from '../types';
+import type { LastUpdates } from '../update/last-updates';
 
 export interface Task {
   readonly request: CustomResourceRequest;
@@ -24,8 +25,7 @@ export interface Task {
   readonly deadline: Date;
   readonly waitingTime: WaitingTime;
   readonly lambdaContext: unknown;
-  /** What this environment knows from the last Update of the resource. */
-  readonly recalled: Recalled;
+  readonly lastUpdates: LastUpdates;
   now(): number;
 }
 
@@ -39,8 +39,8 @@ export interface Subject {
   readonly before: Identity;
   /** The properties in `replaceOn` that an Update changes. */
   readonly differences: readonly Difference[];
-  /** What is wrong with the new properties by the contract. */
-  readonly issues: readonly Issue[];
+  /** Set if the contract rejects the new properties: the error message. */
+  readonly validationError?: string;
 }
 
 /** Client tokens of AWS APIs have at least 32 characters, and often at most 64. */
@@ -85,7 +85,19 @@ export async function subjectOf(task: Task): Promise<Subject> {
     rawOldProperties: authorsProperties(oldSent),
   };
   const differences = differencesOf(properties, oldProperties, replaceOn);
-  return { methodRequest, wanted, before, differences, issues: properties.issues };
+  const validationError = describeIssues(request, properties.issues);
+  return { methodRequest, wanted, before, differences, validationError };
+}
+
+/** A provider of another stack keeps its new code when that stack is rolled back. */
+const FIX_OF_A_ROLLBACK = 'If this is a rollback, deploy the provider with a contract that takes them, '
+  + 'and continue it';
+
+function describeIssues(request: CustomResourceRequest, issues: readonly Issue[]): string | undefined {
+  if (issues.length === 0) return undefined;
+  const fix = request.RequestType === 'Update' ? `. ${FIX_OF_A_ROLLBACK}` : '';
+  const faults = issues.map(formatIssue).join('; ');
+  return `properties of ${request.ResourceType} do not fit its contract: ${faults}${fix}`;
 }
 
 /**
@@ -95,13 +107,4 @@ export async function subjectOf(task: Task): Promise<Subject> {
  */
 function withoutStackUuid(owner: string): string {
   return owner.replace(/[^/]+[/](?=[^/]+$)/, '');
-}
-
-/**
- * Whether an Update changes none of the author's properties, but `ServiceTimeout`, the names of the outputs
- * or the types of the properties. Another version of this package may write these in another way.
- */
-export function changesNothing(request: CustomResourceRequest): boolean {
-  const [now, before] = [request.ResourceProperties, request.OldResourceProperties].map(authorsProperties);
-  return canonicalJson(now) === canonicalJson(before);
 }

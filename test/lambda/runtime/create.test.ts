@@ -258,3 +258,17 @@ test('the log of a failure names the properties without their values, so that a 
   expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'failed', properties: ['byte'] }));
   expect(runtime.text).not.toContain('four');
 });
+
+test('a create that throws after setPhysicalResourceId deletes nothing, and the log names the orphan', async () => {
+  const { handle, runtime } = noting({
+    create: ({ setPhysicalResourceId }) => {
+      setPhysicalResourceId('d-1');
+      throw new Error('tagging failed');
+    },
+  });
+
+  await handle(create());
+
+  expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: NOTHING_MADE });
+  expect(runtime.log).toContainEqual(expect.objectContaining({ level: 'warn', message: expect.stringContaining('"d-1"') }));
+});

@@ -9,6 +9,8 @@ test.each<[string, object, string]>([
   ['no delete', { delete: null }, 'defineHandler: delete must be a function, got null'],
   ['a read that is no function', { read: true }, 'defineHandler: read must be a function or undefined, got true'],
   ['a replaceOn that is no list', { replaceOn: 'name' }, 'defineHandler: replaceOn must be a list of names, got "name"'],
+  ['a recreateIfMissing that is no boolean', { recreateIfMissing: 'yes' }, 'defineHandler: recreateIfMissing must be a boolean, got string'],
+  ['recreateIfMissing without read', { recreateIfMissing: true }, 'defineHandler: recreateIfMissing requires read, which reports a missing thing'],
   ['another deleteUnknown', { deleteUnknown: 'ignore' }, 'defineHandler: deleteUnknown must be a function or "delete" or undefined, got "ignore"'],
 ])('%s is an error when the module loads', (_case, overrides, message) => {
   expect(() => defineHandler({ ...aHandler(), ...overrides } as Handlers)).toThrow(new Error(message));
@@ -20,8 +22,8 @@ test('where things are replaced, a handler without read is warned of what it ris
   defineHandler({ create: () => {}, update: 'replace', delete: () => {} });
 
   expect(warn.mock.calls).toEqual([[
-    'defineHandler: what this handler makes can be replaced, so it needs read: '
-    + 'without it, a rollback makes a replaced thing anew, and what it held is lost',
+    'defineHandler: This handler can replace things but has no read. The runtime cannot look up a thing whose '
+    + 'physical ID does not show its replaceOn values, so a rollback may create it again and lose its data.',
   ]]);
 });
 

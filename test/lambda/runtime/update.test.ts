@@ -3,11 +3,12 @@ import type { PhysicalResourceRequest, ResourceRequest } from '../../../lambda/r
 import type { Methods } from '../../../lambda/runtime/work/kind';
 import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
 import { fails, noting, PLACE, useRequests } from '../../support/noting';
-import { LOGICAL_ID } from '../../support/requests';
+import { aContext, LOGICAL_ID } from '../../support/requests';
 
 const requests = useRequests();
 const { update } = requests;
 
+const UNUSED = `${LOGICAL_ID}-0000000000000000`;
 const INVENTED = `shop-${LOGICAL_ID}-1ABCDEFGHIJK`;
 
 describe('in place', () => {
@@ -37,19 +38,26 @@ describe('in place', () => {
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob' });
   });
 
-  test('asks read instead, if there is one: an upgrade of this package changes nothing that update could bring in line', async () => {
-    const { handle, calls } = noting({ read: () => ({ outputs: { host: 'db' } }) });
+  test('calls update, not read, if only a setting changes, so that outputs and NoEcho stay', async () => {
+    const { handle, calls } = noting({ read: () => ({}), update: () => ({ outputs: { key: 'k' }, noEcho: true }) });
 
-    await handle(update({ a: '1' }, { a: '1', PropertyTypes: '{"a":0}', OutputNames: 'host' }));
+    await handle(update({ a: '1' }, { a: '1', ServiceTimeout: '90', OutputNames: 'key' }));
 
-    expect(calls).toEqual(['read bob']);
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob', Data: { host: 'db' } });
+    expect(calls).toEqual(['update bob']);
+    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', NoEcho: true, Data: { key: 'k' } });
+  });
+
+  test('logs the rule that decided', async () => {
+    const { handle, runtime } = noting();
+
+    await handle(update({ a: '1' }, { a: '2' }));
+
+    expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'plan: update', rules: ['same-values'] }));
   });
 
   test.each<[string, () => unknown, string]>([
     ['that throws', fails('boom'), 'boom'],
     ['whose outputs cannot be sent', () => ({ outputs: { '': 1 } }), 'output "" has an empty name'],
-    ['that returns another id', () => ({ physicalResourceId: 'alice' }), 'physicalResourceId: expected none, or "bob", got "alice", which may be left behind: only create makes another thing, when a property in replaceOn changes'],
   ])('%s fails with the own id, and deletes nothing', async (_case, method, reason) => {
     const { handle, calls } = noting({ update: method });
 
@@ -57,6 +65,34 @@ describe('in place', () => {
 
     expect(calls).toEqual(['update bob']);
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob', Reason: reason + PLACE });
+  });
+});
+
+describe('whose update returns another ID', () => {
+  test.each<[string, Methods['update']]>([
+    ['in its result', () => ({ physicalResourceId: 'alice' })],
+    ['through setPhysicalResourceId', ({ setPhysicalResourceId }) => setPhysicalResourceId('alice')],
+  ])('replaces the thing: %s', async (_case, method) => {
+    await noting({ update: method }).handle(update({ name: 'bob' }, { name: 'alice' }));
+
+    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'alice' });
+  });
+
+  test('and invalid outputs deletes nothing, because the thing may only have been renamed', async () => {
+    const { handle, calls } = noting({ update: () => ({ physicalResourceId: 'alice', outputs: { '': 1 } }) });
+
+    await handle(update({ name: 'bob' }, { name: 'alice' }));
+
+    expect(calls).toEqual(['update bob']);
+    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
+  });
+
+  test('keeps a long physical ID if it returns the handler\'s part of that', async () => {
+    const PhysicalResourceId = 'db-1~~51ab33cd';
+
+    await noting({ update: () => ({ physicalResourceId: 'db-1' }) }).handle(update({}, { a: '1' }, { PhysicalResourceId }));
+
+    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId });
   });
 });
 
@@ -121,6 +157,19 @@ describe('that replaces', () => {
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'a', Reason: `"b" exists${PLACE}` });
   });
 
+  test.each<[string, Methods['read']]>([
+    ['looks up by name', ({ properties: { name } }) => ({ properties: { name } })],
+    ['finds any ID', () => ({})],
+  ])('calls create although a read that %s finds a thing', async (_case, read) => {
+    for (const PhysicalResourceId of [defaultId(A), `${madeOf('a', A)}~~${wayBack(B)}~~b`]) {
+      const { handle, calls } = noting({ replaceOn, read });
+
+      await handle(update(A, B, { PhysicalResourceId }));
+
+      expect(calls.filter((call) => !call.startsWith('read'))).toEqual(['create']);
+    }
+  });
+
   test.each<[string, Methods['create']]>([
     ['create fails half-way', async ({ checkpoint }) => { await checkpoint(undefined, () => 'b'); throw new Error('boom'); }],
     ['its outputs cannot be sent', () => ({ physicalResourceId: 'b', outputs: { big: 'x'.repeat(5000) } })],
@@ -147,7 +196,7 @@ describe('that replaces', () => {
 
     expect(calls).toEqual(['create']);
     expect(requests.server.response).toMatchObject({
-      Status: 'FAILED', PhysicalResourceId: madeOf('db-1', A), Reason: `create returned "db-1", the id of the thing to be replaced: a new thing needs another one${PLACE}`,
+      Status: 'FAILED', PhysicalResourceId: madeOf('db-1', A), Reason: `create returned "db-1", the ID of the thing to be replaced. A new thing needs another ID.${PLACE}`,
     });
   });
 });
@@ -181,26 +230,34 @@ describe('that goes back', () => {
 
     await handle(update(B, A, { PhysicalResourceId: own }));
 
-    expect(calls).toEqual([`read ${id}`, `update ${id}`]);
+    expect(calls).toEqual([`read ${id}`, `read ${UNUSED}`, `update ${id}`]);
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: old });
   });
 
-  test('to a thing whose properties are back to the letter, though read finds them with the new thing, too', async () => {
-    const own = inPlaceOf('a', 'a-in-east');
-    const { handle, calls } = noting({ replaceOn, read: () => ({ outputs: {}, properties: A }) });
-
-    await handle(update({ zone: 'east', login: 'a' }, A, { PhysicalResourceId: own }));
-
-    expect(calls).toEqual(['read a', 'update a']);
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'a' });
-  });
-
-  test('with something else changed, too: that is no rollback, and the thing that was replaced is not the stack\'s any more', async () => {
+  test('to a thing that still exists, with something else changed, too: it is reused', async () => {
     const { handle, calls } = noting({ replaceOn, read: finds('a', 'b') });
 
     await handle(update(B, { ...A, size: '2' }, { PhysicalResourceId: inPlaceOf('a', 'b') }));
 
-    expect(calls).toEqual(['create']);
+    expect(calls.at(-1)).toBe('update a');
+    expect(requests.server.response.PhysicalResourceId).toBe(`${madeOf('a', A)}~~${wayBack(B)}~~${inPlaceOf('a', 'b')}`);
+  });
+
+  test('to a thing whose read rejects an ID of another format: it is reused', async () => {
+    const read = (request: PhysicalResourceRequest) => finds('a')(request) ?? fails('malformed ID')();
+    const { handle, calls } = noting({ replaceOn, read });
+
+    await handle(update(B, A, { PhysicalResourceId: inPlaceOf('a', 'b') }));
+
+    expect(calls.at(-1)).toBe('update a');
+  });
+
+  test('without read, to a name that create accepts again: the original physical ID returns', async () => {
+    const { handle } = noting({ replaceOn, create: () => ({ physicalResourceId: 'a' }) });
+
+    await handle(update(B, A, { PhysicalResourceId: inPlaceOf('a', 'b') }));
+
+    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'a' });
   });
 
   test('and a read that returns { outputs: undefined }: fails, since nobody knows whether the thing is there', async () => {
@@ -210,25 +267,8 @@ describe('that goes back', () => {
 
     expect(calls).toEqual(['read a']);
     expect(requests.server.response).toMatchObject({
-      Status: 'FAILED', PhysicalResourceId: inPlaceOf('a', 'b'), Reason: `read: expected { outputs }, or nothing for a thing that is not there, got { outputs: undefined }${PLACE}`,
+      Status: 'FAILED', PhysicalResourceId: inPlaceOf('a', 'b'), Reason: `read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.${PLACE}`,
     });
-  });
-
-  test('to a thing that was retained, and then fails: the thing that the stack had meanwhile is still its own', async () => {
-    const create = () => ({ physicalResourceId: 'db-2' });
-    const { handle, calls } = noting({ replaceOn, read: finds('db-1', 'db-2'), create });
-    const [first, second] = [madeOf('db-1', A), inPlaceOf(madeOf('db-1', A), 'db-2')];
-
-    await handle(update(A, B, { PhysicalResourceId: first }));
-    await handle(update(B, A, { PhysicalResourceId: second }));
-    await handle(update(A, B, { PhysicalResourceId: first }));
-
-    expect(requests.server.responses.map((response) => response.PhysicalResourceId)).toEqual([
-      second,
-      first,
-      second,
-    ]);
-    expect(calls).toEqual(['create', 'read db-1', 'update db-1', 'read db-2', 'update db-2']);
   });
 
   test('to a thing that is gone makes it again', async () => {
@@ -263,13 +303,13 @@ describe('that goes back', () => {
     await later.handle(update({ name: 'd' }, { name: 'c' }, { PhysicalResourceId }));
 
     expect(requests.server.responses.slice(-2)).toMatchObject([
-      { Status: 'FAILED', Reason: `cannot go back to "${long('c')}": after so many replacements, CloudFormation's id of it is not known any more${PLACE}` },
+      { Status: 'FAILED', Reason: expect.stringContaining(long('c')) },
       { Status: 'SUCCESS' },
     ]);
     expect(later.calls.filter((call) => call === 'create')).toHaveLength(1);
   });
 
-  test.each(['delete' as const, () => undefined])('never deletes what a replacement that was cut off may have made, since it may have been there before: update is told, %s', async (deleteUnknown) => {
+  test.each(['delete' as const, () => undefined])('deletes nothing of a replacement that this environment has not seen, but update gets its ID: %s', async (deleteUnknown) => {
     let abandoned: string | undefined;
     const undo = (request: PhysicalResourceRequest) => void (abandoned = request.abandonedPhysicalResourceId);
     const { handle, calls } = noting({ replaceOn, read: finds(), update: undo, deleteUnknown });
@@ -280,14 +320,40 @@ describe('that goes back', () => {
     expect(abandoned).toBe(defaultId({ name: 'b' }));
   });
 
-  test('finds in the log what may be left behind, since the code that rolls back may be an older one', async () => {
-    const { handle, runtime } = noting({ replaceOn, read: finds('a') });
+  describe('after create was interrupted', () => {
+    const PhysicalResourceId = defaultId(A);
 
-    await handle(update(A, B, { PhysicalResourceId: 'a' }));
+    /** @returns the calls of `delete` in the rollback */
+    async function rollBack(methods: Partial<Methods>): Promise<readonly string[]> {
+      let exists = false;
+      const { handle, calls } = noting({
+        replaceOn,
+        create: async () => { exists = true; await new Promise(() => {}); },
+        read: (request) => exists && finds(defaultId(B))(request),
+        deleteUnknown: 'delete',
+        ...methods,
+      });
+      await handle(update(A, B, { PhysicalResourceId }), aContext(1_500));
+      await handle(update(B, A, { PhysicalResourceId }));
+      expect(requests.server.responses).toMatchObject([{ Status: 'FAILED' }, { Status: 'SUCCESS', PhysicalResourceId }]);
+      return calls.filter((call) => call.startsWith('delete'));
+    }
 
-    expect(runtime.log).toContainEqual(expect.objectContaining({
-      message: 'replaces a thing: if this is cut off, the new one is left behind until it is tried again', replaced: 'a',
-    }));
+    test("deleteUnknown: 'delete' deletes the new thing", async () => {
+      expect(await rollBack({})).toEqual([`delete ${defaultId(B)}`]);
+    });
+
+    test.each<[string, Partial<Methods>]>([
+      ['a deleteUnknown function, which might find the current thing', { deleteUnknown: () => {} }],
+      ['a read that ignores the ID', { read: () => ({}) }],
+      ['a create that threw instead', { create: fails('exists') }],
+    ])('nothing is deleted with %s', async (_case, methods) => {
+      expect(await rollBack(methods)).toEqual([]);
+    });
+
+    test('a delete that fails does not fail the rollback', async () => {
+      expect(await rollBack({ delete: fails('denied') })).toHaveLength(1);
+    });
   });
 });
 
@@ -298,13 +364,12 @@ describe('of a thing that somebody has deleted by hand', () => {
   beforeEach(() => made.clear());
 
   test.each([
-    // The same id whenever that happens: a rollback may take the thing over.
-    ['db-2', madeOf('db-1', A), madeOf('db-2', A)],
-    ['a', 'a', 'a'],
-    [defaultId(A), defaultId(A), defaultId(A)],
-  ])('makes it again: %s', async (id, own, expected) => {
+    ['db-2', madeOf('db-1', A), madeOf('db-2', A), true],
+    ['a', 'a', 'a', false],
+    [defaultId(A), defaultId(A), defaultId(A), false],
+  ])('creates it again if its ID stays, or on request: %s', async (id, own, expected, recreateIfMissing) => {
     const create = () => { made.add(id); return { physicalResourceId: id }; };
-    const { handle, calls } = noting({ replaceOn, read, create, update: fails('not found') });
+    const { handle, calls } = noting({ replaceOn, read, create, recreateIfMissing, update: fails('not found') });
 
     await handle(update({ ...A, size: '1' }, { ...A, size: '2' }, { PhysicalResourceId: own }));
 
@@ -313,30 +378,61 @@ describe('of a thing that somebody has deleted by hand', () => {
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expected });
   });
 
-  test('fails if read does not find the new thing either: then it proves nothing of the old one, which CloudFormation would delete', async () => {
-    const { handle, calls } = noting({ replaceOn, read, create: () => ({ physicalResourceId: 'db-2' }), update: fails('denied') });
+  test('otherwise fails with the remedy, and its rollback succeeds', async () => {
+    const { handle, calls } = noting({ replaceOn, read, update: fails('not found') });
+    const [PhysicalResourceId, resized] = [madeOf('db-1', A), { ...A, size: '2' }];
+
+    await handle(update(A, resized, { PhysicalResourceId }));
+    await handle(update(resized, A, { PhysicalResourceId }));
+
+    expect(calls).not.toContain('create');
+    expect(requests.server.responses).toMatchObject([
+      {
+        Status: 'FAILED',
+        PhysicalResourceId,
+        Reason: 'not found. "db-1" seems to be gone, because read did not find it. If it was deleted, restore it, '
+          + 'or remove the resource from the stack, deploy, and add it again. If it exists, fix read. '
+          + `If this is a rollback, continue it and skip the resource.${PLACE}`,
+      },
+      { Status: 'SUCCESS', PhysicalResourceId },
+    ]);
+  });
+
+  test('fails and deletes nothing if create returns another ID than predicted', async () => {
+    const create = () => ({ physicalResourceId: 'db-2' });
+    const { handle, calls } = noting({ replaceOn, read, create, update: fails('throttled') });
+
+    await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: 'a' }));
+
+    expect(calls).toEqual(['update a', 'read a', 'create']);
+    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'a' });
+  });
+
+  test('fails if read does not find the new thing either, because then the old one may exist', async () => {
+    const create = () => ({ physicalResourceId: 'db-2' });
+    const { handle, calls } = noting({ replaceOn, read, create, recreateIfMissing: true, update: fails('denied') });
 
     await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: madeOf('db-1', A) }));
 
     expect(calls).toEqual(['update db-1', 'read db-1', 'create', 'read db-2', 'delete db-2']);
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: madeOf('db-1', A), Reason: `denied${PLACE}` });
   });
-});
 
-test('after a rollback that was skipped, another name is another thing, though read finds the one that was given up', async () => {
-  const { handle, calls } = noting({ replaceOn, read: finds('a', 'b') });
+  test('reports the error of update if read fails, too', async () => {
+    await noting({ read: fails('throttled'), update: fails('denied') }).handle(update(A, B));
 
-  await handle(update(A, { name: 'c' }, { PhysicalResourceId: inPlaceOf('a', 'b') }));
-
-  expect(calls.at(-1)).toBe('create');
+    expect(requests.server.response).toMatchObject({ Status: 'FAILED', Reason: `denied${PLACE}` });
+  });
 });
 
 describe('of a thing whose id does not tell what it was made of', () => {
   const tells = (properties: object) => () => ({ outputs: {}, properties });
+  const byName = (...names: unknown[]) => ({ properties: { name } }: ResourceRequest) =>
+    names.includes(name) && { properties: { name } };
   const compares =
     (has: string) =>
-      ({ properties: { name } }: ResourceRequest) =>
-        name === has ? { outputs: {} } : undefined;
+      ({ physicalResourceId, properties: { name } }: PhysicalResourceRequest) =>
+        physicalResourceId === 'srv-1' && name === has ? { outputs: {} } : undefined;
 
   test.each<[string, Methods['read'], string]>([
     ['read tells the new properties: it is the one', tells(B), 'update srv-1'],
@@ -344,7 +440,8 @@ describe('of a thing whose id does not tell what it was made of', () => {
     ['read tells the old properties: it is replaced', tells(A), 'create'],
     ['a read that compares finds it with the new properties: it is the one', compares('b'), 'update srv-1'],
     ['a read that compares finds it with the old properties: it is replaced', compares('a'), 'create'],
-    ['read does not find it: it is made', finds(), 'create'],
+    ['a read by name finds the old name: it is replaced', byName('a'), 'create'],
+    ['a handler of 6b3743b has no read: it is replaced', undefined, 'create'],
   ])('%s', async (_case, read, expected) => {
     const { handle, calls } = noting({ replaceOn, read });
 
@@ -354,19 +451,44 @@ describe('of a thing whose id does not tell what it was made of', () => {
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expected === 'create' ? inPlaceOf('srv-1', defaultId(B)) : 'srv-1' });
   });
 
-  test.each([finds('srv-1'), tells({ name: 'c' })])('nobody can tell: the Update fails with the fix, changes nothing, and is rolled back', async (read) => {
+  test.each<[string, object, object, Methods['read'], string]>([
+    ['only its case changes', { name: 'Bob' }, { name: 'bob' }, tells({ name: 'Bob' }), 'create'],
+    ['the stack writes down the value that it has', {}, B, tells(B), 'update srv-1'],
+    ['the stack sets a value that it lacks', {}, B, tells({ name: undefined }), 'create'],
+    ['its value moves out of a JSON string', { Call: '{"login":"b"}' }, B, finds('srv-1'), 'update srv-1'],
+    ['a similar value was in a JSON string', { Call: '{"login":"bb"}' }, B, finds('srv-1'), 'read srv-1'],
+    ['the stack drops the value that it has', A, {}, tells(A), 'read srv-1'],
+  ])('%s', async (_case, old, properties, read, lastCall) => {
+    const { handle, calls } = noting({ replaceOn, read });
+
+    await handle(update(old, properties, { PhysicalResourceId: 'srv-1' }));
+
+    expect(calls.at(-1)).toBe(lastCall);
+  });
+
+  test('the error says what read has to return', async () => {
+    await noting({ replaceOn, read: finds('srv-1') }).handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
+
+    expect(requests.server.response.Reason).toBe(
+      'Cannot determine whether "srv-1" already has the new name. Nothing was changed. Make read look it up by '
+      + 'physicalResourceId and return { properties: { name } }. To get a new thing instead, remove the resource '
+      + `from the stack, deploy, and add it again. If this is a rollback, continue it and skip the resource.${PLACE}`,
+    );
+  });
+
+  test.each<[string, Methods['read']]>([
+    ['returns no properties', finds('srv-1')],
+    ['returns a third value', tells({ name: 'c' })],
+    ['does not find it', finds()],
+    ['finds both names', byName('a', 'b')],
+    ['finds only the new name', byName('b')],
+  ])('if read %s, the Update fails, changes nothing, and is rolled back', async (_case, read) => {
     const { handle, calls } = noting({ replaceOn, read });
 
     await handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
 
     expect(new Set(calls)).toEqual(new Set(['read srv-1']));
-    expect(requests.server.response).toMatchObject({
-      Status: 'FAILED',
-      PhysicalResourceId: 'srv-1',
-      Reason: 'nobody can tell whether "srv-1" has the new name or the old: let read return what it has, as { outputs, properties: { name } }. '
-        + 'Nothing was changed: a rollback that fails so can skip the resource. '
-        + `Then bring "srv-1" in line with the old template by hand${PLACE}`,
-    });
+    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'srv-1' });
 
     await handle(update(B, A, { PhysicalResourceId: 'srv-1' }));
 
@@ -378,7 +500,7 @@ describe('of a thing whose id does not tell what it was made of', () => {
     ['return its id', () => ({ physicalResourceId: 'srv-1' })],
     ['note its id', async ({ checkpoint }) => void await checkpoint(undefined, () => 'srv-1')],
   ])('a create that brings it in line may %s', async (_case, create) => {
-    await noting({ replaceOn, read: finds(), create }).handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
+    await noting({ replaceOn, read: tells(A), create }).handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'srv-1' });
   });
@@ -420,6 +542,6 @@ describe("where update is 'replace'", () => {
   test('a thing that read never finds fails', async () => {
     await noting({ update: 'replace', read: finds() }).handle(update(A, A));
 
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob', Reason: `read found no "bob"${PLACE}` });
+    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
   });
 });

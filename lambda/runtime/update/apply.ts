@@ -1,0 +1,229 @@
+/** Carries out what the planner (plan.ts) decides for an Update. */
+import type { Facts, Lookup, Observation } from './facts';
+import type { UpdateNote } from './last-updates';
+import { planUpdate } from './plan';
+import { describeMissingThing } from './reasons';
+import type { Response } from '../protocol/response';
+import { messageOf, refuse } from '../text/reason';
+import { isRecord, membersOf } from '../text/values';
+import { isDefaultId } from '../things/default-id';
+import { isMadeOf, isNamedBy, thingOf, type Thing } from '../things/thing';
+import type { PhysicalResourceRequest } from '../types';
+import { callCreate } from '../work/create';
+import type { Outcome } from '../work/outcome';
+import { idIn, isPending } from '../work/result';
+import type { Subject, Task } from '../work/task';
+
+/** What `update` threw. It is wrapped because a method can throw `undefined`. */
+interface Failure {
+  readonly error: unknown;
+}
+
+export class Update {
+  readonly #note: UpdateNote;
+  readonly #observed: { [lookup in Lookup]?: Observation } = {};
+
+  /** @param current the resource's thing; undefined after a failed Create */
+  constructor(
+    private readonly task: Task,
+    private readonly subject: Subject,
+    private readonly outcome: Outcome,
+    private readonly current: Thing | undefined,
+  ) {
+    this.#note = task.lastUpdates.begin(task.request);
+  }
+
+  /** Plans and acts until there is a response. */
+  async run(failure?: Failure): Promise<Response> {
+    const { log, request } = this.task;
+    const { step, rules } = planUpdate(this.#collectFacts(failure));
+    if (step.action === 'read') {
+      await this.#observe(step.lookup, failure);
+      return this.run(failure);
+    }
+    log.info(`plan: ${step.action}`, { rules });
+    if (failure && this.#observed.current?.exists === false) this.#note.record('untouched');
+    switch (step.action) {
+      case 'update':
+        return this.#change(thingOf(request.PhysicalResourceId));
+      case 'reuse':
+        log.warn(`Using "${step.thing.id}" again, which this resource created earlier.`);
+        return this.#change(step.thing);
+      case 'create':
+        return this.#replace();
+      case 'recreate':
+        return this.#recreate(step.allowsNewId, failure);
+      case 'skip':
+        log.warn(`"${this.current?.id}" seems to be gone, so there is nothing to roll back.`, { ...failure });
+        return this.outcome.doneWithoutOutputs();
+      case 'fail':
+        if (step.reason === undefined) throw failure?.error;
+        return refuse(failure ? `${messageOf(failure.error)}. ${step.reason}` : step.reason);
+    }
+  }
+
+  #collectFacts(failure: Failure | undefined): Facts {
+    const { wanted, before, differences, validationError, methodRequest: { properties } } = this.subject;
+    const { read, recreateIfMissing = false } = this.task.kind.handlers;
+    return {
+      current: this.current,
+      wanted,
+      before,
+      differences,
+      properties,
+      validationError,
+      reverses: this.#note.reverses,
+      handler: { hasRead: read !== undefined, recreateIfMissing },
+      observed: this.#observed,
+      hasUpdateFailed: failure !== undefined,
+    };
+  }
+
+  async #observe(lookup: Lookup, failure?: Failure): Promise<void> {
+    const { methodRequest, wanted } = this.subject;
+    const ids = {
+      current: this.current?.id,
+      currentAsOld: this.current?.id,
+      previous: this.current?.replaced?.id,
+      defaultId: wanted.defaultId,
+      unusedId: `${methodRequest.logicalResourceId}-${'0'.repeat(16)}`,
+    };
+    const properties = lookup === 'currentAsOld' ? methodRequest.oldProperties : methodRequest.properties;
+    try {
+      const found = await this.#read({ ...methodRequest, properties, physicalResourceId: ids[lookup] ?? '' });
+      const { properties: values } = membersOf(found);
+      this.#observed[lookup] = { exists: Boolean(found), properties: isRecord(values) ? values : undefined };
+    } catch (error) {
+      // The error of `update` is the one that the user needs to see.
+      if (failure) this.task.log.warn('read failed, too.', { error });
+      if (lookup !== 'unusedId') throw failure ? failure.error : error;
+      // Many services reject an ID of another format. That shows just as well that `read` uses the ID.
+      this.#observed.unusedId = { exists: false };
+    }
+  }
+
+  /** @returns a falsy value if the thing does not exist, or if the handler has no `read` */
+  async #read(request: PhysicalResourceRequest): Promise<unknown> {
+    this.task.signal.throwIfAborted();
+    const found = await this.task.kind.handlers.read?.(request);
+    // This usually comes from a lookup that found nothing, but a wrong guess could lose the thing.
+    if (isRecord(found) && 'outputs' in found && found.outputs === undefined) {
+      refuse('read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.');
+    }
+    return found;
+  }
+
+  /** Calls `update` for the current thing, or for one that is reused. */
+  async #change(thing: Thing): Promise<Response> {
+    const { current, subject, outcome, task: { kind: { handlers }, log, signal } } = this;
+    const { methodRequest, differences, before, validationError } = subject;
+    const isCurrent = thing.physicalId === current?.physicalId;
+    // The old properties are those of a replacement that never took the current thing's place.
+    const abandonedPhysicalResourceId = isCurrent && differences.length > 0 ? before.defaultId : undefined;
+    let announcedId: string | undefined;
+    const setPhysicalResourceId = (id: string): void => { announcedId = id; };
+    const ids = { physicalResourceId: thing.id, abandonedPhysicalResourceId, setPhysicalResourceId };
+    const request = { ...methodRequest, ...ids };
+    if (validationError !== undefined) log.warn(validationError);
+    if (isCurrent) this.#note.record('updating');
+    let returned: unknown;
+    try {
+      // With 'replace', the thing already has these properties, and only its outputs are needed.
+      returned = await (handlers.update === 'replace' ? this.#readResult(request) : handlers.update(request));
+    } catch (error) {
+      if (announcedId && announcedId !== thing.id) log.warn(`"${announcedId}" may be orphaned.`);
+      if (!isCurrent || signal.aborted) throw error;
+      return this.run({ error });
+    }
+    const id = idIn(returned) ?? announcedId ?? thing.id;
+    const existing = [thing, current].find((known) => known?.id === id);
+    if (existing === undefined) {
+      // The runtime never deletes this thing after a failure, because `update` may only have renamed it.
+      log.warn(`update returned the new ID "${id}", so CloudFormation will delete "${current?.id}".`);
+      return outcome.done(outcome.buildPhysicalId(id, subject, current), returned);
+    }
+    const response = outcome.done(existing.physicalId, returned);
+    if (isCurrent) this.#note.record('updated');
+    if (abandonedPhysicalResourceId !== undefined) await this.#cleanUpAbandoned(abandonedPhysicalResourceId);
+    else if (isCurrent) this.#warnOfRenameInPlace(thing);
+    return response;
+  }
+
+  /** What `read` returns, without the thing's properties. */
+  async #readResult(request: PhysicalResourceRequest): Promise<unknown> {
+    const found = await this.#read(request);
+    if (this.task.kind.handlers.read && !found) refuse(`read found no "${request.physicalResourceId}"`);
+    if (!isRecord(found)) return found;
+    const { properties, ...result } = found;
+    return result;
+  }
+
+  #warnOfRenameInPlace({ id }: Thing): void {
+    const { changed, oldProperties } = this.subject.methodRequest;
+    const name = changed.find((changedName) => oldProperties[changedName] === id);
+    if (name === undefined) return;
+    this.task.log.warn(`${name} has changed, but the physical ID keeps its old value. If it names the thing, `
+      + 'change it back and deploy, add it to replaceOn and deploy, then change it again.');
+  }
+
+  async #replace(): Promise<Response> {
+    const { current, subject, outcome, task } = this;
+    const recordId = (id: string): string => {
+      if (current?.id !== id) return outcome.note(id, subject, current);
+      // Another library's ID, such as `app-7`, may not depend on the properties. Then `create` has changed
+      // the thing in place.
+      const dependsOnProperties = current.fingerprint !== undefined
+        || isMadeOf(current, subject.before) || isNamedBy(current, subject.before);
+      if (!dependsOnProperties) return current.physicalId;
+      refuse(`create returned "${id}", the ID of the thing to be replaced. A new thing needs another ID.`);
+    };
+    this.#note.record('creating');
+    try {
+      return await callCreate(task, subject, outcome, recordId);
+    } finally {
+      if (!task.signal.aborted) this.#note.record('untouched');
+    }
+  }
+
+  async #recreate(allowsNewId: boolean, failure: Failure | undefined): Promise<Response> {
+    const { current, subject, outcome, task } = this;
+    if (subject.validationError !== undefined) refuse(subject.validationError);
+    const response = await callCreate(task, subject, outcome, (id) => {
+      if (current?.id === id) return current.physicalId;
+      if (allowsNewId) return outcome.note(id, subject);
+      // It is not deleted: a `delete` that goes by name could hit the original, if that still exists.
+      refuse(`${describeMissingThing(current)} create returned another ID, "${id}", which may be orphaned.`);
+    });
+    this.#note.record('updating');
+    // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.
+    const physicalResourceId = thingOf(response.PhysicalResourceId).id;
+    const isDone = response.Status === 'SUCCESS';
+    if (isDone && !await this.#read({ ...subject.methodRequest, physicalResourceId })) throw failure?.error;
+    this.#note.record('updated');
+    task.log.warn(`"${current?.id}" was gone, and has been created again.`, { ...failure });
+    return response;
+  }
+
+  /**
+   * In the rollback of an interrupted replacement, does what `deleteUnknown: 'delete'` does after an
+   * interrupted Create. CloudFormation never learned the new thing's ID, so it sends no Delete for it.
+   *
+   * A `deleteUnknown` function is not called: a search by ownership mark would find the current thing.
+   */
+  async #cleanUpAbandoned(physicalResourceId: string): Promise<void> {
+    const { current, subject: { methodRequest }, task: { kind: { handlers }, log } } = this;
+    const orphaned = 'If this rolls back an interrupted replacement, the new thing may be orphaned.';
+    // The planner calls `create` for a default ID only if no thing has it, so this is no retained thing.
+    const isNew = this.#note.reverses === 'creating' && isDefaultId(current?.physicalId ?? '');
+    if (!isNew || handlers.deleteUnknown !== 'delete') return log.warn(orphaned);
+    const request = { ...methodRequest, properties: methodRequest.oldProperties, physicalResourceId };
+    try {
+      await this.#observe('unusedId');
+      if (this.#observed.unusedId?.exists || !await this.#read(request)) return log.warn(orphaned);
+      const returned = await handlers.delete({ ...request, defaultPhysicalResourceId: physicalResourceId });
+      if (isPending(returned)) log.warn(`"${physicalResourceId}" is still being deleted.`);
+    } catch (error) {
+      log.warn(`"${physicalResourceId}" could not be deleted, and may be orphaned.`, { error });
+    }
+  }
+}

@@ -1,0 +1,201 @@
+/**
+ * Decides what an Update does. Nothing here has an effect: apply.ts carries out the plan, and asks for the
+ * next one after a `read`, or if `update` throws. facts.ts explains the facts and the steps.
+ *
+ * The difficulty: CloudFormation rolls back a failed or cancelled replacement with an Update whose properties
+ * are swapped, which looks like another replacement (https://github.com/aws/aws-cdk/issues/17040). Calling
+ * `create` for it would make CloudFormation delete the original thing. So the rules ask which values the
+ * current thing really has. If they cannot find out, the Update fails: a guess never skips `create`, adopts a
+ * thing or causes a Delete.
+ *
+ * In each table, the first rule that applies decides. docs/rollbacks.md lists the same tables.
+ */
+import { fail, ifFoundById, read, REPLACE, UPDATE } from './facts';
+import type { Facts, Replace, Rule, Step } from './facts';
+import { LEGACY_RULES } from './legacy-rules';
+import { describeMissingThing, describeUnknownValues } from './reasons';
+import { AMBIGUOUS_DEFAULT_ID, AMBIGUOUS_RETURN } from './reverse-update-rules';
+import { isDefaultId } from '../things/default-id';
+import { compareObserved } from '../things/identity';
+import { isMadeOf, isNamedBy, physicalIdFor, thingOf } from '../things/thing';
+
+export interface Plan {
+  readonly step: Step;
+  /** The names of the rules that decided it. */
+  readonly rules: readonly string[];
+}
+
+export function planUpdate(facts: Facts): Plan {
+  if (facts.hasUpdateFailed) return applyFirst(AFTER_FAILED_UPDATE, facts);
+  const { step, rules } = applyFirst(UPDATE_OR_REPLACE, facts);
+  if (step.action !== 'replace') return { step, rules };
+  const replacement = applyFirst(REUSE_OR_CREATE, facts);
+  return { step: replacement.step, rules: [...rules, ...replacement.rules] };
+}
+
+export interface Table<Decision> {
+  readonly rules: readonly Rule<Decision>[];
+  /** Decides if no rule applies. */
+  readonly otherwise: { readonly name: string; decide(facts: Facts): Decision };
+}
+
+/** Does the current thing have the new `replaceOn` values? Then update it, otherwise replace it. */
+export const UPDATE_OR_REPLACE: Table<Step | Replace> = {
+  rules: [
+    {
+      // A rollback restores properties that were valid when they were deployed. A provider in another stack
+      // may have a stricter contract by then, which must not block the rollback.
+      name: 'invalid-properties',
+      decide: ({ validationError, reverses, current, wanted, before, differences }) => {
+        if (validationError === undefined || reverses !== undefined) return undefined;
+        const undoesReplacement = current && differences.length > 0 && isMadeOf(current, wanted);
+        return undoesReplacement && !before.isRefused ? undefined : fail(validationError);
+      },
+    },
+    {
+      name: 'never-created',
+      decide: ({ current }) => (current === undefined ? REPLACE : undefined),
+    },
+    AMBIGUOUS_RETURN,
+    {
+      name: 'same-values',
+      decide: ({ differences }) => (differences.length === 0 ? UPDATE : undefined),
+    },
+    {
+      // The rollback of a failed or cancelled replacement.
+      name: 'id-has-new-values',
+      decide: ({ current, wanted }) => (current && isMadeOf(current, wanted) ? UPDATE : undefined),
+    },
+    {
+      // An ordinary replacement. Invalid properties lack their defaults, so their fingerprint proves nothing.
+      name: 'id-has-old-values',
+      decide: ({ current, before }) =>
+        current && isMadeOf(current, before) && !before.isRefused ? REPLACE : undefined,
+    },
+    // From here on, the ID is no help: another library chose it, or the contract has changed since.
+    {
+      // The physical ID is the same as before the last Update, so that one did not replace the thing.
+      name: 'reverses-last-update',
+      decide: ({ reverses }) => (reverses === undefined ? undefined : UPDATE),
+    },
+    {
+      name: 'properties-renamed',
+      decide: ({ differences }) =>
+        differences.length > 0 && differences.every(({ isRenamed }) => isRenamed) ? UPDATE : undefined,
+    },
+    {
+      name: 'read-returns-values',
+      decide: ({ handler, observed: { current, currentAsOld }, differences, before }) => {
+        if (!handler.hasRead) return undefined;
+        if (current === undefined) return read('current');
+        const verdict = compareObserved(current.properties, differences);
+        if (verdict === 'old') return REPLACE;
+        // A `read` that looks up by name may have found another owner's thing under the new name, or nothing.
+        // So read again with the old properties, if those can name a thing.
+        const canReadOld = !before.isRefused && differences.some((one) => one.before !== undefined);
+        if (!canReadOld) return verdict === 'new' ? UPDATE : undefined;
+        if (currentAsOld === undefined) return read('currentAsOld');
+        const secondVerdict = compareObserved(currentAsOld.properties, differences);
+        if (!current.exists && secondVerdict === 'old') return REPLACE;
+        return verdict === 'new' && secondVerdict === 'new' ? UPDATE : undefined;
+      },
+    },
+    {
+      name: 'id-is-a-value',
+      decide: ({ current, wanted, before }) => {
+        if (!current || isNamedBy(current, wanted) === isNamedBy(current, before)) return undefined;
+        return isNamedBy(current, wanted) ? UPDATE : REPLACE;
+      },
+    },
+    ...LEGACY_RULES,
+  ],
+  otherwise: { name: 'values-unknown', decide: (facts) => fail(describeUnknownValues(facts)) },
+};
+
+/** A replacement: does a thing that this resource created earlier have the new values, and still exist? */
+export const REUSE_OR_CREATE: Table<Step> = {
+  rules: [
+    AMBIGUOUS_DEFAULT_ID,
+    {
+      // The stack goes back to a thing that it retained.
+      name: 'previous-thing',
+      decide: (facts) => {
+        const { current, wanted } = facts;
+        const previous = current?.replaced;
+        if (current === undefined || previous === undefined) return undefined;
+        const hadSameProperties = current.digestBeforeReplacement === wanted.sentDigest;
+        if (!hadSameProperties && !isMadeOf(previous, wanted)) return undefined;
+        return ifFoundById(facts, 'previous', reuse(previous.id, facts));
+      },
+    },
+    {
+      // A retained thing, or one that an interrupted attempt created. No other resource has this default ID.
+      name: 'default-id-exists',
+      decide: (facts) => {
+        const { current, wanted } = facts;
+        if (current !== undefined && !isDefaultId(current.physicalId)) return undefined;
+        return ifFoundById(facts, 'defaultId', reuse(wanted.defaultId, facts));
+      },
+    },
+  ],
+  otherwise: {
+    name: 'new-thing',
+    decide: ({ validationError }) =>
+      validationError === undefined ? { action: 'create' } : fail(validationError),
+  },
+};
+
+/**
+ * `update` has thrown: was the thing deleted outside the stack?
+ *
+ * `read` may be wrong about that, for example if it mistakes a throttled call for "not found". A new thing
+ * with another ID would then make CloudFormation delete the original.
+ */
+export const AFTER_FAILED_UPDATE: Table<Step> = {
+  rules: [
+    {
+      name: 'update-failed',
+      decide: ({ handler, observed: { current } }) => {
+        if (handler.hasRead && current === undefined) return read('current');
+        return current?.exists === false ? undefined : fail();
+      },
+    },
+    {
+      // The failed Update did not change the thing, so there is nothing to roll back.
+      name: 'missing-in-rollback',
+      decide: ({ reverses }) =>
+        reverses === 'untouched' || reverses === 'creating' ? { action: 'skip' } : undefined,
+    },
+    {
+      name: 'recreate-on-request',
+      decide: ({ handler }) =>
+        handler.recreateIfMissing ? { action: 'recreate', allowsNewId: true } : undefined,
+    },
+    {
+      // `create` will return the same ID, so CloudFormation sends no Delete.
+      name: 'recreate-with-same-id',
+      decide: ({ current, wanted, properties }) => {
+        const isPredictable = [wanted.defaultId, ...Object.values(properties)].includes(current?.id);
+        return current && isPredictable ? { action: 'recreate', allowsNewId: false } : undefined;
+      },
+    },
+  ],
+  otherwise: { name: 'missing', decide: ({ current }) => fail(describeMissingThing(current)) },
+};
+
+/** The thing gets the physical ID that it would get if `create` had returned it. */
+function reuse(id: string, { current, wanted, before }: Facts): Step {
+  const physicalId = physicalIdFor({ id, identity: wanted, replaced: current, oldIdentity: before });
+  return { action: 'reuse', thing: thingOf(physicalId) };
+}
+
+function applyFirst<Decision>(
+  { rules, otherwise }: Table<Decision>,
+  facts: Facts,
+): { readonly step: Decision; readonly rules: readonly string[] } {
+  for (const rule of rules) {
+    const step = rule.decide(facts);
+    if (step !== undefined) return { step, rules: [rule.name] };
+  }
+  return { step: otherwise.decide(facts), rules: [otherwise.name] };
+}

@@ -1,0 +1,43 @@
+/**
+ * Rules for a rollback that AWS probably never performs: an Update with swapped properties after a
+ * *successful* replacement. Public reports show only a Delete for the new ID
+ * (https://github.com/aws/aws-cdk/issues/22670). Delete this file once `npm run test:aws` has confirmed that.
+ *
+ * Such an Update must respond with the original physical ID, or CloudFormation deletes the original thing.
+ * Usually the rules in plan.ts do that. Where they cannot be sure, these rules fail the Update.
+ */
+import { fail, ifFoundById, type Rule, type Step } from './facts';
+import { isDefaultId } from '../things/default-id';
+import { isMadeOf } from '../things/thing';
+
+const IN_A_ROLLBACK = 'Nothing was changed. If this is a rollback, continue it and skip the resource.';
+
+/** Comes before the rules that choose between update and replacement. */
+export const AMBIGUOUS_RETURN: Rule<Step> = {
+  // The Update restores exactly the properties of the replaced thing, which still exists. But the contract
+  // has changed since that replacement, or the ID has grown too long to hold the original ID.
+  name: 'ambiguous-return',
+  decide: (facts) => {
+    const { current, wanted, before } = facts;
+    const original = current?.digestBeforeReplacement === wanted.sentDigest ? current.replaced : undefined;
+    if (!current || !original || isMadeOf(current, wanted)) return undefined;
+    if (isMadeOf(current, before) && !before.isRefused && !original.isShortened) return undefined;
+    const reason = `These were the properties of "${original.id}", which still exists, but the runtime `
+      + `cannot safely return to it. ${IN_A_ROLLBACK} Otherwise, also change any other property.`;
+    return ifFoundById(facts, 'previous', fail(reason));
+  },
+};
+
+/** Comes before the rules that choose between reuse and creation. */
+export const AMBIGUOUS_DEFAULT_ID: Rule<Step> = {
+  // A rollback needs the short default ID. A replacement needs a long one, because the current thing's ID
+  // cannot be computed from properties that the contract rejects.
+  name: 'ambiguous-default-id',
+  decide: (facts) => {
+    const { current, wanted, before } = facts;
+    if (!before.isRefused || !isDefaultId(current?.physicalId ?? '')) return undefined;
+    const reason = `"${wanted.defaultId}" already exists, and the contract rejects the old properties. `
+      + `${IN_A_ROLLBACK} Otherwise, deploy the change of the contract first.`;
+    return ifFoundById(facts, 'defaultId', fail(reason));
+  },
+};

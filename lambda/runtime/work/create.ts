@@ -1,0 +1,41 @@
+/** Calls the author's `create`, for a Create or for an Update that needs a new thing. */
+import type { Outcome } from './outcome';
+import { idIn } from './result';
+import type { Subject, Task } from './task';
+import type { Response } from '../protocol/response';
+import { refuse } from '../text/reason';
+import { isText, typeName } from '../text/values';
+import type { Awaitable } from '../types';
+
+/** @param recordId records the handler's ID of the new thing, and returns its physical ID */
+export async function callCreate(
+  { kind: { handlers }, log, signal }: Task,
+  { methodRequest, wanted }: Subject,
+  outcome: Outcome,
+  recordId: (id: string) => string,
+): Promise<Response> {
+  let checkpointId: string | undefined;
+  let announcedId: string | undefined;
+  const checkpoint = async <T>(creating: Awaitable<T>, getId: (created: T) => string): Promise<T> => {
+    const created = await creating;
+    const physicalResourceId: unknown = getId(created);
+    checkpointId = idIn({ physicalResourceId }) ?? wanted.defaultId;
+    recordId(checkpointId);
+    if (isText(physicalResourceId)) return created;
+    refuse(`checkpoint: expected the id of what was made, got ${typeName(physicalResourceId)}`);
+  };
+  const setPhysicalResourceId = (id: string): void => { announcedId = id; };
+  signal.throwIfAborted();
+  let returned: unknown;
+  try {
+    returned = await handlers.create({ ...methodRequest, checkpoint, setPhysicalResourceId });
+  } catch (error) {
+    // Without a checkpoint, nothing is deleted: the error may be "already exists", about another's thing.
+    const what = announcedId === undefined ? 'anything' : `"${announcedId}"`;
+    const warning = `create threw. If it had already created ${what}, that is orphaned. Use checkpoint to `
+      + 'have it deleted.';
+    if (checkpointId === undefined) log.warn(warning);
+    throw error;
+  }
+  return outcome.done(recordId(idIn(returned) ?? checkpointId ?? announcedId ?? wanted.defaultId), returned);
+}

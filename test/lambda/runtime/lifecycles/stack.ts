@@ -1,0 +1,189 @@
+/** A stack with one custom resource: the simulator's CloudFormation, the runtime and the responder. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { renderProperties, VERSIONS, type Declared, type Version } from './contracts';
+import type { Fault, Process, Service } from './service';
+import { respond } from '../../../../lambda/responder/respond';
+import { invoke } from '../../../../lambda/runtime/invoke';
+import { PastAnswers } from '../../../../lambda/runtime/protocol/past-answers';
+import type { Put } from '../../../../lambda/runtime/protocol/put';
+import { createLogger } from '../../../../lambda/runtime/text/logger';
+import { Secrets } from '../../../../lambda/runtime/text/secrets';
+import { LastUpdates } from '../../../../lambda/runtime/update/last-updates';
+import type { CustomResourceRequest } from '../../../../local/cloudformation/protocol/request';
+import type { Variants } from '../../../../local/cloudformation/protocol/variants';
+import { handlersId, NOTHING_MADE } from '../../../../src/wire';
+import { aThing, ScriptedCloud } from '../../../local/support/scripted-cloud';
+import { aFailure, aSuccess } from '../../../support/records';
+import { aContext } from '../../../support/requests';
+
+export interface Circumstances {
+  /** Other code has created the first thing, so its physical ID has no fingerprint. */
+  readonly isAdopted?: boolean;
+  /** The Create has failed, but the stack holds its placeholder ID, and sends an Update for that. */
+  readonly isUpdatedAfterFailedCreate?: boolean;
+  /** The provider belongs to another stack, so a rollback does not restore its code. */
+  readonly isShared?: boolean;
+  /** Lambda runs each request in a new execution environment. */
+  readonly isCold?: boolean;
+}
+
+export type Presence = 'declared' | 'retained' | 'removed';
+
+export interface Deployed {
+  readonly hasFailed: boolean;
+  /** The rollback failed, although no fault was at work any more. The user has skipped the resource. */
+  readonly wasSkipped: boolean;
+}
+
+const ORIGIN = 'https://cloudformation-custom-resource-response-useast1.s3.amazonaws.com';
+
+/** Enough for everything that goes on after a response. */
+const TURNS_TO_SETTLE = 5;
+
+export class Stack {
+  readonly cloud: ScriptedCloud;
+  /** The code of the current deployment, and the code that a rollback restores. */
+  #version: Version = VERSIONS.first;
+  #stableVersion: Version | undefined;
+  #count = 0;
+  #environment?: { readonly version: Version; readonly folder: string };
+
+  constructor(
+    private readonly service: Service,
+    private readonly circumstances: Circumstances,
+    variants: Partial<Variants>,
+  ) {
+    const failing: Record<string, Fault> = { Sibling: 'sibling fails', Parallel: 'parallel sibling fails' };
+    this.cloud = new ScriptedCloud(undefined, {
+      ...variants,
+      failures: ({ logicalId, phase }) => {
+        const fails = service.fault !== undefined && service.fault === failing[logicalId];
+        return fails && phase === 'forward' ? 'no capacity' : undefined;
+      },
+    });
+    this.cloud.script = (request) => void this.#handle(request);
+  }
+
+  get physicalId(): string | undefined {
+    return this.cloud.describe().resources.Thing?.physicalId;
+  }
+
+  /**
+   * Deploys with the service's fault. If the rollback fails, does what docs/rollbacks.md advises.
+   *
+   * @param isRetried deploy without rollback, retry once without the fault, and only then roll back
+   */
+  async deploy(
+    version: Version,
+    declared: Declared,
+    presence: Presence,
+    isRetried = false,
+  ): Promise<Deployed> {
+    const { cloud } = this;
+    const isStuck = (): boolean => cloud.describe().status === 'UPDATE_ROLLBACK_FAILED';
+    this.#version = version;
+    cloud.events.length = 0;
+    cloud.requests.length = 0;
+    cloud.rollsBack = !isRetried;
+    const template = this.#renderTemplate(declared, presence);
+    let { failed } = await cloud.deploy(template);
+    this.service.fault = undefined;
+    if (failed && isRetried) ({ failed } = await cloud.deploy(template));
+    if (failed && isRetried) await cloud.rollback();
+    if (isStuck()) await cloud.continueUpdateRollback();
+    if (isStuck() && this.#stableVersion) {
+      this.#version = this.#stableVersion;
+      await cloud.continueUpdateRollback();
+    }
+    const wasSkipped = isStuck();
+    if (wasSkipped) await cloud.continueUpdateRollback(['Thing']);
+    for (let turn = 0; turn < TURNS_TO_SETTLE; turn += 1) await takeTurn();
+    if (!failed) this.#stableVersion = version;
+    return { hasFailed: failed, wasSkipped };
+  }
+
+  close(): void {
+    if (this.#environment) rmSync(this.#environment.folder, { recursive: true });
+    this.#environment = undefined;
+  }
+
+  #renderTemplate(declared: Declared, presence: Presence): object {
+    const sibling = { Type: 'AWS::SSM::Parameter', Properties: { Type: 'String', Value: `${this.#count += 1}` } };
+    if (presence === 'removed') return { Resources: { Sibling: sibling, Parallel: sibling } };
+    const policies = presence === 'retained' ? { DeletionPolicy: 'Retain', UpdateReplacePolicy: 'Retain' } : {};
+    const Thing = aThing({ ...renderProperties(this.#version, declared), ServiceTimeout: 60 }, policies);
+    return { Resources: { Thing, Sibling: { ...sibling, DependsOn: 'Thing' }, Parallel: sibling } };
+  }
+
+  async #handle(request: CustomResourceRequest): Promise<void> {
+    if (this.circumstances.isUpdatedAfterFailedCreate && request.RequestType === 'Create') {
+      return this.cloud.answer(request, { PhysicalResourceId: NOTHING_MADE });
+    }
+    const put: Put = async (_url, { body }) => {
+      const { PhysicalResourceId: id, ...rest }: { PhysicalResourceId: string } = JSON.parse(body);
+      const isAdopted = this.circumstances.isAdopted === true && request.RequestType === 'Create';
+      this.cloud.answer(request, { ...rest, PhysicalResourceId: isAdopted ? handlersId(id) : id });
+      return 200;
+    };
+    await this.#invoke({ ...request, ResponseURL: `${ORIGIN}/key?X-Amz-Signature=${this.#count += 1}` }, put);
+  }
+
+  /** The folder /tmp. Other code runs in another execution environment. */
+  #selectFolder(version: Version): string {
+    if (this.circumstances.isCold) return join(tmpdir(), 'does-not-exist');
+    if (this.#environment?.version !== version) this.close();
+    this.#environment ??= { version, folder: mkdtempSync(join(tmpdir(), 'environment-')) };
+    return this.#environment.folder;
+  }
+
+  /** Invokes the function in a new process, and then the responder with the record of that invocation. */
+  async #invoke(event: object, put: Put): Promise<void> {
+    const process: Process = { isAlive: true };
+    const isRestored = this.cloud.describe().status.startsWith('UPDATE_ROLLBACK') && !this.circumstances.isShared;
+    const version = (isRestored && this.#stableVersion) || this.#version;
+    const lastUpdates = new LastUpdates(this.#selectFolder(version));
+    const [sleep, write] = [async (): Promise<void> => {}, (): void => {}];
+    let hoursPassed = 0;
+    const returned = await invoke(event, aContext(), {
+      kindOf: () => {
+        // Once the work has begun, an hour has passed, so a method that waits is interrupted at once.
+        hoursPassed = this.service.fault === 'create times out' ? 1 : 0;
+        return { contract: version.contract, handlers: this.service.createMethods(process, version) };
+      },
+      now: () => Date.now() + hoursPassed * 3_600_000,
+      put: async (...sent) => (process.isAlive ? put(...sent) : 200),
+      pastAnswers: new PastAnswers(),
+      lastUpdates: Object.assign(new LastUpdates(), {
+        begin: (...request: Parameters<LastUpdates['begin']>) => {
+          const note = lastUpdates.begin(...request);
+          const record: typeof note.record = (stage) => void (process.isAlive && note.record(stage));
+          return { ...note, record };
+        },
+      }),
+      endProcess: sleep,
+      isInTest: false,
+      isLocal: false,
+      write,
+      sleep,
+    });
+    const record = process.isAlive ? aSuccess(event, returned) : aFailure(event, 'Runtime.ExitError', 'killed');
+    await respond(record, aContext(), {
+      put,
+      sleep,
+      now: Date.now,
+      foreignSenders: false,
+      log: createLogger({ write, secrets: new Secrets() }),
+      pollLater: async ({ request }) => {
+        // What CloudFormation does in the meantime comes first.
+        await takeTurn();
+        await this.#invoke(request, put);
+      },
+    });
+  }
+}
+
+async function takeTurn(): Promise<void> {
+  await new Promise((resolve) => void setImmediate(resolve));
+}

@@ -1,0 +1,64 @@
+/** The note by which an execution environment recognizes the rollback of its last Update. */
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expectRequest, requestIn } from '../../../../lambda/runtime/protocol/request';
+import { LastUpdates, type UpdateNote } from '../../../../lambda/runtime/update/last-updates';
+import { anUpdate, aSignedUrl } from '../../../support/requests';
+
+let folder: string;
+beforeEach(() => { folder = mkdtempSync(join(tmpdir(), 'environment-')); });
+
+/** Each request comes to a new process. */
+function begin(from: string, to: string, fields: object = {}): UpdateNote {
+  const request = requestIn(anUpdate({
+    ResponseURL: aSignedUrl('https://s3.example'),
+    OldResourceProperties: { name: from },
+    ResourceProperties: { name: to },
+    ...fields,
+  }));
+  expectRequest(request);
+  return new LastUpdates(folder).begin(request);
+}
+
+test.each(['untouched', 'updating'] as const)('every try of a rollback learns how far it got: %s', (stage) => {
+  begin('a', 'b').record(stage);
+
+  expect([begin('b', 'a').reverses, begin('b', 'a').reverses]).toEqual([stage, stage]);
+});
+
+test('only the first rollback learns of an interrupted create', () => {
+  begin('a', 'b').record('creating');
+
+  expect([begin('b', 'a').reverses, begin('b', 'a').reverses]).toEqual(['creating', 'untouched']);
+});
+
+test.each(['untouched', 'updating'] as const)('the retry of a failed Update is no rollback: %s', (stage) => {
+  begin('a', 'b').record(stage);
+  begin('b', 'a').record('untouched');
+
+  expect(begin('a', 'b').reverses).toBeUndefined();
+});
+
+test('a deployment that reverts a successful Update can be rolled back itself', () => {
+  begin('a', 'b').record('updated');
+  begin('b', 'a');
+
+  expect(begin('a', 'b').reverses).toBe('untouched');
+});
+
+test.each<[string, string, object]>([
+  ['another resource', 'a', { LogicalResourceId: 'Other' }],
+  ['another physical ID', 'a', { PhysicalResourceId: 'replacement' }],
+  ['other properties', 'c', {}],
+])('an Update with %s reverses nothing', (_case, to, fields) => {
+  begin('a', 'b');
+
+  expect(begin('b', to, fields).reverses).toBeUndefined();
+});
+
+test('where nothing can be written, nothing is remembered', () => {
+  folder = join(folder, 'missing');
+
+  expect([begin('a', 'b').reverses, begin('b', 'a').reverses]).toEqual([undefined, undefined]);
+});

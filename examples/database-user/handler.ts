@@ -12,7 +12,7 @@ export const handler = defineHandler(databaseUser, {
     return { physicalResourceId: properties.name, outputs: outputsOf(properties.name) };
   }),
 
-  // What there is: a rollback finds the old user, and one that somebody has dropped is made again.
+  // Lets the runtime take back a retained user, and recreate one that was dropped manually.
   read: async ({ physicalResourceId: name, owns }) => withDatabase(async (client) => (
     owns(await ownerOfUser(client, name)) ? { outputs: outputsOf(name), properties: { name } } : undefined
   )),

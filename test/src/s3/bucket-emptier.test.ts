@@ -1,4 +1,6 @@
-import { Aws, CfnCondition, CfnResource, Fn, NestedStack, RemovalPolicies, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import {
+  Aws, CfnCondition, CfnResource, Fn, NestedStack, RemovalPolicies, RemovalPolicy, Stack, Stage,
+} from 'aws-cdk-lib';
 import { Match, Template } from 'aws-cdk-lib/assertions';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -32,6 +34,20 @@ describe('the bucket\'s tag names the emptier that may empty it', () => {
 
     expect(tags).toEqual([{ Key, Value: { 'Fn::If': ['IsTest', expect.stringMatching(/^Emptier/), 'nobody'] } }]);
   });
+});
+
+test('cdk orphan finds the emptier among the resources of its bucket, and of no other', () => {
+  const stack = aStack();
+  new BucketEmptier(stack, 'Emptier', { bucket: aBucket(stack) });
+  new s3.Bucket(stack, 'Other');
+  const artifact = Stage.of(stack)?.synth().getStackArtifact(stack.artifactId);
+  const findBelow = (id: string) => artifact?.findMetadataByType('aws:cdk:logicalId')
+    .filter(({ path }) => path.startsWith(`/${artifact.hierarchicalId}/${id}/`))
+    .map(({ data }) => artifact.template.Resources[String(data)].Type)
+    .sort();
+
+  expect(findBelow('Bucket')).toEqual(['AWS::S3::Bucket', 'Custom::BucketEmptier']);
+  expect(findBelow('Other')).toEqual(['AWS::S3::Bucket']);
 });
 
 test('the name of an imported bucket may hold tokens, and cdk-nag gets its reason all the same', () => {

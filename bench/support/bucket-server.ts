@@ -94,11 +94,14 @@ export class BucketServer {
   private list(bucket: string, parameters: URLSearchParams): string {
     this.sorted ??= [...this.objects.keys()].sort();
     const prefix = `${bucket}/${parameters.get('prefix') ?? ''}`;
-    const from = Number(parameters.get('continuation-token') ?? Math.max(0, this.sorted.findIndex((name) => name.startsWith(prefix))));
+    const after = `${bucket}/${parameters.get('start-after') ?? ''}`;
+    const first = this.sorted.findIndex((name) => name.startsWith(prefix) && name > after);
+    const from = Number(parameters.get('continuation-token') ?? (first < 0 ? this.sorted.length : first));
     const page = this.sorted.slice(from, from + PAGE).filter((name) => name.startsWith(prefix));
     const next = page.length === PAGE ? `<IsTruncated>true</IsTruncated><NextContinuationToken>${from + PAGE}</NextContinuationToken>` : '<IsTruncated>false</IsTruncated>';
     const contents = page.map((name) => `<Contents><Key>${encodeURIComponent(name.slice(bucket.length + 1))}</Key>`
-      + `<LastModified>2026-01-01T00:00:00.000Z</LastModified><Size>${this.objects.get(name)?.size}</Size></Contents>`);
+      + `<LastModified>2026-01-01T00:00:00.000Z</LastModified><ETag>${this.objects.get(name)?.etag}</ETag>`
+      + `<Size>${this.objects.get(name)?.size}</Size></Contents>`);
     return `<ListBucketResult><EncodingType>url</EncodingType>${next}<KeyCount>${page.length}</KeyCount>${contents.join('')}</ListBucketResult>`;
   }
 }

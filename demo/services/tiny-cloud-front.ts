@@ -20,10 +20,17 @@ export class TinyCloudFront {
   readonly invalidations: (readonly string[])[] = [];
   /** Bucket and path of the only origin. */
   origin = { domainName: 'site.s3.eu-west-1.amazonaws.com', path: '' };
+  /** Asked before every request: the status and code of an error to return. */
+  failure?: () => readonly [number, string] | undefined;
   private asked = 0;
 
   private readonly server: Server = createServer((request, response) => void text(request).then((body) => {
     response.setHeader('content-type', 'text/xml');
+    const [failure, code] = this.failure?.() ?? [];
+    if (failure !== undefined) {
+      const error = `<Error><Code>${code}</Code><Message>${code}</Message></Error>`;
+      return response.writeHead(failure).end(`<ErrorResponse>${error}</ErrorResponse>`);
+    }
     if (request.url?.endsWith('/config') === true) {
       const { domainName, path } = this.origin;
       const origin = `<Origin><Id>site</Id><DomainName>${domainName}</DomainName><OriginPath>${path}</OriginPath></Origin>`;

@@ -6,7 +6,7 @@ export interface Found extends Ending {
   readonly files: readonly string[];
   /** What the page says; undefined when there is none. */
   readonly says?: string;
-  /** URLs that CloudFront was asked to load again since the step before. */
+  /** Paths that CloudFront was asked to invalidate since the step before. */
   readonly purged: readonly string[];
 }
 
@@ -19,7 +19,7 @@ export const STEPS: readonly Step[] = [
     status: 'CREATE_COMPLETE',
     files: ['greeting-one.js', 'index.html', 'style.css'],
     says: 'one',
-    purged: [],
+    purged: ['/*'],
   },
   {
     title: 'Update: new files first, pages last; open pages still find the old script',
@@ -27,24 +27,24 @@ export const STEPS: readonly Step[] = [
     status: 'UPDATE_COMPLETE',
     files: ['greeting-one.js', 'greeting-two.js', 'index.html', 'style.css'],
     says: 'two',
-    purged: ['/', '/index.html'],
+    purged: ['/*'],
   },
   {
-    title: 'An update whose sibling fails: the site is as it was',
+    title: 'An update whose sibling fails: the release before is back',
     props: { version: 'three', sibling: 'fails' },
     status: 'UPDATE_ROLLBACK_COMPLETE',
-    files: ['greeting-one.js', 'greeting-two.js', 'index.html', 'style.css'],
+    files: ['greeting-two.js', 'index.html', 'style.css'],
     says: 'two',
-    purged: ['/', '/greeting-one.js', '/greeting-three.js', '/index.html'],
+    purged: ['/*'],
     reason: /the sibling could not be made/,
   },
   {
-    title: 'The next update: the script that no page has named since the one before is gone',
+    title: 'The next update: nothing of the failed release returns',
     props: { version: 'four' },
     status: 'UPDATE_COMPLETE',
     files: ['greeting-four.js', 'greeting-two.js', 'index.html', 'style.css'],
     says: 'four',
-    purged: ['/', '/greeting-one.js', '/index.html'],
+    purged: ['/*'],
   },
 ];
 

@@ -1,6 +1,5 @@
 /** What the resource does, request by request: nothing, until the bucket is about to be deleted. */
 import type { bucketEmptier } from './contract';
-import { inParallel } from './in-parallel';
 import { abortUpload, unfinishedUploads } from './uploads';
 import { deleteVersions, pagesOfVersions } from './versions';
 import { reasonToStay } from './way-out';
@@ -9,6 +8,7 @@ import type { EmptierProperties } from '../../src/s3/wire';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../runtime';
 import { membersOf } from '../runtime/text/values';
 import { isMissing } from '../s3/errors';
+import { inParallel } from '../s3/in-parallel';
 import type { Deps, Place } from '../s3/place';
 
 /** What was done so far. */

@@ -10,9 +10,6 @@ export type Headers = Pick<PutObjectCommandInput, HeaderName>;
 /** Tells the headers of a file by its name. */
 export type HeadersOf = (name: string) => Headers;
 
-/** Equal text for equal headers. */
-export const textOf = (headers: Headers): string => JSON.stringify(headers);
-
 /** @param rules if several set the same header, the last one counts */
 export function headersBy(rules: readonly FileHeaders[] = []): HeadersOf {
   const matchers = rules.map(({ files, ...headers }) => ({ pattern: patternOf(files), headers }));

@@ -1,14 +1,13 @@
-/**
- * The function of `BucketFolder`. It writes the files of a zip archive into a bucket, and deletes files that
- * it has written.
- */
-import { bucketFolder, previousAsset } from './contract';
-import { createMethods, previousAssetMethods } from './methods';
-import { connectToCloudFront } from './purge';
+/** The function behind `BucketFolder`: keeps the objects under a prefix in line with zip archives. */
+import { bucketFolder } from './contract';
+import { connectToCloudFront } from './invalidation';
+import { createMethods } from './methods';
+import { previousAssetHandler } from './old-versions';
 import { defineHandler, defineHandlers } from '../runtime';
 import { realDeps } from '../s3/deps';
+import { stackStatus } from '../s3/stack-status';
 
 export const handler = defineHandlers(
-  defineHandler(bucketFolder, createMethods({ ...realDeps, connectToCloudFront })),
-  defineHandler(previousAsset, previousAssetMethods),
+  defineHandler(bucketFolder, createMethods({ ...realDeps, connectToCloudFront, stackStatus })),
+  previousAssetHandler,
 );

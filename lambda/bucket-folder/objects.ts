@@ -1,135 +1,160 @@
 /**
- * Writes and deletes the objects of a folder, but none that a newer request has written. work.ts tells why
- * two requests may run at the same time.
- *
- * S3 itself refuses a write if another one has come since the look:
- *
- *     update     sees the old a.js ……………………………………………… writes the new a.js over it: refused
- *     rollback                  sees the old a.js, writes it again
+ * Writes and deletes single objects of a folder, as plan.ts decides. Every change is conditional on the ETag
+ * that the decision was based on. If S3 rejects it, the function looks at the object and decides again.
  */
 import { DeleteObjectCommand } from '@aws-sdk/client-s3';
-import { textOf } from './headers';
-import type { Step, Write } from './plan';
-import { put, type Upload } from './put';
-import { retried } from './retried';
-import { DIGEST_METADATA, ID_METADATA, TURN_METADATA } from '../../src/s3/wire';
-import { find } from '../bucket-object/find';
-import { sha256 } from '../runtime/text/hash';
+import { isSmall, type ReadContent } from './archive';
+import { matchesOldObject } from './old-versions';
+import { planForeignObject, type FileStep, type Found, type Removal } from './plan';
+import { put } from './put';
+import { ADDED_AFTER_METADATA, DIGEST_METADATA, NOBODY, TURN_METADATA } from '../../src/s3/wire';
+import { backUp, discardBackup, restoreBackup, transfer } from '../s3/backup';
 import { takenText } from '../s3/errors';
+import { find } from '../s3/find';
+import { findOwnerInStack, formatOwnership, parseOwnership, type Takeover } from '../s3/ownership';
 import { patiently } from '../s3/patience';
 import type { ObjectPlace } from '../s3/place';
+import { retried } from '../s3/retried';
+import type { IsRollback } from '../s3/stack-status';
 
-/** The request that writes. */
+/** The request that changes objects. */
 export interface Writer {
-  /** The folder's physical id. */
+  /** The folder's physical ID. */
   readonly id: string;
-  /** A text that sorts after those of older requests. */
+  readonly stackId: string;
+  /** Sorts after the turns of older requests: see sync.ts. */
   readonly turn: string;
-  /** Whether new files may overwrite objects of somebody else. */
   readonly overwrite: boolean;
-  /**
-   * Files of the folder up to this turn must not be deleted, because the stack has kept them. Usually empty.
-   */
-  readonly keptUntil: string;
+  /** The revision that an Update starts from. */
+  readonly previousRevision?: string;
+  /** The Update has the same assets and headers as before, like an upgrade of this library. */
+  readonly isSameRelease: boolean;
+  readonly isRollback: IsRollback;
 }
 
-/** An existing object. */
-interface Found {
-  readonly eTag: string;
-  /** The physical id of the resource that wrote it; undefined if no resource did. */
-  readonly owner: string | undefined;
-  readonly turn: string;
-  readonly digest: string;
-}
-
-async function look(place: ObjectPlace): Promise<Found | undefined> {
-  const found = await find(place);
-  if (found === undefined) return undefined;
-  const { ETag: eTag = '', Metadata = {} } = found;
-  const { [ID_METADATA]: owner, [TURN_METADATA]: turn = '', [DIGEST_METADATA]: digest = '' } = Metadata;
-  return { eTag, owner, turn, digest };
-}
-
-/** The turn in which the folder has written the object; undefined if it has not. */
-export async function turnOf(place: ObjectPlace, id: string): Promise<string | undefined> {
-  const found = await retried(place, async () => look(place));
-  return found?.owner === id ? found.turn : undefined;
-}
-
-/**
- * Whether a newer request of the folder has written or deleted an object since this one did a step to it.
- * What somebody else has written tells nothing.
- */
-export async function isOvertaken(place: ObjectPlace, { id, turn }: Writer, step: Step): Promise<boolean> {
-  const found = await retried(place, async () => look(place));
-  return found === undefined ? step.phase !== 'gone' : found.owner === id && found.turn > turn;
-}
-
-/** @throws if the key of a new file has an object of somebody else, or one of a newer request */
-export async function write(
-  place: ObjectPlace, writer: Writer, { file, before }: Write,
-  { headers, content }: Pick<Upload, 'headers' | 'content'>,
-): Promise<void> {
-  const { id, turn, overwrite } = writer;
-  const contentDigest = `${file.crc32.toString(16)}-${file.size}-`;
-  const digest = `${contentDigest}${sha256(textOf(headers)).slice(0, 16)}`;
-  const metadata = { [ID_METADATA]: id, [TURN_METADATA]: turn, [DIGEST_METADATA]: digest };
-  await retried(place, async (tries) => {
-    // Where nothing should be, the file is written without a look: S3 refuses if something is there.
-    const found = tries === 1 && before === 'nothing' && !overwrite ? undefined : await look(place);
-    if (found !== undefined) {
-      if (found.owner !== id && !mayOverwrite(place, found, writer, before)) return;
-      if (found.owner === id && found.turn > turn) throw new Error(GIVEN_UP);
-      // An earlier try has written it; or nobody knew what was there, and it is right.
-      const isDone = found.turn === turn || before === 'unknown';
-      if (isDone && found.owner === id && found.digest === digest) return;
-    }
-    const replaced = found && { eTag: found.eTag, hasSameContent: found.digest.startsWith(contentDigest) };
-    await put(place, { file, headers, metadata, content }, replaced);
-  });
-}
-
-/**
- * Whether an object of somebody else may be overwritten.
- *
- * | where | written by hand, or by a program | written by another resource |
- * |---|---|---|
- * | a new file comes | only with `overwrite` | only with `overwrite` |
- * | the folder had a file | yes: what was changed by hand is corrected | no: that one has taken it over |
- * | nobody knows | no: most likely, the file itself has not changed | no |
- */
-function mayOverwrite(
-  place: ObjectPlace, found: Found, { overwrite }: Writer, before: Write['before'],
-): boolean {
-  const { owner } = found;
-  if (before === 'nothing') {
-    if (overwrite) return true;
-    throw new Error(takenText(place, owner, 'exclude that file, choose another prefix'));
+export class SupersededError extends Error {
+  constructor() {
+    super('CloudFormation has abandoned this request: a newer one works on the folder.');
   }
-  if (before === 'something' && owner === undefined) return true;
-  leaveAlone(place, found);
-  return false;
 }
 
-function leaveAlone({ log, key }: ObjectPlace, { owner, turn }: Found): void {
-  log.warn('left alone: not this request\'s object', { key, owner, turn });
+export async function look(place: ObjectPlace): Promise<Found | undefined> {
+  const object = await find(place);
+  if (object === undefined) return undefined;
+  const { ETag: eTag = '', ContentLength: size, Metadata = {} } = object;
+  const { [TURN_METADATA]: turn = '', [DIGEST_METADATA]: digest = '' } = Metadata;
+  const addedAfter = Metadata[ADDED_AFTER_METADATA];
+  return { ...parseOwnership(Metadata), eTag, size, turn, digest, addedAfter };
 }
 
-export const GIVEN_UP = 'CloudFormation has abandoned this request: a newer one works on the folder';
-
-/** Deletes an object if the folder wrote it, and no newer request has. @returns whether there was one */
-export async function remove(place: ObjectPlace, writer: Writer): Promise<boolean> {
-  const { s3, bucket, key, signal } = place;
-  const { id, turn, keptUntil } = writer;
-  return retried(place, async () => {
-    const found = await look(place);
-    if (found === undefined) return false;
-    if (found.owner !== id || found.turn > turn || found.turn <= keptUntil) {
-      leaveAlone(place, found);
-      return true;
-    }
-    const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: found.eTag });
-    await patiently('delete', place, async () => s3.send(command, { abortSignal: signal }));
+/**
+ * Makes the object equal to the file.
+ *
+ * @returns whether this request has written it
+ * @throws if someone else's object or a newer request is in the way
+ */
+export async function writeFile(
+  place: ObjectPlace, writer: Writer, step: FileStep, read: ReadContent,
+): Promise<boolean> {
+  return retried(place, async (attempt) => {
+    // The key of a new file is usually free, and S3 rejects the upload if it is not.
+    const isProbablyFree = attempt === 1 && step.change === 'added' && isSmall(step.file);
+    const found = isProbablyFree ? undefined : await look(place);
+    if (found?.owner === writer.id && found.turn > writer.turn) throw new SupersededError();
+    if (found?.owner === writer.id && found.turn === writer.turn && found.digest === step.digest) return true;
+    const write = await prepareWrite(place, writer, step, found);
+    if (write === undefined) return false;
+    const { takeover, addedAfter } = write;
+    const metadata = {
+      ...formatOwnership({ owner: writer.id, takeover }),
+      [TURN_METADATA]: writer.turn,
+      [DIGEST_METADATA]: step.digest,
+      ...addedAfter !== undefined && { [ADDED_AFTER_METADATA]: addedAfter },
+    };
+    // The size rules out most other content. A wrong guess only costs a multipart upload.
+    const hasSameContent = found?.size === step.file.size;
+    const isTakeover = takeover !== undefined && found?.owner !== writer.id;
+    await put(place, { ...step, metadata, read }, found && { eTag: found.eTag, hasSameContent, isTakeover });
+    if (found?.takeover?.hasBackup === true && takeover?.hasBackup !== true) await discardBackup(place);
     return true;
   });
+}
+
+interface Write {
+  readonly takeover?: Takeover;
+  readonly addedAfter?: string;
+}
+
+/** @returns undefined if the object stays as it is */
+async function prepareWrite(
+  place: ObjectPlace, writer: Writer, step: FileStep, found: Found | undefined,
+): Promise<Write | undefined> {
+  const { id, overwrite, stackId, isSameRelease } = writer;
+  const { change, digest } = step;
+  const addedAfter = change === 'added' ? writer.previousRevision : undefined;
+  if (found === undefined) return { addedAfter };
+  const isEqual = async (): Promise<boolean> => (
+    found.digest === digest || matchesOldObject(place, found, step));
+  if (found.owner === id) {
+    const isCurrent = found.digest === digest;
+    // A new release rewrites an object with an old digest, so that it need not be downloaded every time.
+    if (change === 'unchanged' && (isCurrent || (isSameRelease && await isEqual()))) return undefined;
+    if (change !== 'added') return {};
+    // An earlier attempt wrote the object, or it was kept from an earlier release.
+    return { takeover: found.takeover, addedAfter: isCurrent ? found.addedAfter : addedAfter };
+  }
+  const isOwnerInStack = findOwnerInStack(found.owner, stackId, place) !== undefined;
+  const action = planForeignObject(found, { id, overwrite, change, isOwnerInStack });
+  if (action === 'write') return {};
+  if (action === 'take over') {
+    const hasBackup = isOwnerInStack && !await isEqual();
+    if (hasBackup) await backUp(place, found.eTag);
+    return { takeover: { from: found.owner, isForced: overwrite, hasBackup }, addedAfter };
+  }
+  // In a rollback, the object was there before the failed deployment, and a failure would block the stack.
+  if (action === 'conflict' && await writer.isRollback() !== true) {
+    throw new Error(takenText(place, found.owner, 'exclude that file, choose another prefix'));
+  }
+  place.log.warn('left alone: someone else has written the object', { key: place.key, owner: found.owner });
+  return undefined;
+}
+
+/**
+ * Removes an object if it is the folder's, no newer request has written it, and `decide` agrees.
+ *
+ * @returns `kept` also for an object that another resource took over from the folder
+ */
+export async function removeObject(
+  place: ObjectPlace, { id, turn }: Writer, decide: (found: Found) => Promise<Removal>,
+): Promise<'not found' | 'superseded' | 'kept' | 'removed'> {
+  const { s3, bucket, key, signal } = place;
+  return retried(place, async () => {
+    const found = await look(place);
+    if (found === undefined) return 'not found';
+    const { owner, takeover, eTag } = found;
+    if (owner !== id) {
+      if (takeover?.from !== id) return 'not found';
+      if (takeover.hasBackup) await discardBackup(place);
+      return 'kept';
+    }
+    if (found.turn > turn) return 'superseded';
+    const removal = await decide(found);
+    if (removal === 'keep') return 'kept';
+    if (removal === 'undo' && takeover !== undefined) {
+      await giveBack(place, found, takeover);
+      return 'removed';
+    }
+    const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: eTag });
+    await patiently('delete', place, async () => s3.send(command, { abortSignal: signal }));
+    if (takeover?.hasBackup === true) await discardBackup(place);
+    return 'removed';
+  });
+}
+
+async function giveBack(place: ObjectPlace, found: Found, { from, hasBackup }: Takeover): Promise<void> {
+  const { eTag, turn, digest } = found;
+  if (hasBackup && await restoreBackup(place, eTag)) return;
+  const metadata = { ...formatOwnership({ owner: from }), [TURN_METADATA]: turn, [DIGEST_METADATA]: digest };
+  await transfer(place, place, { sourceETag: eTag, targetETag: eTag, metadata });
+  if (from === NOBODY) place.log.warn('kept: the content that it overwrote is lost', { key: place.key });
 }

@@ -1,99 +1,103 @@
-/** Plans the steps from the files that a folder had to the files that it needs. */
-import type { ArchivedFile } from './archive';
-import { headersBy, textOf, type HeadersOf } from './headers';
-import type { FileHeaders } from '../../src/s3/wire';
-
-/** The files that a folder needs. */
-export interface Files {
-  readonly byName: ReadonlyMap<string, ArchivedFile>;
-  readonly headersOf: HeadersOf;
-  /** The rules behind the headers, as text: equal rules make equal headers. */
-  readonly rules: string;
-}
-
-export function filesWith(byName: Files['byName'], rules: readonly FileHeaders[] = []): Files {
-  return { byName, headersOf: headersBy(rules), rules: JSON.stringify(rules) };
-}
-
-export const NO_FILES = filesWith(new Map());
-
-/** Files that were removed or changed; undefined if the old files are unknown. */
-export const changedNames = (old: Files | undefined, wanted: Files): readonly string[] | undefined => (
-  old && [...old.byName.keys()].filter((name) => !isSame(name, old, wanted)));
-
 /**
- * What is known of the object that a file is written over: there was none, there was one, or nobody knows.
+ * Decides what happens to each key, from the object that the bucket holds there. The previous release is no
+ * evidence of what the bucket holds. It tells a manual edit from a name collision, and names the files that
+ * open pages may still load.
  */
-export type Before = 'nothing' | 'something' | 'unknown';
+import type { Version } from './release';
+import { NOBODY } from '../../src/s3/wire';
+import type { Ownership } from '../s3/ownership';
 
-export interface Write {
-  readonly phase: 'files' | 'pages';
+/** An object in the bucket. */
+export interface Found extends Ownership {
+  readonly eTag: string;
+  readonly size: number | undefined;
+  /** Of the request that wrote it: see sync.ts. */
+  readonly turn: string;
+  readonly digest: string;
+  /** The last revision without this file, if an Update added it. */
+  readonly addedAfter?: string;
+}
+
+/** How a file differs from the previous release. */
+export type Change = 'added' | 'changed' | 'unchanged';
+
+export interface FileStep extends Version {
   readonly name: string;
-  readonly file: ArchivedFile;
-  readonly before: Before;
-}
-
-/** Deletes a file that was removed from the app. */
-export interface Removal {
-  readonly phase: 'gone';
-  readonly name: string;
-}
-
-export type Step = Write | Removal;
-
-/**
- * The steps from one state of a folder to another.
- *
- * The first one is about the mark, by which requests know of each other (see work.ts). Then comes what pages
- * need, then the pages, then what is gone, pages before what they need.
- *
- * @param old undefined if nobody knows what there is
- */
-export function stepsBetween(old: Files | undefined, wanted: Files): readonly Step[] {
-  const stepFor = (name: string): Step => {
-    const file = wanted.byName.get(name);
-    if (file === undefined) return { phase: 'gone', name };
-    const before = old === undefined ? 'unknown' : old.byName.has(name) ? 'something' : 'nothing';
-    return { phase: isPage(name) ? 'pages' : 'files', name, file, before };
-  };
-  const changed = [...wanted.byName.keys()].filter((name) => old === undefined || !isSame(name, old, wanted));
-  const gone = [...old?.byName.keys() ?? []].filter((name) => !wanted.byName.has(name))
-    .sort((one, other) => Number(isPage(other)) - Number(isPage(one)));
-  // Without a difference there is nothing that requests could spoil for each other.
-  const mark = changed.length + gone.length === 0 ? undefined : markOf(old ?? NO_FILES, wanted);
-  const others = [...changed, ...gone].filter((name) => name !== mark).map(stepFor);
-  const inPhase = (phase: Step['phase']): readonly Step[] => others.filter((step) => step.phase === phase);
-  const first = mark === undefined ? [] : [stepFor(mark)];
-  return [...first, ...inPhase('files'), ...inPhase('pages'), ...inPhase('gone')];
-}
-
-/** More than two files have together. */
-const MOST_BYTES = 2 ** 50;
-
-const isPage = (name: string): boolean => /\.html?$/i.test(name);
-
-function isSame(name: string, old: Files, wanted: Files): boolean {
-  const [one, other] = [old.byName.get(name), wanted.byName.get(name)];
-  if (one === undefined || one.crc32 !== other?.crc32 || one.size !== other.size) return false;
-  return old.rules === wanted.rules || textOf(old.headersOf(name)) === textOf(wanted.headersOf(name));
+  readonly change: Change;
 }
 
 /**
- * The file by which two requests know of each other. It is the same for an Update and for its rollback.
- *
- * It is written first. So it should be small, unchanged, and no page.
+ * Returns the files in the order of their upload: pages come after the files that they load. Within each of
+ * the two groups, files that differ come first.
  */
-function markOf(old: Files, wanted: Files): string | undefined {
-  const costOf = (name: string): number => {
-    const [one, other] = [old.byName.get(name), wanted.byName.get(name)];
-    const rank = (one && other ? 0 : 4) + (isSame(name, old, wanted) ? 0 : 2) + (isPage(name) ? 1 : 0);
-    return rank * MOST_BYTES + (one?.size ?? 0) + (other?.size ?? 0);
-  };
-  let best: { readonly name: string; readonly cost: number } | undefined;
-  for (const name of [old, wanted].flatMap(({ byName }) => [...byName.keys()])) {
-    const cost = costOf(name);
-    const order = cost - (best?.cost ?? Infinity);
-    if (order < 0 || (order === 0 && name < (best?.name ?? ''))) best = { name, cost };
-  }
-  return best?.name;
+export function planFiles(
+  wanted: ReadonlyMap<string, Version>, previous: ReadonlyMap<string, Version>,
+): readonly (readonly FileStep[])[] {
+  const steps = [...wanted].map(([name, version]): FileStep => {
+    const digest = previous.get(name)?.digest;
+    if (digest === undefined) return { ...version, name, change: 'added' };
+    return { ...version, name, change: digest === version.digest ? 'unchanged' : 'changed' };
+  }).sort((one, other) => Number(one.change === 'unchanged') - Number(other.change === 'unchanged'));
+  return [steps.filter((step) => !isPage(step)), steps.filter(isPage)];
 }
+
+const isPage = ({ headers }: Version): boolean => (
+  /^(?:text\/html|application\/xhtml\+xml)\b/i.test(headers.ContentType ?? ''));
+
+export interface WriteFacts {
+  /** The folder's physical ID. */
+  readonly id: string;
+  readonly overwrite: boolean;
+  readonly change: Change;
+  /** The object's owner is a resource of the folder's stack. */
+  readonly isOwnerInStack: boolean;
+}
+
+/**
+ * What to do with an object of someone else at the key of a file:
+ *
+ * | the file                | the object                                    | result    |
+ * |-------------------------|-----------------------------------------------|-----------|
+ * | added, with `overwrite` | any                                           | take over |
+ * | added                   | belongs to a resource of this stack           | take over |
+ * | added                   | any other                                     | conflict  |
+ * | changed or unchanged    | was taken from the folder without `overwrite` | write     |
+ * | changed                 | was edited manually                           | write     |
+ * | changed or unchanged    | any other                                     | leave     |
+ */
+export function planForeignObject(
+  { owner, takeover }: Ownership, { id, overwrite, change, isOwnerInStack }: WriteFacts,
+): 'take over' | 'conflict' | 'write' | 'leave' {
+  if (change === 'added') return overwrite || isOwnerInStack ? 'take over' : 'conflict';
+  if (takeover?.from === id && !takeover.isForced) return 'write';
+  return change === 'changed' && owner === NOBODY ? 'write' : 'leave';
+}
+
+export interface RemovalFacts {
+  /** The request rolls back the Update that added the file. */
+  readonly isRolledBack: boolean;
+  readonly isExcluded: boolean;
+  readonly prune: boolean;
+  readonly keepPrevious: boolean;
+  /** The previous release contains the file, or may contain it. */
+  readonly isPrevious: boolean;
+}
+
+/**
+ * What an Update does with one of the folder's objects that is not in the release:
+ *
+ * | the file                                        | result                                |
+ * |-------------------------------------------------|---------------------------------------|
+ * | was added by the Update that is rolled back     | undo: give it back, or else delete it |
+ * | is excluded                                     | delete                                |
+ * | any, with `prune: false`                        | keep                                  |
+ * | is in the previous release, with `keepPrevious` | keep                                  |
+ * | any other                                       | delete                                |
+ */
+export function planRemoval(facts: RemovalFacts): Removal {
+  if (facts.isRolledBack) return 'undo';
+  if (facts.isExcluded) return 'delete';
+  return !facts.prune || (facts.keepPrevious && facts.isPrevious) ? 'keep' : 'delete';
+}
+
+export type Removal = 'undo' | 'delete' | 'keep';

@@ -1,81 +1,75 @@
-/** Uploads a file, unless somebody else has written the object in the meantime. */
-import type { Readable } from 'node:stream';
+/** Uploads a file, unless the object has changed since the function looked at it. */
 import {
   AbortMultipartUploadCommand, CompleteMultipartUploadCommand, CreateMultipartUploadCommand, PutObjectCommand,
   UploadPartCommand,
 } from '@aws-sdk/client-s3';
-import type { ArchivedFile } from './archive';
-import type { Headers } from './headers';
+import type { ReadContent } from './archive';
+import type { Version } from './release';
+import type { Metadata } from '../s3/ownership';
 import { patiently } from '../s3/patience';
 import type { ObjectPlace } from '../s3/place';
+import { sendBody } from '../s3/send-body';
 
-export interface Upload {
-  readonly file: ArchivedFile;
-  readonly headers: Headers;
-  readonly metadata: Readonly<Record<string, string>>;
-  /** Reads the content. Each call begins again. */
-  content(): Promise<Buffer | Readable>;
+export interface Upload extends Version {
+  readonly metadata: Metadata;
+  readonly read: ReadContent;
 }
 
-/** The existing object. */
 interface Replaced {
   readonly eTag: string;
   readonly hasSameContent: boolean;
+  readonly isTakeover: boolean;
 }
-
-/**
- * Writes over the object that was seen, or where none was.
- *
- * An entity tag is the checksum of the content, or, after an upload in parts, that of their checksums with
- * the number of parts. So an object that is written again with the same content is uploaded in the other way:
- * a request that saw the object before then notices the change.
- */
-export async function put(place: ObjectPlace, upload: Upload, replaced: Replaced | undefined): Promise<void> {
-  const condition = replaced === undefined ? { IfNoneMatch: '*' } : { IfMatch: replaced.eTag };
-  const isOnePart = replaced?.hasSameContent === true && !/-\d+"?$/.test(replaced.eTag);
-  const send = isOnePart ? putInOnePart : putWhole;
-  await patiently('write', place, async () => send(place, upload, condition));
-}
-
-const described = ({ bucket, key }: ObjectPlace, { headers, metadata }: Upload) => (
-  { Bucket: bucket, Key: key, ...headers, Metadata: metadata });
 
 interface Condition {
   readonly IfMatch?: string;
   readonly IfNoneMatch?: string;
 }
 
-async function putWhole(place: ObjectPlace, upload: Upload, condition: Condition): Promise<void> {
-  const { s3, signal } = place;
-  const object = { ...described(place, upload), ...await bodyOf(upload) };
-  await s3.send(new PutObjectCommand({ ...object, ...condition }), { abortSignal: signal });
+/**
+ * An older request that is still uploading must notice that the object was written again. But the same
+ * content has the same ETag, unless exactly one of the two uploads is a multipart upload. So an object that
+ * keeps its content is uploaded in the other way. After a takeover, it is always a multipart upload, so that
+ * the former owner does not take it for its own in a listing.
+ *
+ * @param replaced undefined if the key must be free
+ * @see https://docs.aws.amazon.com/AmazonS3/latest/API/API_Object.html
+ */
+export async function put(place: ObjectPlace, upload: Upload, replaced: Replaced | undefined): Promise<void> {
+  const condition = replaced === undefined ? { IfNoneMatch: '*' } : { IfMatch: replaced.eTag };
+  const isMultipart = replaced?.hasSameContent === true
+    && (replaced.isTakeover || !/-\d+"?$/.test(replaced.eTag));
+  await patiently('write', place, async () => (isMultipart ? putAsPart : putWhole)(place, upload, condition));
 }
 
-async function putInOnePart(place: ObjectPlace, upload: Upload, condition: Condition): Promise<void> {
-  const { s3, bucket, key, signal } = place;
-  const object = { Bucket: bucket, Key: key };
-  const begin = new CreateMultipartUploadCommand({ ...described(place, upload), ChecksumAlgorithm: 'CRC32' });
-  const { UploadId } = await s3.send(begin, { abortSignal: signal });
+async function putWhole(place: ObjectPlace, upload: Upload, condition: Condition): Promise<void> {
+  const { s3, bucket: Bucket, key: Key, signal } = place;
+  const body = await readBody(upload);
+  const command = new PutObjectCommand({
+    Bucket, Key, ...upload.headers, Metadata: upload.metadata, ...body, ...condition,
+  });
+  await sendBody(body.Body, signal, async (abortSignal) => s3.send(command, { abortSignal }));
+}
+
+async function putAsPart(place: ObjectPlace, upload: Upload, condition: Condition): Promise<void> {
+  const { s3, bucket: Bucket, key: Key, signal } = place;
+  const { UploadId } = await s3.send(new CreateMultipartUploadCommand({
+    Bucket, Key, ...upload.headers, Metadata: upload.metadata, ChecksumAlgorithm: 'SHA256',
+  }), { abortSignal: signal });
   try {
-    const body = await bodyOf(upload);
-    const part = { PartNumber: 1, ChecksumCRC32: body.ChecksumCRC32 };
-    const send = new UploadPartCommand({ ...object, UploadId, ...part, ...body });
-    const { ETag } = await s3.send(send, { abortSignal: signal });
-    const MultipartUpload = { Parts: [{ ...part, ETag }] };
-    const end = new CompleteMultipartUploadCommand({ ...object, UploadId, MultipartUpload, ...condition });
+    const body = await readBody(upload);
+    const part = new UploadPartCommand({ Bucket, Key, UploadId, PartNumber: 1, ...body });
+    const { ETag } = await sendBody(body.Body, signal, async (abortSignal) => s3.send(part, { abortSignal }));
+    const MultipartUpload = { Parts: [{ PartNumber: 1, ChecksumSHA256: upload.sha256, ETag }] };
+    const end = new CompleteMultipartUploadCommand({ Bucket, Key, UploadId, MultipartUpload, ...condition });
     await s3.send(end, { abortSignal: signal });
   } catch (error) {
-    // S3 would keep the part, and charge for it. The error before tells more than one of this.
-    await s3.send(new AbortMultipartUploadCommand({ ...object, UploadId })).catch(() => undefined);
+    // S3 would keep the part and bill for it. If this fails too, the first error says more.
+    await s3.send(new AbortMultipartUploadCommand({ Bucket, Key, UploadId })).catch(() => undefined);
     throw error;
   }
 }
 
-/**
- * With the checksum that the archive has of the file, so that S3 compares what arrives with what was packed.
- */
-async function bodyOf({ file, content }: Upload) {
-  const checksum = Buffer.alloc(4);
-  checksum.writeUInt32BE(file.crc32);
-  return { Body: await content(), ContentLength: file.size, ChecksumCRC32: checksum.toString('base64') };
+async function readBody({ file, sha256, read }: Upload) {
+  return { Body: await read(), ContentLength: file.size, ChecksumSHA256: sha256 };
 }

@@ -3,24 +3,21 @@ import {
   DeleteObjectCommand, ListObjectVersionsCommand, type DeleteMarkerEntry, type HeadObjectCommandOutput,
   type ObjectVersion,
 } from '@aws-sdk/client-s3';
-import { find, ownerOf } from './find';
 import { isConflict, isLocked, isMissing } from '../s3/errors';
+import { find } from '../s3/find';
 import { ENCODED, keyIn } from '../s3/keys';
+import { parseOwnership } from '../s3/ownership';
 import { patiently } from '../s3/patience';
 import { nameOf, type ObjectPlace } from '../s3/place';
 
 /** Deletes the object if it carries this id. "Not found" is deleted. */
-export async function remove(place: ObjectPlace, id: string): Promise<void> {
+export async function remove(
+  place: ObjectPlace, id: string, found: HeadObjectCommandOutput | undefined,
+): Promise<void> {
   const { s3, bucket, key, log, signal } = place;
-  const found = await find(place);
   if (found === undefined) return log.info('nothing to delete: there is no such object', { bucket, key });
-  if (ownerOf(found) !== id) {
-    return log.warn("left alone: the object is somebody else's", {
-      bucket,
-      key,
-      owner: ownerOf(found) ?? 'unknown',
-    });
-  }
+  const { owner } = parseOwnership(found.Metadata);
+  if (owner !== id) return log.warn("left alone: the object is somebody else's", { bucket, key, owner });
   // With IfMatch, S3 deletes nothing that somebody else has written in between:
   // https://docs.aws.amazon.com/AmazonS3/latest/userguide/conditional-deletes.html
   const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: found.ETag });
@@ -48,7 +45,7 @@ export async function removeVersions(place: ObjectPlace, id: string): Promise<vo
   for (const { VersionId } of versions) {
     const found = await find(place, { VersionId });
     if (found === undefined) continue;
-    if (ownerOf(found) !== id) others += 1;
+    if (parseOwnership(found.Metadata).owner !== id) others += 1;
     else if (!await removeVersion(place, VersionId)) locked.push(found);
   }
   if (locked.length > 0) throw new Error(lockedText(place, locked));

@@ -1,11 +1,14 @@
 /** Writes the object: bytes that came with the request, or a copy that S3 makes by itself. */
-import { CopyObjectCommand, PutObjectCommand } from '@aws-sdk/client-s3';
+import { CopyObjectCommand, PutObjectCommand, type HeadObjectCommandOutput } from '@aws-sdk/client-s3';
 import { contentOf, digestOf, headersOf, type Wanted } from './content';
 import type { ObjectOutputs } from './contract';
-import { find, ownerOf } from './find';
 import { objectUrl } from './object-url';
-import { DIGEST_METADATA, FORMER_ID_METADATA, NOBODY } from '../../src/s3/wire';
+import { takeOver } from './takeover';
+import { DIGEST_METADATA } from '../../src/s3/wire';
+import { discardBackup } from '../s3/backup';
 import { isConflict, isNoSuchKey, takenText } from '../s3/errors';
+import { find } from '../s3/find';
+import { findOwnerInStack, parseOwnership } from '../s3/ownership';
 import { patiently } from '../s3/patience';
 import { nameOf, type ObjectPlace } from '../s3/place';
 
@@ -73,29 +76,38 @@ async function sent<T>(
   return answer;
 }
 
+/** Writes the object again, unless it is up to date. The key belongs to the resource, whoever wrote there. */
+export async function rewrite(place: ObjectPlace, wanted: Wanted): Promise<ObjectOutputs> {
+  const found = await find(place);
+  const outputs = await describeIfCurrent(place, wanted, found);
+  if (outputs !== undefined) return outputs;
+  const written = await write(place, wanted);
+  if (parseOwnership(found?.Metadata).takeover?.hasBackup === true) await discardBackup(place);
+  return written;
+}
+
+export interface Creation {
+  readonly stackId: string;
+  /** Called when the object was written. */
+  readonly onWritten: () => Promise<void>;
+}
+
 /**
- * Writes, unless the key holds an object of somebody else.
+ * Writes the object of a new resource.
  *
- * @param onWritten called when the object was written
- * @throws for an object of somebody else
+ * @throws if the key holds an object that the resource may not take over
  */
 export async function writeNew(
-  place: ObjectPlace,
-  wanted: Wanted,
-  onWritten: () => Promise<void>,
+  place: ObjectPlace, wanted: Wanted, creation: Creation,
 ): Promise<ObjectOutputs> {
-  if (wanted.properties.overwrite === true) {
-    const formerId = await formerIdOf(place, wanted.id);
-    return write(place, { ...wanted, formerId }, { onWritten });
-  }
-  // S3 itself refuses a put where an object is. Not every implementation of S3 does so for a copy, so that a
-  // copy begins with a look.
-  const isCopy = 'copySource' in contentOf(wanted.properties);
-  let written = isCopy
+  const { properties } = wanted;
+  // S3 itself rejects a put where an object is. Not every implementation of S3 does so for a copy, so a copy
+  // begins with a look.
+  let written = properties.overwrite === true || 'copySource' in contentOf(properties)
     ? undefined
-    : await tryToWrite(place, wanted, { condition: { IfNoneMatch: '*' }, onWritten });
+    : await tryToWrite(place, wanted, { condition: { IfNoneMatch: '*' }, onWritten: creation.onWritten });
   for (let looks = 0; written === undefined && looks < MOST_LOOKS; looks += 1) {
-    written = await lookAndWrite(place, wanted, onWritten);
+    written = await lookAndWrite(place, wanted, creation);
   }
   if (written === undefined) {
     throw new Error(`${nameOf(place)} is written by somebody else, again and again; choose another key`);
@@ -103,30 +115,26 @@ export async function writeNew(
   return written;
 }
 
-/** Whose object a resource overwrites, or has overwritten in an earlier try; undefined if there was none. */
-async function formerIdOf(place: ObjectPlace, id: string): Promise<string | undefined> {
-  const found = await find(place);
-  if (found === undefined) return undefined;
-  return ownerOf(found) === id ? found.Metadata?.[FORMER_ID_METADATA] : ownerOf(found) ?? NOBODY;
-}
-
-/** Writes where no object is, or over the resource's own. @returns undefined when somebody else was faster */
+/** @returns undefined if the object changed in the meantime */
 async function lookAndWrite(
-  place: ObjectPlace,
-  wanted: Wanted,
-  onWritten: () => Promise<void>,
+  place: ObjectPlace, wanted: Wanted, { stackId, onWritten }: Creation,
 ): Promise<ObjectOutputs | undefined> {
   const found = await find(place);
   if (found === undefined) return tryToWrite(place, wanted, { condition: { IfNoneMatch: '*' }, onWritten });
-  if (ownerOf(found) !== wanted.id) {
-    const why = takenText(place, ownerOf(found), 'choose another key');
+  const writing = { condition: { IfMatch: found.ETag }, onWritten };
+  const { owner, takeover } = parseOwnership(found.Metadata);
+  if (owner === wanted.id) {
+    // An earlier attempt may have written the object, and its response was lost.
+    return await describeIfCurrent(place, wanted, found)
+      ?? tryToWrite(place, { ...wanted, takeover }, writing);
+  }
+  const ownerInStack = findOwnerInStack(owner, stackId, place);
+  if (wanted.properties.overwrite !== true && ownerInStack !== 'BucketFolder') {
+    const why = takenText(place, owner, 'choose another key');
     throw new Error(`${why}, for example when the construct was renamed`);
   }
-  // An earlier try may have written the object, and its answer was lost.
-  return (
-    (await current(place, wanted))
-    ?? tryToWrite(place, wanted, { condition: { IfMatch: found.ETag }, onWritten })
-  );
+  const taken = await takeOver(place, wanted, found, ownerInStack !== undefined);
+  return taken && tryToWrite(place, { ...wanted, takeover: taken }, writing);
 }
 
 /** Writes under a condition. @returns undefined when it is not met */
@@ -146,14 +154,16 @@ export async function tryToWrite(
 }
 
 /** The outputs of an object that is there already as it should be; undefined if it is not. */
-export async function current(
-  place: ObjectPlace,
-  { properties, id }: Wanted,
+export async function current(place: ObjectPlace, wanted: Wanted): Promise<ObjectOutputs | undefined> {
+  return describeIfCurrent(place, wanted, await find(place));
+}
+
+async function describeIfCurrent(
+  place: ObjectPlace, { properties, id }: Wanted, found: HeadObjectCommandOutput | undefined,
 ): Promise<ObjectOutputs | undefined> {
-  const found = await find(place);
   if (
     found === undefined
-    || ownerOf(found) !== id
+    || parseOwnership(found.Metadata).owner !== id
     || found.Metadata?.[DIGEST_METADATA] !== digestOf(properties)
   ) {
     return undefined;

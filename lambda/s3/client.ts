@@ -21,6 +21,9 @@ export function createClient(region?: string, maxAttempts = MAX_ATTEMPTS): S3Cli
     ...(endpoint ? { endpoint, forcePathStyle: true } : {}),
     credentials: defaultProvider(),
     maxAttempts,
+    // Uploads bring their own checksum. The SDK would send a stream without one in an encoding that only AWS
+    // and few other servers decode.
+    requestChecksumCalculation: 'WHEN_REQUIRED',
     requestHandler: { connectionTimeout: CONNECTION_TIMEOUT },
   });
 }

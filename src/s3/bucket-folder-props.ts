@@ -1,6 +1,7 @@
 import { RemovalPolicy } from 'aws-cdk-lib';
 import * as cloudfront from 'aws-cdk-lib/aws-cloudfront';
 import * as s3 from 'aws-cdk-lib/aws-s3';
+import * as s3Assets from 'aws-cdk-lib/aws-s3-assets';
 import { SharedFunctionProps } from '../shared-functions';
 
 /** Headers of some files of a `BucketFolder`. */
@@ -54,15 +55,28 @@ export interface BucketFolderProps extends SharedFunctionProps {
   readonly bucket: s3.IBucket;
 
   /**
-   * Path of the folder on this machine, or of a zip archive. Links are followed; folders without files are
-   * left out.
+   * Path of a local folder or zip archive. Symbolic links in a folder are followed.
+   *
+   * @default - only the files of `assets`
    */
-  readonly path: string;
+  readonly path?: string;
 
   /**
-   * Files of the folder to leave out, as patterns such as `*.map`.
+   * Folders or zip archives as CDK assets, for bundling or to merge several sources.
    *
-   * @default - none
+   * If several sources contain a file, the last one wins. `path` counts as the first.
+   *
+   * @default - only the files of `path`
+   */
+  readonly assets?: s3Assets.Asset[];
+
+  /**
+   * Files to leave out of all sources, as the globs of a CDK asset, such as `*.map`.
+   *
+   * `config.json` matches at any depth, and `/config.json` only at the root. Files that are already deployed
+   * are deleted at once.
+   *
+   * @default - all files are deployed
    */
   readonly exclude?: string[];
 
@@ -83,13 +97,21 @@ export interface BucketFolderProps extends SharedFunctionProps {
   readonly headers?: FolderHeaders[];
 
   /**
-   * The CloudFront distribution that shows the files.
+   * The CloudFront distribution that serves the files.
    *
-   * The deployment removes changed files from its caches, and waits until that is done.
+   * If anything has changed, the deployment invalidates the folder with one wildcard path, and waits until
+   * that is done.
    *
    * @default - caches keep files as long as their headers say
    */
   readonly distribution?: cloudfront.IDistribution;
+
+  /**
+   * The paths to invalidate in `distribution`, such as `/index.html` or `/docs/*`.
+   *
+   * @default - `/<prefix>*`, without the origin's path. `/*` if an edge function may rewrite requests
+   */
+  readonly distributionPaths?: string[];
 
   /**
    * Whether files that you have removed from the app stay until the next deployment that changes files.
@@ -101,10 +123,19 @@ export interface BucketFolderProps extends SharedFunctionProps {
   readonly keepPrevious?: boolean;
 
   /**
-   * Whether new files may overwrite objects that this folder did not write.
+   * Whether deployments delete files that you have removed from the app.
+   *
+   * With `false`, they stay for as long as the folder does. Objects of others are never pruned.
+   *
+   * @default true
+   */
+  readonly prune?: boolean;
+
+  /**
+   * Whether new files may overwrite objects that no resource of this stack wrote.
    *
    * Without it, the deployment fails in this case, and the object stays as it is. With it, the object's
-   * content is lost, and a rollback does not bring it back.
+   * content is lost: after a rollback, the key still has the new content.
    *
    * @default false
    */

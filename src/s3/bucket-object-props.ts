@@ -98,8 +98,10 @@ export interface BucketObjectProps extends SharedFunctionProps {
    * another key.
    *
    * Without it, the deployment fails in this case, and the other object stays as it is. With it, the object
-   * is overwritten. If the creation is rolled back, the object stays with the new content, and belongs to the
-   * resource that had it before.
+   * is overwritten. A rollback gives the object back to its former owner, and restores the content if that is
+   * a resource of the same stack.
+   *
+   * You do not need it to take over a file of a `BucketFolder` in the same stack.
    *
    * Updates in place always write, because the key belongs to the resource by then.
    *

@@ -7,6 +7,7 @@ import { checkObjectProps } from './private/object-checks';
 import { grantAsset, grantObject } from './private/object-rights';
 import { hasSpecials } from './private/policy-text';
 import { regionOf } from './private/region';
+import { registerObject } from './private/shared-keys';
 import { BUCKET_OBJECT_TYPE } from './wire';
 import { OutputType } from '../output-type';
 import { getSharedProvider } from '../private/provider/shared-provider';
@@ -79,17 +80,9 @@ export class BucketObject extends Construct {
   /** The execution role of the function, for bucket, key and trust policies that must name it. */
   public readonly handlerRole: iam.IRole;
 
-  /**
-   * What is written, for whatever may write the same.
-   *
-   * @internal
-   */
-  public readonly _target: Pick<BucketObjectProps, 'bucket' | 'key' | 'overwrite'>;
-
   constructor(scope: Construct, id: string, props: BucketObjectProps) {
     super(scope, id);
     checkObjectProps(this, props);
-    this._target = props;
     const content = props.source._bind(this);
     const provider = getSharedProvider(this, {
       name: PROVIDER_NAME,
@@ -110,6 +103,7 @@ export class BucketObject extends Construct {
     });
 
     grantObject(resource, props);
+    registerObject({ construct: this, resource, props });
     if (content.asset !== undefined) grantAsset(resource, content.asset);
 
     this.bucketName = resource.getAttString('bucketName');

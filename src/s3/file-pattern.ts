@@ -10,3 +10,26 @@ export function patternOf(glob: string): RegExp {
     .replace(/\*\*\/|\*\*|\*/g, (stars) => meanings[stars] ?? stars);
   return new RegExp(`${glob.includes('/') ? '^' : '(?:^|/)'}${source}$`, 's');
 }
+
+/** Compiles a glob as aws-cdk-lib does for assets: minimatch with `matchBase`. */
+export type CompileGlob = (glob: string) => (path: string) => boolean;
+
+/**
+ * Returns a test for `exclude`. It follows the rules of a CDK asset: the last matching pattern decides, `!`
+ * includes a path again, and an excluded directory excludes all of its files. In addition, a pattern that
+ * begins with a slash matches from the root only.
+ */
+export function createExcludeTest(
+  patterns: readonly string[], compile: CompileGlob,
+): (name: string) => boolean {
+  const rules = patterns.map((pattern) => {
+    const [, negation, root, glob = ''] = /^(!?)(\/?)(.*)$/s.exec(pattern) ?? [];
+    const isRootOnly = root === '/' && !glob.includes('/');
+    return { excludes: negation === '', isRootOnly, matches: compile(glob) };
+  }).reverse();
+  const isExcluded = (path: string): boolean => (
+    rules.find(({ isRootOnly, matches }) => !(isRootOnly && path.includes('/')) && matches(path))?.excludes
+    ?? false);
+  return (name) => (
+    rules.length > 0 && [...name.matchAll(/\/|$/g)].some(({ index }) => isExcluded(name.slice(0, index))));
+}

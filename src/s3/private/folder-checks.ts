@@ -3,9 +3,10 @@
  */
 import * as fs from 'fs';
 import { Token } from 'aws-cdk-lib';
+import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
 import { BUCKET, checkHeader } from './object-checks';
-import { checkIs, Expected, misuse } from '../../private/checks';
+import { checkIs, Expected, misuse, spelled } from '../../private/checks';
 import type { BucketFolderProps, FolderHeaders } from '../bucket-folder-props';
 
 const HEADERS = ['contentType', 'cacheControl', 'contentDisposition', 'contentEncoding'] as const;
@@ -17,16 +18,53 @@ const DISTRIBUTION: Expected = {
   fix: 'pass Distribution.fromDistributionAttributes(…) for one that exists',
 };
 
+const ASSET: Expected = {
+  name: 'assets',
+  member: 's3ObjectKey',
+  allowed: 'a list of CDK assets',
+  fix: "pass new Asset(this, 'Files', { path }) from aws-cdk-lib/aws-s3-assets",
+};
+
 export function checkFolderProps(scope: Construct, props: BucketFolderProps): void {
-  const { bucket, distribution, prefix = '', headers = [] } = props;
+  const { bucket, distribution, prefix = '', headers = [], assets = [] } = props;
   checkIs(scope, bucket, BUCKET);
   if (distribution !== undefined) checkIs(scope, distribution, DISTRIBUTION);
-  checkPath(scope, props.path);
+  if (props.path !== undefined || assets.length === 0) checkPath(scope, props.path);
+  assets.forEach((asset) => checkAsset(scope, asset));
+  checkDistributionPaths(scope, props);
+  if (props.prune === false && props.keepPrevious === false) {
+    throw misuse(scope, `prune: false keeps old files, but ${spelled('keepPrevious')}: false deletes them. `
+      + 'Remove one of the two.');
+  }
   checkPrefix(scope, prefix);
   headers.forEach((rule, index) => checkRule(scope, rule, `headers[${index}]`));
 }
 
-function checkPath(scope: Construct, folder: string): void {
+function checkAsset(scope: Construct, asset: Asset): void {
+  checkIs(scope, asset, ASSET);
+  if (asset.isZipArchive) return;
+  throw misuse(scope, `The asset ${asset.node.path} is a single file. Pass a folder or a zip archive, `
+    + 'or deploy the file with a BucketObject.');
+}
+
+/** @see https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/invalidation-specifying-objects.html */
+function checkDistributionPaths(scope: Construct, props: BucketFolderProps): void {
+  const { distribution, distributionPaths } = props;
+  if (distributionPaths === undefined) return;
+  const name = spelled('distributionPaths');
+  if (distribution === undefined) throw misuse(scope, `${name} requires distribution.`);
+  if (Token.isUnresolved(distributionPaths)) return;
+  if (distributionPaths.length === 0) {
+    throw misuse(scope, `${name} is empty. To invalidate nothing, remove distribution.`);
+  }
+  const invalid = distributionPaths.find((path) => !Token.isUnresolved(path) && !/^[/#][!-}]*$/.test(path));
+  if (invalid === undefined) return;
+  throw misuse(scope, `CloudFront would reject ${JSON.stringify(invalid)} in ${name}. Begin the path with a `
+    + 'slash, URL-encode spaces and non-ASCII characters, and end it with "*" before any "~".');
+}
+
+function checkPath(scope: Construct, folder: string | undefined): void {
+  if (folder === undefined) throw misuse(scope, 'The folder has no files. Set path or assets.');
   const allowed = 'path must be that of a folder or a zip archive';
   if (typeof folder !== 'string') throw misuse(scope, `${allowed}, got ${typeof folder}; pass a text`);
   const found = fs.statSync(folder, { throwIfNoEntry: false });

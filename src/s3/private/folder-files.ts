@@ -1,34 +1,93 @@
-/** Checks the files of a folder at synth, for mistakes that a deployment would not report. */
+/** Stages the files of a folder, and checks them for mistakes that a deployment would report late. */
 import * as fs from 'fs';
 import * as path from 'path';
-import { Annotations, IgnoreStrategy, Stage } from 'aws-cdk-lib';
-import * as assets from 'aws-cdk-lib/aws-s3-assets';
+import { Annotations, IgnoreStrategy, Stack, Stage } from 'aws-cdk-lib';
+import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
 import { misuse } from '../../private/checks';
-import { whenComplete } from '../../private/when-complete';
 import type { BucketFolderProps } from '../bucket-folder-props';
-import { BucketObject } from '../bucket-object';
-import { patternOf } from '../file-pattern';
+import { createExcludeTest, patternOf } from '../file-pattern';
+import { describeProblem, locateDirectory, parseDirectory, TAIL_BYTES, ZipEntry } from '../zip-directory';
 
-/** @param asset the files, without excluded ones */
-export function checkFiles(scope: Construct, props: BucketFolderProps, asset: assets.Asset): void {
+/** The sources of a folder, in the order in which they override each other. */
+export function createAssets(scope: Construct, props: BucketFolderProps): readonly Asset[] {
+  const { path: source, assets = [] } = props;
+  if (source === undefined) return assets;
+  // The CDK has no pattern for a single name at the root. Such a file is staged, and the function omits it.
+  const exclude = props.exclude
+    ?.filter((pattern) => !/^\/[^/]*$/.test(pattern))
+    .map((pattern) => pattern.replace(/^(!?)\//, '$1'));
+  return [new Asset(scope, 'Files', { path: source, exclude }), ...assets];
+}
+
+/** @returns the names of the files that will be deployed */
+export function checkFiles(
+  scope: Construct, props: BucketFolderProps, assets: readonly Asset[],
+): ReadonlySet<string> {
   const { path: source, exclude = [], headers = [] } = props;
-  // Only the function reads the files of an archive.
-  if (!fs.statSync(source).isDirectory()) return;
-  const files = [...filesIn(path.resolve(Stage.of(scope)?.outdir ?? '', asset.assetPath))];
-  if (files.length === 0) {
+  // If the CDK skips bundling because the stack is not selected, an asset is the input of its build.
+  if (props.assets !== undefined && !Stack.of(scope).bundlingRequired) return new Set();
+  const isExcluded = createExcludeTest(exclude, compileGlob);
+  const staged = assets.map((asset) => {
+    const label = source !== undefined && asset === assets[0] ? JSON.stringify(source) : asset.node.path;
+    const location = path.resolve(Stage.of(asset)?.outdir ?? '', asset.assetPath);
+    const all = fs.statSync(location).isDirectory()
+      ? [...filesIn(location)]
+      : listArchive(scope, location, label, isExcluded);
+    if (!all.every(isExcluded)) return all;
     // The deployment would delete the whole site.
-    const got = `got none in ${JSON.stringify(source)}, or excluded ones only`;
-    throw misuse(scope, `path must hold files, ${got}; build the site before you synthesize`);
-  }
+    const got = `got none in ${label}, or excluded ones only`;
+    const prop = label === asset.node.path ? 'assets' : 'path';
+    throw misuse(scope, `${prop} must hold files, ${got}; build the site before you synthesize`);
+  }).flat();
+  const files = staged.filter((name) => !isExcluded(name));
   const fitsNone = (pattern: RegExp): boolean => !files.some((name) => pattern.test(name));
   const unused = headers.map((rule) => rule.files).filter((pattern) => fitsNone(patternOf(pattern)));
   warnOfPatterns(scope, 'headers', unused, files);
   if (exclude.length > 0) {
-    const all = [...filesIn(source)];
-    warnOfPatterns(scope, 'exclude', exclude.filter((pattern) => !excludesAny(pattern, source, all)), all);
+    const isFolder = source !== undefined && fs.statSync(source).isDirectory();
+    const all = [...new Set([...staged, ...isFolder ? filesIn(source) : []])];
+    const matchesNone = (pattern: string): boolean => (
+      !all.some(createExcludeTest([pattern.replace(/^!/, '')], compileGlob)));
+    warnOfPatterns(scope, 'exclude', exclude.filter(matchesNone), all);
   }
-  whenComplete(scope, () => warnOfSameKeys(scope, props, new Set(files)));
+  return new Set(files);
+}
+
+/** Borrows the minimatch inside aws-cdk-lib. */
+function compileGlob(glob: string): (name: string) => boolean {
+  const root = path.resolve('/');
+  const strategy = IgnoreStrategy.glob(root, [glob]);
+  return (name) => strategy.ignores(path.join(root, name));
+}
+
+function listArchive(
+  scope: Construct, file: string, label: string, isExcluded: (name: string) => boolean,
+): readonly string[] {
+  const entries = readDirectory(file);
+  if (entries === undefined) {
+    throw misuse(scope, `${label} is not a zip archive, or is damaged. Pack it again.`);
+  }
+  const rejected = entries.find(({ name, problem }) => problem !== undefined && !isExcluded(name));
+  if (rejected !== undefined) throw misuse(scope, describeProblem(rejected, label));
+  return entries.map(({ name }) => name);
+}
+
+function readDirectory(file: string): readonly ZipEntry[] | undefined {
+  const descriptor = fs.openSync(file, 'r');
+  const read = (start: number, end: number): Buffer => {
+    const bytes = Buffer.alloc(end - start);
+    fs.readSync(descriptor, bytes, 0, bytes.length, start);
+    return bytes;
+  };
+  try {
+    const { size } = fs.fstatSync(descriptor);
+    const tailStart = Math.max(0, size - TAIL_BYTES);
+    const directory = locateDirectory(read(tailStart, size), tailStart);
+    return directory && parseDirectory(read(directory.start, directory.end), directory.start);
+  } finally {
+    fs.closeSync(descriptor);
+  }
 }
 
 /** Names of the files in a folder, in the form of keys. */
@@ -42,17 +101,6 @@ function* filesIn(folder: string, above: readonly string[] = []): Generator<stri
     if (found?.isDirectory() !== true) yield entry.name;
     else for (const name of filesIn(place, [...above, real])) yield `${entry.name}/${name}`;
   }
-}
-
-/** Whether a pattern leaves out a file, or a folder with files. */
-function excludesAny(pattern: string, source: string, files: readonly string[]): boolean {
-  const root = path.resolve(source);
-  // An exception from other patterns begins with an exclamation mark.
-  const strategy = IgnoreStrategy.glob(root, [pattern.replace(/^!/, '')]);
-  const foldersOf = (name: string): string[] => (
-    [...name.matchAll(/\//g)].map(({ index }) => name.slice(0, index)));
-  const all = new Set([...files, ...files.flatMap(foldersOf)]);
-  return [...all].some((name) => strategy.ignores(path.join(root, name)));
 }
 
 /** @param patterns patterns that match no file */
@@ -96,21 +144,4 @@ function editsToFit(pattern: string, name: string): number {
     row = next;
   }
   return row[name.length] ?? 0;
-}
-
-/** A `BucketObject` with `overwrite` may replace a file of the folder on purpose. */
-function warnOfSameKeys(
-  scope: Construct, { bucket, prefix = '' }: BucketFolderProps, files: ReadonlySet<string>,
-): void {
-  for (const object of scope.node.root.node.findAll()) {
-    if (!(object instanceof BucketObject)) continue;
-    const { bucket: other, key, overwrite } = object._target;
-    const name = key.slice(prefix.length);
-    const isSame = other.bucketName === bucket.bucketName && key === `${prefix}${name}` && files.has(name);
-    if (!isSame || overwrite === true) continue;
-    const both = `writes the key ${JSON.stringify(key)}, and so does ${object.node.path}`;
-    const fix = `leave the file out with exclude: [${JSON.stringify(name)}], or choose another key`;
-    const message = `${both}: one of them fails; ${fix}`;
-    Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:sameKey', message);
-  }
 }

@@ -7,6 +7,7 @@ import { equalsKey, patternsOf } from './policy-text';
 import { forAllResources } from '../../private/rights/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import type { BucketObjectProps } from '../bucket-object-props';
+import { BACKUP_SUFFIX } from '../wire';
 
 const KMS_REASON =
   "the key that may encrypt the bucket of the CDK's assets is not known before; it may be used through S3 "
@@ -14,34 +15,47 @@ const KMS_REASON =
 
 /** Grants what the object needs. */
 export function grantObject(resource: TypedCustomResource, props: BucketObjectProps): void {
-  const { grantPrincipal: principal, stack } = resource;
-  const { bucket, key, tags = {}, overwrite = false, deleteVersions = false } = props;
-  const objectActions = ['s3:PutObject', 's3:GetObject', 's3:DeleteObject'];
-  if (Object.keys(tags).length > 0) objectActions.push('s3:PutObjectTagging');
-  // The error about a protected version tells how long it is protected.
-  if (deleteVersions) {
-    objectActions.push('s3:GetObjectVersion', 's3:DeleteObjectVersion', 's3:GetObjectRetention');
-  }
-  const resources = patternsOf(key).map((pattern) => bucket.arnForObjects(pattern));
-  principal.addToPrincipalPolicy(new iam.PolicyStatement({ actions: objectActions, resources }));
-  // Without the right to list, S3 answers "denied" if the object does not exist:
-  // https://docs.aws.amazon.com/AmazonS3/latest/API/API_HeadObject.html
-  principal.addToPrincipalPolicy(new iam.PolicyStatement({
-    actions: deleteVersions ? ['s3:ListBucket', 's3:ListBucketVersions'] : ['s3:ListBucket'],
-    resources: [bucket.bucketArn],
-    conditions: equalsKey('s3:prefix', key),
-  }));
-  // It tells whether a Delete takes back the creation: then an object that was there before is given back.
-  if (overwrite) {
-    const actions = ['cloudformation:DescribeStacks'];
-    principal.addToPrincipalPolicy(new iam.PolicyStatement({ actions, resources: [stack.stackId] }));
-  }
+  const { grantPrincipal: principal } = resource;
+  const { bucket, key, tags = {} } = props;
+  grantKey(resource, props, key, Object.keys(tags).length > 0 ? ['s3:PutObjectTagging'] : []);
+  principal.addToPrincipalPolicy(describeStack(resource));
+  if (props.overwrite === true) grantTakeover(resource, props);
   // S3 tells the checksum of an encrypted object only to those who may decrypt it.
   (props.encryptionKey ?? bucket.encryptionKey)?.grant(
     { grantPrincipal: principal },
     'kms:Decrypt',
     'kms:GenerateDataKey',
   );
+}
+
+/** Grants what it takes to back up the former owner's object with its tags, and to restore it. */
+export function grantTakeover(resource: TypedCustomResource, props: BucketObjectProps): void {
+  const tagging = ['s3:GetObjectTagging', 's3:PutObjectTagging'];
+  for (const key of [props.key, `${props.key}${BACKUP_SUFFIX}`]) grantKey(resource, props, key, tagging);
+}
+
+function grantKey(
+  { grantPrincipal: principal }: TypedCustomResource, { bucket, deleteVersions = false }: BucketObjectProps,
+  key: string, moreActions: readonly string[],
+): void {
+  const actions = ['s3:PutObject', 's3:GetObject', 's3:DeleteObject', ...moreActions];
+  // The error about a protected version tells how long it is protected.
+  if (deleteVersions) actions.push('s3:GetObjectVersion', 's3:DeleteObjectVersion', 's3:GetObjectRetention');
+  const resources = patternsOf(key).map((pattern) => bucket.arnForObjects(pattern));
+  principal.addToPrincipalPolicy(new iam.PolicyStatement({ actions, resources }));
+  // Without the permission to list, S3 denies access to an object that does not exist:
+  // https://docs.aws.amazon.com/AmazonS3/latest/API/API_HeadObject.html
+  principal.addToPrincipalPolicy(new iam.PolicyStatement({
+    actions: deleteVersions ? ['s3:ListBucket', 's3:ListBucketVersions'] : ['s3:ListBucket'],
+    resources: [bucket.bucketArn],
+    conditions: equalsKey('s3:prefix', key),
+  }));
+}
+
+/** The stack's status shows whether a request is part of a rollback. */
+export function describeStack(scope: Construct): iam.PolicyStatement {
+  const resources = [Stack.of(scope).stackId];
+  return new iam.PolicyStatement({ actions: ['cloudformation:DescribeStacks'], resources });
 }
 
 /**

@@ -12,8 +12,8 @@ import { S3Client } from '@aws-sdk/client-s3';
 import * as fc from 'fast-check';
 import type { TinyS3 } from '../../../demo/services/tiny-s3';
 import { aZip } from '../../../demo/services/zip';
-import { bucketFolder, previousAsset } from '../../../lambda/bucket-folder/contract';
-import { createMethods, previousAssetMethods, RETURN_TIME } from '../../../lambda/bucket-folder/methods';
+import { bucketFolder } from '../../../lambda/bucket-folder/contract';
+import { createMethods, RETURN_TIME } from '../../../lambda/bucket-folder/methods';
 import { respond } from '../../../lambda/responder/respond';
 import { defineHandler } from '../../../lambda/runtime';
 import type { KindHandler } from '../../../lambda/runtime/define-handler';
@@ -21,6 +21,7 @@ import type { Put } from '../../../lambda/runtime/protocol/put';
 import { createLogger } from '../../../lambda/runtime/text/logger';
 import { Secrets } from '../../../lambda/runtime/text/secrets';
 import type { Variants } from '../../../local/cloudformation/protocol/variants';
+import { BACKUP_SUFFIX } from '../../../src/s3/wire';
 import { ScriptedCloud, TOKEN } from '../../local/support/scripted-cloud';
 import { aFailure, aSuccess } from '../../support/records';
 import { aContext, aSignedUrl } from '../../support/requests';
@@ -34,12 +35,15 @@ export interface Step {
   readonly files: Readonly<Record<string, string | undefined>>;
   readonly cacheControl: string | undefined;
   readonly prefix: string;
+  /** Another one renames the construct. */
+  readonly logicalId: string;
+  readonly keepPrevious: boolean;
   readonly fault: typeof FAULTS[number] | 'none';
   /** When the fault comes, counted in requests to S3. */
   readonly moment: number;
 }
 
-const NAMES = ['index.html', 'a.js', 'b.js', 'grüße/日本 %2B+#.css', 'docs/index.html'];
+const NAMES = ['index.html', 'a.js', 'b.js', 'grüße/日本 %2B+#.css', 'docs/index.html', 'v1/c.js'];
 
 const aContent = fc.constantFrom(undefined, undefined, 'one', 'two');
 
@@ -49,12 +53,14 @@ export const aLife: fc.Arbitrary<readonly Step[]> = fc.array(fc.record({
     .filter((files) => Object.values(files).some((text) => text !== undefined)),
   cacheControl: fc.constantFrom(undefined, undefined, 'no-cache'),
   prefix: fc.constantFrom('web/', 'web/', 'web/', 'new/'),
+  logicalId: fc.constantFrom('Site', 'Site', 'Site', 'Renamed'),
+  keepPrevious: fc.constantFrom(true, true, false),
   fault: fc.constantFrom('none' as const, 'none' as const, ...FAULTS),
   moment: fc.integer({ min: 0, max: 15 }),
-}), { minLength: 2, maxLength: 3 });
+}), { minLength: 2, maxLength: 4 });
 
 /** What others have in the same folder. */
-const THEIRS = { 'web/upload.png': 'theirs', 'web/config.json': 'theirs' };
+const THEIRS = { 'web/upload.png': 'theirs', 'web/uploads/a.png': 'theirs' };
 
 /** Pauses of the function are so much shorter than in Lambda. */
 const SPEED = 80;
@@ -69,6 +75,15 @@ const SHORTEST_RUN = RETURN_TIME / 0.8;
 const LONGEST_WAY = 2;
 
 const ANSWERS = 'https://cloudformation-custom-resource-response-useast1.s3.amazonaws.com';
+
+/** Contents and cache headers by key. */
+type Objects = Readonly<Record<string, string>>;
+
+const listFiles = (files: Step['files']): (readonly [string, string])[] => (
+  Object.entries(files).flatMap(([name, text]) => (text === undefined ? [] : [[name, text] as const])));
+
+const listObjects = ({ files, prefix, cacheControl }: Step): Objects => (
+  Object.fromEntries(listFiles(files).map(([name, text]) => [`${prefix}${name}`, shown(text, cacheControl)])));
 
 interface Process {
   isAlive: boolean;
@@ -87,8 +102,10 @@ export class Life {
   private sentAt = Date.now() - 1_000_000;
   /** Invocations in this deployment. */
   private runs = 0;
-  /** Properties of the folder by what the stack knows. */
-  private held: Readonly<Record<string, unknown>> | undefined;
+  /** The last deployment that succeeded. */
+  private held: Step | undefined;
+  /** An interrupted takeover may orphan a backup until a later deployment. */
+  private mayHaveBackups = false;
 
   /** @param number tells its bucket from those of other lives */
   constructor(
@@ -99,7 +116,7 @@ export class Life {
       ...variants,
       failures: async ({ logicalId, phase }) => {
         if (phase !== 'forward' || (logicalId === 'Sibling' ? this.step?.fault !== 'sibling fails' : this.step?.fault !== 'parallel sibling fails')) return undefined;
-        if (logicalId === 'Parallel') await setTimeout(this.step?.moment ?? 0);
+        if (logicalId === 'Parallel') await setTimeout((this.step?.moment ?? 0) ** 2);
         return 'ordered';
       },
     });
@@ -122,54 +139,63 @@ export class Life {
       this.log.length = 0;
       this.runs = 0;
       const before = this.found();
+      this.mayHaveBackups ||= step.fault !== 'none' && step.fault !== 'sibling fails';
       const { failed } = await this.cloud.deploy(this.template(step, index));
       this.step = undefined;
       const { status } = this.cloud.describe();
       if (status === 'UPDATE_ROLLBACK_FAILED') return this.told(index, step, 'stuck');
       while (this.invocations.size > 0) await Promise.all(this.invocations);
-      if (!failed) this.held = this.cloud.requests.filter(({ LogicalResourceId, RequestType }) => LogicalResourceId === 'Site' && RequestType !== 'Delete').at(-1)?.ResourceProperties;
-      const wanted = failed ? before : this.wanted();
       const found = this.found();
-      if (!isDeepStrictEqual(found, wanted)) return this.told(index, step, `expected ${JSON.stringify(wanted)}, got ${JSON.stringify(found)}`);
+      const wanted = failed ? this.wantedAfterRollback(before, found) : this.wanted(step, before);
+      if (!isDeepStrictEqual(found, wanted)) {
+        return this.told(index, step, `expected ${JSON.stringify(wanted)}, got ${JSON.stringify(found)}`);
+      }
+      if (!failed) this.held = step;
       if (status === 'ROLLBACK_COMPLETE') await this.cloud.destroy();
     }
     await this.cloud.destroy();
+    this.mayHaveBackups = false;
     return isDeepStrictEqual(this.found(), THEIRS) ? undefined : `destroyed: got ${JSON.stringify(this.found())}`;
   }
 
   /** Uploads the app's files, as `cdk deploy` does, and declares them. */
-  private template({ files, prefix, cacheControl }: Step, index: number): unknown {
-    const content = Object.fromEntries(
-      Object.entries(files).flatMap(([name, text]) => (text === undefined ? [] : [[name, text]])),
-    );
+  private template({ files, prefix, cacheControl, logicalId, keepPrevious }: Step, index: number): unknown {
+    const content = Object.fromEntries(listFiles(files));
     const asset = `assets/${createHash('sha256').update(JSON.stringify(content)).digest('hex')}.zip`;
     this.s3.objects.set(asset, { text: JSON.stringify(content), bytes: aZip(content), headers: {} });
     const sibling = (more: object) => ({ Type: 'AWS::SSM::Parameter', Properties: { Type: 'String', Value: String(index) }, ...more });
     const headers = cacheControl === undefined ? undefined : [{ files: '**', cacheControl }];
-    const previous = { 'Fn::GetAtt': ['Previous', 'previous'] };
-    const common = { ServiceToken: TOKEN, ServiceTimeout: 3600 };
+    const common = { ServiceToken: TOKEN, ServiceTimeout: 3600, bucketName: this.bucket };
+    const Properties = { ...common, prefix, asset, headers, keepPrevious };
     return {
       Resources: {
-        Previous: { Type: 'Custom::PreviousAsset', Properties: { ...common, asset } },
-        Site: { Type: 'Custom::BucketFolder', Properties: { ...common, bucketName: this.bucket, prefix, asset, previousAsset: previous, headers } },
-        Sibling: sibling({ DependsOn: 'Site' }),
+        [logicalId]: { Type: 'Custom::BucketFolder', Properties },
+        Sibling: sibling({ DependsOn: logicalId }),
         Parallel: sibling({}),
       },
     };
   }
 
   /** Contents and cache headers by key. */
-  private found(): Readonly<Record<string, string>> {
-    const own = [...this.s3.objects].filter(([name]) => name.startsWith(`${this.bucket}/`));
+  private found(): Objects {
+    const own = [...this.s3.objects].filter(([name]) => (
+      name.startsWith(`${this.bucket}/`) && !(this.mayHaveBackups && name.endsWith(BACKUP_SUFFIX))));
     return Object.fromEntries(own.map(([name, { text, headers }]) => [name.slice(this.bucket.length + 1), shown(text, headers['cache-control'])]));
   }
 
-  /** The files of the stack's asset, and those that only the asset before had. */
-  private wanted(): Readonly<Record<string, string>> {
-    const { prefix, asset, previousAsset: before, headers } = Object(this.held);
-    const texts: Readonly<Record<string, string>> = Object.assign({}, ...[before, asset].map((name) => JSON.parse(this.s3.objects.get(name)?.text ?? '{}')));
-    const own = Object.entries(texts).map(([name, text]) => [`${prefix}${name}`, shown(text, headers?.[0].cacheControl)]);
-    return { ...THEIRS, ...Object.fromEntries(own) };
+  /** The files of the release, and what `keepPrevious` keeps of those that were there before. */
+  private wanted(step: Step, before: Objects): Objects {
+    const { held } = this;
+    const keeps = step.keepPrevious && held?.logicalId === step.logicalId && held.prefix === step.prefix;
+    if (!keeps) return { ...THEIRS, ...listObjects(step) };
+    const hasSameFiles = isDeepStrictEqual(listFiles(held.files), listFiles(step.files));
+    return { ...THEIRS, ...hasSameFiles ? before : listObjects(held), ...listObjects(step) };
+  }
+
+  /** The release from before. Files that were kept from the one before that may be gone. */
+  private wantedAfterRollback(before: Objects, found: Objects): Objects {
+    const kept = Object.entries(before).filter(([key]) => key in found);
+    return { ...Object.fromEntries(kept), ...THEIRS, ...this.held && listObjects(this.held) };
   }
 
   private told(index: number, step: Step, problem: string): string {
@@ -187,20 +213,21 @@ export class Life {
    */
   private async invoke(event: object, put: Put): Promise<void> {
     this.runs += 1;
-    const isKilledOnce = this.step?.fault === 'killed' && /ROLLBACK/.test(this.cloud.describe().status);
+    const isKilledOnce = this.step?.fault === 'killed' && /ROLLBACK|CLEANUP/.test(this.cloud.describe().status);
     const fault = isKilledOnce ? undefined : this.step?.fault;
     const process: Process = { isAlive: true, fault, left: this.step?.moment ?? 0 };
     const write = (line: string): void => void this.log.push(line);
-    const methods = createMethods({ connect: () => asSeenBy(process, this.client), now: Date.now, sleep, connectToCloudFront: () => { throw new Error('no distribution'); } });
-    const kinds: readonly KindHandler[] = [
-      defineHandler(bucketFolder, methods),
-      defineHandler(previousAsset, previousAssetMethods),
-    ];
+    const { kind }: KindHandler = defineHandler(bucketFolder, createMethods({
+      connect: () => asSeenBy(process, this.client),
+      now: Date.now,
+      sleep,
+      stackStatus: async () => this.cloud.describe().status,
+      connectToCloudFront: () => { throw new Error('no distribution'); },
+    }));
     const runtime = aRuntime(
       {},
       {
-        kindOf: (type) =>
-          kinds.find(({ kind }) => kind?.contract?.resourceType === type)?.kind ?? { handlers: aHandler() },
+        kindOf: () => kind ?? { handlers: aHandler() },
         put: async (...sent) => (process.isAlive ? put(...sent) : 200),
         write,
       },
@@ -232,6 +259,8 @@ export const connect = (s3: TinyS3): S3Client => new S3Client({
   credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
   forcePathStyle: true,
   maxAttempts: 1,
+  logger: { debug() {}, info() {}, warn() {}, error() {} },
+  requestChecksumCalculation: 'WHEN_REQUIRED',
 });
 
 /** S3 as one function finds it: slow, and with the fault of the deployment. */

@@ -1,12 +1,10 @@
 /** Two requests at work on the same object: whatever S3 does first, that of the newer one stays. */
-import { crc32 } from 'node:zlib';
+import { hash } from 'node:crypto';
 import { S3Client } from '@aws-sdk/client-s3';
 import { TinyS3 } from '../../../demo/services/tiny-s3';
-import { remove, write, type Writer } from '../../../lambda/bucket-folder/objects';
-import type { Before } from '../../../lambda/bucket-folder/plan';
+import { removeObject, SupersededError, writeFile, type Writer } from '../../../lambda/bucket-folder/objects';
+import type { Change } from '../../../lambda/bucket-folder/plan';
 import type { ObjectPlace } from '../../../lambda/s3/place';
-
-const GIVEN_UP = 'CloudFormation has abandoned this request: a newer one works on the folder';
 
 let s3: TinyS3;
 let place: ObjectPlace;
@@ -24,80 +22,60 @@ beforeAll(async () => {
 afterAll(async () => s3.close());
 beforeEach(() => s3.objects.clear());
 
-const aWriter = (turn: string): Writer => ({ id: 'Site-1', turn, overwrite: false, keptUntil: '' });
+const aWriter = (turn: string): Writer => (
+  { id: 'Site-1', stackId: 'stack', turn, overwrite: false, isSameRelease: false, isRollback: async () => false });
 const [before, late, rollback] = [aWriter('1'), aWriter('2'), aWriter('3')];
 
 /**
  * @param meanwhile what happens after the request has looked at the object, and before S3 gets the new one
  */
 async function put(
-  writer: Writer,
-  text: string,
-  was: Before,
-  meanwhile?: () => Promise<unknown>,
+  writer: Writer, text: string, change: Change, meanwhile?: () => Promise<unknown>,
 ): Promise<void> {
   const bytes = Buffer.from(text);
-  const archive = { ...place, tail: { from: 0, bytes } };
-  const file = {
-    archive,
-    name: 'a.js',
-    isDeflated: false,
-    crc32: crc32(bytes),
-    packedSize: 0,
-    size: bytes.length,
-    start: 0,
-    end: 0,
-  };
-  let interrupt = meanwhile;
-  await write(
-    place,
-    writer,
-    { phase: 'files', name: file.name, file, before: was },
-    {
-      headers: {},
-      content: async () => {
-        const others = interrupt;
-        interrupt = undefined;
-        await others?.();
-        return bytes;
-      },
-    },
-  );
+  const archive = { ...place, tail: bytes, tailStart: 0 };
+  const entry = { name: 'a.js', isDeflated: false, crc32: 0, packedSize: 0, size: bytes.length, start: 0, end: 0 };
+  const hashes = { sha256: hash('sha256', bytes, 'base64'), eTag: '', crc32: 0, digest: text };
+  const interruptions = [meanwhile];
+  await writeFile(place, writer, { ...hashes, name: 'a.js', file: { ...entry, archive }, headers: {}, change }, async () => {
+    await interruptions.pop()?.();
+    return bytes;
+  });
 }
 
 const found = () => s3.objects.get('site/a.js')?.text;
 
 test('a late update does not write over what the rollback has written again, although it is the same', async () => {
-  await put(before, 'old', 'nothing');
+  await put(before, 'old', 'added');
 
-  await expect(put(late, 'new', 'something', async () => put(rollback, 'old', 'something'))).rejects.toThrow(GIVEN_UP);
+  await expect(put(late, 'new', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(SupersededError);
 
   expect(found()).toBe('old');
 });
 
 test('nor when it had written once, and the answer was lost', async () => {
-  await put(before, 'old', 'nothing');
-  await put(late, 'new', 'something');
+  await put(before, 'old', 'added');
+  await put(late, 'new', 'changed');
 
-  await expect(put(late, 'other', 'something', async () => put(rollback, 'old', 'something'))).rejects.toThrow(GIVEN_UP);
+  await expect(put(late, 'other', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(SupersededError);
 
   expect(found()).toBe('old');
 });
 
 test('nor where the rollback came before it looked', async () => {
-  await put(rollback, 'old', 'nothing');
+  await put(rollback, 'old', 'added');
 
-  await expect(put(late, 'new', 'something')).rejects.toThrow(GIVEN_UP);
-  await expect(put(late, 'new', 'nothing')).rejects.toThrow(GIVEN_UP);
+  await expect(put(late, 'new', 'changed')).rejects.toThrow(SupersededError);
+  await expect(put(late, 'new', 'added')).rejects.toThrow(SupersededError);
 
   expect(found()).toBe('old');
 });
 
 test('a late update does not delete what the rollback has brought back', async () => {
-  await put(before, 'old', 'nothing');
-  await put(rollback, 'old', 'nothing');
+  await put(before, 'old', 'added');
+  await put(rollback, 'old', 'added');
 
-  await remove(place, late);
+  await removeObject(place, late, async () => 'delete');
 
   expect(found()).toBe('old');
 });
@@ -105,7 +83,7 @@ test('a late update does not delete what the rollback has brought back', async (
 test('an object that is written again with the same content has another entity tag each time', async () => {
   const tags = new Set<string | undefined>();
   for (const turn of ['1', '2', '3']) {
-    await put(aWriter(turn), 'same', 'something');
+    await put(aWriter(turn), 'same', 'changed');
     const response = await fetch(`${s3.endpoint}/site/a.js`);
     tags.add(response.headers.get('etag') ?? undefined);
     expect(await response.text()).toBe('same');

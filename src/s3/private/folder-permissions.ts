@@ -1,48 +1,55 @@
 /**
- * Grants the handler its rights for one folder.
+ * Grants the function its permissions for one folder.
  *
  * They are the same in every deployment, so that none has to wait until a new policy works.
  */
+import * as path from 'path';
 import { Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as assets from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
-import { decryptAssets } from './object-rights';
+import { decryptAssets, describeStack } from './object-rights';
 import { patternsOf } from './policy-text';
 import { explained, inFindings } from '../../private/rights/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import type { BucketFolderProps } from '../bucket-folder-props';
 
-/** @param files the asset of this deployment. The handler also reads those of earlier deployments. */
 export function grantFolder(
-  resource: TypedCustomResource, props: BucketFolderProps, files: assets.Asset,
+  resource: TypedCustomResource, props: BucketFolderProps, sources: readonly assets.Asset[],
 ): void {
   const { bucket, distribution } = props;
-  const statements = [...useFiles(props), ...readArchives(resource, files)];
-  if (distribution !== undefined) statements.push(purge(resource, distribution.distributionId));
+  const archives = sources.flatMap((source) => readArchives(resource, source));
+  const statements = [...useFiles(props), ...archives, describeStack(resource)];
+  if (distribution !== undefined) statements.push(invalidate(resource, distribution.distributionId));
   for (const statement of statements) resource.grantPrincipal.addToPrincipalPolicy(statement);
   bucket.encryptionKey?.grant(resource, 'kms:Decrypt', 'kms:GenerateDataKey');
 }
 
 function useFiles({ bucket, prefix = '' }: BucketFolderProps): iam.PolicyStatement[] {
   const patterns = patternsOf(prefix).map((pattern) => `${pattern}*`);
-  const actions = ['s3:PutObject', 's3:GetObject', 's3:DeleteObject', 's3:AbortMultipartUpload'];
+  const actions = [
+    's3:PutObject', 's3:GetObject', 's3:DeleteObject', 's3:AbortMultipartUpload',
+    // The backup of a `BucketObject` that the folder takes over keeps its tags.
+    's3:GetObjectTagging', 's3:PutObjectTagging',
+  ];
   const resources = patterns.map((pattern) => bucket.arnForObjects(pattern));
   const why = 'the files of a folder are known at deployment only';
   return [withWildcards(bucket, why, { actions, resources }), listObjects(bucket.bucketArn, patterns)];
 }
 
-function readArchives(scope: IConstruct, { bucket }: assets.Asset): iam.PolicyStatement[] {
-  const archives = bucket.arnForObjects('*.zip');
-  const why = 'the archives of earlier deployments are compared with the new one';
+function readArchives(scope: IConstruct, { bucket, isFile, assetPath }: assets.Asset): iam.PolicyStatement[] {
+  // The key of an archive keeps its extension, such as `.ZIP` or `.jar`.
+  const pattern = `*${isFile ? path.extname(assetPath) : '.zip'}`;
+  const archives = bucket.arnForObjects(pattern);
+  const why = 'each deployment has another archive, and a new policy for it would take time to propagate';
   return [
     withWildcards(bucket, why, { actions: ['s3:GetObject'], resources: [archives] }),
-    listObjects(bucket.bucketArn, ['*.zip']),
+    listObjects(bucket.bucketArn, [pattern]),
     decryptAssets(scope, { StringLike: [archives, bucket.bucketArn] }),
   ];
 }
 
-function purge(scope: IConstruct, distributionId: string): iam.PolicyStatement {
+function invalidate(scope: IConstruct, distributionId: string): iam.PolicyStatement {
   const arn = { service: 'cloudfront', region: '', resource: 'distribution', resourceName: distributionId };
   return new iam.PolicyStatement({
     actions: ['GetDistributionConfig', 'CreateInvalidation', 'GetInvalidation'].map(
@@ -53,7 +60,7 @@ function purge(scope: IConstruct, distributionId: string): iam.PolicyStatement {
 }
 
 /**
- * Without this right, S3 answers "denied" if an object does not exist.
+ * For finding outdated files. Without it, S3 also denies access to an object that does not exist.
  *
  * @see https://docs.aws.amazon.com/AmazonS3/latest/API/API_HeadObject.html
  */

@@ -1,7 +1,8 @@
 /** Tries again after a broken connection, or if S3 is busy or another request was faster. */
 import { S3ServiceException } from '@aws-sdk/client-s3';
-import { isBusy, isConflict, isNoSuchKey } from '../s3/errors';
-import type { Place } from '../s3/place';
+import { isBusy, isConflict, isNoSuchKey } from './errors';
+import type { Place } from './place';
+import { membersOf } from '../runtime/text/values';
 
 const MOST_TRIES = 6;
 
@@ -33,5 +34,6 @@ export async function retried<T>(place: Place, work: (tries: number) => Promise<
 /** S3 was busy, or a connection broke: its error has a code of Node.js, or is a time-out. */
 function isPassing(cause: unknown): boolean {
   if (cause instanceof S3ServiceException) return isBusy(cause) || cause.name === 'RequestTimeout';
-  return cause instanceof Error && ('code' in cause || cause.name === 'TimeoutError');
+  const { code, name } = membersOf(cause);
+  return code !== undefined || name === 'TimeoutError';
 }

@@ -1,14 +1,9 @@
 /** Looks at the object that is there. */
 import { HeadObjectCommand, ListObjectsV2Command, type HeadObjectCommandOutput } from '@aws-sdk/client-s3';
-import { ID_METADATA } from '../../src/s3/wire';
-import { isDenied, isMissing } from '../s3/errors';
-import { ENCODED, keyIn } from '../s3/keys';
-import { patiently } from '../s3/patience';
-import type { ObjectPlace } from '../s3/place';
-
-/** The physical id that an object carries. */
-export const ownerOf = ({ Metadata }: Pick<HeadObjectCommandOutput, 'Metadata'>): string | undefined =>
-  Metadata?.[ID_METADATA];
+import { isDenied, isMissing } from './errors';
+import { ENCODED, keyIn } from './keys';
+import { patiently } from './patience';
+import type { ObjectPlace } from './place';
 
 /**
  * What S3 tells of an object; undefined if there is none.

@@ -6,13 +6,14 @@
  * @throws the first failure, when nothing is under way any more
  */
 export async function inParallel<T>(
-  items: AsyncGenerator<T>,
+  items: AsyncIterable<T> | Iterable<T>,
   workers: number,
   work: (item: T) => Promise<void>,
 ): Promise<void> {
+  const queue = (async function* () { yield* items; })();
   const worker = async (): Promise<void> => {
     // Whoever fails ends the generator for all others.
-    for await (const item of items) await work(item);
+    for await (const item of queue) await work(item);
   };
   const results = await Promise.allSettled(Array.from({ length: workers }, worker));
   for (const result of results) {

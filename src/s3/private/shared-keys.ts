@@ -1,0 +1,114 @@
+/**
+ * Settles at synth who writes a key that two constructs of a stack declare.
+ *
+ * At deployment, a resource may take over an object from another one of its stack, because that is what a
+ * rename looks like. If both stayed, the order of CloudFormation's requests would decide.
+ */
+import { Annotations, CfnResource, Stack } from 'aws-cdk-lib';
+import { Construct } from 'constructs';
+import { grantTakeover } from './object-rights';
+import { whenComplete } from '../../private/when-complete';
+import type { TypedCustomResource } from '../../typed-custom-resource';
+import type { BucketFolderProps } from '../bucket-folder-props';
+import type { BucketObjectProps } from '../bucket-object-props';
+
+interface Declared<Props> {
+  readonly construct: Construct;
+  readonly resource: TypedCustomResource;
+  readonly props: Props;
+}
+
+type DeclaredObject = Declared<BucketObjectProps>;
+
+interface DeclaredFolder extends Declared<BucketFolderProps> {
+  readonly files: ReadonlySet<string>;
+}
+
+interface Registry {
+  readonly folders: DeclaredFolder[];
+  readonly objects: DeclaredObject[];
+}
+
+const registries = new WeakMap<Construct, Registry>();
+
+function getRegistry({ node: { root } }: Construct): Registry {
+  const registry = registries.get(root) ?? { folders: [], objects: [] };
+  registries.set(root, registry);
+  return registry;
+}
+
+export function registerObject(object: DeclaredObject): void {
+  const { folders, objects } = getRegistry(object.construct);
+  objects.push(object);
+  for (const folder of folders) allowTakeover(folder, object);
+}
+
+export function registerFolder(folder: DeclaredFolder): void {
+  const { folders, objects } = getRegistry(folder.construct);
+  const earlier = [...folders];
+  folders.push(folder);
+  for (const object of objects) allowTakeover(folder, object);
+  whenComplete(folder.construct, () => {
+    yieldToObjects(folder, objects);
+    for (const other of earlier) rejectOverlap(folder, other);
+  });
+}
+
+/** The folder may have a file at the object's key, even if only from an earlier release. */
+function allowTakeover(folder: DeclaredFolder, object: DeclaredObject): void {
+  const isInside = findName(folder, object.props, object.props.key) !== undefined;
+  if (isInside && isSameStack(folder, object)) grantTakeover(object.resource, object.props);
+}
+
+/** A `BucketObject` wins over a file of the folder. */
+function yieldToObjects(folder: DeclaredFolder, objects: readonly DeclaredObject[]): void {
+  const objectNames = objects.flatMap((object) => {
+    const { key, overwrite } = object.props;
+    const name = findName(folder, object.props, key);
+    if (name === undefined || !folder.files.has(name)) return [];
+    const wins = isSameStack(folder, object) && !isConditional(object);
+    if (overwrite !== true) {
+      const pattern = `/${name.replace(/[\\*?[\]{}()]/g, '\\$&')}`;
+      const result = wins ? 'The object wins.' : 'They cannot both own it.';
+      Annotations.of(folder.construct).addWarningV2(
+        'cdk-custom-resource-kit:sameKey',
+        `${object.construct.node.path} also writes the key ${JSON.stringify(key)}. ${result} `
+        + `Add exclude: [${JSON.stringify(pattern)}] to the folder, or choose another key.`,
+      );
+    }
+    return wins ? [name] : [];
+  });
+  if (objectNames.length > 0) findCfnResource(folder)?.addPropertyOverride('objectNames', objectNames);
+}
+
+function rejectOverlap(folder: DeclaredFolder, other: DeclaredFolder): void {
+  const isIntended = [folder, other].some((each) => each.props.overwrite === true || isConditional(each));
+  if (isIntended || !isSameStack(folder, other)) return;
+  const key = [...other.files].map((name) => `${other.props.prefix ?? ''}${name}`)
+    .find((each) => folder.files.has(findName(folder, other.props, each) ?? ''));
+  if (key === undefined) return;
+  Annotations.of(folder.construct).addError(
+    `${other.construct.node.path} also writes the key ${JSON.stringify(key)}. Exclude the file from one `
+    + 'of the two folders, or merge them into one with assets.',
+  );
+}
+
+/** The name that a key has in the folder; undefined if it lies elsewhere. */
+function findName(
+  { props: { bucket, prefix = '' } }: DeclaredFolder, other: Pick<BucketObjectProps, 'bucket'>, key: string,
+): string | undefined {
+  const isInside = other.bucket.bucketName === bucket.bucketName && key.startsWith(prefix);
+  return isInside ? key.slice(prefix.length) : undefined;
+}
+
+function isSameStack(one: Declared<unknown>, other: Declared<unknown>): boolean {
+  return Stack.of(one.construct) === Stack.of(other.construct);
+}
+
+function isConditional(declared: Declared<unknown>): boolean {
+  return findCfnResource(declared)?.cfnOptions.condition !== undefined;
+}
+
+function findCfnResource({ resource: { node } }: Declared<unknown>): CfnResource | undefined {
+  return CfnResource.isCfnResource(node.defaultChild) ? node.defaultChild : undefined;
+}

@@ -1,0 +1,152 @@
+/** Objects that change hands between folders and `BucketObject`s, and come back in a rollback. */
+import {
+  aFolder, aRelease, putManually, Resource, ROLLING_BACK, s3, site, stack, SUCCESS, useServers,
+} from './function';
+
+useServers();
+
+const OLD = { 'index.html': 'old', 'same.js': 'same', 'gone.js': 'gone' };
+const NEW = { 'index.html': 'new', 'same.js': 'same', 'added.js': 'added' };
+const CLEANING_UP = 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS';
+
+describe.each([{}, { overwrite: 'true' }])('a renamed folder with %j', (more) => {
+  test('takes the files over, and leaves nothing of the old resource', async () => {
+    const old = await aFolder(OLD);
+    const renamed = await aFolder(NEW, more, 'Renamed');
+
+    await old.delete();
+    expect(site()).toEqual(NEW);
+    await renamed.delete('DELETE_IN_PROGRESS');
+    expect(site()).toEqual({});
+  });
+
+  test.each([CLEANING_UP, undefined])('gives files and headers back if the stack is %s', async (status) => {
+    const old = await aFolder(OLD, { headers: [{ files: '*.html', cacheControl: 'no-cache' }] });
+    const renamed = await aFolder(NEW, more, 'Renamed');
+    stack.status = status;
+
+    expect(await renamed.delete(status)).toMatchObject(SUCCESS);
+
+    expect(site()).toEqual(OLD);
+    expect(s3.objects.get('site/web/index.html')?.headers).toMatchObject({ 'cache-control': 'no-cache' });
+    await old.delete();
+    expect(site()).toEqual({});
+  });
+});
+
+test('a folder of another stack cannot take files over', async () => {
+  await aFolder(OLD);
+  const StackId = 'arn:aws:cloudformation:eu-west-1:123456789012:stack/other/1';
+
+  const { Reason } = await new Resource('Site', 'Folder', { StackId }).create(aRelease(NEW));
+
+  expect(Reason).toContain('holds an object that the resource Site-');
+  expect(site()).toMatchObject(OLD);
+});
+
+test('the backups of a retained folder go when its successor changes or deletes the files', async () => {
+  await aFolder({ 'a.js': 'old', 'b.js': 'old' });
+  const renamed = await aFolder({ 'a.js': 'new', 'b.js': 'new' }, {}, 'Renamed');
+
+  await renamed.update(aRelease({ 'a.js': 'newer', 'b.js': 'new' }));
+  expect(Object.keys(site()).sort()).toEqual(['a.js', 'b.js', 'b.js.before-takeover']);
+  await renamed.delete();
+  expect(site()).toEqual({});
+});
+
+test.each([['giver', 'taker'], ['taker', 'giver']] as const)(
+  'a file that moves between folders comes back if the %s is rolled back first', async (...order) => {
+    const folders = {
+      giver: await aFolder({ 'a.js': 'a', 'docs/moved.js': 'old' }),
+      taker: await aFolder({ 'b.js': 'b' }, { prefix: 'web/docs/' }, 'Docs'),
+    };
+    const before = site();
+    await folders.taker.update(aRelease({ 'b.js': 'b', 'moved.js': 'new' }, { prefix: 'web/docs/' }));
+    await folders.giver.update(aRelease({ 'a.js': 'a' }));
+    expect(site()).toEqual({ ...before, 'docs/moved.js': 'new' });
+
+    for (const name of order) expect(await folders[name].rollBack()).toMatchObject(SUCCESS);
+
+    expect(site()).toEqual(before);
+  });
+
+test('a rollback leaves the keys filled that overwrite took from someone else', async () => {
+  putManually('index.html', 'theirs');
+  const folder = await aFolder(NEW, { overwrite: 'true' });
+
+  await folder.delete(CLEANING_UP);
+
+  expect(site()).toEqual({ 'index.html': 'new' });
+});
+
+describe('a BucketObject', () => {
+  const config = (text: string, more = {}) => ({ bucketName: 'site', key: 'web/index.html', text, ...more });
+  const anObject = (logicalId = 'Page') => new Resource(logicalId, 'Object');
+
+  test.each(['before', 'after'])('takes a key that the folder excludes %s that', async (when) => {
+    const folder = await aFolder(OLD);
+    const exclude = async () => folder.update(aRelease(OLD, { exclude: ['/index.html'] }));
+    const object = anObject();
+
+    if (when === 'before') await exclude();
+    expect(await object.create(config('object'))).toMatchObject(SUCCESS);
+    if (when === 'after') await exclude();
+    expect(site()).toEqual({ ...OLD, 'index.html': 'object' });
+
+    await folder.rollBack();
+    await object.delete(CLEANING_UP);
+    expect(site()).toEqual(OLD);
+  });
+
+  test('gives the file back to a folder that gets no request', async () => {
+    await aFolder(OLD);
+    const object = anObject();
+    await object.create(config('object'));
+
+    await object.delete(CLEANING_UP);
+
+    expect(site()).toEqual(OLD);
+  });
+
+  test('keeps what it took with overwrite when the file changes', async () => {
+    const folder = await aFolder(OLD);
+    await anObject().create(config('object', { overwrite: 'true' }));
+
+    await folder.update(aRelease(NEW));
+
+    expect(site()['index.html']).toBe('object');
+  });
+
+  test('hands its key to a folder, and gets it back in a rollback', async () => {
+    const object = anObject();
+    await object.create(config('object'));
+    const folder = await aFolder(NEW);
+    expect(site()).toMatchObject(NEW);
+
+    await folder.delete(CLEANING_UP);
+    expect(site()).toEqual({ 'index.html': 'object' });
+    await object.delete();
+    expect(site()).toEqual({});
+  });
+
+  test('that is renamed and changed restores the old content in a rollback', async () => {
+    const [old, renamed] = [anObject(), anObject('Renamed')];
+    await old.create(config('old', { cacheControl: 'no-cache' }));
+    const before = new Map(s3.objects);
+    await renamed.create(config('new', { overwrite: 'true' }));
+
+    await renamed.delete(ROLLING_BACK);
+
+    expect(s3.objects).toEqual(before);
+  });
+
+  test('that is renamed and changed leaves no backup after the deployment', async () => {
+    const [old, renamed] = [anObject(), anObject('Renamed')];
+    await old.create(config('old'));
+    await renamed.create(config('new', { overwrite: 'true' }));
+
+    await old.delete();
+
+    expect(site()).toEqual({ 'index.html': 'new' });
+  });
+});

@@ -36,5 +36,7 @@ export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20
 (cd "$stage" && "$root/node_modules/.bin/jsii" --silence-warnings=reserved-word "$@")
 rm -rf lib
 cp -r "$stage/lib" lib
+# jsii does not emit the JSON files that the sources import.
+(cd src && find . -name '*.json' -exec cp {} ../lib/{} \;)
 node --import tsx scripts/load-when-used.ts
 cp "$stage/.jsii" .jsii

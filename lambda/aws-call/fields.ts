@@ -1,60 +1,78 @@
-/** Fields of answers by their paths, and the references to them in what is called next. */
+/** The fields of a response by path, and references to them in later calls. */
 import { ID_REFERENCE, REFERENCE, TOKEN_REFERENCE } from '../../src/aws-call/wire';
 import { isRecord } from '../runtime/text/values';
 
 /**
- * The fields at a path: at most one, unless the path has a `*`, which stands for each element of a list.
+ * Returns the fields at a path: at most one, unless the path has a `*`. Then each element of that list
+ * counts, as undefined if it lacks the field.
  *
- * Names may hold dots themselves.
+ * Names may contain dots. A path may continue into a JSON string, and `base64` encodes binary data.
  */
-export function fieldsAt(value: unknown, path: string): unknown[] {
-  if (path === '') return value === undefined || value === null ? [] : [value];
+export function findFields(value: unknown, path: string): unknown[] {
+  if (value === undefined || value === null) return [];
+  if (path === '') return [value];
+  if (value instanceof Uint8Array && path === 'base64') return [Buffer.from(value).toString('base64')];
+  if (value instanceof Uint8Array) return findFields(Buffer.from(value).toString(), path);
+  if (typeof value === 'string' || value instanceof String) return findFields(parseJson(String(value)), path);
   const parts = path.split('.');
   if (parts[0] === '*' && Array.isArray(value)) {
     const rest = parts.slice(1).join('.');
-    return value.flatMap((element) => fieldsAt(element, rest));
+    return value.flatMap((element) => {
+      const fields = findFields(element, rest);
+      return fields.length === 0 ? [undefined] : fields;
+    });
   }
-  if (typeof value !== 'object' || value === null) return [];
-  const members: ReadonlyMap<string, unknown> = new Map(Object.entries(value));
+  const members = new Map<string, unknown>(Object.entries(value));
   for (let length = parts.length; length > 0; length -= 1) {
     const name = parts.slice(0, length).join('.');
-    if (members.has(name)) return fieldsAt(members.get(name), parts.slice(length).join('.'));
+    if (members.has(name)) return findFields(members.get(name), parts.slice(length).join('.'));
   }
   return [];
 }
 
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
 /** What references stand for. */
 export interface Known {
-  /** The thing's physical id. */
+  /** The thing's physical ID. */
   readonly id?: string;
   readonly token: string;
-  /** Fields of the answer before, by path. */
+  /** Fields of the main call's response, by path. */
   readonly fields?: Readonly<Record<string, unknown>>;
 }
 
-/** Puts values in the place of references. A text that is one reference becomes the value itself. */
-export function filled(value: unknown, known: Known): unknown {
-  if (typeof value === 'string') return filledText(value, known);
-  if (Array.isArray(value)) return value.map((element: unknown) => filled(element, known));
+/** Replaces references in values and keys. A string that is a single reference becomes the value itself. */
+export function fill(value: unknown, known: Known): unknown {
+  if (typeof value === 'string') return fillString(value, known);
+  if (Array.isArray(value)) return value.map((element: unknown) => fill(element, known));
   if (!isRecord(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, filled(member, known)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([name, member]) => [fillString(name, known), fill(member, known)]),
+  );
 }
 
-function filledText(text: string, known: Known): unknown {
+function fillString(text: string, known: Known): unknown {
   const [first] = text.matchAll(REFERENCE);
-  if (first?.[0] === text) return meantBy(text, first[1], known);
-  return text.replace(REFERENCE, (reference: string, path?: string) => `${meantBy(reference, path, known)}`);
+  if (first?.[0] === text) return resolve(text, first[1], known);
+  return text.replace(REFERENCE, (reference: string, path?: string) => `${resolve(reference, path, known)}`);
 }
 
-function meantBy(reference: string, path: string | undefined, { id, token, fields }: Known): unknown {
+function resolve(reference: string, path: string | undefined, { id, token, fields }: Known): unknown {
   if (reference === TOKEN_REFERENCE) return token;
   const value = reference === ID_REFERENCE ? id : fields?.[path ?? ''];
   if (value !== undefined) return value;
-  const what = path === undefined ? 'the physical id' : `the field ${path}`;
-  throw new Error(`${what} is not known yet: only later calls can refer to it`);
+  throw new Error(path === undefined
+    ? 'The physical ID comes from the response of this call, so the call cannot refer to it.'
+    : `The field ${path} is unknown. Only waitFor can refer to a field, and the main call must return it.`);
 }
 
-/** The paths of the fields that something refers to. */
-export function fieldsNamedIn(value: unknown): string[] {
-  return [...JSON.stringify(value ?? null).matchAll(REFERENCE)].flatMap(([, path]) => path ?? []);
+/** Returns the paths of the fields that a call refers to. */
+export function listReferencedFields(call: unknown): string[] {
+  return [...JSON.stringify(call ?? null).matchAll(REFERENCE)].flatMap(([, path]) => path ?? []);
 }

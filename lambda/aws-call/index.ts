@@ -1,9 +1,8 @@
-/** The function behind `AwsCall`: sends the calls in the properties, with the SDK that Lambda brings. */
+/** The function behind `AwsCall`: sends the calls in the properties, with the SDK that Lambda provides. */
 import { setTimeout } from 'node:timers/promises';
-import { createMethods } from './methods';
-import { defineHandler } from '../runtime';
+import { createHandler } from './handler';
 
-export const handler = defineHandler(createMethods({
+export const handler = createHandler({
   now: Date.now,
   sleep: async (ms, signal) => setTimeout(ms, undefined, { signal }),
-}));
+});

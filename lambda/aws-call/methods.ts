@@ -1,172 +1,212 @@
-/** What the resource does, request by request. */
-import { isDeepStrictEqual } from 'node:util';
-import { nameOf, once, send, SETTLING_TIME, type Deps, type Run } from './connection';
-import { fieldsAt, fieldsNamedIn } from './fields';
-import { look } from './look';
-import { callsBefore, callsIn } from './properties';
-import type { SentCall, SentChange, SentCreate, SentRead } from '../../src/aws-call/wire';
-import type { Handlers, PendingResult, ResourceRequest } from '../runtime';
-import { isText } from '../runtime/text/values';
+/** What an `AwsCall` does for each request. identity.ts decides whether an Update replaces the thing. */
+import { hasNewFixedId, isSameRequest, isSameValue, mayDeleteSameThing } from './compare';
+import { isNotFound } from './errors';
+import { findFields, listReferencedFields } from './fields';
+import { findCurrentIdentity, replacements, toRuntimeId, toThingId } from './identity';
+import { collectOutputs, findThing, type Result } from './outputs';
+import { parseCalls, parseOldCalls } from './properties';
+import { pickFields } from './response';
+import { checkCalls } from './sdk';
+import { createRun, describeCall, send, tryOnce, type Deps, type Run } from './send';
+import { checkResponse, pollState } from './state';
+import { keepsOutputs, type SentCalls, type SentChange, type SentCreate } from '../../src/aws-call/wire';
+import type { Handlers, PendingResult, PhysicalResourceRequest, ResourceRequest } from '../runtime';
+import { isText, membersOf } from '../runtime/text/values';
 
-/** What is waited for. People read it, too: where time runs out, it is the reason. */
+type Step = 'create' | 'update' | 'delete';
+
+/** What a request is waiting for. The failure reason shows it after a timeout. */
 interface Waiting {
   readonly waitingFor: string;
-  /** What was seen last. */
+  /** What was observed last. */
   readonly state?: unknown;
-  /** The service could not do it yet: the call itself is sent again. */
+  /** The service was not ready for the main call, so the next poll sends that again. */
   readonly isRefused?: boolean;
-  readonly after: 'create' | 'update' | 'delete';
+  readonly after: Step;
   readonly id: string;
-  /** Fields of the answer before, to which the waiting call refers. */
+  /** The fields of the main call's response that the wait refers to, or that are outputs. */
   readonly fields?: Readonly<Record<string, unknown>>;
 }
 
-interface Result {
-  readonly outputs?: Readonly<Record<string, unknown>>;
-  readonly noEcho?: boolean;
-}
-
-/** Between looks for a thing that was just made, in milliseconds. */
-const PAUSE = 2_000;
-
 export function createMethods(deps: Deps): Handlers<Waiting> {
-  const runFor = (request: ResourceRequest, id?: string, fields?: Run['fields']): Run => {
-    const { log, signal, deadline, idempotencyToken: token } = request;
-    return { ...deps, log, signal, deadline, token, id, fields };
-  };
+  const runFor = (request: PhysicalResourceRequest): Run =>
+    createRun(deps, request, toThingId(request.physicalResourceId));
 
   return {
     replaceOn: ['thing'],
 
     create: async (request) => {
-      const { create, update, read } = callsIn(request.properties);
-      const call = create ?? update;
-      let id = idBefore(call, request);
-      const run = runFor(request, id);
-      if (call === undefined) return resultOf(read, run);
-      const answer = await request.checkpoint(send(call, run), (answered) => (id ??= idIn(call, answered)));
-      const done = begun(call, 'create', { ...run, id }, answer) ?? await resultOf(read, { ...run, id });
-      return { ...done, physicalResourceId: id };
+      const calls = parseCalls(request.properties);
+      const call = calls.create ?? calls.update;
+      checkCalls(call && { ...call, outputPaths: calls.outputPaths }, calls.update, calls.delete, calls.read);
+      const currentId = replacements.getStore()?.currentId;
+      let id = predictId(call, request);
+      const run = createRun(deps, request, id);
+      if (call === undefined) return collectOutputs(calls, {}, run, 'create');
+      if (id !== undefined && wouldDeleteItself(request, currentId, id)) throw new Error(CANNOT_REPLACE);
+
+      const response = await request.checkpoint(sendChange(call, run), (received) => {
+        id ??= readId(call, received);
+        if (id === undefined) throw new Error(`${describeMissingId(call)} The new thing may be orphaned.`);
+        // The runtime rejects the current thing's ID, and deletes nothing.
+        return wouldDeleteItself(request, currentId, id) ? currentId ?? id : toRuntimeId(id, currentId);
+      });
+      return finish(calls, 'create', response, { ...run, id });
     },
 
     update: async (request) => {
-      const { create, update, read } = callsIn(request.properties);
-      const before = callsBefore(request.oldProperties);
-      const run = runFor(request, request.physicalResourceId);
-      if (update !== undefined && !isSame(update, before.update)) {
-        return await change(update, 'update', run) ?? resultOf(read, run);
-      }
-      if (update === undefined && !isSame(create, before.create)) {
-        request.log.warn('nothing was called: the resource has no onUpdate');
-      }
-      return resultOf(read, run);
+      const [calls, before] = [parseCalls(request.properties), parseOldCalls(request.oldProperties)];
+      const run = runFor(request);
+      const call = chooseUpdateCall(calls, before, request);
+      if (call === undefined) return collectOutputs(calls, {}, run, 'update');
+      checkCalls(call);
+      // A poll cannot change the physical ID, so a call that returns one is retried here.
+      const attempt = call.physicalResourceIdPath === undefined
+        ? await tryOnce(call, async (single) => sendChange(single, run))
+        : { result: await sendChange(call, run) };
+      if ('postponedBy' in attempt) return postpone(call, 'update', attempt.postponedBy, run);
+
+      const id = call === calls.update ? chooseUpdatedId(calls, before, attempt.result, request) : undefined;
+      const result = await finish(calls, 'update', attempt.result, { ...run, id: id ?? run.id });
+      return id === undefined ? result : { ...result, physicalResourceId: id };
     },
 
-    delete: async (request) => {
-      const call = callsIn(request.properties).delete;
-      return call && change(call, 'delete', runFor(request, request.physicalResourceId));
-    },
+    delete: async (request) => change(parseCalls(request.properties), 'delete', runFor(request)),
 
     deleteUnknown: async (request) => {
-      const { create, update, deleteUnknown, ...calls } = callsIn(request.properties);
-      const id = idBefore(create ?? update, request);
+      const calls = parseCalls(request.properties);
+      const id = predictId(calls.create ?? calls.update, request);
       if (calls.delete === undefined) return undefined;
-      if (deleteUnknown && id !== undefined) return change(calls.delete, 'delete', runFor(request, id));
-      return request.log.warn('not deleted: a creation was cut off, and nobody knows what it has made');
+      const run = createRun(deps, request, id);
+      if (calls.deleteUnknown && id !== undefined) return change(calls, 'delete', run);
+      return request.log.warn('onDelete was skipped, because the outcome of the creation is unknown.');
     },
 
     read: async (request) => {
-      const { read, thing } = callsIn(request.properties);
-      const found = read === undefined ? {} : await find(read, runFor(request, request.physicalResourceId));
-      // The id of what another construct has made does not tell what that was made of.
-      const isMoved = callsBefore(request.oldProperties).thing === undefined;
-      return found && { ...found, properties: isMoved ? { thing } : undefined };
+      const calls = parseCalls(request.properties);
+      const run = runFor(request);
+      const replacement = replacements.getStore();
+      if (replacement?.currentId === request.physicalResourceId) {
+        const thing = await findCurrentIdentity(replacement, request.stackId, run);
+        return { properties: { thing: thing ?? null } };
+      }
+      // The runtime creates a missing thing again. Without `onCreate`, that would repeat the failed call.
+      if (calls.read === undefined || calls.create === undefined) return {};
+      try {
+        return await findThing(calls.read, run) && {};
+      } catch (error) {
+        if (isNotFound(membersOf(error).cause)) return undefined;
+        throw error;
+      }
     },
 
     poll: async (request) => {
       const { pending } = request;
-      const { after, id, fields, isRefused } = pending;
-      const calls = callsIn(request.properties);
-      const call = after === 'create' ? calls.create ?? calls.update : calls[after];
-      const run = runFor(request, id, fields);
-      if (call !== undefined && isRefused) {
-        const next = await change(call, after, run);
-        if (next !== undefined) return next;
-      } else if (call?.waitFor !== undefined) {
-        const { isReached, state } = await look(call.waitFor, run);
-        if (!isReached) return { pending: { ...pending, state } };
-      }
-      return after === 'delete' ? undefined : resultOf(calls.read, run);
+      const { after, id, fields = {}, isRefused } = pending;
+      const calls = parseCalls(request.properties);
+      const run = { ...createRun(deps, request, id), fields };
+      if (isRefused) return change(calls, after, run);
+      const waitFor = findCall(calls, after)?.waitFor;
+      const observed = waitFor && await pollState(waitFor, run);
+      if (observed?.isReached === false) return { pending: { ...pending, state: observed.state } };
+      return after === 'delete' ? undefined : collectOutputs(calls, fields, run, after);
     },
   };
 }
 
-/** The thing's id, as far as it is known before the thing is made: a call may name it so. */
-function idBefore(call: SentCreate | undefined, request: ResourceRequest): string | undefined {
+const CANNOT_REPLACE = 'Cannot replace the thing, because onDelete is the same for the old and the new one '
+  + 'and would delete both. Nothing was changed. Give the new thing another name, or use onUpdate.';
+
+function findCall({ create, update, delete: remove }: SentCalls, step: Step): SentCreate | undefined {
+  return { create: create ?? update, update: update ?? create, delete: remove }[step];
+}
+
+/** Returns the call that an Update sends, if it needs one. */
+function chooseUpdateCall(
+  calls: SentCalls, before: SentCalls, request: ResourceRequest,
+): SentCreate | undefined {
+  const { create, update, outputPaths = [] } = calls;
+  if (outputPaths.length > 0 && !keepsOutputs(calls)) return update ?? create;
+  if (update === undefined) {
+    if (!isSameRequest(create, before.create, request.stackId)) {
+      request.log.warn('onCreate has changed, but nothing was called, because the resource has no onUpdate.');
+    }
+    return undefined;
+  }
+  // This rolls back a replacement that failed, and so never touched the thing.
+  if (create === undefined && replacements.getStore() !== undefined) return undefined;
+  const previous = before.update ?? before.create;
+  const kept = keepsOutputs(before) ? before.outputPaths ?? [] : [];
+  const isNeeded = !isSameRequest(update, previous, request.stackId)
+    || !isSameValue(calls.rerunOn, before.rerunOn)
+    || hasNewFixedId(update, before.update)
+    || outputPaths.some((path) => !kept.includes(path));
+  return isNeeded ? update : undefined;
+}
+
+/** Returns the new physical ID if `onUpdate` has created another thing. */
+function chooseUpdatedId(
+  { update }: SentCalls, before: SentCalls, response: unknown, request: PhysicalResourceRequest,
+): string | undefined {
+  const id = hasNewFixedId(update, before.update)
+    ? update?.physicalResourceId
+    : update && readId(update, response);
+  if (id === undefined && update?.physicalResourceIdPath !== undefined) {
+    request.log.warn(`${describeMissingId(update)} The physical ID stays.`);
+  }
+  const current = request.physicalResourceId;
+  const isNew = id !== undefined && id !== toThingId(current) && !wouldDeleteItself(request, current, id);
+  return isNew ? id : undefined;
+}
+
+function wouldDeleteItself(request: ResourceRequest, oldId: string | undefined, id: string): boolean {
+  if (oldId === undefined) return false;
+  const old = { call: parseOldCalls(request.oldProperties).delete, id: toThingId(oldId) };
+  return mayDeleteSameThing(old, { call: parseCalls(request.properties).delete, id }, request.stackId);
+}
+
+/** Returns the thing's ID if it is known before the thing exists, so that a call can use it as a name. */
+function predictId(call: SentCreate | undefined, request: ResourceRequest): string | undefined {
   if (call?.physicalResourceIdPath !== undefined) return undefined;
   return call?.physicalResourceId ?? request.defaultPhysicalResourceId;
 }
 
-/** The id that the service has given the thing. */
-function idIn(call: SentCreate, answer: unknown): string {
-  const { physicalResourceIdPath: path = '' } = call;
-  const [id] = fieldsAt(answer, path);
-  if (isText(id) || typeof id === 'number') return String(id);
-  throw new Error(`physicalResourceId: ${nameOf(call)} has answered no text at ${path}`);
+function readId({ physicalResourceIdPath: path }: SentCreate, response: unknown): string | undefined {
+  const [id] = path === undefined ? [] : Object.values(pickFields(response, [path]));
+  return isText(id) || typeof id === 'number' ? String(id) : undefined;
 }
 
-/** Changes or deletes a thing that is there: later, if the service says that it cannot do so yet. */
-async function change(
-  call: SentChange, after: Waiting['after'], run: Run,
-): Promise<PendingResult<Waiting> | undefined> {
-  const { result, refusal } = await once(call, async (single) => send(single, run));
-  if (refusal === undefined) return begun(call, after, run, result);
-  return { pending: { waitingFor: nameOf(call), isRefused: true, state: refusal, after, id: run.id ?? '' } };
+function describeMissingId(call: SentCreate): string {
+  return `${describeCall(call)} returned no physical ID at ${call.physicalResourceIdPath}.`;
 }
 
-/** What a call waits for; undefined if it is done. */
-function begun(
-  { waitFor }: SentChange, after: Waiting['after'], { id = '' }: Run, answer: unknown,
-): PendingResult<Waiting> | undefined {
-  if (waitFor === undefined) return undefined;
-  const fields = fieldsNamedIn(waitFor).map((path) => [path, fieldsAt(answer, path)[0]]);
-  return { pending: { waitingFor: nameOf(waitFor), after, id, fields: Object.fromEntries(fields) } };
+async function sendChange(call: SentChange, run: Run): Promise<unknown> {
+  const response = await send(call, run);
+  checkResponse(call, response, run);
+  return response;
 }
 
-/** Whether two calls do the same: how errors are taken, and what is waited for, changes nothing. */
-function isSame(...calls: readonly (SentCall | undefined)[]): boolean {
-  const [one, other] = calls.map((call) => [call?.service, call?.action, call?.region, call?.parameters]);
-  return isDeepStrictEqual(one, other);
+/** Sends the call of a step, or postpones it if the service is not ready. */
+async function change(calls: SentCalls, step: Step, run: Run): Promise<Result | PendingResult<Waiting>> {
+  const call = findCall(calls, step);
+  if (call === undefined) return {};
+  const attempt = await tryOnce(call, async (single) => sendChange(single, run));
+  if ('postponedBy' in attempt) return postpone(call, step, attempt.postponedBy, run);
+  return finish(calls, step, attempt.result, run);
 }
 
-/** The outputs of a thing that is there. Some services need a moment to find what they have just made. */
-async function resultOf(read: SentRead | undefined, run: Run): Promise<Result> {
-  if (read === undefined) return {};
-  const end = run.now() + SETTLING_TIME;
-  for (;;) {
-    const found = await find(read, run);
-    const missing = read.outputPaths?.filter((path) => found?.outputs?.[path] === undefined) ?? [];
-    if (found !== undefined && missing.length === 0) return found;
-    if (run.now() > end) {
-      const problem = found ? `has answered no ${missing.join(', ')}` : 'cannot find the new thing';
-      throw new Error(`${nameOf(read)} ${problem}`);
-    }
-    await run.sleep(PAUSE, run.signal);
-  }
+function postpone(call: SentChange, after: Step, state: string, { id = '' }: Run): PendingResult<Waiting> {
+  return { pending: { waitingFor: describeCall(call), isRefused: true, state, after, id } };
 }
 
-/** What there is of a thing; undefined if there is none. */
-async function find(read: SentRead, run: Run): Promise<Result | undefined> {
-  const { isReached, answer } = await look(read, run);
-  if (!isReached || answer === undefined) return undefined;
-  const outputs = (read.outputPaths ?? []).map((path) => [path, asOutput(fieldsAt(answer, path)[0])]);
-  return { outputs: Object.fromEntries(outputs), noEcho: read.noEcho };
-}
-
-/** Texts, numbers, booleans and lists of them as they are; anything else as a text. */
-function asOutput(field: unknown): unknown {
-  if (field instanceof Uint8Array) return Buffer.from(field).toString();
-  if (field instanceof Date) return field.toISOString();
-  const isFlat = ![field].flat().some((value) => typeof value === 'object' && value !== null);
-  return isFlat ? field : JSON.stringify(field);
+/** Starts the wait of a step, or returns its outputs. */
+async function finish(
+  calls: SentCalls, step: Step, response: unknown, run: Run,
+): Promise<Result | PendingResult<Waiting>> {
+  const waitFor = findCall(calls, step)?.waitFor;
+  const outputs = pickFields(response, step === 'delete' ? [] : calls.outputPaths);
+  if (waitFor === undefined) return step === 'delete' ? {} : collectOutputs(calls, outputs, run, step);
+  const referenced = listReferencedFields(waitFor).map((path) => [path, findFields(response, path)[0]]);
+  const fields = { ...outputs, ...Object.fromEntries(referenced) };
+  return { pending: { waitingFor: describeCall(waitFor), after: step, id: run.id ?? '', fields } };
 }

@@ -1,40 +1,61 @@
-/** Reads the resource's properties, once: everything after has types. */
+/** Parses the resource's properties. */
 import * as v from 'valibot';
-import type { SentCalls } from '../../src/aws-call/wire';
+import { MAP_ENTRIES, type SentCalls } from '../../src/aws-call/wire';
+import { isRecord, membersOf } from '../runtime/text/values';
 
 const text = v.optional(v.string());
+const flag = v.optional(v.boolean());
+const values = v.optional(v.array(v.unknown()));
 
 const call = {
   service: v.string(),
   action: v.string(),
-  parameters: v.optional(v.record(v.string(), v.unknown())),
+  parameters: v.optional(v.pipe(v.unknown(), v.transform(decodeMaps), v.record(v.string(), v.unknown()))),
   region: text,
   assumedRoleArn: text,
   externalId: text,
   ignoreErrorCodesMatching: text,
   retryErrorCodesMatching: text,
 };
-const values = v.optional(v.array(v.unknown()));
-const look = { ...call, waiter: text, path: text, values, failureValues: values };
-const change = { ...call, waitFor: v.optional(v.object(look)) };
+const check = { values, reasonPath: text };
+const look = {
+  ...call, ...check, waiter: text, path: text, failureValues: values, pendingValues: values, untilGone: flag,
+};
+const change = {
+  ...call,
+  expect: v.optional(v.array(v.object({ ...check, path: v.string(), empty: flag }))),
+  waitFor: v.optional(v.object(look)),
+};
 const create = v.object({ ...change, physicalResourceId: text, physicalResourceIdPath: text });
+const outputs = { outputPaths: v.optional(v.array(v.string())), noEcho: flag };
 
 const calls: v.GenericSchema<unknown, SentCalls> = v.object({
+  ...outputs,
   thing: v.optional(v.unknown()),
   create: v.optional(create),
   update: v.optional(create),
   delete: v.optional(v.object(change)),
-  read: v.optional(v.object({
-    ...look, outputPaths: v.optional(v.array(v.string())), noEcho: v.optional(v.boolean()),
-  })),
-  deleteUnknown: v.optional(v.boolean()),
+  read: v.optional(v.object({ ...look, ...outputs })),
+  deleteUnknown: flag,
+  rerunOn: values,
 });
 
-/** @throws for properties of another construct */
-export const callsIn = (properties: unknown): SentCalls => v.parse(calls, properties);
+/** @throws for the properties of another construct */
+export const parseCalls = (properties: unknown): SentCalls => v.parse(calls, properties);
 
-/** Those that another construct may have left: none, if they are no calls. */
-export function callsBefore(properties: unknown): SentCalls {
+/** Old properties may be those of another construct. Then they have no calls. */
+export function parseOldCalls(properties: unknown): SentCalls {
   const { success, output } = v.safeParse(calls, properties);
   return success ? output : {};
+}
+
+/** Restores the maps that have tokens as keys. */
+function decodeMaps(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(decodeMaps);
+  if (!isRecord(value)) return value;
+  const encoded = value[MAP_ENTRIES];
+  const entries = Array.isArray(encoded)
+    ? encoded.map(membersOf).map((entry) => [entry.key, entry.value])
+    : Object.entries(value);
+  return Object.fromEntries(entries.map(([key, member]) => [key, decodeMaps(member)]));
 }

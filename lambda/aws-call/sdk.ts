@@ -1,43 +1,50 @@
-/** The AWS SDK that Lambda brings, by the names of services and actions. */
+/** The AWS SDK that Lambda provides. */
 import { createRequire } from 'node:module';
+import { ServicePackage } from '../../src/aws-call/model/service-package';
+import { REFERENCE, type SentCreate, type SentRead } from '../../src/aws-call/wire';
+import { membersOf } from '../runtime/text/values';
 
 /** A client of some service. */
 export interface Client {
-  readonly config?: unknown;
+  readonly config: {
+    endpointProvider?(parameters: object): { readonly url: URL };
+  };
   send(command: unknown, options?: { readonly abortSignal: AbortSignal }): Promise<unknown>;
   destroy(): void;
 }
 
-/** The client package of a service. */
-export class ServicePackage {
-  readonly #name: string;
-  readonly #exports: ReadonlyMap<string, unknown>;
+const TOO_NEW = 'A correct name may be newer than the AWS SDK in Lambda';
 
-  /** @param service as in the name of the package */
-  constructor(service: string) {
-    this.#name = `@aws-sdk/client-${service}`;
-    // Late, since it takes most of a cold start. `import` would not look where Lambda has it.
-    this.#exports = new Map(Object.entries(createRequire(__filename)(this.#name)));
+/** Loads late, because a client takes most of a cold start. `import` would not look where Lambda has it. */
+export function loadService(service: string): ServicePackage {
+  const name = `@aws-sdk/client-${service}`;
+  try {
+    return new ServicePackage(service, createRequire(__filename)(name));
+  } catch (cause) {
+    if (membersOf(cause).code !== 'MODULE_NOT_FOUND') throw cause;
+    throw new Error(`There is no package ${name}. ${TOO_NEW}`, { cause });
   }
+}
 
-  client(config: object): Client {
-    const name = [...this.#exports.keys()].find((member) => /^[^_].*Client$/.test(member)) ?? 'client';
-    return Reflect.construct(this.#find(name), [config]);
-  }
+export function createClient(service: ServicePackage, config: object): Client {
+  return Reflect.construct(expectFound(service.findClient(), `a client of ${service.name}`), [config]);
+}
 
-  command(action: string, input: unknown): unknown {
-    return Reflect.construct(this.#find(`${action}Command`), [input]);
-  }
+export function expectFound(found: CallableFunction | undefined, what: string): CallableFunction {
+  if (found === undefined) throw new Error(`Cannot find ${what}. ${TOO_NEW}.`);
+  return found;
+}
 
-  /** One of AWS's own waiters. */
-  waiter(name: string): CallableFunction {
-    return this.#find(`waitUntil${name}`);
-  }
-
-  #find(name: string): CallableFunction {
-    const found = this.#exports.get(name);
-    if (typeof found === 'function') return found;
-    const fix = 'correct the name, or choose a later runtime';
-    throw new Error(`${this.#name} has no ${name} in the AWS SDK that Lambda brings; ${fix}`);
+/**
+ * Checks calls against the SDK's models before any of them is sent. The SDK itself would drop a parameter
+ * that it does not know, and a wrong path would show only after the call has changed something.
+ */
+export function checkCalls(...calls: readonly ((SentCreate & SentRead) | undefined)[]): void {
+  const isUnresolved = (value: unknown): boolean => typeof value === 'string' && value.search(REFERENCE) >= 0;
+  for (const call of calls.flatMap((one) => [one, one?.waitFor])) {
+    const [problem] = call === undefined ? [] : loadService(call.service).check(call, isUnresolved);
+    if (problem === undefined) continue;
+    const name = `${call?.service}:${call?.action}`;
+    throw new Error(`Nothing was sent, because ${name} is invalid: ${problem} ${TOO_NEW}.`);
   }
 }

@@ -1,31 +1,33 @@
-/** A thing that a few calls of an AWS API create, change, find and delete. */
+/** A thing that a few calls of an AWS API create, update, look up and delete. */
 import * as path from 'path';
-import { Duration, IResolvable } from 'aws-cdk-lib';
+import { Duration, IResolvable, Reference } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { AwsCallProps } from './aws-call-props';
-import { grantCall, sentCall } from './private/calls';
-import { AWS_CALL_TYPE, fieldReference, SentCalls, TOKEN_REFERENCE } from './wire';
-import { misuse, spelled } from '../private/checks';
+import { renderCall } from './private/calls';
+import { grantCalls } from './private/grants';
+import { serveRemainingResources, SINGLETON_LOGICAL_ID, takeOverRole } from './private/migration';
+import { CallOutputs } from './private/outputs';
+import { checkProps, chooseTimeout } from './private/props';
+import { AWS_CALL_TYPE, BINARY_PREFIX, fieldReference, SentCalls, TOKEN_REFERENCE } from './wire';
+import { OutputType } from '../output-type';
+import { spelled } from '../private/checks';
 import { getSharedProvider } from '../private/provider/shared-provider';
 import { ProviderHandler } from '../provider-handler';
-import { secretsShown } from '../typed/shown-secrets';
-import { TypedCustomResource } from '../typed-custom-resource';
-
-/** Name of the provider that all calls of a stack share. */
-const PROVIDER_NAME = 'AwsCall';
+import { ResourceProvider } from '../resource-provider';
+import { ownResource, TypedCustomResource } from '../typed-custom-resource';
 
 /** Where `projen bundle` puts the handler's code: next to lib/ (published) and src/ (tests). */
 const CODE_FOLDER = path.join(__dirname, '..', '..', 'assets', 'aws-call');
 
 /**
- * A thing that a few calls of an AWS API create, change, find and delete: for what CloudFormation has no
- * resource for.
+ * A thing that a few calls of an AWS API create, update, look up and delete, for what CloudFormation has no
+ * resource type for.
  *
- * The calls are data, and one small function sends them, with the AWS SDK that Lambda brings. It waits until
- * the thing is ready, for up to an hour.
+ * One small function sends the calls, with the AWS SDK that Lambda provides. It can wait up to an hour for
+ * the thing to be ready.
  *
- * Limits: no secrets among the parameters, since CloudFormation shows them.
+ * Limits: parameters cannot be secret, because CloudFormation shows them.
  */
 export class AwsCall extends Construct implements iam.IGrantable {
   /**
@@ -35,53 +37,80 @@ export class AwsCall extends Construct implements iam.IGrantable {
   public static readonly IDEMPOTENCY_TOKEN = TOKEN_REFERENCE;
 
   /**
-   * Stands in `waitFor` for a field of what the call before it has answered.
+   * Stands in `waitFor` for a field of the main call's response.
    *
-   * @param responsePath path of the field, such as `InstanceRefreshId`
+   * @param responsePath the path of the field, such as `InstanceRefreshId`
    */
   public static responseField(responsePath: string): string {
     return fieldReference(responsePath);
   }
 
-  /** The function's role, for rights that the calls need besides their own, such as `iam:PassRole`. */
+  /**
+   * Stands in `parameters` for binary data. In JavaScript, you can also pass a `Buffer`.
+   *
+   * @param base64 the data in base64. It may be a token
+   */
+  public static binary(base64: string): string {
+    return BINARY_PREFIX + base64;
+  }
+
+  /** The function's role, for further permissions that the calls need, such as `iam:PassRole`. */
   public readonly grantPrincipal: iam.IPrincipal;
 
-  /** The thing's physical id. */
+  /** The thing's physical ID. */
   public readonly physicalResourceId: string;
 
   /** The execution role of the function, for bucket, key and trust policies that must name it. */
   public readonly handlerRole: iam.IRole;
 
-  private readonly resource: TypedCustomResource;
+  private readonly outputs: CallOutputs;
 
   constructor(scope: Construct, id: string, props: AwsCallProps) {
     super(scope, id);
-    const { outputs = {}, secretOutputs = [], resources } = props;
-    checkCalls(this, props);
-    const provider = getSharedProvider(this, {
-      name: PROVIDER_NAME,
-      handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.handler'),
-      description: 'Sends the calls of AwsCall resources (cdk-custom-resource-kit)',
-      timeout: Duration.minutes(5),
-      totalTimeout: Duration.hours(1),
-      // Loading a client takes a processor.
-      memorySize: 512,
-    }, props);
-    this.handlerRole = provider.role;
-    this.resource = new TypedCustomResource(this, 'Resource', {
+    checkProps(this, props);
+    const { outputs = {}, secretOutputs = [], migratedFromAwsCustomResource: isMigrated } = props;
+    const calls = renderCalls(this, props);
+    const provider = getProvider(this, props);
+    const types = {};
+    const resource = new TypedCustomResource(this, 'Resource', {
       provider,
-      resourceType: props.resourceType ?? AWS_CALL_TYPE,
-      properties: { ...sentCalls(this, props) },
-      outputs,
-      serviceTimeout: props.timeout,
+      resourceType: props.resourceType ?? (isMigrated ? 'Custom::AWS' : AWS_CALL_TYPE),
+      properties: { ...calls },
+      outputs: types,
       removalPolicy: props.removalPolicy,
     });
-    this.grantPrincipal = this.resource.grantPrincipal;
-    this.physicalResourceId = this.resource.ref;
-    for (const [where, call] of Object.entries(callsIn(props))) {
-      if (call !== undefined) grantCall(this, { where: spelled(where), call, resources });
-    }
-    this.node.addValidation({ validate: () => secretsShown(this.resource, secretOutputs) });
+    const cfnResource = ownResource(resource);
+    cfnResource.cfnOptions.condition = props.condition;
+    // It may be shorter than the function's timeout: the function also stops when CloudFormation does.
+    cfnResource.addPropertyOverride('ServiceTimeout', chooseTimeout(this, props).toSeconds());
+
+    this.handlerRole = provider.role;
+    this.grantPrincipal = resource.grantPrincipal;
+    this.physicalResourceId = resource.ref;
+    this.outputs = new CallOutputs(this, { provider, resource, cfnResource, calls, types, secretOutputs });
+    for (const [responsePath, type] of Object.entries(outputs)) this.outputs.declare(responsePath, type);
+    grantCalls(this, props);
+  }
+
+  /**
+   * A field of the response, as a string. It does not have to be in `outputs`.
+   *
+   * @param responsePath the path of the field, such as `Parameter.Value`
+   */
+  public getResponseField(responsePath: string): string {
+    this.outputs.declare(responsePath, OutputType.STRING);
+    return this.getAttString(responsePath);
+  }
+
+  /**
+   * The same as `getResponseField`, as a reference.
+   *
+   * @param responsePath the path of the field, such as `Parameter.Value`
+   */
+  public getResponseFieldReference(responsePath: string): Reference {
+    this.outputs.declare(responsePath, OutputType.STRING);
+    const { resource, name } = this.outputs.find(responsePath, OutputType.STRING);
+    return resource.getAtt(name);
   }
 
   /**
@@ -90,7 +119,8 @@ export class AwsCall extends Construct implements iam.IGrantable {
    * @param responsePath its path, as in `outputs`
    */
   public getAttString(responsePath: string): string {
-    return this.resource.getAttString(responsePath);
+    const { resource, name } = this.outputs.find(responsePath, OutputType.STRING);
+    return resource.getAttString(name);
   }
 
   /**
@@ -99,7 +129,8 @@ export class AwsCall extends Construct implements iam.IGrantable {
    * @param responsePath its path, as in `outputs`
    */
   public getAttNumber(responsePath: string): number {
-    return this.resource.getAttNumber(responsePath);
+    const { resource, name } = this.outputs.find(responsePath, OutputType.NUMBER);
+    return resource.getAttNumber(name);
   }
 
   /**
@@ -108,7 +139,8 @@ export class AwsCall extends Construct implements iam.IGrantable {
    * @param responsePath its path, as in `outputs`
    */
   public getAttStringList(responsePath: string): string[] {
-    return this.resource.getAttStringList(responsePath);
+    const { resource, name } = this.outputs.find(responsePath, OutputType.STRING_LIST);
+    return resource.getAttStringList(name);
   }
 
   /**
@@ -117,60 +149,47 @@ export class AwsCall extends Construct implements iam.IGrantable {
    * @param responsePath its path, as in `outputs`
    */
   public getAttBoolean(responsePath: string): IResolvable {
-    return this.resource.getAttBoolean(responsePath);
+    const { resource, name } = this.outputs.find(responsePath, OutputType.BOOLEAN);
+    return resource.getAttBoolean(name);
   }
 }
 
-type Calls = Pick<AwsCallProps, 'onCreate' | 'onUpdate' | 'onDelete' | 'onRead'>;
-
-const callsIn = ({ onCreate, onUpdate, onDelete, onRead }: Calls): Calls => (
-  { onCreate, onUpdate, onDelete, onRead });
-
-function checkCalls(scope: Construct, props: AwsCallProps): void {
-  const { outputs = {}, secretOutputs = [], replaceOn = [], onCreate = props.onUpdate, onRead } = props;
-  const calls = callsIn(props);
-  if (Object.values(calls).every((call) => call === undefined)) {
-    const names = Object.keys(calls).map(spelled).join(', ');
-    throw misuse(scope, `one of ${names} must be given, got none; give a call`);
-  }
-  if (Object.keys(outputs).length > 0 && onRead === undefined) {
-    const fix = 'give the call that answers them, since every update asks for them again';
-    throw misuse(scope, `outputs must come with ${spelled('onRead')}, got none; ${fix}`);
-  }
-  const secret = secretOutputs.find((name) => !Object.hasOwn(outputs, name));
-  if (secret !== undefined) {
-    const expected = `${spelled('secretOutputs')} must name outputs`;
-    throw misuse(scope, `${expected}, got ${JSON.stringify(secret)}; declare it in outputs, too`);
-  }
-  const parameter = replaceOn.find((name) => !Object.hasOwn(onCreate?.parameters ?? {}, name));
-  if (parameter !== undefined) {
-    const expected = `${spelled('replaceOn')} must name parameters of ${spelled('onCreate')}`;
-    throw misuse(scope, `${expected}, got ${JSON.stringify(parameter)}; correct the name`);
-  }
+function getProvider(scope: Construct, props: AwsCallProps): ResourceProvider {
+  const { migratedFromAwsCustomResource: isMigrated } = props;
+  const { serviceTokenLogicalId = isMigrated ? SINGLETON_LOGICAL_ID : undefined } = props;
+  const provider = getSharedProvider(scope, {
+    // Migrated resources have their own function, because the stack's other AwsCalls may be deployed already.
+    name: isMigrated ? 'MigratedAwsCall' : 'AwsCall',
+    handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.handler'),
+    description: 'Sends the calls of AwsCall resources (cdk-custom-resource-kit)',
+    timeout: Duration.minutes(15),
+    totalTimeout: Duration.hours(1),
+    // Loading a client is bound by the processor, which grows with memory.
+    memorySize: 512,
+  }, { ...props, serviceTokenLogicalId });
+  if (isMigrated) takeOverRole(provider);
+  if (serviceTokenLogicalId === SINGLETON_LOGICAL_ID) serveRemainingResources(provider);
+  return provider;
 }
 
-/** The resource's properties. What is not set is not there: so new props of later versions change nothing. */
-function sentCalls(scope: Construct, props: AwsCallProps): SentCalls {
-  const { onCreate, onUpdate, onDelete, onRead, outputs = {}, secretOutputs = [], deleteUnknown } = props;
-  const outputPaths = Object.keys(outputs).sort();
+/** The resource's properties. Props that are not set are left out, so that a new prop changes no template. */
+function renderCalls(scope: Construct, props: AwsCallProps): SentCalls {
+  const names = ['onCreate', 'onUpdate', 'onDelete', 'onRead'] as const;
+  const [create, update, remove, read] = names.map((name) => {
+    const call = props[name];
+    return call && renderCall(scope, spelled(name), call);
+  });
+  const { replaceOn = [], secretOutputs = [], deleteUnknown, rerunOn } = props;
+  const { physicalResourceId: id, parameters } = create ?? update ?? {};
+  const listed = [...replaceOn].sort().map((name) => [name, parameters?.[name]]);
+  const noEcho = secretOutputs.length > 0 ? true : undefined;
   return {
-    thing: identityIn(props),
-    create: onCreate && sentCall(scope, spelled('onCreate'), onCreate),
-    update: onUpdate && sentCall(scope, spelled('onUpdate'), onUpdate),
-    delete: onDelete && sentCall(scope, spelled('onDelete'), onDelete),
-    read: onRead && {
-      ...sentCall(scope, spelled('onRead'), onRead),
-      outputPaths: outputPaths.length > 0 ? outputPaths : undefined,
-      noEcho: secretOutputs.length > 0 ? true : undefined,
-    },
+    thing: listed.length === 0 ? id : { id, ...Object.fromEntries(listed) },
+    create,
+    update,
+    delete: remove,
+    ...(read === undefined ? { noEcho } : { read: { ...read, noEcho } }),
     deleteUnknown,
+    rerunOn,
   };
-}
-
-/** What tells the thing from others: the id that the app gives it, and parameters that cannot be changed. */
-function identityIn({ replaceOn = [], onUpdate, onCreate = onUpdate }: AwsCallProps): unknown {
-  const id = onCreate?.physicalResourceId?.id;
-  if (replaceOn.length === 0) return id;
-  const parameters = [...replaceOn].sort().map((name) => [name, onCreate?.parameters?.[name]]);
-  return { id, ...Object.fromEntries(parameters) };
 }

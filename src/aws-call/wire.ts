@@ -1,58 +1,69 @@
 /**
  * What `AwsCall` and its function (lambda/aws-call/) agree on.
  *
- * Frozen from 1.0, as src/wire.ts is: a rollback runs an older bundle on newer resources. Imports nothing.
+ * Frozen, as src/wire.ts is: a rollback runs an older bundle on newer resources. Imports nothing.
  */
 
 /** The resource type in the template, unless the app names another. */
 export const AWS_CALL_TYPE = 'Custom::AwsCall';
 
-/** One call of an AWS API. */
+/** One call of an AWS API. The members are those of `AwsApiCall` and its subtypes. */
 export interface SentCall {
   /** As in the name of its client package: `auto-scaling`. */
   readonly service: string;
   /** As in the API reference: `StartInstanceRefresh`. */
   readonly action: string;
   readonly parameters?: Readonly<Record<string, unknown>>;
-  /** If it is not the function's. */
   readonly region?: string;
   readonly assumedRoleArn?: string;
   readonly externalId?: string;
-  /** Patterns of errors' names. */
   readonly ignoreErrorCodesMatching?: string;
   readonly retryErrorCodesMatching?: string;
 }
 
-/** A call that tells how something is. */
+/** A call that reports a state. */
 export interface SentLook extends SentCall {
-  /** Names one of AWS's own waiters, without `waitUntil`. */
   readonly waiter?: string;
   readonly path?: string;
   readonly values?: readonly unknown[];
   readonly failureValues?: readonly unknown[];
+  readonly pendingValues?: readonly unknown[];
+  readonly untilGone?: boolean;
+  readonly reasonPath?: string;
 }
 
-/** A call that finds the thing, and tells the outputs. */
-export interface SentRead extends SentLook {
+/** The outputs of the resource. */
+export interface SentOutputs {
   readonly outputPaths?: readonly string[];
   /** One of them is secret. */
   readonly noEcho?: boolean;
 }
 
+/** A call that finds the thing, and supplies the outputs. */
+export interface SentRead extends SentLook, SentOutputs {}
+
+export interface SentCheck {
+  readonly path: string;
+  readonly values?: readonly unknown[];
+  readonly empty?: boolean;
+  readonly reasonPath?: string;
+}
+
 /** A call that changes something. */
 export interface SentChange extends SentCall {
+  readonly expect?: readonly SentCheck[];
   readonly waitFor?: SentLook;
 }
 
-/** A call that makes the thing, and gives it an id: a text, or the path of one in the answer. */
+/** A call that may give the thing an ID: a string, or the path of one in the response. */
 export interface SentCreate extends SentChange {
   readonly physicalResourceId?: string;
   readonly physicalResourceIdPath?: string;
 }
 
-/** The resource's properties. */
-export interface SentCalls {
-  /** What tells the thing from others: another value makes another thing. */
+/** The resource's properties. The outputs are here if there is no `read`. */
+export interface SentCalls extends SentOutputs {
+  /** The fixed ID. With `replaceOn`, an object of that ID (as `id`) and the listed parameters. */
   readonly thing?: unknown;
   /** Without it, `update` also creates. */
   readonly create?: SentCreate;
@@ -60,16 +71,51 @@ export interface SentCalls {
   readonly delete?: SentChange;
   readonly read?: SentRead;
   readonly deleteUnknown?: boolean;
+  readonly rerunOn?: readonly unknown[];
 }
 
-/** Stands in texts for the thing's physical id: aws-cdk-lib's `PhysicalResourceIdReference` becomes it. */
+/** The properties of a resource that keeps one output: see lambda/aws-call/kept-output.ts. */
+export interface SentKeptOutput {
+  /** The output's path. */
+  readonly keptOutput: string;
+  /** The attribute of the `AwsCall`'s resource: the output, or `UNCHANGED`. */
+  readonly value: unknown;
+  /** The physical ID of that resource. */
+  readonly source: string;
+  readonly noEcho?: boolean;
+}
+
+export const KEPT_OUTPUT_TYPE = 'Custom::AwsCallOutput';
+
+/** The value of an output after an Update that sent no call which returns it. */
+export const UNCHANGED = 'OUTPUT:UNCHANGED:';
+
+/**
+ * Whether a call only looks something up, so that repeating it is harmless. Operations such as
+ * GetRandomPassword and GetSessionToken return something new each time.
+ */
+export const isLookup = ({ action }: Pick<SentCall, 'action'>): boolean =>
+  /^(?:Admin|Batch)?(?:Describe|Get|Head|List|Lookup|Query|Scan|Search)/.test(action)
+  && !/Random|Token|Credential/.test(action);
+
+/** Whether the outputs come from the response of a call that must not be repeated for them. */
+export const keepsOutputs = ({ create, update, read }: SentCalls): boolean =>
+  read === undefined && [create, update].some((call) => call !== undefined && !isLookup(call));
+
+/** Stands in strings for the physical ID. aws-cdk-lib's `PhysicalResourceIdReference` resolves to it. */
 export const ID_REFERENCE = 'PHYSICAL:RESOURCEID:';
 
-/** Stands in texts for a token that is the same when a request is delivered again. */
+/** Stands in strings for a token that is the same when a request is delivered again. */
 export const TOKEN_REFERENCE = 'IDEMPOTENCY:TOKEN:';
 
-/** Stands in the texts of a wait for a field of what the call before it has answered. */
+/** Stands in the strings of a wait for a field of the main call's response. */
 export const fieldReference = (path: string): string => `RESPONSE:FIELD:${path}:`;
 
-/** Any of them: the second group is the path of a field. */
+/** Any reference. The group is the path of a field. */
 export const REFERENCE = /PHYSICAL:RESOURCEID:|IDEMPOTENCY:TOKEN:|RESPONSE:FIELD:([^:]+):/g;
+
+/** Begins the base64 form of a binary parameter. */
+export const BINARY_PREFIX = 'BINARY:BASE64:';
+
+/** The only key of a map that has tokens as keys. Its value is a list of `{ key, value }`. */
+export const MAP_ENTRIES = 'MAP:ENTRIES:';

@@ -1,9 +1,13 @@
-import { Aws, Duration, Stack } from 'aws-cdk-lib';
-import { Template } from 'aws-cdk-lib/assertions';
+import { readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { Aws, CfnCondition, Duration, Fn, Stack } from 'aws-cdk-lib';
+import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
+import * as iam from 'aws-cdk-lib/aws-iam';
 import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
-import { aStack, messageOf, theOne } from './support';
+import { aStack, messageOf, resourcesOf, theOne } from './support';
 import { AwsCall, OutputType, type AwsCallProps, type AwsChangeCall, type AwsStateCall } from '../../src';
-import { rightsFor } from '../../src/aws-call/private/iam-actions';
+import { normalizeService } from '../../src/aws-call/model/names';
+import { findIamActions } from '../../src/aws-call/private/iam-actions';
 
 const rotate: AwsChangeCall = { service: 'SecretsManager', action: 'rotateSecret', parameters: { SecretId: 'db' }, resources: ['arn:db'] };
 const look: AwsStateCall = { service: 'SecretsManager', action: 'describeSecret', parameters: { SecretId: 'db' }, resources: ['arn:db'] };
@@ -74,85 +78,154 @@ test.each([
   ['lambda', 'Invoke', ['lambda:InvokeFunction']],
   ['s3', 'HeadObject', ['s3:GetObject']],
   ['s3', 'PutBucketVersioning', ['s3:PutBucketVersioning']],
-  ['api-gateway', 'CreateApiKey', []],
-])('the rights for %s %s are %j', (service, action, rights) => {
-  expect(rightsFor(service, action)).toEqual(rights);
+  ['api-gateway', 'CreateApiKey', ['apigateway:POST']],
+  ['iot-data-plane', 'Publish', ['iot:Publish']],
+  ['cloudcontrol', 'CreateResource', ['cloudformation:CreateResource']],
+  ['resource-groups-tagging-api', 'TagResources', ['tag:TagResources']],
+  ['s3-control', 'PutPublicAccessBlock', ['s3:PutAccountPublicAccessBlock']],
+  ['bedrock-runtime', 'Converse', ['bedrock:InvokeModel']],
+  ['bedrock-agentcore-control', 'CreateGateway', ['bedrock-agentcore:CreateGateway']],
+  ['accessanalyzer', 'GetFindingV2', ['access-analyzer:GetFinding']],
+  ['cloudsearch-domain', 'UploadDocuments', []],
+  ['keyspaces', 'CreateTable', []],
+  ['tomorrow', 'Start', []],
+])('the IAM actions for %s %s are %j', (service, action, actions) => {
+  expect(findIamActions(service, action)).toEqual(actions);
 });
 
-test('it takes the place of a deployed AwsCustomResource: the same logical ids, of the resource and of its function', () => {
+test('every name of a service that AwsCustomResource knows means the same client', () => {
+  const file = path.join(require.resolve('aws-cdk-lib/package.json'), '../custom-resources/lib/helpers-internal/sdk-v2-to-v3.json');
+  const names: Record<string, string> = JSON.parse(readFileSync(file, 'utf8'));
+
+  expect(Object.keys(names).map(normalizeService)).toEqual(Object.values(names));
+});
+
+describe('a call whose IAM actions are unknown', () => {
+  const onCreate = { service: 'tomorrow', action: 'start', resources: ['*'] };
+  const statement = new iam.PolicyStatement({ actions: ['tomorrow:Start'], resources: ['*'] });
+
+  test('is an error', () => {
+    expect(messageOf(() => propertiesOf({ onCreate: { ...onCreate, service: 'SecretManager' } }))).toContain(
+      'onCreate requires iamActions, because the IAM actions of secretmanager:Start are unknown. Look them up in the AWS Service Authorization Reference. Did you mean secrets-manager?',
+    );
+  });
+
+  test.each<[string, (stack: Stack) => unknown]>([
+    ['iamActions', (stack) => new AwsCall(stack, 'Call', { onCreate: { ...onCreate, iamActions: ['tomorrow:Start'] } })],
+    ['policy', (stack) => new AwsCall(stack, 'Call', { onCreate: { ...onCreate, resources: undefined }, policy: AwsCustomResourcePolicy.fromStatements([statement]) })],
+    ['a later grant', (stack) => new AwsCall(stack, 'Call', { onCreate }).grantPrincipal.addToPrincipalPolicy(statement)],
+  ])('takes its permission from %s', (_name, declare) => {
+    const stack = aStack();
+    declare(stack);
+    expect(rightsIn(stack)).toEqual([['tomorrow:Start', '*']]);
+  });
+});
+
+test('a condition covers the resource, its kept outputs and its permissions', () => {
+  const stack = aStack();
+  const condition = new CfnCondition(stack, 'Wanted', { expression: Fn.conditionEquals(Aws.REGION, 'eu-west-1') });
+  new AwsCall(stack, 'Call', { onCreate: rotate, condition }).getResponseField('VersionId');
+
+  const conditional = Object.values<{ Type: string; Condition?: string }>(resourcesOf(stack)).filter(({ Condition }) => Condition === 'Wanted');
+  expect(conditional.map(({ Type }) => Type).sort()).toEqual(['AWS::IAM::ManagedPolicy', 'Custom::AwsCall', 'Custom::AwsCallOutput']);
+});
+
+test('the outputs of a lookup need no second resource, and getResponseField declares them', () => {
+  const stack = aStack();
+  const call = new AwsCall(stack, 'Call', { onUpdate: look, outputs: { Name: OutputType.STRING } });
+
+  const field = stack.resolve(call.getResponseField('ARN'));
+
+  const [logicalId, properties] = theOne(stack, 'Custom::AwsCall');
+  expect(field).toEqual({ 'Fn::GetAtt': [logicalId, 'ARN'] });
+  expect(properties).toMatchObject({ outputPaths: ['ARN', 'Name'], OutputNames: 'ARN,Name' });
+});
+
+test.each<[AwsCallProps, string]>([
+  [{ onCreate: rotate, installLatestAwsSdk: true }, 'Remove installLatestAwsSdk'],
+  [{ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of(`run-${Date.now()}`) } }, 'onCreate runs in every deployment'],
+])('what works differently than in AwsCustomResource is a warning (%#)', (props, warning) => {
+  const stack = aStack();
+  new AwsCall(stack, 'Call', props);
+  Annotations.fromStack(stack).hasWarning('/Stack/Call', Match.stringLikeRegexp(warning));
+});
+
+test('a migration keeps the logical IDs of the resource, its function and its role', () => {
   const before = aStack();
   new AwsCustomResource(before, 'Rotation', {
     onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of('db') }, policy: AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] }),
   });
-  const [logicalId, { ServiceToken }] = theOne(before, 'Custom::AWS');
-  const serviceTokenLogicalId: string = ServiceToken['Fn::GetAtt'][0];
-
   const after = aStack();
-  new AwsCall(after, 'Rotation', { onCreate: rotate, resourceType: 'Custom::AWS', serviceTokenLogicalId });
+  new AwsCall(after, 'Rotation', { onCreate: rotate, migratedFromAwsCustomResource: true });
 
+  const [logicalId, { ServiceToken }] = theOne(before, 'Custom::AWS');
+  const [functionId, { Role }] = theOne(before, 'AWS::Lambda::Function');
   expect(theOne(after, 'Custom::AWS')).toEqual([logicalId, expect.objectContaining({ ServiceToken })]);
+  expect(resourcesOf(after)[functionId]?.Properties).toMatchObject({ Role });
 });
 
 describe('it is an error', () => {
   test.each<[string, AwsCallProps, string]>([
-    ['to call nothing', {}, 'Stack/Call: one of onCreate, onUpdate, onDelete, onRead must be given, got none; give a call'],
-    [
-      'to name an unknown service',
-      { onCreate: { ...rotate, service: 'SecretManager' } },
-      'Stack/Call: onCreate.service must be one of AWS, got "secretmanager"; did you mean secrets-manager?',
-    ],
+    ['to call nothing', {}, 'AwsCall requires at least one of onCreate, onUpdate, onDelete and onRead.'],
     [
       'to name an unknown action',
       { onDelete: { ...rotate, action: 'rotateSecrets' } },
-      'Stack/Call: onDelete.action must be one of secrets-manager, got "RotateSecrets"; did you mean RotateSecret?',
+      'onDelete.action "RotateSecrets" is not an operation of secrets-manager. Did you mean RotateSecret?',
     ],
     [
       'to name an unknown parameter',
       { onCreate: { ...rotate, parameters: { SecretID: 'db' } } },
-      'Stack/Call: onCreate.parameters must be what the action takes, got "SecretID"; did you mean SecretId?',
+      'onCreate.parameters has no member "SecretID". Did you mean SecretId?',
     ],
     [
-      'to name an unknown parameter within another',
-      { onCreate: { ...rotate, parameters: { SecretId: 'db', RotationRules: { Days: 3 } } } },
-      'Stack/Call: onCreate.parameters.RotationRules must be what the action takes, got "Days"; look it up in the API reference',
+      'to pass a value of the wrong type',
+      { onCreate: { ...rotate, parameters: { SecretId: 'db', RotationRules: { Duration: [3] } } } },
+      'onCreate.parameters.RotationRules.Duration must be a string, but it is a list.',
     ],
     [
       'to name an unknown waiter',
       { onCreate: { ...rotate, waitFor: { service: 'Lambda', action: 'getFunction', waiter: 'FunctionActiv', resources: ['*'] } } },
-      'Stack/Call: onCreate.waitFor.waiter must be one of the service, got "FunctionActiv"; did you mean FunctionActive or FunctionActiveV2?',
+      'onCreate.waitFor.waiter "FunctionActiv" is not a waiter of lambda. Did you mean FunctionActive or FunctionActiveV2?',
     ],
     [
-      'to name another action than the waiter calls, since the rights follow from it',
+      'to name another action than the waiter polls, because the permission follows from it',
       { onCreate: { ...rotate, waitFor: { service: 'Lambda', action: 'getFunction', waiter: 'FunctionActive', resources: ['*'] } } },
-      'Stack/Call: onCreate.waitFor.action must be what the waiter FunctionActive calls, got another one; write GetFunctionConfiguration',
+      'onCreate.waitFor.action must be GetFunctionConfiguration, which the waiter FunctionActive polls.',
     ],
     [
-      'to leave out what a call may be sent for',
+      'to omit the resources of a call',
       { onCreate: { ...rotate, resources: undefined } },
-      'Stack/Call: onCreate.resources must name what secrets-manager:RotateSecret works on, got none; give ARNs, or "*" if the action has no rights for single resources',
+      'onCreate requires resources. Pass the ARNs that secrets-manager:RotateSecret acts on, or "*" if it has no resource-level permissions.',
     ],
     [
-      'to leave out rights that cannot be derived',
-      { onCreate: { service: 'APIGateway', action: 'createApiKey', resources: ['*'] } },
-      'Stack/Call: onCreate.iamActions must name the rights for api-gateway:CreateApiKey, got none; look them up in AWS\'s Service Authorization Reference',
+      'to declare an output that the call never returns',
+      { onCreate: rotate, outputs: { Arn: OutputType.STRING } },
+      'The action RotateSecret never returns "Arn": there is no field "Arn". Did you mean ARN?',
     ],
     [
-      'to declare outputs that no call tells',
-      { onCreate: rotate, outputs: { ARN: OutputType.STRING } },
-      'Stack/Call: outputs must come with onRead, got none; give the call that answers them, since every update asks for them again',
+      'to keep a secret output through a wait',
+      { onCreate: { ...rotate, waitFor: look }, outputs: { ARN: OutputType.STRING }, secretOutputs: ['ARN'] },
+      'The secret output "ARN" cannot come from a call with waitFor. Read it with onRead, or wait in a second AwsCall.',
     ],
     [
-      'to pass a pattern that is none',
-      { onCreate: { ...rotate, ignoreErrorCodesMatching: '(' } },
-      'Stack/Call: onCreate.ignoreErrorCodesMatching must be a regular expression, got "("; escape what is meant as it stands',
+      'to give onUpdate an ID that would delete the thing',
+      {
+        onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.fromResponse('ARN') },
+        onUpdate: { ...rotate, physicalResourceId: PhysicalResourceId.of('db') },
+        onDelete: { ...rotate, parameters: { SecretId: new PhysicalResourceIdReference() } },
+      },
+      'onUpdate has a different physicalResourceId than onCreate, and onDelete deletes by that ID. An update would delete the thing. Remove physicalResourceId from onUpdate.',
     ],
+    ['to pass an invalid pattern', { onCreate: { ...rotate, ignoreErrorCodesMatching: '(' } }, 'onCreate.ignoreErrorCodesMatching is not a regular expression: ('],
+    ['to list pending values without an end', { onRead: { ...look, path: 'Name', pendingValues: ['a'] } }, 'onRead.pendingValues requires values or untilGone.'],
+    ['to rerun a call that runs once', { onCreate: rotate, rerunOn: ['1'] }, 'rerunOn requires onUpdate or onRead, because onCreate runs only once.'],
   ])('%s', (_name, props, message) => {
-    expect(errorOf(props)).toBe(message);
+    expect(errorOf(props)).toBe(`Stack/Call: ${message}`);
   });
 
-  test('to show a secret output', () => {
+  test.each([{ onRead: look }, { onCreate: rotate }])('to show a secret output (%#)', (calls) => {
     const stack = aStack();
-    const call = new AwsCall(stack, 'Call', { onRead: look, outputs: { ARN: OutputType.STRING }, secretOutputs: ['ARN'] });
+    const call = new AwsCall(stack, 'Call', { ...calls, outputs: { ARN: OutputType.STRING }, secretOutputs: ['ARN'] });
     stack.exportValue(call.getAttString('ARN'), { name: 'Arn' });
 
     expect(messageOf(() => Template.fromStack(stack))).toContain('output "ARN" is secret, but the export');
@@ -161,6 +234,6 @@ describe('it is an error', () => {
 
 test('the timeout is that of the whole request', () => {
   expect(propertiesOf({ onCreate: rotate })).toMatchObject({ ServiceTimeout: 3600 });
-  const timeout = Duration.minutes(10);
-  expect(propertiesOf({ onCreate: rotate, timeout })).toMatchObject({ ServiceTimeout: 600 });
+  const timeout = Duration.minutes(2);
+  expect(propertiesOf({ onCreate: rotate, timeout })).toMatchObject({ ServiceTimeout: 120 });
 });

@@ -1,7 +1,7 @@
 /** AWS's services over HTTP, as clients of the SDK see them: AWS JSON, AWS Query, and EC2's form of it. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 
 export interface SimulatedCall {
   /** As in the API reference: `RotateSecret`; of an API of resources, method and path. */
@@ -10,6 +10,10 @@ export interface SimulatedCall {
   readonly parameters: Readonly<Record<string, any>>;
   /** The access key that signed the call. */
   readonly accessKeyId: string;
+  /** The region that the call was signed for. */
+  readonly region: string;
+  readonly request: IncomingMessage;
+  readonly body: Buffer;
 }
 
 /** An error, by the name that the client gives it. */
@@ -18,7 +22,14 @@ export interface SimulatedError {
   readonly message?: string;
 }
 
-type Answer = object | SimulatedError;
+/** A response as HTTP has it. */
+export interface RawResponse {
+  readonly raw: string | Uint8Array;
+  readonly status?: number;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+type Answer = object | SimulatedError | RawResponse;
 
 /** Tells EC2's calls from those of AWS Query. */
 const EC2_VERSION = '2016-11-15';
@@ -28,8 +39,7 @@ const nothingToSay = (): object => ({});
 export class SimulatedAws {
   static async start(): Promise<SimulatedAws> {
     const aws = new SimulatedAws();
-    aws.server.listen(0, '127.0.0.1');
-    await once(aws.server, 'listening');
+    await aws.listen();
     return aws;
   }
 
@@ -42,8 +52,6 @@ export class SimulatedAws {
 
   private readonly server: Server = createServer((request, response) => void this.reply(request, response));
 
-  private constructor() {}
-
   get endpoint(): string {
     const address = this.server.address();
     return `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`;
@@ -54,6 +62,10 @@ export class SimulatedAws {
     return this.calls.map(({ action }) => action);
   }
 
+  async listen(): Promise<void> {
+    await once(this.server.listen(0, '127.0.0.1'), 'listening');
+  }
+
   async close(): Promise<void> {
     this.server.closeAllConnections();
     this.server.close();
@@ -61,17 +73,22 @@ export class SimulatedAws {
   }
 
   private async reply(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const body = await text(request);
+    const bytes = await buffer(request);
+    const body = bytes.toString();
     const isQuery = request.headers['content-type'] === 'application/x-www-form-urlencoded';
     const query = new URLSearchParams(body);
     const target = request.headers['x-amz-target'] ?? `${request.method} ${request.url}`;
     const call: SimulatedCall = {
       action: isQuery ? query.get('Action') ?? '' : String(target).replace(/^\w+[.]/, ''),
-      parameters: isQuery ? Object.fromEntries(query) : JSON.parse(body || '{}'),
+      parameters: isQuery ? Object.fromEntries(query) : JSON.parse(body.startsWith('{') ? body : '{}'),
       accessKeyId: /Credential=(\w+)/.exec(request.headers.authorization ?? '')?.[1] ?? '',
+      region: request.headers.authorization?.split('/')[2] ?? '',
+      request,
+      body: bytes,
     };
     this.calls.push(call);
     const answer = this.answer(call);
+    if ('raw' in answer) return void response.writeHead(answer.status ?? 200, answer.headers).end(answer.raw);
     const failure = 'error' in answer ? answer : undefined;
     response.statusCode = failure === undefined ? 200 : 400;
     response.setHeader('content-type', isQuery ? 'text/xml' : 'application/x-amz-json-1.1');

@@ -1,63 +1,58 @@
-/** Checks calls, makes what the function gets of them, and gives it the rights to send them. */
+/** Checks a call, and converts it to the form that the function receives. */
 import { Token } from 'aws-cdk-lib';
-import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
-import { rightsFor } from './iam-actions';
-import { faultsByClient, installedClient } from './installed-sdk';
-import { namesNear } from './near-names';
-import { actionName, knownServices, serviceName } from './services';
+import { checkWithInstalledSdk } from './installed-sdk';
+import { isPlain } from '../../contract/values';
 import { misuse, spelled } from '../../private/checks';
-import { explained } from '../../private/rights/permissions';
-import { AwsApiCall, AwsChangeCall, AwsStateCall } from '../aws-call-props';
-import { SentCreate, SentLook } from '../wire';
+import { AwsChangeCall, AwsStateCall } from '../aws-api-call';
+import { normalizeAction, normalizeService } from '../model/names';
+import { BINARY_PREFIX, MAP_ENTRIES, SentCreate, SentLook } from '../wire';
 
 /** Any call of an `AwsCall`. */
 type AnyCall = AwsStateCall & AwsChangeCall;
 
-/** What the function gets of a call. Throws at the first fault. @param where the prop that the call is */
-export function sentCall(scope: Construct, where: string, call: AnyCall): SentLook & SentCreate {
-  const { physicalResourceId, waitFor, iamActions, resources, ...others } = call;
-  const service = serviceName(call.service);
+/**
+ * @param where the prop that holds the call
+ * @throws for the first problem
+ */
+export function renderCall(scope: Construct, where: string, call: AnyCall): SentLook & SentCreate {
+  const {
+    physicalResourceId, waitFor, iamActions, resources, outputPaths, logging, apiVersion, ...others
+  } = call;
+  const service = normalizeService(call.service);
   const sent = {
     ...others,
     service,
-    action: actionName(service, call.action),
-    waitFor: waitFor && sentCall(scope, waitIn(where), waitFor),
+    action: normalizeAction(service, call.action),
+    parameters: call.parameters && Object(mapDeeply(call.parameters, encodeScalar)),
+    waitFor: waitFor && renderCall(scope, `${where}.${spelled('waitFor')}`, waitFor),
     physicalResourceId: physicalResourceId?.id,
     physicalResourceIdPath: physicalResourceId?.responsePath,
   };
-  const [fault] = faultsOf(sent);
-  if (fault !== undefined) throw misuse(scope, `${where}.${fault}`);
-  return sent;
+  const problem = findProblem(sent) ?? checkWithInstalledSdk(sent)[0];
+  if (problem !== undefined) throw misuse(scope, `${where}.${problem}`);
+  return { ...sent, parameters: sent.parameters && Object(mapDeeply(sent.parameters, encodeTokenKeys)) };
 }
 
-const waitIn = (where: string): string => `${where}.${spelled('waitFor')}`;
-
-function faultsOf(call: SentLook): string[] {
-  const { service, waiter, path, values } = call;
-  const client = installedClient(service);
-  if (client === undefined && !isKnown(service)) {
-    const near = namesNear(service, Object.keys(knownServices()));
-    const fix = near.length > 0 ? `did you mean ${near.join(' or ')}?` : 'write it as in @aws-sdk/client-ec2';
-    return [`service must be one of AWS, got "${service}"; ${fix}`];
-  }
+function findProblem(call: SentLook & SentCreate): string | undefined {
+  const listGiven = (...names: (keyof typeof call)[]): string[] =>
+    names.filter((name) => call[name] !== undefined).map(spelled);
   for (const name of ['ignoreErrorCodesMatching', 'retryErrorCodesMatching'] as const) {
-    if (isPattern(call[name])) continue;
-    const got = JSON.stringify(call[name]);
-    return [`${spelled(name)} must be a regular expression, got ${got}; escape what is meant as it stands`];
+    if (!isPattern(call[name])) return `${spelled(name)} is not a regular expression: ${call[name]}`;
   }
-  if (waiter !== undefined && (path !== undefined || values !== undefined)) {
-    return ['waiter must come without path and values, got both; leave out one of them'];
+  const [besideWaiter] = listGiven('path', 'values', 'pendingValues', 'untilGone');
+  if (call.waiter !== undefined && besideWaiter !== undefined) {
+    return `waiter cannot be combined with ${besideWaiter}. Remove one of them.`;
   }
-  if (path === undefined && values !== undefined) {
-    return ['path must come with values, got none; name the field'];
+  const [needsPath] = listGiven('values', 'pendingValues');
+  if (call.path === undefined && needsPath !== undefined) return `${needsPath} requires path.`;
+  if (call.pendingValues !== undefined && call.values === undefined && !call.untilGone) {
+    return `${spelled('pendingValues')} requires values or ${spelled('untilGone')}.`;
   }
-  return client === undefined ? [] : faultsByClient(client, call);
-}
-
-function isKnown(service: string): boolean {
-  const services = knownServices();
-  return Object.hasOwn(services, service) || Object.keys(services).length === 0;
+  if (call.expect?.some(({ values, empty }) => values !== undefined && empty)) {
+    return 'expect cannot combine values with empty. Remove one of them.';
+  }
+  return undefined;
 }
 
 function isPattern(text = ''): boolean {
@@ -68,38 +63,27 @@ function isPattern(text = ''): boolean {
   }
 }
 
-interface GrantedCall {
-  /** The prop that it is. */
-  readonly where: string;
-  readonly call: AwsApiCall & Pick<AwsChangeCall, 'waitFor'>;
-  /** Those of the whole construct. */
-  readonly resources?: string[];
+/** Applies `change` to every value, from the inside out. A cycle stays, for the check of properties. */
+function mapDeeply(value: unknown, change: (value: unknown) => unknown, around: unknown[] = []): unknown {
+  if (Token.isUnresolved(value) || around.includes(value)) return value;
+  const inner = (member: unknown): unknown => mapDeeply(member, change, [...around, value]);
+  if (Array.isArray(value)) return value.map(inner);
+  if (!isPlain(value)) return change(value);
+  return change(Object.fromEntries(Object.entries(value).map(([name, member]) => [name, inner(member)])));
 }
 
-/** Gives the function the rights for a call, and for what it waits for. */
-export function grantCall(scope: Construct & iam.IGrantable, { where, call, resources }: GrantedCall): void {
-  const { waitFor, assumedRoleArn } = call;
-  if (waitFor !== undefined) grantCall(scope, { where: waitIn(where), call: waitFor, resources });
-  const statement = assumedRoleArn === undefined
-    ? statementFor(scope, { where, call, resources })
-    : new iam.PolicyStatement({ actions: ['sts:AssumeRole'], resources: [assumedRoleArn] });
-  scope.grantPrincipal.addToPrincipalPolicy(statement);
+function encodeScalar(value: unknown): unknown {
+  if (value instanceof Date) return value.toISOString();
+  if (!ArrayBuffer.isView(value)) return value;
+  return BINARY_PREFIX + Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString('base64');
 }
 
-function statementFor(scope: Construct, { where, call, resources }: GrantedCall): iam.PolicyStatement {
-  const service = serviceName(call.service);
-  const name = `${service}:${actionName(service, call.action)}`;
-  const actions = call.iamActions ?? rightsFor(service, actionName(service, call.action));
-  if (actions.length === 0) {
-    const expected = `${where}.${spelled('iamActions')} must name the rights for ${name}`;
-    throw misuse(scope, `${expected}, got none; look them up in AWS's Service Authorization Reference`);
-  }
-  const arns = call.resources ?? resources;
-  if (arns === undefined) {
-    const fix = 'give ARNs, or "*" if the action has no rights for single resources';
-    throw misuse(scope, `${where}.resources must name what ${name} works on, got none; ${fix}`);
-  }
-  const props = { actions, resources: arns };
-  if (!arns.includes('*')) return new iam.PolicyStatement(props);
-  return explained(props, { 'AwsSolutions-IAM5[Resource::*]': `the app gives ${name} all resources` });
+/** A template cannot have an intrinsic function as a key. */
+function encodeTokenKeys(value: unknown): unknown {
+  if (!isPlain(value) || !Object.keys(value).some((key) => Token.isUnresolved(key))) return value;
+  const entries = Object.entries(value)
+    .filter(([, member]) => member !== undefined)
+    // Go's maps have another order in each run, and so do the numbers in tokens, except for their order.
+    .sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }));
+  return { [MAP_ENTRIES]: entries.map(([key, member]) => ({ key, value: member })) };
 }

@@ -1,85 +1,27 @@
-/** The rights that calls need. */
-import { knownServices } from './services';
+/** The IAM actions that authorize an operation. scripts/iam-actions.ts generates the data. */
+import data from './iam-actions.json';
 
-/** Rights by action, without the service. */
-type Rights = Readonly<Record<string, readonly string[]>>;
+/** How a service's operations are authorized. By default, an operation needs `<prefix>:<operation>`. */
+export interface ServiceActions {
+  /** Missing if the Service Authorization Reference does not list the service. */
+  readonly prefix?: string;
+  /** The exceptions: actions without the prefix, separated by spaces, by operation. */
+  readonly actions?: Readonly<Record<string, string>>;
+  /** The operations for which the reference has no action, separated by spaces. */
+  readonly unknown?: string;
+  /** The default does not hold for this service. */
+  readonly listedOnly?: boolean;
+}
 
-/** Kinds of settings of buckets. */
-const KINDS = ['Analytics', 'IntelligentTiering', 'Inventory', 'Metrics'];
+/** By the name of the client package, without `@aws-sdk/client-`. */
+export const SERVICES: ReadonlyMap<string, ServiceActions> = new Map(Object.entries(data.services));
 
-const BUCKET_CONFIGURATIONS = Object.fromEntries(KINDS.flatMap((kind) => [
-  [`GetBucket${kind}Configuration`, [`Get${kind}Configuration`]],
-  [`PutBucket${kind}Configuration`, [`Put${kind}Configuration`]],
-  [`DeleteBucket${kind}Configuration`, [`Put${kind}Configuration`]],
-]));
-
-/**
- * Rights that are not named as the action. `undefined`: they cannot be told by the action alone.
- *
- * @see https://docs.aws.amazon.com/service-authorization/latest/reference/reference_policies_actions-resources-contextkeys.html
- */
-const OTHER_NAMES: Readonly<Record<string, Rights | undefined>> = {
-  // Named by the methods of HTTP.
-  'api-gateway': undefined,
-  'apigatewayv2': undefined,
-  'budgets': undefined,
-  'keyspaces': undefined,
-  'neptunedata': undefined,
-  'dynamodb': {
-    ExecuteStatement: ['PartiQLSelect', 'PartiQLInsert', 'PartiQLUpdate', 'PartiQLDelete'],
-    TransactWriteItems: ['PutItem', 'UpdateItem', 'DeleteItem', 'ConditionCheckItem'],
-    TransactGetItems: ['GetItem'],
-  },
-  'kms': { ReEncrypt: ['ReEncryptFrom', 'ReEncryptTo'] },
-  'lambda': {
-    GetLayerVersionByArn: ['GetLayerVersion'],
-    Invoke: ['InvokeFunction'],
-    InvokeWithResponseStream: ['InvokeFunction'],
-  },
-  's3': {
-    ...BUCKET_CONFIGURATIONS,
-    CopyObject: ['GetObject', 'PutObject'],
-    CreateMultipartUpload: ['PutObject'],
-    DeleteBucketCors: ['PutBucketCORS'],
-    DeleteBucketEncryption: ['PutEncryptionConfiguration'],
-    DeleteBucketLifecycle: ['PutLifecycleConfiguration'],
-    DeleteBucketOwnershipControls: ['PutBucketOwnershipControls'],
-    DeleteBucketReplication: ['PutReplicationConfiguration'],
-    DeleteBucketTagging: ['PutBucketTagging'],
-    DeleteObjects: ['DeleteObject', 'DeleteObjectVersion'],
-    DeletePublicAccessBlock: ['PutBucketPublicAccessBlock'],
-    GetBucketAccelerateConfiguration: ['GetAccelerateConfiguration'],
-    GetBucketEncryption: ['GetEncryptionConfiguration'],
-    GetBucketLifecycleConfiguration: ['GetLifecycleConfiguration'],
-    GetBucketNotificationConfiguration: ['GetBucketNotification'],
-    GetBucketReplication: ['GetReplicationConfiguration'],
-    GetObjectLockConfiguration: ['GetBucketObjectLockConfiguration'],
-    GetPublicAccessBlock: ['GetBucketPublicAccessBlock'],
-    HeadBucket: ['ListBucket'],
-    HeadObject: ['GetObject'],
-    ListBuckets: ['ListAllMyBuckets'],
-    ListObjects: ['ListBucket'],
-    ListObjectsV2: ['ListBucket'],
-    ListObjectVersions: ['ListBucketVersions'],
-    PutBucketAccelerateConfiguration: ['PutAccelerateConfiguration'],
-    PutBucketEncryption: ['PutEncryptionConfiguration'],
-    PutBucketLifecycleConfiguration: ['PutLifecycleConfiguration'],
-    PutBucketNotificationConfiguration: ['PutBucketNotification'],
-    PutBucketReplication: ['PutReplicationConfiguration'],
-    PutObjectLockConfiguration: ['PutBucketObjectLockConfiguration'],
-    PutPublicAccessBlock: ['PutBucketPublicAccessBlock'],
-  },
-  'sns': { PublishBatch: ['Publish'] },
-  'sqs': { SendMessageBatch: ['SendMessage'], DeleteMessageBatch: ['DeleteMessage'] },
-};
-
-/** @returns nothing if service and action do not tell the rights */
-export function rightsFor(service: string, action: string): string[] {
-  const services = knownServices();
-  const prefix = Object.hasOwn(services, service) ? services[service]?.iamPrefix : undefined;
-  const isNamedOtherwise = Object.hasOwn(OTHER_NAMES, service);
-  const others = isNamedOtherwise ? OTHER_NAMES[service] : {};
-  if (prefix === undefined || others === undefined) return [];
-  const names = Object.hasOwn(others, action) ? others[action] ?? [] : [action];
-  return names.map((name) => `${prefix}:${name}`);
+/** Returns the actions for an operation, or none if the reference does not name them. */
+export function findIamActions(service: string, operation: string): string[] {
+  const { prefix, actions = {}, unknown = '', listedOnly } = SERVICES.get(service) ?? {};
+  const isOperation = (name: string): boolean => name.toLowerCase() === operation.toLowerCase();
+  const [, listed] = Object.entries(actions).find(([name]) => isOperation(name)) ?? [];
+  if (listed !== undefined) return listed.split(' ').map((action) => `${prefix}:${action}`);
+  const isUnknown = prefix === undefined || listedOnly || unknown.split(' ').some(isOperation);
+  return isUnknown ? [] : [`${prefix}:${operation}`];
 }

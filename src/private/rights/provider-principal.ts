@@ -35,6 +35,9 @@ export class ProviderPrincipal implements iam.IPrincipal {
 
   public readonly grantPrincipal: iam.IPrincipal = this;
 
+  /** How many statements have been granted to this principal. */
+  public grants = 0;
+
   private constructor(
     private readonly role: iam.IPrincipal,
     private readonly rights: GrantedRights,
@@ -64,6 +67,7 @@ export class ProviderPrincipal implements iam.IPrincipal {
     if (CfnResource.isCfnResource(scope.node.defaultChild)) {
       scope.node.defaultChild.node.addDependency(policiesToCome);
     }
+    this.grants += 1;
     return this.rights.add(statement, this.holder);
   }
 }

@@ -1,46 +1,11 @@
-/** What the function does with calls, by AWS's own clients, against a server that answers as AWS does. */
-import { createMethods } from '../../../lambda/aws-call/methods';
-import { defineHandler } from '../../../lambda/runtime';
-import { LocalResource, succeeded, type LocalResourceOptions } from '../../../local';
-import { SimulatedAws } from '../../support/simulated-aws';
+/**
+ * What the function does with calls, through AWS's own clients, against a server that responds as AWS does.
+ */
+import { aResource, secret, useSimulatedAws } from './support';
+import { succeeded } from '../../../local';
 
-// The same client, as other packages of the SDK have it inside: they give it credentials.
-jest.mock('@aws-sdk/client-sts', () => {
-  const { STSClient: Client, ...others } = jest.requireActual('@aws-sdk/nested-clients/sts');
-  class STSClient extends Client {
-    constructor(config: object) {
-      super({ ...config, credentials: { accessKeyId: 'OWN', secretAccessKey: 'test' } });
-    }
-  }
-  return { STSClient, ...others };
-}, { virtual: true });
+const aws = useSimulatedAws();
 
-let aws: SimulatedAws;
-const environment = { ...process.env };
-
-beforeAll(async () => {
-  aws = await SimulatedAws.start();
-  Object.assign(process.env, {
-    AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'OWN', AWS_SECRET_ACCESS_KEY: 'test', AWS_ENDPOINT_URL: aws.endpoint, AWS_EC2_METADATA_DISABLED: 'true',
-  });
-});
-afterAll(async () => {
-  process.env = environment;
-  await aws.close();
-});
-beforeEach(() => {
-  aws.calls.length = 0;
-  aws.answer = () => ({});
-});
-
-/** Time passes only while the function sleeps. */
-function aResource(options: LocalResourceOptions = {}): LocalResource {
-  let slept = 0;
-  const deps = { now: () => Date.now() + slept, sleep: async (ms: number) => void (slept += ms) };
-  return new LocalResource(defineHandler(createMethods(deps)), { timeout: 300, ...options });
-}
-
-const secret = (action: string, parameters: object = { SecretId: 'db' }) => ({ service: 'secrets-manager', action, parameters });
 const alias = (name: string) => ({
   update: { service: 'iam', action: 'CreateAccountAlias', parameters: { AccountAlias: name } },
   delete: { service: 'iam', action: 'DeleteAccountAlias', parameters: { AccountAlias: name }, ignoreErrorCodesMatching: 'NoSuchEntity' },
@@ -85,7 +50,7 @@ test('a state that means failure fails the resource, and names the call', async 
 
   const { reason } = await aResource().create({ create: { ...secret('RotateSecret'), waitFor } });
 
-  expect(reason).toContain('secrets-manager:DescribeSecret says OwningService is "failed", expected done');
+  expect(reason).toContain('secrets-manager:DescribeSecret reports that OwningService is "failed", expected done');
 });
 
 test('a state that is never reached ends with a reason that names the call, and what it said last', async () => {
@@ -120,6 +85,16 @@ describe('a call is sent again', () => {
     expect(aws.calls).toHaveLength(3);
   });
 
+  test.each([
+    ['a denial', 403, 's3', 'HeadObject', { Bucket: 'b', Key: 'k' }, ''],
+    ['a denial by a proxy', 403, 'lambda', 'PublishVersion', { FunctionName: 'f' }, '<html>Forbidden</html>'],
+    ['throttling', 429, 'lambda', 'PublishVersion', { FunctionName: 'f' }, ''],
+  ])('after %s that has only a status', async (_name, status, service, action, parameters, raw) => {
+    aws.answer = () => (aws.calls.length <= 3 ? { status, raw } : { raw: '' });
+    succeeded(await aResource().create({ create: { service, action, parameters } }));
+    expect(aws.calls).toHaveLength(4);
+  });
+
   test('while a new right settles', async () => {
     aws.answer = failing(5, 'AccessDeniedException');
     succeeded(await aResource().create({ create: secret('RotateSecret') }));
@@ -148,7 +123,7 @@ describe('a call is sent again', () => {
   test('but not when something denies it explicitly, or for longer than a right takes to settle', async () => {
     aws.answer = failing(1, 'AccessDeniedException', 'with an explicit deny in a service control policy');
     const { reason } = await aResource().create({ create: secret('RotateSecret') });
-    expect(reason).toContain('secrets-manager:RotateSecret is denied: give the call its ARN in resources');
+    expect(reason).toContain('secrets-manager:RotateSecret is denied. Check the ARNs in resources');
     expect(aws.calls).toHaveLength(1);
 
     aws.answer = () => ({ error: 'AccessDeniedException' });
@@ -199,36 +174,6 @@ test('the id of an answer is used by later calls, also within a text', async () 
   ]);
 });
 
-describe('another thing', () => {
-  const named = (name: string, description?: string) => ({
-    thing: name,
-    create: { ...secret('CreateSecret', { Name: name, Description: description }), physicalResourceId: name },
-    delete: secret('DeleteSecret', { SecretId: name }),
-  });
-
-  test('is made before the old one is deleted', async () => {
-    const resource = aResource();
-    succeeded(await resource.create(named('one')));
-
-    expect(await resource.update(named('two'))).toMatchObject({ replaced: true, physicalResourceId: 'two' });
-
-    const called = aws.calls.map(({ action, parameters: { Name, SecretId } }) => [action, Name ?? SecretId]);
-    expect(called).toEqual([
-      ['CreateSecret', 'one'], ['CreateSecret', 'two'], ['DeleteSecret', 'one'],
-    ]);
-  });
-
-  test('that cannot be made leaves the old one as it is', async () => {
-    const resource = aResource();
-    succeeded(await resource.create(named('one')));
-    aws.answer = ({ parameters }) => (parameters.Name === 'two' ? { error: 'ResourceExistsException' } : {});
-
-    expect(await resource.update(named('two'))).toMatchObject({ status: 'FAILED', rollback: { status: 'SUCCESS', physicalResourceId: 'one' } });
-
-    expect(aws.actions).toEqual(['CreateSecret', 'CreateSecret']);
-  });
-});
-
 test('a failed update is taken back by the same call with the old parameters', async () => {
   const resource = aResource();
   succeeded(await resource.create(alias('acme')));
@@ -263,10 +208,48 @@ test('a thing that fails to get ready is deleted', async () => {
   expect(aws.actions).toEqual(['CreateSecret', 'DescribeSecret', 'DeleteSecret']);
 });
 
-test('a call may be made with another role', async () => {
+test('a role is assumed in the function\'s own region, and then signs the call', async () => {
   aws.answer = ({ action }) => (action === 'AssumeRole' ? { Credentials: { AccessKeyId: 'THEIRS', SecretAccessKey: 'secret', SessionToken: 'token' } } : {});
 
-  succeeded(await aResource().create({ create: { ...secret('RotateSecret'), assumedRoleArn: 'arn:aws:iam::210987654321:role/rotate' } }));
+  succeeded(await aResource().create({ create: { ...secret('RotateSecret'), region: 'af-south-1', assumedRoleArn: 'arn:aws:iam::210987654321:role/rotate' } }));
 
-  expect(aws.calls.map(({ action, accessKeyId }) => [action, accessKeyId])).toEqual([['AssumeRole', 'OWN'], ['RotateSecret', 'THEIRS']]);
+  expect(aws.calls.map(({ action, accessKeyId, region }) => [action, accessKeyId, region])).toEqual([
+    ['AssumeRole', 'OWN', 'eu-west-1'], ['RotateSecret', 'THEIRS', 'af-south-1'],
+  ]);
+});
+
+describe('nothing is sent', () => {
+  const create = secret('CreateSecret', { Name: 'db' });
+
+  test.each<[string, object, string]>([
+    ['for a parameter that the SDK would drop', { create: secret('CreateSecret', { KmsKeyID: 'k' }) }, 'parameters has no member "KmsKeyID". Did you mean KmsKeyId?'],
+    ['for a value of the wrong type', { create: secret('DeleteSecret', { RecoveryWindowInDays: 'week' }) }, 'RecoveryWindowInDays must be a number'],
+    ['for a mistake in onDelete', { create, delete: secret('DeleteSecret', { SecretID: 'db' }) }, 'no member "SecretID"'],
+    ['for a mistake in waitFor', { create: { ...create, waitFor: { ...secret('DescribeSecret'), path: 'Tags.Key' } } }, '"Key" follows a list'],
+    ['for an output that the call never returns', { create, outputPaths: ['Arn'] }, 'never returns "Arn": there is no field "Arn". Did you mean ARN?'],
+    ['for an ID that the call never returns', { create: { ...create, physicalResourceIdPath: 'Id' } }, 'never returns "Id"'],
+    ['for a service that the SDK lacks', { create: { service: 'tomorrow', action: 'Start' } }, 'There is no package @aws-sdk/client-tomorrow'],
+  ])('%s', async (_name, properties, reason) => {
+    expect(await aResource().create(properties)).toMatchObject({ status: 'FAILED', reason: expect.stringContaining(reason) });
+    expect(aws.calls).toEqual([]);
+  });
+});
+
+test('an onDelete with an unknown parameter, which an earlier version has accepted, still deletes', async () => {
+  const resource = aResource();
+  succeeded(await resource.create({ create: secret('RotateSecret') }));
+  succeeded(await resource.update({ create: secret('RotateSecret'), delete: secret('DeleteSecret', { SecretId: 'db', Force: true }) }));
+
+  succeeded(await resource.delete());
+
+  expect(aws.actions).toEqual(['RotateSecret', 'DeleteSecret']);
+});
+
+test('rerunOn sends an unchanged onUpdate again', async () => {
+  const resource = aResource();
+  succeeded(await resource.create({ update: secret('RotateSecret'), rerunOn: ['1'] }));
+
+  succeeded(await resource.update({ update: secret('RotateSecret'), rerunOn: ['2'] }));
+
+  expect(aws.actions).toEqual(['RotateSecret', 'RotateSecret']);
 });

@@ -1,9 +1,11 @@
 /** The bundle that ships, through the lives of whole stacks. */
 import { setTimeout } from 'node:timers/promises';
-import { App, CfnOutput, CfnResource, Stack } from 'aws-cdk-lib';
-import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
+import { App, CfnOutput, CfnResource, Duration, Stack } from 'aws-cdk-lib';
+import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
+import { Construct } from 'constructs';
 import { LocalCloudFormation, succeeded } from '../../../local';
 import type { CloudAssembly } from '../../../local/cloudformation/assembly/cloud-assembly';
+import type { Variants } from '../../../local/cloudformation/protocol/variants';
 import { AwsCall, OutputType, type AwsCallProps } from '../../../src';
 import { SimulatedAws, type SimulatedCall } from '../../support/simulated-aws';
 
@@ -28,13 +30,14 @@ function assembly(props: AwsCallProps, siblingFails?: 'meanwhile' | 'afterwards'
 }
 
 /** A CloudFormation whose functions call the server above. */
-function aCloudFormation(first: CloudAssembly): LocalCloudFormation {
+function aCloudFormation(first: CloudAssembly, variants: Partial<Variants> = {}): LocalCloudFormation {
   const onceSomethingWasCalled = async (): Promise<string> => {
     while (aws.calls.length === 0) await setTimeout(20);
     return 'no capacity';
   };
   return new LocalCloudFormation(first, {
     lambda: { environment: { AWS_ENDPOINT_URL: aws.endpoint } },
+    ...variants,
     pauseScale: 0.01,
     failures: ({ logicalId }) => (logicalId === 'Sibling' ? onceSomethingWasCalled() : undefined),
   });
@@ -87,28 +90,129 @@ test.each([[true, ['CreateSecret', 'DeleteSecret']], [undefined, ['CreateSecret'
   },
 );
 
-test('a deployed AwsCustomResource moves here in place: nothing is made again or deleted, also when that is rolled back', async () => {
-  aws.answer = () => ({});
-  const onCreate = {
-    service: 'SecretsManager', action: 'createSecret', parameters: { Name: 'db' }, physicalResourceId: PhysicalResourceId.of('db'),
-  };
-  const onDelete = { service: 'SecretsManager', action: 'deleteSecret', parameters: { SecretId: 'db' } };
-  const before = new App();
-  const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] });
-  new AwsCustomResource(new Stack(before, 'Shop'), 'Call', { onCreate, onDelete, policy, installLatestAwsSdk: false });
-  const first = before.synth();
-  const resources: Record<string, { Type: string }> = first.getStackByName('Shop').template.Resources;
-  const serviceTokenLogicalId = Object.keys(resources).find((id) => resources[id]?.Type === 'AWS::Lambda::Function');
-  const props = { onCreate, onDelete, resources: ['arn:db'], resourceType: 'Custom::AWS', serviceTokenLogicalId };
+/** A stack whose last resource fails if `isFailing`. */
+function synthesize(declare: (stack: Stack) => Construct, isFailing = false): CloudAssembly {
+  const app = new App();
+  const stack = new Stack(app, 'Shop');
+  const last = declare(stack);
+  if (isFailing) new CfnResource(stack, 'Sibling', { type: 'AWS::SNS::Topic' }).node.addDependency(last);
+  return app.synth();
+}
 
-  const cloudFormation = aCloudFormation(first);
+test('the outputs of a creation survive updates and rollbacks, and the creation is not repeated for them', async () => {
+  aws.answer = ({ action, parameters }) => {
+    if (parameters.Name === 'taken') return { error: 'ResourceExistsException' };
+    return action === 'CreateSecret' ? { VersionId: `version of ${parameters.Name}` } : {};
+  };
+  const release = (Name: string, minutes: number, isFailing = false) => synthesize((stack) => {
+    const call = new AwsCall(stack, 'Call', {
+      onCreate: secret('createSecret', { Name }),
+      onDelete: secret('deleteSecret', { SecretId: Name }),
+      replaceOn: ['Name'],
+      timeout: Duration.minutes(minutes),
+    });
+    new CfnOutput(stack, 'Version', { value: call.getResponseField('VersionId') });
+    return call;
+  }, isFailing);
+  const cloudFormation = aCloudFormation(release('one', 5));
+  const deploy = async (next?: CloudAssembly) => {
+    const { status, outputs } = await cloudFormation.deploy('Shop', { assembly: next });
+    return `${status}: ${outputs.Version}`;
+  };
+  try {
+    expect([
+      await deploy(),
+      await deploy(release('one', 6)),
+      await deploy(release('taken', 6)),
+      await deploy(release('two', 6, true)),
+      await deploy(release('one', 7)),
+      await deploy(release('three', 7)),
+    ]).toEqual([
+      'CREATE_COMPLETE: version of one',
+      'UPDATE_COMPLETE: version of one',
+      'UPDATE_ROLLBACK_COMPLETE: version of one',
+      'UPDATE_ROLLBACK_COMPLETE: version of one',
+      'UPDATE_COMPLETE: version of one',
+      'UPDATE_COMPLETE: version of three',
+    ]);
+  } finally {
+    await cloudFormation.close();
+  }
+  expect(listCalls()).toEqual([
+    'CreateSecret one', 'CreateSecret taken', 'CreateSecret two', 'DeleteSecret two', 'CreateSecret three', 'DeleteSecret one',
+  ]);
+});
+
+test.each(['none', 'new'] as const)('a replacement that is rolled back loses nothing (rollbackPhysicalId: %s)', async (rollbackPhysicalId) => {
+  const things = new Set<string>();
+  aws.answer = ({ action, parameters: { SecretId } }) => {
+    things[action === 'DeleteSecret' ? 'delete' : 'add'](SecretId);
+    return { Name: SecretId };
+  };
+  const ids: Record<string, (name: string) => PhysicalResourceId | undefined> = {
+    default: () => undefined,
+    name: (name) => PhysicalResourceId.of(name),
+    constant: () => PhysicalResourceId.of('constant'),
+    response: () => PhysicalResourceId.fromResponse('Name'),
+  };
+  const release = (number: number) => synthesize((stack) => {
+    const all = new Construct(stack, 'All');
+    for (const [kind, toId] of Object.entries(ids)) {
+      const SecretId = `${kind}-${number}`;
+      const onCreate = { ...secret('putSecretValue', { SecretId }), physicalResourceId: toId(SecretId) };
+      new AwsCall(all, kind, { onCreate, onDelete: secret('deleteSecret', { SecretId }), replaceOn: ['SecretId'] });
+    }
+    return all;
+  }, number === 2);
+  const cloudFormation = aCloudFormation(release(1), { rollbackPhysicalId });
   try {
     succeeded(await cloudFormation.deploy());
-    expect(await cloudFormation.deploy('Shop', { assembly: assembly(props, 'afterwards') })).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE' });
-    succeeded(await cloudFormation.deploy('Shop', { assembly: assembly(props) }));
-    expect(aws.actions).toEqual(['CreateSecret']);
-    succeeded(await cloudFormation.destroy());
-    expect(aws.actions).toEqual(['CreateSecret', 'DeleteSecret']);
+    const { status } = await cloudFormation.deploy('Shop', { assembly: release(2) });
+
+    expect([status, [...things].sort()]).toEqual(['UPDATE_ROLLBACK_COMPLETE', Object.keys(ids).map((kind) => `${kind}-1`).sort()]);
+  } finally {
+    await cloudFormation.close();
+  }
+});
+
+const listCalls = (): string[] => aws.calls.map(({ action, parameters }) => `${action} ${parameters.Name ?? parameters.SecretId}`);
+
+test('a migration repeats no call, deletes what it removes, and keeps serving the AwsCustomResources that remain', async () => {
+  aws.answer = ({ parameters: { Name, SecretId } }) => ({ Name, SecretString: `value of ${SecretId}` });
+  const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] });
+  const named = (Name: string) => ({
+    onCreate: { ...secret('createSecret', { Name }), physicalResourceId: PhysicalResourceId.fromResponse('Name') },
+    onDelete: secret('deleteSecret', { SecretId: new PhysicalResourceIdReference() }),
+    policy,
+    installLatestAwsSdk: false,
+  });
+  const declareLookup = (stack: Stack, SecretId: string): Construct => {
+    const onUpdate = { ...secret('getSecretValue', { SecretId }), physicalResourceId: PhysicalResourceId.of('lookup') };
+    const lookup = new AwsCustomResource(stack, 'Remaining', { onUpdate, policy, installLatestAwsSdk: false });
+    return new CfnOutput(stack, 'Value', { value: lookup.getResponseField('SecretString') });
+  };
+  const migrated = (Name: string, isFailing = false) => synthesize((stack) => {
+    declareLookup(stack, Name);
+    return new AwsCall(stack, 'Moved', { ...named(Name), replaceOn: ['Name'], migratedFromAwsCustomResource: true });
+  }, isFailing);
+
+  const cloudFormation = aCloudFormation(synthesize((stack) => {
+    new AwsCustomResource(stack, 'Moved', named('one'));
+    new AwsCustomResource(stack, 'Removed', named('removed'));
+    return declareLookup(stack, 'one');
+  }));
+  const deploy = async (next: CloudAssembly) => {
+    aws.calls.length = 1;
+    const { status, outputs } = await cloudFormation.deploy('Shop', { assembly: next });
+    return [status, outputs.Value, ...listCalls().slice(1).sort()];
+  };
+  try {
+    succeeded(await cloudFormation.deploy());
+    expect(await deploy(migrated('one', true))).toEqual(['UPDATE_ROLLBACK_COMPLETE', 'value of one']);
+    expect(await deploy(migrated('one'))).toEqual(['UPDATE_COMPLETE', 'value of one', 'DeleteSecret removed']);
+    expect(await deploy(migrated('two'))).toEqual([
+      'UPDATE_COMPLETE', 'value of two', 'CreateSecret two', 'DeleteSecret one', 'GetSecretValue two',
+    ]);
   } finally {
     await cloudFormation.close();
   }

@@ -1,9 +1,15 @@
-/** The names that somebody may have meant. */
+/** Suggestions for misspelled names. */
 
 const MOST = 3;
 
+/** Returns " Did you mean …?" for the end of a message, or an empty string. */
+export function suggest(given: string, names: readonly string[]): string {
+  const near = findNearNames(given, names);
+  return near.length === 0 ? '' : ` Did you mean ${near.join(' or ')}?`;
+}
+
 /** @returns the nearest first; none that differ in more than a quarter of their letters */
-export function namesNear(given: string, names: readonly string[]): string[] {
+function findNearNames(given: string, names: readonly string[]): string[] {
   const farthest = Math.max(1, Math.floor(given.length / 4));
   return names
     .map((name) => ({ name, distance: distance(plain(given), plain(name)) }))

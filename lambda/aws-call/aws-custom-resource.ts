@@ -1,0 +1,103 @@
+/**
+ * Serves aws-cdk-lib's `AwsCustomResource`s after a migration has taken over their function: those that
+ * remain in the stack, and those that the same deployment removes. They behave as before.
+ *
+ * @see https://docs.aws.amazon.com/cdk/api/v2/docs/aws-cdk-lib.custom_resources.AwsCustomResource.html
+ */
+import * as v from 'valibot';
+import { isSameRequest } from './compare';
+import { parseOldCalls } from './properties';
+import { pickFields, toOutput } from './response';
+import { createRun, send, type Deps } from './send';
+import { normalizeAction, normalizeService } from '../../src/aws-call/model/names';
+import type { SentCalls, SentCreate } from '../../src/aws-call/wire';
+import type { Handlers, ResourceRequest } from '../runtime';
+import { isPlain, membersOf } from '../runtime/text/values';
+
+const text = v.optional(v.string());
+
+const schema = v.object({
+  service: v.string(),
+  action: v.string(),
+  parameters: v.nullish(v.record(v.string(), v.unknown())),
+  region: text,
+  assumedRoleArn: text,
+  externalId: text,
+  ignoreErrorCodesMatching: text,
+  physicalResourceId: v.optional(v.object({ id: text, responsePath: text })),
+  outputPaths: v.optional(v.array(v.string())),
+});
+
+type Call = SentCreate & { readonly outputPaths?: readonly string[] };
+
+export function isAwsCustomResource(properties: unknown): boolean {
+  const { Create, Update, Delete } = membersOf(properties);
+  return (Create ?? Update ?? Delete) !== undefined;
+}
+
+/** Each call is a JSON string. */
+function parseCall(json: unknown): Call | undefined {
+  if (json === undefined) return undefined;
+  const { physicalResourceId, parameters, ...call } = v.parse(schema, JSON.parse(String(json)));
+  const service = normalizeService(call.service);
+  return {
+    ...call,
+    service,
+    action: normalizeAction(service, call.action),
+    parameters: parameters ?? undefined,
+    physicalResourceId: physicalResourceId?.id,
+    physicalResourceIdPath: physicalResourceId?.responsePath,
+  };
+}
+
+function parseAll(properties: unknown): (Call | undefined)[] {
+  const { Create, Update, Delete } = membersOf(properties);
+  return [Create, Update, Delete].map(parseCall);
+}
+
+/** Returns the properties that an `AwsCall` with the same calls would have. */
+export function convertProperties(properties: unknown): SentCalls {
+  const [create, update, remove] = parseAll(properties);
+  return { thing: (create ?? update)?.physicalResourceId, create, update, delete: remove };
+}
+
+export function createAwsCustomResourceMethods(deps: Deps): Handlers {
+  const execute = async (call: Call | undefined, request: ResourceRequest, fallbackId: string) => {
+    const id = call?.physicalResourceId ?? fallbackId;
+    if (call === undefined) return { physicalResourceId: id };
+    const ignored = ['^FunctionError$', call.ignoreErrorCodesMatching].filter(Boolean).join('|');
+    const response = await send({ ...call, ignoreErrorCodesMatching: ignored }, createRun(deps, request, id));
+    const { $metadata, ...fields } = membersOf(response);
+    const outputs = flatten({ region: call.region ?? process.env.AWS_REGION, ...fields }, '')
+      .filter(([path]) => call.outputPaths?.some((prefix) => path.startsWith(prefix)) ?? true);
+    const [returnedId = id] = Object.values(pickFields(response, [call.physicalResourceIdPath ?? []].flat()));
+    return { physicalResourceId: String(returnedId), outputs: Object.fromEntries(outputs) };
+  };
+
+  return {
+    create: async (request) => {
+      const [create, ...others] = parseAll(request.properties);
+      const id = others.find((call) => call?.physicalResourceId)?.physicalResourceId;
+      return execute(create, request, id ?? request.logicalResourceId);
+    },
+
+    update: async (request) => {
+      const call = parseCall(request.properties.Update);
+      // The rollback of a migration need not repeat a call, unless the stack reads its response.
+      const before = parseOldCalls(request.oldProperties);
+      const isUnchanged = isSameRequest(call, before.update, request.stackId) && !before.outputPaths;
+      return execute(isUnchanged ? undefined : call, request, request.physicalResourceId);
+    },
+
+    delete: async (request) => {
+      await execute(parseCall(request.properties.Delete), request, request.physicalResourceId);
+    },
+  };
+}
+
+/** `AwsCustomResource` returns every scalar under its path, except for dates. */
+function flatten(value: unknown, path: string): [string, unknown][] {
+  if (value === undefined || value === null || value instanceof Date) return [];
+  if (!Array.isArray(value) && !isPlain(value)) return [[path, toOutput(value)]];
+  return Object.entries(value).flatMap(([name, member]) => flatten(member, path ? `${path}.${name}` : name));
+}

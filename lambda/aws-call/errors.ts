@@ -1,0 +1,48 @@
+/** Classifies the errors of AWS's services. */
+import { membersOf } from '../runtime/text/values';
+
+/** A successful response that reports a failure. */
+export class FailureInResponse extends Error {
+  constructor(override readonly name: string, message: string) {
+    super(message);
+  }
+}
+
+export function matches(pattern: string | RegExp | undefined, error: unknown): boolean {
+  return pattern !== undefined && new RegExp(pattern).test(String(membersOf(error).name));
+}
+
+function readStatus(error: unknown): number {
+  const { $metadata, $response } = membersOf(error);
+  return Number(membersOf($metadata).httpStatusCode ?? membersOf($response).statusCode);
+}
+
+/** What the SDK calls an error that has no name, such as the response to a HEAD request, or a proxy's. */
+const UNNAMED = /^(?:Unknown(?:Error)?|(?:Syntax|Type)?Error|\d+)$/;
+
+export function isDenied(error: unknown): boolean {
+  return matches(/denied|unauthori[sz]ed|notauthori[sz]ed|authorizationerror|forbidden/i, error)
+    || (matches(UNNAMED, error) && [401, 403].includes(readStatus(error)));
+}
+
+/** A new permission can take a while to propagate, but it never overrides an explicit deny. */
+export function mayBeAllowedLater(error: unknown): boolean {
+  return isDenied(error) && !/explicit deny/i.test(String(membersOf(error).message));
+}
+
+/** The service has rejected the call without executing it, so even a change can be sent again. */
+export function isThrottled(error: unknown): boolean {
+  const names = /throttl|TooManyRequests|RequestLimitExceeded|ThroughputExceeded|SlowDown|PriorRequestNot/i;
+  // Some quotas, which no retry can help with, also have the status 429.
+  return matches(names, error) || (matches(UNNAMED, error) && readStatus(error) === 429);
+}
+
+/** The service or the network has failed. The call may have been executed. */
+export function isTransient(error: unknown): boolean {
+  const isReset = ['ECONNRESET', 'EPIPE'].includes(String(membersOf(error).code));
+  return isReset || [500, 502, 503, 504].includes(readStatus(error));
+}
+
+export function isNotFound(error: unknown): boolean {
+  return matches(/NotFound|NoSuch|NotExist|NonExistent/i, error) || readStatus(error) === 404;
+}

@@ -1,0 +1,160 @@
+/** Sends a call, and retries it while that may help. */
+import { FailureInResponse, isDenied, isThrottled, matches, mayBeAllowedLater } from './errors';
+import { fill, findFields, type Known } from './fields';
+import { readStreams } from './response';
+import { createClient, expectFound, loadService, type Client } from './sdk';
+import { convertValue } from '../../src/aws-call/model/parameters';
+import { readOperation } from '../../src/aws-call/model/schema';
+import type { ServicePackage } from '../../src/aws-call/model/service-package';
+import type { SentCall } from '../../src/aws-call/wire';
+import type { Logger, ResourceRequest } from '../runtime';
+import { membersOf } from '../runtime/text/values';
+
+/** The clock, which tests replace. */
+export interface Deps {
+  now(): number;
+  /** @throws when the signal is aborted */
+  sleep(ms: number, signal?: AbortSignal): Promise<void>;
+}
+
+/** The request that calls are sent for, and the values that they can refer to. */
+export interface Run extends Deps, Known {
+  readonly log: Logger;
+  readonly signal: AbortSignal;
+  readonly deadline: Date;
+}
+
+export function createRun(deps: Deps, request: ResourceRequest, id?: string): Run {
+  const { log, signal, deadline, idempotencyToken: token } = request;
+  return { ...deps, log, signal, deadline, token, id };
+}
+
+const CONNECTION_TIMEOUT_MS = 5_000;
+
+/**
+ * How long a new permission or a new thing may take to become visible.
+ *
+ * @see https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot.html#troubleshoot_general_eventual-consistency
+ */
+export const PROPAGATION_MS = 90_000;
+
+/** The pause between attempts doubles each time. */
+const FIRST_PAUSE_MS = 1_000;
+const LONGEST_PAUSE_MS = 10_000;
+
+/** The last attempt starts this long before the deadline, so that its error becomes the failure reason. */
+const LAST_ATTEMPT_MS = 5_000;
+
+export const describeCall = ({ service, action }: SentCall): string => `${service}:${action}`;
+
+/** @returns the response, or undefined after an error that the call ignores */
+export async function send(call: SentCall, run: Run): Promise<unknown> {
+  return withClient(call, run, async (client, service) => {
+    const command = expectFound(service.findCommand(call.action), describeCall(call));
+    const input = prepareInput(command, call, run);
+    const response = await readStreams(await client.send(Reflect.construct(command, [input]), {
+      abortSignal: run.signal,
+    }));
+    if (call.service === 'lambda') checkInvocation(response);
+    return response;
+  });
+}
+
+/**
+ * Only warns of parameters that do not fit. `checkCalls` has rejected them in new calls, and an old
+ * `onDelete` that has one must not block the deletion of its stack.
+ */
+export function prepareInput(command: CallableFunction, call: SentCall, run: Run): unknown {
+  return convertValue(readOperation(command).input, fill(call.parameters ?? {}, run), 'parameters', {
+    isUnresolved: () => false,
+    report: (problem) => run.log.warn(`${describeCall(call)}: ${problem}`),
+  });
+}
+
+/** @see https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html#API_Invoke_ResponseElements */
+function checkInvocation(response: unknown): void {
+  if (membersOf(response).FunctionError === undefined) return;
+  const [message = 'no message'] = findFields(response, 'Payload.errorMessage');
+  throw new FailureInResponse('FunctionError', `The function failed: ${String(message)}`);
+}
+
+/** @returns the result of `work`, or undefined after an error that the call ignores */
+export async function withClient<T>(
+  call: SentCall, run: Run, work: (client: Client, service: ServicePackage) => Promise<T>,
+): Promise<T | undefined> {
+  const service = loadService(call.service);
+  const client = createClient(service, {
+    region: call.region,
+    credentials: call.assumedRoleArn === undefined ? undefined : await assumeRole(call, run),
+    requestHandler: { connectionTimeout: CONNECTION_TIMEOUT_MS },
+    // An emulator has no host name for each bucket.
+    forcePathStyle: Boolean(process.env.AWS_ENDPOINT_URL || process.env.AWS_ENDPOINT_URL_S3),
+  });
+  try {
+    return await retry(call, run, async () => work(client, service));
+  } catch (cause) {
+    if (matches(call.ignoreErrorCodesMatching, cause)) return undefined;
+    throw new Error(describeFailure(call, cause), { cause });
+  } finally {
+    client.destroy();
+  }
+}
+
+/** The SDK itself makes three attempts after an error of the network or the server. */
+async function retry<T>(call: SentCall, run: Run, work: () => Promise<T>): Promise<T> {
+  const end = run.deadline.getTime() - LAST_ATTEMPT_MS;
+  const propagated = Math.min(run.now() + PROPAGATION_MS, end);
+  for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(pause * 2, LONGEST_PAUSE_MS)) {
+    try {
+      return await work();
+    } catch (error) {
+      if (run.signal.aborted || matches(call.ignoreErrorCodesMatching, error)) throw error;
+      const isRetryable = matches(call.retryErrorCodesMatching, error) || isThrottled(error);
+      if (!isRetryable && !mayBeAllowedLater(error)) throw error;
+      if (run.now() + pause > (isRetryable ? end : propagated)) throw error;
+      run.log.warn(`Retrying ${describeCall(call)}.`, { error });
+      await run.sleep(pause, run.signal);
+    }
+  }
+}
+
+function describeFailure(call: SentCall, error: unknown): string {
+  if (!isDenied(error)) return `${describeCall(call)} failed`;
+  const fix = call.assumedRoleArn === undefined
+    ? 'Check the ARNs in resources, or use "*" if the action has no resource-level permissions'
+    : `Check the permissions of ${call.assumedRoleArn}`;
+  return `${describeCall(call)} is denied. ${fix}`;
+}
+
+/**
+ * Asks STS in the function's own region, because this account may not have enabled the call's region. The
+ * credentials are valid in every region.
+ *
+ * @see https://github.com/aws/aws-cdk/issues/28331
+ */
+async function assumeRole({ assumedRoleArn, externalId }: SentCall, run: Run): Promise<object> {
+  const parameters = {
+    RoleArn: assumedRoleArn, RoleSessionName: 'cdk-custom-resource-kit', ExternalId: externalId,
+  };
+  const response = await send({ service: 'sts', action: 'AssumeRole', parameters }, run);
+  const { AccessKeyId, SecretAccessKey, SessionToken } = membersOf(membersOf(response).Credentials);
+  return { accessKeyId: AccessKeyId, secretAccessKey: SecretAccessKey, sessionToken: SessionToken };
+}
+
+/** The name of an error after which the next poll tries again. */
+export interface Postponed {
+  readonly postponedBy: string;
+}
+
+/** Leaves the retries that `retryErrorCodesMatching` asks for to polling, which can go on for an hour. */
+export async function tryOnce<Call extends SentCall, T>(
+  call: Call, work: (single: Call) => Promise<T>,
+): Promise<{ readonly result: T } | Postponed> {
+  try {
+    return { result: await work({ ...call, retryErrorCodesMatching: undefined }) };
+  } catch (error) {
+    const { cause } = membersOf(error);
+    if (cause === undefined || !matches(call.retryErrorCodesMatching, cause)) throw error;
+    return { postponedBy: String(membersOf(cause).name) };
+  }
+}

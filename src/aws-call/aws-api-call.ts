@@ -1,0 +1,214 @@
+/** The calls of an `AwsCall`, as data. */
+import { Logging, PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
+
+/** One call of an AWS API. */
+export interface AwsApiCall {
+  /**
+   * The service, by the name of its client in the AWS SDK for JavaScript: `auto-scaling`, `AutoScaling` or
+   * `@aws-sdk/client-auto-scaling`.
+   *
+   * @see https://docs.aws.amazon.com/AWSJavaScriptSDK/v3/latest/
+   */
+  readonly service: string;
+
+  /** The action, as in the service's API reference: `StartInstanceRefresh` or `startInstanceRefresh`. */
+  readonly action: string;
+
+  /**
+   * The action's parameters, as in the service's API reference. Tokens work as values and as map keys.
+   *
+   * Each value is converted to the type that the API expects. Pass a timestamp as a date or an ISO 8601
+   * string. Pass binary data as a string, which is sent as UTF-8, or with `AwsCall.binary`.
+   *
+   * Strings may contain aws-cdk-lib's `new PhysicalResourceIdReference()` and `AwsCall.IDEMPOTENCY_TOKEN`. In
+   * `waitFor`, they may also contain `AwsCall.responseField(…)`.
+   *
+   * @default - no parameters
+   */
+  readonly parameters?: { [name: string]: any };
+
+  /**
+   * The ARNs that the function may send this call for. Use `*` for an action without resource-level
+   * permissions.
+   *
+   * @default - the `resources` of the `AwsCall`
+   */
+  readonly resources?: string[];
+
+  /**
+   * The IAM actions that the call needs, such as `iot:Publish`.
+   *
+   * @default - taken from the AWS Service Authorization Reference. Synth fails if it has none for this call
+   */
+  readonly iamActions?: string[];
+
+  /**
+   * A regular expression for the names of errors that count as success, such as `NotFound` in `onDelete`.
+   *
+   * In `onRead`, a match means that the thing does not exist.
+   *
+   * @default - every error fails the resource
+   */
+  readonly ignoreErrorCodesMatching?: string;
+
+  /**
+   * A regular expression for the names of errors after which the call is retried until `timeout`. A call that
+   * creates the thing is retried for at most 15 minutes.
+   *
+   * @default - only throttled and denied calls are retried
+   */
+  readonly retryErrorCodesMatching?: string;
+
+  /**
+   * The region to call.
+   *
+   * @default - the stack's region
+   */
+  readonly region?: string;
+
+  /**
+   * The ARN of a role to send the call with, for example in another account. The function assumes it through
+   * STS in the stack's region.
+   *
+   * @default - the function's own role
+   */
+  readonly assumedRoleArn?: string;
+
+  /**
+   * The `sts:ExternalId` that the role's trust policy requires.
+   *
+   * @default - no external ID
+   */
+  readonly externalId?: string;
+}
+
+/** A call that reports the state of something. */
+export interface AwsStateCall extends AwsApiCall {
+  /**
+   * The path of a field in the response, such as `InstanceRefreshes.0.Status`. With `*` for an index, every
+   * element of the list must have the field and match.
+   *
+   * @default - it is enough that the call succeeds
+   */
+  readonly path?: string;
+
+  /**
+   * The values that mean success. A field that is a list matches if it contains one of them.
+   *
+   * @default - it is enough that the field exists
+   */
+  readonly values?: string[];
+
+  /**
+   * The values that fail the resource.
+   *
+   * @default - no value is a failure, unless `pendingValues` is set
+   */
+  readonly failureValues?: string[];
+
+  /**
+   * The values that mean "not yet". Any value that is neither here nor in `values` fails the resource.
+   *
+   * @default - every other value means "not yet"
+   */
+  readonly pendingValues?: string[];
+
+  /**
+   * Waits until the call fails with a "not found" error, or until the field at `path` is missing, is an empty
+   * list or has one of the `values`. For `waitFor` only.
+   *
+   * @default false
+   */
+  readonly untilGone?: boolean;
+
+  /**
+   * The path of a field that explains a failure, such as `InstanceRefreshes.0.StatusReason`. Its value
+   * appears in the stack's events.
+   *
+   * @default - the failure reason has only the field at `path`
+   */
+  readonly reasonPath?: string;
+
+  /**
+   * A waiter of the AWS SDK, instead of `path` and `values`. `FunctionActiveV2` is the client's
+   * `waitUntilFunctionActiveV2`. Set `action` to the operation that it polls.
+   *
+   * @default - `path` and `values` decide
+   */
+  readonly waiter?: string;
+}
+
+/** A condition that a response must meet, for APIs that report a failure in a successful response. */
+export interface AwsResponseCheck {
+  /**
+   * The path of a field in the response, such as `FailedEntryCount`. `*` stands for every index of a list.
+   */
+  readonly path: string;
+
+  /**
+   * The field must have one of these values.
+   *
+   * @default - it is enough that the field exists
+   */
+  readonly values?: string[];
+
+  /**
+   * The field must be missing, or an empty string, list or map.
+   *
+   * @default false
+   */
+  readonly empty?: boolean;
+
+  /**
+   * The path of a field that explains a failure. Its value appears in the stack's events.
+   *
+   * @default - the failure reason has only the field at `path`
+   */
+  readonly reasonPath?: string;
+}
+
+/** A call that changes something. */
+export interface AwsChangeCall extends AwsApiCall {
+  /**
+   * Conditions on the response. The call fails unless it meets all of them.
+   *
+   * @default - any successful response is accepted, except that of a Lambda function that threw an error
+   */
+  readonly expect?: AwsResponseCheck[];
+
+  /**
+   * What to wait for before the resource is complete. It is polled every 5 seconds at first, and later every
+   * minute.
+   *
+   * @default - the resource is complete when the call returns
+   */
+  readonly waitFor?: AwsStateCall;
+
+  /**
+   * The ID of the thing that `onCreate` or `onUpdate` creates. A new ID replaces the thing.
+   *
+   * @default - a generated ID, which stays the same in updates
+   */
+  readonly physicalResourceId?: PhysicalResourceId;
+
+  /**
+   * Accepted for calls that were written for `AwsCustomResource`.
+   *
+   * @deprecated not needed, because only the fields that the stack reads leave the function
+   */
+  readonly outputPaths?: string[];
+
+  /**
+   * Accepted for calls that were written for `AwsCustomResource`.
+   *
+   * @deprecated not needed, because the function never logs a response
+   */
+  readonly logging?: Logging;
+
+  /**
+   * Accepted for calls that were written for `AwsCustomResource`.
+   *
+   * @deprecated not needed, because each client of the AWS SDK for JavaScript has one API version
+   */
+  readonly apiVersion?: string;
+}

@@ -1,0 +1,85 @@
+/** Converts parameters to the types of an operation's schema, and finds those that do not fit it. */
+import { suggest } from './near-names';
+import { readShape } from './schema';
+import { BINARY_PREFIX } from '../wire';
+
+export interface Conversion {
+  /** Whether a value is not known yet, as a token is. It stays as it is. */
+  isUnresolved(value: unknown): boolean;
+  /** Gets a sentence for each value that does not fit. The value stays as it is. */
+  report(problem: string): void;
+}
+
+/** @param where the name of the value in messages, such as `parameters.Tags[0]` */
+export function convertValue(schema: unknown, value: unknown, where: string, how: Conversion): unknown {
+  const shape = readShape(schema);
+  if (shape.type === 'any' || value === undefined || value === null || how.isUnresolved(value)) return value;
+  const reject = (expected: string): unknown => {
+    how.report(`${where} must be ${expected}, but it is ${describe(value)}.`);
+    return value;
+  };
+  switch (shape.type) {
+    case 'list':
+      if (!Array.isArray(value)) return reject('a list');
+      return value.map((element, index) => convertValue(shape.element, element, `${where}[${index}]`, how));
+    case 'map':
+    case 'structure':
+      if (typeof value !== 'object' || Array.isArray(value)) return reject('an object');
+      return Object.fromEntries(Object.entries(value).map(([name, member]) => {
+        if (shape.type === 'structure' && !shape.members.has(name) && member !== undefined) {
+          how.report(`${where} has no member "${name}".${suggest(name, [...shape.members.keys()])}`);
+        }
+        const ofMember = shape.type === 'structure' ? shape.members.get(name) : shape.element;
+        return [name, convertValue(ofMember, member, `${where}.${name}`, how)];
+      }));
+    default:
+      return SCALARS[shape.type].convert(value) ?? reject(SCALARS[shape.type].expected);
+  }
+}
+
+const NUMBER = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
+
+/** As milliseconds, this is in 1973. As seconds, it is in the year 5138. */
+const FIRST_MILLISECONDS = 1e11;
+
+/** Each `convert` returns undefined for a value that does not fit. */
+const SCALARS = {
+  string: { expected: 'a string', convert: toText },
+  number: { expected: 'a number', convert: toNumber },
+  boolean: {
+    expected: 'true or false',
+    convert: (value: unknown) => [true, false].find((one) => toText(value) === String(one)),
+  },
+  timestamp: {
+    expected: 'a timestamp, such as 2030-01-02T03:04:05Z',
+    convert: (value: unknown) => {
+      const epoch = toNumber(value);
+      const time = epoch === undefined
+        ? Date.parse(toText(value) ?? '')
+        : epoch * (Math.abs(epoch) < FIRST_MILLISECONDS ? 1000 : 1);
+      return Number.isNaN(time) ? undefined : new Date(time);
+    },
+  },
+  blob: {
+    expected: 'a string or binary data',
+    convert: (value: unknown) => {
+      const text = toText(value);
+      if (text?.startsWith(BINARY_PREFIX)) return Buffer.from(text.slice(BINARY_PREFIX.length), 'base64');
+      return text === undefined ? undefined : Buffer.from(text);
+    },
+  },
+};
+
+function toText(value: unknown): string | undefined {
+  return typeof value === 'object' ? undefined : String(value);
+}
+
+function toNumber(value: unknown): number | undefined {
+  return NUMBER.test(toText(value) ?? '') ? Number(value) : undefined;
+}
+
+/** Leaves out the value itself, because failure reasons are widely readable. */
+function describe(value: unknown): string {
+  if (Array.isArray(value)) return 'a list';
+  return typeof value === 'object' ? 'an object' : `a ${typeof value} that does not read as one`;
+}

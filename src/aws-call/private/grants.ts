@@ -1,0 +1,80 @@
+/** Grants the function of an `AwsCall` the permissions for its calls. */
+import { Annotations, Stack } from 'aws-cdk-lib';
+import * as iam from 'aws-cdk-lib/aws-iam';
+import { Construct } from 'constructs';
+import { findIamActions, SERVICES } from './iam-actions';
+import { misuse, spelled } from '../../private/checks';
+import { explained } from '../../private/rights/permissions';
+import { ProviderPrincipal } from '../../private/rights/provider-principal';
+import { AwsApiCall } from '../aws-api-call';
+import { AwsCallProps } from '../aws-call-props';
+import { normalizeAction, normalizeService } from '../model/names';
+import { suggest } from '../model/near-names';
+
+type Grantee = Construct & iam.IGrantable;
+
+export function grantCalls(scope: Grantee, props: AwsCallProps): void {
+  const { grantPrincipal } = scope;
+  const unmet = listCalls(props).flatMap(([where, call]) => grantCall(scope, where, call, props) ?? []);
+  if (mayNeedStackStatus(props)) {
+    const resources = [Stack.of(scope).stackId];
+    grantPrincipal.addToPrincipalPolicy(
+      new iam.PolicyStatement({ actions: ['cloudformation:DescribeStacks'], resources }),
+    );
+  }
+  const countGrants = (): number => (grantPrincipal instanceof ProviderPrincipal ? grantPrincipal.grants : 0);
+  const derived = countGrants();
+  for (const statement of props.policy?.statements ?? []) grantPrincipal.addToPrincipalPolicy(statement);
+  // The app may grant what could not be derived, and may do so later.
+  scope.node.addValidation({ validate: () => (props.role || countGrants() > derived ? [] : unmet) });
+}
+
+function listCalls(props: AwsCallProps): [string, AwsApiCall][] {
+  const calls = (['onCreate', 'onUpdate', 'onDelete'] as const).flatMap((name) => [
+    { where: spelled(name), call: props[name] },
+    { where: `${spelled(name)}.${spelled('waitFor')}`, call: props[name]?.waitFor },
+  ]);
+  return [...calls, { where: spelled('onRead'), call: props.onRead }]
+    .flatMap(({ where, call }): [string, AwsApiCall][] => (call === undefined ? [] : [[where, call]]));
+}
+
+/** @returns the error message if the call's IAM actions are unknown */
+function grantCall(scope: Grantee, where: string, call: AwsApiCall, props: AwsCallProps): string | undefined {
+  const service = normalizeService(call.service);
+  const action = normalizeAction(service, call.action);
+  const suggestion = SERVICES.has(service) ? '' : suggest(service, [...SERVICES.keys()]);
+  if (suggestion !== '') {
+    const message = `${where}.service "${service}" is either new or misspelled.${suggestion}`;
+    Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:unknownService', message);
+  }
+  if (call.assumedRoleArn !== undefined) {
+    scope.grantPrincipal.addToPrincipalPolicy(
+      new iam.PolicyStatement({ actions: ['sts:AssumeRole'], resources: [call.assumedRoleArn] }),
+    );
+    return undefined;
+  }
+
+  const resources = call.resources ?? props.resources ?? props.policy?.resources;
+  if (resources === undefined) {
+    if (call.iamActions === undefined && (props.policy ?? props.role) !== undefined) return undefined;
+    throw misuse(scope, `${where} requires resources. Pass the ARNs that ${service}:${action} acts on, or `
+      + '"*" if it has no resource-level permissions.');
+  }
+  const actions = call.iamActions ?? findIamActions(service, action);
+  if (actions.length === 0) {
+    return `${where} requires ${spelled('iamActions')}, because the IAM actions of ${service}:${action} are `
+      + `unknown. Look them up in the AWS Service Authorization Reference.${suggestion}`;
+  }
+  const reasons = { 'AwsSolutions-IAM5[Resource::*]': `the app gives ${service}:${action} all resources` };
+  scope.grantPrincipal.addToPrincipalPolicy(resources.includes('*')
+    ? explained({ actions, resources }, reasons)
+    : new iam.PolicyStatement({ actions, resources }));
+  return undefined;
+}
+
+/** The function asks whether the stack is rolling back before it replaces a thing of unknown origin. */
+function mayNeedStackStatus({ onUpdate, onCreate = onUpdate, onDelete, replaceOn }: AwsCallProps): boolean {
+  const { physicalResourceId, region, assumedRoleArn } = onCreate ?? {};
+  const identity = [replaceOn?.[0], physicalResourceId?.id, region, assumedRoleArn];
+  return onDelete !== undefined && identity.some((part) => part !== undefined);
+}

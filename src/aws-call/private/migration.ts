@@ -1,0 +1,61 @@
+/**
+ * Takes the place of the function behind aws-cdk-lib's `AwsCustomResource`. CloudFormation cannot move a
+ * resource to another function, so the function has to keep its logical ID, and with it its ARN.
+ */
+import { CfnResource, Stack } from 'aws-cdk-lib';
+import * as lambda from 'aws-cdk-lib/aws-lambda';
+import { AwsCustomResource } from 'aws-cdk-lib/custom-resources';
+import { IConstruct } from 'constructs';
+import { misuse } from '../../private/checks';
+import { SETTINGS_ID } from '../../private/provider/function';
+import { whenComplete } from '../../private/when-complete';
+import { ResourceProvider } from '../../resource-provider';
+
+/** The function is a singleton, so its construct ID and its logical IDs are the same in every stack. */
+const SINGLETON_ID = 'AWS679f53fac002430cb0da5b7982bd2287';
+export const SINGLETON_LOGICAL_ID = `${SINGLETON_ID}2D164C4C`;
+const ROLE_LOGICAL_ID = `${SINGLETON_ID}ServiceRoleC1EA0FF2`;
+
+/**
+ * Keeps the role's ARN, which trust policies may name. The policy of an `AwsCustomResource` that is being
+ * removed also stays attached to the role until its `onDelete` has run.
+ */
+export function takeOverRole(provider: ResourceProvider): void {
+  findResource(provider.node.tryFindChild('Role'))?.overrideLogicalId(ROLE_LOGICAL_ID);
+}
+
+/**
+ * Lets the provider serve the `AwsCustomResource`s that remain in the stack, such as those that aws-cdk-lib
+ * creates itself. Their function and role leave the template, and references to them reach the provider's.
+ */
+export function serveRemainingResources(provider: ResourceProvider): void {
+  whenComplete(provider, () => {
+    const stack = Stack.of(provider);
+    const singleton = stack.node.tryFindChild(SINGLETON_ID);
+    if (!(singleton instanceof lambda.Function) || findResource(singleton) === undefined) return;
+    if (singleton.role !== provider.role) replaceRole(provider, singleton);
+    singleton.node.tryRemoveChild('Resource');
+
+    const settings = provider.handlerFunction.node.findChild(SETTINGS_ID);
+    for (const construct of stack.node.findAll()) {
+      if (!(construct instanceof AwsCustomResource) || Stack.of(construct) !== stack) continue;
+      construct.node.defaultChild?.node.addDependency(settings);
+    }
+  });
+}
+
+function replaceRole(provider: ResourceProvider, singleton: lambda.Function): void {
+  const role = singleton.node.tryFindChild('ServiceRole');
+  const [theirs, ours] = [role, provider.node.tryFindChild('Role')].map(findResource);
+  if (role === undefined || theirs === undefined || ours === undefined) {
+    throw misuse(provider, 'The migrated AwsCalls and the remaining AwsCustomResources share a function, but '
+      + 'have different roles. Pass the same role to both, or to neither.');
+  }
+  theirs.overrideLogicalId(ours.stack.resolve(ours.logicalId));
+  role.node.tryRemoveChild('Resource');
+}
+
+function findResource(construct: IConstruct | undefined): CfnResource | undefined {
+  const resource = construct?.node.tryFindChild('Resource');
+  return CfnResource.isCfnResource(resource) ? resource : undefined;
+}

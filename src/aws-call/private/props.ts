@@ -1,0 +1,67 @@
+/** Checks the props of an `AwsCall` that concern more than one call. */
+import { Annotations, Duration, Token } from 'aws-cdk-lib';
+import { Construct } from 'constructs';
+import { checkDuration, misuse, spelled } from '../../private/checks';
+import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../private/quotas';
+import { AwsCallProps } from '../aws-call-props';
+import { ID_REFERENCE } from '../wire';
+
+export function checkProps(scope: Construct, props: AwsCallProps): void {
+  const problem = findProblem(props);
+  if (problem !== undefined) throw misuse(scope, spellNames(problem));
+  const warn = (id: string, message: string): void =>
+    Annotations.of(scope).addWarningV2(`cdk-custom-resource-kit:${id}`, spellNames(message));
+  if (props.installLatestAwsSdk) {
+    warn('installLatestAwsSdk', 'AwsCall uses the SDK that Lambda provides, and fails for a parameter that '
+      + 'this SDK lacks. Remove installLatestAwsSdk.');
+  }
+  // `AwsCustomResource` calls nothing in an Update without `onUpdate`, so such an ID has no effect there.
+  if (props.onUpdate === undefined && containsCurrentTime(props.onCreate?.physicalResourceId?.id)) {
+    warn('changingPhysicalResourceId', 'The physicalResourceId of onCreate contains the current time, so '
+      + 'onCreate runs in every deployment. To run it only once, remove physicalResourceId.');
+  }
+}
+
+const spellNames = (message: string): string => message.replace(/\b[a-z]+[A-Z]\w+/g, spelled);
+
+/** As `Date.now()` or `toISOString()` writes it. */
+function containsCurrentTime(id = ''): boolean {
+  const [time = ''] = /\d{13}|\d{4}-\d\d-\d\dT[\d:.]+Z/.exec(id) ?? [];
+  return Math.abs(Date.now() - (Number(time) || Date.parse(time))) < Duration.hours(1).toMilliseconds();
+}
+
+function findProblem(props: AwsCallProps): string | undefined {
+  const { onCreate, onUpdate, onDelete, onRead, replaceOn = [] } = props;
+  if ((onCreate ?? onUpdate ?? onDelete ?? onRead) === undefined) {
+    return 'AwsCall requires at least one of onCreate, onUpdate, onDelete and onRead.';
+  }
+  const parameters = Object.keys((onCreate ?? onUpdate)?.parameters ?? {});
+  const index = replaceOn.findIndex((name) => !parameters.includes(name));
+  if (index >= 0) return `replaceOn[${index}] is not a parameter of onCreate. Correct the name.`;
+  if (onRead?.untilGone) return 'onRead does not wait, so it cannot have untilGone. Move that to a waitFor.';
+  if (props.rerunOn !== undefined && (onUpdate ?? onRead) === undefined) {
+    return 'rerunOn requires onUpdate or onRead, because onCreate runs only once.';
+  }
+  if (props.migratedFromAwsCustomResource && props.functionId !== undefined) {
+    return 'functionId cannot be combined with migratedFromAwsCustomResource, which keeps the old function.';
+  }
+  const ids = [onCreate, onUpdate].map((call) => call?.physicalResourceId?.id);
+  // Two tokens may turn out to be the same.
+  const hasTwoIds = onCreate && ids[1] !== undefined && ids[0] !== ids[1] && !ids.every(Token.isUnresolved);
+  if (hasTwoIds && JSON.stringify(onDelete?.parameters ?? {}).includes(ID_REFERENCE)) {
+    return 'onUpdate has a different physicalResourceId than onCreate, and onDelete deletes by that ID. An '
+      + 'update would delete the thing. Remove physicalResourceId from onUpdate.';
+  }
+  return undefined;
+}
+
+/** Returns the resource's `ServiceTimeout`. */
+export function chooseTimeout(scope: Construct, props: AwsCallProps): Duration {
+  const [min, max] = [Duration.seconds(1), Duration.seconds(MAX_SERVICE_TIMEOUT_SECONDS)];
+  const [first = max, second] = (['timeout', 'serviceTimeout'] as const).flatMap((name) => {
+    checkDuration(scope, props[name], { name, min, max, fix: 'CloudFormation allows nothing else' });
+    return props[name] ?? [];
+  });
+  if (second === undefined || first.isUnresolved() || second.isUnresolved()) return second ?? first;
+  return first.toSeconds() < second.toSeconds() ? first : second;
+}

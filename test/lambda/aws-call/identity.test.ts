@@ -1,0 +1,191 @@
+/** Which Updates replace a thing, judged by the things that exist afterwards. */
+import { App, CfnResource, Stack } from 'aws-cdk-lib';
+import {
+  AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId, PhysicalResourceIdReference,
+} from 'aws-cdk-lib/custom-resources';
+import { useSimulatedAws } from './support';
+import { createHandler } from '../../../lambda/aws-call/handler';
+import { LocalResource, succeeded } from '../../../local';
+import { AwsCall, type AwsCallProps, type AwsChangeCall } from '../../../src';
+import { restoredProperties } from '../../../src/property-types';
+
+const aws = useSimulatedAws();
+
+/** The secrets that exist, as `<account or OWN>/<region>/<name>`. */
+const things = new Set<string>();
+let stackStatus = '';
+let versions = 0;
+
+beforeEach(() => {
+  things.clear();
+  aws.answer = ({ action, parameters: { Name, SecretId, RoleArn }, accessKeyId, region }) => {
+    const key = `${accessKeyId}/${region}/${Name ?? SecretId}`;
+    if (action === 'DescribeStacks') return { Stacks: { member: { StackStatus: stackStatus } } };
+    if (action === 'AssumeRole') return { Credentials: { AccessKeyId: RoleArn.split(':')[4], SecretAccessKey: 's' } };
+    if (action === 'CreateSecret' && things.has(key)) return { error: 'ResourceExistsException' };
+    if (action === 'DescribeSecret' && !things.has(key)) return { error: 'ResourceNotFoundException' };
+    if (action === 'DeleteSecret') things.delete(key);
+    else things.add(key);
+    return { Name: Name ?? SecretId, VersionId: `v${versions += 1}` };
+  };
+});
+
+const call = (action: string, parameters: object, more: Partial<AwsChangeCall> = {}): AwsChangeCall =>
+  ({ service: 'SecretsManager', action, parameters, ...more });
+
+/** The properties of the construct's resource. */
+function render(declare: AwsCallProps | ((stack: Stack) => void)): object {
+  const stack = new Stack(new App(), 'Stack');
+  if (typeof declare === 'function') declare(stack);
+  else new AwsCall(stack, 'Call', { resources: ['*'], ...declare });
+  const resource = stack.node.findChild('Call').node.defaultChild?.node.defaultChild as CfnResource;
+  const [{ Properties }] = Object.values<any>(stack.resolve(resource._toCloudFormation()).Resources);
+  return restoredProperties(Properties);
+}
+
+/**
+ * Every request has another execution environment, so that no hint in its temporary folder helps. The stack
+ * rolls back after a request has failed.
+ */
+async function deployed(first: Parameters<typeof render>[0]) {
+  const handler = createHandler({ now: Date.now, sleep: async () => {} });
+  let requests = 0;
+  const resource = new LocalResource(async (event: any, context: unknown) => {
+    stackStatus = (requests += 1) === 1 ? 'UPDATE_IN_PROGRESS' : 'UPDATE_ROLLBACK_IN_PROGRESS';
+    const Nonce = String(Math.random());
+    return handler({ ...event, OldResourceProperties: { ...event.OldResourceProperties, Nonce } }, context);
+  });
+  succeeded(await resource.create(render(first)));
+  return async (next: AwsCallProps) => {
+    requests = aws.calls.length = 0;
+    const { status, rollback, reason, physicalResourceId } = await resource.update(render(next));
+    const changes = aws.actions.filter((action) => !/^(?:Describe|Assume)/.test(action));
+    return { status: rollback ? `rollback ${rollback.status}` : status, things: [...things], changes, reason, physicalResourceId };
+  };
+}
+
+const own = (name: string) => `OWN/eu-west-1/${name}`;
+
+describe.each<[string, (Name: string) => AwsCallProps]>([
+  ['a default ID', (Name) => ({ onCreate: call('createSecret', { Name }), onDelete: call('deleteSecret', { SecretId: Name }) })],
+  ['a default ID and onRead', (Name) => ({
+    onCreate: call('createSecret', { Name }),
+    onDelete: call('deleteSecret', { SecretId: Name }),
+    onRead: call('describeSecret', { SecretId: Name }),
+  })],
+  ['only onUpdate', (Name) => ({ onUpdate: call('createSecret', { Name }), onDelete: call('deleteSecret', { SecretId: Name }) })],
+  ['a fixed ID that never changes', (Name) => ({
+    onCreate: call('createSecret', { Name }, { physicalResourceId: PhysicalResourceId.of('secret') }),
+    onDelete: call('deleteSecret', { SecretId: Name }),
+  })],
+  ['an ID from the response', (Name) => ({
+    onCreate: call('createSecret', { Name }, { physicalResourceId: PhysicalResourceId.fromResponse('Name') }),
+    onDelete: call('deleteSecret', { SecretId: new PhysicalResourceIdReference() }),
+  })],
+])('with %s', (_name, calls) => {
+  const named = (name: string): AwsCallProps => ({ ...calls(name), replaceOn: ['Name'] });
+
+  async function expectReplacements(update: Awaited<ReturnType<typeof deployed>>): Promise<void> {
+    things.add(own('theirs'));
+    expect(await update(named('theirs'))).toMatchObject({ status: 'rollback SUCCESS', things: [own('one'), own('theirs')], changes: ['CreateSecret'] });
+    for (const name of ['two', 'one', 'three']) {
+      expect(await update(named(name))).toMatchObject({ status: 'SUCCESS', things: [own('theirs'), own(name)], changes: ['CreateSecret', 'DeleteSecret'] });
+    }
+  }
+
+  test('a new replaceOn value creates a thing, and never adopts that of another owner', async () => {
+    await expectReplacements(await deployed(named('one')));
+  });
+
+  test('an edit of replaceOn calls nothing, and replacements work afterwards', async () => {
+    const update = await deployed(calls('one'));
+    for (const next of [named('one'), calls('one'), named('one')]) {
+      expect(await update(next)).toMatchObject({ status: 'SUCCESS', changes: [] });
+    }
+    await expectReplacements(update);
+  });
+
+  test('replaceOn may come together with the new value', async () => {
+    const update = await deployed(calls('one'));
+    expect(await update(named('two'))).toMatchObject({ status: 'SUCCESS', things: [own('two')] });
+  });
+});
+
+describe('a thing in another place', () => {
+  const at = (place: Partial<AwsChangeCall>, Name = 'db', id = PhysicalResourceId.of(Name)): AwsCallProps => ({
+    onCreate: call('createSecret', { Name }, { ...place, physicalResourceId: id }),
+    onDelete: call('deleteSecret', { SecretId: new PhysicalResourceIdReference() }, place),
+  });
+  const role = (account: string, name = 'deploy') => ({ assumedRoleArn: `arn:aws:iam::${account}:role/${name}` });
+
+  test.each([PhysicalResourceId.of('db'), PhysicalResourceId.fromResponse('Name')])('replaces the old one (%#)', async (id) => {
+    const update = await deployed(at({}, 'db', id));
+    things.add('OWN/sa-east-1/db');
+
+    expect(await update(at({ region: 'sa-east-1' }, 'db', id))).toMatchObject({ status: 'rollback SUCCESS', changes: ['CreateSecret'] });
+    things.delete('OWN/sa-east-1/db');
+    expect((await update(at({ region: 'sa-east-1' }, 'db', id))).things).toEqual(['OWN/sa-east-1/db']);
+    expect((await update(at(role('222222222222'), 'db', id))).things).toEqual(['222222222222/eu-west-1/db']);
+    expect((await update(at({}, 'db', id))).things).toEqual([own('db')]);
+  });
+
+  test('is the same thing for another role of the account', async () => {
+    const update = await deployed(at(role('222222222222')));
+    expect(await update(at(role('222222222222', 'other')))).toMatchObject({ status: 'SUCCESS', changes: [] });
+  });
+
+  test('may be the same thing if an ARN names it, so it is not replaced', async () => {
+    const arn = 'arn:aws:secretsmanager:eu-west-1:333333333333:secret:db';
+    const update = await deployed(at({}, arn));
+
+    expect(await update(at(role('222222222222'), arn))).toMatchObject({
+      status: 'rollback SUCCESS', changes: [], reason: expect.stringContaining('Cannot replace the thing, because onDelete is the same'),
+    });
+  });
+
+  test('is the same thing in a global service', async () => {
+    const alias = (region: string): AwsCallProps => ({
+      onUpdate: { service: 'IAM', action: 'createAccountAlias', parameters: { AccountAlias: 'acme' }, region },
+      onDelete: { service: 'IAM', action: 'deleteAccountAlias', parameters: { AccountAlias: 'acme' }, region },
+    });
+    const update = await deployed(alias('us-west-2'));
+    expect((await update(alias('eu-west-1'))).changes).toEqual(['CreateAccountAlias']);
+  });
+});
+
+describe('an unchanged onDelete would delete the new thing, so there is no replacement', () => {
+  const onDelete = call('deleteSecret', { SecretId: 'db' });
+  const put = (SecretString: string, physicalResourceId?: PhysicalResourceId) =>
+    call('putSecretValue', { SecretId: 'db', SecretString }, { physicalResourceId });
+
+  test.each<[string, (value: string) => AwsCallProps]>([
+    ['a new replaceOn value', (value) => ({ onUpdate: put(value), onDelete, replaceOn: ['SecretString'] })],
+    ['a new fixed ID', (value) => ({ onUpdate: put('same', PhysicalResourceId.of(value)), onDelete })],
+    ['a new fixed ID of onUpdate alone', (value) => ({ onCreate: put('same'), onUpdate: put('same', PhysicalResourceId.of(value)), onDelete })],
+    ['a new ID from the response', (value) => ({ onUpdate: put(value, PhysicalResourceId.fromResponse('VersionId')), onDelete })],
+  ])('for %s', async (_name, props) => {
+    const update = await deployed(props('a'));
+    expect(await update(props('b'))).toMatchObject({ status: 'SUCCESS', things: [own('db')], changes: ['PutSecretValue'] });
+  });
+});
+
+test('an ID in the response of onUpdate replaces the thing', async () => {
+  const props = (SecretId: string): AwsCallProps => ({
+    onUpdate: call('putSecretValue', { SecretId }, { physicalResourceId: PhysicalResourceId.fromResponse('Name') }),
+    onDelete: call('deleteSecret', { SecretId: new PhysicalResourceIdReference() }),
+  });
+  const update = await deployed(props('one'));
+
+  expect(await update(props('two'))).toMatchObject({ status: 'SUCCESS', things: [own('two')], physicalResourceId: 'two' });
+});
+
+test('a migration does not repeat an unchanged onUpdate, however the call is spelled', async () => {
+  const parameters = { Name: 'db', ForceOverwriteReplicaSecret: true };
+  const update = await deployed((stack) => new AwsCustomResource(stack, 'Call', {
+    onUpdate: call('createSecret', parameters, { physicalResourceId: PhysicalResourceId.of('db') }),
+    policy: AwsCustomResourcePolicy.fromSdkCalls({ resources: ['*'] }),
+  }));
+
+  const onUpdate = { service: 'secrets-manager', action: 'CreateSecretCommand', parameters };
+  expect(await update({ onUpdate })).toMatchObject({ status: 'SUCCESS', changes: [], physicalResourceId: 'db' });
+});

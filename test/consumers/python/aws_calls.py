@@ -5,6 +5,7 @@ Each is an assembly of its own.
 """
 from aws_cdk import App, CfnOutput, Duration, Stack, Stage
 from aws_cdk import aws_lambda as lambda_
+from aws_cdk.aws_iam import PolicyStatement, Role
 from aws_cdk.aws_secretsmanager import Secret
 from aws_cdk.aws_sns import Topic
 from aws_cdk.custom_resources import PhysicalResourceId
@@ -57,7 +58,7 @@ class CallsStack(Stack):
         group = "workers"
         groups = f"arn:aws:autoscaling:{self.region}:{self.account}:autoScalingGroup"
         launch_template = {"LaunchTemplateName": "worker", "Version": version}
-        return AwsCall(
+        refresh = AwsCall(
             self,
             "Refresh",
             on_update=AwsChangeCall(
@@ -77,12 +78,17 @@ class CallsStack(Stack):
                     },
                     path="InstanceRefreshes.0.Status",
                     values=["Successful"],
-                    failure_values=["Failed", "Cancelled", "RollbackFailed", "RollbackSuccessful"],
+                    pending_values=["Pending", "InProgress", "Baking"],
+                    reason_path="InstanceRefreshes.0.StatusReason",
                     resources=["*"],
                 ),
             ),
             resources=[f"{groups}:*:autoScalingGroupName/{group}"],
         )
+        launch = PolicyStatement(actions=["ec2:RunInstances", "ec2:CreateTags"], resources=["*"])
+        refresh.grant_principal.add_to_principal_policy(launch)
+        Role.from_role_name(self, "InstanceRole", "worker").grant_pass_role(refresh.grant_principal)
+        return refresh
 
     def service_setting(self, value: str) -> AwsCall:
         setting = "/ssm/parameter-store/high-throughput-enabled"

@@ -3,6 +3,7 @@
  * each is an assembly of its own.
  */
 import { App, CfnOutput, Duration, Stack, Stage } from 'aws-cdk-lib';
+import { PolicyStatement, Role } from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { Topic } from 'aws-cdk-lib/aws-sns';
@@ -53,7 +54,7 @@ class CallsStack extends Stack {
 
   private instanceRefresh(version: string): AwsCall {
     const group = 'workers';
-    return new AwsCall(this, 'Refresh', {
+    const refresh = new AwsCall(this, 'Refresh', {
       onUpdate: {
         service: 'AutoScaling',
         action: 'startInstanceRefresh',
@@ -68,12 +69,17 @@ class CallsStack extends Stack {
           parameters: { AutoScalingGroupName: group, InstanceRefreshIds: [AwsCall.responseField('InstanceRefreshId')] },
           path: 'InstanceRefreshes.0.Status',
           values: ['Successful'],
-          failureValues: ['Failed', 'Cancelled', 'RollbackFailed', 'RollbackSuccessful'],
+          pendingValues: ['Pending', 'InProgress', 'Baking'],
+          reasonPath: 'InstanceRefreshes.0.StatusReason',
           resources: ['*'],
         },
       },
       resources: [`arn:aws:autoscaling:${this.region}:${this.account}:autoScalingGroup:*:autoScalingGroupName/${group}`],
     });
+    const launch = new PolicyStatement({ actions: ['ec2:RunInstances', 'ec2:CreateTags'], resources: ['*'] });
+    refresh.grantPrincipal.addToPrincipalPolicy(launch);
+    Role.fromRoleName(this, 'InstanceRole', 'worker').grantPassRole(refresh.grantPrincipal);
+    return refresh;
   }
 
   private serviceSetting(value: string): AwsCall {

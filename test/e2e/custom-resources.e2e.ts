@@ -3,13 +3,15 @@
  * is the engine's.
  */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
+import { GetObjectCommand, ListBucketsCommand } from '@aws-sdk/client-s3';
 import { Stack } from 'aws-cdk-lib';
-import { cloudFormation } from './support/engine';
+import { cloudFormation, s3 } from './support/engine';
+import { WebsiteStack } from '../../examples/website/stack';
 import { AWS_CALLS, OWN_CODE } from '../local/custom-resources/cases';
 import { anApp } from '../src/support';
 
@@ -55,4 +57,19 @@ test('a stack with all of them is created, updated and destroyed, and leaves beh
   const left = Stacks.map(({ StackName = '' }) => StackName).filter((name) => name.startsWith('Everything-'));
   // The template of aws-cdk-lib retains log groups.
   expect(left.filter((name) => !name.includes('LogGroup'))).toEqual([]);
+});
+
+test('the website of the docs deploys with no other step, in a project without its AWS clients', async () => {
+  const app = anApp({ outdir: join(project, 'cdk.out') });
+  new WebsiteStack(app, 'Website');
+  app.synth();
+
+  expect(await command('deploy')).toContain('Website: CREATE_COMPLETE, complete');
+
+  const { Buckets = [] } = await s3.send(new ListBucketsCommand({}));
+  const Bucket = Buckets.find(({ Name = '' }) => Name.startsWith('website-site'))?.Name;
+  const { Body } = await s3.send(new GetObjectCommand({ Bucket, Key: 'index.html' }));
+  const page = readFileSync(join(__dirname, '../../examples/website/site/index.html'), 'utf8');
+  expect(await Body?.transformToString()).toBe(page);
+  expect(await command('destroy')).toContain('Website: DELETE_COMPLETE, complete');
 });

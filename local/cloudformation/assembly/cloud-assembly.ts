@@ -108,8 +108,15 @@ function text(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
+export interface PublishedFile {
+  /** May contain placeholders such as `${AWS::Region}`. */
+  readonly bucketName: string;
+  readonly objectKey: string;
+  readonly path: string;
+}
+
 /** What the assembly publishes, by its asset manifests; paths are as seen from its folder. */
-export function publishedFiles(directory: string) {
+export function publishedFiles(directory: string): readonly PublishedFile[] {
   const entriesIn = (value: unknown) => Object.values(membersOf(value)).map(membersOf);
   const manifests = [...artifactsOf(directory).values()]
     .filter(({ type }) => type === 'cdk:asset-manifest')
@@ -118,6 +125,7 @@ export function publishedFiles(directory: string) {
   return manifests.flatMap(({ files }) => entriesIn(files)).flatMap(({ source, destinations }) => {
     const { path } = membersOf(source);
     if (typeof path !== 'string') return [];
-    return entriesIn(destinations).map(({ objectKey }) => ({ objectKey: String(objectKey), path }));
+    return entriesIn(destinations).map(({ bucketName, objectKey }) => (
+      { bucketName: String(bucketName), objectKey: String(objectKey), path }));
   });
 }

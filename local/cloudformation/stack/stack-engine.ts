@@ -140,6 +140,14 @@ export class StackEngine {
     return stack && describe(stack);
   }
 
+  /** The region and account that a new stack gets. */
+  chooseEnvironment(own: Pick<StackSource, 'region' | 'accountId'>): { region: string; accountId: string } {
+    return {
+      region: this.settings.region ?? own.region ?? DEFAULT_REGION,
+      accountId: this.settings.accountId ?? own.accountId ?? DEFAULT_ACCOUNT_ID,
+    };
+  }
+
   /** @param failed an earlier creation: as `cdk deploy` does, it is deleted first */
   private async create(source: StackSource, failed?: StackState): Promise<StackResult> {
     const identity = this.newIdentity(source);
@@ -151,9 +159,9 @@ export class StackEngine {
     return { ...creation, events: [...deletion?.events ?? [], ...creation.events] };
   }
 
-  private newIdentity({ stackName, region: own, accountId: ownAccount }: StackSource): StackIdentity {
-    const region = this.settings.region ?? own ?? DEFAULT_REGION;
-    const accountId = this.settings.accountId ?? ownAccount ?? DEFAULT_ACCOUNT_ID;
+  private newIdentity(source: StackSource): StackIdentity {
+    const { stackName } = source;
+    const { region, accountId } = this.chooseEnvironment(source);
     return { stackName, region, accountId, stackId: `arn:${partition(region)}:cloudformation:${region}:${accountId}:stack/${stackName}/${this.settings.ids.uuid()}` };
   }
 

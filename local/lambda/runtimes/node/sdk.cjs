@@ -21,7 +21,9 @@ Module._resolveFilename = function (name, ...others) {
   } catch (error) {
     const [, client] = /^@aws-sdk\/([\w-]+)$/.exec(name) ?? [];
     if (client === undefined) throw error;
-    const standIn = join(__dirname, 'sdk', `${client}.cjs`);
+    // The stand-ins for this library's S3 constructs are too small for any other function.
+    const isS3Construct = /^index\.bucket(?:Folder|Object|Emptier)$/.test(process.env._HANDLER);
+    const standIn = join(__dirname, 'sdk', isS3Construct ? 's3-constructs' : '', `${client}.cjs`);
     return ofProject(name) ?? (existsSync(standIn) ? standIn : missing(name));
   }
 };

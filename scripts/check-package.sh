@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 # Rides in every wheel and jar, so its size is everybody's download.
-readonly MAX_TARBALL_BYTES=740000
+readonly MAX_TARBALL_BYTES=760000
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

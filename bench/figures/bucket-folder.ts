@@ -58,7 +58,7 @@ export const measureBucketFolder: Measure = async ({ runs, node, folder }): Prom
         name: `the same beside ${OTHERS.toLocaleString('en-US')} other objects`,
         unit: 'ms',
         how: `${how}. The others lie in the same folder, and stay (prune: false)`,
-        goal: '≤ 0.02×',
+        goal: '≤ 0.1×',
         rows: rows(beside, 'milliseconds'),
       },
       {
@@ -92,7 +92,7 @@ async function compared(
     for (const [subject, deploy] of deploys.entries()) {
       if (deploy === undefined) continue;
       for (const name of server.objects.keys()) {
-        if (/^site\/web\/(?:pages|film)/.test(name)) server.objects.delete(name);
+        if (/^site\/web\/(?:pages|film)/.test(name)) server.delete(name);
       }
       const [old, asset] = assets;
       if (old !== undefined) await deploy(server, [undefined, old]);

@@ -46,6 +46,10 @@ export class BucketServer {
     this.store(name, { size: content.length, etag: etagOf(content), headers: {}, content });
   }
 
+  delete(name: string): void {
+    if (this.objects.delete(name)) this.sorted = undefined;
+  }
+
   async close(): Promise<void> {
     this.server.close();
     this.server.closeAllConnections();
@@ -83,7 +87,7 @@ export class BucketServer {
         this.store(name, { ...upload, etag: '"0123456789abcdef0123456789abcdef-1"' });
         return tell(response, '<CompleteMultipartUploadResult><ETag>"0-1"</ETag></CompleteMultipartUploadResult>');
       case 'DELETE':
-        if (this.objects.delete(name)) this.sorted = undefined;
+        this.delete(name);
         return void response.writeHead(204).end();
       default:
         if (searchParams.has('list-type')) return tell(response, this.list(name.replace(/\/$/, ''), searchParams));

@@ -60,6 +60,10 @@ export class FunctionRunner {
     await this.endIdle();
   }
 
+  public get busy(): boolean {
+    return this.running > 0;
+  }
+
   /** Whether every invocation is refused. */
   public get throttled(): boolean {
     return this.definition.reservedConcurrency === 0;

@@ -97,6 +97,18 @@ export class LambdaHost {
     for (let left = deliveries; left > 0; left -= 1) this.inBackground(() => this.process(queued));
   }
 
+  /**
+   * Resolves when a function has no running invocation, but after `mostMs` at the latest.
+   *
+   * @param arn of a function. For any other ARN, such as a topic's, all functions count
+   */
+  public async waitWhileBusy(arn: string, mostMs: number): Promise<void> {
+    const all = [...this.runners];
+    const named = all.filter(([functionArn]) => arn === functionArn || arn.startsWith(`${functionArn}:`));
+    const isBusy = (): boolean => (named.length > 0 ? named : all).some(([, runner]) => runner.busy);
+    for (const end = Date.now() + mostMs; isBusy() && Date.now() < end;) await delay(10);
+  }
+
   /** Runs an event until it is done with: again after errors, for as long as its function allows. */
   private async process(event: AsyncEvent): Promise<void> {
     const { retryDelaysMs = DEFAULT_RETRY_DELAYS_MS } = this.options;

@@ -27,14 +27,24 @@ export interface Settled extends Exchanged {
 export interface CustomResourceSettings extends ExchangeSettings {
   /** ARNs of functions that have layers in AWS. */
   readonly layered?: ReadonlySet<string>;
+  /** Waits until the provider's function has no running invocation, but at most so long. */
+  waitWhileBusy?(serviceToken: string, mostMs: number): Promise<void>;
   /** Told of every request, in the order in which they are settled. */
   onSettled?(settled: Settled): void;
 }
+
+/**
+ * On AWS, seconds pass between a response and its rollback, so the invocation that responded has ended and
+ * its execution environment is free again. Here the rollback would come sooner, and start a new one.
+ */
+const LONGEST_PAUSE_BEFORE_ROLLBACK_MS = 2_000;
 
 export class CustomResourceProvider implements ResourceProvider {
   public readonly updatesBackFromReplacement: boolean;
   /** Request that each thing's attributes came from, for the text about a missing one. */
   private readonly lastRequests = new Map<string, string>();
+  /** Resources whose last request has got a response. */
+  private readonly responded = new Set<string>();
 
   constructor(private readonly settings: CustomResourceSettings) {
     this.updatesBackFromReplacement = settings.variants.rollbackPhysicalId !== 'none';
@@ -47,6 +57,9 @@ export class CustomResourceProvider implements ResourceProvider {
   async update(request: ResourceUpdate): Promise<Outcome> {
     const { physicalId, oldProperties, properties } = request;
     if (oldProperties.ServiceToken !== properties.ServiceToken) return refused(SERVICE_TOKEN_CHANGED);
+    if (request.phase === 'rollback' && this.responded.has(`${request.stack.stackId}|${request.logicalId}`)) {
+      await this.settings.waitWhileBusy?.(String(properties.ServiceToken), LONGEST_PAUSE_BEFORE_ROLLBACK_MS);
+    }
     const outcome = await this.send(request, {
       ...common(request), RequestType: 'Update', PhysicalResourceId: physicalId, OldResourceProperties: stringifyObject(oldProperties),
     });
@@ -77,6 +90,7 @@ export class CustomResourceProvider implements ResourceProvider {
     const cancelled = this.settings.variants.requestsInFlight === 'cancel' ? request.cancelled : undefined;
     const { request: sent, outcome: answered } = await exchange(unsent, { timeoutSeconds, cancelled, tell: request.tell }, this.settings);
     this.lastRequests.set(`${stack.stackId}|${logicalId}`, sent.RequestId);
+    this.responded[answered.physicalId === undefined ? 'delete' : 'add'](`${stack.stackId}|${logicalId}`);
     const outcome = { ...answered, physicalId: answered.physicalId ?? this.knownId(sent, stack) };
     this.settings.onSettled?.({ request: sent, phase, outcome });
     const lacksLayer = this.settings.layered?.has(sent.ServiceToken) === true && !outcome.ok && IN_A_LAYER.test(outcome.reason);

@@ -1,0 +1,9 @@
+/** A thing with an ID from its service, which someone deletes as soon as it is created. */
+import { defineHandler } from '../../../../lambda/runtime';
+
+export const handler = defineHandler({
+  create: () => ({ physicalResourceId: 'db-1' }),
+  update: () => { throw new Error('not found'); },
+  read: () => undefined,
+  delete: () => {},
+});

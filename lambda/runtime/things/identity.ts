@@ -104,7 +104,8 @@ export function differencesOf(
       before: saidBy(before, name),
       isGiven: Object.hasOwn(now.given, name),
       wasGiven: Object.hasOwn(before.given, name),
-      isRenamed: isRenamed(name, now.given, before.given) || isRenamed(name, before.given, now.given),
+      isRenamed: isRenamed(name, now.given, before.given, names)
+        || isRenamed(name, before.given, now.given, names),
     }));
 }
 
@@ -141,13 +142,14 @@ function hasChanged(name: string, now: ReadProperties, before: ReadProperties): 
 /**
  * Whether only `one` has the property, and its value occurs in a property that only `other` has. There it may
  * be nested, or part of a JSON string, as in the `Create` property of aws-cdk-lib's `AwsCustomResource`.
+ * A move between two `replaceOn` properties, such as from `user` to `group`, is a real change.
  */
-function isRenamed(name: string, one: Properties, other: Properties): boolean {
+function isRenamed(name: string, one: Properties, other: Properties, keys: ReadonlySet<string>): boolean {
   if (!Object.hasOwn(one, name) || Object.hasOwn(other, name)) return false;
   const value = canonicalJson(withTexts(one)[name]);
   const escaped = JSON.stringify(value).slice(1, -1);
   return Object.entries(withTexts(other))
-    .filter(([otherName]) => !Object.hasOwn(one, otherName))
+    .filter(([otherName]) => !Object.hasOwn(one, otherName) && !keys.has(otherName))
     .some(([, holder]) => [value, escaped].some((form) => canonicalJson(holder).includes(form)));
 }
 

@@ -70,22 +70,49 @@ export function isNamedBy({ id }: Thing, { texts }: Identity): boolean {
   return texts.some((text) => text.toLowerCase() === id.toLowerCase());
 }
 
-interface NewThing {
+/** The latest thing in an ID's history that had these `replaceOn` values, or exactly these properties. */
+export function findEarlier(thing: Thing | undefined, identity: Identity): Thing | undefined {
+  if (thing?.replaced === undefined) return undefined;
+  const fits = thing.digestBeforeReplacement === identity.sentDigest || isMadeOf(thing.replaced, identity);
+  return fits ? thing.replaced : findEarlier(thing.replaced, identity);
+}
+
+/**
+ * Whether the ID seems to be built from a `replaceOn` value, as a name or an ARN is. Once such a thing is
+ * deleted, another owner can create one with the same ID.
+ */
+export function containsValue({ id }: Thing, { texts }: Identity): boolean {
+  const split = (text: string): readonly string[] =>
+    text.toLowerCase().replace(/^\w+:[/][/]/, '').match(/[\p{L}\p{N}]+/gu) ?? [];
+  const words = split(id);
+  return texts.map(split).some((value) => value.length > 0 && value.every((word) => words.includes(word)));
+}
+
+/** The things that a new thing's physical ID may refer to. */
+export interface History {
+  /** The thing that it replaces. */
+  readonly replaced?: Thing;
+  /** The handler's ID of an earlier thing that no longer exists. */
+  readonly goneId?: string;
+}
+
+interface NewThing extends History {
   /** The handler's id of the thing. */
   readonly id: string;
   /** What the properties tell of the thing. */
   readonly identity: Identity;
-  /** The thing that it replaces, if there is one. */
-  readonly replaced?: Thing;
   readonly oldIdentity: Identity;
 }
 
 /** The id that CloudFormation gets for a new thing. */
-export function physicalIdFor({ id, identity, replaced, oldIdentity }: NewThing): string {
-  // An Update that restores all the earlier properties may be a rollback. If that responded with another
-  // physical ID for the original thing, CloudFormation would delete it.
-  const original = replaced?.digestBeforeReplacement === identity.sentDigest ? replaced.replaced : undefined;
-  if (original?.id === id && !original.isShortened) return original.physicalId;
+export function physicalIdFor({ id, identity, replaced, goneId, oldIdentity }: NewThing): string {
+  // CloudFormation may still hold an earlier thing's physical ID, for example while a deployment without
+  // rollback is paused. If the same thing came back under another physical ID, it would be deleted.
+  let earlier = replaced?.replaced;
+  while (earlier !== undefined && earlier.id !== id) earlier = earlier.replaced;
+  // A fingerprint of other values must not come back, because later Updates rely on it.
+  const fits = earlier?.fingerprint === undefined || earlier === findEarlier(replaced, identity);
+  if (earlier !== undefined && fits && !earlier.isShortened && id !== goneId) return earlier.physicalId;
   // The default id of the old properties can be computed again, so it is not stored. If the contract refuses
   // the old properties, their defaults are unknown, and the id has to be stored.
   const canBeComputed = replaced?.physicalId === oldIdentity.defaultId && !oldIdentity.isRefused;

@@ -7,7 +7,7 @@ import type { Response } from '../protocol/response';
 import { messageOf, refuse } from '../text/reason';
 import { isRecord, membersOf } from '../text/values';
 import { isDefaultId } from '../things/default-id';
-import { isMadeOf, isNamedBy, thingOf, type Thing } from '../things/thing';
+import { findEarlier, isMadeOf, isNamedBy, thingOf, type Thing } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
 import { callCreate } from '../work/create';
 import type { Outcome } from '../work/outcome';
@@ -50,11 +50,12 @@ export class Update {
         log.warn(`Using "${step.thing.id}" again, which this resource created earlier.`);
         return this.#change(step.thing);
       case 'create':
-        return this.#replace();
+        return this.#replace(step.goneId);
       case 'recreate':
         return this.#recreate(step.allowsNewId, failure);
       case 'skip':
-        log.warn(`"${this.current?.id}" seems to be gone, so there is nothing to roll back.`, { ...failure });
+        log.warn(`"${this.current?.id}" seems to be gone, so there is nothing to roll back. `
+          + 'The resource has no outputs until its next Update.', { ...failure });
         return this.outcome.doneWithoutOutputs();
       case 'fail':
         if (step.reason === undefined) throw failure?.error;
@@ -84,7 +85,7 @@ export class Update {
     const ids = {
       current: this.current?.id,
       currentAsOld: this.current?.id,
-      previous: this.current?.replaced?.id,
+      previous: findEarlier(this.current, wanted)?.id,
       defaultId: wanted.defaultId,
       unusedId: `${methodRequest.logicalResourceId}-${'0'.repeat(16)}`,
     };
@@ -97,8 +98,9 @@ export class Update {
       // The error of `update` is the one that the user needs to see.
       if (failure) this.task.log.warn('read failed, too.', { error });
       if (lookup !== 'unusedId') throw failure ? failure.error : error;
-      // Many services reject an ID of another format. That shows just as well that `read` uses the ID.
-      this.#observed.unusedId = { exists: false };
+      // The error may be a passing one, so it does not show that `read` uses the ID.
+      const fix = 'It must return undefined for an ID that does not exist, also if the ID is malformed';
+      throw new Error(`read threw for the unused ID "${ids.unusedId}". ${fix}`, { cause: error });
     }
   }
 
@@ -140,10 +142,10 @@ export class Update {
     if (existing === undefined) {
       // The runtime never deletes this thing after a failure, because `update` may only have renamed it.
       log.warn(`update returned the new ID "${id}", so CloudFormation will delete "${current?.id}".`);
-      return outcome.done(outcome.buildPhysicalId(id, subject, current), returned);
+      return outcome.done(outcome.buildPhysicalId(id, subject, { replaced: current }), returned);
     }
     const response = outcome.done(existing.physicalId, returned);
-    if (isCurrent) this.#note.record('updated');
+    this.#note.record(isCurrent ? 'updated' : 'replaced', existing.physicalId);
     if (abandonedPhysicalResourceId !== undefined) await this.#cleanUpAbandoned(abandonedPhysicalResourceId);
     else if (isCurrent) this.#warnOfRenameInPlace(thing);
     return response;
@@ -166,10 +168,10 @@ export class Update {
       + 'change it back and deploy, add it to replaceOn and deploy, then change it again.');
   }
 
-  async #replace(): Promise<Response> {
+  async #replace(goneId: string | undefined): Promise<Response> {
     const { current, subject, outcome, task } = this;
     const recordId = (id: string): string => {
-      if (current?.id !== id) return outcome.note(id, subject, current);
+      if (current?.id !== id) return outcome.note(id, subject, { replaced: current, goneId });
       // Another library's ID, such as `app-7`, may not depend on the properties. Then `create` has changed
       // the thing in place.
       const dependsOnProperties = current.fingerprint !== undefined
@@ -179,20 +181,33 @@ export class Update {
     };
     this.#note.record('creating');
     try {
-      return await callCreate(task, subject, outcome, recordId);
-    } finally {
+      const response = await callCreate(task, subject, outcome, recordId);
+      // If the ID stays, `create` has changed the thing in place, and has to do so again in a rollback.
+      if (response.PhysicalResourceId === current?.physicalId) task.lastUpdates.forget(task.request);
+      else if (!task.signal.aborted) this.#note.record('replaced', response.PhysicalResourceId);
+      return response;
+    } catch (error) {
       if (!task.signal.aborted) this.#note.record('untouched');
+      throw error;
     }
   }
 
   async #recreate(allowsNewId: boolean, failure: Failure | undefined): Promise<Response> {
     const { current, subject, outcome, task } = this;
     if (subject.validationError !== undefined) refuse(subject.validationError);
-    const response = await callCreate(task, subject, outcome, (id) => {
-      if (current?.id === id) return current.physicalId;
+    let hasSameId = false;
+    const recordId = (id: string): string => {
+      hasSameId = current?.id === id;
+      if (current && hasSameId) return current.physicalId;
       if (allowsNewId) return outcome.note(id, subject);
       // It is not deleted: a `delete` that goes by name could hit the original, if that still exists.
       refuse(`${describeMissingThing(current)} create returned another ID, "${id}", which may be orphaned.`);
+    };
+    const response = await callCreate(task, subject, outcome, recordId).catch((error: unknown) => {
+      if (!hasSameId) throw error;
+      // Not even a checkpoint deletes it, because `read` may have been wrong, and this the original thing.
+      const fix = 'If it is, delete it before you deploy again';
+      throw new Error(`"${current?.id}" was missing, and may now be half created. ${fix}`, { cause: error });
     });
     this.#note.record('updating');
     // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.

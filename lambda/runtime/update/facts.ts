@@ -1,7 +1,7 @@
 /** What the planner (plan.ts) knows about an Update, and what it can decide. */
 import type { Stage } from './last-updates';
 import type { Difference, Identity } from '../things/identity';
-import type { Thing } from '../things/thing';
+import { physicalIdFor, thingOf, type Thing } from '../things/thing';
 import type { Properties } from '../types';
 
 export interface Facts {
@@ -18,8 +18,8 @@ export interface Facts {
   /** Set if the contract rejects the new properties: the error message. */
   readonly validationError?: string;
   /**
-   * Set if this Update reverses the last one that this execution environment saw (same physical ID,
-   * properties swapped): how far that one got.
+   * Set if this Update reverses the last one that this execution environment saw (it has the resulting
+   * physical ID, and the properties swapped): how far that one got.
    */
   readonly reverses?: Stage;
   readonly handler: { readonly hasRead: boolean; readonly recreateIfMissing: boolean };
@@ -36,7 +36,7 @@ export interface Facts {
  * |----------------|---------------------------------------------|--------------|
  * | `current`      | the current thing's ID                      | new          |
  * | `currentAsOld` | the current thing's ID                      | old          |
- * | `previous`     | the ID of the thing that it replaced        | new          |
+ * | `previous`     | the ID of an earlier thing (`findEarlier`)  | new          |
  * | `defaultId`    | the default ID of the new properties        | new          |
  * | `unusedId`     | `<logical ID>-0000000000000000`, a control  | new          |
  */
@@ -56,8 +56,11 @@ export type Step =
   | { readonly action: 'update' }
   /** Call `update` for another thing that this resource created earlier, and respond with its physical ID. */
   | { readonly action: 'reuse'; readonly thing: Thing }
-  /** Call `create`, and respond with a new physical ID. CloudFormation then deletes the current thing. */
-  | { readonly action: 'create' }
+  /**
+   * Call `create`, and respond with a new physical ID. CloudFormation then deletes the current thing. If
+   * `create` returns the ID of an earlier thing, other than `goneId`, respond with that one's physical ID.
+   */
+  | { readonly action: 'create'; readonly goneId?: string }
   /** Call `create` for a missing thing. If it returns the same ID, respond with the request's physical ID. */
   | { readonly action: 'recreate'; readonly allowsNewId: boolean }
   /** Respond with the request's physical ID and no outputs. */
@@ -82,6 +85,12 @@ export const REPLACE: Replace = { action: 'replace' };
 
 export function read(lookup: Lookup): Step {
   return { action: 'read', lookup };
+}
+
+/** The thing gets the physical ID that it would get if `create` had returned it. */
+export function reuse(id: string, { current, wanted, before }: Facts): Step {
+  const physicalId = physicalIdFor({ id, identity: wanted, replaced: current, oldIdentity: before });
+  return { action: 'reuse', thing: thingOf(physicalId) };
 }
 
 export function fail(reason?: string): Step {

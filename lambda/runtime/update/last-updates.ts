@@ -11,7 +11,7 @@ import type { CustomResourceRequest } from '../protocol/request';
 import { canonicalJson, sha256 } from '../text/hash';
 import { membersOf } from '../text/values';
 
-const STAGES = ['untouched', 'creating', 'updating', 'updated'] as const;
+const STAGES = ['untouched', 'creating', 'updating', 'updated', 'replaced'] as const;
 
 /**
  * How far an Update got:
@@ -20,14 +20,19 @@ const STAGES = ['untouched', 'creating', 'updating', 'updated'] as const;
  * - `creating`: the same, but it called `create` for a replacement, which has neither returned nor thrown.
  * - `updating`: it called `update`, or recreated the thing, and has not succeeded.
  * - `updated`: it succeeded, and kept the physical ID.
+ * - `replaced`: it succeeded with another physical ID.
  */
 export type Stage = (typeof STAGES)[number];
 
+export function hasFailed(stage: Stage): boolean {
+  return stage !== 'updated' && stage !== 'replaced';
+}
+
 export interface UpdateNote {
-  /** Set if the Update reverses the last one (same physical ID, properties swapped): how far that got. */
+  /** Set if the Update reverses the last one (its resulting ID, properties swapped): how far that got. */
   readonly reverses?: Stage;
-  /** Records how far this Update has got. */
-  record(stage: Stage): void;
+  /** Records how far this Update has got, and the physical ID that it has led to. */
+  record(stage: Stage, physicalId?: string): void;
 }
 
 export class LastUpdates {
@@ -36,24 +41,40 @@ export class LastUpdates {
 
   /** Compares an Update with the last one, and records that it has begun. */
   begin(request: CustomResourceRequest): UpdateNote {
-    const { StackId, LogicalResourceId, PhysicalResourceId: id } = request;
-    const { OldResourceProperties: from, ResourceProperties: to } = request;
-    const folder = this.folder ?? process.getBuiltinModule('os').tmpdir();
-    const file = `${folder}/custom-resource-${sha256(`${StackId}/${LogicalResourceId}`)}`;
-    const forward = sha256(canonicalJson([id, from, to]));
-    const backward = sha256(canonicalJson([id, to, from]));
+    const { PhysicalResourceId: id, OldResourceProperties: from, ResourceProperties: to } = request;
+    const file = this.#locate(request);
+    const hashChange = (...properties: readonly unknown[]): string => sha256(canonicalJson(properties));
     const last = readNote(file);
-    const reverses = last.change === backward ? STAGES.find((stage) => stage === last.stage) : undefined;
-    if (reverses !== undefined && reverses !== 'updated') {
+    const reverses = last.change === hashChange(to, from) ? findStage(last, id) : undefined;
+    if (reverses !== undefined && hasFailed(reverses)) {
       // The note stays that of the failed Update. Otherwise its retry would look like a rollback, too.
       // Only its first rollback cleans up after `create`.
-      if (reverses === 'creating') writeNote(file, { change: backward, stage: 'untouched' });
+      if (reverses === 'creating') writeNote(file, { ...last, stage: 'untouched' });
       return { reverses, record: () => {} };
     }
-    const record = (stage: Stage): void => writeNote(file, { change: forward, stage });
+    const record = (stage: Stage, resultId = id): void =>
+      writeNote(file, { change: hashChange(from, to), stage, id, resultId });
     record('untouched');
     return { reverses, record };
   }
+
+  /** No rollback of the last Update can follow, for example because CloudFormation has begun its cleanup. */
+  forget(request: CustomResourceRequest): void {
+    const file = this.#locate(request);
+    if (readNote(file).stage !== undefined) writeNote(file, {});
+  }
+
+  #locate({ StackId, LogicalResourceId }: CustomResourceRequest): string {
+    const folder = this.folder ?? process.getBuiltinModule('os').tmpdir();
+    return `${folder}/custom-resource-${sha256(`${StackId}/${LogicalResourceId}`)}`;
+  }
+}
+
+/** How far the noted Update got, as seen by an Update with this physical ID. */
+function findStage(note: Readonly<Record<string, unknown>>, physicalId: string): Stage | undefined {
+  if (physicalId === note.resultId) return STAGES.find((stage) => stage === note.stage);
+  // CloudFormation cancelled the replacement, or its polling failed, so the old thing is still current.
+  return physicalId === note.id ? 'untouched' : undefined;
 }
 
 function readNote(file: string): Readonly<Record<string, unknown>> {
@@ -64,7 +85,7 @@ function readNote(file: string): Readonly<Record<string, unknown>> {
   }
 }
 
-function writeNote(file: string, note: { readonly change: string; readonly stage: Stage }): void {
+function writeNote(file: string, note: Readonly<Record<string, unknown>>): void {
   try {
     process.getBuiltinModule('fs').writeFileSync(file, JSON.stringify(note));
   } catch {

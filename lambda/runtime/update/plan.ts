@@ -10,14 +10,15 @@
  *
  * In each table, the first rule that applies decides. docs/rollbacks.md lists the same tables.
  */
-import { fail, ifFoundById, read, REPLACE, UPDATE } from './facts';
+import { fail, ifFoundById, read, REPLACE, reuse, UPDATE } from './facts';
 import type { Facts, Replace, Rule, Step } from './facts';
-import { LEGACY_RULES } from './legacy-rules';
+import { hasFailed } from './last-updates';
+import { NO_READ_NO_FINGERPRINT, PREVIOUS_NAME, READ_COMPARES } from './legacy-rules';
 import { describeMissingThing, describeUnknownValues } from './reasons';
-import { AMBIGUOUS_DEFAULT_ID, AMBIGUOUS_RETURN } from './reverse-update-rules';
+import { AMBIGUOUS_DEFAULT_ID, AMBIGUOUS_RETURN, REVERSES_REPLACEMENT } from './reverse-update-rules';
 import { isDefaultId } from '../things/default-id';
 import { compareObserved } from '../things/identity';
-import { isMadeOf, isNamedBy, physicalIdFor, thingOf } from '../things/thing';
+import { containsValue, findEarlier, isMadeOf, isNamedBy } from '../things/thing';
 
 export interface Plan {
   readonly step: Step;
@@ -46,11 +47,8 @@ export const UPDATE_OR_REPLACE: Table<Step | Replace> = {
       // A rollback restores properties that were valid when they were deployed. A provider in another stack
       // may have a stricter contract by then, which must not block the rollback.
       name: 'invalid-properties',
-      decide: ({ validationError, reverses, current, wanted, before, differences }) => {
-        if (validationError === undefined || reverses !== undefined) return undefined;
-        const undoesReplacement = current && differences.length > 0 && isMadeOf(current, wanted);
-        return undoesReplacement && !before.isRefused ? undefined : fail(validationError);
-      },
+      decide: ({ validationError, reverses }) =>
+        validationError !== undefined && reverses === undefined ? fail(validationError) : undefined,
     },
     {
       name: 'never-created',
@@ -74,9 +72,8 @@ export const UPDATE_OR_REPLACE: Table<Step | Replace> = {
     },
     // From here on, the ID is no help: another library chose it, or the contract has changed since.
     {
-      // The physical ID is the same as before the last Update, so that one did not replace the thing.
-      name: 'reverses-last-update',
-      decide: ({ reverses }) => (reverses === undefined ? undefined : UPDATE),
+      name: 'undoes-failed-update',
+      decide: ({ reverses }) => (reverses !== undefined && hasFailed(reverses) ? UPDATE : undefined),
     },
     {
       name: 'properties-renamed',
@@ -107,7 +104,14 @@ export const UPDATE_OR_REPLACE: Table<Step | Replace> = {
         return isNamedBy(current, wanted) ? UPDATE : REPLACE;
       },
     },
-    ...LEGACY_RULES,
+    READ_COMPARES,
+    {
+      // The last Update kept the physical ID, so it did not replace the thing. This comes after the evidence
+      // from `read`, because a retry reverses a rollback in just the same way.
+      name: 'reverses-last-update',
+      decide: ({ reverses }) => (reverses === 'updated' ? UPDATE : undefined),
+    },
+    NO_READ_NO_FINGERPRINT,
   ],
   otherwise: { name: 'values-unknown', decide: (facts) => fail(describeUnknownValues(facts)) },
 };
@@ -117,17 +121,17 @@ export const REUSE_OR_CREATE: Table<Step> = {
   rules: [
     AMBIGUOUS_DEFAULT_ID,
     {
-      // The stack goes back to a thing that it retained.
+      // The stack goes back to a thing that it retained. If the ID contains a name, the thing may instead be
+      // another owner's, who has taken the name since. Then `create` adopts it by its mark, or fails.
       name: 'previous-thing',
       decide: (facts) => {
-        const { current, wanted } = facts;
-        const previous = current?.replaced;
-        if (current === undefined || previous === undefined) return undefined;
-        const hadSameProperties = current.digestBeforeReplacement === wanted.sentDigest;
-        if (!hadSameProperties && !isMadeOf(previous, wanted)) return undefined;
+        const previous = findEarlier(facts.current, facts.wanted);
+        if (previous === undefined || containsValue(previous, facts.wanted)) return undefined;
         return ifFoundById(facts, 'previous', reuse(previous.id, facts));
       },
     },
+    REVERSES_REPLACEMENT,
+    PREVIOUS_NAME,
     {
       // A retained thing, or one that an interrupted attempt created. No other resource has this default ID.
       name: 'default-id-exists',
@@ -140,8 +144,11 @@ export const REUSE_OR_CREATE: Table<Step> = {
   ],
   otherwise: {
     name: 'new-thing',
-    decide: ({ validationError }) =>
-      validationError === undefined ? { action: 'create' } : fail(validationError),
+    decide: ({ validationError, current, wanted, observed }) => {
+      if (validationError !== undefined) return fail(validationError);
+      const isGone = observed.previous?.exists === false;
+      return { action: 'create', goneId: isGone ? findEarlier(current, wanted)?.id : undefined };
+    },
   },
 };
 
@@ -182,12 +189,6 @@ export const AFTER_FAILED_UPDATE: Table<Step> = {
   ],
   otherwise: { name: 'missing', decide: ({ current }) => fail(describeMissingThing(current)) },
 };
-
-/** The thing gets the physical ID that it would get if `create` had returned it. */
-function reuse(id: string, { current, wanted, before }: Facts): Step {
-  const physicalId = physicalIdFor({ id, identity: wanted, replaced: current, oldIdentity: before });
-  return { action: 'reuse', thing: thingOf(physicalId) };
-}
 
 function applyFirst<Decision>(
   { rules, otherwise }: Table<Decision>,

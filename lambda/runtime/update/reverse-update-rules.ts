@@ -1,14 +1,15 @@
 /**
  * Rules for a rollback that AWS probably never performs: an Update with swapped properties after a
- * *successful* replacement. Public reports show only a Delete for the new ID
- * (https://github.com/aws/aws-cdk/issues/22670). Delete this file once `npm run test:aws` has confirmed that.
+ * *successful* replacement. After a failed one, users report only a Delete for the new ID
+ * (https://github.com/aws/aws-cdk/issues/22670). Delete this file once `npm run test:aws` has confirmed that
+ * for a successful one.
  *
  * Such an Update must respond with the original physical ID, or CloudFormation deletes the original thing.
- * Usually the rules in plan.ts do that. Where they cannot be sure, these rules fail the Update.
+ * These rules do that where the ones in plan.ts do not, or fail the Update if they cannot be sure.
  */
-import { fail, ifFoundById, type Rule, type Step } from './facts';
+import { fail, ifFoundById, reuse, type Rule, type Step } from './facts';
 import { isDefaultId } from '../things/default-id';
-import { isMadeOf } from '../things/thing';
+import { findEarlier, isMadeOf } from '../things/thing';
 
 const IN_A_ROLLBACK = 'Nothing was changed. If this is a rollback, continue it and skip the resource.';
 
@@ -39,5 +40,14 @@ export const AMBIGUOUS_DEFAULT_ID: Rule<Step> = {
     const reason = `"${wanted.defaultId}" already exists, and the contract rejects the old properties. `
       + `${IN_A_ROLLBACK} Otherwise, deploy the change of the contract first.`;
     return ifFoundById(facts, 'defaultId', fail(reason));
+  },
+};
+
+/** This environment has just replaced the thing, and has seen no Delete since. So its name is still ours. */
+export const REVERSES_REPLACEMENT: Rule<Step> = {
+  name: 'reverses-replacement',
+  decide: (facts) => {
+    const original = facts.reverses === 'replaced' ? findEarlier(facts.current, facts.wanted) : undefined;
+    return original && ifFoundById(facts, 'previous', reuse(original.id, facts));
   },
 };

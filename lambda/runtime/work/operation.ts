@@ -60,7 +60,8 @@ export class Operation {
   }
 
   async #work(): Promise<Response> {
-    const { request } = this.#task;
+    const { request, lastUpdates } = this.#task;
+    if (request.RequestType === 'Delete') lastUpdates.forget(request);
     if (request.RequestType === 'Delete' && this.#isNothingToDelete()) return this.#deleted();
     this.#expectOwnType();
     const subject = await subjectOf(this.#task);

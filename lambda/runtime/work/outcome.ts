@@ -12,7 +12,7 @@ import { failed, pending, placeOf, succeeded, type Response } from '../protocol/
 import { messageOf, refuse } from '../text/reason';
 import { bytesOf, isText, membersOf } from '../text/values';
 import { canReplace } from '../things/identity';
-import { physicalIdFor, type Thing } from '../things/thing';
+import { physicalIdFor, type History } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
 
 /** Something that this request has made. */
@@ -44,29 +44,28 @@ export class Outcome {
    * Notes a new thing.
    *
    * @param id the id that the handler gave it
-   * @param replaced the thing whose place it takes
    * @returns its id in CloudFormation
    * @throws for an id that CloudFormation cannot use
    */
-  note(id: string, subject: Subject, replaced?: Thing): string {
+  note(id: string, subject: Subject, history?: History): string {
     const about = { ...subject.methodRequest, physicalResourceId: id };
     const others = this.#made.filter((made) => idOf(made) !== id);
     // Noted first without a physical ID, so that the thing is deleted if its ID is rejected.
     this.#made = [...others, { about }];
-    const physicalId = this.buildPhysicalId(id, subject, replaced);
+    const physicalId = this.buildPhysicalId(id, subject, history);
     this.#made = [...others, { about, physicalId }];
     return physicalId;
   }
 
   /** The physical ID for the handler's ID of a new thing. @throws for one that CloudFormation cannot use */
-  buildPhysicalId(id: string, { wanted, before }: Subject, replaced?: Thing): string {
+  buildPhysicalId(id: string, { wanted, before }: Subject, history?: History): string {
     const { request: { StackId, LogicalResourceId }, kind } = this.#task;
     if (fateOf(id, StackId, LogicalResourceId) !== undefined || id.includes(ID_SEPARATOR)) {
       const expected = 'expected none that looks like one of this package\'s or CloudFormation\'s own';
       refuse(`physicalResourceId: ${expected}, got "${id}"`);
     }
     const isBare = !canReplace(replaceOnOf(kind));
-    const physicalId = isBare ? id : physicalIdFor({ id, identity: wanted, replaced, oldIdentity: before });
+    const physicalId = isBare ? id : physicalIdFor({ id, identity: wanted, oldIdentity: before, ...history });
     const bytes = bytesOf(physicalId) - '""'.length;
     if (bytes > MAX_PHYSICAL_ID_BYTES) {
       refuse(`physicalResourceId: expected at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${bytes}`);

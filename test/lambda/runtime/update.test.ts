@@ -240,16 +240,35 @@ describe('that goes back', () => {
     await handle(update(B, { ...A, size: '2' }, { PhysicalResourceId: inPlaceOf('a', 'b') }));
 
     expect(calls.at(-1)).toBe('update a');
-    expect(requests.server.response.PhysicalResourceId).toBe(`${madeOf('a', A)}~~${wayBack(B)}~~${inPlaceOf('a', 'b')}`);
+    expect(requests.server.response.PhysicalResourceId).toBe('a');
   });
 
-  test('to a thing whose read rejects an ID of another format: it is reused', async () => {
-    const read = (request: PhysicalResourceRequest) => finds('a')(request) ?? fails('malformed ID')();
+  test.each(['a', 'arn:aws:iam::1:user/A'])('to a name that another owner may have taken calls create: %s', async (id) => {
+    const read = (request: PhysicalResourceRequest) => finds(id)(request) && { properties: A };
+    const { handle, calls } = noting({ replaceOn, read, create: fails('exists') });
+
+    await handle(update(B, A, { PhysicalResourceId: inPlaceOf(madeOf(id, A), 'b') }));
+
+    expect(calls.at(-1)).toBe('create');
+  });
+
+  test('over two replacements gives the thing its first physical ID, which CloudFormation may still hold', async () => {
+    const { handle } = noting({ replaceOn, create: () => ({ physicalResourceId: 'a' }) });
+    const PhysicalResourceId = `${madeOf('c', { name: 'c' })}~~${wayBack(B)}~~${inPlaceOf('a', 'b')}`;
+
+    await handle(update({ name: 'c' }, { ...A, size: '2' }, { PhysicalResourceId }));
+
+    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'a' });
+  });
+
+  test('to a thing whose read throws for the unused ID fails, because the error proves nothing', async () => {
+    const read = (request: PhysicalResourceRequest) => finds('a')(request) ?? fails('throttled')();
     const { handle, calls } = noting({ replaceOn, read });
 
     await handle(update(B, A, { PhysicalResourceId: inPlaceOf('a', 'b') }));
 
-    expect(calls.at(-1)).toBe('update a');
+    expect(calls).toEqual(['read a', `read ${UNUSED}`]);
+    expect(requests.server.response.Status).toBe('FAILED');
   });
 
   test('without read, to a name that create accepts again: the original physical ID returns', async () => {
@@ -390,8 +409,8 @@ describe('of a thing that somebody has deleted by hand', () => {
       {
         Status: 'FAILED',
         PhysicalResourceId,
-        Reason: 'not found. "db-1" seems to be gone, because read did not find it. If it was deleted, restore it, '
-          + 'or remove the resource from the stack, deploy, and add it again. If it exists, fix read. '
+        Reason: 'not found. "db-1" seems to be gone, because read did not find it. If it exists, fix read. If it was '
+          + 'deleted, set recreateIfMissing in the handler, or remove the resource from the stack, deploy, and add it again. '
           + `If this is a rollback, continue it and skip the resource.${PLACE}`,
       },
       { Status: 'SUCCESS', PhysicalResourceId },
@@ -416,6 +435,16 @@ describe('of a thing that somebody has deleted by hand', () => {
 
     expect(calls).toEqual(['update db-1', 'read db-1', 'create', 'read db-2', 'delete db-2']);
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: madeOf('db-1', A), Reason: `denied${PLACE}` });
+  });
+
+  test('a create that fails after its checkpoint deletes nothing, and the reason warns of the half-created thing', async () => {
+    const create: Methods['create'] = async ({ checkpoint }) => { await checkpoint('a', String); throw new Error('boom'); };
+    const { handle, calls } = noting({ replaceOn, read, create, update: fails('not found') });
+
+    await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: 'a' }));
+
+    expect(calls).toEqual(['update a', 'read a', 'create']);
+    expect(requests.server.response.Reason).toMatch(/half created.*boom/);
   });
 
   test('reports the error of update if read fails, too', async () => {
@@ -464,6 +493,32 @@ describe('of a thing whose id does not tell what it was made of', () => {
     await handle(update(old, properties, { PhysicalResourceId: 'srv-1' }));
 
     expect(calls.at(-1)).toBe(lastCall);
+  });
+
+  test('a retry replaces the thing, also in the environment that saw only the rollback', async () => {
+    const { handle, calls } = noting({ replaceOn, read: tells(A) });
+
+    await handle(update(B, A, { PhysicalResourceId: 'srv-1' }));
+    await handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
+
+    expect(calls.filter((call) => !call.startsWith('read'))).toEqual(['update srv-1', 'create']);
+  });
+
+  test('a create that changed it in place also takes that change back', async () => {
+    const { handle, calls } = noting({ update: 'replace', create: () => ({ physicalResourceId: 'srv-1' }) });
+
+    await handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
+    await handle(update(B, A, { PhysicalResourceId: 'srv-1' }));
+
+    expect(calls).toEqual(['create', 'create']);
+  });
+
+  test('a value that moves between two replaceOn properties replaces it', async () => {
+    const { handle, calls } = noting({ replaceOn: ['user', 'group'], read: tells({ user: 'ops', group: undefined }) });
+
+    await handle(update({ user: 'ops' }, { group: 'ops' }, { PhysicalResourceId: 'srv-1' }));
+
+    expect(calls.at(-1)).toBe('create');
   });
 
   test('the error says what read has to return', async () => {

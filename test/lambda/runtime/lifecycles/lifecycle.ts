@@ -10,8 +10,8 @@ export interface Step extends Declared {
   readonly version?: VersionName;
   readonly presence?: Presence;
   readonly fault?: Fault;
-  /** The deployment has no rollback. If it fails, the user retries it once, and then rolls it back. */
-  readonly isRetried?: boolean;
+  /** The user first deploys this key without rollback. That fails, and the step is its retry. */
+  readonly attemptedKey?: string;
   /** The user deletes the resource's thing in the service's console. */
   readonly isDeletedByHand?: boolean;
   /** Another owner creates a thing with this key, if no thing has it. */
@@ -45,6 +45,7 @@ export class Lifecycle {
   readonly endings: Ending[] = [];
   readonly service: Service;
   held?: Held;
+  hasEditedContract = false;
   /** Things that must stay as they are: those of other owners, and those that the stack has let go. */
   readonly #kept = new Map<Thing, string>();
   /** Things that an interrupted request has created. */
@@ -60,7 +61,9 @@ export class Lifecycle {
     const { service } = this;
     const { version = 'first', presence = 'declared' } = step;
     this.#prepare(step);
-    const deployed = await this.#stack.deploy(VERSIONS[version], step, presence, step.isRetried);
+    this.hasEditedContract ||= this.held !== undefined && this.held.step.version !== step.version;
+    const attempt = step.attemptedKey === undefined ? undefined : { ...step, key: step.attemptedKey };
+    const deployed = await this.#stack.deploy(VERSIONS[version], step, presence, attempt);
     const ending = deployed.wasSkipped ? 'stuck' : deployed.hasFailed ? 'rolled back' : 'deployed';
     const { physicalId = '', cloud } = this.#stack;
     const thing = service.things.get(handlersId(physicalId));
@@ -81,7 +84,7 @@ export class Lifecycle {
     this.#stack.close();
   }
 
-  #prepare({ fault, isDeletedByHand, takenKey }: Step): void {
+  #prepare({ fault, isDeletedByHand, takenKey, attemptedKey }: Step): void {
     const { service, held } = this;
     if (isDeletedByHand && held?.thing) {
       service.things.delete(held.thing.id);
@@ -92,7 +95,7 @@ export class Lifecycle {
       this.#kept.set(theirs, JSON.stringify(theirs));
     }
     service.used.clear();
-    service.fault = fault;
+    service.fault = fault ?? (attemptedKey === undefined ? undefined : 'sibling fails');
   }
 
   #judgeRollback(thing: Thing | undefined, { wasSkipped }: Deployed): string | undefined {
@@ -120,12 +123,13 @@ export class Lifecycle {
     if (thing === undefined) return 'a success hides a missing thing';
     if (size === '') return 'invalid properties were deployed';
     const original = this.held?.thing;
-    // A contract that gains a property does not move the things that exist.
-    const keepsZone = !VERSIONS[version].hasZones || (step.zone ?? this.held?.step.zone) === undefined;
+    // A contract that gains a property does not move existing things, nor does writing out its default.
+    const keepsZone = !VERSIONS[version].hasZones || zone === (this.held?.step.zone ?? DEFAULT_ZONE);
     const isAsDeclared = thing.size === size
       && (thing.isMoved || (thing.key === key && (keepsZone || thing.zone === zone)));
     if (!isAsDeclared) return `a success leaves ${JSON.stringify(thing)}`;
-    const isSameThing = original && !original.isMoved && original.key === key && original.zone === thing.zone;
+    const isSameThing = original && !original.isMoved && original.key === key && original.zone === thing.zone
+      && (step.attemptedKey ?? key) === key;
     return isSameThing && original.data !== thing.data ? 'the thing was created again without need' : undefined;
   }
 

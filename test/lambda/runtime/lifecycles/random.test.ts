@@ -30,7 +30,7 @@ const aStep: fc.Arbitrary<Step> = fc.record({
   version: rarely(fc.constantFrom(...Object.keys(VERSIONS) as VersionName[]), 3),
   fault: rarely(fc.constantFrom(...FAULTS, 'sibling fails', 'sibling fails'), 2),
   presence: rarely(fc.constantFrom('retained', 'retained', 'removed'), 3),
-  isRetried: rarely(fc.constant(true), 5),
+  attemptedKey: rarely(aKey, 5),
   isDeletedByHand: rarely(fc.constant(true), 10),
   takenKey: rarely(aKey, 5),
 });
@@ -55,7 +55,8 @@ const aScenario: fc.Arbitrary<Scenario> = fc.record({
 }));
 
 /** Leaves out of a step what the service cannot do, or what the manual advises against. */
-function restrict(step: Step, scenario: Scenario, { held }: Lifecycle): Step {
+function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
+  const { held } = lifecycle;
   const { naming, read, deletesByName } = scenario;
   let { version = held?.step.version ?? 'first', key, zone, takenKey } = step;
   // A unique name cannot change in place, or exist in two zones.
@@ -63,39 +64,50 @@ function restrict(step: Step, scenario: Scenario, { held }: Lifecycle): Step {
     ? hasUniqueNames(scenario)
     : version === 'zones replace' && hasUniqueNames(scenario) && (naming !== 'key' || read === 'by name' || deletesByName);
   if (isImpossible) version = 'first';
-  // docs/handlers.md, "When the contract changes": no value changes together with the contract.
-  if (held && version !== (held.step.version ?? 'first')) ({ key, zone } = held.step);
-  // docs/faults.md, "Limits": the environment that only saw the rollback would take the retry for one.
-  const size = step.size === '' && held && version !== held.step.version && !scenario.isCold ? '1' : step.size;
-  // docs/faults.md, "Limits": a value that changed in place has left a stale fingerprint in the ID.
-  if (held?.thing?.isMoved && version !== 'nothing replaces' && version !== 'zones in place') {
-    ({ key, zone } = held.step);
-  }
-  if (held?.thing?.isMoved && version === 'zones in place') ({ key } = held.step);
-  if (!VERSIONS[version].hasZones) zone = undefined;
-  // docs/faults.md, "Limits": a name that the stack still holds, or held last, is taken for its own thing.
   const current = held && thingOf(held.physicalId);
+  const editsContract = held !== undefined && version !== held.step.version;
+  const mustKeepValues = held !== undefined && [
+    // docs/handlers.md, "When the contract changes": no value changes together with the contract.
+    editsContract,
+    // docs/faults.md, "Limits": a value that changed in place has left a stale fingerprint in the ID.
+    held.thing?.isMoved && version !== 'nothing replaces',
+    // The same page: without `read`, a fingerprint or the note in /tmp, nothing shows a rollback.
+    read === 'none' && scenario.isCold && current?.fingerprint === undefined && current?.id !== held.step.key,
+  ].some(Boolean);
+  if (mustKeepValues) ({ key, zone } = held.step);
+  if (!VERSIONS[version].hasZones) zone = undefined;
+  // docs/faults.md, "Limits": the environment that only saw the rollback would take the retry for one.
+  const size = step.size === '' && editsContract && !scenario.isCold ? '1' : step.size;
+  // The same page: another owner must not take the current name, nor an earlier one if `read` is of 8cd59d2.
   const isOwnName = takenKey === held?.step.key || takenKey === current?.id;
-  const isPreviousName = takenKey === current?.replaced?.id && read !== 'complete' && read !== 'by name';
-  if (isOwnName || isPreviousName) takenKey = undefined;
-  // docs/faults.md, "Limits": without `read`, a fingerprint or the note in /tmp, nothing shows a rollback.
-  const isOpaque = current && current.fingerprint === undefined && current.id !== held.step.key;
-  if (read === 'none' && isOpaque && scenario.isCold) ({ key, zone } = held.step);
+  const isEarlierName = held?.physicalId.split('~~').includes(takenKey ?? '');
+  if (isOwnName || (isEarlierName && (read === 'by ID' || read === 'compares'))) takenKey = undefined;
   // docs/handlers.md: `deleteUnknown: 'delete'` is for things that are not worth retaining.
   const presence = scenario.deletesUnknown && step.presence === 'retained' ? undefined : step.presence;
   // docs/faults.md, "Limits": after the retry, the Delete for the interrupted Create calls `deleteUnknown`.
-  const isRetried = scenario.deletesUnknown && !held ? undefined : step.isRetried;
-  return { ...step, version, key, size, zone, takenKey, presence, isRetried };
+  let attemptedKey = scenario.deletesUnknown && !held ? undefined : step.attemptedKey;
+  // The same page: some attempts without rollback have to be finished before the key changes again.
+  const mustFinish = step.isDeletedByHand || (held && !held.thing) || mayGoBack(scenario, lifecycle)
+    || (lifecycle.hasEditedContract && current?.fingerprint !== undefined);
+  if (attemptedKey !== undefined && (mustKeepValues || mustFinish)) attemptedKey = key;
+  return { ...step, version, key, size, zone, takenKey, presence, attemptedKey };
 }
 
 /** docs/faults.md, "Limits": the replacements that a reverse Update cannot take back. */
-function isBeyondReverseUpdate({ key, zone }: Step, scenario: Scenario, lifecycle: Lifecycle): boolean {
-  const { held, service } = lifecycle;
+function isBeyondReverseUpdate(step: Step, scenario: Scenario, lifecycle: Lifecycle): boolean {
+  const { key, zone, attemptedKey = key } = step;
+  const { held } = lifecycle;
   if (scenario.rollbackPhysicalId === 'none' || !held) return false;
-  if (key === held.step.key && zone === held.step.zone) return false;
-  const hasNoReadById = scenario.read === 'none' || scenario.read === 'finds any ID';
-  const returnsToRetained = service.things.has(thingOf(held.physicalId).replaced?.id ?? '');
-  return scenario.naming === 'service' && (hasNoReadById || returnsToRetained);
+  if (key === held.step.key && zone === held.step.zone && attemptedKey === key) return false;
+  const losesOriginal = scenario.naming === 'service' && (scenario.read === 'none' || scenario.read === 'finds any ID');
+  return losesOriginal || attemptedKey !== key || mayGoBack(scenario, lifecycle);
+}
+
+/** Whether the ID's history holds a thing that `read` would not report as gone. */
+function mayGoBack({ read }: Scenario, { held, service }: Lifecycle): boolean {
+  const earlierIds = held?.physicalId.split('~~').slice(3) ?? [];
+  const ignoresId = read === 'none' || read === 'finds any ID' || read === 'by name';
+  return earlierIds.some((id) => ignoresId || service.things.has(id));
 }
 
 async function playRestricted(scenario: Scenario): Promise<void> {

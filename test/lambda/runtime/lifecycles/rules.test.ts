@@ -24,7 +24,17 @@ const SCENARIOS: Readonly<Record<string, [Partial<Scenario>, readonly Step[], la
   'same-values': [{ isAdopted: true, read: 'none' }, [a, resized], 'deployed'],
   'id-has-new-values': [{ isCold: true }, [a, failedRename], 'rolled back'],
   'id-has-old-values': [{}, [a, b], 'deployed'],
-  'reverses-last-update': [{ isAdopted: true }, [a, b], 'rolled back'],
+  'undoes-failed-update': [{ isAdopted: true }, [a, b], 'rolled back'],
+  'reverses-last-update': [
+    { isAdopted: true, read: 'complete' },
+    [
+      { ...a, zone: 'west', version: 'zones in place' },
+      { ...a, version: 'first' },
+      { ...a, size: '2', version: 'zones replace' },
+      { ...a, zone: 'west', version: 'zones replace', fault: 'sibling fails' },
+    ],
+    'rolled back',
+  ],
   'properties-renamed': [{ isAdopted: true }, [a, { ...a, version: 'renamed' }], 'deployed'],
   'read-returns-values': [{ isAdopted: true, read: 'complete' }, [a, b], 'deployed'],
   'id-is-a-value': [
@@ -39,7 +49,17 @@ const SCENARIOS: Readonly<Record<string, [Partial<Scenario>, readonly Step[], la
     [{ ...a, version: 'stricter' }, { ...b, fault: 'sibling fails' }],
     'stuck',
   ],
-  'previous-thing': [{ naming: 'key' }, [a, { ...b, presence: 'retained' }, resized], 'deployed'],
+  'previous-thing': [
+    { read: 'complete', rollbackPhysicalId: 'new', isCold: true },
+    [a, { ...b, fault: 'sibling fails' }],
+    'rolled back',
+  ],
+  'reverses-replacement': [
+    { naming: 'key', read: 'complete', rollbackPhysicalId: 'new' },
+    [a, { ...b, fault: 'sibling fails' }],
+    'rolled back',
+  ],
+  'previous-name': [{ naming: 'key' }, [a, { ...b, presence: 'retained' }, resized], 'deployed'],
   'default-id-exists': [{ naming: 'default ID' }, [a, { ...b, fault: 'create is killed' }, b], 'deployed'],
   'update-failed': [{ recreateIfMissing: true }, [a, { ...resized, fault: 'update fails' }], 'rolled back'],
   'missing-in-rollback': [{}, [a, gone], 'rolled back'],

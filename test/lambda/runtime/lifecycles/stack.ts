@@ -59,7 +59,9 @@ export class Stack {
     this.cloud = new ScriptedCloud(undefined, {
       ...variants,
       failures: ({ logicalId, phase }) => {
-        const fails = service.fault !== undefined && service.fault === failing[logicalId];
+        // If the fault lets an attempt without rollback pass, its sibling fails.
+        const isAttempt = !this.cloud.rollsBack && logicalId === 'Sibling';
+        const fails = service.fault !== undefined && (isAttempt || service.fault === failing[logicalId]);
         return fails && phase === 'forward' ? 'no capacity' : undefined;
       },
     });
@@ -73,25 +75,26 @@ export class Stack {
   /**
    * Deploys with the service's fault. If the rollback fails, does what docs/rollbacks.md advises.
    *
-   * @param isRetried deploy without rollback, retry once without the fault, and only then roll back
+   * @param attempt is first deployed without rollback, and fails. Then `declared` follows in the same way,
+   * without the fault. Only then is the stack rolled back
    */
   async deploy(
     version: Version,
     declared: Declared,
     presence: Presence,
-    isRetried = false,
+    attempt?: Declared,
   ): Promise<Deployed> {
     const { cloud } = this;
     const isStuck = (): boolean => cloud.describe().status === 'UPDATE_ROLLBACK_FAILED';
     this.#version = version;
     cloud.events.length = 0;
     cloud.requests.length = 0;
-    cloud.rollsBack = !isRetried;
-    const template = this.#renderTemplate(declared, presence);
-    let { failed } = await cloud.deploy(template);
+    cloud.rollsBack = attempt === undefined;
+    let { failed } = await cloud.deploy(this.#renderTemplate(attempt ?? declared, presence));
     this.service.fault = undefined;
-    if (failed && isRetried) ({ failed } = await cloud.deploy(template));
-    if (failed && isRetried) await cloud.rollback();
+    if (attempt && attempt.key !== declared.key) cloud.requests.length = 0;
+    if (attempt) ({ failed } = await cloud.deploy(this.#renderTemplate(declared, presence)));
+    if (attempt && failed) await cloud.rollback();
     if (isStuck()) await cloud.continueUpdateRollback();
     if (isStuck() && this.#stableVersion) {
       this.#version = this.#stableVersion;
@@ -99,6 +102,8 @@ export class Stack {
     }
     const wasSkipped = isStuck();
     if (wasSkipped) await cloud.continueUpdateRollback(['Thing']);
+    // docs/faults.md, "Limits": an environment that saw only the failed rollback would misjudge the retry.
+    if (wasSkipped) this.close();
     for (let turn = 0; turn < TURNS_TO_SETTLE; turn += 1) await takeTurn();
     if (!failed) this.#stableVersion = version;
     return { hasFailed: failed, wasSkipped };
@@ -156,9 +161,10 @@ export class Stack {
       put: async (...sent) => (process.isAlive ? put(...sent) : 200),
       pastAnswers: new PastAnswers(),
       lastUpdates: Object.assign(new LastUpdates(), {
+        forget: lastUpdates.forget.bind(lastUpdates),
         begin: (...request: Parameters<LastUpdates['begin']>) => {
           const note = lastUpdates.begin(...request);
-          const record: typeof note.record = (stage) => void (process.isAlive && note.record(stage));
+          const record: typeof note.record = (...what) => void (process.isAlive && note.record(...what));
           return { ...note, record };
         },
       }),

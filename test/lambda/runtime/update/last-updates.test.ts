@@ -47,6 +47,12 @@ test('a deployment that reverts a successful Update can be rolled back itself', 
   expect(begin('a', 'b').reverses).toBe('untouched');
 });
 
+test.each([['replacement', 'replaced'], ['bob', 'untouched']])('after a replacement, the ID %s means %s', (id, stage) => {
+  begin('a', 'b', { PhysicalResourceId: 'bob' }).record('replaced', 'replacement');
+
+  expect(begin('b', 'a', { PhysicalResourceId: id }).reverses).toBe(stage);
+});
+
 test.each<[string, string, object]>([
   ['another resource', 'a', { LogicalResourceId: 'Other' }],
   ['another physical ID', 'a', { PhysicalResourceId: 'replacement' }],

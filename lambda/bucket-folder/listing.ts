@@ -61,7 +61,11 @@ export async function listFolder(place: Place, { prefix, names, isOwn }: ListOpt
 
 /** For `a/b/c.js`: `a/` and `a/b/`. */
 function listDirectories(name: string): string[] {
-  return name.split('/').slice(0, -1).map((_, index, parts) => `${parts.slice(0, index + 1).join('/')}/`);
+  const directories: string[] = [];
+  for (let at = name.indexOf('/'); at >= 0; at = name.indexOf('/', at + 1)) {
+    directories.push(name.slice(0, at + 1));
+  }
+  return directories;
 }
 
 interface Page {

@@ -61,14 +61,15 @@ export async function writeFile(
     const isProbablyFree = attempt === 1 && step.change === 'added' && isSmall(step.file);
     const found = isProbablyFree ? undefined : await look(place);
     if (found?.owner === writer.id && found.turn > writer.turn) throw new SupersededError();
-    if (found?.owner === writer.id && found.turn === writer.turn && found.digest === step.digest) return true;
+    const isOwnTurn = found?.owner === writer.id && found.turn === writer.turn;
+    if (isOwnTurn && found.digest === step.digest()) return true;
     const write = await prepareWrite(place, writer, step, found);
     if (write === undefined) return false;
     const { takeover, addedAfter } = write;
     const metadata = {
       ...formatOwnership({ owner: writer.id, takeover }),
       [TURN_METADATA]: writer.turn,
-      [DIGEST_METADATA]: step.digest,
+      [DIGEST_METADATA]: step.digest(),
       ...addedAfter !== undefined && { [ADDED_AFTER_METADATA]: addedAfter },
     };
     // The size rules out most other content. A wrong guess only costs a multipart upload.
@@ -90,7 +91,7 @@ async function prepareWrite(
   place: ObjectPlace, writer: Writer, step: FileStep, found: Found | undefined,
 ): Promise<Write | undefined> {
   const { id, overwrite, stackId, isSameRelease } = writer;
-  const { change, digest } = step;
+  const [{ change }, digest] = [step, step.digest()];
   const addedAfter = change === 'added' ? writer.previousRevision : undefined;
   if (found === undefined) return { addedAfter };
   const isEqual = async (): Promise<boolean> => (

@@ -33,12 +33,16 @@ export interface FileStep extends Version {
 export function planFiles(
   wanted: ReadonlyMap<string, Version>, previous: ReadonlyMap<string, Version>,
 ): readonly (readonly FileStep[])[] {
-  const steps = [...wanted].map(([name, version]): FileStep => {
-    const digest = previous.get(name)?.digest;
-    if (digest === undefined) return { ...version, name, change: 'added' };
-    return { ...version, name, change: digest === version.digest ? 'unchanged' : 'changed' };
-  }).sort((one, other) => Number(one.change === 'unchanged') - Number(other.change === 'unchanged'));
+  const steps = [...wanted]
+    .map(([name, version]): FileStep => ({ name, change: compare(previous.get(name), version), ...version }))
+    .sort((one, other) => Number(one.change === 'unchanged') - Number(other.change === 'unchanged'));
   return [steps.filter((step) => !isPage(step)), steps.filter(isPage)];
+}
+
+function compare(before: Version | undefined, { sha256, headers }: Version): Change {
+  if (before === undefined) return 'added';
+  const isSame = before.sha256 === sha256 && JSON.stringify(before.headers) === JSON.stringify(headers);
+  return isSame ? 'unchanged' : 'changed';
 }
 
 const isPage = ({ headers }: Version): boolean => (

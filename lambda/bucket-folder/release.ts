@@ -31,11 +31,11 @@ interface Hashes {
 }
 
 /** What an object must be. */
-export interface Version extends Hashes {
+export interface Version extends Omit<Hashes, 'crc32'> {
   readonly file: ArchivedFile;
   readonly headers: Headers;
   /** Of the content and the headers. Every object carries it as user metadata. */
-  readonly digest: string;
+  digest(): string;
 }
 
 /** Ranges that are downloaded and hashed at once. */
@@ -91,8 +91,9 @@ export class Releases {
       if (hashes?.crc32 !== file.crc32) {
         throw new Error(`The file "${name}" in ${nameOf(file.archive)} is damaged. Pack it again.`);
       }
-      const digest = hash('sha256', JSON.stringify([hashes.sha256, headers]));
-      return [name, { file, headers, ...hashes, digest }];
+      const { sha256, eTag } = hashes;
+      const digest = (): string => hash('sha256', JSON.stringify([sha256, headers]));
+      return [name, { file, headers, sha256, eTag, digest }];
     }));
   }
 

@@ -3,6 +3,7 @@
  *
  * @see https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT
  */
+import { isUtf8 } from 'buffer';
 
 export interface ZipEntry {
   /** The path, with slashes. */
@@ -74,13 +75,6 @@ function parseEntry(entry: Buffer): Omit<ZipEntry, 'end'> {
   const written = isUnix ? nameBytes.toString() : nameBytes.toString().replaceAll('\\', '/');
   const name = written.replace(/^(?:\.?\/)+/, '');
   const method = entry.readUInt16LE(10);
-  const problems: readonly (readonly [boolean, string])[] = [
-    [entry.readUInt16LE(8) % 2 === 1, 'is encrypted'],
-    [!Object.values(Method).includes(method), `is compressed with method ${method} instead of Deflate`],
-    [!Buffer.from(nameBytes.toString()).equals(nameBytes), 'has a name that is not UTF-8'],
-    [name.split('/').includes('..'), 'has ".." in its path'],
-    [isUnix && Math.floor(entry.readUInt16LE(40) / 0x1000) === SYMBOLIC_LINK, 'is a symbolic link'],
-  ];
   // The ZIP64 field has the numbers that did not fit, in this order.
   const zip64 = findExtra(extra, Extra.ZIP64);
   let used = 0;
@@ -88,9 +82,21 @@ function parseEntry(entry: Buffer): Omit<ZipEntry, 'end'> {
     const number = entry.readUInt32LE(field);
     return number === IN_ZIP64 && zip64 !== undefined ? readLong(zip64, 8 * used++) : number;
   });
-  const problem = problems.find(([applies]) => applies)?.[1];
+  const problem = findProblem(entry, nameBytes, name);
   const crc32 = entry.readUInt32LE(16);
   return { name, problem, isDeflated: method === Method.DEFLATED, crc32, packedSize, size, start };
+}
+
+function findProblem(entry: Buffer, nameBytes: Buffer, name: string): string | undefined {
+  const method = entry.readUInt16LE(10);
+  if (entry.readUInt16LE(8) % 2 === 1) return 'is encrypted';
+  if (method !== Method.STORED && method !== Method.DEFLATED) {
+    return `is compressed with method ${method} instead of Deflate`;
+  }
+  if (!isUtf8(nameBytes)) return 'has a name that is not UTF-8';
+  if (/(?:^|\/)\.\.(?:\/|$)/.test(name)) return 'has ".." in its path';
+  const fileType = entry.readUInt8(5) === UNIX ? Math.floor(entry.readUInt16LE(40) / 0x1000) : undefined;
+  return fileType === SYMBOLIC_LINK ? 'is a symbolic link' : undefined;
 }
 
 function findExtra(extra: Buffer, id: number): Buffer | undefined {

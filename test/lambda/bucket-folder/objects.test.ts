@@ -35,7 +35,7 @@ async function put(
   const bytes = Buffer.from(text);
   const archive = { ...place, tail: bytes, tailStart: 0 };
   const entry = { name: 'a.js', isDeflated: false, crc32: 0, packedSize: 0, size: bytes.length, start: 0, end: 0 };
-  const hashes = { sha256: hash('sha256', bytes, 'base64'), eTag: '', crc32: 0, digest: text };
+  const hashes = { sha256: hash('sha256', bytes, 'base64'), eTag: '', digest: () => text };
   const interruptions = [meanwhile];
   await writeFile(place, writer, { ...hashes, name: 'a.js', file: { ...entry, archive }, headers: {}, change }, async () => {
     await interruptions.pop()?.();

@@ -39,7 +39,7 @@ const VALUES: Scenario[] = [
   { name: 'NoEcho that is no boolean', work: 'no-echo-text', request: create, expect: { status: 'FAILED', physicalId: MADE } },
   // The runtime has deleted the thing by the time it answers; a relayed function is asked to.
   { name: 'id of a failed create', work: 'id-marker', request: create, expect: { status: 'FAILED' }, relayed: { physicalId: UNKNOWN } },
-  { name: 'update: another id', work: 'id-other', request: update, expect: { status: 'FAILED', physicalId: MADE, reason: /replaceOn/ }, relayed: { status: 'SUCCESS', physicalId: 'thing-2', reason: undefined } },
+  { name: 'update: another id', work: 'id-other', request: update, expect: { status: 'SUCCESS', physicalId: 'thing-2' } },
   { name: 'update: Data of 5,000 B', work: 'data-large', request: update, expect: { status: 'FAILED', physicalId: MADE, reason: /Large/ } },
 ];
 

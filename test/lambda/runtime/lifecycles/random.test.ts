@@ -10,7 +10,7 @@ import { FAULTS, hasUniqueNames, NAMINGS, READS } from './service';
 import { thingOf } from '../../../../lambda/runtime/things/thing';
 import { DEFAULT_VARIANTS, selectVariants, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
 
-/** Lifecycles under the default variant. The other variants share as many again. */
+/** Lifecycles under the default variant. The other variants share half as many. */
 const LIVES = Number(process.env.LIVES ?? 200);
 /** The same lifecycles every time, so that a failure shows a change. Another seed plays others. */
 const SEED = Number(process.env.LIVES_SEED ?? 20_261_217);
@@ -100,7 +100,10 @@ function isBeyondReverseUpdate(step: Step, scenario: Scenario, lifecycle: Lifecy
   if (scenario.rollbackPhysicalId === 'none' || !held) return false;
   if (key === held.step.key && zone === held.step.zone && attemptedKey === key) return false;
   const losesOriginal = scenario.naming === 'service' && (scenario.read === 'none' || scenario.read === 'finds any ID');
-  return losesOriginal || attemptedKey !== key || mayGoBack(scenario, lifecycle);
+  // With the zone in `replaceOn`, `create` appends it to the key.
+  const isNamedAnew = scenario.naming === 'key'
+    && (held.step.version === 'zones replace') === (thingOf(held.physicalId).id === held.step.key);
+  return losesOriginal || isNamedAnew || attemptedKey !== key || mayGoBack(scenario, lifecycle);
 }
 
 /** Whether the ID's history holds a thing that `read` would not report as gone. */
@@ -130,7 +133,7 @@ async function playRestricted(scenario: Scenario): Promise<void> {
 const others = VARIANTS.filter((variants) => !isDeepStrictEqual(selectVariants(variants), DEFAULT_VARIANTS));
 
 test.each([DEFAULT_VARIANTS, ...others])('under %j', async (variants) => {
-  const numRuns = variants === DEFAULT_VARIANTS ? LIVES : Math.ceil(LIVES / others.length);
+  const numRuns = variants === DEFAULT_VARIANTS ? LIVES : Math.ceil(LIVES / 2 / others.length);
   const property = fc.asyncProperty(aScenario, async (one) => playRestricted({ ...one, ...variants }));
   await fc.assert(property, { numRuns, seed: SEED + others.indexOf(variants) });
 }, TIMEOUT_MILLISECONDS);

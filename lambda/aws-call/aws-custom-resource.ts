@@ -30,9 +30,10 @@ const schema = v.object({
 
 type Call = SentCreate & { readonly outputPaths?: readonly string[] };
 
+/** A migrated `AwsCall` has `Delete` too, next to its own `delete`. */
 export function isAwsCustomResource(properties: unknown): boolean {
-  const { Create, Update, Delete } = membersOf(properties);
-  return (Create ?? Update ?? Delete) !== undefined;
+  const { Create, Update, Delete, delete: own } = membersOf(properties);
+  return (Create ?? Update ?? Delete) !== undefined && own === undefined;
 }
 
 /** Each call is a JSON string. */

@@ -32,9 +32,24 @@ export function mayBeAllowedLater(error: unknown): boolean {
 
 /** The service has rejected the call without executing it, so even a change can be sent again. */
 export function isThrottled(error: unknown): boolean {
-  const names = /throttl|TooManyRequests|RequestLimitExceeded|ThroughputExceeded|SlowDown|PriorRequestNot/i;
-  // Some quotas, which no retry can help with, also have the status 429.
-  return matches(names, error) || (matches(UNNAMED, error) && readStatus(error) === 429);
+  const names = /throttl|TooManyRequest|(?:Request|Rate)Limit|ThroughputExceeded|SlowDown|PriorRequestNot/i;
+  const { $retryable, message } = membersOf(error);
+  return matches(names, error) || membersOf($retryable).throttling === true
+    || /^Rate exceeded/i.test(String(message)) || (matches(UNNAMED, error) && readStatus(error) === 429);
+}
+
+/**
+ * Some services have one error for a request rate and for a quota that no retry can help with, such as API
+ * Gateway's `LimitExceededException`.
+ */
+export function mayBeThrottled(error: unknown): boolean {
+  return readStatus(error) === 429 && !matches(/Quota/, error);
+}
+
+/** An AWS SDK without schemas treats the string that it got for a timestamp as a `Date`. */
+export function isUnconvertedTimestamp(error: unknown): boolean {
+  const methods = /\.(?:getTime|getUTC\w+|toISOString) is not a function/;
+  return matches(/^TypeError$/, error) && methods.test(String(membersOf(error).message));
 }
 
 /** The service or the network has failed. The call may have been executed. */

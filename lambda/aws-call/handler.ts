@@ -2,28 +2,36 @@
 import {
   convertProperties, createAwsCustomResourceMethods, isAwsCustomResource,
 } from './aws-custom-resource';
-import { prepareUpdate, replacements, type UpdateEvent } from './identity';
+import { prepareUpdate, type UpdateEvent } from './identity';
 import { keptOutputMethods } from './kept-output';
 import { createMethods } from './methods';
+import { UpdateHistory } from './rollback';
 import type { Deps } from './send';
+import { updateContext } from './update';
 import { defineHandler, type LambdaHandler } from '../runtime';
 import { membersOf } from '../runtime/text/values';
 
 export function createHandler(deps: Deps): LambdaHandler {
   const awsCall = defineHandler(createMethods(deps));
+  // Its physical IDs have no suffix, because aws-cdk-lib's code deletes them if the migration is rolled back.
+  const migration = defineHandler({ ...createMethods(deps), replaceOn: [] });
+  const history = new UpdateHistory();
   const keptOutput = defineHandler(keptOutputMethods);
   const awsCustomResource = defineHandler(createAwsCustomResourceMethods(deps));
   return async (event, context) => {
-    const { RequestType, ResourceProperties } = membersOf(event);
+    const { RequestType, ResourceProperties, OldResourceProperties } = membersOf(event);
     if (isAwsCustomResource(ResourceProperties)) return awsCustomResource(event, context);
     if ('keptOutput' in membersOf(ResourceProperties)) return keptOutput(event, context);
-    if (RequestType !== 'Update') return replacements.run(undefined, async () => awsCall(event, context));
+    if (RequestType !== 'Update') return updateContext.run(undefined, async () => awsCall(event, context));
     // If this throws, the responder fails the request with the error.
     const { properties, oldProperties, replacement } = prepareUpdate(readUpdate(membersOf(event)));
     const prepared = {
       ...membersOf(event), ResourceProperties: properties, OldResourceProperties: oldProperties,
     };
-    return replacements.run(replacement, async () => awsCall(prepared, context));
+    const isMigration = isAwsCustomResource(OldResourceProperties);
+    const handle = isMigration && replacement === undefined ? migration : awsCall;
+    const reversal = history.record(membersOf(event));
+    return updateContext.run({ replacement, reversal, isMigration }, async () => handle(prepared, context));
   };
 }
 

@@ -5,11 +5,11 @@
  * replacement. But `thing` in the template also changes with the `replaceOn` list, and it lacks the region
  * and the account. So `prepareUpdate` compares the calls themselves, and then sets the two values of `thing`.
  */
-import { AsyncLocalStorage } from 'node:async_hooks';
-import { findPlace, hasNewFixedId, isSameValue, mayDeleteSameThing } from './compare';
-import { findFields } from './fields';
+import { findPlace, hasNewFixedId, isSameRequest, isSameValue } from './compare';
+import { mayDeleteSameThing } from './deletion';
 import { parseOldCalls } from './properties';
-import { send, type Run } from './send';
+import { isRollingBack } from './rollback';
+import type { Run } from './send';
 import type { SentCalls } from '../../src/aws-call/wire';
 import { fateOf, handlersId } from '../../src/wire';
 import { isRecord, membersOf } from '../runtime/text/values';
@@ -36,13 +36,9 @@ export interface Replacement {
   readonly old: Identity;
   readonly next: Identity;
   readonly hasOnDelete: boolean;
+  /** `create` must reject it, because deleting one of the two things may delete the other. */
+  readonly isUnsafe: boolean;
 }
-
-/**
- * The replacement that the running request asks for, if any. It is not passed in the properties, because the
- * runtime recognizes a rollback by their digest.
- */
-export const replacements = new AsyncLocalStorage<Replacement | undefined>();
 
 export interface PreparedUpdate extends Pick<UpdateEvent, 'properties' | 'oldProperties'> {
   readonly replacement?: Replacement;
@@ -57,16 +53,18 @@ export function prepareUpdate(event: UpdateEvent): PreparedUpdate {
   const [place, oldPlace] = [calls, before].map(({ create, update }) => findPlace(create ?? update, stackId));
   const isMoved = !isSameValue(place, oldPlace);
   const currentId = handlersId(physicalId);
-  if (!isReplacement(calls, before, { stackId, isMoved, id: currentId })) {
+  const verdict = decide(calls, before, { stackId, isMoved, id: currentId });
+  if (verdict === 'in place') {
     return { properties, oldProperties: { ...oldProperties, thing: properties.thing } };
   }
   const describe = ({ thing, create, update }: SentCalls, where: unknown): Identity =>
     ({ thing: isMoved ? { thing, where } : thing, id: (create ?? update)?.physicalResourceId });
   const [next, old] = [describe(calls, place), describe(before, oldPlace)];
+  const hasOnDelete = (before.delete ?? calls.delete) !== undefined;
   return {
     properties: { ...properties, thing: next.thing },
     oldProperties: { ...oldProperties, thing: old.thing },
-    replacement: { currentId, old, next, hasOnDelete: before.delete !== undefined },
+    replacement: { currentId, old, next, hasOnDelete, isUnsafe: verdict === 'fails' },
   };
 }
 
@@ -83,26 +81,32 @@ interface Context {
   readonly id: string;
 }
 
+type Verdict = 'in place' | 'replaces' | 'fails';
+
 /**
- * | what changes              | if the old `onDelete` may hit the new thing | otherwise |
- * |---------------------------|---------------------------------------------|-----------|
- * | a value in `replaceOn`    | in place if `onUpdate` creates, else fails  | replaces  |
- * | the region or the account | in place if there is `onUpdate`, else fails | replaces  |
- * | one fixed ID to another   | in place                                    | replaces  |
+ * | what changes              | if an `onDelete` may hit the other thing           | otherwise |
+ * |---------------------------|----------------------------------------------------|-----------|
+ * | a value in `replaceOn`    | in place if `onUpdate` creates, else fails         | replaces  |
+ * | the region or the account | in place if there is `onUpdate`, else fails        | replaces  |
+ * | one fixed ID to another   | the same, but in place if the request is unchanged | replaces  |
  *
  * "Fails" is a replacement that `create` rejects before it sends anything, so that its rollback succeeds.
  */
-function isReplacement(calls: SentCalls, before: SentCalls, { stackId, isMoved, id }: Context): boolean {
+function decide(calls: SentCalls, before: SentCalls, { stackId, isMoved, id }: Context): Verdict {
   const [call, oldCall] = [calls, before].map(({ create, update }) => create ?? update);
-  if (call === undefined || oldCall === undefined) return false;
+  if (call === undefined || oldCall === undefined) return 'in place';
   const hasNewValue = listReplaceOn(calls)
     .some((name) => !isSameValue(call.parameters?.[name], oldCall.parameters?.[name]));
-  if (!hasNewValue && !hasNewFixedId(call, oldCall) && !isMoved) return false;
+  if (!hasNewValue && !hasNewFixedId(call, oldCall) && !isMoved) return 'in place';
 
-  const next = { call: calls.delete, id: call.physicalResourceId ?? `not ${id}` };
-  if (!mayDeleteSameThing({ call: before.delete, id: toThingId(id) }, next, stackId)) return true;
-  return hasNewValue ? calls.create !== undefined : isMoved && calls.update === undefined;
+  const next = { calls, id: call.physicalResourceId ?? FUTURE_ID };
+  if (!mayDeleteSameThing({ calls: before, id: toThingId(id) }, next, stackId)) return 'replaces';
+  if (hasNewValue) return calls.create === undefined ? 'in place' : 'fails';
+  return calls.update !== undefined || isSameRequest(call, oldCall, stackId) ? 'in place' : 'fails';
 }
+
+/** Stands for an ID that the service or the runtime has yet to choose. */
+const FUTURE_ID = 'FutureId';
 
 /** `thing` also holds the fixed ID, as `id`, unless that is the name of a listed parameter. */
 function listReplaceOn({ thing, update, create = update }: SentCalls): string[] {
@@ -134,12 +138,9 @@ export async function findCurrentIdentity(
 ): Promise<unknown> {
   const named = [old, next].filter(({ id }) => id === run.id);
   if (named.length === 1) return named[0]?.thing;
-  // Without a Delete, nothing can be lost.
-  if (!hasOnDelete) return old.thing;
-  const parameters = { StackName: stackId };
-  const response = await send({ service: 'cloudformation', action: 'DescribeStacks', parameters }, run);
-  const [status] = findFields(response, 'Stacks.0.StackStatus');
-  if (status === 'UPDATE_IN_PROGRESS') return old.thing;
-  if (status === 'UPDATE_ROLLBACK_IN_PROGRESS') return next.thing;
-  throw new Error(`Cannot tell a replacement from its rollback, because the stack's status is ${status}.`);
+  const isRollback = await isRollingBack(stackId, run);
+  // Without a Delete, a wrong guess repeats the creation, but loses nothing.
+  if (isRollback !== undefined || !hasOnDelete) return isRollback ? next.thing : old.thing;
+  throw new Error('Cannot tell a replacement from its rollback, because cloudformation:DescribeStacks did '
+    + 'not return the status of this stack. Nothing was changed. Let the function reach CloudFormation.');
 }

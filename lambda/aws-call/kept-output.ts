@@ -1,27 +1,51 @@
 /**
- * Keeps one output of a call that must not be repeated, such as the secret of a new access key.
+ * Keeps one output of a call that must not be repeated, such as the ARN of a new thing. Never a secret.
  *
  * The outputs of an Update replace the earlier ones, and the function has no storage. So the stack reads the
- * output from a second resource, which has it as a property. After an Update that did not return the field,
- * the `AwsCall`'s own resource reports `UNCHANGED`. This resource then finds the value in its old properties,
- * and CloudFormation sends it no further Update until there is a new value.
+ * output from a second resource, which has it as a property and in its physical ID. After an Update that did
+ * not return the field, the `AwsCall`'s own resource reports `UNCHANGED`, and this one repeats its value.
  */
 import * as v from 'valibot';
 import { UNCHANGED, type SentKeptOutput } from '../../src/aws-call/wire';
+import { MAX_PHYSICAL_ID_BYTES } from '../../src/wire';
 import type { Handlers, ResourceRequest } from '../runtime';
+import { sha256 } from '../runtime/text/hash';
 
 const schema: v.GenericSchema<unknown, SentKeptOutput> = v.object({
-  keptOutput: v.string(), value: v.unknown(), source: v.string(), noEcho: v.optional(v.boolean()),
+  keptOutput: v.string(), value: v.unknown(), source: v.string(),
 });
 
-function respond({ properties, oldProperties, idempotencyToken }: ResourceRequest) {
-  const { keptOutput, value, source, noEcho = false } = v.parse(schema, properties);
+function respond({ properties, oldProperties, log }: ResourceRequest, physicalId = '') {
+  const { keptOutput, value, source } = v.parse(schema, properties);
   // Each value gets its own physical ID, so that a rollback returns to the old resource and its value.
-  if (value !== UNCHANGED) return { physicalResourceId: idempotencyToken, outputs: { value }, noEcho };
-  const isKnown = oldProperties.source === source && oldProperties.value !== UNCHANGED;
-  if (isKnown) return { outputs: { value: oldProperties.value }, noEcho };
-  throw new Error(`The output ${keptOutput} is not available, because only an earlier call returned it. Add `
-    + 'an onRead that returns it, or replace the thing.');
+  if (value !== UNCHANGED) {
+    return { physicalResourceId: encode(source, value), outputs: { [keptOutput]: value } };
+  }
+  const oldValue = oldProperties.source === source ? oldProperties.value : UNCHANGED;
+  const kept = decode(source, physicalId) ?? oldValue;
+  if (kept !== UNCHANGED) return { outputs: { [keptOutput]: kept } };
+  // This is no failure, because the template may not read the output. If it does, CloudFormation fails.
+  log.warn(`Only an earlier call returned ${keptOutput}. `
+    + 'Add an onRead that returns it, or replace the thing.');
+  return {};
 }
 
-export const keptOutputMethods: Handlers = { create: respond, update: respond, delete: () => {} };
+const toPrefix = (source: string): string => `${sha256(source).slice(0, 16)}.`;
+
+/** The physical ID holds the value if it fits, because a cancelled Update's rollback has nothing else. */
+function encode(source: string, value: unknown): string {
+  const id = toPrefix(source) + Buffer.from(JSON.stringify(value)).toString('base64url');
+  return id.length <= MAX_PHYSICAL_ID_BYTES ? id : sha256(id);
+}
+
+function decode(source: string, physicalId: string): unknown {
+  const prefix = toPrefix(source);
+  if (!physicalId.startsWith(prefix)) return undefined;
+  return JSON.parse(Buffer.from(physicalId.slice(prefix.length), 'base64url').toString());
+}
+
+export const keptOutputMethods: Handlers = {
+  create: (request) => respond(request),
+  update: (request) => respond(request, request.physicalResourceId),
+  delete: () => {},
+};

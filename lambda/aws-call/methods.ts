@@ -1,17 +1,20 @@
 /** What an `AwsCall` does for each request. identity.ts decides whether an Update replaces the thing. */
-import { hasNewFixedId, isSameRequest, isSameValue, mayDeleteSameThing } from './compare';
-import { isNotFound } from './errors';
+import { findInvalidCall } from './check';
+import { hasNewFixedId } from './compare';
+import { mayDeleteSameThing } from './deletion';
 import { findFields, listReferencedFields } from './fields';
-import { findCurrentIdentity, replacements, toRuntimeId, toThingId } from './identity';
-import { collectOutputs, findThing, type Result } from './outputs';
+import { findCurrentIdentity, toRuntimeId, toThingId } from './identity';
+import { collectOutputs, isFound, type Result } from './outputs';
 import { parseCalls, parseOldCalls } from './properties';
 import { pickFields } from './response';
-import { checkCalls } from './sdk';
+import { rejectUnlessRollback } from './rollback';
 import { createRun, describeCall, send, tryOnce, type Deps, type Run } from './send';
 import { checkResponse, pollState } from './state';
-import { keepsOutputs, type SentCalls, type SentChange, type SentCreate } from '../../src/aws-call/wire';
+import { chooseUpdateCall, findObstacle, readOutputFromId, updateContext } from './update';
+import { ID_REFERENCE, type SentCalls, type SentChange, type SentCreate } from '../../src/aws-call/wire';
 import type { Handlers, PendingResult, PhysicalResourceRequest, ResourceRequest } from '../runtime';
-import { isText, membersOf } from '../runtime/text/values';
+import { messageOf } from '../runtime/text/reason';
+import { isText } from '../runtime/text/values';
 
 type Step = 'create' | 'update' | 'delete';
 
@@ -38,37 +41,46 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
     create: async (request) => {
       const calls = parseCalls(request.properties);
       const call = calls.create ?? calls.update;
-      checkCalls(call && { ...call, outputPaths: calls.outputPaths }, calls.update, calls.delete, calls.read);
-      const currentId = replacements.getStore()?.currentId;
+      const { currentId, isUnsafe } = updateContext.getStore()?.replacement ?? {};
+      const problem = isUnsafe ? CANNOT_REPLACE : findInvalidCall(calls, {}, request);
+      if (problem !== undefined) throw new Error(problem);
       let id = predictId(call, request);
       const run = createRun(deps, request, id);
       if (call === undefined) return collectOutputs(calls, {}, run, 'create');
-      if (id !== undefined && wouldDeleteItself(request, currentId, id)) throw new Error(CANNOT_REPLACE);
 
-      const response = await request.checkpoint(sendChange(call, run), (received) => {
+      const response = await request.checkpoint(send(call, run), (received) => {
         id ??= readId(call, received);
+        if (id === undefined || !isSurelyOwn(calls, call)) checkUnrecordedCreation(calls, received, run);
         if (id === undefined) throw new Error(`${describeMissingId(call)} The new thing may be orphaned.`);
         // The runtime rejects the current thing's ID, and deletes nothing.
         return wouldDeleteItself(request, currentId, id) ? currentId ?? id : toRuntimeId(id, currentId);
       });
+      checkResponse(call, response, { ...run, id });
       return finish(calls, 'create', response, { ...run, id });
     },
 
     update: async (request) => {
       const [calls, before] = [parseCalls(request.properties), parseOldCalls(request.oldProperties)];
       const run = runFor(request);
-      const call = chooseUpdateCall(calls, before, request);
-      if (call === undefined) return collectOutputs(calls, {}, run, 'update');
-      checkCalls(call);
-      // A poll cannot change the physical ID, so a call that returns one is retried here.
-      const attempt = call.physicalResourceIdPath === undefined
-        ? await tryOnce(call, async (single) => sendChange(single, run))
-        : { result: await sendChange(call, run) };
+      const { replacement, reversal } = updateContext.getStore() ?? {};
+      const obstacle = replacement ? undefined : findObstacle({ calls, before, request });
+      if (obstacle && reversal) await rejectUnlessRollback(obstacle, reversal, request.stackId, run);
+      const call = chooseUpdateCall({ calls, before, request });
+      if (call === undefined) {
+        return collectOutputs(calls, readOutputFromId({ calls, before, request }), run, 'update');
+      }
+      // A poll cannot change the physical ID, and Step Functions would store the secrets that it returns.
+      const canPoll = call.physicalResourceIdPath === undefined && !(calls.read ?? calls).noEcho;
+      const attempt = canPoll
+        ? await tryOnce(call, async (single) => send(single, run))
+        : { result: await send(call, run) };
       if ('postponedBy' in attempt) return postpone(call, 'update', attempt.postponedBy, run);
 
       const id = call === calls.update ? chooseUpdatedId(calls, before, attempt.result, request) : undefined;
-      const result = await finish(calls, 'update', attempt.result, { ...run, id: id ?? run.id });
-      return id === undefined ? result : { ...result, physicalResourceId: id };
+      // If the rest fails, the log then names the new thing.
+      if (id !== undefined) request.setPhysicalResourceId(id);
+      checkResponse(call, attempt.result, run);
+      return finish(calls, 'update', attempt.result, { ...run, id: id ?? run.id });
     },
 
     delete: async (request) => change(parseCalls(request.properties), 'delete', runFor(request)),
@@ -85,19 +97,17 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
     read: async (request) => {
       const calls = parseCalls(request.properties);
       const run = runFor(request);
-      const replacement = replacements.getStore();
+      const { replacement } = updateContext.getStore() ?? {};
       if (replacement?.currentId === request.physicalResourceId) {
-        const thing = await findCurrentIdentity(replacement, request.stackId, run);
-        return { properties: { thing: thing ?? null } };
+        return { properties: { thing: await findCurrentIdentity(replacement, request.stackId, run) } };
       }
       // The runtime creates a missing thing again. Without `onCreate`, that would repeat the failed call.
       if (calls.read === undefined || calls.create === undefined) return {};
-      try {
-        return await findThing(calls.read, run) && {};
-      } catch (error) {
-        if (isNotFound(membersOf(error).cause)) return undefined;
-        throw error;
-      }
+      // It looks for an earlier thing to reuse.
+      if (replacement !== undefined) return await isFound(calls.read, run, false) ? {} : undefined;
+      // An update has failed, so the thing may still have its old name and its old values.
+      const { read: oldRead = calls.read } = parseOldCalls(request.oldProperties);
+      return await isFound(calls.read, run, true) || await isFound(oldRead, run, true) ? {} : undefined;
     },
 
     poll: async (request) => {
@@ -114,34 +124,33 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
   };
 }
 
-const CANNOT_REPLACE = 'Cannot replace the thing, because onDelete is the same for the old and the new one '
-  + 'and would delete both. Nothing was changed. Give the new thing another name, or use onUpdate.';
+const CANNOT_REPLACE = 'Cannot replace the thing, because onDelete for the old one may also delete the new '
+  + 'one. Nothing was changed. If the call overwrites the thing, first add it as onUpdate in a separate '
+  + 'deployment, without replaceOn. Otherwise, name the thing in onDelete by its physical ID or by the '
+  + 'parameter of onCreate that changes.';
 
 function findCall({ create, update, delete: remove }: SentCalls, step: Step): SentCreate | undefined {
   return { create: create ?? update, update: update ?? create, delete: remove }[step];
 }
 
-/** Returns the call that an Update sends, if it needs one. */
-function chooseUpdateCall(
-  calls: SentCalls, before: SentCalls, request: ResourceRequest,
-): SentCreate | undefined {
-  const { create, update, outputPaths = [] } = calls;
-  if (outputPaths.length > 0 && !keepsOutputs(calls)) return update ?? create;
-  if (update === undefined) {
-    if (!isSameRequest(create, before.create, request.stackId)) {
-      request.log.warn('onCreate has changed, but nothing was called, because the resource has no onUpdate.');
-    }
-    return undefined;
+/**
+ * Whether `onDelete` may run after a response that failed `expect`. Such a response may report that the name
+ * is another owner's, unless the service or the runtime has chosen it.
+ */
+function isSurelyOwn({ deleteUnknown, delete: remove }: SentCalls, call: SentCreate): boolean {
+  const deletesById = JSON.stringify(remove?.parameters ?? {}).includes(ID_REFERENCE);
+  return deleteUnknown === true || (deletesById && call.physicalResourceId === undefined);
+}
+
+function checkUnrecordedCreation(calls: SentCalls, response: unknown, run: Run): void {
+  const call = findCall(calls, 'create');
+  try {
+    if (call !== undefined) checkResponse(call, response, run);
+  } catch (error) {
+    if (calls.delete === undefined || run.id === undefined) throw error;
+    throw new Error(`${messageOf(error)} If the call has created the thing, delete it yourself. To have `
+      + 'onDelete run in this case, set deleteUnknown.');
   }
-  // This rolls back a replacement that failed, and so never touched the thing.
-  if (create === undefined && replacements.getStore() !== undefined) return undefined;
-  const previous = before.update ?? before.create;
-  const kept = keepsOutputs(before) ? before.outputPaths ?? [] : [];
-  const isNeeded = !isSameRequest(update, previous, request.stackId)
-    || !isSameValue(calls.rerunOn, before.rerunOn)
-    || hasNewFixedId(update, before.update)
-    || outputPaths.some((path) => !kept.includes(path));
-  return isNeeded ? update : undefined;
 }
 
 /** Returns the new physical ID if `onUpdate` has created another thing. */
@@ -161,8 +170,8 @@ function chooseUpdatedId(
 
 function wouldDeleteItself(request: ResourceRequest, oldId: string | undefined, id: string): boolean {
   if (oldId === undefined) return false;
-  const old = { call: parseOldCalls(request.oldProperties).delete, id: toThingId(oldId) };
-  return mayDeleteSameThing(old, { call: parseCalls(request.properties).delete, id }, request.stackId);
+  const old = { calls: parseOldCalls(request.oldProperties), id: toThingId(oldId) };
+  return mayDeleteSameThing(old, { calls: parseCalls(request.properties), id }, request.stackId);
 }
 
 /** Returns the thing's ID if it is known before the thing exists, so that a call can use it as a name. */
@@ -180,18 +189,13 @@ function describeMissingId(call: SentCreate): string {
   return `${describeCall(call)} returned no physical ID at ${call.physicalResourceIdPath}.`;
 }
 
-async function sendChange(call: SentChange, run: Run): Promise<unknown> {
-  const response = await send(call, run);
-  checkResponse(call, response, run);
-  return response;
-}
-
 /** Sends the call of a step, or postpones it if the service is not ready. */
 async function change(calls: SentCalls, step: Step, run: Run): Promise<Result | PendingResult<Waiting>> {
   const call = findCall(calls, step);
   if (call === undefined) return {};
-  const attempt = await tryOnce(call, async (single) => sendChange(single, run));
+  const attempt = await tryOnce(call, async (single) => send(single, run));
   if ('postponedBy' in attempt) return postpone(call, step, attempt.postponedBy, run);
+  checkResponse(call, attempt.result, run);
   return finish(calls, step, attempt.result, run);
 }
 

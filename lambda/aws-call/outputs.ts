@@ -1,8 +1,12 @@
 /** Collects the outputs of a resource: from `onRead`, or from the response of the call that was sent. */
+import { isNotFound } from './errors';
 import { pickFields } from './response';
 import { describeCall, PROPAGATION_MS, type Run } from './send';
 import { observe } from './state';
-import { isLookup, keepsOutputs, UNCHANGED, type SentCalls, type SentRead } from '../../src/aws-call/wire';
+import {
+  isLookup, keepsOutputs, takesOutputsFromChange, UNCHANGED, type SentCalls, type SentRead,
+} from '../../src/aws-call/wire';
+import { membersOf } from '../runtime/text/values';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -23,8 +27,10 @@ export async function collectOutputs(
   const fallback = step === 'update' && keepsOutputs(calls) ? UNCHANGED : undefined;
   const outputs = Object.fromEntries(outputPaths.map((path) => [path, fields[path] ?? fallback]));
   const missing = outputPaths.filter((path) => outputs[path] === undefined);
-  if (missing.length > 0) throw new Error(`The response has no ${missing.join(', ')}. Check the outputs.`);
-  return { outputs, noEcho };
+  // A rollback must succeed even if it cannot return secret outputs again.
+  const mayLackOutputs = step === 'update' && takesOutputsFromChange(calls);
+  if (missing.length === 0 || mayLackOutputs) return { outputs, noEcho };
+  throw new Error(`The response has no ${missing.join(', ')}. Check the outputs.`);
 }
 
 /** Some services need a moment to find what they have just created, so a lookup is repeated. */
@@ -44,7 +50,20 @@ async function readOutputs(read: SentRead, run: Run): Promise<Result> {
 }
 
 /** Returns the outputs that `onRead` finds, or undefined if the thing does not exist. */
-export async function findThing(read: SentRead, run: Run): Promise<Fields | undefined> {
+async function findThing(read: SentRead, run: Run): Promise<Fields | undefined> {
   const { isReached, response } = await observe(read, run);
   return isReached && response !== undefined ? pickFields(response, read.outputPaths) : undefined;
+}
+
+/** @param isAnyState whether a thing counts even if it lacks the `values`, or its waiter is not done */
+export async function isFound(read: SentRead, run: Run, isAnyState: boolean): Promise<boolean> {
+  try {
+    if (!isAnyState) return await findThing(read, run) !== undefined;
+    const anyValue = { ...read, values: undefined, pendingValues: undefined };
+    const { isReached, response } = await observe(anyValue, run);
+    return response !== undefined && (isReached || read.waiter !== undefined);
+  } catch (error) {
+    if (isNotFound(membersOf(error).cause)) return false;
+    throw error;
+  }
 }

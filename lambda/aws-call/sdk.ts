@@ -1,7 +1,6 @@
 /** The AWS SDK that Lambda provides. */
 import { createRequire } from 'node:module';
 import { ServicePackage } from '../../src/aws-call/model/service-package';
-import { REFERENCE, type SentCreate, type SentRead } from '../../src/aws-call/wire';
 import { membersOf } from '../runtime/text/values';
 
 /** A client of some service. */
@@ -13,7 +12,7 @@ export interface Client {
   destroy(): void;
 }
 
-const TOO_NEW = 'A correct name may be newer than the AWS SDK in Lambda';
+export const TOO_NEW = 'A correct name may be newer than the AWS SDK in Lambda';
 
 /** Loads late, because a client takes most of a cold start. `import` would not look where Lambda has it. */
 export function loadService(service: string): ServicePackage {
@@ -33,18 +32,4 @@ export function createClient(service: ServicePackage, config: object): Client {
 export function expectFound(found: CallableFunction | undefined, what: string): CallableFunction {
   if (found === undefined) throw new Error(`Cannot find ${what}. ${TOO_NEW}.`);
   return found;
-}
-
-/**
- * Checks calls against the SDK's models before any of them is sent. The SDK itself would drop a parameter
- * that it does not know, and a wrong path would show only after the call has changed something.
- */
-export function checkCalls(...calls: readonly ((SentCreate & SentRead) | undefined)[]): void {
-  const isUnresolved = (value: unknown): boolean => typeof value === 'string' && value.search(REFERENCE) >= 0;
-  for (const call of calls.flatMap((one) => [one, one?.waitFor])) {
-    const [problem] = call === undefined ? [] : loadService(call.service).check(call, isUnresolved);
-    if (problem === undefined) continue;
-    const name = `${call?.service}:${call?.action}`;
-    throw new Error(`Nothing was sent, because ${name} is invalid: ${problem} ${TOO_NEW}.`);
-  }
 }

@@ -1,5 +1,8 @@
 /** Sends a call, and retries it while that may help. */
-import { FailureInResponse, isDenied, isThrottled, matches, mayBeAllowedLater } from './errors';
+import {
+  FailureInResponse, isDenied, isThrottled, isUnconvertedTimestamp, matches, mayBeAllowedLater,
+  mayBeThrottled,
+} from './errors';
 import { fill, findFields, type Known } from './fields';
 import { readStreams } from './response';
 import { createClient, expectFound, loadService, type Client } from './sdk';
@@ -55,7 +58,7 @@ export async function send(call: SentCall, run: Run): Promise<unknown> {
     const response = await readStreams(await client.send(Reflect.construct(command, [input]), {
       abortSignal: run.signal,
     }));
-    if (call.service === 'lambda') checkInvocation(response);
+    if (call.service === 'lambda') checkInvocation(call, response);
     return response;
   });
 }
@@ -72,10 +75,12 @@ export function prepareInput(command: CallableFunction, call: SentCall, run: Run
 }
 
 /** @see https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html#API_Invoke_ResponseElements */
-function checkInvocation(response: unknown): void {
-  if (membersOf(response).FunctionError === undefined) return;
+function checkInvocation({ ignoreErrorCodesMatching }: SentCall, response: unknown): void {
+  const name = 'FunctionError';
+  // If the error is ignored, the outputs can still read the payload.
+  if (membersOf(response)[name] === undefined || matches(ignoreErrorCodesMatching, { name })) return;
   const [message = 'no message'] = findFields(response, 'Payload.errorMessage');
-  throw new FailureInResponse('FunctionError', `The function failed: ${String(message)}`);
+  throw new FailureInResponse(name, `The function failed: ${String(message)}`);
 }
 
 /** @returns the result of `work`, or undefined after an error that the call ignores */
@@ -83,9 +88,11 @@ export async function withClient<T>(
   call: SentCall, run: Run, work: (client: Client, service: ServicePackage) => Promise<T>,
 ): Promise<T | undefined> {
   const service = loadService(call.service);
+  const credentials = call.assumedRoleArn === undefined ? undefined : await assumeRole(call, run);
+  if (call.assumedRoleArn !== undefined && credentials === undefined) return undefined;
   const client = createClient(service, {
     region: call.region,
-    credentials: call.assumedRoleArn === undefined ? undefined : await assumeRole(call, run),
+    credentials,
     requestHandler: { connectionTimeout: CONNECTION_TIMEOUT_MS },
     // An emulator has no host name for each bucket.
     forcePathStyle: Boolean(process.env.AWS_ENDPOINT_URL || process.env.AWS_ENDPOINT_URL_S3),
@@ -110,7 +117,7 @@ async function retry<T>(call: SentCall, run: Run, work: () => Promise<T>): Promi
     } catch (error) {
       if (run.signal.aborted || matches(call.ignoreErrorCodesMatching, error)) throw error;
       const isRetryable = matches(call.retryErrorCodesMatching, error) || isThrottled(error);
-      if (!isRetryable && !mayBeAllowedLater(error)) throw error;
+      if (!isRetryable && !mayBeAllowedLater(error) && !mayBeThrottled(error)) throw error;
       if (run.now() + pause > (isRetryable ? end : propagated)) throw error;
       run.log.warn(`Retrying ${describeCall(call)}.`, { error });
       await run.sleep(pause, run.signal);
@@ -119,6 +126,10 @@ async function retry<T>(call: SentCall, run: Run, work: () => Promise<T>): Promi
 }
 
 function describeFailure(call: SentCall, error: unknown): string {
+  if (isUnconvertedTimestamp(error)) {
+    return `${describeCall(call)} was not sent, because the AWS SDK in Lambda has no schemas to convert a `
+      + 'timestamp by. Leave the timestamp out, or send this call from your own handler';
+  }
   if (!isDenied(error)) return `${describeCall(call)} failed`;
   const fix = call.assumedRoleArn === undefined
     ? 'Check the ARNs in resources, or use "*" if the action has no resource-level permissions'
@@ -130,13 +141,17 @@ function describeFailure(call: SentCall, error: unknown): string {
  * Asks STS in the function's own region, because this account may not have enabled the call's region. The
  * credentials are valid in every region.
  *
+ * @returns undefined after an error that the call ignores
  * @see https://github.com/aws/aws-cdk/issues/28331
  */
-async function assumeRole({ assumedRoleArn, externalId }: SentCall, run: Run): Promise<object> {
+async function assumeRole(call: SentCall, run: Run): Promise<object | undefined> {
+  const { assumedRoleArn, externalId, ignoreErrorCodesMatching, retryErrorCodesMatching } = call;
   const parameters = {
     RoleArn: assumedRoleArn, RoleSessionName: 'cdk-custom-resource-kit', ExternalId: externalId,
   };
-  const response = await send({ service: 'sts', action: 'AssumeRole', parameters }, run);
+  const errorHandling = { ignoreErrorCodesMatching, retryErrorCodesMatching };
+  const response = await send({ service: 'sts', action: 'AssumeRole', parameters, ...errorHandling }, run);
+  if (response === undefined) return undefined;
   const { AccessKeyId, SecretAccessKey, SessionToken } = membersOf(membersOf(response).Credentials);
   return { accessKeyId: AccessKeyId, secretAccessKey: SecretAccessKey, sessionToken: SessionToken };
 }

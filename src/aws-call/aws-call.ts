@@ -6,7 +6,9 @@ import { Construct } from 'constructs';
 import { AwsCallProps } from './aws-call-props';
 import { renderCall } from './private/calls';
 import { grantCalls } from './private/grants';
-import { serveRemainingResources, SINGLETON_LOGICAL_ID, takeOverRole } from './private/migration';
+import {
+  renderOldDelete, serveRemainingResources, SINGLETON_LOGICAL_ID, takeOverRole,
+} from './private/migration';
 import { CallOutputs } from './private/outputs';
 import { checkProps, chooseTimeout } from './private/props';
 import { AWS_CALL_TYPE, BINARY_PREFIX, fieldReference, SentCalls, TOKEN_REFERENCE } from './wire';
@@ -75,7 +77,7 @@ export class AwsCall extends Construct implements iam.IGrantable {
     const resource = new TypedCustomResource(this, 'Resource', {
       provider,
       resourceType: props.resourceType ?? (isMigrated ? 'Custom::AWS' : AWS_CALL_TYPE),
-      properties: { ...calls },
+      properties: { ...calls, Delete: isMigrated ? renderOldDelete(this, props.onDelete) : undefined },
       outputs: types,
       removalPolicy: props.removalPolicy,
     });
@@ -109,8 +111,7 @@ export class AwsCall extends Construct implements iam.IGrantable {
    */
   public getResponseFieldReference(responsePath: string): Reference {
     this.outputs.declare(responsePath, OutputType.STRING);
-    const { resource, name } = this.outputs.find(responsePath, OutputType.STRING);
-    return resource.getAtt(name);
+    return this.outputs.find(responsePath, OutputType.STRING).getAtt(responsePath);
   }
 
   /**
@@ -119,8 +120,7 @@ export class AwsCall extends Construct implements iam.IGrantable {
    * @param responsePath its path, as in `outputs`
    */
   public getAttString(responsePath: string): string {
-    const { resource, name } = this.outputs.find(responsePath, OutputType.STRING);
-    return resource.getAttString(name);
+    return this.outputs.find(responsePath, OutputType.STRING).getAttString(responsePath);
   }
 
   /**
@@ -129,8 +129,7 @@ export class AwsCall extends Construct implements iam.IGrantable {
    * @param responsePath its path, as in `outputs`
    */
   public getAttNumber(responsePath: string): number {
-    const { resource, name } = this.outputs.find(responsePath, OutputType.NUMBER);
-    return resource.getAttNumber(name);
+    return this.outputs.find(responsePath, OutputType.NUMBER).getAttNumber(responsePath);
   }
 
   /**
@@ -139,8 +138,7 @@ export class AwsCall extends Construct implements iam.IGrantable {
    * @param responsePath its path, as in `outputs`
    */
   public getAttStringList(responsePath: string): string[] {
-    const { resource, name } = this.outputs.find(responsePath, OutputType.STRING_LIST);
-    return resource.getAttStringList(name);
+    return this.outputs.find(responsePath, OutputType.STRING_LIST).getAttStringList(responsePath);
   }
 
   /**
@@ -149,8 +147,7 @@ export class AwsCall extends Construct implements iam.IGrantable {
    * @param responsePath its path, as in `outputs`
    */
   public getAttBoolean(responsePath: string): IResolvable {
-    const { resource, name } = this.outputs.find(responsePath, OutputType.BOOLEAN);
-    return resource.getAttBoolean(name);
+    return this.outputs.find(responsePath, OutputType.BOOLEAN).getAttBoolean(responsePath);
   }
 }
 

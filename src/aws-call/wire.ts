@@ -82,7 +82,6 @@ export interface SentKeptOutput {
   readonly value: unknown;
   /** The physical ID of that resource. */
   readonly source: string;
-  readonly noEcho?: boolean;
 }
 
 export const KEPT_OUTPUT_TYPE = 'Custom::AwsCallOutput';
@@ -98,9 +97,12 @@ export const isLookup = ({ action }: Pick<SentCall, 'action'>): boolean =>
   /^(?:Admin|Batch)?(?:Describe|Get|Head|List|Lookup|Query|Scan|Search)/.test(action)
   && !/Random|Token|Credential/.test(action);
 
-/** Whether the outputs come from the response of a call that must not be repeated for them. */
-export const keepsOutputs = ({ create, update, read }: SentCalls): boolean =>
+/** Whether the outputs come from the response of a call that is not a lookup. */
+export const takesOutputsFromChange = ({ create, update, read }: SentCalls): boolean =>
   read === undefined && [create, update].some((call) => call !== undefined && !isLookup(call));
+
+/** Whether a second resource keeps each output. It has the value as a property, so never a secret. */
+export const keepsOutputs = (calls: SentCalls): boolean => takesOutputsFromChange(calls) && !calls.noEcho;
 
 /** Stands in strings for the physical ID. aws-cdk-lib's `PhysicalResourceIdReference` resolves to it. */
 export const ID_REFERENCE = 'PHYSICAL:RESOURCEID:';

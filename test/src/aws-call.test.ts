@@ -21,12 +21,55 @@ function propertiesOf(props: AwsCallProps): Record<string, any> {
 
 const errorOf = (props: AwsCallProps) => messageOf(() => new AwsCall(aStack(), 'Call', props));
 
-/** What the function may do besides logging: rights and what they are for. */
+/** The actions and resources that the function is granted for its calls. */
 function rightsIn(stack: Stack): [unknown, unknown][] {
   return Object.values(Template.fromStack(stack).findResources('AWS::IAM::ManagedPolicy'))
     .flatMap(({ Properties }) => Properties.PolicyDocument.Statement)
+    .filter(({ Action }) => Action !== 'cloudformation:DescribeStacks')
     .map(({ Action, Resource }) => [Action, Resource]);
 }
+
+test('the function may read the status of its own stack, and of no other', () => {
+  const stack = aStack();
+  new AwsCall(stack, 'Call', { onCreate: rotate });
+
+  const statement = { Action: 'cloudformation:DescribeStacks', Effect: 'Allow', Resource: { Ref: 'AWS::StackId' } };
+  Template.fromStack(stack).hasResourceProperties('AWS::IAM::ManagedPolicy', { PolicyDocument: { Statement: Match.arrayWith([statement]) } });
+});
+
+describe('a secret output', () => {
+  const secret = { outputs: { ARN: OutputType.STRING }, secretOutputs: ['ARN'] };
+  const warningsOf = (props: AwsCallProps): string => {
+    const stack = aStack();
+    new AwsCall(stack, 'Call', props);
+    return JSON.stringify(Annotations.fromStack(stack).findWarning('*', Match.anyValue()));
+  };
+
+  test('never becomes the property of another resource', () => {
+    const stack = aStack();
+    new AwsCall(stack, 'Call', { onCreate: rotate, ...secret });
+    Template.fromStack(stack).resourceCountIs('Custom::AwsCallOutput', 0);
+  });
+
+  test('that onRead returns after a wait gets a warning', () => {
+    expect(warningsOf({ onCreate: { ...rotate, waitFor: look }, onRead: look, ...secret })).toContain('secretInExecution');
+  });
+
+  test('that is not declared as one gets a warning', () => {
+    const onCreate = { service: 'IAM', action: 'createAccessKey', resources: ['*'] };
+    expect(warningsOf({ onCreate, outputs: { 'AccessKey.SecretAccessKey': OutputType.STRING } })).toContain('unmaskedOutput');
+  });
+});
+
+test('a migration does not silently drop the name of the function that it shares', () => {
+  const stack = aStack();
+  const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['*'] });
+  const onUpdate = { ...look, physicalResourceId: PhysicalResourceId.of('db') };
+  new AwsCustomResource(stack, 'Remaining', { onUpdate, policy, functionName: 'calls' });
+  new AwsCall(stack, 'Call', { onUpdate, migratedFromAwsCustomResource: true });
+
+  expect(messageOf(() => Template.fromStack(stack))).toContain('Pass the same functionName to the first migrated AwsCall.');
+});
 
 test.each([
   ['SecretsManager', 'rotateSecret'], ['secrets-manager', 'RotateSecret'], ['@aws-sdk/client-secrets-manager', 'RotateSecretCommand'],
@@ -205,7 +248,15 @@ describe('it is an error', () => {
     [
       'to keep a secret output through a wait',
       { onCreate: { ...rotate, waitFor: look }, outputs: { ARN: OutputType.STRING }, secretOutputs: ['ARN'] },
-      'The secret output "ARN" cannot come from a call with waitFor. Read it with onRead, or wait in a second AwsCall.',
+      'With waitFor in onCreate or onUpdate, Step Functions stores the secretOutputs in its execution history. Move either the wait or the secret outputs to a second AwsCall that depends on this one.',
+    ],
+    [
+      'to migrate an onCreate that would run again in every deployment',
+      {
+        onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of(String(Date.now())) },
+        migratedFromAwsCustomResource: true,
+      },
+      'The physicalResourceId of onCreate contains the current time, so onCreate runs in every deployment. To run it only once, remove physicalResourceId.',
     ],
     [
       'to give onUpdate an ID that would delete the thing',

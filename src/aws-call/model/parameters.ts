@@ -12,6 +12,7 @@ export interface Conversion {
 
 /** @param where the name of the value in messages, such as `parameters.Tags[0]` */
 export function convertValue(schema: unknown, value: unknown, where: string, how: Conversion): unknown {
+  if (schema === undefined) return convertWithoutSchema(value, how);
   const shape = readShape(schema);
   if (shape.type === 'any' || value === undefined || value === null || how.isUnresolved(value)) return value;
   const reject = (expected: string): unknown => {
@@ -35,6 +36,15 @@ export function convertValue(schema: unknown, value: unknown, where: string, how
     default:
       return SCALARS[shape.type].convert(value) ?? reject(SCALARS[shape.type].expected);
   }
+}
+
+/** Older versions of the AWS SDK have no schemas. Only binary data shows its type without one. */
+function convertWithoutSchema(value: unknown, how: Conversion): unknown {
+  if (typeof value === 'string' && value.startsWith(BINARY_PREFIX)) return SCALARS.blob.convert(value);
+  if (typeof value !== 'object' || value === null || how.isUnresolved(value)) return value;
+  const convert = (member: unknown): unknown => convertWithoutSchema(member, how);
+  if (Array.isArray(value)) return value.map(convert);
+  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, convert(member)]));
 }
 
 const NUMBER = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;

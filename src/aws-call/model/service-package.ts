@@ -55,6 +55,12 @@ export class ServicePackage {
     return problems;
   }
 
+  /** Without a schema, `check` covers only the names of the action and the waiter. */
+  public lacksSchema(action: string): boolean {
+    const command = this.findCommand(action);
+    return command !== undefined && readOperation(command).input === undefined;
+  }
+
   /** Ignores case, as `AwsCustomResource` does. */
   private find(name: string): CallableFunction | undefined {
     const exact = [...this.exported.keys()].find((one) => one.toLowerCase() === name.toLowerCase());

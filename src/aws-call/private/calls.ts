@@ -24,7 +24,7 @@ export function renderCall(scope: Construct, where: string, call: AnyCall): Sent
     ...others,
     service,
     action: normalizeAction(service, call.action),
-    parameters: call.parameters && Object(mapDeeply(call.parameters, encodeScalar)),
+    parameters: encodeParameters(call.parameters),
     waitFor: waitFor && renderCall(scope, `${where}.${spelled('waitFor')}`, waitFor),
     physicalResourceId: physicalResourceId?.id,
     physicalResourceIdPath: physicalResourceId?.responsePath,
@@ -32,6 +32,11 @@ export function renderCall(scope: Construct, where: string, call: AnyCall): Sent
   const problem = findProblem(sent) ?? checkWithInstalledSdk(sent)[0];
   if (problem !== undefined) throw misuse(scope, `${where}.${problem}`);
   return { ...sent, parameters: sent.parameters && Object(mapDeeply(sent.parameters, encodeTokenKeys)) };
+}
+
+/** Returns parameters as JSON can hold them. Tokens stay. */
+export function encodeParameters(parameters: object | undefined): Record<string, unknown> | undefined {
+  return parameters && Object(mapDeeply(parameters, encodeScalar));
 }
 
 function findProblem(call: SentLook & SentCreate): string | undefined {

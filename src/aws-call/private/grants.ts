@@ -16,12 +16,10 @@ type Grantee = Construct & iam.IGrantable;
 export function grantCalls(scope: Grantee, props: AwsCallProps): void {
   const { grantPrincipal } = scope;
   const unmet = listCalls(props).flatMap(([where, call]) => grantCall(scope, where, call, props) ?? []);
-  if (mayNeedStackStatus(props)) {
-    const resources = [Stack.of(scope).stackId];
-    grantPrincipal.addToPrincipalPolicy(
-      new iam.PolicyStatement({ actions: ['cloudformation:DescribeStacks'], resources }),
-    );
-  }
+  // The function asks whether the stack is rolling back before it rejects an update or replaces a thing.
+  grantPrincipal.addToPrincipalPolicy(new iam.PolicyStatement({
+    actions: ['cloudformation:DescribeStacks'], resources: [Stack.of(scope).stackId],
+  }));
   const countGrants = (): number => (grantPrincipal instanceof ProviderPrincipal ? grantPrincipal.grants : 0);
   const derived = countGrants();
   for (const statement of props.policy?.statements ?? []) grantPrincipal.addToPrincipalPolicy(statement);
@@ -70,11 +68,4 @@ function grantCall(scope: Grantee, where: string, call: AwsApiCall, props: AwsCa
     ? explained({ actions, resources }, reasons)
     : new iam.PolicyStatement({ actions, resources }));
   return undefined;
-}
-
-/** The function asks whether the stack is rolling back before it replaces a thing of unknown origin. */
-function mayNeedStackStatus({ onUpdate, onCreate = onUpdate, onDelete, replaceOn }: AwsCallProps): boolean {
-  const { physicalResourceId, region, assumedRoleArn } = onCreate ?? {};
-  const identity = [replaceOn?.[0], physicalResourceId?.id, region, assumedRoleArn];
-  return onDelete !== undefined && identity.some((part) => part !== undefined);
 }

@@ -2,19 +2,34 @@
  * Takes the place of the function behind aws-cdk-lib's `AwsCustomResource`. CloudFormation cannot move a
  * resource to another function, so the function has to keep its logical ID, and with it its ARN.
  */
+import { isDeepStrictEqual } from 'util';
 import { CfnResource, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { AwsCustomResource } from 'aws-cdk-lib/custom-resources';
 import { IConstruct } from 'constructs';
-import { misuse } from '../../private/checks';
+import { encodeParameters } from './calls';
+import { misuse, spelled } from '../../private/checks';
 import { SETTINGS_ID } from '../../private/provider/function';
 import { whenComplete } from '../../private/when-complete';
 import { ResourceProvider } from '../../resource-provider';
+import { AwsApiCall } from '../aws-api-call';
 
 /** The function is a singleton, so its construct ID and its logical IDs are the same in every stack. */
 const SINGLETON_ID = 'AWS679f53fac002430cb0da5b7982bd2287';
 export const SINGLETON_LOGICAL_ID = `${SINGLETON_ID}2D164C4C`;
 const ROLE_LOGICAL_ID = `${SINGLETON_ID}ServiceRoleC1EA0FF2`;
+
+/**
+ * Returns `onDelete` as `AwsCustomResource` has it. If a deployment removes the last migrated `AwsCall` while
+ * an `AwsCustomResource` remains, or if the migration is rolled back, aws-cdk-lib's code gets the Delete.
+ */
+export function renderOldDelete(scope: IConstruct, onDelete: AwsApiCall | undefined): string | undefined {
+  if (onDelete === undefined) return undefined;
+  const { service, action, region, assumedRoleArn, externalId, ignoreErrorCodesMatching } = onDelete;
+  const parameters = encodeParameters(onDelete.parameters);
+  const call = { service, action, parameters, region, assumedRoleArn, externalId, ignoreErrorCodesMatching };
+  return Stack.of(scope).toJsonString({ ...call, logApiResponseData: false });
+}
 
 /**
  * Keeps the role's ARN, which trust policies may name. The policy of an `AwsCustomResource` that is being
@@ -33,6 +48,7 @@ export function serveRemainingResources(provider: ResourceProvider): void {
     const stack = Stack.of(provider);
     const singleton = stack.node.tryFindChild(SINGLETON_ID);
     if (!(singleton instanceof lambda.Function) || findResource(singleton) === undefined) return;
+    checkSameSettings(provider, singleton);
     if (singleton.role !== provider.role) replaceRole(provider, singleton);
     singleton.node.tryRemoveChild('Resource');
 
@@ -42,6 +58,28 @@ export function serveRemainingResources(provider: ResourceProvider): void {
       construct.node.defaultChild?.node.addDependency(settings);
     }
   });
+}
+
+/** The function would otherwise lose its name, and with it its ARN, or its network. */
+function checkSameSettings(provider: ResourceProvider, singleton: lambda.Function): void {
+  const [theirs, ours] = [singleton, provider.handlerFunction].map((handler) => {
+    const { Resources } = Stack.of(handler).resolve(findResource(handler)?._toCloudFormation());
+    const [resource] = Object.values<{ readonly Properties: FunctionProperties }>(Resources);
+    const { FunctionName, VpcConfig } = resource?.Properties ?? {};
+    return { functionName: FunctionName, vpc: VpcConfig?.SubnetIds };
+  });
+  for (const name of ['functionName', 'vpc'] as const) {
+    if (theirs?.[name] === undefined || isDeepStrictEqual(theirs[name], ours?.[name])) continue;
+    const props = name === 'vpc' ? `vpc and ${spelled('vpcSubnets')}` : spelled(name);
+    throw misuse(provider, `A remaining AwsCustomResource sets ${spelled(name)} for the function that it now `
+      + `shares with the migrated AwsCalls. Pass the same ${props} to the first migrated AwsCall. If the `
+      + 'deployed function does not have that setting, remove it from the AwsCustomResource instead.');
+  }
+}
+
+interface FunctionProperties {
+  readonly FunctionName?: unknown;
+  readonly VpcConfig?: { readonly SubnetIds?: unknown };
 }
 
 function replaceRole(provider: ResourceProvider, singleton: lambda.Function): void {

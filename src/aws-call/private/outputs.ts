@@ -1,6 +1,6 @@
 /** The outputs of an `AwsCall`: fields of a response, by path. */
 import { createHash } from 'crypto';
-import { CfnResource } from 'aws-cdk-lib';
+import { Annotations, CfnResource, Lazy } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkWithInstalledSdk } from './installed-sdk';
 import { OutputType } from '../../output-type';
@@ -22,14 +22,15 @@ export interface CallResource {
   readonly secretOutputs: readonly string[];
 }
 
-/** Where the stack reads an output. */
-export interface Attribute {
-  readonly resource: TypedCustomResource;
-  readonly name: string;
-}
+/** How AWS names the fields that hold a secret. */
+const SECRET_NAME = /(?:Password|Secret(?:AccessKey|Binary|Key|String)?|PrivateKey\w*|KeyMaterial|Plaintext|Token)$/i;
+
+/** The characters that a keeper's logical ID takes from its resource's, of CloudFormation's 255. */
+const LOGICAL_ID_PREFIX = 240;
 
 export class CallOutputs {
-  private readonly attributes = new Map<string, Attribute>();
+  /** The resource that the stack reads each output from. */
+  private readonly sources = new Map<string, TypedCustomResource>();
 
   constructor(private readonly scope: Construct, private readonly call: CallResource) {
     const validate = (): string[] => call.secretOutputs.flatMap((path) => this.checkSecret(path));
@@ -38,7 +39,7 @@ export class CallOutputs {
 
   /** Declares an output, unless it exists. */
   public declare(path: string, type: OutputType): void {
-    if (this.attributes.has(path)) return;
+    if (this.sources.has(path)) return;
     const { resource, cfnResource, calls, types } = this.call;
     checkOutputNames(this.scope, { [path]: type });
     this.checkSource(path);
@@ -46,26 +47,21 @@ export class CallOutputs {
     const prefix = calls.read === undefined ? '' : 'read.';
     cfnResource.addPropertyOverride(`${prefix}outputPaths`, Object.keys(types).sort());
     cfnResource.addPropertyOverride('OutputNames', namesOf(types));
-    this.attributes.set(path, keepsOutputs(calls) ? this.keep(path, type) : { resource, name: path });
+    this.sources.set(path, keepsOutputs(calls) ? this.keep(path, type) : resource);
   }
 
   /** @throws unless the output is declared with this type */
-  public find(path: string, type: OutputType): Attribute {
+  public find(path: string, type: OutputType): TypedCustomResource {
     checkOutput(this.scope, this.call.types, { name: path, wanted: type });
-    return this.attributes.get(path) ?? { resource: this.call.resource, name: path };
+    return this.sources.get(path) ?? this.call.resource;
   }
 
   private checkSource(path: string): void {
-    const { calls: { create, update, read }, secretOutputs } = this.call;
+    const { create, update, read } = this.call.calls;
     const source = read ?? create ?? update;
     if (source === undefined) {
       const calls = ['onCreate', 'onUpdate', 'onRead'].map(spelled).join(', ');
       throw misuse(this.scope, `The output "${path}" requires one of ${calls}.`);
-    }
-    // The response would have to wait in the state machine's execution, which many people can read.
-    if (read === undefined && secretOutputs.includes(path) && (create?.waitFor ?? update?.waitFor)) {
-      throw misuse(this.scope, `The secret output "${path}" cannot come from a call with `
-        + `${spelled('waitFor')}. Read it with ${spelled('onRead')}, or wait in a second AwsCall.`);
     }
     const { service, action } = source;
     const [problem] = checkWithInstalledSdk({ service, action, outputPaths: [path] });
@@ -74,33 +70,34 @@ export class CallOutputs {
 
   /**
    * Adds the resource that keeps an output (lambda/aws-call/kept-output.ts). Only `value` and `source` may
-   * ever change in it, because it cannot repeat its value in any other Update. So `isSecret` is part of its
-   * ID.
+   * ever change in it, because it cannot repeat a long value in any other Update.
    */
-  private keep(path: string, type: OutputType): Attribute {
-    const { provider, cfnResource, secretOutputs } = this.call;
-    const isSecret = secretOutputs.includes(path);
+  private keep(path: string, type: OutputType): TypedCustomResource {
+    const { provider, cfnResource } = this.call;
+    if (SECRET_NAME.test(path)) {
+      const message = `The output "${path}" becomes a resource property, which the stack's events show. `
+        + `If it is secret, list it in ${spelled('secretOutputs')}.`;
+      Annotations.of(this.scope).addWarningV2('cdk-custom-resource-kit:unmaskedOutput', message);
+    }
     const properties: SentKeptOutput = {
-      keptOutput: path,
-      value: cfnResource.getAtt(path),
-      source: cfnResource.ref,
-      noEcho: isSecret || undefined,
+      keptOutput: path, value: cfnResource.getAtt(path), source: cfnResource.ref,
     };
-    const id = `Output${createHash('sha256').update(`${isSecret} ${path}`).digest('hex').slice(0, 8)}`;
+    const id = `Output${createHash('sha256').update(path).digest('hex').slice(0, 8)}`;
     const keeper = new TypedCustomResource(this.scope, id, {
-      provider, resourceType: KEPT_OUTPUT_TYPE, properties: { ...properties }, outputs: { value: type },
+      provider, resourceType: KEPT_OUTPUT_TYPE, properties: { ...properties }, outputs: { [path]: type },
     });
-    const { cfnOptions } = ownResource(keeper);
-    whenComplete(keeper, () => { cfnOptions.condition ??= cfnResource.cfnOptions.condition; });
-    return { resource: keeper, name: 'value' };
+    const own = ownResource(keeper);
+    // So the value survives if the app renames the construct and overrides the logical ID of its resource.
+    own.overrideLogicalId(Lazy.uncachedString({
+      produce: () => String(own.stack.resolve(cfnResource.logicalId)).slice(0, LOGICAL_ID_PREFIX) + id,
+    }));
+    whenComplete(keeper, () => { own.cfnOptions.condition ??= cfnResource.cfnOptions.condition; });
+    return keeper;
   }
 
   private checkSecret(path: string): string[] {
-    const attribute = this.attributes.get(path);
-    if (attribute === undefined) {
-      return [`${spelled('secretOutputs')} lists "${path}", which is not an output. Add it to outputs.`];
-    }
-    return secretsShown(attribute.resource, [attribute.name])
-      .map((message) => message.replace(`"${attribute.name}"`, () => `"${path}"`));
+    const resource = this.sources.get(path);
+    if (resource !== undefined) return secretsShown(resource, [path]);
+    return [`${spelled('secretOutputs')} lists "${path}", which is not an output. Add it to outputs.`];
   }
 }

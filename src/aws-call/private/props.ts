@@ -15,11 +15,22 @@ export function checkProps(scope: Construct, props: AwsCallProps): void {
     warn('installLatestAwsSdk', 'AwsCall uses the SDK that Lambda provides, and fails for a parameter that '
       + 'this SDK lacks. Remove installLatestAwsSdk.');
   }
+  if (pollsSecrets(props)) warn('secretInExecution', STORED_SECRET);
   // `AwsCustomResource` calls nothing in an Update without `onUpdate`, so such an ID has no effect there.
-  if (props.onUpdate === undefined && containsCurrentTime(props.onCreate?.physicalResourceId?.id)) {
-    warn('changingPhysicalResourceId', 'The physicalResourceId of onCreate contains the current time, so '
-      + 'onCreate runs in every deployment. To run it only once, remove physicalResourceId.');
-  }
+  if (props.onUpdate !== undefined || !containsCurrentTime(props.onCreate?.physicalResourceId?.id)) return;
+  const message = 'The physicalResourceId of onCreate contains the current time, so onCreate runs in every '
+    + 'deployment. To run it only once, remove physicalResourceId.';
+  if (props.migratedFromAwsCustomResource) throw misuse(scope, spellNames(message));
+  warn('changingPhysicalResourceId', message);
+}
+
+const STORED_SECRET = 'With waitFor in onCreate or onUpdate, Step Functions stores the secretOutputs in its '
+  + 'execution history. Move either the wait or the secret outputs to a second AwsCall that depends on '
+  + 'this one.';
+
+/** After a wait, the response to CloudFormation passes through the state machine. */
+function pollsSecrets({ secretOutputs = [], onCreate, onUpdate }: AwsCallProps): boolean {
+  return secretOutputs.length > 0 && (onCreate?.waitFor ?? onUpdate?.waitFor) !== undefined;
 }
 
 const spellNames = (message: string): string => message.replace(/\b[a-z]+[A-Z]\w+/g, spelled);
@@ -42,6 +53,8 @@ function findProblem(props: AwsCallProps): string | undefined {
   if (props.rerunOn !== undefined && (onUpdate ?? onRead) === undefined) {
     return 'rerunOn requires onUpdate or onRead, because onCreate runs only once.';
   }
+  // With `onRead` this is only a warning, because d5a1e96 has accepted it.
+  if (onRead === undefined && pollsSecrets(props)) return STORED_SECRET;
   if (props.migratedFromAwsCustomResource && props.functionId !== undefined) {
     return 'functionId cannot be combined with migratedFromAwsCustomResource, which keeps the old function.';
   }

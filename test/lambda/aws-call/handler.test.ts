@@ -1,7 +1,7 @@
 /**
  * What the function does with calls, through AWS's own clients, against a server that responds as AWS does.
  */
-import { aResource, secret, useSimulatedAws } from './support';
+import { aResource, deleteExisting, secret, useSimulatedAws } from './support';
 import { succeeded } from '../../../local';
 
 const aws = useSimulatedAws();
@@ -79,10 +79,10 @@ describe('a call is sent again', () => {
   const failing = (times: number, error: string, message?: string) => () => (
     (times -= 1) >= 0 ? { error, message } : {});
 
-  test('while it is throttled', async () => {
-    aws.answer = failing(2, 'ThrottlingException');
+  test.each(['ThrottlingException', 'CallRateLimitExceededException', 'TooManyRequestException'])('after %s', async (name) => {
+    aws.answer = failing(4, name);
     succeeded(await aResource().create({ create: secret('RotateSecret') }));
-    expect(aws.calls).toHaveLength(3);
+    expect(aws.calls).toHaveLength(5);
   });
 
   test.each([
@@ -236,13 +236,45 @@ describe('nothing is sent', () => {
 });
 
 test('an onDelete with an unknown parameter, which an earlier version has accepted, still deletes', async () => {
+  succeeded(await deleteExisting(secret('DeleteSecret', { SecretId: 'db', Force: true })));
+
+  expect(aws.actions).toEqual(['DeleteSecret']);
+});
+
+test.each([
+  ['an unknown parameter of onDelete', { delete: secret('DeleteSecret', { SecretId: 'db', Force: true }) }],
+  ['an output that the call never returns', { outputPaths: ['VersionID'] }],
+])('an update that adds %s fails before any call, and rolls back', async (_name, more) => {
   const resource = aResource();
-  succeeded(await resource.create({ create: secret('RotateSecret') }));
-  succeeded(await resource.update({ create: secret('RotateSecret'), delete: secret('DeleteSecret', { SecretId: 'db', Force: true }) }));
+  succeeded(await resource.create({ update: secret('RotateSecret') }));
 
-  succeeded(await resource.delete());
+  const result = await resource.update({ update: secret('RotateSecret'), ...more });
 
-  expect(aws.actions).toEqual(['RotateSecret', 'DeleteSecret']);
+  expect(result).toMatchObject({ status: 'FAILED', rollback: { status: 'SUCCESS' } });
+  expect(aws.actions.filter((action) => action !== 'DescribeStacks')).toEqual(['RotateSecret']);
+});
+
+test('a failed onUpdate does not repeat onCreate because onRead misses the new value', async () => {
+  aws.answer = ({ parameters }) => (parameters.Description === 'bad' ? { error: 'InvalidParameterException' } : { Description: 'good' });
+  const describing = (Description: string) => ({
+    create: secret('CreateSecret', { Name: 'db', Description }),
+    update: secret('UpdateSecret', { SecretId: 'db', Description }),
+    read: { ...secret('DescribeSecret'), path: 'Description', values: [Description] },
+  });
+  const resource = aResource();
+  succeeded(await resource.create(describing('good')));
+
+  expect(await resource.update(describing('bad'))).toMatchObject({ status: 'FAILED', rollback: { status: 'SUCCESS' } });
+  expect(aws.actions.filter((action) => action === 'CreateSecret')).toHaveLength(1);
+});
+
+test('ignoreErrorCodesMatching also covers a role that can no longer be assumed', async () => {
+  aws.answer = () => ({ error: 'AccessDenied' });
+  const remove = { ...secret('DeleteSecret'), assumedRoleArn: 'arn:aws:iam::111111111111:role/gone', ignoreErrorCodesMatching: '.*' };
+
+  succeeded(await deleteExisting(remove));
+
+  expect(aws.actions).toEqual(['AssumeRole']);
 });
 
 test('rerunOn sends an unchanged onUpdate again', async () => {

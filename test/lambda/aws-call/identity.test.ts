@@ -139,7 +139,7 @@ describe('a thing in another place', () => {
     const update = await deployed(at({}, arn));
 
     expect(await update(at(role('222222222222'), arn))).toMatchObject({
-      status: 'rollback SUCCESS', changes: [], reason: expect.stringContaining('Cannot replace the thing, because onDelete is the same'),
+      status: 'rollback SUCCESS', changes: [], reason: expect.stringContaining('Cannot replace the thing, because onDelete for the old one may also delete the new one'),
     });
   });
 
@@ -167,6 +167,37 @@ describe('an unchanged onDelete would delete the new thing, so there is no repla
     const update = await deployed(props('a'));
     expect(await update(props('b'))).toMatchObject({ status: 'SUCCESS', things: [own('db')], changes: ['PutSecretValue'] });
   });
+});
+
+test.each([
+  ['edited', call('deleteSecret', { SecretId: 'db', RecoveryWindowInDays: 7 })],
+  ['removed', undefined],
+])('an onDelete that is %s together with a new ID does not delete the live thing', async (_name, onDelete) => {
+  const put = (id: string) => call('putSecretValue', { SecretId: 'db', SecretString: id }, { physicalResourceId: PhysicalResourceId.of(id) });
+  const update = await deployed({ onUpdate: put('a'), onDelete: call('deleteSecret', { SecretId: 'db' }) });
+
+  expect(await update({ onUpdate: put('b'), onDelete })).toMatchObject({ status: 'SUCCESS', things: [own('db')], changes: ['PutSecretValue'] });
+});
+
+test('a rename without onUpdate or replaceOn fails, because onDelete would then hit the thing of another owner', async () => {
+  const named = (Name: string) => ({ onCreate: call('createSecret', { Name }), onDelete: call('deleteSecret', { SecretId: Name }) });
+  const update = await deployed(named('one'));
+
+  expect(await update(named('theirs'))).toMatchObject({
+    status: 'rollback SUCCESS', changes: [], reason: expect.stringContaining("set replaceOn: ['Name']"),
+  });
+});
+
+test('a list in replaceOn is not replaced by one that overlaps it', async () => {
+  const tag = (Resources: string[]): AwsCallProps => ({
+    onCreate: { service: 'EC2', action: 'createTags', parameters: { Resources, Tags: [{ Key: 'team' }] } },
+    onDelete: { service: 'EC2', action: 'deleteTags', parameters: { Resources, Tags: [{ Key: 'team' }] } },
+    replaceOn: ['Resources'],
+  });
+  const update = await deployed(tag(['subnet-0000000a']));
+
+  expect(await update(tag(['subnet-0000000a', 'subnet-0000000b']))).toMatchObject({ status: 'rollback SUCCESS', changes: [] });
+  expect(await update(tag(['subnet-0000000b']))).toMatchObject({ status: 'SUCCESS', changes: ['CreateTags', 'DeleteTags'] });
 });
 
 test('an ID in the response of onUpdate replaces the thing', async () => {

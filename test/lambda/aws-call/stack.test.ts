@@ -217,3 +217,22 @@ test('a migration repeats no call, deletes what it removes, and keeps serving th
     await cloudFormation.close();
   }
 });
+
+test('the last migrated AwsCall gets its onDelete, although aws-cdk-lib\'s function returns', async () => {
+  aws.answer = () => ({});
+  const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] });
+  const physicalResourceId = PhysicalResourceId.of('db');
+  const props = { onCreate: { ...secret('rotateSecret'), physicalResourceId }, onDelete: secret('deleteSecret'), policy };
+  const release = (declare?: (stack: Stack) => unknown) => synthesize((stack) => {
+    declare?.(stack);
+    return new AwsCustomResource(stack, 'Remaining', { onCreate: props.onCreate, policy, installLatestAwsSdk: false });
+  });
+  const cloudFormation = aCloudFormation(release((stack) => new AwsCall(stack, 'Moved', { ...props, migratedFromAwsCustomResource: true })));
+  try {
+    succeeded(await cloudFormation.deploy());
+    succeeded(await cloudFormation.deploy('Shop', { assembly: release() }));
+  } finally {
+    await cloudFormation.close();
+  }
+  expect(aws.actions).toEqual(['RotateSecret', 'RotateSecret', 'DeleteSecret']);
+});

@@ -34,6 +34,15 @@ export function aResource(options: LocalResourceOptions = {}): LocalResource {
   return new LocalResource(createHandler(deps), { timeout: 300, ...options });
 }
 
+/** Deletes a resource with this `onDelete`, which an earlier version has deployed without checking it. */
+export async function deleteExisting(onDelete: object): ReturnType<LocalResource['delete']> {
+  const handler = createHandler({ now: Date.now, sleep: async () => {} });
+  const resource = new LocalResource(async (event: { RequestType: string }, context: unknown) =>
+    handler(event.RequestType === 'Delete' ? { ...event, ResourceProperties: { delete: onDelete } } : event, context));
+  await resource.create({});
+  return resource.delete();
+}
+
 export function secret(action: string, parameters: object = { SecretId: 'db' }) {
   return { service: 'secrets-manager', action, parameters };
 }

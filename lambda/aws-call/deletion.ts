@@ -1,0 +1,112 @@
+/**
+ * Determines which thing an `onDelete` acts on.
+ *
+ * No model shows which parameters name a thing, and which are options, such as a recovery window. So a value
+ * counts as a name if the creation has it too, in a parameter or as the physical ID, and it changes in both.
+ */
+import { findPlace } from './compare';
+import { createClient, loadService } from './sdk';
+import { ID_REFERENCE, type SentCalls } from '../../src/aws-call/wire';
+import { isRecord } from '../runtime/text/values';
+
+/** The calls of one deployment, and the physical ID that they refer to. */
+export interface Version {
+  readonly calls: SentCalls;
+  readonly id: string;
+}
+
+/** A name can be a whole value, a segment of an ARN, a statement or JSON text, or a word in another name. */
+const PART_PATTERNS = [/.+/gs, /[^\s:/"'`,;()]+/g, /[\p{L}\p{N}]+/gu];
+
+/**
+ * Names that mean the same thing to every caller: ARNs, URLs, account IDs, and IDs such as `subnet-0123abcd`.
+ * The names of buckets do, too.
+ */
+const ABSOLUTE_NAME = /arn:aws|https:\/\/|\b\d{12}\b|\b[a-z]+-(?:[0-9a-f]{8}|[0-9a-f]{17})\b/;
+
+/**
+ * Whether the `onDelete` of one version may delete the thing of the other. A replacement must never be
+ * reported then, because CloudFormation deletes the old thing, or the new one in a rollback.
+ */
+export function mayDeleteSameThing(old: Version, next: Version, stackId: string): boolean {
+  const areNamedApart = PART_PATTERNS.some((pattern) =>
+    traceNames(old, next, pattern, stackId).every((deletion) =>
+      deletion?.some((values) => values.every((origins) => origins.length > 0)) ?? true));
+  if (areNamedApart) return false;
+
+  const deletions = [old, next].flatMap(({ calls, id }) => (calls.delete ? [{ ...calls.delete, id }] : []));
+  const isAbsolute = deletions.some(({ service, parameters, id }) => service === 's3'
+    || ABSOLUTE_NAME.test(JSON.stringify(parameters ?? {}).replaceAll(ID_REFERENCE, () => id)));
+  const [from, to] = [old, next]
+    .map(({ calls }) => findPlace(calls.delete ?? calls.create ?? calls.update, stackId));
+  if (isAbsolute) return true;
+  if (from?.account !== to?.account) return false;
+  return from?.region === to?.region
+    || deletions.some(({ service }) => hasOneEndpoint(service, from?.region, to?.region));
+}
+
+/** Returns the parameters of the creation whose change also points `onDelete` at something else. */
+export function listChangedNames(old: Version, next: Version, stackId: string): string[] {
+  if (next.calls.delete === undefined) return [];
+  const origins = PART_PATTERNS.flatMap((pattern) => traceNames(old, next, pattern, stackId).flat(3));
+  return [...new Set(origins.flatMap((path) => /^parameters\.([^.]+)/.exec(path ?? '')?.[1] ?? []))];
+}
+
+/** The parts of each value, by path. The elements of a list share a path, and so do the keys of a map. */
+type Values = ReadonlyMap<string, readonly (readonly string[])[]>;
+
+/**
+ * For each path in an `onDelete`, and each value there: the paths in the creation that have a part of that
+ * value, which the other version lacks in both places. Undefined without `onDelete`.
+ */
+type Trace = string[][][] | undefined;
+
+function traceNames(old: Version, next: Version, pattern: RegExp, stackId: string): [Trace, Trace] {
+  const split = ({ calls: { create, update, delete: remove }, id }: Version) => ({
+    deletion: remove && splitValues({ parameters: remove.parameters }, id, pattern),
+    creation: splitValues([create, update].flatMap((call) => (call === undefined ? [] : {
+      parameters: call.parameters, id: [id, call.physicalResourceId], ...findPlace(call, stackId),
+    })), id, pattern),
+  });
+  const [before, after] = [split(old), split(next)];
+  const trace = (own: typeof before, other: typeof before): Trace => {
+    const origins = new Map<string, string>();
+    for (const [path, values] of own.creation) {
+      const known = new Set(other.creation.get(path)?.flat());
+      for (const part of values.flat()) if (!known.has(part) && !origins.has(part)) origins.set(part, path);
+    }
+    const anywhere = new Set([...other.creation.values(), ...other.deletion?.values() ?? []].flat(2));
+    return own.deletion && [...own.deletion].map(([path, values]) => {
+      const known = other.deletion?.has(path) ? new Set(other.deletion.get(path)?.flat()) : anywhere;
+      return values.map((parts) => parts.flatMap((part) => (known.has(part) ? [] : origins.get(part) ?? [])));
+    });
+  };
+  return [trace(before, after), trace(after, before)];
+}
+
+function splitValues(root: object, id: string, pattern: RegExp): Values {
+  const values = new Map<string, string[][]>();
+  const visit = (value: unknown, path: readonly string[]): void => {
+    if (Array.isArray(value)) return value.forEach((element) => visit(element, path));
+    if (isRecord(value)) {
+      if (path.length > 1) visit(Object.keys(value), [...path, '']);
+      return Object.entries(value).forEach(([name, member]) => visit(member, [...path, name]));
+    }
+    const parts = String(value ?? '').replaceAll(ID_REFERENCE, () => id).match(pattern) ?? [];
+    const list = values.get(path.join('.')) ?? [];
+    list.push(parts.filter((part) => part !== 'true' && part !== 'false'));
+    values.set(path.join('.'), list);
+    return undefined;
+  };
+  visit(root, []);
+  return values;
+}
+
+/** A global service, such as IAM or Route 53, has the same things in every region. */
+function hasOneEndpoint(service: string, region?: string, otherRegion?: string): boolean {
+  const client = createClient(loadService(service), { region });
+  const [one, other] = [region, otherRegion].map((Region) =>
+    client.config.endpointProvider?.({ Region, UseFIPS: false, UseDualStack: false }).url.host);
+  client.destroy();
+  return one === other;
+}

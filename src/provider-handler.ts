@@ -4,9 +4,9 @@
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
 import { checkIs, checkPattern, misuse } from './private/checks';
-import { assetCode, AssetSource } from './private/code/asset-handler';
-import { bundleEntry, EntrySource } from './private/code/bundle-entry';
-import { USE_A_RELAY } from './private/code/entry';
+import { assetCode, AssetSource } from './private/bundling/asset-handler';
+import { bundleEntry, EntrySource } from './private/bundling/bundle-entry';
+import { USE_A_RELAY } from './private/bundling/entry';
 import { nodeRuntime } from './private/node-runtime';
 
 /** How `ProviderHandler.fromEntry` bundles. */

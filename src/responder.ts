@@ -11,7 +11,7 @@ import { Construct } from 'constructs';
 import { misuse } from './private/checks';
 import { nodeRuntime } from './private/node-runtime';
 import { ownLogGroup } from './private/provider/logs';
-import { decrypt, functionRoleProps, startExecution, writeLogs } from './private/rights/permissions';
+import { decrypt, functionRoleProps, startExecution, writeLogs } from './private/permissions/permissions';
 import { RESPONDER_ID, sharedFunctionOptions } from './shared-functions';
 import { STATE_MACHINE_VARIABLE } from './wire';
 

@@ -5,7 +5,7 @@
  */
 import { createServer } from 'node:http';
 import type { LambdaHost } from '../../local/lambda/lambda-host';
-import { listen } from '../../test/support/response-server';
+import { listen } from '../../test/fakes/response-server';
 
 /** @returns the endpoint; it ends with this process */
 export async function startInvokeApi(host: LambdaHost): Promise<string> {

@@ -12,7 +12,7 @@ import { Stack } from 'aws-cdk-lib';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
 import { build } from 'esbuild';
-import { TinyS3 } from '../../demo/services/tiny-s3';
+import { TinyS3 } from '../../test/fakes/tiny-s3';
 import { BucketObject, ObjectSource } from '../../src';
 import { newApp, type Template } from '../support/apps';
 import { probe } from '../support/child';

@@ -6,7 +6,7 @@ import { STACK_NAME, synthesize } from './demo-stack';
 import { describeRoles } from './roles';
 import { DESTROYED, STEPS } from './steps';
 import { playLife } from '../play-life';
-import { EmbeddedDatabase } from '../services/embedded-database';
+import { EmbeddedDatabase } from '../../test/fakes/embedded-database';
 
 async function main(): Promise<boolean> {
   const database = await EmbeddedDatabase.start();

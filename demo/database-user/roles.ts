@@ -1,4 +1,4 @@
-import type { Role } from '../services/embedded-database';
+import type { Role } from '../../test/fakes/embedded-database';
 
 /** Such as `app (5 connections, database app)`. */
 export function describeRoles(roles: readonly Role[]): string {

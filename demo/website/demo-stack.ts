@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { App, CfnResource, DefaultStackSynthesizer } from 'aws-cdk-lib';
 import { WebsiteStack } from '../../examples/website/stack';
-import type { TinyS3 } from '../services/tiny-s3';
-import { zipped } from '../services/zip';
+import type { TinyS3 } from '../../test/fakes/tiny-s3';
+import { zipped } from '../../test/fakes/zip';
 
 export const STACK_NAME = 'Website';
 export const BUCKET = 'website';

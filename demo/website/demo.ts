@@ -7,8 +7,8 @@ import { photograph } from './photograph';
 import { DESTROYED, STEPS } from './steps';
 import { Visitors } from './visitors';
 import { playLife } from '../play-life';
-import { TinyCloudFront } from '../services/tiny-cloud-front';
-import { TinyS3 } from '../services/tiny-s3';
+import { TinyCloudFront } from '../../test/fakes/tiny-cloud-front';
+import { TinyS3 } from '../../test/fakes/tiny-s3';
 
 async function main(): Promise<boolean> {
   const [s3, cloudFront] = await Promise.all([TinyS3.start(), TinyCloudFront.start()]);

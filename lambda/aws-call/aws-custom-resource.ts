@@ -10,9 +10,9 @@ import { parseOldCalls } from './properties';
 import { pickFields, toOutput } from './response';
 import { createRun, send, type Deps } from './send';
 import { normalizeAction, normalizeService } from '../../src/aws-call/model/names';
-import type { SentCalls, SentCreate } from '../../src/aws-call/wire';
+import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
 import type { Handlers, ResourceRequest } from '../runtime';
-import { isPlain, membersOf } from '../runtime/text/values';
+import { isPlain, membersOf } from '../shared/values';
 
 const text = v.optional(v.string());
 

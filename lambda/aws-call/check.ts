@@ -5,9 +5,9 @@
 import { isSameRequest, isSameValue } from './compare';
 import { loadService, TOO_NEW } from './sdk';
 import { describeCall } from './send';
-import { REFERENCE, type SentCalls, type SentCreate, type SentRead } from '../../src/aws-call/wire';
+import { REFERENCE, type SentCalls, type SentCreate, type SentRead } from '../../src/wire/aws-call';
 import type { ResourceRequest } from '../runtime';
-import { messageOf } from '../runtime/text/reason';
+import { messageOf } from '../shared/reason';
 
 type Call = SentCreate & SentRead;
 

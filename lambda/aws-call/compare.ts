@@ -1,6 +1,6 @@
 /** Compares the calls of two deployments. */
-import type { SentCall, SentCreate } from '../../src/aws-call/wire';
-import { canonicalJson } from '../runtime/text/hash';
+import type { SentCall, SentCreate } from '../../src/wire/aws-call';
+import { canonicalJson } from '../../src/wire/hash';
 
 type Call = SentCall | undefined;
 

@@ -6,8 +6,8 @@
  */
 import { findPlace } from './compare';
 import { createClient, loadService } from './sdk';
-import { ID_REFERENCE, type SentCalls } from '../../src/aws-call/wire';
-import { isRecord } from '../runtime/text/values';
+import { ID_REFERENCE, type SentCalls } from '../../src/wire/aws-call';
+import { isRecord } from '../shared/values';
 
 /** The calls of one deployment, and the physical ID that they refer to. */
 export interface Version {

@@ -1,5 +1,5 @@
 /** Classifies the errors of AWS's services. */
-import { membersOf } from '../runtime/text/values';
+import { membersOf } from '../shared/values';
 
 /** A successful response that reports a failure. */
 export class FailureInResponse extends Error {

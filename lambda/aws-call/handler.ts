@@ -9,7 +9,7 @@ import { UpdateHistory } from './rollback';
 import type { Deps } from './send';
 import { updateContext } from './update';
 import { defineHandler, type LambdaHandler } from '../runtime';
-import { membersOf } from '../runtime/text/values';
+import { membersOf } from '../shared/values';
 
 export function createHandler(deps: Deps): LambdaHandler {
   const awsCall = defineHandler(createMethods(deps));

@@ -11,10 +11,10 @@ import { rejectUnlessRollback } from './rollback';
 import { createRun, describeCall, send, tryOnce, type Deps, type Run } from './send';
 import { checkResponse, pollState } from './state';
 import { chooseUpdateCall, findObstacle, readOutputFromId, updateContext } from './update';
-import { ID_REFERENCE, type SentCalls, type SentChange, type SentCreate } from '../../src/aws-call/wire';
+import { ID_REFERENCE, type SentCalls, type SentChange, type SentCreate } from '../../src/wire/aws-call';
 import type { Handlers, PendingResult, PhysicalResourceRequest, ResourceRequest } from '../runtime';
-import { messageOf } from '../runtime/text/reason';
-import { isText } from '../runtime/text/values';
+import { messageOf } from '../shared/reason';
+import { isText } from '../shared/values';
 
 type Step = 'create' | 'update' | 'delete';
 

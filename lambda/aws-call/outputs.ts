@@ -5,8 +5,8 @@ import { describeCall, PROPAGATION_MS, type Run } from './send';
 import { observe } from './state';
 import {
   isLookup, keepsOutputs, takesOutputsFromChange, UNCHANGED, type SentCalls, type SentRead,
-} from '../../src/aws-call/wire';
-import { membersOf } from '../runtime/text/values';
+} from '../../src/wire/aws-call';
+import { membersOf } from '../shared/values';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,7 +1,7 @@
 /** Parses the resource's properties. */
 import * as v from 'valibot';
-import { MAP_ENTRIES, type SentCalls } from '../../src/aws-call/wire';
-import { isRecord, membersOf } from '../runtime/text/values';
+import { MAP_ENTRIES, type SentCalls } from '../../src/wire/aws-call';
+import { isRecord, membersOf } from '../shared/values';
 
 const text = v.optional(v.string());
 const flag = v.optional(v.boolean());

@@ -4,7 +4,7 @@
  */
 import { findFields } from './fields';
 import { send, type Run } from './send';
-import { canonicalJson, sha256 } from '../runtime/text/hash';
+import { canonicalJson, sha256 } from '../../src/wire/hash';
 
 /** What this execution environment knows about the last Update of a resource. */
 export interface LastUpdate {

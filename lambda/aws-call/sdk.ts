@@ -1,7 +1,7 @@
 /** The AWS SDK that Lambda provides. */
 import { createRequire } from 'node:module';
 import { ServicePackage } from '../../src/aws-call/model/service-package';
-import { membersOf } from '../runtime/text/values';
+import { membersOf } from '../shared/values';
 
 /** A client of some service. */
 export interface Client {

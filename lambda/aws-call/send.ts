@@ -9,9 +9,9 @@ import { createClient, expectFound, loadService, type Client } from './sdk';
 import { convertValue } from '../../src/aws-call/model/parameters';
 import { readOperation } from '../../src/aws-call/model/schema';
 import type { ServicePackage } from '../../src/aws-call/model/service-package';
-import type { SentCall } from '../../src/aws-call/wire';
+import type { SentCall } from '../../src/wire/aws-call';
 import type { Logger, ResourceRequest } from '../runtime';
-import { membersOf } from '../runtime/text/values';
+import { membersOf } from '../shared/values';
 
 /** The clock, which tests replace. */
 export interface Deps {

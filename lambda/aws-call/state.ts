@@ -4,8 +4,8 @@ import { fill, findFields } from './fields';
 import { toOutput } from './response';
 import { expectFound } from './sdk';
 import { describeCall, prepareInput, send, tryOnce, withClient, type Run } from './send';
-import type { SentChange, SentLook } from '../../src/aws-call/wire';
-import { isPlain, membersOf } from '../runtime/text/values';
+import type { SentChange, SentLook } from '../../src/wire/aws-call';
+import { isPlain, membersOf } from '../shared/values';
 
 export interface Observation {
   readonly isReached: boolean;

@@ -7,7 +7,7 @@ import { toThingId, type Replacement } from './identity';
 import type { Reversal } from './rollback';
 import {
   keepsOutputs, takesOutputsFromChange, type SentCalls, type SentCreate,
-} from '../../src/aws-call/wire';
+} from '../../src/wire/aws-call';
 import type { PhysicalResourceRequest } from '../runtime';
 
 export interface UpdateContext {

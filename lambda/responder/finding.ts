@@ -17,11 +17,11 @@ import { relayedAnswer } from './relayed-answer';
 import {
   ENDED_ERRORS, fateOf, handlersId, MAX_RESPONSE_BYTES, NOTHING_MADE, PENDING, UNKNOWN, type Fate,
 } from '../../src/wire';
-import type { Begun } from '../runtime/protocol/poll';
-import type { ReceivedRequest } from '../runtime/protocol/request';
-import { failed, succeeded, type Response } from '../runtime/protocol/response';
-import { Secrets } from '../runtime/text/secrets';
-import { bytesOf, isRecord, isText, membersOf } from '../runtime/text/values';
+import type { Begun } from '../shared/protocol/poll';
+import type { ReceivedRequest } from '../shared/protocol/request';
+import { failed, succeeded, type Response } from '../shared/protocol/response';
+import { Secrets } from '../shared/secrets';
+import { bytesOf, isRecord, isText, membersOf } from '../shared/values';
 
 /** A response that a function returned. Any version of the runtime may have made it. */
 export type Answer = { readonly [member in keyof Response]?: unknown };

@@ -1,6 +1,6 @@
 /** A PUT that does not overwrite an answer that CloudFormation has not read yet. */
 import type { Deps } from './respond';
-import type { Sending } from '../runtime/protocol/deliver';
+import type { Sending } from '../shared/protocol/deliver';
 
 /** S3 already has an answer. */
 const PRECONDITION_FAILED = 412;

@@ -4,9 +4,9 @@
  */
 import { invoke } from './invoke';
 import { endProcess } from './process/crash';
-import { refuseOldNode } from './process/refuse-old-node';
+import { refuseOldNode } from '../shared/refuse-old-node';
 import { PastAnswers } from './protocol/past-answers';
-import { put, type Put } from './protocol/put';
+import { put, type Put } from '../shared/protocol/put';
 import type { LambdaHandler } from './types';
 import { LastUpdates } from './update/last-updates';
 import type { Kind } from './work/kind';

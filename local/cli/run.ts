@@ -7,7 +7,7 @@ import { helpText, PROGRAM, version } from './help';
 import { mask } from './output/mask';
 import { Io } from './output/screen';
 import { ExitCode, UsageError } from './usage-error';
-import { refuseOldNode } from '../../lambda/runtime/process/refuse-old-node';
+import { refuseOldNode } from '../../lambda/shared/refuse-old-node';
 import { messageOf, unreachable } from '../json';
 
 /** @param words what follows the program's name */

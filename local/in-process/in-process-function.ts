@@ -3,11 +3,11 @@ import { CallEnd, callHandler, LambdaFunction, LocalLogEntry } from './call-hand
 import { lambdaContext } from './lambda-context';
 import { DEFAULT_TIMEOUT_SECONDS, LocalResourceOptions } from './options';
 import { RuntimeNotes } from './runtime-notes';
-import { lastingChannel } from '../../lambda/runtime/process/channel';
-import { ERRORS, PublishedError } from '../../lambda/runtime/process/publish-error';
-import { waitingTimeOf } from '../../lambda/runtime/protocol/deadline';
-import { pauseBeforePoll, pollEvent } from '../../lambda/runtime/protocol/poll';
-import { requestIn } from '../../lambda/runtime/protocol/request';
+import { lastingChannel } from '../../lambda/shared/channel';
+import { ERRORS, PublishedError } from '../../lambda/shared/publish-error';
+import { waitingTimeOf } from '../../lambda/shared/protocol/deadline';
+import { pauseBeforePoll, pollEvent } from '../../lambda/shared/protocol/poll';
+import { requestIn } from '../../lambda/shared/protocol/request';
 import { PENDING } from '../../src/wire';
 import { PendingAnswer } from '../cloudformation/protocol/ports';
 import { CustomResourceRequest } from '../cloudformation/protocol/request';

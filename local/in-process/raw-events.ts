@@ -5,7 +5,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { isPlain } from '../../src/contract/values';
-import { typesOf } from '../../src/property-types';
+import { typesOf } from '../../src/wire/property-types';
 import { CreateRequest, DeleteRequest, UpdateRequest } from '../cloudformation/protocol/request';
 import { stringifyObject } from '../cloudformation/template/stringify';
 import { toValueObject, ValueObject } from '../cloudformation/template/value';

@@ -3,7 +3,7 @@
  * execution environment. In a test the folder is the machine's, so the file lies there only while the handler
  * runs. Changing `TMPDIR` instead would also change it for the test, which shares the process.
  */
-import { sha256 } from '../../lambda/runtime/text/hash';
+import { sha256 } from '../../src/wire/hash';
 import { CustomResourceRequest } from '../cloudformation/protocol/request';
 
 export class RuntimeNotes {

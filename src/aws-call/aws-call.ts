@@ -11,7 +11,7 @@ import {
 } from './private/migration';
 import { CallOutputs } from './private/outputs';
 import { checkProps, chooseTimeout } from './private/props';
-import { AWS_CALL_TYPE, BINARY_PREFIX, fieldReference, SentCalls, TOKEN_REFERENCE } from './wire';
+import { AWS_CALL_TYPE, BINARY_PREFIX, fieldReference, SentCalls, TOKEN_REFERENCE } from '../wire/aws-call';
 import { OutputType } from '../output-type';
 import { spelled } from '../private/checks';
 import { getSharedProvider } from '../private/provider/shared-provider';

@@ -8,10 +8,10 @@ import { grantAsset, grantObject } from './private/object-rights';
 import { hasSpecials } from './private/policy-text';
 import { regionOf } from './private/region';
 import { registerObject } from './private/shared-keys';
-import { BUCKET_OBJECT_TYPE } from './wire';
+import { BUCKET_OBJECT_TYPE } from '../wire/s3';
 import { OutputType } from '../output-type';
 import { getSharedProvider } from '../private/provider/shared-provider';
-import { ACKNOWLEDGED_RULES } from '../private/rights/permissions';
+import { ACKNOWLEDGED_RULES } from '../private/permissions/permissions';
 import { ProviderHandler } from '../provider-handler';
 import { TypedCustomResource } from '../typed-custom-resource';
 

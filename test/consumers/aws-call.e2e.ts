@@ -9,7 +9,7 @@ import * as path from 'node:path';
 import { IAM } from '@aws-sdk/client-iam';
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { LocalCloudFormation, succeeded } from '../../local';
-import { SimulatedAws } from '../support/simulated-aws';
+import { SimulatedAws } from '../fakes/simulated-aws';
 
 const ASSEMBLIES = path.join(__dirname, '../../dist/consumers/assemblies');
 const CLIENTS = path.join(__dirname, '../e2e/cdk/node_modules');

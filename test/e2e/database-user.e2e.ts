@@ -8,7 +8,7 @@ import * as path from 'node:path';
 import { DescribeStackResourcesCommand } from '@aws-sdk/client-cloudformation';
 import { app, cdk } from './support/cdk';
 import { cloudFormation, describeStack, events, outputs, reasons, statuses } from './support/engine';
-import { EmbeddedDatabase } from '../../demo/services/embedded-database';
+import { EmbeddedDatabase } from '../fakes/embedded-database';
 
 const STACK = 'DatabaseUser';
 const APP = { name: 'app', connections: 10, database: 'app' };

@@ -1,6 +1,6 @@
 /** The handler of examples/long-restore, on a real database: what becomes of an interrupted Create. */
-import { fillArchive } from '../../demo/services/archive';
-import { EmbeddedDatabase } from '../../demo/services/embedded-database';
+import { fillArchive } from '../fakes/archive';
+import { EmbeddedDatabase } from '../fakes/embedded-database';
 import { finishTable, withDatabase } from '../../examples/long-restore/database';
 import { handler } from '../../examples/long-restore/handler';
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, UNKNOWN } from '../../src/wire';

@@ -1,6 +1,6 @@
 /** examples/oauth-client, deployed beside a service that answers as Auth0 does. */
 import { synthesize, withCloudFormation } from './support';
-import { Auth0 } from '../../demo/services/auth0';
+import { Auth0 } from '../fakes/auth0';
 import { ShopStack } from '../../examples/oauth-client/stack';
 import type { LocalCloudFormationOptions } from 'cdk-custom-resource-kit/local';
 

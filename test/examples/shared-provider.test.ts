@@ -1,6 +1,6 @@
 /** examples/shared-provider, deployed beside a service that answers as Cloudflare does. */
 import { synthesize, withCloudFormation } from './support';
-import { Cloudflare } from '../../demo/services/cloudflare';
+import { Cloudflare } from '../fakes/cloudflare';
 import { DnsStack } from '../../examples/shared-provider/dns-stack';
 import { ServiceStack } from '../../examples/shared-provider/service-stack';
 

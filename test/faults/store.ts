@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { Socket } from 'node:net';
 import { accepted, type ObservedPut } from './observation';
 import type { Reply } from './scenario';
-import { listen } from '../support/response-server';
+import { listen } from '../fakes/response-server';
 
 const CREATED = 200;
 const ALREADY_THERE = 412;

@@ -7,7 +7,7 @@ import * as path from 'node:path';
 import { buildSync } from 'esbuild';
 import { NODE_MAJORS, nodeExecutable } from './node-versions';
 import { aSignedUrl, SIGNATURE } from '../support/requests';
-import { listen, startResponseServer, type ResponseServer } from '../support/response-server';
+import { listen, startResponseServer, type ResponseServer } from '../fakes/response-server';
 
 /** The versions are installed once: archives of 50 MB. */
 const INSTALL_MS = 300_000;
@@ -33,7 +33,7 @@ beforeAll(async () => {
   });
   origin = `127.0.0.1:${await listen(proxy)}`;
   folder = mkdtempSync(path.join(tmpdir(), 'proxy-'));
-  buildSync({ entryPoints: [path.join(__dirname, '../../lambda/runtime/protocol/put.ts')], bundle: true, platform: 'node', target: 'node20', outfile: path.join(folder, 'put.js') });
+  buildSync({ entryPoints: [path.join(__dirname, '../../lambda/shared/protocol/put.ts')], bundle: true, platform: 'node', target: 'node20', outfile: path.join(folder, 'put.js') });
 }, INSTALL_MS);
 afterAll(async () => {
   rmSync(folder, { recursive: true });

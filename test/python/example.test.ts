@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App } from 'aws-cdk-lib';
 import { PYTHON, reasonOf } from './support';
-import { FlagService } from '../../demo/services/flag-service';
+import { FlagService } from '../fakes/flag-service';
 import { FeatureFlagStack, FeatureFlagStackProps } from '../../examples/python-handler/stack';
 import { deleteEvent } from '../../local/in-process/raw-events';
 import { LocalCloudFormation } from '../../local/local-cloudformation';

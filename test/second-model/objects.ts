@@ -2,8 +2,8 @@
 import { Readable } from 'node:stream';
 import { S3Client } from '@aws-sdk/client-s3';
 import type { Thing, World } from './world';
-import { bucketObject } from '../../lambda/bucket-object/contract';
-import { createMethods } from '../../lambda/bucket-object/methods';
+import { bucketObject } from '../../lambda/s3/object/contract';
+import { createMethods } from '../../lambda/s3/object/methods';
 import { defineHandler, type KindHandler } from '../../lambda/runtime/define-handler';
 import type { Kind } from '../../lambda/runtime/work/kind';
 

@@ -6,7 +6,7 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { playLife } from './played-life';
 import { aProvider, aStack, dependenciesOf, messageOf, removeTemporaryFolders, resourcesOf, theOne } from './support';
 import { BucketObject, ObjectSource, OutputType, ResourceProvider, TypedCustomResource } from '../../src';
-import { explained } from '../../src/private/rights/permissions';
+import { explained } from '../../src/private/permissions/permissions';
 import { whenComplete } from '../../src/private/when-complete';
 
 afterAll(removeTemporaryFolders);

@@ -6,7 +6,7 @@ import { Duration, Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { aFolder, anApp, aProject, aStack, messageOf, removeTemporaryFolders, ROOT, theOne } from './support';
-import { withSources } from '../../lambda/runtime/text/source-map';
+import { withSources } from '../../lambda/shared/source-map';
 import { EntryHandlerOptions, ProviderHandler, ResourceProvider, ResourceProviderProps } from '../../src';
 
 afterAll(removeTemporaryFolders);

@@ -1,6 +1,6 @@
 /** A handler whose calls can be read, behind the runtime and a real response server. */
 import { aCreate, aDelete, anUpdate, type RequestEvent } from './requests';
-import { startResponseServer, type ResponseServer } from './response-server';
+import { startResponseServer, type ResponseServer } from '../fakes/response-server';
 import { aRuntime, type TestRuntime } from './runtime';
 import type { Kind } from '../../lambda/runtime/work/kind';
 

@@ -4,7 +4,7 @@
  * The runtime first answers the request. Then it ends the process, because the process may be in any state.
  */
 import { ENDED_ERROR } from '../../../src/wire';
-import { membersOf } from '../text/values';
+import { membersOf } from '../../shared/values';
 
 const REJECTION = 'unhandledRejection';
 

@@ -4,8 +4,8 @@
  *
  * @see https://nodejs.org/api/v8.html#promise-hooks
  */
-import type { Response } from '../protocol/response';
-import { withSources } from '../text/source-map';
+import type { Response } from '../../shared/protocol/response';
+import { withSources } from '../../shared/source-map';
 
 /** The watch ends after this many promises, so that it never slows down large work. */
 const MOST_PROMISES = 10_000;

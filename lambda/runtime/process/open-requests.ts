@@ -5,8 +5,8 @@
  * @see https://nodejs.org/api/diagnostics_channel.html#http
  * @see https://undici.nodejs.org/#/docs/api/DiagnosticsChannel
  */
-import { lastingChannel } from './channel';
-import { isText, membersOf } from '../text/values';
+import { lastingChannel } from '../../shared/channel';
+import { isText, membersOf } from '../../shared/values';
 
 /** Requests without a response, by invocation. */
 const watches = new Set<Map<unknown, string>>();

@@ -1,6 +1,6 @@
 /** Gives a request that is delivered twice the same answer both times, without working on it again. */
-import type { ReceivedRequest } from './request';
-import type { Response } from './response';
+import type { ReceivedRequest } from '../../shared/protocol/request';
+import type { Response } from '../../shared/protocol/response';
 
 /** A second delivery comes within minutes. Requests have up to 256 kB, answers 4 kB. */
 const MOST_RESPONSES = 50;

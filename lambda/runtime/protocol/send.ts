@@ -4,9 +4,9 @@
  * The function returns the answers of polls, and all answers if it is in a VPC. Elsewhere it does so when it
  * cannot reach S3.
  */
-import { deliver } from './deliver';
+import { deliver } from '../../shared/protocol/deliver';
 import type { Service } from '../service';
-import type { Response } from './response';
+import type { Response } from '../../shared/protocol/response';
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, PENDING, WIRE_VERSION } from '../../../src/wire';
 import type { Logger } from '../types';
 

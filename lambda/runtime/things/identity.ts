@@ -1,10 +1,10 @@
 /** Tells one thing from another, by the values of the properties in `replaceOn`. */
-import { defaultIdOf, fingerprintIn, FINGERPRINT_LENGTH } from './default-id';
+import { defaultIdOf, fingerprintIn, FINGERPRINT_LENGTH } from '../../../src/wire/default-id';
 import type { ReadProperties } from '../../../src/contract/validate';
-import { authorsProperties } from '../../../src/property-types';
-import type { CustomResourceRequest } from '../protocol/request';
-import { canonicalJson, sha256 } from '../text/hash';
-import { isPlain } from '../text/values';
+import { authorsProperties } from '../../../src/wire/property-types';
+import type { CustomResourceRequest } from '../../shared/protocol/request';
+import { canonicalJson, sha256 } from '../../../src/wire/hash';
+import { isPlain } from '../../shared/values';
 import type { Properties } from '../types';
 
 /** Names of the properties whose change replaces the thing. */

@@ -7,9 +7,9 @@
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtime-environment.html
  */
-import type { CustomResourceRequest } from '../protocol/request';
-import { canonicalJson, sha256 } from '../text/hash';
-import { membersOf } from '../text/values';
+import type { CustomResourceRequest } from '../../shared/protocol/request';
+import { canonicalJson, sha256 } from '../../../src/wire/hash';
+import { membersOf } from '../../shared/values';
 
 const STAGES = ['untouched', 'creating', 'updating', 'updated', 'replaced'] as const;
 

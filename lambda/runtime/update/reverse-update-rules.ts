@@ -8,7 +8,7 @@
  * These rules do that where the ones in plan.ts do not, or fail the Update if they cannot be sure.
  */
 import { fail, ifFoundById, reuse, type Rule, type Step } from './facts';
-import { isDefaultId } from '../things/default-id';
+import { isDefaultId } from '../../../src/wire/default-id';
 import { findEarlier, isMadeOf } from '../things/thing';
 
 const IN_A_ROLLBACK = 'Nothing was changed. If this is a rollback, continue it and skip the resource.';

@@ -2,9 +2,9 @@
 import type { Outcome } from './outcome';
 import { idIn } from './result';
 import type { Subject, Task } from './task';
-import type { Response } from '../protocol/response';
-import { refuse } from '../text/reason';
-import { isText, typeName } from '../text/values';
+import type { Response } from '../../shared/protocol/response';
+import { refuse } from '../../shared/reason';
+import { isText, typeName } from '../../shared/values';
 import type { Awaitable } from '../types';
 
 /** @param recordId records the handler's ID of the new thing, and returns its physical ID */

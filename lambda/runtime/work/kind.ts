@@ -2,9 +2,9 @@
 import type { AnyContract } from '../../../src/contract';
 import { outputFaults } from '../../../src/contract/outputs';
 import { asGiven, readProperties, type ReadProperties } from '../../../src/contract/validate';
-import { flatten, plainOutputs, type Data } from '../protocol/flatten';
-import { refuse } from '../text/reason';
-import type { Secrets } from '../text/secrets';
+import { flatten, plainOutputs, type Data } from '../../shared/protocol/flatten';
+import { refuse } from '../../shared/reason';
+import type { Secrets } from '../../shared/secrets';
 import type { ReplaceOn } from '../things/identity';
 import type {
   CreateRequest, PhysicalResourceRequest, PollRequest, Properties, ResourceRequest,

@@ -6,12 +6,12 @@ import { callCreate } from './create';
 import { Outcome } from './outcome';
 import { idIn, isPending } from './result';
 import { subjectOf, type Subject, type Task } from './task';
-import { authorsProperties } from '../../../src/property-types';
+import { authorsProperties } from '../../../src/wire/property-types';
 import { fateOf, NOTHING_MADE, UNKNOWN, type Fate } from '../../../src/wire';
-import { publishError } from '../process/publish-error';
-import type { Poll } from '../protocol/poll';
-import { succeeded, type Response } from '../protocol/response';
-import { refuse } from '../text/reason';
+import { publishError } from '../../shared/publish-error';
+import type { Poll } from '../../shared/protocol/poll';
+import { succeeded, type Response } from '../../shared/protocol/response';
+import { refuse } from '../../shared/reason';
 import { thingOf, type Thing } from '../things/thing';
 import { Update } from '../update/apply';
 

@@ -7,10 +7,10 @@ import type { Subject, Task } from './task';
 import {
   type Fate, fateOf, ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, NOTHING_MADE, UNKNOWN,
 } from '../../../src/wire';
-import { expectTimeToPoll, type Begun } from '../protocol/poll';
-import { failed, pending, placeOf, succeeded, type Response } from '../protocol/response';
-import { messageOf, refuse } from '../text/reason';
-import { bytesOf, isText, membersOf } from '../text/values';
+import { expectTimeToPoll, type Begun } from '../../shared/protocol/poll';
+import { failed, pending, placeOf, succeeded, type Response } from '../../shared/protocol/response';
+import { messageOf, refuse } from '../../shared/reason';
+import { bytesOf, isText, membersOf } from '../../shared/values';
 import { canReplace } from '../things/identity';
 import { physicalIdFor, type History } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';

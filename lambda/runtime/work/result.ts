@@ -1,7 +1,7 @@
 /** Checks what a method returned: `{ physicalResourceId, outputs, noEcho, pending }`, or nothing. */
-import { fixForMembers, OF_METHODS } from '../text/member-names';
-import { refuse } from '../text/reason';
-import { isRecord, isText, membersOf, typeName } from '../text/values';
+import { fixForMembers, OF_METHODS } from '../../shared/member-names';
+import { refuse } from '../../shared/reason';
+import { isRecord, isText, membersOf, typeName } from '../../shared/values';
 
 export interface Result {
   readonly outputs?: unknown;

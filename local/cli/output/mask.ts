@@ -1,5 +1,5 @@
 /** Hides signed URLs in the output, because anybody who has one can answer its request. */
-import { withoutSignedUrls } from '../../../lambda/runtime/text/secrets';
+import { withoutSignedUrls } from '../../../lambda/shared/secrets';
 import { escapeXml } from '../../store/refusal';
 
 export { withoutSignedUrls as mask };

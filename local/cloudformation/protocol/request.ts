@@ -4,7 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref.html
  */
 import { failedText, INVALID_PHYSICAL_ID, RESPONSE_TOO_LONG } from './texts';
-import { isText } from '../../../lambda/runtime/text/values';
+import { isText } from '../../../lambda/shared/values';
 import { MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES, MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
 import { isRecord, jsonOrText } from '../../json';
 import { Outcome } from '../resources/resource-provider';

@@ -6,7 +6,7 @@
 import {
   Outcome, Phase, refused, ResourceDeletion, ResourceProvider, ResourceRequest, ResourceUpdate,
 } from './resource-provider';
-import { restoredProperties } from '../../../src/property-types';
+import { restoredProperties } from '../../../src/wire/property-types';
 import { RELAY_ALIAS_PREFIX } from '../../../src/wire';
 import { exchange, Exchanged, ExchangeSettings } from '../protocol/exchange';
 import { CustomResourceRequest, serviceTimeoutSeconds, UnsentRequest } from '../protocol/request';

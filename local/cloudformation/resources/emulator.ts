@@ -5,7 +5,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { ResourceDeletion, ResourceRequest, Success } from './resource-provider';
-import { sha256 } from '../../../lambda/runtime/text/hash';
+import { sha256 } from '../../../src/wire/hash';
 import { jsonOrText, membersOf } from '../../json';
 import { Value } from '../template/value';
 

@@ -3,7 +3,7 @@
  *
  * Parsed once from `unknown`; everything after works on `Value`.
  */
-import { canonicalJson } from '../../../lambda/runtime/text/hash';
+import { canonicalJson } from '../../../src/wire/hash';
 import { isRecord } from '../../json';
 
 export type Scalar = string | number | boolean;

@@ -1,7 +1,7 @@
 /** Converts parameters to the types of an operation's schema, and finds those that do not fit it. */
 import { suggest } from './near-names';
 import { readShape } from './schema';
-import { BINARY_PREFIX } from '../wire';
+import { BINARY_PREFIX } from '../../wire/aws-call';
 
 export interface Conversion {
   /** Whether a value is not known yet, as a token is. It stays as it is. */

@@ -2,7 +2,7 @@
 import { suggest } from './near-names';
 import { convertValue, type Conversion } from './parameters';
 import { readOperation, readShape } from './schema';
-import { type SentCreate, type SentRead } from '../wire';
+import { type SentCreate, type SentRead } from '../../wire/aws-call';
 
 export class ServicePackage {
   private readonly exported: ReadonlyMap<string, unknown>;

@@ -6,7 +6,7 @@ import { isPlain } from '../../contract/values';
 import { misuse, spelled } from '../../private/checks';
 import { AwsChangeCall, AwsStateCall } from '../aws-api-call';
 import { normalizeAction, normalizeService } from '../model/names';
-import { BINARY_PREFIX, MAP_ENTRIES, SentCreate, SentLook } from '../wire';
+import { BINARY_PREFIX, MAP_ENTRIES, SentCreate, SentLook } from '../../wire/aws-call';
 
 /** Any call of an `AwsCall`. */
 type AnyCall = AwsStateCall & AwsChangeCall;

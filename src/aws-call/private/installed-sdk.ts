@@ -2,10 +2,10 @@
 import { createRequire } from 'module';
 import * as path from 'path';
 import { Token } from 'aws-cdk-lib';
-import { tryResolve } from '../../private/code/esbuild';
+import { tryResolve } from '../../private/bundling/esbuild';
 import { isIntrinsic } from '../../private/properties/secrets';
 import { ServicePackage } from '../model/service-package';
-import { REFERENCE, SentCreate, SentRead } from '../wire';
+import { REFERENCE, SentCreate, SentRead } from '../../wire/aws-call';
 
 /** Returns a sentence for each problem, or none if the client is not installed. */
 export function checkWithInstalledSdk(call: SentCreate & SentRead): string[] {

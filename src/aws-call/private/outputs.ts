@@ -10,7 +10,7 @@ import { whenComplete } from '../../private/when-complete';
 import { IResourceProvider } from '../../resource-provider-ref';
 import { secretsShown } from '../../typed/shown-secrets';
 import { ownResource, TypedCustomResource } from '../../typed-custom-resource';
-import { KEPT_OUTPUT_TYPE, keepsOutputs, SentCalls, SentKeptOutput } from '../wire';
+import { KEPT_OUTPUT_TYPE, keepsOutputs, SentCalls, SentKeptOutput } from '../../wire/aws-call';
 
 export interface CallResource {
   readonly provider: IResourceProvider;

@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import { checkDuration, misuse, spelled } from '../../private/checks';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../private/quotas';
 import { AwsCallProps } from '../aws-call-props';
-import { ID_REFERENCE } from '../wire';
+import { ID_REFERENCE } from '../../wire/aws-call';
 
 export function checkProps(scope: Construct, props: AwsCallProps): void {
   const problem = findProblem(props);

@@ -1,6 +1,6 @@
 /** The members that a contract had in version 6b3743b, as forwards to what the runtime does today. */
 import { Validated } from './old-names';
-import { restoredProperties } from '../../property-types';
+import { restoredProperties } from '../../wire/property-types';
 import type { AnyContract } from '../contract';
 import { issueWithoutValue } from '../issues';
 import { findOutputIssues } from '../outputs';

@@ -7,7 +7,7 @@ import {
 } from 'aws-cdk-lib';
 import { isLate } from './transportable';
 import { isPlain } from '../../contract/values';
-import { LEFT_OUT, TEXT, typeOf, typesOf } from '../../property-types';
+import { LEFT_OUT, TEXT, typeOf, typesOf } from '../../wire/property-types';
 
 /** Stands for null, which a template cannot hold. `PropertyTypes` tells that this text is null. */
 const NULL = Token.asAny('null');

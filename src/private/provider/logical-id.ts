@@ -4,7 +4,7 @@
 import { CfnElement, CfnResource, Stack } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
 import { misuse } from '../checks';
-import { isFirstDeployedWith6b3743b } from '../first-version';
+import { isFirstDeployedWith6b3743b } from '../compat/first-version';
 import { MAX_LOGICAL_ID } from '../quotas';
 
 /** Letters and digits. The function's parts have the same logical id and a word more. */

@@ -7,7 +7,7 @@
 import { CfnResource, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
-import { CustomResourcesBefore } from '../rights/custom-resources-before';
+import { CustomResourcesBefore } from '../permissions/custom-resources-before';
 
 /** Types of resources that may name the function: policies of any service, and rules of security groups. */
 const NAMES_FUNCTION = /^AWS::(?:.*Policy|EC2::SecurityGroup(?:Ingress|Egress))$/;

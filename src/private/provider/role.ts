@@ -4,11 +4,11 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { Construct } from 'constructs';
 import { ResourceProviderProps } from '../../resource-provider-props';
-import { attachPolicy } from '../rights/attach-policy';
-import { waitsFor } from '../rights/custom-resources-before';
+import { attachPolicy } from '../permissions/attach-policy';
+import { waitsFor } from '../permissions/custom-resources-before';
 import {
   acknowledge, decrypt, functionRoleProps, invoke, manageNetworkInterfaces, sendTraces, writeLogs,
-} from '../rights/permissions';
+} from '../permissions/permissions';
 import { whenComplete } from '../when-complete';
 
 /** A role, and the policies that must exist before the function. */

@@ -6,7 +6,7 @@ import { Annotations, CfnCondition, CfnParameter, CfnResource, Stack } from 'aws
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { isServed } from './reach';
-import { Found, referencesIn } from '../rights/referred-to';
+import { Found, referencesIn } from '../permissions/referred-to';
 
 /**
  * Looks for parameters and resources to which the environment refers, but no property of the provider's

@@ -10,7 +10,7 @@ import * as assets from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
 import { decryptAssets, describeStack } from './object-rights';
 import { patternsOf } from './policy-text';
-import { explained, inFindings } from '../../private/rights/permissions';
+import { explained, inFindings } from '../../private/permissions/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import type { BucketFolderProps } from '../bucket-folder-props';
 

@@ -7,7 +7,7 @@ import {
   MAX_TAG_VALUE, MAX_TAGS,
 } from '../../private/quotas';
 import type { BucketObjectProps } from '../bucket-object-props';
-import { DIGEST_METADATA, ID_METADATA } from '../wire';
+import { DIGEST_METADATA, ID_METADATA } from '../../wire/s3';
 
 /**
  * The resource's own entries: a logical id, a dash and 16 digits for the id, and 64 digits for the digest.

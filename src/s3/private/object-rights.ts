@@ -4,10 +4,10 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import * as assets from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
 import { equalsKey, patternsOf } from './policy-text';
-import { forAllResources } from '../../private/rights/permissions';
+import { forAllResources } from '../../private/permissions/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import type { BucketObjectProps } from '../bucket-object-props';
-import { BACKUP_SUFFIX } from '../wire';
+import { BACKUP_SUFFIX } from '../../wire/s3';
 
 const KMS_REASON =
   "the key that may encrypt the bucket of the CDK's assets is not known before; it may be used through S3 "

@@ -11,7 +11,7 @@ import type { Construct } from 'constructs';
 import { CALLS, DIFFERENCES, REFS, type Call } from './differential-calls';
 import { aResource, useSimulatedAws } from './support';
 import { AwsCall } from '../../../src';
-import { restoredProperties } from '../../../src/property-types';
+import { restoredProperties } from '../../../src/wire/property-types';
 
 const THEIR_HANDLER = path.join(
   require.resolve('aws-cdk-lib/package.json'),

@@ -7,7 +7,7 @@ import { useSimulatedAws } from './support';
 import { createHandler } from '../../../lambda/aws-call/handler';
 import { LocalResource, succeeded } from '../../../local';
 import { AwsCall, type AwsCallProps, type AwsChangeCall } from '../../../src';
-import { restoredProperties } from '../../../src/property-types';
+import { restoredProperties } from '../../../src/wire/property-types';
 
 const aws = useSimulatedAws();
 

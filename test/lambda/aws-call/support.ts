@@ -1,6 +1,6 @@
 import { createHandler } from '../../../lambda/aws-call/handler';
 import { LocalResource, type LocalResourceOptions } from '../../../local';
-import { SimulatedAws } from '../../support/simulated-aws';
+import { SimulatedAws } from '../../fakes/simulated-aws';
 
 /** Points the AWS SDK in this process at a server on loopback, for all tests of a file. */
 export function useSimulatedAws(): SimulatedAws {

@@ -1,6 +1,6 @@
 import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
 import { aContext, aCreate, aDelete, anSnsEvent, anUpdate, aSignedUrl, SIGNATURE } from '../../support/requests';
-import { startResponseServer, type ResponseServer } from '../../support/response-server';
+import { startResponseServer, type ResponseServer } from '../../fakes/response-server';
 import { aRuntime } from '../../support/runtime';
 
 let server: ResponseServer;

@@ -9,7 +9,7 @@ import * as path from 'node:path';
 import { buildSync } from 'esbuild';
 import { UNKNOWN } from '../../../src/wire';
 import { aCreate, SIGNATURE } from '../../support/requests';
-import { startResponseServer, type ResponseServer } from '../../support/response-server';
+import { startResponseServer, type ResponseServer } from '../../fakes/response-server';
 
 let server: ResponseServer;
 let folder: string;

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineHandler } from '../../../lambda/runtime';
-import { sha256 } from '../../../lambda/runtime/text/hash';
+import { sha256 } from '../../../src/wire/hash';
 import { LocalResource } from '../../../local/local-resource';
 
 test('the runtime\'s notes reach the rollback, and nothing stays in the temporary folder', async () => {

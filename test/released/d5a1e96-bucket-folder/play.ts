@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { App, aws_s3, CfnOutput, CfnResource, DefaultStackSynthesizer, Stack } from 'aws-cdk-lib';
-import { TinyS3, type StoredObject } from '../../../demo/services/tiny-s3';
-import { zipped } from '../../../demo/services/zip';
+import { TinyS3, type StoredObject } from '../../fakes/tiny-s3';
+import { zipped } from '../../fakes/zip';
 import { BucketFolder, BucketObject, ObjectSource } from 'cdk-custom-resource-kit';
 import { LocalCloudFormation } from 'cdk-custom-resource-kit/local';
 

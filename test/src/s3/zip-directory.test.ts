@@ -1,4 +1,4 @@
-import { aZip } from '../../../demo/services/zip';
+import { aZip } from '../../fakes/zip';
 import { locateDirectory, parseDirectory } from '../../../src/s3/zip-directory';
 
 /** Archives of one file, `assets/grüße.js`, as these tools wrote them. */

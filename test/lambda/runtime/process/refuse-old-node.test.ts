@@ -1,4 +1,4 @@
-import { refuseOldNode } from '../../../../lambda/runtime/process/refuse-old-node';
+import { refuseOldNode } from '../../../../lambda/shared/refuse-old-node';
 
 test.each(['v16.20.2', 'v18.20.8', 'v20.15.1'])('Node.js %s is refused, with the versions that will do', (version) => {
   expect(() => refuseOldNode(version)).toThrow(new Error(

@@ -1,4 +1,4 @@
-import { timeForAnswer, waitingTimeOf } from '../../../../lambda/runtime/protocol/deadline';
+import { timeForAnswer, waitingTimeOf } from '../../../../lambda/shared/protocol/deadline';
 import { aSignedUrl, anOldSignedUrl } from '../../../support/requests';
 
 const NOW = Date.parse('2026-11-30T12:00:00Z');

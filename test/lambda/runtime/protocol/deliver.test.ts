@@ -1,8 +1,8 @@
-import { deliver } from '../../../../lambda/runtime/protocol/deliver';
-import { put } from '../../../../lambda/runtime/protocol/put';
-import { createLogger } from '../../../../lambda/runtime/text/logger';
-import { Secrets } from '../../../../lambda/runtime/text/secrets';
-import { startResponseServer, type ResponseServer } from '../../../support/response-server';
+import { deliver } from '../../../../lambda/shared/protocol/deliver';
+import { put } from '../../../../lambda/shared/protocol/put';
+import { createLogger } from '../../../../lambda/shared/logger';
+import { Secrets } from '../../../../lambda/shared/secrets';
+import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
 
 let server: ResponseServer;
 beforeAll(async () => { server = await startResponseServer(); });

@@ -1,4 +1,4 @@
-import { flatten } from '../../../../lambda/runtime/protocol/flatten';
+import { flatten } from '../../../../lambda/shared/protocol/flatten';
 
 const FIX = 'return strings (JSON for anything else, base64 for binary), numbers, booleans, lists of these or plain objects';
 

@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expectRequest, requestIn } from '../../../../lambda/runtime/protocol/request';
+import { expectRequest, requestIn } from '../../../../lambda/shared/protocol/request';
 import { LastUpdates, type UpdateNote } from '../../../../lambda/runtime/update/last-updates';
 import { anUpdate, aSignedUrl } from '../../../support/requests';
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { aZip } from '../../../../demo/services/zip';
+import { aZip } from '../../../fakes/zip';
 import { FunctionCode } from '../../../../local/cloudformation/assembly/function-code';
 import { writeAssembly } from '../../support/mini-assembly';
 

@@ -1,6 +1,6 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { TinyS3 } from '../../../../demo/services/tiny-s3';
+import { TinyS3 } from '../../../fakes/tiny-s3';
 import { findStack } from '../../../../local/cloudformation/assembly/cloud-assembly';
 import { publishAssets } from '../../../../local/cloudformation/assembly/publish-assets';
 import { locateDirectory, parseDirectory } from '../../../../src/s3/zip-directory';

@@ -1,4 +1,4 @@
-/** Stands for AWS's own client where the project has none, as far as lambda/s3/stack-status.ts uses it. */
+/** Stands for AWS's own client where the project has none, as far as lambda/s3/shared/stack-status.ts uses it. */
 const { request } = require('./request.cjs');
 
 exports.CloudFormation = class CloudFormation {

@@ -1,8 +1,0 @@
-/** The function behind `BucketObject`: puts objects into buckets, and deletes those that it put there. */
-import { bucketObject } from './contract';
-import { createMethods } from './methods';
-import { defineHandler } from '../runtime';
-import { realDeps } from '../s3/deps';
-import { stackStatus } from '../s3/stack-status';
-
-export const handler = defineHandler(bucketObject, createMethods({ ...realDeps, stackStatus }));

@@ -1,0 +1,17 @@
+/** Types that handlers of earlier versions name. */
+import type { NameOf, ResultWith } from '../handlers';
+import type { HandlerResult, PhysicalResourceRequest, ResourceRequest } from '../types';
+
+/** @deprecated use `ResourceRequest` */
+export type ContractRequest<Input, P> = ResourceRequest<P, NameOf<Input>>;
+
+/** @deprecated use `PhysicalResourceRequest` */
+export type ContractPhysicalRequest<Input, P> = PhysicalResourceRequest<P, NameOf<Input>>;
+
+/** @deprecated use `ResultWith` */
+export type ContractResult<O> = ResultWith<O>;
+
+/** @deprecated use `ResultWith` */
+export interface ResultWithOutputs<O> extends HandlerResult<O> {
+  readonly outputs: O;
+}

@@ -1,0 +1,32 @@
+/** What the construct sends. */
+import * as v from 'valibot';
+import { defineResource } from '../../../src/contract';
+import { BUCKET_FOLDER_TYPE, type FolderProperties } from '../../../src/wire/s3';
+
+const text = v.optional(v.string());
+const strings = v.optional(v.array(v.string()));
+
+const properties: v.GenericSchema<FolderProperties> = v.object({
+  bucketName: v.string(),
+  region: text,
+  prefix: v.string(),
+  asset: v.string(),
+  moreAssets: strings,
+  exclude: strings,
+  objectNames: strings,
+  keepPrevious: v.optional(v.boolean()),
+  prune: v.optional(v.boolean()),
+  headers: v.optional(v.array(v.object({
+    files: v.string(), contentType: text, cacheControl: text, contentDisposition: text, contentEncoding: text,
+  }))),
+  overwrite: v.optional(v.boolean()),
+  distributionId: text,
+  distributionPaths: strings,
+});
+
+export const bucketFolder = defineResource({
+  resourceType: BUCKET_FOLDER_TYPE,
+  properties,
+  outputs: { revision: 'string', fileCount: 'number' },
+  replaceOn: ['bucketName', 'prefix'],
+});

@@ -1,0 +1,13 @@
+/** The function behind `BucketFolder`: keeps the objects under a prefix in line with zip archives. */
+import { bucketFolder } from './contract';
+import { connectToCloudFront } from './invalidation';
+import { createMethods } from './methods';
+import { previousAssetHandler } from '../compat/old-folders';
+import { defineHandler, defineHandlers } from '../../runtime';
+import { realDeps } from '../shared/deps';
+import { stackStatus } from '../shared/stack-status';
+
+export const handler = defineHandlers(
+  defineHandler(bucketFolder, createMethods({ ...realDeps, connectToCloudFront, stackStatus })),
+  previousAssetHandler,
+);

@@ -1,0 +1,202 @@
+/** The methods of the resource. job.ts plans the work, and sync.ts does it. */
+import { setMaxListeners } from 'node:events';
+import type { CloudFront } from '@aws-sdk/client-cloudfront';
+import type { bucketFolder } from './contract';
+import { invalidate, type InvalidationState } from './invalidation';
+import { planDeletion, planDeployment, type Context, type FolderRequest } from './job';
+import { look, SupersededError } from './objects';
+import { Releases, type Release } from './release';
+import { Sync, type Job, type Position } from './sync';
+import type { FolderProperties } from '../../../src/wire/s3';
+import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
+import type { Deps } from '../shared/place';
+import { retried } from '../shared/retried';
+import { createRollbackCheck } from '../shared/stack-status';
+
+export interface FolderDeps extends Deps {
+  connectToCloudFront(): CloudFront;
+  stackStatus(stackId: string): Promise<string | undefined>;
+}
+
+type OwnRequest = PhysicalResourceRequest<Partial<FolderProperties>>;
+
+interface Outputs {
+  readonly revision: string;
+  readonly fileCount: number;
+}
+
+const NO_FILES: Outputs = { revision: '', fileCount: 0 };
+
+/** What earlier invocations have done. After a failed upgrade, d5a1e96 reads `task`, `turn` and `next`. */
+interface Progress extends Position {
+  readonly task: 'create' | 'update' | 'delete';
+  readonly turn: string;
+  /** Set once the bucket is done, and only CloudFront remains. */
+  readonly synced?: InvalidationState & { readonly outputs: Outputs };
+}
+
+type Result = { readonly outputs: Outputs } | PendingResult<Progress>;
+
+/** Time for the last check of sync.ts, which takes up to ten seconds if S3 is busy, in milliseconds. */
+export const RETURN_TIME = 15_000;
+
+/** `read` looks for this many files, because some may have been deleted manually. */
+const MAX_READ_FILES = 10;
+
+export function createMethods(deps: FolderDeps): MethodsFor<typeof bucketFolder, Progress> {
+  return {
+    create: async (request) => {
+      const { defaultPhysicalResourceId: id, checkpoint } = request;
+      // After a checkpoint, the runtime deletes the files of a failed Create. Before the first write, any
+      // files with this ID are those that the stack has retained.
+      const onFirstWrite = async (): Promise<void> => void await checkpoint(id, (created) => created);
+      const result = await run(request, { id, progress: begin('create', request, deps), onFirstWrite }, deps);
+      return { physicalResourceId: id, ...result };
+    },
+    update: async (request) => {
+      await deleteAbandonedFiles(request, deps);
+      return run(request, { id: request.physicalResourceId, progress: begin('update', request, deps) }, deps);
+    },
+    read: async (request) => {
+      const found = await findOwnFile(request, deps);
+      return found && { outputs: found.outputs };
+    },
+    delete: async (request) => (
+      run(request, { id: request.physicalResourceId, progress: begin('delete', request, deps) }, deps)),
+    // Only objects with the folder's ID are deleted, so it is safe to look for them.
+    deleteUnknown: 'delete',
+    poll: async (request) => (
+      run(request, { id: request.physicalResourceId, progress: request.pending }, deps)),
+  };
+}
+
+/**
+ * If CloudFormation sent two requests in one second, the one that began later is newer. A Delete is always
+ * the last one, although it may begin before its Create.
+ */
+function begin(task: Progress['task'], { sentAt, requestType }: FolderRequest, { now }: Deps): Progress {
+  return { task, turn: `${sentAt.getTime()}-${requestType === 'Delete' ? 'last' : now()}`, next: 0 };
+}
+
+interface Run extends Pick<Job, 'onFirstWrite'> {
+  readonly id: string;
+  readonly progress: Progress;
+  /** In a deletion, objects up to this turn stay. */
+  readonly keptUntil?: string;
+}
+
+async function run(request: FolderRequest, options: Run, deps: FolderDeps): Promise<Result> {
+  const { id, progress } = options;
+  return withContext(request, { id, turn: progress.turn }, deps, async (context) => {
+    const reached = progress.synced ? progress : await syncBucket(request, options, context);
+    return finish(request, reached, context, deps);
+  });
+}
+
+/** Works until the bucket is done, or the time of this invocation is up. */
+async function syncBucket(
+  request: FolderRequest, { progress, onFirstWrite, keptUntil }: Run, context: Context,
+): Promise<Progress> {
+  let sync: Sync | undefined;
+  try {
+    const deployment = progress.task === 'delete'
+      ? undefined
+      : await planDeployment(request, findPreviousProperties(request, progress), context);
+    const job = deployment ?? await planDeletion(request, context, keptUntil);
+    sync = new Sync({ ...job, onFirstWrite }, progress, context.signal);
+    await sync.run();
+    // After a failed invalidation, the bucket may be up to date while the caches are not.
+    const hasChanged = sync.position.hasChanged === true || deployment?.isNewRevision === true;
+    const outputs = deployment === undefined ? NO_FILES : describeRelease(deployment.release);
+    return { ...progress, ...sync.position, hasChanged, synced: { outputs } };
+  } catch (error) {
+    // The next invocation runs into any other problem again.
+    if (!context.signal.aborted || request.signal.aborted || error instanceof SupersededError) throw error;
+    return { ...progress, ...sync?.position };
+  }
+}
+
+function findPreviousProperties(
+  { properties, oldProperties }: FolderRequest, { task }: Progress,
+): Partial<FolderProperties> | undefined {
+  // This includes `create`, which the runtime calls if `update` has failed and `read` finds no file.
+  if (oldProperties.bucketName === properties.bucketName && oldProperties.prefix === properties.prefix) {
+    return oldProperties;
+  }
+  // After a replacement is undone, the old properties describe another place. This place has not changed.
+  return task === 'create' ? undefined : properties;
+}
+
+async function finish(
+  request: FolderRequest, progress: Progress, { isRollback }: Context, deps: FolderDeps,
+): Promise<Result> {
+  const { synced, hasChanged, task } = progress;
+  if (synced === undefined) return { pending: progress };
+  const { outputs } = synced;
+  if (request.properties.distributionId === undefined || hasChanged !== true) return { outputs };
+  const cloudFront = deps.connectToCloudFront();
+  const isDelete = task === 'delete';
+  const state = await invalidate(request, synced, { cloudFront, isDelete, isRollback, now: deps.now });
+  return state === undefined ? { outputs } : { pending: { ...progress, synced: { outputs, ...state } } };
+}
+
+const describeRelease = ({ revision, files }: Release): Outputs => ({ revision, fileCount: files.size });
+
+/** In the rollback of an interrupted replacement, deletes what that has written in the other place. */
+async function deleteAbandonedFiles(request: OwnRequest, deps: FolderDeps): Promise<void> {
+  const { abandonedPhysicalResourceId: id, oldProperties, log } = request;
+  if (id === undefined) return;
+  // Files that are older than the folder's own were retained when it moved here.
+  const keptUntil = (await findOwnFile(request, deps))?.turn;
+  if (keptUntil === undefined) return;
+  try {
+    const deletion = { ...request, properties: { ...oldProperties, distributionId: undefined } };
+    const result = await run(deletion, { id, progress: begin('delete', request, deps), keptUntil }, deps);
+    if ('pending' in result) throw new Error('There was no time to delete all of them.');
+  } catch (error) {
+    log.warn('files of a replacement may be orphaned', { error });
+  }
+}
+
+async function findOwnFile(
+  request: OwnRequest, deps: FolderDeps,
+): Promise<{ readonly turn: string; readonly outputs: Outputs } | undefined> {
+  const { properties, physicalResourceId: id } = request;
+  return withContext(request, { id, turn: '' }, deps, async ({ place, releases }) => {
+    const release = await releases.load(properties);
+    for (const name of [...release.files.keys()].slice(0, MAX_READ_FILES)) {
+      const object = { ...place, key: `${properties.prefix}${name}` };
+      const found = await retried(object, async () => look(object));
+      if (found?.owner === id) return { turn: found.turn, outputs: describeRelease(release) };
+    }
+    return undefined;
+  });
+}
+
+async function withContext<T>(
+  request: FolderRequest, writer: Pick<Context, 'id' | 'turn'>, deps: FolderDeps,
+  use: (context: Context) => Promise<T>,
+): Promise<T> {
+  const { properties: { bucketName: bucket = '', region }, log, deadline } = request;
+  const common = { log, deadline, now: deps.now, sleep: deps.sleep };
+  // `read` has no turn, and cannot continue in another invocation.
+  const reserve = writer.turn === '' ? 0 : RETURN_TIME;
+  const timeIsUp = AbortSignal.timeout(Math.max(0, deadline.getTime() - deps.now() - reserve));
+  const signal = AbortSignal.any([request.signal, timeIsUp]);
+  // Every request to S3 listens to the signal.
+  setMaxListeners(0, signal, request.signal);
+  // The SDK must not retry a write, because the function has to look at the object again first.
+  const [s3, assetsClient] = [deps.connect(region, 1), deps.connect()];
+  try {
+    return await use({
+      ...writer,
+      signal,
+      place: { ...common, s3, bucket, signal: request.signal },
+      releases: new Releases({ ...common, s3: assetsClient, signal }),
+      isRollback: createRollbackCheck(request, deps.stackStatus),
+    });
+  } finally {
+    s3.destroy();
+    assetsClient.destroy();
+  }
+}

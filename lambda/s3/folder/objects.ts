@@ -1,0 +1,161 @@
+/**
+ * Writes and deletes single objects of a folder, as plan.ts decides. Every change is conditional on the ETag
+ * that the decision was based on. If S3 rejects it, the function looks at the object and decides again.
+ */
+import { DeleteObjectCommand } from '@aws-sdk/client-s3';
+import { isSmall, type ReadContent } from './archive';
+import { matchesOldObject } from '../compat/old-folders';
+import { planForeignObject, type FileStep, type Found, type Removal } from './plan';
+import { put } from './put';
+import { ADDED_AFTER_METADATA, DIGEST_METADATA, NOBODY, TURN_METADATA } from '../../../src/wire/s3';
+import { backUp, discardBackup, restoreBackup, transfer } from '../shared/backup';
+import { takenText } from '../shared/errors';
+import { find } from '../shared/find';
+import { findOwnerInStack, formatOwnership, parseOwnership, type Takeover } from '../shared/ownership';
+import { patiently } from '../shared/patience';
+import type { ObjectPlace } from '../shared/place';
+import { retried } from '../shared/retried';
+import type { IsRollback } from '../shared/stack-status';
+
+/** The request that changes objects. */
+export interface Writer {
+  /** The folder's physical ID. */
+  readonly id: string;
+  readonly stackId: string;
+  /** Sorts after the turns of older requests: see sync.ts. */
+  readonly turn: string;
+  readonly overwrite: boolean;
+  /** The revision that an Update starts from. */
+  readonly previousRevision?: string;
+  /** The Update has the same assets and headers as before, like an upgrade of this library. */
+  readonly isSameRelease: boolean;
+  readonly isRollback: IsRollback;
+}
+
+export class SupersededError extends Error {
+  constructor() {
+    super('CloudFormation has abandoned this request: a newer one works on the folder.');
+  }
+}
+
+export async function look(place: ObjectPlace): Promise<Found | undefined> {
+  const object = await find(place);
+  if (object === undefined) return undefined;
+  const { ETag: eTag = '', ContentLength: size, Metadata = {} } = object;
+  const { [TURN_METADATA]: turn = '', [DIGEST_METADATA]: digest = '' } = Metadata;
+  const addedAfter = Metadata[ADDED_AFTER_METADATA];
+  return { ...parseOwnership(Metadata), eTag, size, turn, digest, addedAfter };
+}
+
+/**
+ * Makes the object equal to the file.
+ *
+ * @returns whether this request has written it
+ * @throws if someone else's object or a newer request is in the way
+ */
+export async function writeFile(
+  place: ObjectPlace, writer: Writer, step: FileStep, read: ReadContent,
+): Promise<boolean> {
+  return retried(place, async (attempt) => {
+    // The key of a new file is usually free, and S3 rejects the upload if it is not.
+    const isProbablyFree = attempt === 1 && step.change === 'added' && isSmall(step.file);
+    const found = isProbablyFree ? undefined : await look(place);
+    if (found?.owner === writer.id && found.turn > writer.turn) throw new SupersededError();
+    const isOwnTurn = found?.owner === writer.id && found.turn === writer.turn;
+    if (isOwnTurn && found.digest === step.digest()) return true;
+    const write = await prepareWrite(place, writer, step, found);
+    if (write === undefined) return false;
+    const { takeover, addedAfter } = write;
+    const metadata = {
+      ...formatOwnership({ owner: writer.id, takeover }),
+      [TURN_METADATA]: writer.turn,
+      [DIGEST_METADATA]: step.digest(),
+      ...addedAfter !== undefined && { [ADDED_AFTER_METADATA]: addedAfter },
+    };
+    // The size rules out most other content. A wrong guess only costs a multipart upload.
+    const hasSameContent = found?.size === step.file.size;
+    const isTakeover = takeover !== undefined && found?.owner !== writer.id;
+    await put(place, { ...step, metadata, read }, found && { eTag: found.eTag, hasSameContent, isTakeover });
+    if (found?.takeover?.hasBackup === true && takeover?.hasBackup !== true) await discardBackup(place);
+    return true;
+  });
+}
+
+interface Write {
+  readonly takeover?: Takeover;
+  readonly addedAfter?: string;
+}
+
+/** @returns undefined if the object stays as it is */
+async function prepareWrite(
+  place: ObjectPlace, writer: Writer, step: FileStep, found: Found | undefined,
+): Promise<Write | undefined> {
+  const { id, overwrite, stackId, isSameRelease } = writer;
+  const [{ change }, digest] = [step, step.digest()];
+  const addedAfter = change === 'added' ? writer.previousRevision : undefined;
+  if (found === undefined) return { addedAfter };
+  const isEqual = async (): Promise<boolean> => (
+    found.digest === digest || matchesOldObject(place, found, step));
+  if (found.owner === id) {
+    const isCurrent = found.digest === digest;
+    // A new release rewrites an object with an old digest, so that it need not be downloaded every time.
+    if (change === 'unchanged' && (isCurrent || (isSameRelease && await isEqual()))) return undefined;
+    if (change !== 'added') return {};
+    // An earlier attempt wrote the object, or it was kept from an earlier release.
+    return { takeover: found.takeover, addedAfter: isCurrent ? found.addedAfter : addedAfter };
+  }
+  const isOwnerInStack = findOwnerInStack(found.owner, stackId, place) !== undefined;
+  const action = planForeignObject(found, { id, overwrite, change, isOwnerInStack });
+  if (action === 'write') return {};
+  if (action === 'take over') {
+    const hasBackup = isOwnerInStack && !await isEqual();
+    if (hasBackup) await backUp(place, found.eTag);
+    return { takeover: { from: found.owner, isForced: overwrite, hasBackup }, addedAfter };
+  }
+  // In a rollback, the object was there before the failed deployment, and a failure would block the stack.
+  if (action === 'conflict' && await writer.isRollback() !== true) {
+    throw new Error(takenText(place, found.owner, 'exclude that file, choose another prefix'));
+  }
+  place.log.warn('left alone: someone else has written the object', { key: place.key, owner: found.owner });
+  return undefined;
+}
+
+/**
+ * Removes an object if it is the folder's, no newer request has written it, and `decide` agrees.
+ *
+ * @returns `kept` also for an object that another resource took over from the folder
+ */
+export async function removeObject(
+  place: ObjectPlace, { id, turn }: Writer, decide: (found: Found) => Promise<Removal>,
+): Promise<'not found' | 'superseded' | 'kept' | 'removed'> {
+  const { s3, bucket, key, signal } = place;
+  return retried(place, async () => {
+    const found = await look(place);
+    if (found === undefined) return 'not found';
+    const { owner, takeover, eTag } = found;
+    if (owner !== id) {
+      if (takeover?.from !== id) return 'not found';
+      if (takeover.hasBackup) await discardBackup(place);
+      return 'kept';
+    }
+    if (found.turn > turn) return 'superseded';
+    const removal = await decide(found);
+    if (removal === 'keep') return 'kept';
+    if (removal === 'undo' && takeover !== undefined) {
+      await giveBack(place, found, takeover);
+      return 'removed';
+    }
+    const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: eTag });
+    await patiently('delete', place, async () => s3.send(command, { abortSignal: signal }));
+    if (takeover?.hasBackup === true) await discardBackup(place);
+    return 'removed';
+  });
+}
+
+async function giveBack(place: ObjectPlace, found: Found, { from, hasBackup }: Takeover): Promise<void> {
+  const { eTag, turn, digest } = found;
+  if (hasBackup && await restoreBackup(place, eTag)) return;
+  const metadata = { ...formatOwnership({ owner: from }), [TURN_METADATA]: turn, [DIGEST_METADATA]: digest };
+  await transfer(place, place, { sourceETag: eTag, targetETag: eTag, metadata });
+  if (from === NOBODY) place.log.warn('kept: the content that it overwrote is lost', { key: place.key });
+}

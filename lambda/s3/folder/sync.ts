@@ -1,0 +1,214 @@
+/**
+ * Brings the bucket in line with a release: uploads files, then pages, then removes what is outdated.
+ *
+ * When another resource fails, CloudFormation starts the rollback without waiting for an Update that is still
+ * uploading. The two requests need no lock, because they work on the same files:
+ *
+ * 1. Every object carries the *turn* of the request that wrote it, which is the time of that request. No
+ *    request changes an object with a newer turn.
+ * 2. A file that differs between the two releases is written even if the bucket has the right content. So
+ *    after the rollback has handled a file, the abandoned Update cannot change it.
+ * 3. That leaves the files that the Update adds. It writes one file before all others, and checks that file
+ *    at the end. If the rollback has reached the file by then, the Update removes what it has added.
+ *    Otherwise, the rollback has yet to list the bucket, and will find it all.
+ * 4. A request that finds no trace of the release to remove may be ahead of the request that it rolls back.
+ *    It waits, and looks again.
+ */
+import { withReaders } from './archive';
+import { listFolder, type Listing } from './listing';
+import { look, removeObject, SupersededError, writeFile, type Writer } from './objects';
+import type { FileStep, Found, Removal } from './plan';
+import { BACKUP_SUFFIX, NOBODY } from '../../../src/wire/s3';
+import { inParallel } from '../shared/in-parallel';
+import type { ObjectPlace, Place } from '../shared/place';
+import { retried } from '../shared/retried';
+
+/** Objects at once. */
+const WORKERS = 32;
+
+/** How long an older request may need for its first upload (rule 4). */
+const GRACE_MS = 8_000;
+
+export interface Job {
+  readonly place: Place;
+  readonly prefix: string;
+  readonly writer: Writer;
+  /** The files of the release. Each group is complete before the next one begins. */
+  readonly groups: readonly (readonly FileStep[])[];
+  /** Files of the previous release that this one lacks. */
+  readonly outdated: readonly string[];
+  /** False if the search for leftovers could only find files to keep. */
+  readonly mayHaveLeftovers: boolean;
+  decide(name: string, found: Found): Promise<Removal>;
+  onFirstWrite?(): Promise<void>;
+}
+
+/** What earlier invocations of the request have done. */
+export interface Position {
+  /** The first step that is not done. The steps are the files, then the outdated files. */
+  readonly next: number;
+  /** The step that was written first (rule 3). */
+  readonly first?: number;
+  /** An object was written or removed. */
+  readonly hasChanged?: boolean;
+}
+
+export class Sync {
+  private readonly files: readonly FileStep[];
+  private readonly steps: readonly string[];
+  private readonly done: Set<string>;
+  private readonly added: string[] = [];
+  private first: string | undefined;
+  private hasChanged: boolean;
+  private hasRemoved = false;
+  /** Names that this invocation has found nothing to do about. */
+  private readonly kept = new Set<string>();
+
+  /** @param signal aborted when this invocation has to stop, and leave the rest to the next one */
+  constructor(private readonly job: Job, from: Position, private readonly signal: AbortSignal) {
+    this.files = job.groups.flat();
+    this.steps = [...this.files.map(({ name }) => name), ...job.outdated];
+    this.done = new Set(this.steps.slice(0, from.next));
+    this.first = this.steps[from.first ?? -1];
+    this.hasChanged = from.hasChanged ?? false;
+  }
+
+  get position(): Position {
+    const { steps, done, first, hasChanged } = this;
+    const next = steps.findIndex((name) => !done.has(name));
+    const position = { next: next < 0 ? steps.length : next, hasChanged };
+    return first === undefined ? position : { ...position, first: steps.indexOf(first) };
+  }
+
+  /** @throws SupersededError if a newer request works on the folder */
+  async run(): Promise<void> {
+    await this.checkFirstFile();
+    try {
+      const listing = await this.skipIntactFiles();
+      for (const group of this.job.groups) await this.write(group.filter(({ name }) => !this.done.has(name)));
+      await this.removeOutdated();
+      await this.removeLeftovers(this.hasRemoved ? undefined : listing);
+    } catch (error) {
+      if (error instanceof SupersededError) await this.withdraw();
+      else if (!this.job.place.signal.aborted) await this.checkFirstFile();
+      throw error;
+    }
+    await this.checkFirstFile();
+  }
+
+  /** One listing shows for a thousand files that their objects are intact. The others need a look each. */
+  private async skipIntactFiles(): Promise<Listing | undefined> {
+    const unchanged = this.files.filter(({ change }) => change === 'unchanged');
+    if (unchanged.length === 0) return undefined;
+    const listing = await this.list();
+    for (const { name, eTag } of unchanged) if (listing.eTags.get(name) === eTag) this.done.add(name);
+    return listing;
+  }
+
+  private async write(steps: readonly FileStep[]): Promise<void> {
+    const write = async (some: readonly FileStep[]): Promise<void> => (
+      inParallel(withReaders(some), WORKERS, async ([step, read]) => {
+        if (step.change === 'added') this.added.push(step.name);
+        if (await writeFile(this.locate(step.name), this.job.writer, step, read)) await this.noteWrite(step);
+        this.done.add(step.name);
+      }));
+    for (const step of steps) {
+      if (this.first !== undefined || step.change === 'unchanged') break;
+      await write([step]);
+    }
+    await write(steps.filter(({ name }) => !this.done.has(name)));
+  }
+
+  private async noteWrite({ name, change }: FileStep): Promise<void> {
+    this.hasChanged = true;
+    if (this.first !== undefined || change === 'unchanged') return;
+    this.first = name;
+    await this.job.onFirstWrite?.();
+  }
+
+  private async removeOutdated(): Promise<void> {
+    const { outdated, place } = this.job;
+    const remove = async (names: readonly string[]): Promise<void> => (
+      inParallel(names, WORKERS, async (name) => {
+        await this.remove(name);
+        this.done.add(name);
+      }));
+    const remaining = outdated.filter((name) => !this.done.has(name));
+    await remove(remaining);
+    if (remaining.length === 0 || this.kept.size > 0 || this.hasChanged) return;
+    await place.sleep(GRACE_MS, this.signal);
+    await remove(outdated);
+  }
+
+  /**
+   * Removes files of earlier releases and of interrupted deployments, of which the bucket is the only record.
+   * Repeats until nothing is left, because an older request may still be adding files (rule 3).
+   */
+  private async removeLeftovers(firstListing: Listing | undefined): Promise<void> {
+    const wanted = new Set(this.files.map(({ name }) => name));
+    let listing = firstListing;
+    for (let isNeeded = this.job.mayHaveLeftovers || this.hasRemoved; isNeeded; isNeeded = this.hasRemoved) {
+      this.hasRemoved = false;
+      const { eTags, isComplete } = listing ?? await this.list();
+      listing = undefined;
+      const names = [...eTags.keys()].filter((name) => !wanted.has(name) && !this.kept.has(name));
+      await inParallel(names, WORKERS, async (name) => this.remove(name));
+      if (isComplete || this.hasRemoved) continue;
+      this.job.place.log.warn('old files may be orphaned, because too many other objects are among them');
+    }
+  }
+
+  private async list(): Promise<Listing> {
+    const { place, prefix, writer } = this.job;
+    const isOwn = async (name: string): Promise<boolean> => {
+      const found = await this.look(name, this.signal);
+      return found?.owner === writer.id || found?.takeover?.from === writer.id;
+    };
+    return listFolder({ ...place, signal: this.signal }, { prefix, names: this.steps, isOwn });
+  }
+
+  private async remove(name: string): Promise<void> {
+    const { writer, decide } = this.job;
+    const outcome = await removeObject(this.locate(name), writer, async (found) => {
+      if (!name.endsWith(BACKUP_SUFFIX)) return decide(name, found);
+      // An interrupted takeover can leave a backup of the folder's file that no object refers to.
+      const original = await this.look(name.slice(0, -BACKUP_SUFFIX.length), this.signal);
+      return original?.takeover?.hasBackup === true ? 'keep' : 'delete';
+    });
+    if (outcome === 'removed') this.hasChanged = this.hasRemoved = true;
+    // A Delete has nothing to withdraw, and must not fail.
+    if (outcome === 'superseded' && this.files.length > 0) throw new SupersededError();
+    if (outcome === 'kept' || outcome === 'superseded') this.kept.add(name);
+  }
+
+  /** Rule 3. A manual edit or a takeover of the file says nothing about a rollback. */
+  private async checkFirstFile(): Promise<void> {
+    if (this.first === undefined) return;
+    const { place: { signal }, writer: { id, turn } } = this.job;
+    const found = await this.look(this.first, signal);
+    const isIntact = found?.owner === id
+      ? found.turn <= turn
+      : found?.takeover?.from === id || (found?.owner === NOBODY && found.turn === '');
+    if (isIntact) return;
+    await this.withdraw();
+    throw new SupersededError();
+  }
+
+  private async withdraw(): Promise<void> {
+    const { place: { signal }, writer } = this.job;
+    await inParallel(this.added, WORKERS, async (name) => {
+      await removeObject(this.locate(name, signal), writer, async ({ turn, addedAfter }) => (
+        turn === writer.turn && addedAfter === writer.previousRevision ? 'undo' : 'keep'));
+    });
+  }
+
+  private async look(name: string, signal: AbortSignal): Promise<Found | undefined> {
+    const place = this.locate(name, signal);
+    return retried(place, async () => look(place));
+  }
+
+  private locate(name: string, signal = this.signal): ObjectPlace {
+    const { place, prefix } = this.job;
+    return { ...place, signal, key: `${prefix}${name}` };
+  }
+}

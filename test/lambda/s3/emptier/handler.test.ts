@@ -1,0 +1,185 @@
+/**
+ * What the emptier does with a bucket, by the client that ships, against a server that answers as S3 does.
+ */
+import { bucketEmptier } from '../../../../lambda/s3/emptier/contract';
+import { createMethods } from '../../../../lambda/s3/emptier/methods';
+import { defineHandler } from '../../../../lambda/runtime';
+import { realDeps } from '../../../../lambda/s3/shared/deps';
+import { LocalResource, type LocalResourceOptions } from '../../../../local';
+import { nothingIsRefused, SimulatedBucket } from '../../../fakes/simulated-bucket';
+
+const TAG = 'cdk-custom-resource-kit:emptier';
+const THEIRS = { Sid: 'Theirs', Effect: 'Allow', Principal: '*', Action: 's3:GetObject', Resource: 'arn:aws:s3:::photos/*' };
+const LOCKED = { code: 'AccessDenied', message: 'Access Denied because object protected by object lock.' };
+
+let s3: SimulatedBucket;
+let status: string;
+const environment = { ...process.env };
+
+beforeAll(async () => {
+  s3 = await SimulatedBucket.start();
+  Object.assign(process.env, { AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test', AWS_ENDPOINT_URL: s3.endpoint });
+});
+afterAll(async () => {
+  process.env = environment;
+  await s3.close();
+});
+beforeEach(() => {
+  s3.fill(2500);
+  s3.tags = { team: 'web', [TAG]: 'Resource' };
+  s3.policy = undefined;
+  s3.uploads = new Set(['one', 'two']);
+  s3.strangers.clear();
+  s3.refusal = nothingIsRefused;
+  s3.operations.length = 0;
+  status = 'DELETE_IN_PROGRESS';
+});
+
+/** An emptier that is there already. */
+async function anEmptier(
+  properties: object = {},
+  options: LocalResourceOptions = {},
+): Promise<LocalResource> {
+  const methods = createMethods({ ...realDeps, stackStatus: async () => status });
+  const emptier = new LocalResource(defineHandler(bucketEmptier, methods), { timeout: 60, ...options });
+  expect(await emptier.create({ bucketName: 'photos', ...properties })).toMatchObject({ status: 'SUCCESS' });
+  expect(s3.operations).toEqual([]);
+  return emptier;
+}
+
+test('a bucket on its way out is emptied: writers are kept out, uploads aborted, versions and delete markers deleted, and looked for once more', async () => {
+  s3.policy = JSON.stringify({ Version: '2012-10-17', Statement: THEIRS });
+
+  const result = await (await anEmptier()).delete();
+
+  expect(result.status).toBe('SUCCESS');
+  expect([s3.size, s3.uploads.size]).toEqual([0, 0]);
+  expect(s3.operations.slice(0, 6)).toEqual(['GET tagging', 'GET policy', 'PUT policy', 'GET uploads', 'DELETE uploadId', 'GET versions']);
+  expect(s3.operations.at(-1)).toBe('GET versions');
+  expect(JSON.parse(s3.policy)).toEqual({
+    Version: '2012-10-17',
+    Statement: [THEIRS, {
+      Sid: 'CustomResourceKitEmptiesThisBucket', Effect: 'Deny', Principal: '*', Action: ['s3:PutObject', 's3:ReplicateObject'], Resource: 'arn:aws:s3:::photos/*',
+    }],
+  });
+  expect(result.logs).toContainEqual(expect.objectContaining({ message: 'the bucket is empty', deletedVersions: 2500, abortedUploads: 2 }));
+});
+
+test.each([
+  ['without a tag: the emptier was removed', { team: 'web' }],
+  ['with the tag of another emptier: this one was renamed or moved', { [TAG]: 'theirs' }],
+])('a bucket stays as it is %s', async (_name, tags) => {
+  const emptier = await anEmptier();
+  s3.tags = tags;
+
+  expect(await emptier.delete()).toMatchObject({ status: 'SUCCESS' });
+
+  expect(s3.operations).toEqual(['GET tagging']);
+  expect(s3.size).toBe(2500);
+});
+
+test('an Update deletes nothing, not even when it fails after another bucket was named', async () => {
+  const emptier = await anEmptier();
+
+  const { status: updated } = await emptier.update({ bucketName: 'videos', importedBucketName: 'video' });
+
+  expect(updated).toBe('FAILED');
+  expect(s3.operations).toEqual([]);
+});
+
+test('an emptier whose Create was killed empties nothing: with --no-rollback, its Delete may come while the bucket stays', async () => {
+  const methods = {
+    ...createMethods({ ...realDeps, stackStatus: async () => status }),
+    create: () => process.exit(1),
+  };
+
+  const created = await new LocalResource(defineHandler(bucketEmptier, methods)).create({ bucketName: 'photos' });
+
+  expect(created.rollback).toMatchObject({ requestType: 'Delete', status: 'SUCCESS' });
+  expect(s3.operations).toEqual([]);
+});
+
+test('an imported bucket is emptied when the whole stack is deleted, and at no other time; then others may write again', async () => {
+  s3.policy = JSON.stringify({ Version: '2012-10-17', Statement: [THEIRS] });
+  const emptier = await anEmptier({ importedBucketName: 'photos' });
+  status = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS';
+  const other = await anEmptier({ importedBucketName: 'photos' });
+
+  expect(await other.delete()).toMatchObject({ status: 'SUCCESS' });
+  expect(s3.size).toBe(2500);
+
+  status = 'DELETE_IN_PROGRESS';
+  expect(await emptier.delete()).toMatchObject({ status: 'SUCCESS' });
+  expect(s3.size).toBe(0);
+  expect(s3.operations).toContain('PUT policy');
+  expect(JSON.parse(s3.policy)).toEqual({ Version: '2012-10-17', Statement: [THEIRS] });
+});
+
+test('an imported bucket stays when the status of the stack cannot be read, and the Delete succeeds: the next one would find the whole stack being deleted', async () => {
+  const stackStatus = async () => { throw new Error('AccessDenied'); };
+  const emptier = new LocalResource(
+    defineHandler(bucketEmptier, createMethods({ ...realDeps, stackStatus })),
+  );
+  await emptier.create({ bucketName: 'photos', importedBucketName: 'photos' });
+
+  const { status: deleted, logs } = await emptier.delete();
+
+  expect(deleted).toBe('SUCCESS');
+  expect(logs).toContainEqual(expect.objectContaining({
+    level: 'warn', message: 'left alone: an imported bucket is emptied when its whole stack is deleted, and this one is unknown: AccessDenied',
+  }));
+  expect(s3.operations).toEqual([]);
+});
+
+test('keys that XML cannot hold, or changes, are deleted like others', async () => {
+  s3.strangers = new Set(['\n', '\r', ' ', ' a', 'a\u0001b', 'a+b', 'a b', 'a%20b', 'a\uffff', '100%', 'é<&>"\'', 'a/\t/b']);
+
+  expect(await (await anEmptier()).delete()).toMatchObject({ status: 'SUCCESS' });
+
+  expect([...s3.strangers, s3.size, s3.uploads.size]).toEqual([0, 0]);
+});
+
+test('a bucket that is gone is empty', async () => {
+  const emptier = await anEmptier({ importedBucketName: 'photos' });
+  s3.tags = undefined;
+
+  expect(await emptier.delete()).toMatchObject({ status: 'SUCCESS' });
+});
+
+test('versions that S3 is too busy for are deleted later, and no others again', async () => {
+  const asked = new Map<number, number>();
+  s3.refusal = (index) => {
+    asked.set(index, (asked.get(index) ?? 0) + 1);
+    return index % 100 === 0 && asked.get(index) === 1 ? { code: 'SlowDown', message: 'Please reduce your request rate.' } : undefined;
+  };
+
+  expect((await (await anEmptier()).delete()).reason).toBeUndefined();
+
+  expect(s3.size).toBe(0);
+  expect([asked.get(100), asked.get(101)]).toEqual([2, 1]);
+});
+
+test('what Object Lock protects fails the deletion with the way out, and others may write again', async () => {
+  s3.refusal = (index) => (index === 7 ? LOCKED : undefined);
+
+  const { status: deleted, reason } = await (await anEmptier()).delete();
+
+  expect(deleted).toBe('FAILED');
+  expect(reason).toContain(
+    'Object Lock protects s3://photos: wait until its retention ends, or remove its legal hold. To delete the stack all the same, retain the bucket and Resource; '
+    + 'caused by: photos/2026/00000007.jpg (version v7): Access Denied because object protected by object lock.',
+  );
+  expect(s3.policy).toBeUndefined();
+});
+
+test('what takes longer than a run goes on in the next one, and tells how far it is', async () => {
+  // Every version is refused until the second run has come.
+  s3.refusal = (index) => (index >= 1000 && s3.operations.filter((operation) => operation === 'GET tagging').length < 2 ? { code: 'SlowDown', message: '' } : undefined);
+
+  const result = await (await anEmptier(undefined, { timeout: 5 })).delete();
+
+  expect(result.reason).toBeUndefined();
+  expect(s3.size).toBe(0);
+  // What was under way when the time was up is deleted, but not counted.
+  expect(result.logs).toContainEqual(expect.objectContaining({ message: 'pending', Pending: { deletedVersions: expect.any(Number), abortedUploads: expect.any(Number) } }));
+});

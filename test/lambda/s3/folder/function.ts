@@ -1,0 +1,159 @@
+/** The bundle that ships, in this process, against servers for S3, CloudFront and CloudFormation. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { createRequire } from 'node:module';
+import * as path from 'node:path';
+import { TinyCloudFront } from '../../../fakes/tiny-cloud-front';
+import { TinyS3 } from '../../../fakes/tiny-s3';
+import { aZip, type ZipOptions } from '../../../fakes/zip';
+import { pollEvent, type Begun } from '../../../../lambda/shared/protocol/poll';
+import { aContext, aCreate, aDelete, anUpdate, type RequestEvent } from '../../../support/requests';
+import { startResponseServer, type ResponseBody, type ResponseServer } from '../../../fakes/response-server';
+
+type Handler = (event: unknown, context: unknown) => Promise<unknown>;
+const bundle: Record<'bucketFolder' | 'bucketObject', Handler> = createRequire(__filename)(
+  path.join(__dirname, '../../../../assets/s3/index.js'));
+
+export const ROLLING_BACK = 'UPDATE_ROLLBACK_IN_PROGRESS';
+
+export let s3: TinyS3;
+export let cloudFront: TinyCloudFront;
+/** What `DescribeStacks` returns; undefined to deny it. */
+export const stack: { status: string | undefined; calls: number } = { status: undefined, calls: 0 };
+let cloudFormation: ResponseServer;
+
+const stacks = createServer((_request, response) => {
+  stack.calls += 1;
+  const member = `<Stacks><member><StackStatus>${stack.status}</StackStatus></member></Stacks>`;
+  response.writeHead(stack.status === undefined ? 403 : 200, { 'content-type': 'text/xml' })
+    .end(`<DescribeStacksResponse><DescribeStacksResult>${member}</DescribeStacksResult></DescribeStacksResponse>`);
+});
+
+/** Gives each test of the file empty servers. */
+export function useServers(): void {
+  const environment = { ...process.env };
+  beforeAll(async () => {
+    cloudFormation = await startResponseServer();
+    await once(stacks.listen(0, '127.0.0.1'), 'listening');
+  });
+  afterAll(async () => {
+    process.env = environment;
+    stacks.close().closeAllConnections();
+    await cloudFormation.close();
+  });
+  beforeEach(async () => {
+    [s3, cloudFront] = await Promise.all([TinyS3.start(), TinyCloudFront.start()]);
+    Object.assign(stack, { status: 'UPDATE_IN_PROGRESS', calls: 0 });
+    process.env = {
+      ...environment,
+      ...{ AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test' },
+      AWS_EC2_METADATA_DISABLED: 'true',
+      AWS_MAX_ATTEMPTS: '1',
+      AWS_ENDPOINT_URL: s3.endpoint,
+      AWS_ENDPOINT_URL_CLOUDFRONT: cloudFront.endpoint,
+      AWS_ENDPOINT_URL_CLOUDFORMATION: `http://127.0.0.1:${Object(stacks.address()).port}`,
+    };
+    jest.spyOn(process.stdout, 'write').mockReturnValue(true);
+  });
+  afterEach(async () => {
+    jest.restoreAllMocks();
+    await Promise.all([s3.close(), cloudFront.close()]);
+  });
+}
+
+export type Files = Readonly<Record<string, string | Buffer>>;
+
+let assets = 0;
+
+/** Uploads an archive, and returns the properties of a folder with it. */
+export function aRelease(files: Files, more: object = {}, options?: ZipOptions) {
+  const asset = `assets/${assets += 1}.zip`;
+  s3.objects.set(asset, { text: '', bytes: aZip(files, options), headers: {} });
+  return { bucketName: 'site', prefix: 'web/', asset, ...more };
+}
+
+/** A custom resource that remembers its physical ID and its properties, as CloudFormation does. */
+export class Resource {
+  id = '';
+  /** Of the first invocation of each request, in milliseconds. */
+  remainingTime: number | undefined;
+  private properties: object = {};
+  private previous: object = {};
+
+  constructor(
+    private readonly logicalId = 'Site', private readonly type: 'Folder' | 'Object' = 'Folder',
+    private readonly more: Partial<RequestEvent> = {},
+  ) {}
+
+  async create(properties: object): Promise<ResponseBody> {
+    this.properties = properties;
+    return this.send(aCreate(this.describe()));
+  }
+
+  async update(properties: object): Promise<ResponseBody> {
+    [this.previous, this.properties] = [this.properties, properties];
+    const OldResourceProperties = this.previous;
+    return this.send(anUpdate({ ...this.describe(), PhysicalResourceId: this.id, OldResourceProperties }));
+  }
+
+  async rollBack(): Promise<ResponseBody> {
+    return during(ROLLING_BACK, async () => this.update(this.previous));
+  }
+
+  async delete(status = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS'): Promise<ResponseBody> {
+    return during(status, async () => (
+      this.send(aDelete({ ...this.describe(), PhysicalResourceId: this.id }))));
+  }
+
+  private describe() {
+    const about = { ResourceType: `Custom::Bucket${this.type}`, LogicalResourceId: this.logicalId };
+    return { ...about, ResponseURL: cloudFormation.url, ResourceProperties: this.properties, ...this.more };
+  }
+
+  /** Calls the function until it has responded. */
+  private async send(event: RequestEvent): Promise<ResponseBody> {
+    const handler = bundle[`bucket${this.type}`];
+    cloudFormation.clear();
+    s3.requests.length = 0;
+    let returned: { readonly answer?: Begun & ResponseBody } = (
+      Object(await handler(event, aContext(this.remainingTime))));
+    for (let Attempt = 1; returned.answer?.Status === 'PENDING'; Attempt += 1) {
+      const poll = { ...returned.answer, Since: new Date().toISOString(), Attempt, Lost: 0 };
+      const Existed = event.RequestType !== 'Create';
+      returned = Object(await handler(pollEvent(event, { ...poll, Existed }), aContext()));
+    }
+    const response = returned.answer ?? cloudFormation.response;
+    this.id = response.PhysicalResourceId;
+    return response;
+  }
+}
+
+async function during<T>(status: string, work: () => Promise<T>): Promise<T> {
+  const before = stack.status;
+  if (before !== undefined) stack.status = status;
+  return work().finally(() => { stack.status = before; });
+}
+
+/** A folder that is deployed. */
+export async function aFolder(files: Files, more: object = {}, logicalId?: string): Promise<Resource> {
+  const folder = new Resource(logicalId);
+  expect(await folder.create(aRelease(files, more))).toMatchObject({ Status: 'SUCCESS' });
+  return folder;
+}
+
+/** Writes an object without a mark. */
+export function putManually(name: string, text: string): void {
+  s3.objects.set(`site/web/${name}`, { text, headers: {} });
+}
+
+/** The contents under a prefix, by name. */
+export const site = (prefix = 'web/'): Record<string, string> => Object.fromEntries([...s3.objects]
+  .filter(([name]) => name.startsWith(`site/${prefix}`))
+  .map(([name, { text }]) => [name.slice(`site/${prefix}`.length), text]));
+
+/** The writes and deletes of the last request. */
+export const changes = (): string[] => s3.requests
+  .filter((request) => /^(?:PUT|DELETE) site/.test(request))
+  .map((request) => request.replace('site/web/', ''));
+
+export const SUCCESS = { Status: 'SUCCESS' };

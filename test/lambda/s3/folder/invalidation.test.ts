@@ -1,0 +1,99 @@
+import type { DistributionConfig } from '@aws-sdk/client-cloudfront';
+import { aFolder, aRelease, cloudFront, Resource, s3, SUCCESS, useServers } from './function';
+import { choosePaths } from '../../../../lambda/s3/folder/invalidation';
+
+useServers();
+
+const CDN = { distributionId: 'E1' };
+const next = (more = {}) => aRelease({ 'index.html': 'new', 'runtime~main.js': '' }, { ...CDN, ...more });
+
+async function aSite(): Promise<Resource> {
+  const folder = await aFolder({ 'index.html': 'old' }, CDN);
+  cloudFront.invalidations.length = 0;
+  return folder;
+}
+
+describe('paths', () => {
+  const origins = (...paths: string[]): Partial<DistributionConfig> => ({
+    Origins: {
+      Quantity: paths.length + 1,
+      Items: [
+        { Id: 'other', DomainName: 'other.s3.amazonaws.com', OriginPath: '/web/docs' },
+        ...paths.map((OriginPath) => ({ Id: 'site', DomainName: 'site.s3.amazonaws.com', OriginPath })),
+      ],
+    },
+  });
+
+  test.each([
+    ['', [''], ['/*']],
+    ['web/', [''], ['/web/*']],
+    ['web/', [], ['/web/*']],
+    ['web/docs/', ['/web'], ['/docs/*']],
+    ['web/', ['/web/docs'], ['/*']],
+    ['web/', ['/webs'], ['/web/*']],
+    ['web/', ['', '/web'], ['/web/*', '/*']],
+    ['users/~bob/', [''], ['/users/*']],
+    ['grüße/', [''], ['/gr*']],
+  ])('of the prefix %j behind the origin paths %j are %j', (prefix, paths, expected) => {
+    expect(choosePaths('site', prefix, origins(...paths))).toEqual(expected);
+  });
+
+  test.each([['viewer-request', '/*'], ['viewer-response', '/web/*']] as const)(
+    'behind a %s function are %s', (EventType, expected) => {
+      const FunctionAssociations = { Quantity: 1, Items: [{ FunctionARN: 'arn', EventType }] };
+      const behavior = { TargetOriginId: 'site', ViewerProtocolPolicy: 'allow-all', FunctionAssociations } as const;
+
+      expect(choosePaths('site', 'web/', { DefaultCacheBehavior: behavior })).toEqual([expected]);
+    });
+});
+
+test('every change sends one wildcard, and a deployment without a change sends none', async () => {
+  const folder = await aFolder({ 'index.html': 'old' }, CDN);
+  const release = next();
+  await folder.update(release);
+  await folder.update({ ...release, overwrite: 'true' });
+  expect(cloudFront.invalidations).toEqual([['/web/*'], ['/web/*']]);
+
+  s3.objects.delete('site/web/index.html');
+  await folder.update(release);
+  await folder.delete();
+  expect(cloudFront.invalidations).toHaveLength(4);
+});
+
+test('distributionPaths replaces the wildcard', async () => {
+  await (await aSite()).update(next({ distributionPaths: ['/', '/index.html'] }));
+
+  expect(cloudFront.invalidations).toEqual([['/', '/index.html']]);
+});
+
+test.each([
+  [503, 'ServiceUnavailable', 25], [400, 'Throttling', 3], [400, 'TooManyInvalidationsInProgress', 3],
+  [403, 'AccessDenied', 3],
+])('%d %s is retried, without touching the bucket again', async (status, code, times) => {
+  const folder = await aSite();
+  let failures = 0;
+  cloudFront.failure = () => {
+    if (failures === 0) s3.refusal = () => ({ status: 400, code: 'InvalidRequest' });
+    return (failures += 1) <= times ? [status, code] : undefined;
+  };
+
+  expect(await folder.update(next())).toMatchObject({ ...SUCCESS, Data: { fileCount: '2' } });
+  expect(cloudFront.invalidations).toHaveLength(1);
+});
+
+test.each([[403, 'AccessDenied'], [404, 'NoSuchDistribution']])(
+  'a lasting %d %s fails the Update, but neither its rollback nor a Delete', async (status, code) => {
+    const folder = await aSite();
+    cloudFront.failure = () => [status, code];
+
+    expect((await folder.update(next())).Reason).toContain('could not invalidate the caches of distribution E1');
+    expect([await folder.rollBack(), await folder.delete()]).toMatchObject([SUCCESS, SUCCESS]);
+  });
+
+test('an outage does not keep a rollback waiting', async () => {
+  const folder = await aSite();
+  await folder.update(next());
+  cloudFront.failure = () => [503, 'ServiceUnavailable'];
+
+  expect(await folder.rollBack()).toMatchObject(SUCCESS);
+});

@@ -1,0 +1,95 @@
+/** Two requests at work on the same object: whatever S3 does first, that of the newer one stays. */
+import { hash } from 'node:crypto';
+import { S3Client } from '@aws-sdk/client-s3';
+import { TinyS3 } from '../../../fakes/tiny-s3';
+import { removeObject, SupersededError, writeFile, type Writer } from '../../../../lambda/s3/folder/objects';
+import type { Change } from '../../../../lambda/s3/folder/plan';
+import type { ObjectPlace } from '../../../../lambda/s3/shared/place';
+
+let s3: TinyS3;
+let place: ObjectPlace;
+
+beforeAll(async () => {
+  s3 = await TinyS3.start();
+  const credentials = { accessKeyId: 'test', secretAccessKey: 'test' };
+  const log = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
+  place = {
+    s3: new S3Client({ endpoint: s3.endpoint, region: 'eu-west-1', credentials, forcePathStyle: true, maxAttempts: 1 }),
+    ...{ bucket: 'site', key: 'a.js', log, now: Date.now, sleep: async () => undefined },
+    ...{ signal: new AbortController().signal, deadline: new Date(Date.now() + 60_000) },
+  };
+});
+afterAll(async () => s3.close());
+beforeEach(() => s3.objects.clear());
+
+const aWriter = (turn: string): Writer => (
+  { id: 'Site-1', stackId: 'stack', turn, overwrite: false, isSameRelease: false, isRollback: async () => false });
+const [before, late, rollback] = [aWriter('1'), aWriter('2'), aWriter('3')];
+
+/**
+ * @param meanwhile what happens after the request has looked at the object, and before S3 gets the new one
+ */
+async function put(
+  writer: Writer, text: string, change: Change, meanwhile?: () => Promise<unknown>,
+): Promise<void> {
+  const bytes = Buffer.from(text);
+  const archive = { ...place, tail: bytes, tailStart: 0 };
+  const entry = { name: 'a.js', isDeflated: false, crc32: 0, packedSize: 0, size: bytes.length, start: 0, end: 0 };
+  const hashes = { sha256: hash('sha256', bytes, 'base64'), eTag: '', digest: () => text };
+  const interruptions = [meanwhile];
+  await writeFile(place, writer, { ...hashes, name: 'a.js', file: { ...entry, archive }, headers: {}, change }, async () => {
+    await interruptions.pop()?.();
+    return bytes;
+  });
+}
+
+const found = () => s3.objects.get('site/a.js')?.text;
+
+test('a late update does not write over what the rollback has written again, although it is the same', async () => {
+  await put(before, 'old', 'added');
+
+  await expect(put(late, 'new', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(SupersededError);
+
+  expect(found()).toBe('old');
+});
+
+test('nor when it had written once, and the answer was lost', async () => {
+  await put(before, 'old', 'added');
+  await put(late, 'new', 'changed');
+
+  await expect(put(late, 'other', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(SupersededError);
+
+  expect(found()).toBe('old');
+});
+
+test('nor where the rollback came before it looked', async () => {
+  await put(rollback, 'old', 'added');
+
+  await expect(put(late, 'new', 'changed')).rejects.toThrow(SupersededError);
+  await expect(put(late, 'new', 'added')).rejects.toThrow(SupersededError);
+
+  expect(found()).toBe('old');
+});
+
+test('a late update does not delete what the rollback has brought back', async () => {
+  await put(before, 'old', 'added');
+  await put(rollback, 'old', 'added');
+
+  await removeObject(place, late, async () => 'delete');
+
+  expect(found()).toBe('old');
+});
+
+test('an object that is written again with the same content has another entity tag each time', async () => {
+  const tags = new Set<string | undefined>();
+  for (const turn of ['1', '2', '3']) {
+    await put(aWriter(turn), 'same', 'changed');
+    const response = await fetch(`${s3.endpoint}/site/a.js`);
+    tags.add(response.headers.get('etag') ?? undefined);
+    expect(await response.text()).toBe('same');
+    expect(response.headers.get('x-amz-meta-request-turn')).toBe(turn);
+  }
+
+  // Two ways of uploading, by turns.
+  expect(tags.size).toBe(2);
+});

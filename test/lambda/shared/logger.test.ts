@@ -1,0 +1,69 @@
+import { createLogger } from '../../../lambda/shared/logger';
+import { Secrets } from '../../../lambda/shared/secrets';
+import { aSignedUrl } from '../../support/requests';
+
+function aLog(secrets = new Secrets()) {
+  const lines: string[] = [];
+  return { lines, log: createLogger({ write: (line) => void lines.push(line), secrets, requestId: 'inv-1' }) };
+}
+
+test('a line is one JSON object: message, level and the id by which the lines of a request are found, whatever the fields are called', () => {
+  const { lines, log } = aLog();
+
+  log.info('made\nit', { level: 'x', message: 'y', id: 'bob' });
+
+  expect(lines).toEqual(['{"message":"made\\nit","level":"info","requestId":"inv-1","id":"bob"}']);
+});
+
+test.each(['debug', 'info', 'warn', 'error'] as const)('%s writes its level', (level) => {
+  const { lines, log } = aLog();
+
+  log[level]('m');
+
+  expect(lines).toEqual([`{"message":"m","level":"${level}","requestId":"inv-1"}`]);
+});
+
+test('signed URLs and secrets are masked, in messages, fields and errors', () => {
+  const secrets = new Secrets();
+  secrets.addValues(['hunter2']);
+  const { lines, log } = aLog(secrets);
+  const url = aSignedUrl('https://s3');
+
+  log.warn(`at ${url}`, { deep: { url, password: 'hunter2' }, error: new Error(`at ${url}`) });
+
+  expect(JSON.parse(lines[0] ?? '')).toMatchObject({ message: 'at [signed URL]', deep: { url: '[signed URL]', password: '***' }, error: expect.stringMatching(/^Error: at \[signed URL\]\n/) });
+});
+
+test('what is logged under the name of a secret output is masked, before the output is returned', () => {
+  const secrets = new Secrets();
+  secrets.addNames(['password']);
+  const { lines, log } = aLog(secrets);
+
+  log.info('made', { user: { name: 'bob', password: 'hunter2' } });
+
+  expect(JSON.parse(lines[0] ?? '')).toMatchObject({ user: { name: 'bob', password: '***' } });
+});
+
+test('what JSON cannot hold never fails a request', () => {
+  const { lines, log } = aLog();
+  const circular: Record<string, unknown> = {};
+  circular.self = circular;
+
+  log.info('big', { n: 1n });
+  log.info('circular', { id: 'bob', circular, none: [null, null] });
+  log.info('trap', { get id() { throw new Error('trap'); } });
+
+  expect(lines).toEqual([
+    '{"message":"big","level":"info","requestId":"inv-1","n":"1"}',
+    '{"message":"circular","level":"info","requestId":"inv-1","id":"bob","circular":{"self":"[circular]"},"none":[null,null]}',
+    '{"message":"trap","level":"info","requestId":"inv-1"}',
+  ]);
+});
+
+test('an Error in the place of the fields is logged, with its cause', () => {
+  const { lines, log } = aLog();
+
+  log.error('failed', new Error('a', { cause: new TypeError('b') }) as unknown as Record<string, unknown>);
+
+  expect(JSON.parse(lines[0] ?? '')).toMatchObject({ message: 'failed', error: expect.stringMatching(/^Error: a\n[^]*\ncaused by: b \(TypeError\)$/) });
+});

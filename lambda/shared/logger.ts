@@ -3,7 +3,7 @@ import { anyJson } from './any-json';
 import { messageOf } from './reason';
 import type { Secrets } from './secrets';
 import { withSources } from './source-map';
-import type { Logger } from '../runtime/types';
+import type { Logger } from './types';
 
 interface LogTarget {
   readonly secrets: Secrets;

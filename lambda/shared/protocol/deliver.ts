@@ -1,6 +1,6 @@
 /** Delivers an answer: tries again as long as that can help, and logs why a try failed. */
 import { messageOf } from '../reason';
-import type { Logger } from '../../runtime/types';
+import type { Logger } from '../types';
 
 /** Most time for one try. After that, a connection has never been answered. */
 const MOST_TRY_MS = 5_000;

@@ -7,7 +7,7 @@
  */
 import { isPollEvent, type Poll } from './poll';
 import { isRecord, isText, membersOf, typeName } from '../values';
-import type { Properties, RequestType } from '../../runtime/types';
+import type { Properties, RequestType } from '../types';
 
 /**
  * A request as it came, with CloudFormation's own names. A text that is missing is empty.

@@ -32,6 +32,7 @@ function own(declaration: ts.Declaration): boolean {
 
 /** Behind imports and re-exports. */
 function target(checker: ts.TypeChecker, symbol: ts.Symbol): ts.Symbol {
+  // eslint-disable-next-line no-bitwise -- the compiler keeps its flags in a bit field
   return (symbol.flags & ts.SymbolFlags.Alias) === 0 ? symbol : checker.getAliasedSymbol(symbol);
 }
 

@@ -3,10 +3,10 @@
  */
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { checkIs, checkPattern, misuse } from './private/checks';
 import { assetCode, AssetSource } from './private/bundling/asset-handler';
 import { bundleEntry, EntrySource } from './private/bundling/bundle-entry';
 import { USE_A_RELAY } from './private/bundling/entry';
+import { checkIs, checkPattern, misuse } from './private/checks';
 import { nodeRuntime } from './private/node-runtime';
 
 /** How `ProviderHandler.fromEntry` bundles. */

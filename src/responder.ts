@@ -10,8 +10,8 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
 import { misuse } from './private/checks';
 import { nodeRuntime } from './private/node-runtime';
-import { ownLogGroup } from './private/provider/logs';
 import { decrypt, functionRoleProps, startExecution, writeLogs } from './private/permissions/permissions';
+import { ownLogGroup } from './private/provider/logs';
 import { RESPONDER_ID, sharedFunctionOptions } from './shared-functions';
 import { STATE_MACHINE_VARIABLE } from './wire';
 

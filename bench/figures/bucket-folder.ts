@@ -4,8 +4,8 @@ import { randomBytes } from 'node:crypto';
 import { symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { aZip } from '../../test/fakes/zip';
 import { BucketServer } from '../../test/fakes/bucket-server';
+import { aZip } from '../../test/fakes/zip';
 import type { Figure, Measure } from '../support/figure';
 import { median } from '../support/median';
 

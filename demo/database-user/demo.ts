@@ -5,8 +5,8 @@
 import { STACK_NAME, synthesize } from './demo-stack';
 import { describeRoles } from './roles';
 import { DESTROYED, STEPS } from './steps';
-import { playLife } from '../play-life';
 import { EmbeddedDatabase } from '../../test/fakes/embedded-database';
+import { playLife } from '../play-life';
 
 async function main(): Promise<boolean> {
   const database = await EmbeddedDatabase.start();

@@ -1,7 +1,7 @@
 /** What the demo does, and what has to be true after each step. */
 import type { DemoStackProps } from './demo-stack';
-import type { Deployment, Ending } from '../play-life';
 import type { Role } from '../../test/fakes/embedded-database';
+import type { Deployment, Ending } from '../play-life';
 
 /** What has to be in the database. */
 export interface Found extends Ending {

@@ -5,9 +5,9 @@
 import { App } from 'aws-cdk-lib';
 import { DESTROYED, STEPS, type DemoStackProps } from './steps';
 import { RestoreStack } from '../../examples/long-restore/stack';
-import { playLife } from '../play-life';
 import { fillArchive } from '../../test/fakes/archive';
 import { EmbeddedDatabase } from '../../test/fakes/embedded-database';
+import { playLife } from '../play-life';
 import type { LogLine } from 'cdk-custom-resource-kit/local';
 
 const STACK_NAME = 'Restore';

@@ -4,9 +4,9 @@
  */
 import { BUCKET, SIBLING, STACK_NAME, synthesize } from './demo-stack';
 import { DESTROYED, STEPS, TAKEN, THEIRS } from './steps';
+import { TinyS3 } from '../../test/fakes/tiny-s3';
 import { playLife } from '../play-life';
 import type { Report } from '../report';
-import { TinyS3 } from '../../test/fakes/tiny-s3';
 
 async function main(): Promise<boolean> {
   const s3 = await TinyS3.start();

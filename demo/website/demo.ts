@@ -6,9 +6,9 @@ import { BUCKET, SIBLING, STACK_NAME, synthesize, type DemoStackProps } from './
 import { photograph } from './photograph';
 import { DESTROYED, STEPS } from './steps';
 import { Visitors } from './visitors';
-import { playLife } from '../play-life';
 import { TinyCloudFront } from '../../test/fakes/tiny-cloud-front';
 import { TinyS3 } from '../../test/fakes/tiny-s3';
+import { playLife } from '../play-life';
 
 async function main(): Promise<boolean> {
   const [s3, cloudFront] = await Promise.all([TinyS3.start(), TinyCloudFront.start()]);

@@ -10,8 +10,8 @@ import { mayDeleteSameThing } from './deletion';
 import { parseOldCalls } from './properties';
 import { isRollingBack } from './rollback';
 import type { Run } from './send';
-import type { SentCalls } from '../../src/wire/aws-call';
 import { fateOf, handlersId } from '../../src/wire';
+import type { SentCalls } from '../../src/wire/aws-call';
 import { isRecord, membersOf } from '../shared/values';
 
 type Sent = Readonly<Record<string, unknown>>;

@@ -6,10 +6,10 @@
  * not return the field, the `AwsCall`'s own resource reports `UNCHANGED`, and this one repeats its value.
  */
 import * as v from 'valibot';
-import { UNCHANGED, type SentKeptOutput } from '../../src/wire/aws-call';
 import { MAX_PHYSICAL_ID_BYTES } from '../../src/wire';
-import type { Handlers, ResourceRequest } from '../runtime';
+import { UNCHANGED, type SentKeptOutput } from '../../src/wire/aws-call';
 import { sha256 } from '../../src/wire/hash';
+import type { Handlers, ResourceRequest } from '../runtime';
 
 const schema: v.GenericSchema<unknown, SentKeptOutput> = v.object({
   keptOutput: v.string(), value: v.unknown(), source: v.string(),

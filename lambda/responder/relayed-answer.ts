@@ -3,14 +3,14 @@ import { placeOf, type InvocationRecord } from './record';
 import {
   type Fate, fateOf, ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, NOTHING_MADE, UNKNOWN,
 } from '../../src/wire';
+import { defaultIdOf } from '../../src/wire/default-id';
+import { fixForMembers, OF_RELAYED_FUNCTIONS } from '../shared/member-names';
 import { flatten } from '../shared/protocol/flatten';
 import { expectRequest, type ReceivedRequest } from '../shared/protocol/request';
 import { failed, pending, succeeded, type Response } from '../shared/protocol/response';
-import { fixForMembers, OF_RELAYED_FUNCTIONS } from '../shared/member-names';
 import { messageOf, refuse } from '../shared/reason';
 import { Secrets } from '../shared/secrets';
 import { bytesOf, isRecord, isText, membersOf, typeName } from '../shared/values';
-import { defaultIdOf } from '../../src/wire/default-id';
 
 const EXPECTED = 'the function must return '
   + '{ PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }';

@@ -4,12 +4,12 @@
  */
 import { invoke } from './invoke';
 import { endProcess } from './process/crash';
+import type { LambdaHandler } from './types';
 import { refuseOldNode } from '../shared/refuse-old-node';
 import { PastAnswers } from './protocol/past-answers';
-import { put, type Put } from '../shared/protocol/put';
-import type { LambdaHandler } from './types';
 import { LastUpdates } from './update/last-updates';
 import type { Kind } from './work/kind';
+import { put, type Put } from '../shared/protocol/put';
 
 /** What the runtime needs from outside, and what it keeps from one invocation to the next. */
 export interface Service {

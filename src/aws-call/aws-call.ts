@@ -4,6 +4,10 @@ import { Duration, IResolvable, Reference } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { AwsCallProps } from './aws-call-props';
+import { OutputType } from '../output-type';
+import { ProviderHandler } from '../provider-handler';
+import { ResourceProvider } from '../resource-provider';
+import { ownResource, TypedCustomResource } from '../typed-custom-resource';
 import { renderCall } from './private/calls';
 import { grantCalls } from './private/grants';
 import {
@@ -11,13 +15,9 @@ import {
 } from './private/migration';
 import { CallOutputs } from './private/outputs';
 import { checkProps, chooseTimeout } from './private/props';
-import { AWS_CALL_TYPE, BINARY_PREFIX, fieldReference, SentCalls, TOKEN_REFERENCE } from '../wire/aws-call';
-import { OutputType } from '../output-type';
 import { spelled } from '../private/checks';
 import { getSharedProvider } from '../private/provider/shared-provider';
-import { ProviderHandler } from '../provider-handler';
-import { ResourceProvider } from '../resource-provider';
-import { ownResource, TypedCustomResource } from '../typed-custom-resource';
+import { AWS_CALL_TYPE, BINARY_PREFIX, fieldReference, SentCalls, TOKEN_REFERENCE } from '../wire/aws-call';
 
 /** Where `projen bundle` puts the handler's code: next to lib/ (published) and src/ (tests). */
 const CODE_FOLDER = path.join(__dirname, '..', '..', 'assets', 'aws-call');

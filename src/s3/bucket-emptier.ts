@@ -6,12 +6,12 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Construct, IConstruct } from 'constructs';
 import { ownBucket, retentionFaults } from './private/emptier-checks';
 import { regionOf } from './private/region';
-import { BUCKET_EMPTIER_TYPE, EMPTIER_TAG, EmptierProperties } from '../wire/s3';
-import { getSharedProvider } from '../private/provider/shared-provider';
 import { explained, inFindings } from '../private/permissions/permissions';
+import { getSharedProvider } from '../private/provider/shared-provider';
 import { ProviderHandler } from '../provider-handler';
 import { SharedFunctionProps } from '../shared-functions';
 import { TypedCustomResource } from '../typed-custom-resource';
+import { BUCKET_EMPTIER_TYPE, EMPTIER_TAG, EmptierProperties } from '../wire/s3';
 
 /** Name of the provider that all emptiers of a stack share. */
 const PROVIDER_NAME = 'BucketEmptier';

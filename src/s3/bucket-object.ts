@@ -3,17 +3,17 @@ import * as path from 'path';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { BucketObjectProps } from './bucket-object-props';
+import { OutputType } from '../output-type';
+import { ProviderHandler } from '../provider-handler';
+import { TypedCustomResource } from '../typed-custom-resource';
 import { checkObjectProps } from './private/object-checks';
 import { grantAsset, grantObject } from './private/object-rights';
 import { hasSpecials } from './private/policy-text';
 import { regionOf } from './private/region';
 import { registerObject } from './private/shared-keys';
-import { BUCKET_OBJECT_TYPE } from '../wire/s3';
-import { OutputType } from '../output-type';
-import { getSharedProvider } from '../private/provider/shared-provider';
 import { ACKNOWLEDGED_RULES } from '../private/permissions/permissions';
-import { ProviderHandler } from '../provider-handler';
-import { TypedCustomResource } from '../typed-custom-resource';
+import { getSharedProvider } from '../private/provider/shared-provider';
+import { BUCKET_OBJECT_TYPE } from '../wire/s3';
 
 /** Name of the provider that all objects of a stack share. */
 const PROVIDER_NAME = 'BucketObject';

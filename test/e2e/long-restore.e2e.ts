@@ -1,9 +1,9 @@
 /** The handler of examples/long-restore, on a real database: what becomes of an interrupted Create. */
-import { fillArchive } from '../fakes/archive';
-import { EmbeddedDatabase } from '../fakes/embedded-database';
 import { finishTable, withDatabase } from '../../examples/long-restore/database';
 import { handler } from '../../examples/long-restore/handler';
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, UNKNOWN } from '../../src/wire';
+import { fillArchive } from '../fakes/archive';
+import { EmbeddedDatabase } from '../fakes/embedded-database';
 import { createEvent, deleteEvent } from 'cdk-custom-resource-kit/local';
 
 const { StackId, LogicalResourceId } = createEvent();

@@ -1,7 +1,7 @@
 /** examples/oauth-client, deployed beside a service that answers as Auth0 does. */
 import { synthesize, withCloudFormation } from './support';
-import { Auth0 } from '../fakes/auth0';
 import { ShopStack } from '../../examples/oauth-client/stack';
+import { Auth0 } from '../fakes/auth0';
 import type { LocalCloudFormationOptions } from 'cdk-custom-resource-kit/local';
 
 const HOME = 'https://shop.example.com/callback';

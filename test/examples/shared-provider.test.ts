@@ -1,8 +1,8 @@
 /** examples/shared-provider, deployed beside a service that answers as Cloudflare does. */
 import { synthesize, withCloudFormation } from './support';
-import { Cloudflare } from '../fakes/cloudflare';
 import { DnsStack } from '../../examples/shared-provider/dns-stack';
 import { ServiceStack } from '../../examples/shared-provider/service-stack';
+import { Cloudflare } from '../fakes/cloudflare';
 
 const HOST = 'd111111abcdef8.cloudfront.net';
 

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { buildSync } from 'esbuild';
 import { NODE_MAJORS, nodeExecutable } from './node-versions';
-import { aSignedUrl, SIGNATURE } from '../support/requests';
 import { listen, startResponseServer, type ResponseServer } from '../fakes/response-server';
+import { aSignedUrl, SIGNATURE } from '../support/requests';
 
 /** The versions are installed once: archives of 50 MB. */
 const INSTALL_MS = 300_000;

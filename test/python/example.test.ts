@@ -7,12 +7,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App } from 'aws-cdk-lib';
 import { PYTHON, reasonOf } from './support';
-import { FlagService } from '../fakes/flag-service';
 import { FeatureFlagStack, FeatureFlagStackProps } from '../../examples/python-handler/stack';
 import { deleteEvent } from '../../local/in-process/raw-events';
 import { LocalCloudFormation } from '../../local/local-cloudformation';
 import { LocalCloudFormationOptions } from '../../local/local-cloudformation-options';
 import { UNKNOWN } from '../../src/wire';
+import { FlagService } from '../fakes/flag-service';
 import { runCli } from '../local/cli/support/run-cli';
 
 let service: FlagService;

@@ -4,14 +4,14 @@
  *
  * UG is https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide.
  */
+import { defineHandler, type KindHandler } from '../../lambda/runtime/define-handler';
 import { bucketEmptier } from '../../lambda/s3/emptier/contract';
 import { createMethods } from '../../lambda/s3/emptier/methods';
-import { defineHandler, type KindHandler } from '../../lambda/runtime/define-handler';
 import { realDeps } from '../../lambda/s3/shared/deps';
 import { EMPTIER_TAG } from '../../src/wire/s3';
+import { SimulatedBucket } from '../fakes/simulated-bucket';
 import { aCreate, aDelete, aSignedUrl } from '../support/requests';
 import { aRuntime } from '../support/runtime';
-import { SimulatedBucket } from '../fakes/simulated-bucket';
 
 /** What the stack has: a bucket, and the logical id of its emptier. */
 interface Template {

@@ -2,10 +2,10 @@
 import { Readable } from 'node:stream';
 import { S3Client } from '@aws-sdk/client-s3';
 import type { Thing, World } from './world';
-import { bucketObject } from '../../lambda/s3/object/contract';
-import { createMethods } from '../../lambda/s3/object/methods';
 import { defineHandler, type KindHandler } from '../../lambda/runtime/define-handler';
 import type { Kind } from '../../lambda/runtime/work/kind';
+import { bucketObject } from '../../lambda/s3/object/contract';
+import { createMethods } from '../../lambda/s3/object/methods';
 
 interface S3Request {
   readonly method: string;

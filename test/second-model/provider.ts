@@ -7,10 +7,10 @@ import { kindsOf, type Fault, type Kinds, type Version, type World } from './wor
 import { respond } from '../../lambda/responder/respond';
 import { invoke } from '../../lambda/runtime/invoke';
 import { PastAnswers } from '../../lambda/runtime/protocol/past-answers';
-import { createLogger } from '../../lambda/shared/logger';
-import { Secrets } from '../../lambda/shared/secrets';
 import { LastUpdates } from '../../lambda/runtime/update/last-updates';
 import type { Kind } from '../../lambda/runtime/work/kind';
+import { createLogger } from '../../lambda/shared/logger';
+import { Secrets } from '../../lambda/shared/secrets';
 import { aFailure } from '../support/records';
 import { aContext, type RequestEvent } from '../support/requests';
 

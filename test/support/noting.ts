@@ -1,8 +1,8 @@
 /** A handler whose calls can be read, behind the runtime and a real response server. */
 import { aCreate, aDelete, anUpdate, type RequestEvent } from './requests';
-import { startResponseServer, type ResponseServer } from '../fakes/response-server';
 import { aRuntime, type TestRuntime } from './runtime';
 import type { Kind } from '../../lambda/runtime/work/kind';
+import { startResponseServer, type ResponseServer } from '../fakes/response-server';
 
 /** Where requests of `aContext` are logged, as every reason ends. */
 export const PLACE = ' (log group /aws/lambda/provider, log stream 2026/11/30/[$LATEST]abcdef, request c6af9ac6-7b61-11e6-9a41-93e8deadbeef)';

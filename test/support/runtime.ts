@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { aContext } from './requests';
 import { invoke } from '../../lambda/runtime/invoke';
 import { PastAnswers } from '../../lambda/runtime/protocol/past-answers';
-import { put } from '../../lambda/shared/protocol/put';
 import type { Service } from '../../lambda/runtime/service';
 import { LastUpdates } from '../../lambda/runtime/update/last-updates';
 import type { Kind, Methods } from '../../lambda/runtime/work/kind';
+import { put } from '../../lambda/shared/protocol/put';
 
 export interface TestRuntime {
   /** Lines of the log, parsed. */

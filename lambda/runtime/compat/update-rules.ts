@@ -1,6 +1,6 @@
 /** Rules for handlers that were written for earlier versions. plan.ts shows where they apply. */
-import { ifFoundById, read, REPLACE, reuse, UPDATE, type Rule, type Step } from '../update/facts';
 import { findEarlier } from '../things/thing';
+import { ifFoundById, read, REPLACE, reuse, UPDATE, type Rule, type Step } from '../update/facts';
 
 /**
  * In 6b3743b and 8cd59d2, `read` returned no properties. It found a thing only if that had the `replaceOn`

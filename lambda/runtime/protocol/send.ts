@@ -4,10 +4,10 @@
  * The function returns the answers of polls, and all answers if it is in a VPC. Elsewhere it does so when it
  * cannot reach S3.
  */
-import { deliver } from '../../shared/protocol/deliver';
-import type { Service } from '../service';
-import type { Response } from '../../shared/protocol/response';
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, PENDING, WIRE_VERSION } from '../../../src/wire';
+import { deliver } from '../../shared/protocol/deliver';
+import type { Response } from '../../shared/protocol/response';
+import type { Service } from '../service';
 import type { Logger } from '../types';
 
 /**

@@ -1,9 +1,9 @@
 /** Tells one thing from another, by the values of the properties in `replaceOn`. */
-import { defaultIdOf, fingerprintIn, FINGERPRINT_LENGTH } from '../../../src/wire/default-id';
 import type { ReadProperties } from '../../../src/contract/validate';
+import { defaultIdOf, fingerprintIn, FINGERPRINT_LENGTH } from '../../../src/wire/default-id';
+import { canonicalJson, sha256 } from '../../../src/wire/hash';
 import { authorsProperties } from '../../../src/wire/property-types';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
-import { canonicalJson, sha256 } from '../../../src/wire/hash';
 import { isPlain } from '../../shared/values';
 import type { Properties } from '../types';
 

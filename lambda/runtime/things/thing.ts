@@ -15,9 +15,9 @@
  * The long id holds the old id without any change, because a rollback has to answer with it. With another id,
  * CloudFormation would delete the old thing.
  */
-import { fingerprintIn, isDefaultId } from '../../../src/wire/default-id';
 import type { Identity } from './identity';
 import { ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, REMEMBERING_ID } from '../../../src/wire';
+import { fingerprintIn, isDefaultId } from '../../../src/wire/default-id';
 
 export interface Thing {
   /** The thing's id in CloudFormation. */

@@ -7,8 +7,8 @@
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtime-environment.html
  */
-import type { CustomResourceRequest } from '../../shared/protocol/request';
 import { canonicalJson, sha256 } from '../../../src/wire/hash';
+import type { CustomResourceRequest } from '../../shared/protocol/request';
 import { membersOf } from '../../shared/values';
 
 const STAGES = ['untouched', 'creating', 'updating', 'updated', 'replaced'] as const;

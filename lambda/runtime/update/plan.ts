@@ -13,10 +13,10 @@
 import { fail, ifFoundById, read, REPLACE, reuse, UPDATE } from './facts';
 import type { Facts, Replace, Rule, Step } from './facts';
 import { hasFailed } from './last-updates';
-import { NO_READ_NO_FINGERPRINT, PREVIOUS_NAME, READ_COMPARES } from '../compat/update-rules';
 import { describeMissingThing, describeUnknownValues } from './reasons';
 import { AMBIGUOUS_DEFAULT_ID, AMBIGUOUS_RETURN, REVERSES_REPLACEMENT } from './reverse-update-rules';
 import { isDefaultId } from '../../../src/wire/default-id';
+import { NO_READ_NO_FINGERPRINT, PREVIOUS_NAME, READ_COMPARES } from '../compat/update-rules';
 import { compareObserved } from '../things/identity';
 import { containsValue, findEarlier, isMadeOf, isNamedBy } from '../things/thing';
 

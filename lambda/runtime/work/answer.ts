@@ -6,15 +6,15 @@
 import { Operation } from './operation';
 import type { Task } from './task';
 import { NOTHING_MADE } from '../../../src/wire';
-import { withPromisesWatched } from '../process/open-promises';
-import { publishError } from '../../shared/publish-error';
 import type { Timetable } from '../../shared/protocol/deadline';
 import { SERVICE_TIMEOUT, timeIsOverText } from '../../shared/protocol/poll';
 import { expectRequest, type CustomResourceRequest, type ReceivedRequest } from '../../shared/protocol/request';
 import { failed, placeOf, type Response } from '../../shared/protocol/response';
-import type { Service } from '../service';
+import { publishError } from '../../shared/publish-error';
 import { duration, messageOf } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
+import { withPromisesWatched } from '../process/open-promises';
+import type { Service } from '../service';
 import type { Logger } from '../types';
 
 /**

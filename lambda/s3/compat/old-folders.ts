@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { GetObjectCommand } from '@aws-sdk/client-s3';
 import * as v from 'valibot';
+import { defineResource } from '../../../src/contract';
+import { sha256 } from '../../../src/wire/hash';
+import { defineHandler } from '../../runtime';
 import type { Found } from '../folder/plan';
 import type { Version } from '../folder/release';
-import { defineResource } from '../../../src/contract';
-import { defineHandler } from '../../runtime';
-import { sha256 } from '../../../src/wire/hash';
 import { patiently } from '../shared/patience';
 import type { ObjectPlace } from '../shared/place';
 

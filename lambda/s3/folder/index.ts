@@ -2,8 +2,8 @@
 import { bucketFolder } from './contract';
 import { connectToCloudFront } from './invalidation';
 import { createMethods } from './methods';
-import { previousAssetHandler } from '../compat/old-folders';
 import { defineHandler, defineHandlers } from '../../runtime';
+import { previousAssetHandler } from '../compat/old-folders';
 import { realDeps } from '../shared/deps';
 import { stackStatus } from '../shared/stack-status';
 

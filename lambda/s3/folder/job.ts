@@ -3,9 +3,9 @@ import type { Writer } from './objects';
 import { planFiles, planRemoval, type Removal } from './plan';
 import { listAssets, type Release, type Releases, type Version } from './release';
 import type { Job } from './sync';
+import { canonicalJson } from '../../../src/wire/hash';
 import type { FolderProperties } from '../../../src/wire/s3';
 import type { ResourceRequest } from '../../runtime';
-import { canonicalJson } from '../../../src/wire/hash';
 import type { Place } from '../shared/place';
 
 export type FolderRequest = ResourceRequest<Partial<FolderProperties>>;

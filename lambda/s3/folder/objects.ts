@@ -4,10 +4,10 @@
  */
 import { DeleteObjectCommand } from '@aws-sdk/client-s3';
 import { isSmall, type ReadContent } from './archive';
-import { matchesOldObject } from '../compat/old-folders';
 import { planForeignObject, type FileStep, type Found, type Removal } from './plan';
 import { put } from './put';
 import { ADDED_AFTER_METADATA, DIGEST_METADATA, NOBODY, TURN_METADATA } from '../../../src/wire/s3';
+import { matchesOldObject } from '../compat/old-folders';
 import { backUp, discardBackup, restoreBackup, transfer } from '../shared/backup';
 import { takenText } from '../shared/errors';
 import { find } from '../shared/find';

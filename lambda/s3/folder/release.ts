@@ -7,8 +7,8 @@ import {
 } from './archive';
 import { headersBy, type Headers } from './headers';
 import { createExcludeTest } from '../../../src/s3/file-pattern';
-import type { FolderProperties } from '../../../src/wire/s3';
 import { describeProblem } from '../../../src/s3/zip-directory';
+import type { FolderProperties } from '../../../src/wire/s3';
 import { inParallel } from '../shared/in-parallel';
 import { nameOf, type Place } from '../shared/place';
 import { retried } from '../shared/retried';

@@ -4,8 +4,8 @@ import { StorageClass, type CopyObjectCommandInput } from '@aws-sdk/client-s3';
 import mime from 'mime';
 import type { ObjectProperties } from './contract';
 import { encodedKey } from './object-url';
-import { DIGEST_METADATA } from '../../../src/wire/s3';
 import { canonicalJson } from '../../../src/wire/hash';
+import { DIGEST_METADATA } from '../../../src/wire/s3';
 import { formatOwnership, type Takeover } from '../shared/ownership';
 
 /** Bytes to put, or an object to copy. */

@@ -10,10 +10,10 @@
  * The last row keeps the former mark because a failed upgrade is rolled back by the older bundle. That bundle
  * deletes every object with the new resource's mark, which would empty the site of a renamed folder.
  */
+import { defaultIdOf } from '../../../src/wire/default-id';
 import {
   BACKUP_METADATA, FORMER_ID_METADATA, ID_METADATA, NOBODY, SUCCESSOR_ID_METADATA,
 } from '../../../src/wire/s3';
-import { defaultIdOf } from '../../../src/wire/default-id';
 
 export type Metadata = Readonly<Record<string, string>>;
 

@@ -6,8 +6,8 @@
  * request is done (poll.ts).
  */
 import { isPollEvent, type Poll } from './poll';
-import { isRecord, isText, membersOf, typeName } from '../values';
 import type { Properties, RequestType } from '../types';
+import { isRecord, isText, membersOf, typeName } from '../values';
 
 /**
  * A request as it came, with CloudFormation's own names. A text that is missing is empty.

@@ -6,8 +6,8 @@
 import {
   Outcome, Phase, refused, ResourceDeletion, ResourceProvider, ResourceRequest, ResourceUpdate,
 } from './resource-provider';
-import { restoredProperties } from '../../../src/wire/property-types';
 import { RELAY_ALIAS_PREFIX } from '../../../src/wire';
+import { restoredProperties } from '../../../src/wire/property-types';
 import { exchange, Exchanged, ExchangeSettings } from '../protocol/exchange';
 import { CustomResourceRequest, serviceTimeoutSeconds, UnsentRequest } from '../protocol/request';
 import { missingAttributeText, ownWords, SERVICE_TOKEN_CHANGED } from '../protocol/texts';

@@ -4,9 +4,9 @@ import { Construct } from 'constructs';
 import { checkWithInstalledSdk } from './installed-sdk';
 import { isPlain } from '../../contract/values';
 import { misuse, spelled } from '../../private/checks';
+import { BINARY_PREFIX, MAP_ENTRIES, SentCreate, SentLook } from '../../wire/aws-call';
 import { AwsChangeCall, AwsStateCall } from '../aws-api-call';
 import { normalizeAction, normalizeService } from '../model/names';
-import { BINARY_PREFIX, MAP_ENTRIES, SentCreate, SentLook } from '../../wire/aws-call';
 
 /** Any call of an `AwsCall`. */
 type AnyCall = AwsStateCall & AwsChangeCall;

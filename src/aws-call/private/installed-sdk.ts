@@ -4,8 +4,8 @@ import * as path from 'path';
 import { Token } from 'aws-cdk-lib';
 import { tryResolve } from '../../private/bundling/esbuild';
 import { isIntrinsic } from '../../private/properties/secrets';
-import { ServicePackage } from '../model/service-package';
 import { REFERENCE, SentCreate, SentRead } from '../../wire/aws-call';
+import { ServicePackage } from '../model/service-package';
 
 /** Returns a sentence for each problem, or none if the client is not installed. */
 export function checkWithInstalledSdk(call: SentCreate & SentRead): string[] {

@@ -3,8 +3,8 @@ import { Annotations, Duration, Token } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkDuration, misuse, spelled } from '../../private/checks';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../private/quotas';
-import { AwsCallProps } from '../aws-call-props';
 import { ID_REFERENCE } from '../../wire/aws-call';
+import { AwsCallProps } from '../aws-call-props';
 
 export function checkProps(scope: Construct, props: AwsCallProps): void {
   const problem = findProblem(props);

@@ -6,7 +6,6 @@ import { Annotations, AssetHashType, DockerImage, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { misuse } from '../checks';
-import { noteHandlersWithoutRead } from '../compat/without-read';
 import { resolveEntry } from './entry';
 import { BuildResult, findEsbuild, isBuildFailure, Metafile, renderMessage, tryResolve } from './esbuild';
 import { buildInFormat } from './format';
@@ -14,6 +13,7 @@ import { chainToCdk, missingInRuntime, SYNTH_ONLY } from './imports';
 import { rehearse } from './rehearsal';
 import { ownSourceMap } from './source-map';
 import type { EntryHandlerOptions } from '../../provider-handler';
+import { noteHandlersWithoutRead } from '../compat/without-read';
 
 /** What to bundle and how. */
 export interface EntrySource extends EntryHandlerOptions {

@@ -1,7 +1,7 @@
 /** Keeps stacks as they are that version 6b3743b of this package deployed first. */
 import { IConstruct } from 'constructs';
-import { misuse } from '../checks';
 import { BUCKET_OBJECT_TYPE } from '../../wire/s3';
+import { misuse } from '../checks';
 
 /** Key of the CDK's context, in `cdk.json` or set at any construct. */
 const CONTEXT_KEY = 'cdk-custom-resource-kit:firstDeployedWith';

@@ -6,8 +6,8 @@ import {
   MAX_HEADER_BYTES, MAX_KEY_BYTES, MAX_LOGICAL_ID, MAX_METADATA_BYTES, MAX_SYSTEM_METADATA_BYTES, MAX_TAG_KEY,
   MAX_TAG_VALUE, MAX_TAGS,
 } from '../../private/quotas';
-import type { BucketObjectProps } from '../bucket-object-props';
 import { DIGEST_METADATA, ID_METADATA } from '../../wire/s3';
+import type { BucketObjectProps } from '../bucket-object-props';
 
 /**
  * The resource's own entries: a logical id, a dash and 16 digits for the id, and 64 digits for the digest.

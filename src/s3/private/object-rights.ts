@@ -6,8 +6,8 @@ import { Construct } from 'constructs';
 import { equalsKey, patternsOf } from './policy-text';
 import { forAllResources } from '../../private/permissions/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
-import type { BucketObjectProps } from '../bucket-object-props';
 import { BACKUP_SUFFIX } from '../../wire/s3';
+import type { BucketObjectProps } from '../bucket-object-props';
 
 const KMS_REASON =
   "the key that may encrypt the bucket of the CDK's assets is not known before; it may be used through S3 "

@@ -1,6 +1,6 @@
 import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
-import { aContext, aCreate, aDelete, anSnsEvent, anUpdate, aSignedUrl, SIGNATURE } from '../../support/requests';
 import { startResponseServer, type ResponseServer } from '../../fakes/response-server';
+import { aContext, aCreate, aDelete, anSnsEvent, anUpdate, aSignedUrl, SIGNATURE } from '../../support/requests';
 import { aRuntime } from '../../support/runtime';
 
 let server: ResponseServer;

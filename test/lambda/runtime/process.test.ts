@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { buildSync } from 'esbuild';
 import { UNKNOWN } from '../../../src/wire';
-import { aCreate, SIGNATURE } from '../../support/requests';
 import { startResponseServer, type ResponseServer } from '../../fakes/response-server';
+import { aCreate, SIGNATURE } from '../../support/requests';
 
 let server: ResponseServer;
 let folder: string;

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineHandler } from '../../../lambda/runtime';
-import { sha256 } from '../../../src/wire/hash';
 import { LocalResource } from '../../../local/local-resource';
+import { sha256 } from '../../../src/wire/hash';
 
 test('the runtime\'s notes reach the rollback, and nothing stays in the temporary folder', async () => {
   const handler = defineHandler({

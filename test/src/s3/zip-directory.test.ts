@@ -1,5 +1,5 @@
-import { aZip } from '../../fakes/zip';
 import { locateDirectory, parseDirectory } from '../../../src/s3/zip-directory';
+import { aZip } from '../../fakes/zip';
 
 /** Archives of one file, `assets/grüße.js`, as these tools wrote them. */
 const WRITTEN_BY = {

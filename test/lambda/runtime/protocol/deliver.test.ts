@@ -1,6 +1,6 @@
+import { createLogger } from '../../../../lambda/shared/logger';
 import { deliver } from '../../../../lambda/shared/protocol/deliver';
 import { put } from '../../../../lambda/shared/protocol/put';
-import { createLogger } from '../../../../lambda/shared/logger';
 import { Secrets } from '../../../../lambda/shared/secrets';
 import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
 

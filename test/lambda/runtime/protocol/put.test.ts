@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:net';
 import { put } from '../../../../lambda/shared/protocol/put';
-import { aSignedUrl } from '../../../support/requests';
 import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
+import { aSignedUrl } from '../../../support/requests';
 
 let server: ResponseServer;
 beforeAll(async () => { server = await startResponseServer(); });

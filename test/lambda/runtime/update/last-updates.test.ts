@@ -2,8 +2,8 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expectRequest, requestIn } from '../../../../lambda/shared/protocol/request';
 import { LastUpdates, type UpdateNote } from '../../../../lambda/runtime/update/last-updates';
+import { expectRequest, requestIn } from '../../../../lambda/shared/protocol/request';
 import { anUpdate, aSignedUrl } from '../../../support/requests';
 
 let folder: string;

@@ -1,9 +1,9 @@
 /**
  * What the emptier does with a bucket, by the client that ships, against a server that answers as S3 does.
  */
+import { defineHandler } from '../../../../lambda/runtime';
 import { bucketEmptier } from '../../../../lambda/s3/emptier/contract';
 import { createMethods } from '../../../../lambda/s3/emptier/methods';
-import { defineHandler } from '../../../../lambda/runtime';
 import { realDeps } from '../../../../lambda/s3/shared/deps';
 import { LocalResource, type LocalResourceOptions } from '../../../../local';
 import { nothingIsRefused, SimulatedBucket } from '../../../fakes/simulated-bucket';

@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import * as path from 'node:path';
+import { pollEvent, type Begun } from '../../../../lambda/shared/protocol/poll';
+import { startResponseServer, type ResponseBody, type ResponseServer } from '../../../fakes/response-server';
 import { TinyCloudFront } from '../../../fakes/tiny-cloud-front';
 import { TinyS3 } from '../../../fakes/tiny-s3';
 import { aZip, type ZipOptions } from '../../../fakes/zip';
-import { pollEvent, type Begun } from '../../../../lambda/shared/protocol/poll';
 import { aContext, aCreate, aDelete, anUpdate, type RequestEvent } from '../../../support/requests';
-import { startResponseServer, type ResponseBody, type ResponseServer } from '../../../fakes/response-server';
 
 type Handler = (event: unknown, context: unknown) => Promise<unknown>;
 const bundle: Record<'bucketFolder' | 'bucketObject', Handler> = createRequire(__filename)(

@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check';
 import { aLife, connect, Life } from './folder-life';
-import { TinyS3 } from '../../../fakes/tiny-s3';
 import { DEFAULT_VARIANTS, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
+import { TinyS3 } from '../../../fakes/tiny-s3';
 
 /** `FOLDER_LIVES=1000` for a thorough run. */
 const LIVES = Number(process.env.FOLDER_LIVES ?? 24);

@@ -1,10 +1,10 @@
 /** Two requests at work on the same object: whatever S3 does first, that of the newer one stays. */
 import { hash } from 'node:crypto';
 import { S3Client } from '@aws-sdk/client-s3';
-import { TinyS3 } from '../../../fakes/tiny-s3';
 import { removeObject, SupersededError, writeFile, type Writer } from '../../../../lambda/s3/folder/objects';
 import type { Change } from '../../../../lambda/s3/folder/plan';
 import type { ObjectPlace } from '../../../../lambda/s3/shared/place';
+import { TinyS3 } from '../../../fakes/tiny-s3';
 
 let s3: TinyS3;
 let place: ObjectPlace;

@@ -4,9 +4,9 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import * as path from 'node:path';
+import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
 import { TinyS3, type Refusal } from '../../../fakes/tiny-s3';
 import { aContext, aCreate, aDelete, anUpdate } from '../../../support/requests';
-import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
 
 const BUNDLE = path.join(__dirname, '../../../../assets/s3/index.js');
 const { bucketObject: handler }: { bucketObject(event: unknown, context: unknown): Promise<unknown> } =

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { aZip } from '../../../fakes/zip';
 import { FunctionCode } from '../../../../local/cloudformation/assembly/function-code';
+import { aZip } from '../../../fakes/zip';
 import { writeAssembly } from '../../support/mini-assembly';
 
 /** `index.js`, which says hello. */

@@ -1,9 +1,9 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { TinyS3 } from '../../../fakes/tiny-s3';
 import { findStack } from '../../../../local/cloudformation/assembly/cloud-assembly';
 import { publishAssets } from '../../../../local/cloudformation/assembly/publish-assets';
 import { locateDirectory, parseDirectory } from '../../../../src/s3/zip-directory';
+import { TinyS3 } from '../../../fakes/tiny-s3';
 import { aFolder, removeTemporaryFolders } from '../../../src/support';
 import { writeAssembly } from '../../support/mini-assembly';
 

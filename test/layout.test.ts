@@ -1,0 +1,53 @@
+/** The lint rules that hold the layout's import directions. A pattern that ESLint misreads would reject nothing. */
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import * as path from 'node:path';
+
+const ROOT = path.join(__dirname, '..');
+
+/** A folder, what a file in it imports, and whether it may. */
+const IMPORTS: readonly (readonly [string, string, boolean])[] = [
+  ['src', '../lambda/shared/values', false],
+  ['src/private', '../../local', false],
+  ['src', 'aws-cdk-lib/aws-lambda', true],
+  ['src/wire', '../contract', false],
+  ['src/wire', './hash', true],
+  ['lambda/runtime', '../../src/private/checks', false],
+  ['lambda/runtime', '../../src', false],
+  ['lambda/runtime', 'aws-cdk-lib', false],
+  ['lambda/runtime', '../../local/json', false],
+  ['lambda/runtime', '../../src/wire/property-types', true],
+  ['lambda/shared', '../runtime/types', false],
+  ['lambda/responder', '../runtime/invoke', false],
+  ['lambda/s3/folder', '../../../src/s3/bucket-folder', false],
+  ['lambda/s3/folder', '../../runtime', true],
+  ['local', '../src/resource-provider', false],
+  ['local', '../lambda/runtime/invoke', false],
+  ['local', 'constructs', false],
+  ['local', '../lambda/shared/values', true],
+];
+
+test('the linter rejects each import against the layout, and no other', () => {
+  const project = mkdtempSync(path.join(tmpdir(), 'layout-'));
+  for (const file of ['.eslintrc.json', 'package.json']) copyFileSync(path.join(ROOT, file), path.join(project, file));
+  symlinkSync(path.join(ROOT, 'node_modules'), path.join(project, 'node_modules'));
+  const files = IMPORTS.map(([folder, specifier], index) => {
+    const file = path.join(folder, `import-${index}.ts`);
+    mkdirSync(path.join(project, folder), { recursive: true });
+    writeFileSync(path.join(project, file), `import '${specifier}';\n`);
+    return file;
+  });
+
+  const eslint = path.join(ROOT, 'node_modules/eslint/bin/eslint.js');
+  const { stdout } = spawnSync(process.execPath, [eslint, '--format=json', '--rule=import/no-unresolved: off', ...files], {
+    cwd: project,
+    encoding: 'utf8',
+    env: { ...process.env, ESLINT_USE_FLAT_CONFIG: 'false' },
+  });
+
+  const results: { filePath: string; messages: { ruleId: string }[] }[] = JSON.parse(stdout);
+  const isAllowed = (file = ''): boolean =>
+    !results.some(({ filePath, messages }) => filePath.endsWith(file) && messages.some(({ ruleId }) => ruleId === 'no-restricted-imports'));
+  expect(IMPORTS.map(([folder, specifier], index) => [folder, specifier, isAllowed(files[index])])).toEqual(IMPORTS);
+});

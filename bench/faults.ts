@@ -30,9 +30,12 @@ async function main(): Promise<void> {
   const columns = COLUMNS.filter(({ title }) => values.peer?.includes(title) ?? true);
   const scenarios = SCENARIOS.filter(({ name }) => values.only?.some((part) => name.includes(part)) ?? true);
   if (columns.length === 0 || scenarios.length === 0) {
-    throw new Error(`nothing to run; --peer takes one of ${COLUMNS.map(({ title }) => title).join(' | ')}, --only a part of a scenario's name`);
+    throw new Error(
+      `nothing to run; --peer takes one of ${COLUMNS.map(({ title }) => title).join(' | ')}, --only a part of a scenario's name`,
+    );
   }
-  if (!existsSync(join(__dirname, 'node_modules'))) throw new Error('the peers are not installed; run scripts/install.sh bench');
+  if (!existsSync(join(__dirname, 'node_modules')))
+    throw new Error('the peers are not installed; run scripts/install.sh bench');
 
   const pairs = scenarios.flatMap((scenario) => columns.map((column) => ({ scenario, column })));
   const cells = await inParallel(pairs, Number(values.jobs), async ({ scenario, column }): Promise<Cell> => {
@@ -49,7 +52,14 @@ async function main(): Promise<void> {
   process.stdout.write(`${renderMatrix(cells, version)}\n`);
   if (values.json) {
     const file = join(__dirname, 'faults.json');
-    writeFileSync(file, `${JSON.stringify(cells.map(({ scenario, column, verdict }) => ({ scenario, column, ...verdict })), undefined, 2)}\n`);
+    writeFileSync(
+      file,
+      `${JSON.stringify(
+        cells.map(({ scenario, column, verdict }) => ({ scenario, column, ...verdict })),
+        undefined,
+        2,
+      )}\n`,
+    );
     process.stdout.write(`written: ${file}\n`);
   }
 }

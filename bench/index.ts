@@ -46,15 +46,17 @@ async function main(): Promise<void> {
   const runs = Number(values.runs);
   if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs must be a whole number from 1, got ${values.runs}`);
   const groups = Object.entries(GROUPS).filter(([name]) => values.only?.includes(name) ?? true);
-  if (groups.length === 0) throw new Error(`--only takes ${Object.keys(GROUPS).join(', ')}, got ${values.only?.join(', ')}`);
-  if (!existsSync(join(__dirname, 'node_modules'))) throw new Error('the peers are not installed; run scripts/install.sh bench');
+  if (groups.length === 0)
+    throw new Error(`--only takes ${Object.keys(GROUPS).join(', ')}, got ${values.only?.join(', ')}`);
+  if (!existsSync(join(__dirname, 'node_modules')))
+    throw new Error('the peers are not installed; run scripts/install.sh bench');
 
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   try {
     const figures = [];
     for (const [name, measure] of groups) {
       process.stderr.write(`${name} …\n`);
-      figures.push(...await measure({ runs, node: values.node, folder }));
+      figures.push(...(await measure({ runs, node: values.node, folder })));
     }
     const version = execFileSync(values.node, ['--version'], { encoding: 'utf8' }).trim();
     const setting = { node: version, runs, processor: `${cpus().length} x ${cpus()[0]?.model.trim() ?? 'unknown'}` };

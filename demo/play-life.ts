@@ -31,11 +31,7 @@ export interface Life<Props, Found extends Ending, Step extends Found & Deployme
   /** Compares what the handlers left, after each step and after the stack is gone. */
   compare(report: Report, wanted: Found): void | Promise<void>;
   /** Compares what the stack tells, after each step. */
-  compareOutputs(
-    report: Report,
-    outputs: Readonly<Record<string, string>>,
-    wanted: Step,
-  ): void | Promise<void>;
+  compareOutputs(report: Report, outputs: Readonly<Record<string, string>>, wanted: Step): void | Promise<void>;
 }
 
 /** @returns whether all was as it has to be */

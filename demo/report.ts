@@ -13,7 +13,10 @@ export class Report {
   private failures = 0;
 
   /** @param verbose shows every event, as CloudFormation's console does */
-  constructor(private readonly out: WriteStream, private readonly verbose: boolean) {
+  constructor(
+    private readonly out: WriteStream,
+    private readonly verbose: boolean,
+  ) {
     this.events = new StackEventPrinter(out, { verbose });
   }
 
@@ -29,10 +32,7 @@ export class Report {
 
   check(what: string, got: unknown, wanted: unknown): void {
     const passed = isDeepStrictEqual(got, wanted);
-    this.verdict(
-      passed,
-      passed ? `${what}: ${show(got)}` : `${what}: expected ${show(wanted)}, got ${show(got)}`,
-    );
+    this.verdict(passed, passed ? `${what}: ${show(got)}` : `${what}: expected ${show(wanted)}, got ${show(got)}`);
   }
 
   /** Whether some resource failed for this reason. */

@@ -47,12 +47,15 @@ export class AwsEndpoint {
   /** With these variables every AWS SDK calls this endpoint: https://docs.aws.amazon.com/sdkref/latest/guide/feature-ss-endpoints.html */
   public readonly environment: Readonly<Record<string, string>>;
 
-  private constructor(private readonly server: Server, private readonly options: AwsEndpointOptions) {
+  private constructor(
+    private readonly server: Server,
+    private readonly options: AwsEndpointOptions,
+  ) {
     const url = `http://${addressOf(server)}`;
     this.environment = {
       AWS_ENDPOINT_URL_LAMBDA: url,
       AWS_ENDPOINT_URL_SFN: url,
-      ...options.emulator && { AWS_ENDPOINT_URL: options.emulator, AWS_ENDPOINT_URL_CLOUDFORMATION: url },
+      ...(options.emulator && { AWS_ENDPOINT_URL: options.emulator, AWS_ENDPOINT_URL_CLOUDFORMATION: url }),
     };
     server.on('request', async (request, response) => {
       const { status = 200, headers, body } = await this.answerOf(request).catch(refusal);
@@ -67,7 +70,7 @@ export class AwsEndpoint {
 
   private async answerOf(request: IncomingMessage): Promise<Answer> {
     const body = await buffer(request);
-    return await this.answer(request, body.toString('utf8')) ?? this.passOn(request, body);
+    return (await this.answer(request, body.toString('utf8'))) ?? this.passOn(request, body);
   }
 
   /** @returns undefined for what is not on this machine */
@@ -105,8 +108,9 @@ export class AwsEndpoint {
     const { emulator } = this.options;
     if (emulator === undefined) {
       const asked = String(headers['x-amz-target'] ?? `${method} ${decodeURIComponent(url)}`);
-      const reason = `${asked}: there is no such thing on this machine, and no emulator to ask: `
-        + 'name one by --endpoint URL (AWS_ENDPOINT_URL)';
+      const reason =
+        `${asked}: there is no such thing on this machine, and no emulator to ask: ` +
+        'name one by --endpoint URL (AWS_ENDPOINT_URL)';
       // AWS's SDK would wait for minutes until a function is there.
       const isAwaited = method === 'GET' && FUNCTION_PATH.test(url);
       if (isAwaited) return { body: { Configuration: { State: 'Failed', StateReason: reason } } };
@@ -115,7 +119,9 @@ export class AwsEndpoint {
     }
     const send = emulator.startsWith('https:') ? httpsRequest : httpRequest;
     // After the response has begun, reading it reports errors.
-    const sent = send(new URL(url, emulator), { method, headers }).on('error', () => undefined).end(body);
+    const sent = send(new URL(url, emulator), { method, headers })
+      .on('error', () => undefined)
+      .end(body);
     const [response] = await once(sent, 'response');
     return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
   }
@@ -123,12 +129,15 @@ export class AwsEndpoint {
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_DescribeStacks.html */
 function descriptionXml({ stackName, stackId, status, outputs }: StackDescription): string {
-  const members = Object.entries(outputs).map(([name, value]) => (
-    `<member><OutputKey>${name}</OutputKey><OutputValue>${escapeXml(value)}</OutputValue></member>`));
-  return '<DescribeStacksResponse><DescribeStacksResult><Stacks><member>'
-    + `<StackName>${stackName}</StackName><StackId>${stackId}</StackId><StackStatus>${status}</StackStatus>`
-    + `<Outputs>${members.join('')}</Outputs>`
-    + '</member></Stacks></DescribeStacksResult></DescribeStacksResponse>';
+  const members = Object.entries(outputs).map(
+    ([name, value]) => `<member><OutputKey>${name}</OutputKey><OutputValue>${escapeXml(value)}</OutputValue></member>`,
+  );
+  return (
+    '<DescribeStacksResponse><DescribeStacksResult><Stacks><member>' +
+    `<StackName>${stackName}</StackName><StackId>${stackId}</StackId><StackStatus>${status}</StackStatus>` +
+    `<Outputs>${members.join('')}</Outputs>` +
+    '</member></Stacks></DescribeStacksResult></DescribeStacksResponse>'
+  );
 }
 
 /** As both services tell errors: https://smithy.io/2.0/aws/protocols/aws-restjson1-protocol.html */

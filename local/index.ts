@@ -1,23 +1,44 @@
 /** What runs stacks, functions and custom resources on your own machine. */
 export { LocalCloudFormation } from './local-cloudformation';
-export type { ContinueUpdateRollbackOptions, DeployOptions, DestroyOptions, LoadOptions, LocalCloudFormationOptions } from './local-cloudformation-options';
+export type {
+  ContinueUpdateRollbackOptions,
+  DeployOptions,
+  DestroyOptions,
+  LoadOptions,
+  LocalCloudFormationOptions,
+} from './local-cloudformation-options';
 export type { CloudAssembly } from './cloudformation/assembly/cloud-assembly';
 export type { ResourceDescription, StackDescription, StackResult } from './cloudformation/stack/descriptions';
 export { STACK_TYPE } from './cloudformation/events/stack-event';
 export type { ResourceStatus, StackEvent, StackStatus } from './cloudformation/events/stack-event';
-export { renderEvents, StackEventPrinter, type StackEventPrinterOptions } from './cloudformation/events/stack-event-printer';
+export {
+  renderEvents,
+  StackEventPrinter,
+  type StackEventPrinterOptions,
+} from './cloudformation/events/stack-event-printer';
 export type { EventOutput } from './cloudformation/events/stack-event-printer';
 export type { FailureRule, ResourceOperation } from './cloudformation/resources/aws-resource';
 export type { Phase } from './cloudformation/resources/resource-provider';
 export type { Clock, Ids, PendingAnswer, RemoteProviders } from './cloudformation/protocol/ports';
-export type { CreateRequest, CustomResourceRequest, DeleteRequest, UpdateRequest } from './cloudformation/protocol/request';
+export type {
+  CreateRequest,
+  CustomResourceRequest,
+  DeleteRequest,
+  UpdateRequest,
+} from './cloudformation/protocol/request';
 export { VARIANTS, type Variants } from './cloudformation/protocol/variants';
 export { TemplateError } from './cloudformation/template/value';
 export { LambdaHost } from './lambda/lambda-host';
 export type { DestinationDelivery, LambdaFaults, QueuedEvent } from './lambda/lambda-host-options';
 export type { HostMessage, LambdaHostOptions } from './lambda/lambda-host-options';
 export type { AsyncInvokeConfiguration, FunctionDefinition } from './lambda/function-definition';
-export type { InvocationOutcome, InvocationRecord, InvocationResult, InvocationType, LogLine } from './lambda/invocation';
+export type {
+  InvocationOutcome,
+  InvocationRecord,
+  InvocationResult,
+  InvocationType,
+  LogLine,
+} from './lambda/invocation';
 export type { TopicDelivery, TopicFaults, TopicOptions } from './sns/topics';
 export type { PendingWork } from './step-functions/step-functions';
 export { ResponseStore } from './store/response-store';

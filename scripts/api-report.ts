@@ -27,7 +27,10 @@ function member(value: unknown, key: string): unknown {
 }
 
 function own(declaration: ts.Declaration): boolean {
-  return /\/(lib|lib-node)\//.test(path.relative(ROOT, declaration.getSourceFile().fileName).replace(/^/, '/')) && !declaration.getSourceFile().fileName.includes('node_modules');
+  return (
+    /\/(lib|lib-node)\//.test(path.relative(ROOT, declaration.getSourceFile().fileName).replace(/^/, '/')) &&
+    !declaration.getSourceFile().fileName.includes('node_modules')
+  );
 }
 
 /** Behind imports and re-exports. */
@@ -59,7 +62,12 @@ function reportOf(program: ts.Program, entry: string): Report {
 
 /** Declared in a file of ours, not in another declaration. */
 function isTopLevel(symbol: ts.Symbol): boolean {
-  return symbol.declarations?.some((declaration) => own(declaration) && (ts.isSourceFile(declaration.parent) || ts.isVariableDeclarationList(declaration.parent))) === true;
+  return (
+    symbol.declarations?.some(
+      (declaration) =>
+        own(declaration) && (ts.isSourceFile(declaration.parent) || ts.isVariableDeclarationList(declaration.parent)),
+    ) === true
+  );
 }
 
 const printer = ts.createPrinter({ removeComments: true });
@@ -67,7 +75,13 @@ const printer = ts.createPrinter({ removeComments: true });
 function text(symbol: ts.Symbol): string {
   return (symbol.declarations ?? [])
     .map((declaration) => (ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration))
-    .map((node) => printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile()).replace(/^export /, '').replace(/^declare /, '').replace(/^ +private .*;\n/gm, ''))
+    .map((node) =>
+      printer
+        .printNode(ts.EmitHint.Unspecified, node, node.getSourceFile())
+        .replace(/^export /, '')
+        .replace(/^declare /, '')
+        .replace(/^ +private .*;\n/gm, ''),
+    )
     .join('\n');
 }
 
@@ -77,12 +91,22 @@ function written({ exported, named }: Report, subpath: string): string {
   return [
     `// cdk-custom-resource-kit/${subpath}: written by scripts/api-report.ts, not to be edited`,
     ...[...exported].sort(byName).map(([, symbol]) => `export ${text(symbol)}`),
-    ...(inside.length === 0 ? [] : ['// Not exported, but part of what is', ...inside.map(([, symbol]) => text(symbol))]),
-  ].join('\n\n').concat('\n');
+    ...(inside.length === 0
+      ? []
+      : ['// Not exported, but part of what is', ...inside.map(([, symbol]) => text(symbol))]),
+  ]
+    .join('\n\n')
+    .concat('\n');
 }
 
 const entries = SUBPATHS.map(entryOf);
-const program = ts.createProgram(entries, { module: ts.ModuleKind.Node16, moduleResolution: ts.ModuleResolutionKind.Node16, target: ts.ScriptTarget.ES2022, types: ['node'], skipLibCheck: true });
+const program = ts.createProgram(entries, {
+  module: ts.ModuleKind.Node16,
+  moduleResolution: ts.ModuleResolutionKind.Node16,
+  target: ts.ScriptTarget.ES2022,
+  types: ['node'],
+  skipLibCheck: true,
+});
 mkdirSync(path.join(ROOT, 'api'), { recursive: true });
 for (const [index, entry] of entries.entries()) {
   const subpath = SUBPATHS[index] ?? '';

@@ -26,8 +26,14 @@ const literalKeys: Plugin = {
   setup({ onLoad }) {
     onLoad({ filter: /client-s3\/dist-es\/schemas\/.*\.js$/ }, async ({ path }) => {
       const code = await readFile(path, 'utf8');
-      const texts = new Map([...code.matchAll(/^const (\w+) = ("[^"\\]*");$/gm)].map(([, name = '', text = '']) => [name, text]));
-      return { contents: code.replace(/\[(\w+)\]:/g, (computed, name: string) => (texts.has(name) ? `${texts.get(name)}:` : computed)) };
+      const texts = new Map(
+        [...code.matchAll(/^const (\w+) = ("[^"\\]*");$/gm)].map(([, name = '', text = '']) => [name, text]),
+      );
+      return {
+        contents: code.replace(/\[(\w+)\]:/g, (computed, name: string) =>
+          texts.has(name) ? `${texts.get(name)}:` : computed,
+        ),
+      };
     });
   },
 };
@@ -45,14 +51,18 @@ const versionAlone: Plugin = {
 
 /** The licenses of what is inside, which go where the code goes. */
 function licensesOf({ inputs }: Metafile): string {
-  const folders = new Set(Object.keys(inputs).flatMap((file) => /^node_modules\/(?:.*\/node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? []));
+  const folders = new Set(
+    Object.keys(inputs).flatMap(
+      (file) => /^node_modules\/(?:.*\/node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? [],
+    ),
+  );
   const byText = new Map<string, string[]>();
   for (const folder of [...folders].sort()) {
     const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
     if (file === undefined) throw new Error(`${folder}: expected a license to ship with its code, got none`);
     const text = readFileSync(join(folder, file), 'utf8').trim();
-    byText.set(text, [...byText.get(text) ?? [], `${name} ${version}`]);
+    byText.set(text, [...(byText.get(text) ?? []), `${name} ${version}`]);
   }
   return [...byText].map(([text, names]) => `${names.join(', ')}:\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`);
 }
@@ -62,7 +72,16 @@ async function main(): Promise<void> {
     entryPoints: ['lambda/s3/index.ts'],
     outfile: join(FOLDER, 'index.js'),
     tsconfig: 'tsconfig.node.json',
-    ...{ bundle: true, minify: true, platform: 'node', target: 'node20', format: 'cjs', legalComments: 'none', logLevel: 'info', metafile: true },
+    ...{
+      bundle: true,
+      minify: true,
+      platform: 'node',
+      target: 'node20',
+      format: 'cjs',
+      legalComments: 'none',
+      logLevel: 'info',
+      metafile: true,
+    },
     // Modules of Node.js are required, late ones too: no second loader at run time.
     supported: { 'dynamic-import': false },
     // ECMAScript modules: of CommonJS, everything would be kept.

@@ -38,5 +38,9 @@ if (!isAssembly(assembly)) throw new Error('.jsii: expected an assembly; run: np
 const types = Object.values(assembly.types);
 const missing = types.flatMap(missingIn);
 for (const name of missing) console.error(`.NET: missing ${name}`);
-console.log(missing.length === 0 ? `.NET: the ${types.length} types have their members` : `.NET: ${missing.length} names are missing`);
+console.log(
+  missing.length === 0
+    ? `.NET: the ${types.length} types have their members`
+    : `.NET: ${missing.length} names are missing`,
+);
 process.exitCode = missing.length === 0 ? 0 : 1;

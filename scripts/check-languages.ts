@@ -12,14 +12,91 @@ const DIST = path.join(__dirname, '..', 'dist');
 /** Keywords of the languages that jsii renames silently: C# and Go write names with a capital letter. */
 const KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   python: [
-    'and', 'as', 'assert', 'async', 'await', 'break', 'class', 'continue', 'def', 'del', 'elif', 'else', 'except', 'finally', 'for', 'from', 'global', 'if', 'import',
-    'in', 'is', 'lambda', 'nonlocal', 'not', 'or', 'pass', 'raise', 'return', 'self', 'try', 'while', 'with', 'yield',
+    'and',
+    'as',
+    'assert',
+    'async',
+    'await',
+    'break',
+    'class',
+    'continue',
+    'def',
+    'del',
+    'elif',
+    'else',
+    'except',
+    'finally',
+    'for',
+    'from',
+    'global',
+    'if',
+    'import',
+    'in',
+    'is',
+    'lambda',
+    'nonlocal',
+    'not',
+    'or',
+    'pass',
+    'raise',
+    'return',
+    'self',
+    'try',
+    'while',
+    'with',
+    'yield',
   ],
   java: [
-    'abstract', 'assert', 'boolean', 'break', 'byte', 'case', 'catch', 'char', 'class', 'const', 'continue', 'default', 'do', 'double', 'else', 'enum', 'extends',
-    'final', 'finally', 'float', 'for', 'goto', 'if', 'implements', 'import', 'instanceof', 'int', 'interface', 'long', 'native', 'new', 'package', 'private',
-    'protected', 'public', 'return', 'short', 'static', 'strictfp', 'super', 'switch', 'synchronized', 'this', 'throw', 'throws', 'transient', 'try', 'void',
-    'volatile', 'while',
+    'abstract',
+    'assert',
+    'boolean',
+    'break',
+    'byte',
+    'case',
+    'catch',
+    'char',
+    'class',
+    'const',
+    'continue',
+    'default',
+    'do',
+    'double',
+    'else',
+    'enum',
+    'extends',
+    'final',
+    'finally',
+    'float',
+    'for',
+    'goto',
+    'if',
+    'implements',
+    'import',
+    'instanceof',
+    'int',
+    'interface',
+    'long',
+    'native',
+    'new',
+    'package',
+    'private',
+    'protected',
+    'public',
+    'return',
+    'short',
+    'static',
+    'strictfp',
+    'super',
+    'switch',
+    'synchronized',
+    'this',
+    'throw',
+    'throws',
+    'transient',
+    'try',
+    'void',
+    'volatile',
+    'while',
   ],
 };
 
@@ -53,7 +130,9 @@ function read(...names: readonly string[]): string {
 }
 
 function filesIn(folder: string, extension: string): readonly string[] {
-  return readdirSync(path.join(DIST, folder), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith(extension));
+  return readdirSync(path.join(DIST, folder), { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith(extension),
+  );
 }
 
 /** What has no documentation, and what is named by a keyword, in the assembly that everything is generated from. */
@@ -61,14 +140,18 @@ function faultsOfAssembly(): readonly string[] {
   const assembly: unknown = JSON.parse(readFileSync(path.join(DIST, '..', '.jsii'), 'utf8'));
   if (!isAssembly(assembly)) throw new Error('.jsii: expected an assembly; run: npm run package');
   return Object.values(assembly.types).flatMap((type) => {
-    const members = [...type.methods ?? [], ...type.properties ?? [], ...type.members ?? []];
+    const members = [...(type.methods ?? []), ...(type.properties ?? []), ...(type.members ?? [])];
     const names = [...members, ...members.flatMap(({ parameters = [] }) => parameters)].map(({ name }) => name);
-    const undocumented = [type, ...members].filter(({ docs, overrides }) => docs?.summary === undefined && overrides === undefined);
+    const undocumented = [type, ...members].filter(
+      ({ docs, overrides }) => docs?.summary === undefined && overrides === undefined,
+    );
     return [
       ...undocumented.map(({ name }) => `${type.name}: ${name} has no documentation`),
-      ...names.flatMap((name) => Object.entries(KEYWORDS)
-        .filter(([, keywords]) => keywords.includes(name))
-        .map(([language]) => `${type.name}: ${name} is a keyword in ${language}`)),
+      ...names.flatMap((name) =>
+        Object.entries(KEYWORDS)
+          .filter(([, keywords]) => keywords.includes(name))
+          .map(([language]) => `${type.name}: ${name} is a keyword in ${language}`),
+      ),
     ];
   });
 }
@@ -77,8 +160,12 @@ function faultsOfGo(): readonly string[] {
   return filesIn('go', '.go').flatMap((file) => {
     const code = read('go', file);
     return [
-      ...[...code.matchAll(/^type (\w+) interface \{\s*\}$/gm)].map(([, name]) => `${file}: interface ${name} is empty, so that everything fits`),
-      ...[...code.matchAll(/^(?:func|type|\t[A-Z]).*?\b([A-Za-z]\w*_)[ (]/gm)].map(([, name]) => `${file}: ${name} ends with an underscore`),
+      ...[...code.matchAll(/^type (\w+) interface \{\s*\}$/gm)].map(
+        ([, name]) => `${file}: interface ${name} is empty, so that everything fits`,
+      ),
+      ...[...code.matchAll(/^(?:func|type|\t[A-Z]).*?\b([A-Za-z]\w*_)[ (]/gm)].map(
+        ([, name]) => `${file}: ${name} ends with an underscore`,
+      ),
     ];
   });
 }

@@ -8,17 +8,23 @@ export const ALIASES: Readonly<Record<string, string>> = { 'cloudwatch-events': 
 
 /** Clients of the JavaScript SDK, mostly of retired services, whose names have hyphens. */
 export const NOT_IN_BOTOCORE = [
-  'elastic-inference', 'elastic-transcoder', 'finspace-data', 'iot-1click-devices-service',
-  'iot-1click-projects', 'iot-events', 'iot-events-data', 'qldb-session',
+  'elastic-inference',
+  'elastic-transcoder',
+  'finspace-data',
+  'iot-1click-devices-service',
+  'iot-1click-projects',
+  'iot-events',
+  'iot-events-data',
+  'qldb-session',
 ];
 
 /** Services whose IAM prefix is neither their signing name nor their endpoint prefix. */
 export const PREFIXES: Readonly<Record<string, string>> = {
-  'cloudcontrol': 'cloudformation',
+  cloudcontrol: 'cloudformation',
   'iot-data-plane': 'iot',
   'iot-jobs-data-plane': 'iotjobsdata',
-  'iotsecuretunneling': 'iot',
-  'mturk': 'mechanicalturk',
+  iotsecuretunneling: 'iot',
+  mturk: 'mechanicalturk',
   'partnercentral-account': 'partnercentral',
   'partnercentral-benefits': 'partnercentral',
   'partnercentral-channel': 'partnercentral',
@@ -44,36 +50,45 @@ function authorize(action: string, operations: string): Record<string, string> {
 
 /** Actions without their prefix, separated by spaces, by service and operation. */
 export const DOCUMENTED_ACTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'apigatewaymanagementapi': authorize('ManageConnections', `DeleteConnection GetConnection
-    PostToConnection`),
+  apigatewaymanagementapi: authorize(
+    'ManageConnections',
+    `DeleteConnection GetConnection
+    PostToConnection`,
+  ),
   'bedrock-runtime': {
     ...authorize('InvokeModel', 'Converse StartAsyncInvoke'),
     ConverseStream: 'InvokeModelWithResponseStream',
   },
-  'budgets': {
-    ...authorize('ModifyBudget', `CreateBudget CreateNotification CreateSubscriber DeleteBudget
-      DeleteNotification DeleteSubscriber UpdateBudget UpdateNotification UpdateSubscriber`),
-    ...authorize('ViewBudget', `DescribeBudget DescribeBudgetNotificationsForAccount DescribeBudgets
-      DescribeBudgetPerformanceHistory DescribeNotificationsForBudget DescribeSubscribersForNotification`),
+  budgets: {
+    ...authorize(
+      'ModifyBudget',
+      `CreateBudget CreateNotification CreateSubscriber DeleteBudget
+      DeleteNotification DeleteSubscriber UpdateBudget UpdateNotification UpdateSubscriber`,
+    ),
+    ...authorize(
+      'ViewBudget',
+      `DescribeBudget DescribeBudgetNotificationsForAccount DescribeBudgets
+      DescribeBudgetPerformanceHistory DescribeNotificationsForBudget DescribeSubscribersForNotification`,
+    ),
   },
-  'cloudfront': { CreateDistributionWithTags: 'CreateDistribution TagResource' },
-  'dynamodb': {
+  cloudfront: { CreateDistributionWithTags: 'CreateDistribution TagResource' },
+  dynamodb: {
     ...authorize(PARTIQL, 'BatchExecuteStatement ExecuteStatement ExecuteTransaction'),
     TransactGetItems: 'GetItem',
     TransactWriteItems: 'ConditionCheckItem DeleteItem PutItem UpdateItem',
   },
-  'kms': { ReEncrypt: 'ReEncryptFrom ReEncryptTo' },
-  'lambda': {
+  kms: { ReEncrypt: 'ReEncryptFrom ReEncryptTo' },
+  lambda: {
     ...authorize('InvokeFunction', 'Invoke InvokeWithResponseStream'),
     GetLayerVersionByArn: 'GetLayerVersion',
   },
-  'quicksight': {
+  quicksight: {
     DescribeAnalysisDefinition: 'DescribeAnalysis',
     DescribeDashboardDefinition: 'DescribeDashboard',
     DescribeTemplateDefinition: 'DescribeTemplate',
   },
   // https://docs.aws.amazon.com/AmazonS3/latest/userguide/using-with-s3-policy-actions.html
-  's3': {
+  s3: {
     ...BUCKET_CONFIGURATIONS,
     ...authorize('PutObject', 'CompleteMultipartUpload CreateMultipartUpload UploadPart'),
     ...authorize('GetObject PutObject', 'CopyObject UploadPartCopy'),
@@ -106,14 +121,14 @@ export const DOCUMENTED_ACTIONS: Readonly<Record<string, Readonly<Record<string,
     ...authorize('PutAccountPublicAccessBlock', 'DeletePublicAccessBlock PutPublicAccessBlock'),
     GetPublicAccessBlock: 'GetAccountPublicAccessBlock',
   },
-  'sns': { PublishBatch: 'Publish' },
-  'sqs': {
+  sns: { PublishBatch: 'Publish' },
+  sqs: {
     ChangeMessageVisibilityBatch: 'ChangeMessageVisibility',
     DeleteMessageBatch: 'DeleteMessage',
     SendMessageBatch: 'SendMessage',
   },
   'timestream-query': { Query: 'Select' },
-  'verifiedpermissions': {
+  verifiedpermissions: {
     BatchGetPolicy: 'GetPolicy',
     BatchIsAuthorized: 'IsAuthorized',
     BatchIsAuthorizedWithToken: 'IsAuthorizedWithToken',

@@ -24,12 +24,19 @@ const IMPORT = /^(?:const|var) (\w+_\d+) = (require\(.+\));$/gm;
 function whenUsed(code: string): string {
   const names = Array.from(code.matchAll(IMPORT), ([, name]) => name);
   if (names.length === 0) return code;
-  return code
-    .replace(new RegExp(`\\b(${names.join('|')})\\.`, 'g'), '($1()).')
-    .replace(IMPORT, 'let $1 = () => { const loaded = $2; $1 = () => loaded; return loaded; };')
-    // Without the brackets around the name, Node.js would think that such an export cannot be imported by name: https://github.com/nodejs/cjs-module-lexer#getter-exports
-    .replace(/defineProperty\(exports, ("\w+"), \{ enumerable: true, get/g, 'defineProperty(exports, ($1), { enumerable: true, get');
+  return (
+    code
+      .replace(new RegExp(`\\b(${names.join('|')})\\.`, 'g'), '($1()).')
+      .replace(IMPORT, 'let $1 = () => { const loaded = $2; $1 = () => loaded; return loaded; };')
+      // Without the brackets around the name, Node.js would think that such an export cannot be imported by name: https://github.com/nodejs/cjs-module-lexer#getter-exports
+      .replace(
+        /defineProperty\(exports, ("\w+"), \{ enumerable: true, get/g,
+        'defineProperty(exports, ($1), { enumerable: true, get',
+      )
+  );
 }
 
-const files = readdirSync(COMPILED, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.js') && !file.startsWith(FOR_HANDLERS));
+const files = readdirSync(COMPILED, { recursive: true, encoding: 'utf8' }).filter(
+  (file) => file.endsWith('.js') && !file.startsWith(FOR_HANDLERS),
+);
 for (const file of files.map((name) => join(COMPILED, name))) writeFileSync(file, whenUsed(readFileSync(file, 'utf8')));

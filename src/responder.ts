@@ -34,7 +34,8 @@ const MEMORY_SIZE = 128;
  * @param id the last part of a stack's id, which no other stack ever has
  */
 export function stateMachineOf(
-  { partition, region, account }: Stack, id = Fn.select(2, Fn.split('/', Aws.STACK_ID)),
+  { partition, region, account }: Stack,
+  id = Fn.select(2, Fn.split('/', Aws.STACK_ID)),
 ): { readonly name: string; readonly arn: string } {
   const name = `custom-resource-kit-${id}`;
   return { name, arn: `arn:${partition}:states:${region}:${account}:stateMachine:${name}` };
@@ -63,8 +64,7 @@ class Responder extends Construct {
     const statements = [writeLogs(logGroup), startExecution(startable)];
     if (environmentEncryption !== undefined) statements.push(decrypt(environmentEncryption));
     new lambda.Function(this, 'Function', {
-      description:
-        'Answers CloudFormation for custom resources whose function could not (cdk-custom-resource-kit)',
+      description: 'Answers CloudFormation for custom resources whose function could not (cdk-custom-resource-kit)',
       code: lambda.Code.fromAsset(CODE_FOLDER),
       handler: 'index.handler',
       runtime: nodeRuntime(this),

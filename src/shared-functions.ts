@@ -137,14 +137,16 @@ export function setSharedFunctionOptions(scope: IConstruct, options: SharedFunct
   }
   throw misuse(
     scope,
-    'options of shared functions must be set before the first provider is made, '
-    + `got ${made.node.path} already; set them earlier`,
+    'options of shared functions must be set before the first provider is made, ' +
+      `got ${made.node.path} already; set them earlier`,
   );
 }
 
 /** The options that apply in the stack of `scope`. */
 export function sharedFunctionOptions(scope: IConstruct): SharedFunctionOptions {
-  return Stack.of(scope).node.scopes.map((around) => configured.get(around) ?? {}).reduce(overrideOptions);
+  return Stack.of(scope)
+    .node.scopes.map((around) => configured.get(around) ?? {})
+    .reduce(overrideOptions);
 }
 
 type OptionName = keyof SharedFunctionOptions;
@@ -160,9 +162,7 @@ const CANCELS: Readonly<Partial<Record<string, readonly OptionName[]>>> = {
 };
 
 /** Applies the options that `inner` sets on top of `outer`. */
-export function overrideOptions(
-  outer: SharedFunctionOptions, inner: SharedFunctionOptions,
-): SharedFunctionOptions {
+export function overrideOptions(outer: SharedFunctionOptions, inner: SharedFunctionOptions): SharedFunctionOptions {
   const set = Object.entries(inner).filter(([, value]) => value !== undefined);
   const cancelled = new Set<string>(set.flatMap(([name]) => CANCELS[name] ?? []));
   return Object.fromEntries([...Object.entries(outer).filter(([name]) => !cancelled.has(name)), ...set]);

@@ -40,14 +40,21 @@ test('the linter rejects each import against the layout, and no other', () => {
   });
 
   const eslint = path.join(ROOT, 'node_modules/eslint/bin/eslint.js');
-  const { stdout } = spawnSync(process.execPath, [eslint, '--format=json', '--rule=import/no-unresolved: off', ...files], {
-    cwd: project,
-    encoding: 'utf8',
-    env: { ...process.env, ESLINT_USE_FLAT_CONFIG: 'false' },
-  });
+  const { stdout } = spawnSync(
+    process.execPath,
+    [eslint, '--format=json', '--rule=import/no-unresolved: off', ...files],
+    {
+      cwd: project,
+      encoding: 'utf8',
+      env: { ...process.env, ESLINT_USE_FLAT_CONFIG: 'false' },
+    },
+  );
 
   const results: { filePath: string; messages: { ruleId: string }[] }[] = JSON.parse(stdout);
   const isAllowed = (file = ''): boolean =>
-    !results.some(({ filePath, messages }) => filePath.endsWith(file) && messages.some(({ ruleId }) => ruleId === 'no-restricted-imports'));
+    !results.some(
+      ({ filePath, messages }) =>
+        filePath.endsWith(file) && messages.some(({ ruleId }) => ruleId === 'no-restricted-imports'),
+    );
   expect(IMPORTS.map(([folder, specifier], index) => [folder, specifier, isAllowed(files[index])])).toEqual(IMPORTS);
 });

@@ -13,20 +13,27 @@ const HIDDEN = 'export function serve(provider: Provider): void; interface Provi
 describe('TypeScript', () => {
   test.each<[string, string, string, string[]]>([
     [
-      'a new required member', REQUEST, REQUEST.replace('}', '; owns(): boolean }'),
+      'a new required member',
+      REQUEST,
+      REQUEST.replace('}', '; owns(): boolean }'),
       ['Request.owns: required, and new'],
     ],
     [
-      'one that is inherited', REQUEST,
+      'one that is inherited',
+      REQUEST,
       `${REQUEST.replace('{', 'extends Base {')} interface Base { readonly sentAt: Date }`,
       ['Request.sentAt: required, and new'],
     ],
     [
-      'one of a type that is not exported', HIDDEN, HIDDEN.replace('}', '; attach(): void }'),
+      'one of a type that is not exported',
+      HIDDEN,
+      HIDDEN.replace('}', '; attach(): void }'),
       ['Provider.attach: required, and new'],
     ],
     [
-      'one of a type alias', 'export type Options = { a: 1 };', 'export type Options = { a: 1 } & { b: 1 };',
+      'one of a type alias',
+      'export type Options = { a: 1 };',
+      'export type Options = { a: 1 } & { b: 1 };',
       ['Options.b: required, and new'],
     ],
     ['a member that became required', REQUEST, REQUEST.replace('?', ''), ['Request.note: required now']],
@@ -35,8 +42,10 @@ describe('TypeScript', () => {
     ['a removed export', REQUEST, REQUEST.replace('export ', ''), ['Request: gone']],
     ['a new parameter', HIDDEN, HIDDEN.replace(')', ', port: number)'), ['serve: takes more arguments']],
     [
-      'a new parameter of a constructor', 'export class Host { constructor(a?: 1); }',
-      'export class Host { constructor(a: 1); }', ['Host: takes more arguments'],
+      'a new parameter of a constructor',
+      'export class Host { constructor(a?: 1); }',
+      'export class Host { constructor(a: 1); }',
+      ['Host: takes more arguments'],
     ],
   ])('%s is a break', (_, before, now, faults) => {
     expect(compareReports(before, now)).toEqual(faults);
@@ -64,9 +73,7 @@ test.each<[string, Assembly, string[]]>([
   ['a base', anAssembly({ interfaces: ['kit.IBase', 'cdk.IResource'] }), ['grant', '(cdk.IResource)']],
   ['an optional property', anAssembly({ properties: [{ name: 'note', abstract: true, optional: true }] }), []],
 ])('jsii: if an interface gains %s, the members that implementations lack are reported', (_, now, names) => {
-  expect(compareAssemblies(anAssembly(), now)).toEqual(
-    names.map((name) => `IProvider.${name}: required, and new`),
-  );
+  expect(compareAssemblies(anAssembly(), now)).toEqual(names.map((name) => `IProvider.${name}: required, and new`));
 });
 
 test('the command fails for each break, except those in gone.txt and new members of results', () => {
@@ -80,11 +87,13 @@ test('the command fails for each break, except those in gone.txt and new members
   const files = ['before', 'now', 'now/jsii.json'].map((name) => path.join(folder, name));
 
   const { status, stdout } = spawnSync(
-    process.execPath, ['--import', 'tsx', path.join(__dirname, 'released/compare-api.ts'), ...files],
+    process.execPath,
+    ['--import', 'tsx', path.join(__dirname, 'released/compare-api.ts'), ...files],
     { encoding: 'utf8' },
   );
 
   expect([status, stdout]).toEqual([
-    1, '✗ local Request.b: required, and new\n✗ jsii IProvider.attach: required, and new\n',
+    1,
+    '✗ local Request.b: required, and new\n✗ jsii IProvider.attach: required, and new\n',
   ]);
 });

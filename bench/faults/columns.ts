@@ -13,7 +13,11 @@ export interface Column {
   readonly transport: RunOptions['transport'];
 }
 
-const peer = (title: string, name: string, adapter = name): Column => ({ title, deploy: deployPeer(adapter, name), transport: 'lambda' });
+const peer = (title: string, name: string, adapter = name): Column => ({
+  title,
+  deploy: deployPeer(adapter, name),
+  transport: 'lambda',
+});
 
 export const COLUMNS: readonly Column[] = [
   { title: 'this package', deploy: deployKit, transport: 'lambda' },
@@ -33,7 +37,10 @@ export const COLUMNS: readonly Column[] = [
 
 /** What has no column, and why. */
 export const LEFT_OUT: readonly { readonly name: string; readonly reason: string }[] = [
-  { name: 'AwsCustomResource of aws-cdk-lib', reason: 'it calls AWS APIs and runs no code of the author\'s' },
-  { name: '@middy/cloudformation-response', reason: 'it shapes what a handler returns and sends nothing: no answer in any row' },
+  { name: 'AwsCustomResource of aws-cdk-lib', reason: "it calls AWS APIs and runs no code of the author's" },
+  {
+    name: '@middy/cloudformation-response',
+    reason: 'it shapes what a handler returns and sends nothing: no answer in any row',
+  },
   { name: 'crhelper, cfn-handler, powertools for Python, aws-lambda-go', reason: 'they are not for Node.js' },
 ];

@@ -25,7 +25,10 @@ export const deployCdkEntrypoint: Deploy = async (stage) => {
   await mkdir(folder, { recursive: true });
   await cp(ENTRYPOINT, join(folder, '__entrypoint__.js'));
   await writeFile(join(folder, 'index.js'), await adapted('cdk-on-event', functionName));
-  const functionArn = await putFunction(stage, { functionName, index: 'exports.handler = require("./__entrypoint__.js").handler;' });
+  const functionArn = await putFunction(stage, {
+    functionName,
+    index: 'exports.handler = require("./__entrypoint__.js").handler;',
+  });
   return { functionArn, origin: S3_ORIGIN };
 };
 
@@ -33,7 +36,10 @@ export const deployCdkEntrypoint: Deploy = async (stage) => {
 export const deployCdkProvider: Deploy = async (stage) => {
   const functionName = 'cdk-provider';
   const folder = join(stage.folder, functionName);
-  const onEvent = await putFunction(stage, { functionName: 'on-event', index: await adapted('cdk-on-event', functionName) });
+  const onEvent = await putFunction(stage, {
+    functionName: 'on-event',
+    index: await adapted('cdk-on-event', functionName),
+  });
   await cp(FRAMEWORK, join(folder, 'runtime'), { recursive: true });
   const api = await startInvokeApi(stage.host);
   const functionArn = await putFunction(stage, {

@@ -57,12 +57,23 @@ const bundles = new Map<string, Promise<string>>();
  * deploys as files.
  */
 async function bundled(adapter: string): Promise<string> {
-  const bundle = bundles.get(adapter) ?? build({
-    stdin: { contents: `export { default } from './${adapter}';`, resolveDir: PEERS },
-    resolveExtensions: ['.js', '.mjs'],
-    external: ['cfn-lambda'],
-    ...{ bundle: true, minify: true, platform: 'node', target: 'node20', format: 'iife', globalName: 'adapter', write: false, logLevel: 'error' },
-  }).then(({ outputFiles: [file] }) => file?.text ?? '');
+  const bundle =
+    bundles.get(adapter) ??
+    build({
+      stdin: { contents: `export { default } from './${adapter}';`, resolveDir: PEERS },
+      resolveExtensions: ['.js', '.mjs'],
+      external: ['cfn-lambda'],
+      ...{
+        bundle: true,
+        minify: true,
+        platform: 'node',
+        target: 'node20',
+        format: 'iife',
+        globalName: 'adapter',
+        write: false,
+        logLevel: 'error',
+      },
+    }).then(({ outputFiles: [file] }) => file?.text ?? '');
   bundles.set(adapter, bundle);
   return bundle;
 }

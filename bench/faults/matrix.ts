@@ -38,7 +38,10 @@ export function renderMatrix(cells: readonly Cell[], nodeVersion: string): strin
     markdownTable(['scenario', ...columns], rows),
     '',
     `Node.js ${nodeVersion}. ✓ right, ✗ wrong and why; the time is that of the answer which CloudFormation reads.`,
-    ...columns.map((column) => `${column}: ${of(column).filter(({ verdict }) => verdict.right).length} right of ${of(column).length}`),
+    ...columns.map(
+      (column) =>
+        `${column}: ${of(column).filter(({ verdict }) => verdict.right).length} right of ${of(column).length}`,
+    ),
     '',
     ...LEFT_OUT.map(({ name, reason }) => `Left out: ${name}: ${reason}.`),
   ].join('\n');
@@ -52,6 +55,10 @@ function cellText(cell: Cell | undefined): string {
 }
 
 function contentTypes(cells: readonly Cell[]): string {
-  const sent = new Set(cells.flatMap(({ puts }) => puts.map(({ contentType }) => (contentType === undefined ? 'none' : JSON.stringify(contentType)))));
+  const sent = new Set(
+    cells.flatMap(({ puts }) =>
+      puts.map(({ contentType }) => (contentType === undefined ? 'none' : JSON.stringify(contentType))),
+    ),
+  );
   return [...sent].join(', ');
 }

@@ -35,12 +35,12 @@ const ours: Define = (stack) => {
   const bucket = new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY });
   new BucketEmptier(stack, 'Emptier', { bucket });
   const provider = stack.node.findChild('ResourceProvider-BucketEmptier');
-  const resource =
-    provider instanceof ResourceProvider ? provider.handlerFunction.node.defaultChild : undefined;
+  const resource = provider instanceof ResourceProvider ? provider.handlerFunction.node.defaultChild : undefined;
   if (resource instanceof lambda.CfnFunction) resource.timeout = TIMEOUT_SECONDS;
 };
 
-const theirs: Define = (stack) => void new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY, autoDeleteObjects: true });
+const theirs: Define = (stack) =>
+  void new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY, autoDeleteObjects: true });
 
 export const measureBucketEmptier: Measure = async ({ node }): Promise<readonly Figure[]> => {
   const million = await emptied(ours, MILLION, node);
@@ -51,8 +51,8 @@ export const measureBucketEmptier: Measure = async ({ node }): Promise<readonly 
       name: 'versions deleted while a stack is deleted',
       unit: 'versions/s',
       how:
-        `the whole deletion of a stack under LocalCloudFormation; in the place of S3 a server that takes ${LATENCIES.list} ms for a list and ${LATENCIES.delete} ms for a deletion of 1,000. `
-        + `Ours: ${MILLION.toLocaleString('en-US')} in ${million.runs} runs of at most ${TIMEOUT_SECONDS} s. Theirs: ${FEW.toLocaleString('en-US')} in one`,
+        `the whole deletion of a stack under LocalCloudFormation; in the place of S3 a server that takes ${LATENCIES.list} ms for a list and ${LATENCIES.delete} ms for a deletion of 1,000. ` +
+        `Ours: ${MILLION.toLocaleString('en-US')} in ${million.runs} runs of at most ${TIMEOUT_SECONDS} s. Theirs: ${FEW.toLocaleString('en-US')} in one`,
       goal: '≤ 0.33×',
       rows: [
         { subject: subjects[0], value: million.perSecond },
@@ -86,9 +86,14 @@ async function emptied(define: Define, versions: number, node: string): Promise<
   const stack = new Stack(app, 'Stack', { env: { account: '123456789012', region: 'eu-west-1' } });
   define(stack);
   const assembly = app.synth();
-  const environment = { AWS_ENDPOINT_URL_S3: server.endpoint, AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test' };
+  const environment = {
+    AWS_ENDPOINT_URL_S3: server.endpoint,
+    AWS_ACCESS_KEY_ID: 'test',
+    AWS_SECRET_ACCESS_KEY: 'test',
+  };
   let runs = 0;
-  const observe = ({ functionName }: { readonly functionName: string }) => void (runs += functionName.includes('Emptier') ? 1 : 0);
+  const observe = ({ functionName }: { readonly functionName: string }) =>
+    void (runs += functionName.includes('Emptier') ? 1 : 0);
   const cloudFormation = new LocalCloudFormation(assembly, {
     pauseScale: 0,
     lambda: { node, environment, observe },
@@ -107,7 +112,8 @@ async function emptied(define: Define, versions: number, node: string): Promise<
     const start = performance.now();
     const { status, reason } = await cloudFormation.destroy();
     const seconds = (performance.now() - start) / 1000;
-    if (status !== 'DELETE_COMPLETE' || server.size > 0) throw new Error(`expected an empty bucket, got ${status} with ${server.size} versions: ${reason}`);
+    if (status !== 'DELETE_COMPLETE' || server.size > 0)
+      throw new Error(`expected an empty bucket, got ${status} with ${server.size} versions: ${reason}`);
     return { perSecond: versions / seconds, runs, memoryAtFirst: memory.first, memoryInTheEnd: memory.last };
   } finally {
     clearInterval(watch);
@@ -120,20 +126,21 @@ async function emptied(define: Define, versions: number, node: string): Promise<
 function tagsOf({ Resources }: Template): Record<string, string> {
   const bucket = Object.values(Resources).find(({ Type }) => Type === 'AWS::S3::Bucket');
   const tags: unknown = bucket?.Properties?.Tags;
-  return Object.fromEntries(
-    (Array.isArray(tags) ? tags : []).map(({ Key, Value }) => [String(Key), String(Value)]),
-  );
+  return Object.fromEntries((Array.isArray(tags) ? tags : []).map(({ Key, Value }) => [String(Key), String(Value)]));
 }
 
 /** Of the child processes of this one, what the largest has allocated, in MB. */
 function mostMemory(): number {
   const children = readFileSync(`/proc/self/task/${process.pid}/children`, 'utf8').trim().split(' ').filter(Boolean);
-  return Math.max(0, ...children.map((pid) => {
-    try {
-      return Number(/^RssAnon:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) / 1000;
-    } catch {
-      // It has just ended.
-      return 0;
-    }
-  }));
+  return Math.max(
+    0,
+    ...children.map((pid) => {
+      try {
+        return Number(/^RssAnon:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) / 1000;
+      } catch {
+        // It has just ended.
+        return 0;
+      }
+    }),
+  );
 }

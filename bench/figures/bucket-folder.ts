@@ -49,10 +49,16 @@ export const measureBucketFolder: Measure = async ({ runs, node, folder }): Prom
     const beside = await compared(server, deploys, 1, ['v1.zip', 'v2.zip']);
     server.put('assets/large.zip', aZip({ 'film.mp4': randomBytes(LARGE_BYTES) }, { stored: true }));
     const large = await compared(server, deploys, 1, [undefined, 'large.zip']);
-    const rows = (deployed: readonly (Deployed | undefined)[], member: keyof Deployed) => (
-      SUBJECTS.map((subject, index) => ({ subject, value: deployed[index]?.[member] })));
+    const rows = (deployed: readonly (Deployed | undefined)[], member: keyof Deployed) =>
+      SUBJECTS.map((subject, index) => ({ subject, value: deployed[index]?.[member] }));
     return [
-      { name: `first deployment of ${FILES.toLocaleString('en-US')} files`, unit: 'ms', how, goal: '≤ 0.5×', rows: rows(first, 'milliseconds') },
+      {
+        name: `first deployment of ${FILES.toLocaleString('en-US')} files`,
+        unit: 'ms',
+        how,
+        goal: '≤ 0.5×',
+        rows: rows(first, 'milliseconds'),
+      },
       { name: `${CHANGED} of them changed`, unit: 'ms', how, goal: '≤ 0.1×', rows: rows(changed, 'milliseconds') },
       {
         name: `the same beside ${OTHERS.toLocaleString('en-US')} other objects`,
@@ -97,13 +103,9 @@ async function compared(
       const [old, asset] = assets;
       if (old !== undefined) await deploy(server, [undefined, old]);
       found[subject]?.push(await deploy(server, [old, asset]));
-      const files = [...server.objects.keys()].filter((name) =>
-        /^site\/web\/(?:pages|film)/.test(name),
-      ).length;
+      const files = [...server.objects.keys()].filter((name) => /^site\/web\/(?:pages|film)/.test(name)).length;
       if (!server.response.includes('SUCCESS') || files !== (asset === 'large.zip' ? 1 : FILES)) {
-        throw new Error(
-          `${SUBJECTS[subject]}: expected all files of ${asset}, got ${files}: ${server.response}`,
-        );
+        throw new Error(`${SUBJECTS[subject]}: expected all files of ${asset}, got ${files}: ${server.response}`);
       }
     }
   }
@@ -111,25 +113,46 @@ async function compared(
     all.length === 0
       ? undefined
       : {
-        milliseconds: median(all.map(({ milliseconds }) => milliseconds)),
-        megabytes: median(all.map(({ megabytes }) => megabytes)),
-      },
+          milliseconds: median(all.map(({ milliseconds }) => milliseconds)),
+          megabytes: median(all.map(({ megabytes }) => megabytes)),
+        },
   );
 }
 
-const REQUEST = { RequestId: 'request', StackId: 'arn:aws:cloudformation:eu-west-1:123456789012:stack/bench/0f1e2d3c', LogicalResourceId: 'Site' };
+const REQUEST = {
+  RequestId: 'request',
+  StackId: 'arn:aws:cloudformation:eu-west-1:123456789012:stack/bench/0f1e2d3c',
+  LogicalResourceId: 'Site',
+};
 
 function ours(node: string): Deploy {
-  const properties = (asset: string) => ({ ServiceToken: 'token', bucketName: 'site', prefix: 'web/', asset: `assets/${asset}` });
-  return async (server, [old, asset]) => timed(async () => run(node, [join(__dirname, '..', 'probes', 'deploy-folder.js'), BUNDLE, server.endpoint, JSON.stringify({
-    ...REQUEST,
-    ResponseURL: `${server.endpoint}/answers/request?X-Amz-Signature=none`,
-    ResourceType: 'Custom::BucketFolder',
-    ResourceProperties: properties(asset),
-    ...old === undefined ? { RequestType: 'Create' } : {
-      RequestType: 'Update', PhysicalResourceId: JSON.parse(server.response).PhysicalResourceId, OldResourceProperties: properties(old),
-    },
-  })]));
+  const properties = (asset: string) => ({
+    ServiceToken: 'token',
+    bucketName: 'site',
+    prefix: 'web/',
+    asset: `assets/${asset}`,
+  });
+  return async (server, [old, asset]) =>
+    timed(async () =>
+      run(node, [
+        join(__dirname, '..', 'probes', 'deploy-folder.js'),
+        BUNDLE,
+        server.endpoint,
+        JSON.stringify({
+          ...REQUEST,
+          ResponseURL: `${server.endpoint}/answers/request?X-Amz-Signature=none`,
+          ResourceType: 'Custom::BucketFolder',
+          ResourceProperties: properties(asset),
+          ...(old === undefined
+            ? { RequestType: 'Create' }
+            : {
+                RequestType: 'Update',
+                PhysicalResourceId: JSON.parse(server.response).PhysicalResourceId,
+                OldResourceProperties: properties(old),
+              }),
+        }),
+      ]),
+    );
 }
 
 /** Undefined where there is no Python for it. */
@@ -141,17 +164,43 @@ async function theirs(folder: string): Promise<Deploy | undefined> {
   } catch {
     return undefined;
   }
-  return async (server, [old, asset]) => timed(async () => run('python3', [join(__dirname, '..', 'peers', 'bucket-deployment.py'), DEPLOYMENT, layer, JSON.stringify({
-    ...REQUEST,
-    ResponseURL: `${server.endpoint}/answers/request?X-Amz-Signature=none`,
-    ResourceType: 'Custom::CDKBucketDeployment',
-    ResourceProperties: {
-      SourceBucketNames: ['assets'], SourceObjectKeys: [asset], DestinationBucketName: 'site', DestinationBucketKeyPrefix: 'web', Prune: 'false',
-    },
-    ...old === undefined ? { RequestType: 'Create' } : { RequestType: 'Update', PhysicalResourceId: 'deployment' },
-  })], {
-    env: { PATH: process.env.PATH, TMPDIR: folder, AWS_ENDPOINT_URL: server.endpoint, AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test', AWS_DEFAULT_REGION: 'eu-west-1', AWS_EC2_METADATA_DISABLED: 'true' },
-  }));
+  return async (server, [old, asset]) =>
+    timed(async () =>
+      run(
+        'python3',
+        [
+          join(__dirname, '..', 'peers', 'bucket-deployment.py'),
+          DEPLOYMENT,
+          layer,
+          JSON.stringify({
+            ...REQUEST,
+            ResponseURL: `${server.endpoint}/answers/request?X-Amz-Signature=none`,
+            ResourceType: 'Custom::CDKBucketDeployment',
+            ResourceProperties: {
+              SourceBucketNames: ['assets'],
+              SourceObjectKeys: [asset],
+              DestinationBucketName: 'site',
+              DestinationBucketKeyPrefix: 'web',
+              Prune: 'false',
+            },
+            ...(old === undefined
+              ? { RequestType: 'Create' }
+              : { RequestType: 'Update', PhysicalResourceId: 'deployment' }),
+          }),
+        ],
+        {
+          env: {
+            PATH: process.env.PATH,
+            TMPDIR: folder,
+            AWS_ENDPOINT_URL: server.endpoint,
+            AWS_ACCESS_KEY_ID: 'test',
+            AWS_SECRET_ACCESS_KEY: 'test',
+            AWS_DEFAULT_REGION: 'eu-west-1',
+            AWS_EC2_METADATA_DISABLED: 'true',
+          },
+        },
+      ),
+    );
 }
 
 async function timed(deploy: () => Promise<{ readonly stdout: string }>): Promise<Deployed> {

@@ -25,7 +25,8 @@ const ROOT = join(__dirname, '..', '..');
 const BUNDLE = join(ROOT, 'assets', 's3', 'index.js');
 const CLI_LAYER = join(ROOT, 'node_modules', '@aws-cdk', 'asset-awscli-v1', 'lib', 'layer.zip');
 const SDK = join(ROOT, 'node_modules', '@aws-sdk', 'client-s3');
-const COMMANDS = 'S3Client, CopyObjectCommand, DeleteObjectCommand, HeadObjectCommand, ListObjectsV2Command, ListObjectVersionsCommand, PutObjectCommand';
+const COMMANDS =
+  'S3Client, CopyObjectCommand, DeleteObjectCommand, HeadObjectCommand, ListObjectsV2Command, ListObjectVersionsCommand, PutObjectCommand';
 
 const OURS = 'this package, BucketObject';
 const DEPLOYMENT = 'CDK BucketDeployment';
@@ -38,7 +39,10 @@ export const measureBucketObject: Measure = async ({ runs, node, folder }): Prom
       unit: 'B',
       how: 'the shipped bundle beside an esbuild bundle of the same client and commands alone, as any handler would have it',
       goal: '≤ 360,000 B',
-      rows: [{ subject: OURS, value: statSync(BUNDLE).size }, { subject: 'the client and its commands, bundled plainly', value: statSync(plain).size }],
+      rows: [
+        { subject: OURS, value: statSync(BUNDLE).size },
+        { subject: 'the client and its commands, bundled plainly', value: statSync(plain).size },
+      ],
     },
     {
       name: 'code uploaded for the function, compressed',
@@ -58,8 +62,20 @@ export const measureBucketObject: Measure = async ({ runs, node, folder }): Prom
 async function plainBundle(folder: string): Promise<string> {
   const outfile = join(folder, 'client-s3.js');
   await build({
-    stdin: { contents: `import { ${COMMANDS} } from '@aws-sdk/client-s3'; export const used = [${COMMANDS}];`, resolveDir: ROOT, loader: 'ts' },
-    ...{ bundle: true, minify: true, platform: 'node', target: 'node20', format: 'cjs', legalComments: 'none', logLevel: 'error' },
+    stdin: {
+      contents: `import { ${COMMANDS} } from '@aws-sdk/client-s3'; export const used = [${COMMANDS}];`,
+      resolveDir: ROOT,
+      loader: 'ts',
+    },
+    ...{
+      bundle: true,
+      minify: true,
+      platform: 'node',
+      target: 'node20',
+      format: 'cjs',
+      legalComments: 'none',
+      logLevel: 'error',
+    },
     outfile,
   });
   return outfile;
@@ -69,8 +85,15 @@ async function loadTimes(runs: number, node: string, folder: string, plain: stri
   const empty = join(folder, 'empty.js');
   await writeFile(empty, '');
   const files = [empty, BUNDLE, plain, SDK];
-  const [nothing = Number.NaN, ...loads] = await medians(files.map((file) => async () => probe(node, 'load', file)), runs);
-  const subjects = [OURS, 'the client and its commands, bundled plainly', '@aws-sdk/client-s3 in files, as Lambda has it'];
+  const [nothing = Number.NaN, ...loads] = await medians(
+    files.map((file) => async () => probe(node, 'load', file)),
+    runs,
+  );
+  const subjects = [
+    OURS,
+    'the client and its commands, bundled plainly',
+    '@aws-sdk/client-s3 in files, as Lambda has it',
+  ];
   return {
     name: 'load time of the function, over an empty module',
     unit: 'ms',
@@ -80,15 +103,31 @@ async function loadTimes(runs: number, node: string, folder: string, plain: stri
 }
 
 function templates(): readonly Figure[] {
-  const ours = counted((stack, bucket) => void new BucketObject(stack, 'Object', { bucket, key: 'hello.txt', source: ObjectSource.string('hello') }));
-  const theirs = counted((stack, destinationBucket) => void new BucketDeployment(stack, 'Object', { destinationBucket, sources: [Source.data('hello.txt', 'hello')] }));
+  const ours = counted(
+    (stack, bucket) =>
+      void new BucketObject(stack, 'Object', { bucket, key: 'hello.txt', source: ObjectSource.string('hello') }),
+  );
+  const theirs = counted(
+    (stack, destinationBucket) =>
+      void new BucketDeployment(stack, 'Object', { destinationBucket, sources: [Source.data('hello.txt', 'hello')] }),
+  );
   const rows = (type: string): Row[] => [
     { subject: OURS, value: ours(type) },
     { subject: DEPLOYMENT, value: theirs(type) },
   ];
   return [
-    { name: 'resources of the first object', unit: 'resources', how: 'all feature flags of cdk init on; ours with the responder and two log groups of its own', rows: rows('') },
-    { name: 'functions of the first object', unit: 'functions', how: 'in the same templates; the second of ours answers for the first when it cannot', rows: rows('AWS::Lambda::Function') },
+    {
+      name: 'resources of the first object',
+      unit: 'resources',
+      how: 'all feature flags of cdk init on; ours with the responder and two log groups of its own',
+      rows: rows(''),
+    },
+    {
+      name: 'functions of the first object',
+      unit: 'functions',
+      how: 'in the same templates; the second of ours answers for the first when it cannot',
+      rows: rows('AWS::Lambda::Function'),
+    },
   ];
 }
 
@@ -109,14 +148,22 @@ async function puts(runs: number, node: string, folder: string): Promise<Figure>
     await writeFile(hello, 'hello');
     const [ours, theirs] = [new Array<number>(), new Array<number>()];
     for (let index = 0; index < runs; index += 1) {
-      ours.push(await timed(server, async () => run(node, [join(__dirname, '..', 'probes', 'put-object.js'), BUNDLE, server.endpoint])));
-      if (cli !== undefined) theirs.push(await timed(server, async () => cli(server.endpoint, 's3', 'cp', hello, 's3://site/hello.txt')));
+      ours.push(
+        await timed(server, async () =>
+          run(node, [join(__dirname, '..', 'probes', 'put-object.js'), BUNDLE, server.endpoint]),
+        ),
+      );
+      if (cli !== undefined)
+        theirs.push(await timed(server, async () => cli(server.endpoint, 's3', 'cp', hello, 's3://site/hello.txt')));
     }
     return {
       name: 'one object put, from the start of the process',
       unit: 'ms',
       how: 'in the place of S3 an HTTP server on loopback. Ours: the whole request, its answer included. BucketDeployment: one start of the command line in its layer; its function starts it at least twice',
-      rows: [{ subject: OURS, value: median(ours) }, { subject: `${DEPLOYMENT}, its command line once`, value: theirs.length === 0 ? undefined : median(theirs) }],
+      rows: [
+        { subject: OURS, value: median(ours) },
+        { subject: `${DEPLOYMENT}, its command line once`, value: theirs.length === 0 ? undefined : median(theirs) },
+      ],
     };
   } finally {
     await server.close();
@@ -128,7 +175,8 @@ async function timed(server: TinyS3, put: () => Promise<unknown>): Promise<numbe
   const start = performance.now();
   await put();
   const took = performance.now() - start;
-  if (server.objects.get('site/hello.txt')?.text !== 'hello') throw new Error(`expected the object to be put, got ${server.requests.join(', ')}`);
+  if (server.objects.get('site/hello.txt')?.text !== 'hello')
+    throw new Error(`expected the object to be put, got ${server.requests.join(', ')}`);
   return took;
 }
 

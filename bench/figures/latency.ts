@@ -36,8 +36,18 @@ export const measureLatency: Measure = async ({ runs, node, folder }): Promise<r
   }
   const how = 'asynchronous invocation until the PUT is there, under the local Lambda host, on loopback';
   return [
-    { name: 'event to PUT, warm', unit: 'ms', how, rows: seen.map(({ name, warm }) => ({ subject: name, value: median(warm) })) },
-    { name: 'event to PUT, cold start included', unit: 'ms', how, rows: seen.map(({ name, cold }) => ({ subject: name, value: median(cold) })) },
+    {
+      name: 'event to PUT, warm',
+      unit: 'ms',
+      how,
+      rows: seen.map(({ name, warm }) => ({ subject: name, value: median(warm) })),
+    },
+    {
+      name: 'event to PUT, cold start included',
+      unit: 'ms',
+      how,
+      rows: seen.map(({ name, cold }) => ({ subject: name, value: median(cold) })),
+    },
   ];
 };
 
@@ -50,7 +60,14 @@ async function answerTimes(deploy: Deploy, node: string, folder: string): Promis
   const host = new LambdaHost({ node });
   try {
     const runtime = `nodejs${process.versions.node.split('.')[0]}.x`;
-    const { functionArn, origin = `http://127.0.0.1:${store.port}` } = await deploy({ host, folder, scenario, storePort: store.port, runtime, timeoutSeconds: 30 });
+    const { functionArn, origin = `http://127.0.0.1:${store.port}` } = await deploy({
+      host,
+      folder,
+      scenario,
+      storePort: store.port,
+      runtime,
+      timeoutSeconds: 30,
+    });
     const times: number[] = [];
     for (let request = 0; request <= WARM_REQUESTS; request += 1) {
       store.expectPuts([200]);

@@ -8,7 +8,10 @@ const MINIMAL = join(__dirname, '..', 'handler', 'minimal.js');
 
 export const deployMinimal: Deploy = async (stage) => {
   const functionName = 'minimal';
-  const functionArn = await putFunction(stage, { functionName, index: 'exports.handler = require("./minimal.js").handler;' });
+  const functionArn = await putFunction(stage, {
+    functionName,
+    index: 'exports.handler = require("./minimal.js").handler;',
+  });
   await copyFile(MINIMAL, join(stage.folder, functionName, 'minimal.js'));
   return { functionArn, origin: S3_ORIGIN };
 };

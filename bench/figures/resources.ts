@@ -2,7 +2,16 @@
  * What a stack gets: how many resources, how many functions in the way of a request. Counted in synthesized
  * templates.
  */
-import { declareOurs, declarePlain, declarePollingProvider, declareProvider, RESOURCE_TYPE, synthesized, type Declare, type Template } from '../support/apps';
+import {
+  declareOurs,
+  declarePlain,
+  declarePollingProvider,
+  declareProvider,
+  RESOURCE_TYPE,
+  synthesized,
+  type Declare,
+  type Template,
+} from '../support/apps';
 import type { Figure, Measure } from '../support/figure';
 
 const SUBJECTS: readonly { readonly name: string; readonly declare: Declare }[] = [
@@ -20,10 +29,22 @@ export const measureResources: Measure = async (): Promise<readonly Figure[]> =>
     const further = count(synthesized(declare, 2, 1)) - first - 1;
     return { name, first, further, functions: functionsOnPath(one) };
   });
-  const flags = 'all feature flags of cdk init on, nothing granted, the author\'s function included';
+  const flags = "all feature flags of cdk init on, nothing granted, the author's function included";
   return [
-    { name: 'resources of the first provider and a custom resource', unit: 'resources', how: flags, goal: '≤ 8', rows: counted.map(({ name, first }) => ({ subject: name, value: first })) },
-    { name: 'resources of each further provider', unit: 'resources', how: flags, goal: '≤ 4', rows: counted.map(({ name, further }) => ({ subject: name, value: further })) },
+    {
+      name: 'resources of the first provider and a custom resource',
+      unit: 'resources',
+      how: flags,
+      goal: '≤ 8',
+      rows: counted.map(({ name, first }) => ({ subject: name, value: first })),
+    },
+    {
+      name: 'resources of each further provider',
+      unit: 'resources',
+      how: flags,
+      goal: '≤ 4',
+      rows: counted.map(({ name, further }) => ({ subject: name, value: further })),
+    },
     {
       name: 'functions on the path of a request',
       unit: 'functions',
@@ -31,7 +52,13 @@ export const measureResources: Measure = async (): Promise<readonly Figure[]> =>
       goal: '1',
       rows: counted.map(({ name, functions }) => ({ subject: name, value: functions })),
     },
-    { name: 'hops before the handler', unit: 'hops', how: 'those functions, less the author\'s', goal: '0', rows: counted.map(({ name, functions }) => ({ subject: name, value: functions - 1 })) },
+    {
+      name: 'hops before the handler',
+      unit: 'hops',
+      how: "those functions, less the author's",
+      goal: '0',
+      rows: counted.map(({ name, functions }) => ({ subject: name, value: functions - 1 })),
+    },
   ];
 };
 
@@ -60,5 +87,7 @@ function functionsOnPath({ Resources }: Template): number {
 
 /** Logical ids that a value speaks of. */
 function referencesIn(value: unknown): string[] {
-  return [...JSON.stringify(value ?? null).matchAll(/"(?:Ref|Fn::GetAtt)":(?:"([^"]+)"|\["([^"]+)")/g)].map(([, ref, attribute]) => ref ?? attribute ?? '');
+  return [...JSON.stringify(value ?? null).matchAll(/"(?:Ref|Fn::GetAtt)":(?:"([^"]+)"|\["([^"]+)")/g)].map(
+    ([, ref, attribute]) => ref ?? attribute ?? '',
+  );
 }

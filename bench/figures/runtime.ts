@@ -6,8 +6,17 @@ import type { Figure, Measure } from '../support/figure';
 import { medians } from '../support/median';
 
 export const measureRuntime: Measure = async ({ runs, node, folder }): Promise<readonly Figure[]> => {
-  const bundles = await Promise.all([EMPTY, ...SUBJECTS].map(async (subject, index) => bundle(subject, join(folder, `runtime-${index}`))));
-  const [empty = Number.NaN, ...loads] = await medians(bundles.map(({ file }) => async () => probe(node, 'load', file)), runs);
+  const bundles = await Promise.all(
+    [EMPTY, ...SUBJECTS].map(async (subject, index) => bundle(subject, join(folder, `runtime-${index}`))),
+  );
+  const [empty = Number.NaN, ...loads] = await medians(
+    bundles.map(
+      ({ file }) =>
+        async () =>
+          probe(node, 'load', file),
+    ),
+    runs,
+  );
   return [
     {
       name: "code in front of the author's, minified",

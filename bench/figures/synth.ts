@@ -13,7 +13,9 @@ const COMPILED = join(ROOT, 'lib', 'index.js');
 const CDK = 'aws-cdk-lib';
 
 /** What any provider needs of aws-cdk-lib, which loads a class when it is first read. */
-const NEEDED = ['#CustomResource', '/aws-lambda#Function', '/aws-iam#Role', '/aws-logs#LogGroup'].map((name) => `${CDK}${name}`);
+const NEEDED = ['#CustomResource', '/aws-lambda#Function', '/aws-iam#Role', '/aws-logs#LogGroup'].map(
+  (name) => `${CDK}${name}`,
+);
 const PROVIDER = `${CDK}/custom-resources#Provider`;
 
 /** What an app with a provider and a resource reads of this package. */
@@ -27,14 +29,7 @@ const MOST_SYNTH_RUNS = 5;
 
 export const measureImport: Measure = async ({ runs, node }): Promise<readonly Figure[]> => {
   assertCompiled();
-  const lists = [
-    [...NEEDED, COMPILED],
-    [...NEEDED, USED],
-    [...NEEDED, PROVIDER],
-    [CDK, USED],
-    [CDK, PROVIDER],
-    [CDK],
-  ];
+  const lists = [[...NEEDED, COMPILED], [...NEEDED, USED], [...NEEDED, PROVIDER], [CDK, USED], [CDK, PROVIDER], [CDK]];
   const subjects = [
     'this package, of which nothing is read yet, after what any provider needs of aws-cdk-lib',
     'ResourceProvider, ProviderHandler and TypedCustomResource, after what any provider needs of aws-cdk-lib',
@@ -43,13 +38,18 @@ export const measureImport: Measure = async ({ runs, node }): Promise<readonly F
     'CDK Provider, after aws-cdk-lib alone',
     'aws-cdk-lib alone',
   ];
-  const values = await medians(lists.map((list) => async () => probe(node, 'load', ...list.map(resolved))), runs);
-  return [{
-    name: 'import time',
-    unit: 'ms',
-    how: `require() in a new process, after others were loaded; any provider needs ${NEEDED.join(', ')}`,
-    rows: subjects.map((subject, index) => ({ subject, value: values[index] })),
-  }];
+  const values = await medians(
+    lists.map((list) => async () => probe(node, 'load', ...list.map(resolved))),
+    runs,
+  );
+  return [
+    {
+      name: 'import time',
+      unit: 'ms',
+      how: `require() in a new process, after others were loaded; any provider needs ${NEEDED.join(', ')}`,
+      rows: subjects.map((subject, index) => ({ subject, value: values[index] })),
+    },
+  ];
 };
 
 export const measureSynth: Measure = async ({ runs, node, folder }): Promise<readonly Figure[]> => {
@@ -59,7 +59,15 @@ export const measureSynth: Measure = async ({ runs, node, folder }): Promise<rea
     { kind: 'plain', subject: 'Function, CustomResource' },
     { kind: 'provider', subject: 'CDK Provider, CustomResource' },
   ];
-  const timed = async (until: string, times: number) => medians(kinds.map(({ kind }) => async () => probe(node, 'synth', kind, until, RESOURCES, COMPILED, folder)), times);
+  const timed = async (until: string, times: number) =>
+    medians(
+      kinds.map(
+        ({ kind }) =>
+          async () =>
+            probe(node, 'synth', kind, until, RESOURCES, COMPILED, folder),
+      ),
+      times,
+    );
   const figure = (name: string, how: string, values: readonly number[]): Figure => ({
     name: `time to ${name} 1 provider and ${RESOURCES} resources`,
     unit: 'ms',
@@ -68,7 +76,11 @@ export const measureSynth: Measure = async ({ runs, node, folder }): Promise<rea
   });
   return [
     figure('declare', 'constructs', await timed('constructs', runs)),
-    figure('synthesize', 'constructs and app.synth(), with what aws-cdk-lib itself validates,', await timed('synth', Math.min(runs, MOST_SYNTH_RUNS))),
+    figure(
+      'synthesize',
+      'constructs and app.synth(), with what aws-cdk-lib itself validates,',
+      await timed('synth', Math.min(runs, MOST_SYNTH_RUNS)),
+    ),
   ];
 };
 

@@ -3,8 +3,22 @@ const https = require('https');
 
 exports.handler = async (event) => {
   const { RequestId, StackId, LogicalResourceId } = event;
-  const body = JSON.stringify({ Status: 'SUCCESS', PhysicalResourceId: 'thing-1', RequestId, StackId, LogicalResourceId, Data: { Arn: 'arn:aws:thing:1' } });
+  const body = JSON.stringify({
+    Status: 'SUCCESS',
+    PhysicalResourceId: 'thing-1',
+    RequestId,
+    StackId,
+    LogicalResourceId,
+    Data: { Arn: 'arn:aws:thing:1' },
+  });
   await new Promise((resolve, reject) => {
-    https.request(event.ResponseURL, { method: 'PUT', headers: { 'content-type': '', 'content-length': Buffer.byteLength(body) } }, resolve).on('error', reject).end(body);
+    https
+      .request(
+        event.ResponseURL,
+        { method: 'PUT', headers: { 'content-type': '', 'content-length': Buffer.byteLength(body) } },
+        resolve,
+      )
+      .on('error', reject)
+      .end(body);
   });
 };

@@ -9,5 +9,6 @@ module.exports = (load) => {
     for (const [name, value] of Object.entries(result.outputs ?? {})) resource.addResponseValue(name, value);
     if (result.noEcho) resource.setNoEcho(true);
   };
-  return async (event, context) => new CustomResource(event, context, method('Create'), method('Update'), method('Delete')).done();
+  return async (event, context) =>
+    new CustomResource(event, context, method('Create'), method('Update'), method('Delete')).done();
 };

@@ -2,7 +2,8 @@
 module.exports = (load) => {
   const { work } = load();
   return async (event) => {
-    const { physicalResourceId, outputs, noEcho } = (await work({ requestType: event.RequestType, physicalResourceId: event.PhysicalResourceId })) ?? {};
+    const { physicalResourceId, outputs, noEcho } =
+      (await work({ requestType: event.RequestType, physicalResourceId: event.PhysicalResourceId })) ?? {};
     return { PhysicalResourceId: physicalResourceId, Data: outputs, NoEcho: noEcho };
   };
 };

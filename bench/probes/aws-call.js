@@ -1,17 +1,27 @@
 // Sends one call with a function for custom resources, as Lambda would run it: argv = file, exported handler, address of AWS, the resource's properties. Answers go there, too.
 const [file, handler, endpoint, properties] = process.argv.slice(2);
 Object.assign(process.env, {
-  AWS_ENDPOINT_URL: endpoint, AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test', AWS_EC2_METADATA_DISABLED: 'true', STORE_PORT: new URL(endpoint).port,
+  AWS_ENDPOINT_URL: endpoint,
+  AWS_REGION: 'eu-west-1',
+  AWS_ACCESS_KEY_ID: 'test',
+  AWS_SECRET_ACCESS_KEY: 'test',
+  AWS_EC2_METADATA_DISABLED: 'true',
+  STORE_PORT: new URL(endpoint).port,
 });
 // aws-cdk-lib's handler answers over HTTPS alone.
 require('../faults/redirect.js');
 process.stdout.write = () => true;
-require(file)[handler]({
-  RequestType: 'Create',
-  RequestId: 'request',
-  StackId: 'arn:aws:cloudformation:eu-west-1:123456789012:stack/bench/0f1e2d3c',
-  ResponseURL: `${endpoint}/answers/request?X-Amz-Signature=none`,
-  ResourceType: 'Custom::AWS',
-  LogicalResourceId: 'Call',
-  ResourceProperties: { ServiceToken: 'token', ...JSON.parse(properties) },
-}, { getRemainingTimeInMillis: () => 60_000 }).then(() => process.exit(0));
+require(file)
+  [handler](
+    {
+      RequestType: 'Create',
+      RequestId: 'request',
+      StackId: 'arn:aws:cloudformation:eu-west-1:123456789012:stack/bench/0f1e2d3c',
+      ResponseURL: `${endpoint}/answers/request?X-Amz-Signature=none`,
+      ResourceType: 'Custom::AWS',
+      LogicalResourceId: 'Call',
+      ResourceProperties: { ServiceToken: 'token', ...JSON.parse(properties) },
+    },
+    { getRemainingTimeInMillis: () => 60_000 },
+  )
+  .then(() => process.exit(0));

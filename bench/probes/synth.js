@@ -14,21 +14,42 @@ const RESOURCE_TYPE = 'Custom::Thing';
 const propertiesOf = (index) => ({ Name: `thing-${index}`, Size: index, Tags: [{ Key: 'team', Value: 'storage' }] });
 
 function authorsFunction(stack) {
-  return new lambda.Function(stack, 'Function', { code: lambda.Code.fromAsset(HANDLER), handler: 'index.handler', runtime: lambda.Runtime.NODEJS_22_X });
+  return new lambda.Function(stack, 'Function', {
+    code: lambda.Code.fromAsset(HANDLER),
+    handler: 'index.handler',
+    runtime: lambda.Runtime.NODEJS_22_X,
+  });
 }
 
 const kinds = {
   ours(stack) {
-    const provider = new ResourceProvider(stack, 'Provider', { handler: ProviderHandler.fromAsset(HANDLER, 'index.handler') });
-    return (index) => new TypedCustomResource(stack, `Resource${index}`, { provider, resourceType: RESOURCE_TYPE, properties: propertiesOf(index) });
+    const provider = new ResourceProvider(stack, 'Provider', {
+      handler: ProviderHandler.fromAsset(HANDLER, 'index.handler'),
+    });
+    return (index) =>
+      new TypedCustomResource(stack, `Resource${index}`, {
+        provider,
+        resourceType: RESOURCE_TYPE,
+        properties: propertiesOf(index),
+      });
   },
   plain(stack) {
     const serviceToken = authorsFunction(stack).functionArn;
-    return (index) => new CustomResource(stack, `Resource${index}`, { serviceToken, resourceType: RESOURCE_TYPE, properties: propertiesOf(index) });
+    return (index) =>
+      new CustomResource(stack, `Resource${index}`, {
+        serviceToken,
+        resourceType: RESOURCE_TYPE,
+        properties: propertiesOf(index),
+      });
   },
   provider(stack) {
     const { serviceToken } = new Provider(stack, 'Provider', { onEventHandler: authorsFunction(stack) });
-    return (index) => new CustomResource(stack, `Resource${index}`, { serviceToken, resourceType: RESOURCE_TYPE, properties: propertiesOf(index) });
+    return (index) =>
+      new CustomResource(stack, `Resource${index}`, {
+        serviceToken,
+        resourceType: RESOURCE_TYPE,
+        properties: propertiesOf(index),
+      });
   },
 };
 

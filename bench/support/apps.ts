@@ -22,15 +22,20 @@ export type Declare = (scope: Construct, id: string) => (scope: Construct, id: s
 
 export const declareOurs: Declare = (scope, id) => {
   const provider = new ResourceProvider(scope, id, { handler: ProviderHandler.fromAsset(HANDLER, 'index.handler') });
-  return (inner, resourceId) => void new TypedCustomResource(inner, resourceId, {
-    provider,
-    resourceType: RESOURCE_TYPE,
-    properties: { Name: resourceId },
-  });
+  return (inner, resourceId) =>
+    void new TypedCustomResource(inner, resourceId, {
+      provider,
+      resourceType: RESOURCE_TYPE,
+      properties: { Name: resourceId },
+    });
 };
 
 function authorsFunction(scope: Construct, id: string): lambda.Function {
-  return new lambda.Function(scope, id, { code: lambda.Code.fromAsset(HANDLER), handler: 'index.handler', runtime: lambda.Runtime.NODEJS_22_X });
+  return new lambda.Function(scope, id, {
+    code: lambda.Code.fromAsset(HANDLER),
+    handler: 'index.handler',
+    runtime: lambda.Runtime.NODEJS_22_X,
+  });
 }
 
 const resourcesOf = (serviceToken: string) => (scope: Construct, id: string) =>
@@ -39,18 +44,26 @@ const resourcesOf = (serviceToken: string) => (scope: Construct, id: string) =>
 export const declareProvider: Declare = (scope, id) =>
   resourcesOf(new Provider(scope, id, { onEventHandler: authorsFunction(scope, `${id}OnEvent`) }).serviceToken);
 
-export const declarePollingProvider: Declare = (scope, id) => resourcesOf(new Provider(scope, id, {
-  onEventHandler: authorsFunction(scope, `${id}OnEvent`),
-  isCompleteHandler: authorsFunction(scope, `${id}IsComplete`),
-}).serviceToken);
+export const declarePollingProvider: Declare = (scope, id) =>
+  resourcesOf(
+    new Provider(scope, id, {
+      onEventHandler: authorsFunction(scope, `${id}OnEvent`),
+      isCompleteHandler: authorsFunction(scope, `${id}IsComplete`),
+    }).serviceToken,
+  );
 
 /** The least that a custom resource takes: a function that does everything itself. */
 export const declarePlain: Declare = (scope, id) => resourcesOf(authorsFunction(scope, id).functionArn);
 
 /** An app as `cdk init` makes it: every recommended feature flag on. */
 export function newApp(): App {
-  const flags: unknown = JSON.parse(readFileSync(require.resolve('aws-cdk-lib/recommended-feature-flags.json'), 'utf8'));
-  return new App({ context: typeof flags === 'object' && flags !== null ? { ...flags } : {}, outdir: process.env.BENCH_CDK_OUT });
+  const flags: unknown = JSON.parse(
+    readFileSync(require.resolve('aws-cdk-lib/recommended-feature-flags.json'), 'utf8'),
+  );
+  return new App({
+    context: typeof flags === 'object' && flags !== null ? { ...flags } : {},
+    outdir: process.env.BENCH_CDK_OUT,
+  });
 }
 
 /** The template of a stack with `providers` providers and `resources` resources of each. */

@@ -42,7 +42,8 @@ export const SUBJECTS: readonly Subject[] = [
   },
   {
     name: 'custom-resource-helper',
-    entry: "import { customResourceHelper } from 'custom-resource-helper'; export const handler = customResourceHelper(() => ({}));",
+    entry:
+      "import { customResourceHelper } from 'custom-resource-helper'; export const handler = customResourceHelper(() => ({}));",
     resolveDir: PEER_MODULES,
   },
 ];
@@ -60,7 +61,9 @@ export interface Bundle {
  * do.
  */
 export async function bundle(subject: Subject, folder: string): Promise<Bundle> {
-  const { outputFiles: [output] } = await build({
+  const {
+    outputFiles: [output],
+  } = await build({
     stdin: { contents: subject.entry, resolveDir: subject.resolveDir, loader: 'ts' },
     ...{ bundle: true, minify: true, platform: 'node', target: 'node20', format: 'cjs', legalComments: 'none' },
     external: ['@aws-sdk/*'],

@@ -10,10 +10,7 @@ export function median(values: readonly number[]): number {
  * Repeats every measurement in turn, so that a busy moment of the machine meets all of them, and takes
  * medians.
  */
-export async function medians(
-  measurements: readonly (() => Promise<number>)[],
-  runs: number,
-): Promise<number[]> {
+export async function medians(measurements: readonly (() => Promise<number>)[], runs: number): Promise<number[]> {
   const values: number[][] = measurements.map(() => []);
   for (let run = 0; run < runs; run += 1) {
     for (const [index, measure] of measurements.entries()) values[index]?.push(await measure());

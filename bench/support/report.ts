@@ -10,14 +10,26 @@ export interface Setting {
 }
 
 export function renderFigures(figures: readonly Figure[], { node, runs, processor }: Setting): string {
-  const tables = figures.map(({ name, unit, how, goal, rows }) => [
-    `### ${name}${goal === undefined ? '' : ` (goal: ${goal})`}`,
-    '',
-    `${how}.`,
-    '',
-    markdownTable(['', unit, 'ratio'], withRatios(rows).map(({ subject, value, ratio }) => [subject, shown(value), ratio === undefined ? '–' : `${shown(ratio)}×`])),
-  ].join('\n'));
-  return [`Node.js ${node}, ${processor}; timings are medians of ${runs} runs; a ratio is to the first line.`, ...tables].join('\n\n');
+  const tables = figures.map(({ name, unit, how, goal, rows }) =>
+    [
+      `### ${name}${goal === undefined ? '' : ` (goal: ${goal})`}`,
+      '',
+      `${how}.`,
+      '',
+      markdownTable(
+        ['', unit, 'ratio'],
+        withRatios(rows).map(({ subject, value, ratio }) => [
+          subject,
+          shown(value),
+          ratio === undefined ? '–' : `${shown(ratio)}×`,
+        ]),
+      ),
+    ].join('\n'),
+  );
+  return [
+    `Node.js ${node}, ${processor}; timings are medians of ${runs} runs; a ratio is to the first line.`,
+    ...tables,
+  ].join('\n\n');
 }
 
 export function toJson(figures: readonly Figure[], setting: Setting): string {
@@ -35,5 +47,8 @@ function withRatios(rows: readonly Row[]): readonly (Row & { readonly ratio: num
 /** Three digits that mean something, thousands apart. */
 function shown(value: number | undefined): string {
   if (value === undefined) return '–';
-  return value.toLocaleString('en-US', Math.abs(value) >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 3 });
+  return value.toLocaleString(
+    'en-US',
+    Math.abs(value) >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 3 },
+  );
 }

@@ -4,9 +4,6 @@ import type { Role } from '../../test/fakes/embedded-database';
 export function describeRoles(roles: readonly Role[]): string {
   if (roles.length === 0) return 'no role';
   return roles
-    .map(
-      ({ name, connections, database }) =>
-        `${name} (${connections} connections, database ${database ?? 'none'})`,
-    )
+    .map(({ name, connections, database }) => `${name} (${connections} connections, database ${database ?? 'none'})`)
     .join(', ');
 }

@@ -49,7 +49,9 @@ function synthesize(outdir: string, props: DemoStackProps): string {
 /** The runtime logs what a request has pending each time that it looks. */
 function printProgress({ message }: { readonly message: LogLine['message'] }): void {
   if (!message.startsWith('{"message":"pending"')) return;
-  const { Pending: { copiedTo, newestId } } = JSON.parse(message);
+  const {
+    Pending: { copiedTo, newestId },
+  } = JSON.parse(message);
   console.log(`   … copied up to row ${copiedTo} of ${newestId}`);
 }
 
@@ -58,9 +60,7 @@ async function newestRows({ engine }: EmbeddedDatabase): Promise<Record<string, 
     "SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public'",
   );
   const newest = await Promise.all(
-    rows.map(async ({ name }) =>
-      engine.query<{ readonly id: number }>(`SELECT max(id)::int AS id FROM "${name}"`),
-    ),
+    rows.map(async ({ name }) => engine.query<{ readonly id: number }>(`SELECT max(id)::int AS id FROM "${name}"`)),
   );
   return Object.fromEntries(rows.map(({ name }, index) => [name, newest[index]?.rows[0]?.id ?? 0]));
 }

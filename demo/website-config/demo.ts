@@ -47,9 +47,12 @@ async function checkConfig(report: Report, url: string, timeoutSeconds: number):
 }
 
 function titlesIn({ objects }: TinyS3): Record<string, unknown> {
-  return Object.fromEntries([...objects].map(([name, { text }]) => [
-    name.slice(BUCKET.length + 1), text.startsWith('{') ? Object(JSON.parse(text)).title : THEIRS,
-  ]));
+  return Object.fromEntries(
+    [...objects].map(([name, { text }]) => [
+      name.slice(BUCKET.length + 1),
+      text.startsWith('{') ? Object(JSON.parse(text)).title : THEIRS,
+    ]),
+  );
 }
 
 main().then(

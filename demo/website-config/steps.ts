@@ -13,7 +13,7 @@ export interface Step extends Found, Deployment<DemoStackProps> {}
 export const TAKEN = 'robots.txt';
 
 /** In the place of a title. */
-export const THEIRS = '(somebody else\'s)';
+export const THEIRS = "(somebody else's)";
 
 export const STEPS: readonly Step[] = [
   {
@@ -42,7 +42,7 @@ export const STEPS: readonly Step[] = [
     reason: /the sibling could not be made/,
   },
   {
-    title: 'A key that somebody else\'s object has: it stays, and the stack says what to do',
+    title: "A key that somebody else's object has: it stays, and the stack says what to do",
     props: { title: 'Shop', timeoutSeconds: 10, configKey: TAKEN },
     status: 'UPDATE_ROLLBACK_COMPLETE',
     titles: { [TAKEN]: THEIRS, 'v2/config.json': 'Shop' },

@@ -29,8 +29,7 @@ async function main(): Promise<boolean> {
       },
       synthesize: (outdir, props: DemoStackProps) => synthesize(s3, outdir, props),
       compare: async (report, { title, files, says, purged }) => {
-        const picture =
-          says && (await photograph(`${s3.endpoint}/${BUCKET}/index.html`, title.replace(/:.*/, '')));
+        const picture = says && (await photograph(`${s3.endpoint}/${BUCKET}/index.html`, title.replace(/:.*/, '')));
         if (picture) console.log(`   the site: ${picture}`);
         report.check('files in the bucket', filesIn(s3), files);
         report.check('what the page says', await visitors.says(), says);

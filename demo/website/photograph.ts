@@ -8,11 +8,16 @@ const BROWSERS = ['chromium', 'chromium-browser', 'google-chrome'];
 const FOLDER = path.resolve('cdk.out', 'website-demo');
 
 const OPTIONS = [
-  '--headless', '--no-first-run', '--window-size=480,160', `--user-data-dir=${path.join(FOLDER, 'profile')}`,
+  '--headless',
+  '--no-first-run',
+  '--window-size=480,160',
+  `--user-data-dir=${path.join(FOLDER, 'profile')}`,
   // The browser would also ask servers of its makers.
-  '--disable-background-networking', '--disable-component-update', '--disable-sync',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
   // It does not start as root otherwise.
-  ...process.getuid?.() === 0 ? ['--no-sandbox'] : [],
+  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
 ];
 
 /** @returns where the picture is; undefined if no browser has taken one */
@@ -21,7 +26,13 @@ export async function photograph(url: string, name: string): Promise<string | un
   for (const browser of BROWSERS) {
     const options = [...OPTIONS, `--screenshot=${picture}`, url];
     const taken = promisify(execFile)(browser, options, { timeout: 20_000 });
-    if (await taken.then(() => true, () => false)) return picture;
+    if (
+      await taken.then(
+        () => true,
+        () => false,
+      )
+    )
+      return picture;
   }
   return undefined;
 }

@@ -7,8 +7,6 @@ const Credentials = z.object({ username: z.string(), password: z.string() });
 
 /** @param id ARN or name of the secret */
 export async function readSecret(id: string | undefined): Promise<z.infer<typeof Credentials>> {
-  const { SecretString = '' } = await new SecretsManagerClient().send(
-    new GetSecretValueCommand({ SecretId: id }),
-  );
+  const { SecretString = '' } = await new SecretsManagerClient().send(new GetSecretValueCommand({ SecretId: id }));
   return Credentials.parse(JSON.parse(SecretString));
 }

@@ -47,7 +47,10 @@ export class DatabaseUserStack extends Stack {
     password.grantRead(provider);
 
     this.user = new DatabaseUser(this, 'User', {
-      provider, name: props.userName, passwordSecret: password.secretArn, connections: props.connections,
+      provider,
+      name: props.userName,
+      passwordSecret: password.secretArn,
+      connections: props.connections,
     });
 
     new CfnOutput(this, 'Endpoint', { value: `${this.user.host}:${this.user.port}` });

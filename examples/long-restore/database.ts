@@ -41,8 +41,8 @@ export async function withDatabase<T>(work: (client: Client) => Promise<T>): Pro
 export async function makeTable(client: Client, owner: string, name: string): Promise<void> {
   const table = client.escapeIdentifier(name);
   await client.query(
-    `CREATE TABLE ${table} (LIKE archive.${table} INCLUDING ALL); COMMENT ON TABLE ${table} IS `
-    + client.escapeLiteral(RESTORING + owner),
+    `CREATE TABLE ${table} (LIKE archive.${table} INCLUDING ALL); COMMENT ON TABLE ${table} IS ` +
+      client.escapeLiteral(RESTORING + owner),
   );
 }
 
@@ -72,7 +72,9 @@ export async function dropTable(client: Client, name: string): Promise<void> {
 
 /** What the table's comment says; undefined if the table does not exist, or belongs to somebody else. */
 export async function stateOf(
-  client: Client, owner: string, name: string,
+  client: Client,
+  owner: string,
+  name: string,
 ): Promise<'restoring' | 'finished' | undefined> {
   const { rows } = await client.query<{ mark: string | null }>(
     "SELECT obj_description(to_regclass($1), 'pg_class') AS mark",

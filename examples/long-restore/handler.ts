@@ -3,7 +3,14 @@
  */
 import { restoredTable } from './contract';
 import {
-  copyRows, dropTable, finishTable, makeTable, progressOf, stateOf, withDatabase, type Progress,
+  copyRows,
+  dropTable,
+  finishTable,
+  makeTable,
+  progressOf,
+  stateOf,
+  withDatabase,
+  type Progress,
 } from './database';
 import { defineHandler } from 'cdk-custom-resource-kit/runtime';
 
@@ -30,7 +37,7 @@ export const handler = defineHandler(restoredTable, {
 
   read: async ({ physicalResourceId: name, owner }) =>
     withDatabase(async (client) => {
-      if (await stateOf(client, owner, name) === undefined) return undefined;
+      if ((await stateOf(client, owner, name)) === undefined) return undefined;
       return { ...outputsOf(await progressOf(client, name)), properties: { name } };
     }),
 
@@ -39,7 +46,7 @@ export const handler = defineHandler(restoredTable, {
 
   delete: async ({ physicalResourceId: name, owner }) =>
     withDatabase(async (client) => {
-      if (await stateOf(client, owner, name) !== undefined) await dropTable(client, name);
+      if ((await stateOf(client, owner, name)) !== undefined) await dropTable(client, name);
     }),
 
   // A finished table stays, because the stack may have retained it before the interrupted Create.

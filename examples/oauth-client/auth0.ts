@@ -21,11 +21,7 @@ export async function createClient(settings: ClientSettings, signal: AbortSignal
   return Client.parse(await manage('POST', 'clients', signal, settings));
 }
 
-export async function changeClient(
-  id: string,
-  settings: ClientSettings,
-  signal: AbortSignal,
-): Promise<Client> {
+export async function changeClient(id: string, settings: ClientSettings, signal: AbortSignal): Promise<Client> {
   return Client.parse(await manage('PATCH', `clients/${id}`, signal, settings));
 }
 
@@ -71,8 +67,8 @@ async function accessToken(signal: AbortSignal): Promise<string> {
   });
   if (!response.ok) {
     throw new Error(
-      `Auth0 gives no token: ${response.status}; does the secret ${AUTH0_SECRET} hold the credentials of an `
-      + 'application that may manage clients?',
+      `Auth0 gives no token: ${response.status}; does the secret ${AUTH0_SECRET} hold the credentials of an ` +
+        'application that may manage clients?',
     );
   }
   return Token.parse(await response.json()).access_token;

@@ -41,7 +41,7 @@ async function call(method: string, path: string, body?: object): Promise<unknow
   const response = await fetch(`${CLOUDFLARE_URL}/client/v4/zones/${CLOUDFLARE_ZONE}/dns_records${path}`, {
     method,
     body: JSON.stringify(body),
-    headers: { 'authorization': `Bearer ${await apiToken()}`, 'content-type': 'application/json' },
+    headers: { authorization: `Bearer ${await apiToken()}`, 'content-type': 'application/json' },
   });
   if (response.status === 404) return undefined;
   if (!response.ok) {

@@ -8,7 +8,7 @@ export const handler = defineHandler(dnsName, {
     // The comment tells a record that an earlier try has left behind.
     const left = await findRecordByComment(comment);
     if (left !== undefined) await changeRecord(left, properties);
-    return { physicalResourceId: left ?? await createRecord(properties, comment) };
+    return { physicalResourceId: left ?? (await createRecord(properties, comment)) };
   },
   read: async ({ physicalResourceId }) => {
     const name = await nameOfRecord(physicalResourceId);

@@ -11,7 +11,7 @@ export const handler = defineHandler(tableRow, {
   },
   read: async ({ physicalResourceId, owner }) => {
     const key = keyIn(physicalResourceId);
-    return await ownerOfRow(key) === owner ? { properties: key } : undefined;
+    return (await ownerOfRow(key)) === owner ? { properties: key } : undefined;
   },
   update: async ({ properties, owner }) => putRow(properties, owner),
   delete: async ({ physicalResourceId, owner }) => deleteRow(keyIn(physicalResourceId), owner),

@@ -27,27 +27,27 @@ export async function putRow({ tableName, id, values }: Row, owner: string): Pro
       }),
     )
     .catch(
-      ifNotOurs(
-        `${tableName} has a row "${id}" that is not of this stack; choose another id, or delete that row`,
-      ),
+      ifNotOurs(`${tableName} has a row "${id}" that is not of this stack; choose another id, or delete that row`),
     );
 }
 
 export async function ownerOfRow({ tableName, id }: Key): Promise<unknown> {
-  const { Item } = await dynamodb.send(
-    new GetCommand({ TableName: tableName, Key: { id }, ConsistentRead: true }),
-  );
+  const { Item } = await dynamodb.send(new GetCommand({ TableName: tableName, Key: { id }, ConsistentRead: true }));
   return Item?.managedBy;
 }
 
 /** Deletes the row, if it is there and the owner's. */
 export async function deleteRow({ tableName, id }: Key, owner: string): Promise<void> {
-  await dynamodb.send(new DeleteCommand({
-    TableName: tableName,
-    Key: { id },
-    ConditionExpression: 'managedBy = :owner',
-    ExpressionAttributeValues: { ':owner': owner },
-  })).catch(ifNotOurs());
+  await dynamodb
+    .send(
+      new DeleteCommand({
+        TableName: tableName,
+        Key: { id },
+        ConditionExpression: 'managedBy = :owner',
+        ExpressionAttributeValues: { ':owner': owner },
+      }),
+    )
+    .catch(ifNotOurs());
 }
 
 /** @param message what to throw instead; without it, that is no error */

@@ -69,8 +69,9 @@ export function createAwsCustomResourceMethods(deps: Deps): Handlers {
     const ignored = ['^FunctionError$', call.ignoreErrorCodesMatching].filter(Boolean).join('|');
     const response = await send({ ...call, ignoreErrorCodesMatching: ignored }, createRun(deps, request, id));
     const { $metadata, ...fields } = membersOf(response);
-    const outputs = flatten({ region: call.region ?? process.env.AWS_REGION, ...fields }, '')
-      .filter(([path]) => call.outputPaths?.some((prefix) => path.startsWith(prefix)) ?? true);
+    const outputs = flatten({ region: call.region ?? process.env.AWS_REGION, ...fields }, '').filter(
+      ([path]) => call.outputPaths?.some((prefix) => path.startsWith(prefix)) ?? true,
+    );
     const [returnedId = id] = Object.values(pickFields(response, [call.physicalResourceIdPath ?? []].flat()));
     return { physicalResourceId: String(returnedId), outputs: Object.fromEntries(outputs) };
   };

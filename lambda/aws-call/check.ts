@@ -16,7 +16,9 @@ type Call = SentCreate & SentRead;
  * `AwsCustomResource` and earlier versions have accepted them.
  */
 export function findInvalidCall(
-  calls: SentCalls, before: SentCalls, { log, stackId }: Pick<ResourceRequest, 'log' | 'stackId'>,
+  calls: SentCalls,
+  before: SentCalls,
+  { log, stackId }: Pick<ResourceRequest, 'log' | 'stackId'>,
 ): string | undefined {
   const oldCalls = listCalls({ ...before, update: before.update ?? before.create });
   for (const [index, call] of listCalls(calls).entries()) {
@@ -30,8 +32,10 @@ export function findInvalidCall(
         return `Nothing was sent, because ${name} is invalid: ${problem} ${TOO_NEW}.`;
       }
       if (!loadService(call.service).lacksSchema(call.action)) continue;
-      log.warn(`${name} was not checked, and only its binary parameters are converted, because the AWS SDK `
-        + 'in Lambda has no schemas.');
+      log.warn(
+        `${name} was not checked, and only its binary parameters are converted, because the AWS SDK ` +
+          'in Lambda has no schemas.',
+      );
     } catch (error) {
       return `Nothing was sent. ${messageOf(error)}`;
     }
@@ -47,8 +51,7 @@ export function mayReturn({ service, action }: SentCreate, path: string): boolea
 /** Each kind of call has the same index for all resources. */
 function listCalls(calls: SentCalls): (Call | undefined)[] {
   const { update, create = update, delete: remove, read, outputPaths } = calls;
-  return [create && { ...create, outputPaths }, update, remove].flatMap((call) => [call, call?.waitFor])
-    .concat(read);
+  return [create && { ...create, outputPaths }, update, remove].flatMap((call) => [call, call?.waitFor]).concat(read);
 }
 
 function listProblems(call: Call): string[] {

@@ -7,7 +7,7 @@ type Call = SentCall | undefined;
 /** A number and its string are the same value, because CloudFormation and tokens turn one into the other. */
 export function isSameValue(one: unknown, other: unknown): boolean {
   const stringify = (_name: string, value: unknown): unknown =>
-    (typeof value === 'number' || typeof value === 'boolean' ? String(value) : value);
+    typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
   const [first, second] = [one, other].map((value) => JSON.parse(JSON.stringify({ value }, stringify)));
   return canonicalJson(first) === canonicalJson(second);
 }
@@ -20,8 +20,12 @@ export function findPlace(call: Call, stackId: string): { region?: string; accou
 
 /** Whether two calls send the same request to the same place. Error handling and waits do not count. */
 export function isSameRequest(one: Call, other: Call, stackId: string): boolean {
-  const describe = (call: Call): unknown[] =>
-    [call?.service, call?.action.toLowerCase(), call?.parameters ?? {}, findPlace(call, stackId)];
+  const describe = (call: Call): unknown[] => [
+    call?.service,
+    call?.action.toLowerCase(),
+    call?.parameters ?? {},
+    findPlace(call, stackId),
+  ];
   return isSameValue(describe(one), describe(other));
 }
 

@@ -30,19 +30,23 @@ const ABSOLUTE_NAME = /arn:aws|https:\/\/|\b\d{12}\b|\b[a-z]+-(?:[0-9a-f]{8}|[0-
  */
 export function mayDeleteSameThing(old: Version, next: Version, stackId: string): boolean {
   const areNamedApart = PART_PATTERNS.some((pattern) =>
-    traceNames(old, next, pattern, stackId).every((deletion) =>
-      deletion?.some((values) => values.every((origins) => origins.length > 0)) ?? true));
+    traceNames(old, next, pattern, stackId).every(
+      (deletion) => deletion?.some((values) => values.every((origins) => origins.length > 0)) ?? true,
+    ),
+  );
   if (areNamedApart) return false;
 
   const deletions = [old, next].flatMap(({ calls, id }) => (calls.delete ? [{ ...calls.delete, id }] : []));
-  const isAbsolute = deletions.some(({ service, parameters, id }) => service === 's3'
-    || ABSOLUTE_NAME.test(JSON.stringify(parameters ?? {}).replaceAll(ID_REFERENCE, () => id)));
-  const [from, to] = [old, next]
-    .map(({ calls }) => findPlace(calls.delete ?? calls.create ?? calls.update, stackId));
+  const isAbsolute = deletions.some(
+    ({ service, parameters, id }) =>
+      service === 's3' || ABSOLUTE_NAME.test(JSON.stringify(parameters ?? {}).replaceAll(ID_REFERENCE, () => id)),
+  );
+  const [from, to] = [old, next].map(({ calls }) => findPlace(calls.delete ?? calls.create ?? calls.update, stackId));
   if (isAbsolute) return true;
   if (from?.account !== to?.account) return false;
-  return from?.region === to?.region
-    || deletions.some(({ service }) => hasOneEndpoint(service, from?.region, to?.region));
+  return (
+    from?.region === to?.region || deletions.some(({ service }) => hasOneEndpoint(service, from?.region, to?.region))
+  );
 }
 
 /** Returns the parameters of the creation whose change also points `onDelete` at something else. */
@@ -64,9 +68,19 @@ type Trace = string[][][] | undefined;
 function traceNames(old: Version, next: Version, pattern: RegExp, stackId: string): [Trace, Trace] {
   const split = ({ calls: { create, update, delete: remove }, id }: Version) => ({
     deletion: remove && splitValues({ parameters: remove.parameters }, id, pattern),
-    creation: splitValues([create, update].flatMap((call) => (call === undefined ? [] : {
-      parameters: call.parameters, id: [id, call.physicalResourceId], ...findPlace(call, stackId),
-    })), id, pattern),
+    creation: splitValues(
+      [create, update].flatMap((call) =>
+        call === undefined
+          ? []
+          : {
+              parameters: call.parameters,
+              id: [id, call.physicalResourceId],
+              ...findPlace(call, stackId),
+            },
+      ),
+      id,
+      pattern,
+    ),
   });
   const [before, after] = [split(old), split(next)];
   const trace = (own: typeof before, other: typeof before): Trace => {
@@ -75,11 +89,14 @@ function traceNames(old: Version, next: Version, pattern: RegExp, stackId: strin
       const known = new Set(other.creation.get(path)?.flat());
       for (const part of values.flat()) if (!known.has(part) && !origins.has(part)) origins.set(part, path);
     }
-    const anywhere = new Set([...other.creation.values(), ...other.deletion?.values() ?? []].flat(2));
-    return own.deletion && [...own.deletion].map(([path, values]) => {
-      const known = other.deletion?.has(path) ? new Set(other.deletion.get(path)?.flat()) : anywhere;
-      return values.map((parts) => parts.flatMap((part) => (known.has(part) ? [] : origins.get(part) ?? [])));
-    });
+    const anywhere = new Set([...other.creation.values(), ...(other.deletion?.values() ?? [])].flat(2));
+    return (
+      own.deletion &&
+      [...own.deletion].map(([path, values]) => {
+        const known = other.deletion?.has(path) ? new Set(other.deletion.get(path)?.flat()) : anywhere;
+        return values.map((parts) => parts.flatMap((part) => (known.has(part) ? [] : (origins.get(part) ?? []))));
+      })
+    );
   };
   return [trace(before, after), trace(after, before)];
 }
@@ -92,7 +109,10 @@ function splitValues(root: object, id: string, pattern: RegExp): Values {
       if (path.length > 1) visit(Object.keys(value), [...path, '']);
       return Object.entries(value).forEach(([name, member]) => visit(member, [...path, name]));
     }
-    const parts = String(value ?? '').replaceAll(ID_REFERENCE, () => id).match(pattern) ?? [];
+    const parts =
+      String(value ?? '')
+        .replaceAll(ID_REFERENCE, () => id)
+        .match(pattern) ?? [];
     const list = values.get(path.join('.')) ?? [];
     list.push(parts.filter((part) => part !== 'true' && part !== 'false'));
     values.set(path.join('.'), list);
@@ -105,8 +125,9 @@ function splitValues(root: object, id: string, pattern: RegExp): Values {
 /** A global service, such as IAM or Route 53, has the same things in every region. */
 function hasOneEndpoint(service: string, region?: string, otherRegion?: string): boolean {
   const client = createClient(loadService(service), { region });
-  const [one, other] = [region, otherRegion].map((Region) =>
-    client.config.endpointProvider?.({ Region, UseFIPS: false, UseDualStack: false }).url.host);
+  const [one, other] = [region, otherRegion].map(
+    (Region) => client.config.endpointProvider?.({ Region, UseFIPS: false, UseDualStack: false }).url.host,
+  );
   client.destroy();
   return one === other;
 }

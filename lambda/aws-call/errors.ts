@@ -3,7 +3,10 @@ import { membersOf } from '../shared/values';
 
 /** A successful response that reports a failure. */
 export class FailureInResponse extends Error {
-  constructor(override readonly name: string, message: string) {
+  constructor(
+    override readonly name: string,
+    message: string,
+  ) {
     super(message);
   }
 }
@@ -21,8 +24,10 @@ function readStatus(error: unknown): number {
 const UNNAMED = /^(?:Unknown(?:Error)?|(?:Syntax|Type)?Error|\d+)$/;
 
 export function isDenied(error: unknown): boolean {
-  return matches(/denied|unauthori[sz]ed|notauthori[sz]ed|authorizationerror|forbidden/i, error)
-    || (matches(UNNAMED, error) && [401, 403].includes(readStatus(error)));
+  return (
+    matches(/denied|unauthori[sz]ed|notauthori[sz]ed|authorizationerror|forbidden/i, error) ||
+    (matches(UNNAMED, error) && [401, 403].includes(readStatus(error)))
+  );
 }
 
 /** A new permission can take a while to propagate, but it never overrides an explicit deny. */
@@ -34,8 +39,12 @@ export function mayBeAllowedLater(error: unknown): boolean {
 export function isThrottled(error: unknown): boolean {
   const names = /throttl|TooManyRequest|(?:Request|Rate)Limit|ThroughputExceeded|SlowDown|PriorRequestNot/i;
   const { $retryable, message } = membersOf(error);
-  return matches(names, error) || membersOf($retryable).throttling === true
-    || /^Rate exceeded/i.test(String(message)) || (matches(UNNAMED, error) && readStatus(error) === 429);
+  return (
+    matches(names, error) ||
+    membersOf($retryable).throttling === true ||
+    /^Rate exceeded/i.test(String(message)) ||
+    (matches(UNNAMED, error) && readStatus(error) === 429)
+  );
 }
 
 /**

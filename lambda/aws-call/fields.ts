@@ -67,9 +67,11 @@ function resolve(reference: string, path: string | undefined, { id, token, field
   if (reference === TOKEN_REFERENCE) return token;
   const value = reference === ID_REFERENCE ? id : fields?.[path ?? ''];
   if (value !== undefined) return value;
-  throw new Error(path === undefined
-    ? 'The physical ID comes from the response of this call, so the call cannot refer to it.'
-    : `The field ${path} is unknown. Only waitFor can refer to a field, and the main call must return it.`);
+  throw new Error(
+    path === undefined
+      ? 'The physical ID comes from the response of this call, so the call cannot refer to it.'
+      : `The field ${path} is unknown. Only waitFor can refer to a field, and the main call must return it.`,
+  );
 }
 
 /** Returns the paths of the fields that a call refers to. */

@@ -1,7 +1,5 @@
 /** Routes each request to the methods for its kind of resource. */
-import {
-  convertProperties, createAwsCustomResourceMethods, isAwsCustomResource,
-} from './aws-custom-resource';
+import { convertProperties, createAwsCustomResourceMethods, isAwsCustomResource } from './aws-custom-resource';
 import { prepareUpdate, type UpdateEvent } from './identity';
 import { keptOutputMethods } from './kept-output';
 import { createMethods } from './methods';
@@ -26,7 +24,9 @@ export function createHandler(deps: Deps): LambdaHandler {
     // If this throws, the responder fails the request with the error.
     const { properties, oldProperties, replacement } = prepareUpdate(readUpdate(membersOf(event)));
     const prepared = {
-      ...membersOf(event), ResourceProperties: properties, OldResourceProperties: oldProperties,
+      ...membersOf(event),
+      ResourceProperties: properties,
+      OldResourceProperties: oldProperties,
     };
     const isMigration = isAwsCustomResource(OldResourceProperties);
     const handle = isMigration && replacement === undefined ? migration : awsCall;

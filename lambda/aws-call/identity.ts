@@ -57,8 +57,10 @@ export function prepareUpdate(event: UpdateEvent): PreparedUpdate {
   if (verdict === 'in place') {
     return { properties, oldProperties: { ...oldProperties, thing: properties.thing } };
   }
-  const describe = ({ thing, create, update }: SentCalls, where: unknown): Identity =>
-    ({ thing: isMoved ? { thing, where } : thing, id: (create ?? update)?.physicalResourceId });
+  const describe = ({ thing, create, update }: SentCalls, where: unknown): Identity => ({
+    thing: isMoved ? { thing, where } : thing,
+    id: (create ?? update)?.physicalResourceId,
+  });
   const [next, old] = [describe(calls, place), describe(before, oldPlace)];
   const hasOnDelete = (before.delete ?? calls.delete) !== undefined;
   return {
@@ -70,8 +72,7 @@ export function prepareUpdate(event: UpdateEvent): PreparedUpdate {
 
 /** Takes only what decides the identity, because flags are still strings in CloudFormation's request. */
 function readIdentity({ thing, create, update, delete: remove }: Sent): SentCalls {
-  const strip = (call: unknown): unknown =>
-    call && { ...membersOf(call), waitFor: undefined, expect: undefined };
+  const strip = (call: unknown): unknown => call && { ...membersOf(call), waitFor: undefined, expect: undefined };
   return parseOldCalls({ thing, create: strip(create), update: strip(update), delete: strip(remove) });
 }
 
@@ -95,8 +96,9 @@ type Verdict = 'in place' | 'replaces' | 'fails';
 function decide(calls: SentCalls, before: SentCalls, { stackId, isMoved, id }: Context): Verdict {
   const [call, oldCall] = [calls, before].map(({ create, update }) => create ?? update);
   if (call === undefined || oldCall === undefined) return 'in place';
-  const hasNewValue = listReplaceOn(calls)
-    .some((name) => !isSameValue(call.parameters?.[name], oldCall.parameters?.[name]));
+  const hasNewValue = listReplaceOn(calls).some(
+    (name) => !isSameValue(call.parameters?.[name], oldCall.parameters?.[name]),
+  );
   if (!hasNewValue && !hasNewFixedId(call, oldCall) && !isMoved) return 'in place';
 
   const next = { calls, id: call.physicalResourceId ?? FUTURE_ID };
@@ -134,13 +136,17 @@ export const toThingId = (id: string): string => (id.endsWith(TWIN) ? id.slice(0
  * move to another region or account.
  */
 export async function findCurrentIdentity(
-  { old, next, hasOnDelete }: Replacement, stackId: string, run: Run,
+  { old, next, hasOnDelete }: Replacement,
+  stackId: string,
+  run: Run,
 ): Promise<unknown> {
   const named = [old, next].filter(({ id }) => id === run.id);
   if (named.length === 1) return named[0]?.thing;
   const isRollback = await isRollingBack(stackId, run);
   // Without a Delete, a wrong guess repeats the creation, but loses nothing.
   if (isRollback !== undefined || !hasOnDelete) return isRollback ? next.thing : old.thing;
-  throw new Error('Cannot tell a replacement from its rollback, because cloudformation:DescribeStacks did '
-    + 'not return the status of this stack. Nothing was changed. Let the function reach CloudFormation.');
+  throw new Error(
+    'Cannot tell a replacement from its rollback, because cloudformation:DescribeStacks did ' +
+      'not return the status of this stack. Nothing was changed. Let the function reach CloudFormation.',
+  );
 }

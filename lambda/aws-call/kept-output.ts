@@ -12,7 +12,9 @@ import { sha256 } from '../../src/wire/hash';
 import type { Handlers, ResourceRequest } from '../runtime';
 
 const schema: v.GenericSchema<unknown, SentKeptOutput> = v.object({
-  keptOutput: v.string(), value: v.unknown(), source: v.string(),
+  keptOutput: v.string(),
+  value: v.unknown(),
+  source: v.string(),
 });
 
 function respond({ properties, oldProperties, log }: ResourceRequest, physicalId = '') {
@@ -25,8 +27,7 @@ function respond({ properties, oldProperties, log }: ResourceRequest, physicalId
   const kept = decode(source, physicalId) ?? oldValue;
   if (kept !== UNCHANGED) return { outputs: { [keptOutput]: kept } };
   // This is no failure, because the template may not read the output. If it does, CloudFormation fails.
-  log.warn(`Only an earlier call returned ${keptOutput}. `
-    + 'Add an onRead that returns it, or replace the thing.');
+  log.warn(`Only an earlier call returned ${keptOutput}. ` + 'Add an onRead that returns it, or replace the thing.');
   return {};
 }
 

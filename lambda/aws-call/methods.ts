@@ -53,7 +53,7 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
         if (id === undefined || !isSurelyOwn(calls, call)) checkUnrecordedCreation(calls, received, run);
         if (id === undefined) throw new Error(`${describeMissingId(call)} The new thing may be orphaned.`);
         // The runtime rejects the current thing's ID, and deletes nothing.
-        return wouldDeleteItself(request, currentId, id) ? currentId ?? id : toRuntimeId(id, currentId);
+        return wouldDeleteItself(request, currentId, id) ? (currentId ?? id) : toRuntimeId(id, currentId);
       });
       checkResponse(call, response, { ...run, id });
       return finish(calls, 'create', response, { ...run, id });
@@ -104,10 +104,10 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
       // The runtime creates a missing thing again. Without `onCreate`, that would repeat the failed call.
       if (calls.read === undefined || calls.create === undefined) return {};
       // It looks for an earlier thing to reuse.
-      if (replacement !== undefined) return await isFound(calls.read, run, false) ? {} : undefined;
+      if (replacement !== undefined) return (await isFound(calls.read, run, false)) ? {} : undefined;
       // An update has failed, so the thing may still have its old name and its old values.
       const { read: oldRead = calls.read } = parseOldCalls(request.oldProperties);
-      return await isFound(calls.read, run, true) || await isFound(oldRead, run, true) ? {} : undefined;
+      return (await isFound(calls.read, run, true)) || (await isFound(oldRead, run, true)) ? {} : undefined;
     },
 
     poll: async (request) => {
@@ -117,17 +117,18 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
       const run = { ...createRun(deps, request, id), fields };
       if (isRefused) return change(calls, after, run);
       const waitFor = findCall(calls, after)?.waitFor;
-      const observed = waitFor && await pollState(waitFor, run);
+      const observed = waitFor && (await pollState(waitFor, run));
       if (observed?.isReached === false) return { pending: { ...pending, state: observed.state } };
       return after === 'delete' ? undefined : collectOutputs(calls, fields, run, after);
     },
   };
 }
 
-const CANNOT_REPLACE = 'Cannot replace the thing, because onDelete for the old one may also delete the new '
-  + 'one. Nothing was changed. If the call overwrites the thing, first add it as onUpdate in a separate '
-  + 'deployment, without replaceOn. Otherwise, name the thing in onDelete by its physical ID or by the '
-  + 'parameter of onCreate that changes.';
+const CANNOT_REPLACE =
+  'Cannot replace the thing, because onDelete for the old one may also delete the new ' +
+  'one. Nothing was changed. If the call overwrites the thing, first add it as onUpdate in a separate ' +
+  'deployment, without replaceOn. Otherwise, name the thing in onDelete by its physical ID or by the ' +
+  'parameter of onCreate that changes.';
 
 function findCall({ create, update, delete: remove }: SentCalls, step: Step): SentCreate | undefined {
   return { create: create ?? update, update: update ?? create, delete: remove }[step];
@@ -148,18 +149,21 @@ function checkUnrecordedCreation(calls: SentCalls, response: unknown, run: Run):
     if (call !== undefined) checkResponse(call, response, run);
   } catch (error) {
     if (calls.delete === undefined || run.id === undefined) throw error;
-    throw new Error(`${messageOf(error)} If the call has created the thing, delete it yourself. To have `
-      + 'onDelete run in this case, set deleteUnknown.');
+    throw new Error(
+      `${messageOf(error)} If the call has created the thing, delete it yourself. To have ` +
+        'onDelete run in this case, set deleteUnknown.',
+    );
   }
 }
 
 /** Returns the new physical ID if `onUpdate` has created another thing. */
 function chooseUpdatedId(
-  { update }: SentCalls, before: SentCalls, response: unknown, request: PhysicalResourceRequest,
+  { update }: SentCalls,
+  before: SentCalls,
+  response: unknown,
+  request: PhysicalResourceRequest,
 ): string | undefined {
-  const id = hasNewFixedId(update, before.update)
-    ? update?.physicalResourceId
-    : update && readId(update, response);
+  const id = hasNewFixedId(update, before.update) ? update?.physicalResourceId : update && readId(update, response);
   if (id === undefined && update?.physicalResourceIdPath !== undefined) {
     request.log.warn(`${describeMissingId(update)} The physical ID stays.`);
   }
@@ -205,7 +209,10 @@ function postpone(call: SentChange, after: Step, state: string, { id = '' }: Run
 
 /** Starts the wait of a step, or returns its outputs. */
 async function finish(
-  calls: SentCalls, step: Step, response: unknown, run: Run,
+  calls: SentCalls,
+  step: Step,
+  response: unknown,
+  run: Run,
 ): Promise<Result | PendingResult<Waiting>> {
   const waitFor = findCall(calls, step)?.waitFor;
   const outputs = pickFields(response, step === 'delete' ? [] : calls.outputPaths);

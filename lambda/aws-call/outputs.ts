@@ -4,7 +4,12 @@ import { pickFields } from './response';
 import { describeCall, PROPAGATION_MS, type Run } from './send';
 import { observe } from './state';
 import {
-  isLookup, keepsOutputs, takesOutputsFromChange, UNCHANGED, type SentCalls, type SentRead,
+  isLookup,
+  keepsOutputs,
+  takesOutputsFromChange,
+  UNCHANGED,
+  type SentCalls,
+  type SentRead,
 } from '../../src/wire/aws-call';
 import { membersOf } from '../shared/values';
 
@@ -20,7 +25,10 @@ const PAUSE_MS = 2_000;
 
 /** @param fields those of the response of `onCreate` or `onUpdate`, by path; none if no call was sent */
 export async function collectOutputs(
-  calls: SentCalls, fields: Fields, run: Run, step: 'create' | 'update',
+  calls: SentCalls,
+  fields: Fields,
+  run: Run,
+  step: 'create' | 'update',
 ): Promise<Result> {
   const { read, outputPaths = [], noEcho } = calls;
   if (read !== undefined) return readOutputs(read, run);
@@ -41,9 +49,11 @@ async function readOutputs(read: SentRead, run: Run): Promise<Result> {
     const missing = read.outputPaths?.filter((path) => outputs?.[path] === undefined) ?? [];
     if (outputs !== undefined && missing.length === 0) return { outputs, noEcho: read.noEcho };
     if (!isLookup(read) || run.now() > end) {
-      throw new Error(outputs === undefined
-        ? `${describeCall(read)} cannot find the thing. Check parameters, path and values in onRead.`
-        : `${describeCall(read)} returned no ${missing.join(', ')}. Check the outputs.`);
+      throw new Error(
+        outputs === undefined
+          ? `${describeCall(read)} cannot find the thing. Check parameters, path and values in onRead.`
+          : `${describeCall(read)} returned no ${missing.join(', ')}. Check the outputs.`,
+      );
     }
     await run.sleep(PAUSE_MS, run.signal);
   }
@@ -58,7 +68,7 @@ async function findThing(read: SentRead, run: Run): Promise<Fields | undefined> 
 /** @param isAnyState whether a thing counts even if it lacks the `values`, or its waiter is not done */
 export async function isFound(read: SentRead, run: Run, isAnyState: boolean): Promise<boolean> {
   try {
-    if (!isAnyState) return await findThing(read, run) !== undefined;
+    if (!isAnyState) return (await findThing(read, run)) !== undefined;
     const anyValue = { ...read, values: undefined, pendingValues: undefined };
     const { isReached, response } = await observe(anyValue, run);
     return response !== undefined && (isReached || read.waiter !== undefined);

@@ -19,7 +19,13 @@ const call = {
 };
 const check = { values, reasonPath: text };
 const look = {
-  ...call, ...check, waiter: text, path: text, failureValues: values, pendingValues: values, untilGone: flag,
+  ...call,
+  ...check,
+  waiter: text,
+  path: text,
+  failureValues: values,
+  pendingValues: values,
+  untilGone: flag,
 };
 const change = {
   ...call,

@@ -11,8 +11,10 @@ const TOO_LARGE = Symbol('too large');
 
 /** Replaces a streamed field, which is always at the top level, with its bytes or its list of events. */
 export async function readStreams(response: unknown): Promise<unknown> {
-  const fields = Object.entries(membersOf(response))
-    .map(async ([name, value]) => [name, isStream(value) ? await readStream(value) : value]);
+  const fields = Object.entries(membersOf(response)).map(async ([name, value]) => [
+    name,
+    isStream(value) ? await readStream(value) : value,
+  ]);
   return Object.fromEntries(await Promise.all(fields));
 }
 
@@ -35,13 +37,15 @@ async function readStream(stream: AsyncIterable<unknown>): Promise<unknown> {
 
 /** Returns the fields at these paths, and leaves out those that the response lacks. */
 export function pickFields(response: unknown, paths: readonly string[] = []): Record<string, unknown> {
-  return Object.fromEntries(paths.flatMap((path) => {
-    const [field] = findFields(response, path);
-    if (membersOf(response)[path.split('.')[0] ?? ''] === TOO_LARGE) {
-      throw new Error(`Cannot read ${path}, because the response has more than 6 MB.`);
-    }
-    return field === undefined ? [] : [[path, toOutput(field)]];
-  }));
+  return Object.fromEntries(
+    paths.flatMap((path) => {
+      const [field] = findFields(response, path);
+      if (membersOf(response)[path.split('.')[0] ?? ''] === TOO_LARGE) {
+        throw new Error(`Cannot read ${path}, because the response has more than 6 MB.`);
+      }
+      return field === undefined ? [] : [[path, toOutput(field)]];
+    }),
+  );
 }
 
 /** Scalars and lists of them stay as they are. Anything else becomes a JSON string. */

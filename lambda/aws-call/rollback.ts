@@ -24,8 +24,7 @@ export class UpdateHistory {
   /** A reversal is not recorded, because the retry of the deployment would then look like a rollback. */
   record(event: Readonly<Record<string, unknown>>): Reversal {
     const { StackId, LogicalResourceId, OldResourceProperties, ResourceProperties } = event;
-    const hash = (from: unknown, to: unknown): string =>
-      sha256(canonicalJson([event.PhysicalResourceId, from, to]));
+    const hash = (from: unknown, to: unknown): string => sha256(canonicalJson([event.PhysicalResourceId, from, to]));
     const key = `${StackId}/${LogicalResourceId}`;
     const last = this.#updates.get(key);
     if (last?.digest === hash(ResourceProperties, OldResourceProperties)) return { last, isReverse: true };
@@ -37,10 +36,13 @@ export class UpdateHistory {
 
 /** @throws the reason, unless the Update is a rollback */
 export async function rejectUnlessRollback(
-  reason: string, { last, isReverse }: Reversal, stackId: string, run: Run,
+  reason: string,
+  { last, isReverse }: Reversal,
+  stackId: string,
+  run: Run,
 ): Promise<void> {
   // The reverse of an Update that succeeded may be a deployment, so it counts only as a last resort.
-  if ((isReverse && last.isRejected) || (await isRollingBack(stackId, run) ?? isReverse)) return;
+  if ((isReverse && last.isRejected) || ((await isRollingBack(stackId, run)) ?? isReverse)) return;
   if (!isReverse) last.isRejected = true;
   throw new Error(reason);
 }

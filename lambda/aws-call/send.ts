@@ -1,6 +1,11 @@
 /** Sends a call, and retries it while that may help. */
 import {
-  FailureInResponse, isDenied, isThrottled, isUnconvertedTimestamp, matches, mayBeAllowedLater,
+  FailureInResponse,
+  isDenied,
+  isThrottled,
+  isUnconvertedTimestamp,
+  matches,
+  mayBeAllowedLater,
   mayBeThrottled,
 } from './errors';
 import { fill, findFields, type Known } from './fields';
@@ -55,9 +60,11 @@ export async function send(call: SentCall, run: Run): Promise<unknown> {
   return withClient(call, run, async (client, service) => {
     const command = expectFound(service.findCommand(call.action), describeCall(call));
     const input = prepareInput(command, call, run);
-    const response = await readStreams(await client.send(Reflect.construct(command, [input]), {
-      abortSignal: run.signal,
-    }));
+    const response = await readStreams(
+      await client.send(Reflect.construct(command, [input]), {
+        abortSignal: run.signal,
+      }),
+    );
     if (call.service === 'lambda') checkInvocation(call, response);
     return response;
   });
@@ -85,7 +92,9 @@ function checkInvocation({ ignoreErrorCodesMatching }: SentCall, response: unkno
 
 /** @returns the result of `work`, or undefined after an error that the call ignores */
 export async function withClient<T>(
-  call: SentCall, run: Run, work: (client: Client, service: ServicePackage) => Promise<T>,
+  call: SentCall,
+  run: Run,
+  work: (client: Client, service: ServicePackage) => Promise<T>,
 ): Promise<T | undefined> {
   const service = loadService(call.service);
   const credentials = call.assumedRoleArn === undefined ? undefined : await assumeRole(call, run);
@@ -127,13 +136,16 @@ async function retry<T>(call: SentCall, run: Run, work: () => Promise<T>): Promi
 
 function describeFailure(call: SentCall, error: unknown): string {
   if (isUnconvertedTimestamp(error)) {
-    return `${describeCall(call)} was not sent, because the AWS SDK in Lambda has no schemas to convert a `
-      + 'timestamp by. Leave the timestamp out, or send this call from your own handler';
+    return (
+      `${describeCall(call)} was not sent, because the AWS SDK in Lambda has no schemas to convert a ` +
+      'timestamp by. Leave the timestamp out, or send this call from your own handler'
+    );
   }
   if (!isDenied(error)) return `${describeCall(call)} failed`;
-  const fix = call.assumedRoleArn === undefined
-    ? 'Check the ARNs in resources, or use "*" if the action has no resource-level permissions'
-    : `Check the permissions of ${call.assumedRoleArn}`;
+  const fix =
+    call.assumedRoleArn === undefined
+      ? 'Check the ARNs in resources, or use "*" if the action has no resource-level permissions'
+      : `Check the permissions of ${call.assumedRoleArn}`;
   return `${describeCall(call)} is denied. ${fix}`;
 }
 
@@ -147,7 +159,9 @@ function describeFailure(call: SentCall, error: unknown): string {
 async function assumeRole(call: SentCall, run: Run): Promise<object | undefined> {
   const { assumedRoleArn, externalId, ignoreErrorCodesMatching, retryErrorCodesMatching } = call;
   const parameters = {
-    RoleArn: assumedRoleArn, RoleSessionName: 'cdk-custom-resource-kit', ExternalId: externalId,
+    RoleArn: assumedRoleArn,
+    RoleSessionName: 'cdk-custom-resource-kit',
+    ExternalId: externalId,
   };
   const errorHandling = { ignoreErrorCodesMatching, retryErrorCodesMatching };
   const response = await send({ service: 'sts', action: 'AssumeRole', parameters, ...errorHandling }, run);
@@ -163,7 +177,8 @@ export interface Postponed {
 
 /** Leaves the retries that `retryErrorCodesMatching` asks for to polling, which can go on for an hour. */
 export async function tryOnce<Call extends SentCall, T>(
-  call: Call, work: (single: Call) => Promise<T>,
+  call: Call,
+  work: (single: Call) => Promise<T>,
 ): Promise<{ readonly result: T } | Postponed> {
   try {
     return { result: await work({ ...call, retryErrorCodesMatching: undefined }) };

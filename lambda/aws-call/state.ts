@@ -18,7 +18,8 @@ export interface Observation {
 /** Sends a call once. @throws for a state that means failure, and for a permanent error */
 export async function observe(call: SentLook, run: Run): Promise<Observation> {
   const attempt = await tryOnce(call, async (single) =>
-    (single.waiter === undefined ? observeField(single, run) : askWaiter(single, run)));
+    single.waiter === undefined ? observeField(single, run) : askWaiter(single, run),
+  );
   return 'result' in attempt ? attempt.result : { isReached: false, state: attempt.postponedBy };
 }
 
@@ -42,9 +43,8 @@ async function observeField(call: SentLook, run: Run): Promise<Observation> {
 
   const path = String(fill(call.path, run));
   const fields = findFields(response, path);
-  const isDone = (field: unknown): boolean => (values === undefined
-    ? field !== undefined && !untilGone
-    : isOneOf(field, values, run));
+  const isDone = (field: unknown): boolean =>
+    values === undefined ? field !== undefined && !untilGone : isOneOf(field, values, run);
   const isUnexpected = (field: unknown): boolean =>
     pendingValues !== undefined && !isEmpty(field) && !isDone(field) && !isOneOf(field, pendingValues, run);
   const failure = fields.find((field) => isOneOf(field, failureValues, run) || isUnexpected(field));
@@ -71,9 +71,9 @@ async function askWaiter(call: SentLook, run: Run): Promise<Observation> {
       config: client.config,
       send: async (command: unknown) => {
         try {
-          return response = await client.send(command, { abortSignal: run.signal });
+          return (response = await client.send(command, { abortSignal: run.signal }));
         } catch (error) {
-          throw lastError = error;
+          throw (lastError = error);
         }
       },
     };
@@ -94,7 +94,7 @@ async function askWaiter(call: SentLook, run: Run): Promise<Observation> {
 
 /** @throws unless the response of a call meets its `expect` */
 export function checkResponse(call: SentChange, response: unknown, run: Run): void {
-  for (const { path, values, empty, reasonPath } of response === undefined ? [] : call.expect ?? []) {
+  for (const { path, values, empty, reasonPath } of response === undefined ? [] : (call.expect ?? [])) {
     const fields = findFields(response, String(fill(path, run)));
     const isMet = (field: unknown): boolean => {
       if (empty) return isEmpty(field);
@@ -102,7 +102,7 @@ export function checkResponse(call: SentChange, response: unknown, run: Run): vo
     };
     const unmet = (fields.length === 0 ? [undefined] : fields).filter((field) => !isMet(field));
     if (unmet.length === 0) continue;
-    const expected = empty ? 'nothing' : values?.join(' or ') ?? 'a value';
+    const expected = empty ? 'nothing' : (values?.join(' or ') ?? 'a value');
     const observed = `${describeCall(call)} reports that ${path} is ${quote(unmet[0])}`;
     throw new Error(`${observed}, expected ${expected}.${readReason(response, reasonPath, run)}`);
   }
@@ -121,7 +121,10 @@ function isEmpty(field: unknown): boolean {
 
 function readReason(response: unknown, path: string | undefined, run: Run): string {
   const fields = path === undefined ? [] : findFields(response, String(fill(path, run)));
-  return fields.filter((field) => field !== undefined).map((field) => ` ${toOutput(field)}`).join('');
+  return fields
+    .filter((field) => field !== undefined)
+    .map((field) => ` ${toOutput(field)}`)
+    .join('');
 }
 
 function quote(field: unknown): string {

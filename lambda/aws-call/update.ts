@@ -5,9 +5,7 @@ import { hasNewFixedId, isSameRequest, isSameValue } from './compare';
 import { listChangedNames } from './deletion';
 import { toThingId, type Replacement } from './identity';
 import type { Reversal } from './rollback';
-import {
-  keepsOutputs, takesOutputsFromChange, type SentCalls, type SentCreate,
-} from '../../src/wire/aws-call';
+import { keepsOutputs, takesOutputsFromChange, type SentCalls, type SentCreate } from '../../src/wire/aws-call';
 import type { PhysicalResourceRequest } from '../runtime';
 
 export interface UpdateContext {
@@ -33,15 +31,19 @@ export function findObstacle({ calls, before, request }: Change): string | undef
   const names = calls.update ? [] : listChangedNames({ calls: before, id }, { calls, id }, request.stackId);
   if (names.length > 0) {
     const list = names.map((name) => `'${name}'`).join(', ');
-    return `onCreate has a new value for ${list}, but it does not run again, so onDelete would miss the `
-      + `existing thing. Nothing was changed. To replace the thing, set replaceOn: [${list}]. To change it `
-      + 'in place, first add onUpdate in a separate deployment.';
+    return (
+      `onCreate has a new value for ${list}, but it does not run again, so onDelete would miss the ` +
+      `existing thing. Nothing was changed. To replace the thing, set replaceOn: [${list}]. To change it ` +
+      'in place, first add onUpdate in a separate deployment.'
+    );
   }
   const invalid = findInvalidCall(calls, before, request);
   if (invalid !== undefined || !hasSecretsOfChange(calls) || returnsAllOutputs(calls)) return invalid;
-  return 'This update cannot return the secret outputs, because only onCreate returns them and they are '
-    + 'stored nowhere. Nothing was called. Add an onRead that returns them, or replace the thing: change a '
-    + 'replaceOn value or the construct ID.';
+  return (
+    'This update cannot return the secret outputs, because only onCreate returns them and they are ' +
+    'stored nowhere. Nothing was called. Add an onRead that returns them, or replace the thing: change a ' +
+    'replaceOn value or the construct ID.'
+  );
 }
 
 /** Returns the call that an Update sends, if it needs one. */
@@ -57,12 +59,13 @@ export function chooseUpdateCall(change: Change): SentCreate | undefined {
   }
   // This rolls back a replacement that failed, and so never touched the thing.
   if (create === undefined && updateContext.getStore()?.replacement !== undefined) return undefined;
-  const kept = keepsOutputs(calls) && keepsOutputs(before) ? before.outputPaths ?? [] : [];
+  const kept = keepsOutputs(calls) && keepsOutputs(before) ? (before.outputPaths ?? []) : [];
   const known = [...kept, ...Object.keys(readOutputFromId(change))];
-  const isNeeded = !isSameRequest(update, before.update ?? before.create, request.stackId)
-    || !isSameValue(calls.rerunOn, before.rerunOn)
-    || hasNewFixedId(update, before.update)
-    || outputPaths.some((path) => !known.includes(path) && mayReturn(update, path));
+  const isNeeded =
+    !isSameRequest(update, before.update ?? before.create, request.stackId) ||
+    !isSameValue(calls.rerunOn, before.rerunOn) ||
+    hasNewFixedId(update, before.update) ||
+    outputPaths.some((path) => !known.includes(path) && mayReturn(update, path));
   return isNeeded ? update : undefined;
 }
 

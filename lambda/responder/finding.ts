@@ -15,7 +15,14 @@ import { afterLostPoll, type Unfinished } from './next-poll';
 import { placeOf, type InvocationRecord } from './record';
 import { relayedAnswer } from './relayed-answer';
 import {
-  ENDED_ERRORS, fateOf, handlersId, MAX_RESPONSE_BYTES, NOTHING_MADE, PENDING, UNKNOWN, type Fate,
+  ENDED_ERRORS,
+  fateOf,
+  handlersId,
+  MAX_RESPONSE_BYTES,
+  NOTHING_MADE,
+  PENDING,
+  UNKNOWN,
+  type Fate,
 } from '../../src/wire';
 import type { Begun } from '../shared/protocol/poll';
 import type { ReceivedRequest } from '../shared/protocol/request';
@@ -108,8 +115,9 @@ function withoutRuntime(record: InvocationRecord): Finding {
   const isLeftDeleted = request.RequestType === 'Delete' && fateIn(request) !== undefined;
   if (isLeftDeleted) return guessed(acknowledgement(request));
   if (leavesThisPackage(request)) return { kind: 'answered' };
-  const advice = 'make its handler with defineHandler (cdk-custom-resource-kit/runtime), '
-    + 'use a RelayProvider, or return { Status: "SUCCESS", PhysicalResourceId, Data }, also for a Delete';
+  const advice =
+    'make its handler with defineHandler (cdk-custom-resource-kit/runtime), ' +
+    'use a RelayProvider, or return { Status: "SUCCESS", PhysicalResourceId, Data }, also for a Delete';
   const message = `the function returned without an answer to CloudFormation: ${advice}`;
   return guessed(failureAnswer(record, { message }));
 }

@@ -1,8 +1,6 @@
 /** Makes the answer out of what a relayed function returned. The function may be in any language. */
 import { placeOf, type InvocationRecord } from './record';
-import {
-  type Fate, fateOf, ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, NOTHING_MADE, UNKNOWN,
-} from '../../src/wire';
+import { type Fate, fateOf, ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, NOTHING_MADE, UNKNOWN } from '../../src/wire';
 import { defaultIdOf } from '../../src/wire/default-id';
 import { fixForMembers, OF_RELAYED_FUNCTIONS } from '../shared/member-names';
 import { flatten } from '../shared/protocol/flatten';
@@ -12,8 +10,7 @@ import { messageOf, refuse } from '../shared/reason';
 import { Secrets } from '../shared/secrets';
 import { bytesOf, isRecord, isText, membersOf, typeName } from '../shared/values';
 
-const EXPECTED = 'the function must return '
-  + '{ PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }';
+const EXPECTED = 'the function must return ' + '{ PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }';
 
 /** Lambda's records hold at least 256 KB. Half is for the request, half for the result. */
 const MAX_RETURNED_BYTES = 131_072;

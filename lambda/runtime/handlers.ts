@@ -1,7 +1,16 @@
 /** The types of the methods that an author writes, with or without a contract. */
 import type {
-  Awaitable, CreateRequest, HandlerResult, LambdaHandler, NewThing, Outputs, PendingResult,
-  PhysicalResourceRequest, PollRequest, Properties, ResourceRequest,
+  Awaitable,
+  CreateRequest,
+  HandlerResult,
+  LambdaHandler,
+  NewThing,
+  Outputs,
+  PendingResult,
+  PhysicalResourceRequest,
+  PollRequest,
+  Properties,
+  ResourceRequest,
 } from './types';
 import type { Contract, OutputsOf } from '../../src/contract';
 import type { Received } from '../../src/contract/compat/omittable';
@@ -15,9 +24,10 @@ export interface KeepsId {
  * A result with the outputs that a contract requires. If no output is required, the method may return
  * nothing.
  */
-export type ResultWith<O> = Record<never, never> extends O
-  ? (HandlerResult<O> & KeepsId) | void
-  : HandlerResult<O> & KeepsId & { readonly outputs: O };
+export type ResultWith<O> =
+  Record<never, never> extends O
+    ? (HandlerResult<O> & KeepsId) | void
+    : HandlerResult<O> & KeepsId & { readonly outputs: O };
 
 /** What `read` returns if the thing exists: at least `{}`. */
 export type FoundWith<O, P = Properties> = Exclude<ResultWith<O>, void> & {
@@ -29,9 +39,10 @@ export type FoundWith<O, P = Properties> = Exclude<ResultWith<O>, void> & {
 };
 
 /** What `create` and `update` return: a result, and the id of the thing. */
-export type NewResultWith<O> = Record<never, never> extends O
-  ? (HandlerResult<O> & NewThing) | void
-  : HandlerResult<O> & NewThing & { readonly outputs: O };
+export type NewResultWith<O> =
+  Record<never, never> extends O
+    ? (HandlerResult<O> & NewThing) | void
+    : HandlerResult<O> & NewThing & { readonly outputs: O };
 
 /** A result, or that it is pending. */
 export type ResultOrPending<O, State> = ResultWith<O> | PendingResult<State>;
@@ -59,9 +70,9 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
    * after the whole stack is updated. Declare `read`, too. It then supplies the outputs and `noEcho` whenever
    * an Update keeps the thing.
    */
-  update: 'replace' | ((
-    request: Received<PhysicalResourceRequest<P, Name>, Supplied>,
-  ) => Awaitable<NewResultOrPending<O, State>>);
+  update:
+    | 'replace'
+    | ((request: Received<PhysicalResourceRequest<P, Name>, Supplied>) => Awaitable<NewResultOrPending<O, State>>);
   /**
    * Calls `create` if `update` throws and `read` does not find the thing, even if the new thing gets another
    * ID. CloudFormation then deletes the old ID.
@@ -102,9 +113,7 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
    *
    * @default - none, which is only right if the thing is never replaced
    */
-  read?(
-    request: Received<PhysicalResourceRequest<P, Name>, Supplied>,
-  ): Awaitable<FoundWith<O, P> | null | undefined>;
+  read?(request: Received<PhysicalResourceRequest<P, Name>, Supplied>): Awaitable<FoundWith<O, P> | null | undefined>;
   /**
    * Returns the result of work that `create`, `update` or `delete` has begun, or `{ pending }` again if it is
    * not done. If it throws, the request fails.
@@ -115,9 +124,7 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
    * Declare `deleteUnknown`, too. If the deployment fails in the meantime, CloudFormation cancels the Create,
    * and sends a Delete without the thing's id.
    */
-  poll?(
-    request: Received<PollRequest<P, Name, State>, Supplied>,
-  ): Awaitable<ResultOrPending<O, State> | void>;
+  poll?(request: Received<PollRequest<P, Name, State>, Supplied>): Awaitable<ResultOrPending<O, State> | void>;
 }
 
 /**
@@ -125,9 +132,7 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
  * thing has.
  */
 export interface RollbackNeedsRead<P, O, Name extends string, Supplied = unknown> {
-  read(
-    request: Received<PhysicalResourceRequest<P, Name>, Supplied>,
-  ): Awaitable<FoundWith<O, P> | null | undefined>;
+  read(request: Received<PhysicalResourceRequest<P, Name>, Supplied>): Awaitable<FoundWith<O, P> | null | undefined>;
 }
 
 /**
@@ -144,9 +149,15 @@ export interface OnlyInPlace {
 }
 
 /** The methods for a contract that replaces on changes of `ReplaceOn`. */
-export type ContractHandlers<P, O, Name extends string, ReplaceOn extends string, State, Supplied = unknown> =
-  ResourceHandlers<P, O, Name, State, Supplied>
-  & ([ReplaceOn] extends [never] ? OnlyInPlace | HasRead : RollbackNeedsRead<P, O, Name, Supplied>);
+export type ContractHandlers<
+  P,
+  O,
+  Name extends string,
+  ReplaceOn extends string,
+  State,
+  Supplied = unknown,
+> = ResourceHandlers<P, O, Name, State, Supplied> &
+  ([ReplaceOn] extends [never] ? OnlyInPlace | HasRead : RollbackNeedsRead<P, O, Name, Supplied>);
 
 /** Names of the top-level properties. */
 export type NameOf<Input> = Input extends unknown ? keyof Input & string : never;
@@ -174,8 +185,8 @@ interface PlainOnlyInPlace extends OnlyInPlace {
 }
 
 /** The methods without a contract. */
-export type Handlers<State = unknown, Supplied = unknown> =
-  PlainHandlers<State, Supplied> & (PlainOnlyInPlace | HasRead);
+export type Handlers<State = unknown, Supplied = unknown> = PlainHandlers<State, Supplied> &
+  (PlainOnlyInPlace | HasRead);
 
 /** A handler with a contract. `defineHandlers` puts several behind one function. */
 export interface ContractHandler extends LambdaHandler {

@@ -19,16 +19,18 @@ export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
     const shown = value instanceof Error ? withCause(value) : value;
     return typeof shown === 'string' ? secrets.hide(shown) : shown;
   };
-  const at = (level: string) => (message: string, fields?: object): void => {
-    const line = { message, level, requestId };
-    const members = fields instanceof Error ? { error: fields } : fields;
-    try {
-      write(anyJson({ ...line, ...members, ...line }, textOf));
-    } catch {
-      // A member that cannot be read must not fail the request.
-      write(anyJson(line, textOf));
-    }
-  };
+  const at =
+    (level: string) =>
+    (message: string, fields?: object): void => {
+      const line = { message, level, requestId };
+      const members = fields instanceof Error ? { error: fields } : fields;
+      try {
+        write(anyJson({ ...line, ...members, ...line }, textOf));
+      } catch {
+        // A member that cannot be read must not fail the request.
+        write(anyJson(line, textOf));
+      }
+    };
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
 }
 

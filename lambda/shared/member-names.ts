@@ -12,11 +12,17 @@ interface MemberNames {
 }
 
 export const OF_METHODS: MemberNames = {
-  physicalResourceId: 'physicalResourceId', outputs: 'outputs', noEcho: 'noEcho', pending: 'pending',
+  physicalResourceId: 'physicalResourceId',
+  outputs: 'outputs',
+  noEcho: 'noEcho',
+  pending: 'pending',
 };
 
 export const OF_RELAYED_FUNCTIONS: MemberNames = {
-  physicalResourceId: 'PhysicalResourceId', outputs: 'Data', noEcho: 'NoEcho', pending: 'Pending',
+  physicalResourceId: 'PhysicalResourceId',
+  outputs: 'Data',
+  noEcho: 'NoEcho',
+  pending: 'Pending',
 };
 
 /**

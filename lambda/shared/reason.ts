@@ -10,12 +10,17 @@ const MOST_CAUSES = 20;
  *
  * CloudFormation's list of events breaks on them.
  */
-const UNREADABLE = new RegExp([
-  /\x1b\][^\x07\x1b]*(\x07|\x1b\\)/,
-  /[\x1b\x9b]\[?[0-?]*[ -/]*[0-~]/,
-  /[\0-\x08\x0b-\x1f\x7f-\x9f]/,
-  /[\ud800-\udfff\ufffe\uffff]/,
-].map(({ source }) => source).join('|'), 'gu');
+const UNREADABLE = new RegExp(
+  [
+    /\x1b\][^\x07\x1b]*(\x07|\x1b\\)/,
+    /[\x1b\x9b]\[?[0-?]*[ -/]*[0-~]/,
+    /[\0-\x08\x0b-\x1f\x7f-\x9f]/,
+    /[\ud800-\udfff\ufffe\uffff]/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'gu',
+);
 
 /** Throws an error. If nobody catches it, the request fails with this message. */
 export function refuse(message: string): never {
@@ -67,7 +72,7 @@ const MISSING_BESIDE_CODE = /\bENOENT\b.*'(?:[/]var[/]task|[^']*[/\\]asset[.]\w+
 /** A message with what helps, where it does not say that itself. */
 export function withFix(message: string): string {
   if (!MISSING_BESIDE_CODE.test(message)) return message;
-  const fix = 'import the file, and give its extension a `loader`, such as { \'.sql\': \'text\' }';
+  const fix = "import the file, and give its extension a `loader`, such as { '.sql': 'text' }";
   return `${message}: \`fromEntry\` deploys code alone; ${fix}`;
 }
 

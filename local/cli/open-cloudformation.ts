@@ -38,7 +38,8 @@ export async function heldStacks(state: string): Promise<readonly StackState[]> 
 
 /** With the stacks of the state file, if there is one. @throws UsageError for a file that holds no state */
 export async function openCloudFormation(
-  { assembly, state }: StackCommand, options: LocalCloudFormationOptions,
+  { assembly, state }: StackCommand,
+  options: LocalCloudFormationOptions,
 ): Promise<LocalCloudFormation> {
   if (state === undefined || !existsSync(state)) return new LocalCloudFormation(assembly, options);
   return usable('--state', async () => LocalCloudFormation.load(state, { ...options, assembly }));

@@ -16,7 +16,10 @@ export async function run(words: readonly string[], io: Io): Promise<ExitCode> {
     refuseOldNode();
     return await execute(parseCommandLine(words), io);
   } catch (error) {
-    const hint = error instanceof UsageError ? `see npx ${PROGRAM} ${error.command === undefined ? '' : `${error.command} `}--help\n` : '';
+    const hint =
+      error instanceof UsageError
+        ? `see npx ${PROGRAM} ${error.command === undefined ? '' : `${error.command} `}--help\n`
+        : '';
     io.stderr.write(mask(`${PROGRAM}: ${messageOf(error)}\n${hint}`));
     return ExitCode.USAGE;
   }
@@ -24,15 +27,24 @@ export async function run(words: readonly string[], io: Io): Promise<ExitCode> {
 
 async function execute(line: CommandLine, io: Io): Promise<ExitCode> {
   switch (line.command) {
-    case 'deploy': return runOperation(line, io, async (local, stackName) => local.deploy(stackName, line));
-    case 'destroy': return runOperation(line, io, async (local, stackName) => local.destroy(stackName, line));
-    case 'rollback': return runOperation(line, io, async (local, stackName) => local.rollback(stackName));
-    case 'continue-update-rollback': return runOperation(line, io, async (local, stackName) => local.continueUpdateRollback(stackName, line));
-    case 'list': return list(line, io);
-    case 'invoke': return invoke(line, io);
-    case 'help': return print(helpText(line.of), io);
-    case 'version': return print(`${version()}\n`, io);
-    default: return unreachable(line);
+    case 'deploy':
+      return runOperation(line, io, async (local, stackName) => local.deploy(stackName, line));
+    case 'destroy':
+      return runOperation(line, io, async (local, stackName) => local.destroy(stackName, line));
+    case 'rollback':
+      return runOperation(line, io, async (local, stackName) => local.rollback(stackName));
+    case 'continue-update-rollback':
+      return runOperation(line, io, async (local, stackName) => local.continueUpdateRollback(stackName, line));
+    case 'list':
+      return list(line, io);
+    case 'invoke':
+      return invoke(line, io);
+    case 'help':
+      return print(helpText(line.of), io);
+    case 'version':
+      return print(`${version()}\n`, io);
+    default:
+      return unreachable(line);
   }
 }
 

@@ -3,7 +3,11 @@ import { CommandName } from './arguments/options';
 /** The command line is wrong, or names something that cannot be used. */
 export class UsageError extends Error {
   /** @param command whose help shows what is allowed */
-  constructor(message: string, public readonly command?: CommandName, options?: ErrorOptions) {
+  constructor(
+    message: string,
+    public readonly command?: CommandName,
+    options?: ErrorOptions,
+  ) {
     super(message, options);
   }
 }
@@ -20,4 +24,4 @@ export const ExitCode = {
   INTERRUPTED: 130,
 } as const;
 
-export type ExitCode = typeof ExitCode[keyof typeof ExitCode];
+export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];

@@ -23,7 +23,10 @@ export class WatchedApp {
   /** What the app writes when it is synthesized, such as compiled code. */
   private generated: readonly string[] | undefined;
 
-  constructor({ assembly, state = assembly, report = assembly }: Operation, private readonly io: Io) {
+  constructor(
+    { assembly, state = assembly, report = assembly }: Operation,
+    private readonly io: Io,
+  ) {
     this.assembly = assembly;
     const written = [assembly, state, `${state}.code`, `${state}.lock`, report];
     this.ignored = new Set(written.map((path) => resolve(path)));
@@ -36,7 +39,7 @@ export class WatchedApp {
       this.io.stderr.write('\nwaiting for a change of the app; Ctrl+C ends\n');
       const file = await this.nextChange();
       this.io.stderr.write(`${relative(process.cwd(), file)} changed\n\n`);
-    } while (!await this.synthesize());
+    } while (!(await this.synthesize()));
   }
 
   private async nextChange(): Promise<string> {
@@ -56,7 +59,10 @@ export class WatchedApp {
     const now = this.timesIn(process.cwd());
     // A file that is saved during a later synthesis still counts as changed; what the app writes does not.
     this.generated ??= changesBetween(this.times, now);
-    this.times = new Map([...this.times, ...this.generated.map((file): [string, number] => [file, now.get(file) ?? 0])]);
+    this.times = new Map([
+      ...this.times,
+      ...this.generated.map((file): [string, number] => [file, now.get(file) ?? 0]),
+    ]);
     return code === 0;
   }
 

@@ -41,7 +41,10 @@ export class InProcessFunction {
   private store: Promise<ResponseStore> | undefined;
   private lastRequest: CustomResourceRequest | undefined;
 
-  constructor(private readonly handler: LambdaFunction, private readonly options: LocalResourceOptions) {}
+  constructor(
+    private readonly handler: LambdaFunction,
+    private readonly options: LocalResourceOptions,
+  ) {}
 
   async open(): Promise<PendingAnswer> {
     const store = await this.responses();
@@ -95,7 +98,10 @@ export class InProcessFunction {
   }
 
   /** What is pending is asked again at once. In the place of the pause the request gets older, by its signature, so that its time is over as soon as it would be. */
-  private async run(request: CustomResourceRequest, invocation: Invocation): Promise<{ readonly end: CallEnd; readonly answer?: Answer }> {
+  private async run(
+    request: CustomResourceRequest,
+    invocation: Invocation,
+  ): Promise<{ readonly end: CallEnd; readonly answer?: Answer }> {
     let event: object = request;
     let ageMs = 0;
     for (let Attempt = 1; ; Attempt += 1) {
@@ -108,7 +114,10 @@ export class InProcessFunction {
       ageMs += pauseBeforePoll(time, now);
       const { url: ResponseURL } = (await this.responses()).open({ issuedAt: new Date(now - ageMs) });
       const begun = { PhysicalResourceId: String(PhysicalResourceId), Pending, Existed: Existed === true };
-      event = pollEvent({ ...request, ResponseURL }, { ...begun, Since: new Date(time.sentAt).toISOString(), Attempt, Lost: 0 });
+      event = pollEvent(
+        { ...request, ResponseURL },
+        { ...begun, Since: new Date(time.sentAt).toISOString(), Attempt, Lost: 0 },
+      );
     }
   }
 
@@ -145,10 +154,15 @@ function returnedAnswer(end: CallEnd, request: CustomResourceRequest): Answer | 
 
 function howItEnded(end: CallEnd): string {
   switch (end.kind) {
-    case 'returned': return 'the handler returned';
-    case 'threw': return `the handler threw: ${messageOf(end.error)}`;
-    case 'exited': return `the process would have ended with exit status ${end.status}`;
-    case 'running': return `the handler was still running after ${end.seconds} s, its timeout`;
-    default: return unreachable(end);
+    case 'returned':
+      return 'the handler returned';
+    case 'threw':
+      return `the handler threw: ${messageOf(end.error)}`;
+    case 'exited':
+      return `the process would have ended with exit status ${end.status}`;
+    case 'running':
+      return `the handler was still running after ${end.seconds} s, its timeout`;
+    default:
+      return unreachable(end);
   }
 }

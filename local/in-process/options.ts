@@ -98,16 +98,23 @@ export function checkOptions(options: LocalResourceOptions): void {
   const types = 'Custom::Name or AWS::CloudFormation::CustomResource, at most 60 characters';
   check({ resourceType }, types, (type) => RESOURCE_TYPE.test(type));
   check({ logicalResourceId }, '1 to 255 letters and digits', (id) => LOGICAL_ID.test(id));
-  check({ stackName }, 'at most 128 letters, digits and hyphens, a letter first', (name) => (
-    STACK_NAME.test(name)));
-  check({ timeout }, `greater than 0 and at most ${MAX_TIMEOUT_SECONDS} seconds`, (seconds) => (
-    seconds > 0 && seconds <= MAX_TIMEOUT_SECONDS));
-  check({ serviceTimeout }, `whole seconds from 1 to ${MAX_SERVICE_TIMEOUT_SECONDS}`, (seconds) => (
-    Number.isInteger(seconds) && seconds >= 1 && seconds <= MAX_SERVICE_TIMEOUT_SECONDS));
+  check({ stackName }, 'at most 128 letters, digits and hyphens, a letter first', (name) => STACK_NAME.test(name));
+  check(
+    { timeout },
+    `greater than 0 and at most ${MAX_TIMEOUT_SECONDS} seconds`,
+    (seconds) => seconds > 0 && seconds <= MAX_TIMEOUT_SECONDS,
+  );
+  check(
+    { serviceTimeout },
+    `whole seconds from 1 to ${MAX_SERVICE_TIMEOUT_SECONDS}`,
+    (seconds) => Number.isInteger(seconds) && seconds >= 1 && seconds <= MAX_SERVICE_TIMEOUT_SECONDS,
+  );
 }
 
 function check<T>(
-  named: Readonly<Record<string, T | undefined>>, allowed: string, isValid: (value: T) => boolean,
+  named: Readonly<Record<string, T | undefined>>,
+  allowed: string,
+  isValid: (value: T) => boolean,
 ): void {
   for (const [name, value] of Object.entries(named)) {
     if (value === undefined || isValid(value)) continue;

@@ -17,7 +17,10 @@ const PHYSICAL_ID = 'Resource-1';
 export const SERVICE_TOKEN = 'arn:aws:lambda:us-east-1:123456789012:function:LocalResource';
 
 export type CreateEvent = CreateRequest & { readonly ResourceProperties: SentProperties };
-export type UpdateEvent = UpdateRequest & { readonly ResourceProperties: SentProperties; readonly OldResourceProperties: SentProperties };
+export type UpdateEvent = UpdateRequest & {
+  readonly ResourceProperties: SentProperties;
+  readonly OldResourceProperties: SentProperties;
+};
 export type DeleteEvent = DeleteRequest & { readonly ResourceProperties: SentProperties };
 
 interface Declared {
@@ -26,8 +29,8 @@ interface Declared {
 }
 
 /** Fields of an event that a test decides itself. Numbers and booleans in its properties become text, as CloudFormation sends them. */
-export type EventOverrides<Event = CreateEvent> =
-  Partial<Omit<Event, 'RequestType' | keyof Declared>> & Pick<Declared, keyof Declared & keyof Event>;
+export type EventOverrides<Event = CreateEvent> = Partial<Omit<Event, 'RequestType' | keyof Declared>> &
+  Pick<Declared, keyof Declared & keyof Event>;
 
 /**
  * The event of a Create; fields that are not given are plausible ones.
@@ -39,10 +42,16 @@ export function createEvent(overrides: EventOverrides<CreateEvent> = {}): Create
 }
 
 /** The event of an Update. */
-export function updateEvent({ OldResourceProperties = {}, ...overrides }: EventOverrides<UpdateEvent> = {}): UpdateEvent {
+export function updateEvent({
+  OldResourceProperties = {},
+  ...overrides
+}: EventOverrides<UpdateEvent> = {}): UpdateEvent {
   const fields = common(overrides);
   return {
-    PhysicalResourceId: PHYSICAL_ID, ...fields, RequestType: 'Update', OldResourceProperties: sentProperties(OldResourceProperties, fields.ServiceToken),
+    PhysicalResourceId: PHYSICAL_ID,
+    ...fields,
+    RequestType: 'Update',
+    OldResourceProperties: sentProperties(OldResourceProperties, fields.ServiceToken),
   };
 }
 
@@ -51,7 +60,11 @@ export function deleteEvent(overrides: EventOverrides<DeleteEvent> = {}): Delete
   return { PhysicalResourceId: PHYSICAL_ID, ...common(overrides), RequestType: 'Delete' };
 }
 
-function common({ ServiceToken = SERVICE_TOKEN, ResourceProperties = {}, ...given }: EventOverrides<CreateEvent>): Omit<CreateEvent, 'RequestType'> {
+function common({
+  ServiceToken = SERVICE_TOKEN,
+  ResourceProperties = {},
+  ...given
+}: EventOverrides<CreateEvent>): Omit<CreateEvent, 'RequestType'> {
   return {
     RequestId: randomUUID(),
     StackId: `arn:aws:cloudformation:us-east-1:123456789012:stack/LocalStack/${randomUUID()}`,
@@ -93,7 +106,9 @@ function plain(value: unknown, path: string): unknown {
     const got = `an instance of ${value.constructor.name}`;
     throw new Error(`${path}: expected text, numbers, booleans, lists or plain objects, got ${got}`);
   }
-  return Object.fromEntries(Object.entries(value)
-    .filter(([, member]) => member !== undefined)
-    .map(([key, member]) => [key, plain(member, `${path}.${key}`)]));
+  return Object.fromEntries(
+    Object.entries(value)
+      .filter(([, member]) => member !== undefined)
+      .map(([key, member]) => [key, plain(member, `${path}.${key}`)]),
+  );
 }

@@ -7,7 +7,10 @@ import { AsyncInvokeConfiguration, LATEST } from './function-definition';
 import { Attempt, AttemptReport } from './function-runner';
 
 /** Lambda's own settings for a function, version or alias that has no configuration: two more attempts, within six hours. */
-export const DEFAULT_ASYNC_CONFIGURATION: AsyncInvokeConfiguration = { maximumRetryAttempts: 2, maximumEventAgeSeconds: 21_600 };
+export const DEFAULT_ASYNC_CONFIGURATION: AsyncInvokeConfiguration = {
+  maximumRetryAttempts: 2,
+  maximumEventAgeSeconds: 21_600,
+};
 
 /** Lambda waits one minute before the second attempt and two before the third. */
 export const DEFAULT_RETRY_DELAYS_MS: readonly number[] = [60_000, 120_000];
@@ -67,13 +70,15 @@ export function destinationRecord(event: AsyncEvent, { condition, invokeCount, r
     timestamp: new Date().toISOString(),
     requestContext: { requestId, functionArn, condition, approximateInvokeCount: invokeCount },
     ...(fits ? { requestPayload } : {}),
-    ...(report === undefined ? {} : {
-      responseContext: {
-        statusCode: 200,
-        executedVersion: LATEST,
-        ...(condition === 'Success' ? {} : { functionError: 'Unhandled' }),
-      },
-      ...(fits ? { responsePayload: report.payload } : {}),
-    }),
+    ...(report === undefined
+      ? {}
+      : {
+          responseContext: {
+            statusCode: 200,
+            executedVersion: LATEST,
+            ...(condition === 'Success' ? {} : { functionError: 'Unhandled' }),
+          },
+          ...(fits ? { responsePayload: report.payload } : {}),
+        }),
   };
 }

@@ -13,17 +13,22 @@ import { isRecord, jsonOrText, unreachable } from '../json';
 export type AttemptResult = Pick<InvocationRecord, 'outcome' | 'payload' | 'errorType'>;
 
 /** An answer stands, even if the process ended after it. */
-export function attemptResult(
-  requestId: string, timeoutSeconds: number, { end, answer }: AttemptEnd,
-): AttemptResult {
+export function attemptResult(requestId: string, timeoutSeconds: number, { end, answer }: AttemptEnd): AttemptResult {
   switch (answer?.kind) {
-    case 'response': return { outcome: 'success', payload: jsonOrText(answer.body) };
-    case 'error': return reported('error', answer.body);
+    case 'response':
+      return { outcome: 'success', payload: jsonOrText(answer.body) };
+    case 'error':
+      return reported('error', answer.body);
     case 'too-large':
-      return failed('error', 'Function.ResponseSizeTooLarge',
-        `Response payload size exceeded maximum allowed payload size (${MAX_RESPONSE_PAYLOAD_BYTES} bytes).`);
-    case undefined: return phaseResult(requestId, timeoutSeconds, end);
-    default: return unreachable(answer);
+      return failed(
+        'error',
+        'Function.ResponseSizeTooLarge',
+        `Response payload size exceeded maximum allowed payload size (${MAX_RESPONSE_PAYLOAD_BYTES} bytes).`,
+      );
+    case undefined:
+      return phaseResult(requestId, timeoutSeconds, end);
+    default:
+      return unreachable(answer);
   }
 }
 
@@ -32,14 +37,21 @@ function phaseResult(requestId: string, timeoutSeconds: number, end: PhaseEnd): 
   const error = `RequestId: ${requestId} Error: `;
   const timeout = `Task timed out after ${timeoutSeconds.toFixed(2)} seconds`;
   switch (end.kind) {
-    case 'init-error': return reported('init-error', end.body);
-    case 'not-started': return failed('init-error', 'Runtime.InvalidEntrypoint', error + end.reason);
-    case 'exit': return failed('crash', 'Runtime.ExitError', error + exitReason(end.exit));
-    case 'memory': return failed('out-of-memory', 'Runtime.OutOfMemory', error + exitReason(end.exit));
-    case 'deadline': return failed('timeout', 'Sandbox.Timedout', error + timeout);
+    case 'init-error':
+      return reported('init-error', end.body);
+    case 'not-started':
+      return failed('init-error', 'Runtime.InvalidEntrypoint', error + end.reason);
+    case 'exit':
+      return failed('crash', 'Runtime.ExitError', error + exitReason(end.exit));
+    case 'memory':
+      return failed('out-of-memory', 'Runtime.OutOfMemory', error + exitReason(end.exit));
+    case 'deadline':
+      return failed('timeout', 'Sandbox.Timedout', error + timeout);
     // A runtime that asks for the next event has, by Lambda's reckoning, dealt with this one: it answers nothing.
-    case 'next': return { outcome: 'success', payload: null };
-    default: return unreachable(end);
+    case 'next':
+      return { outcome: 'success', payload: null };
+    default:
+      return unreachable(end);
   }
 }
 

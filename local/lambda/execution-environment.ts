@@ -44,7 +44,9 @@ export class ExecutionEnvironment {
    * @throws when the host is closed
    */
   public static async start(
-    definition: FunctionDefinition, dependencies: EnvironmentDependencies, temporaryFolder: string,
+    definition: FunctionDefinition,
+    dependencies: EnvironmentDependencies,
+    temporaryFolder: string,
   ): Promise<ExecutionEnvironment> {
     const api = await RuntimeApi.start();
     try {
@@ -77,7 +79,9 @@ export class ExecutionEnvironment {
         this.endPhase?.({ kind: 'next' });
       },
       // The first answer counts.
-      answered: (answer) => { this.answer ??= answer; },
+      answered: (answer) => {
+        this.answer ??= answer;
+      },
       initFailed: (body) => this.endPhase?.({ kind: 'init-error', body }),
     };
     const own = { logStreamName: this.logStreamName, runtimeApi: api.endpoint, temporaryFolder };
@@ -131,7 +135,11 @@ export class ExecutionEnvironment {
   }
 
   private onLine(stream: 'stdout' | 'stderr', text: string): void {
-    const { definition: { functionName }, logStreamName, requestId } = this;
+    const {
+      definition: { functionName },
+      logStreamName,
+      requestId,
+    } = this;
     if (stream === 'stderr' && text.includes(HEAP_EXHAUSTED)) this.heapExhausted = true;
     // Lambda's runtimes write a message of several lines as one, with carriage returns.
     const message = text.replaceAll('\r', '\n');

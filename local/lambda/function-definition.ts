@@ -88,7 +88,9 @@ export function checkDefinition(definition: FunctionDefinition): void {
   const where = `function ${definition.functionName}`;
   const { functionArn, functionName } = parseFunctionArn(definition.functionArn);
   if (functionArn !== definition.functionArn || functionName !== definition.functionName) {
-    throw new Error(`${where}: functionArn must end in the function's name, without a version or alias, got ${JSON.stringify(definition.functionArn)}`);
+    throw new Error(
+      `${where}: functionArn must end in the function's name, without a version or alias, got ${JSON.stringify(definition.functionArn)}`,
+    );
   }
   const { timeoutSeconds, memorySizeMb, reservedConcurrency = 0 } = definition;
   expectWithin(where, { timeoutSeconds }, 1, 1_800);
@@ -116,7 +118,8 @@ function expectWithin(where: string, named: Readonly<Record<string, number>>, le
 /** The version that a function without a published one runs. */
 export const LATEST = '$LATEST';
 
-const FUNCTION_ARN = /^(arn:aws[a-z-]*:lambda:([a-z0-9-]+):\d{12}:function:([A-Za-z0-9_-]{1,64}))(?::(\$LATEST|[A-Za-z0-9_-]+))?$/;
+const FUNCTION_ARN =
+  /^(arn:aws[a-z-]*:lambda:([a-z0-9-]+):\d{12}:function:([A-Za-z0-9_-]{1,64}))(?::(\$LATEST|[A-Za-z0-9_-]+))?$/;
 
 type FunctionReference = Readonly<Record<'functionArn' | 'qualifiedArn' | 'functionName' | 'region', string>>;
 

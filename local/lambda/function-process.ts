@@ -35,8 +35,7 @@ export interface ProcessExit {
 }
 
 export type ProcessEnd =
-  | { readonly kind: 'exit'; readonly exit: ProcessExit }
-  | { readonly kind: 'not-started'; readonly reason: string };
+  { readonly kind: 'exit'; readonly exit: ProcessExit } | { readonly kind: 'not-started'; readonly reason: string };
 
 /** A process that was killed has closed its output by then; what it started may hold it open. */
 const CLOSE_GRACE_MS = 250;
@@ -57,7 +56,12 @@ export class FunctionProcess {
   /** After the exit, another process may get the id. */
   private exited = false;
 
-  public constructor({ program: { command, args, environment: wanted }, folder, environment, onLine }: ProcessSettings) {
+  public constructor({
+    program: { command, args, environment: wanted },
+    folder,
+    environment,
+    onLine,
+  }: ProcessSettings) {
     this.child = spawn(command, args, {
       cwd: folder,
       env: { ...wanted, ...environment },
@@ -77,7 +81,10 @@ export class FunctionProcess {
       });
     });
     const { stdout, stderr } = this.child;
-    this.cutters = [readLines(stdout, (text) => onLine('stdout', text)), readLines(stderr, (text) => onLine('stderr', text))];
+    this.cutters = [
+      readLines(stdout, (text) => onLine('stdout', text)),
+      readLines(stderr, (text) => onLine('stderr', text)),
+    ];
   }
 
   /** Undefined when it could not be started. */

@@ -27,8 +27,7 @@ const MAXIMUM_CONCURRENCY = 10;
 export type Attempt = Pick<RuntimeInvocation, 'requestId' | 'invokedFunctionArn' | 'payload'>;
 
 /** What became of it, and where. */
-export type AttemptReport = AttemptResult
-  & Pick<InvocationRecord, 'durationMs' | 'coldStart' | 'logStreamName'>;
+export type AttemptReport = AttemptResult & Pick<InvocationRecord, 'durationMs' | 'coldStart' | 'logStreamName'>;
 
 export class FunctionRunner {
   /** Also those whose process has ended: the next process starts with their temporary folder. */
@@ -122,13 +121,16 @@ export class FunctionRunner {
   }
 
   private async runNow(attempt: Attempt): Promise<AttemptReport> {
-    const { definition, options: { initTimeoutMs = INIT_TIMEOUT_MS } } = this;
+    const {
+      definition,
+      options: { initTimeoutMs = INIT_TIMEOUT_MS },
+    } = this;
     const { timeoutSeconds } = definition;
     const last = this.idle.pop();
     const warm = last?.process.alive === true ? last : undefined;
     // Lambda resets an environment after a crash or a timeout, and the reset does not clear /tmp.
     const folder = last?.temporaryFolder ?? this.dependencies.processes.createFolder();
-    let environment = warm ?? await this.start(definition, folder);
+    let environment = warm ?? (await this.start(definition, folder));
     let init: PhaseEnd = { kind: 'next' };
     if (warm === undefined) init = await environment.endOfPhase(Date.now() + initTimeoutMs);
     const started = Date.now();
@@ -139,9 +141,7 @@ export class FunctionRunner {
       init = await environment.endOfPhase(deadlineMs);
     }
     const payload = reachable(definition, attempt.payload);
-    const ended = init.kind === 'next'
-      ? await environment.invoke({ ...attempt, payload, deadlineMs })
-      : { end: init };
+    const ended = init.kind === 'next' ? await environment.invoke({ ...attempt, payload, deadlineMs }) : { end: init };
     const { logStreamName } = environment;
     if (definition === this.definition && !this.removed) this.idle.push(environment);
     else await environment.end();

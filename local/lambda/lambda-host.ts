@@ -3,11 +3,21 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Activity } from './activity';
 import {
-  AsyncEvent, DEFAULT_ASYNC_CONFIGURATION, DEFAULT_RETRY_DELAYS_MS, describe, destinationRecord, End, OnRetry,
+  AsyncEvent,
+  DEFAULT_ASYNC_CONFIGURATION,
+  DEFAULT_RETRY_DELAYS_MS,
+  describe,
+  destinationRecord,
+  End,
+  OnRetry,
 } from './async-invocation';
 import { EnvironmentDependencies } from './execution-environment';
 import {
-  AsyncInvokeConfiguration, checkAsyncConfiguration, checkDefinition, FunctionDefinition, parseFunctionArn,
+  AsyncInvokeConfiguration,
+  checkAsyncConfiguration,
+  checkDefinition,
+  FunctionDefinition,
+  parseFunctionArn,
 } from './function-definition';
 import { AttemptReport, FunctionRunner } from './function-runner';
 import { InvocationRecord, InvocationResult, LogLine } from './invocation';
@@ -33,7 +43,8 @@ export class LambdaHost {
   private readonly dependencies: EnvironmentDependencies;
 
   public constructor(private readonly options: LambdaHostOptions = {}) {
-    if (process.platform === 'win32') throw new Error('LambdaHost: functions are frozen by signals that Windows lacks; run it on Linux, macOS or WSL');
+    if (process.platform === 'win32')
+      throw new Error('LambdaHost: functions are frozen by signals that Windows lacks; run it on Linux, macOS or WSL');
     this.dependencies = {
       programs: new Programs(options, (message) => this.say(message)),
       environment: options.environment ?? {},
@@ -90,7 +101,12 @@ export class LambdaHost {
    * @param onRetry told, with the reason, when the function failed and is tried again after so many milliseconds
    * @throws for an unknown function, for one that this machine cannot run, and for a payload that JSON cannot hold
    */
-  public invokeAsync(functionArn: string, payload: unknown, onGivenUp?: (reason: string) => void, onRetry?: OnRetry): void {
+  public invokeAsync(
+    functionArn: string,
+    payload: unknown,
+    onGivenUp?: (reason: string) => void,
+    onRetry?: OnRetry,
+  ): void {
     this.runnableRunner(functionArn);
     const queued = { ...newEvent(functionArn, payload), onGivenUp, onRetry };
     const deliveries = 1 + (this.options.faults?.duplicates?.(asSeen(queued)) ?? 0);
@@ -106,7 +122,7 @@ export class LambdaHost {
     const all = [...this.runners];
     const named = all.filter(([functionArn]) => arn === functionArn || arn.startsWith(`${functionArn}:`));
     const isBusy = (): boolean => (named.length > 0 ? named : all).some(([, runner]) => runner.busy);
-    for (const end = Date.now() + mostMs; isBusy() && Date.now() < end;) await delay(10);
+    for (const end = Date.now() + mostMs; isBusy() && Date.now() < end; ) await delay(10);
   }
 
   /** Runs an event until it is done with: again after errors, for as long as its function allows. */
@@ -116,8 +132,8 @@ export class LambdaHost {
     const queuedAt = Date.now();
     // An event that will be too old at its next attempt is given up at once: Lambda would do so when its age
     // is reached, with the same record.
-    const isTooOld = (waitMs: number): boolean => (
-      Date.now() + waitMs > queuedAt + this.configurationOf(event).maximumEventAgeSeconds * MS_PER_SECOND);
+    const isTooOld = (waitMs: number): boolean =>
+      Date.now() + waitMs > queuedAt + this.configurationOf(event).maximumEventAgeSeconds * MS_PER_SECOND;
     const waitMs = this.waitMs(event);
     if (isTooOld(waitMs)) return this.settle(event, { condition: 'EventAgeExceeded', invokeCount: 0 });
     if (waitMs > 0) await delay(waitMs, undefined, { signal });
@@ -149,12 +165,17 @@ export class LambdaHost {
     const runner = this.runnableRunner(functionArn);
     const event = newEvent(functionArn, payload);
     const { functionName } = runner.definition;
-    if (runner.throttled) throw new Error(`TooManyRequestsException: function ${functionName} is throttled: its reserved concurrency is 0`);
-    if (runner.inactive) throw new Error(`ResourceNotReadyException: function ${functionName} is inactive, it was idle for too long`);
-    const report = await this.activity.track(() => this.run(runner, event, { invocationType: 'RequestResponse', attempt: 1 }));
+    if (runner.throttled)
+      throw new Error(`TooManyRequestsException: function ${functionName} is throttled: its reserved concurrency is 0`);
+    if (runner.inactive)
+      throw new Error(`ResourceNotReadyException: function ${functionName} is inactive, it was idle for too long`);
+    const report = await this.activity.track(() =>
+      this.run(runner, event, { invocationType: 'RequestResponse', attempt: 1 }),
+    );
     this.assertOpen();
-    const logs = this.lines.filter(({ requestId, logStreamName }) => (
-      requestId === event.requestId && logStreamName === report.logStreamName));
+    const logs = this.lines.filter(
+      ({ requestId, logStreamName }) => requestId === event.requestId && logStreamName === report.logStreamName,
+    );
     return { payload: report.payload, ...(report.outcome === 'success' ? {} : { functionError: 'Unhandled' }), logs };
   }
 
@@ -217,7 +238,11 @@ export class LambdaHost {
     return (runner?.waitMs() ?? 0) + MS_PER_SECOND * (this.options.faults?.throttledSeconds?.(asSeen(event)) ?? 0);
   }
 
-  private async run(runner: FunctionRunner, event: AsyncEvent, about: Pick<InvocationRecord, 'invocationType' | 'attempt'>): Promise<AttemptReport> {
+  private async run(
+    runner: FunctionRunner,
+    event: AsyncEvent,
+    about: Pick<InvocationRecord, 'invocationType' | 'attempt'>,
+  ): Promise<AttemptReport> {
     const { requestId, functionArn } = event;
     const report = await runner.run(event);
     // An attempt that the end of the host cut off says nothing about the function.
@@ -269,7 +294,9 @@ export class LambdaHost {
       return runner;
     }
     const names = [...this.runners.values()].map(({ definition }) => definition.functionName);
-    throw new Error(`function not found: ${functionArn}; ${names.length === 0 ? 'the host has none' : `the host has ${names.join(', ')}`}`);
+    throw new Error(
+      `function not found: ${functionArn}; ${names.length === 0 ? 'the host has none' : `the host has ${names.join(', ')}`}`,
+    );
   }
 
   private assertOpen(): void {
@@ -285,5 +312,10 @@ function asSeen({ functionArn, requestId, payload }: AsyncEvent): QueuedEvent {
 function newEvent(invokedFunctionArn: string, payload: unknown): AsyncEvent {
   const json = JSON.stringify(payload);
   if (json === undefined) throw new Error(`payload: expected a value that JSON can hold, got ${typeof payload}`);
-  return { requestId: randomUUID(), invokedFunctionArn, functionArn: parseFunctionArn(invokedFunctionArn).qualifiedArn, payload: json };
+  return {
+    requestId: randomUUID(),
+    invokedFunctionArn,
+    functionArn: parseFunctionArn(invokedFunctionArn).qualifiedArn,
+    payload: json,
+  };
 }

@@ -36,8 +36,7 @@ export interface RuntimeInvocation {
 
 /** What the runtime answered to an event; a response that was larger than Lambda's limit was refused. */
 export type RuntimeAnswer =
-  | { readonly kind: 'response' | 'error'; readonly body: string }
-  | { readonly kind: 'too-large' };
+  { readonly kind: 'response' | 'error'; readonly body: string } | { readonly kind: 'too-large' };
 
 /** What the runtime does; bodies are as the runtime sent them. */
 export interface RuntimeListener {
@@ -71,7 +70,10 @@ export class RuntimeApi {
     this.endpoint = addressOf(server);
     server.on('request', (request: IncomingMessage, response: ServerResponse) => {
       // A request breaks off only when the runtime is gone, so it needs no answer.
-      buffer(request).then((body) => this.handle(request, body, response), () => undefined);
+      buffer(request).then(
+        (body) => this.handle(request, body, response),
+        () => undefined,
+      );
     });
   }
 

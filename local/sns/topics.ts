@@ -40,10 +40,7 @@ export interface TopicFaults {
    * @default - Lambda takes every message, except for a function that does not exist, which is a client error
    * @see https://docs.aws.amazon.com/sns/latest/dg/sns-dead-letter-queues.html
    */
-  readonly failure?: (
-    delivery: TopicDelivery,
-    attempt: number,
-  ) => 'client-error' | 'server-error' | undefined;
+  readonly failure?: (delivery: TopicDelivery, attempt: number) => 'client-error' | 'server-error' | undefined;
 }
 
 /** How topics are played. */
@@ -97,7 +94,12 @@ export class Topics {
   /** Makes the topic, or changes which functions it subscribes by itself. */
   put(topicArn: string, functionArns: readonly string[] = []): void {
     const before = this.topics.get(topicArn) ?? new Map<string, string>();
-    const now = new Map(functionArns.map((functionArn) => [functionArn, before.get(functionArn) ?? this.subscribe(topicArn, functionArn)]));
+    const now = new Map(
+      functionArns.map((functionArn) => [
+        functionArn,
+        before.get(functionArn) ?? this.subscribe(topicArn, functionArn),
+      ]),
+    );
     for (const [functionArn, subscriptionArn] of before) {
       if (!now.has(functionArn)) this.unsubscribe(subscriptionArn);
     }
@@ -129,8 +131,10 @@ export class Topics {
     const subscribed = this.subscribedTo(topicArn);
     // A topic that was made elsewhere is known by its subscriptions.
     if (!this.topics.has(topicArn) && subscribed.length === 0) throw new Error('NotFound: Topic does not exist');
-    if (topicArn.endsWith('.fifo')) throw new Error('InvalidParameter: Invalid parameter: The MessageGroupId parameter is required for FIFO topics');
-    if (Buffer.byteLength(message) > MAX_MESSAGE_BYTES) throw new Error('InvalidParameter: Invalid parameter: Message too long');
+    if (topicArn.endsWith('.fifo'))
+      throw new Error('InvalidParameter: Invalid parameter: The MessageGroupId parameter is required for FIFO topics');
+    if (Buffer.byteLength(message) > MAX_MESSAGE_BYTES)
+      throw new Error('InvalidParameter: Invalid parameter: Message too long');
     const [messageId, publishedAt] = [this.deps.uuid(), this.deps.now()];
     for (const [subscriptionArn, functionArn] of subscribed) {
       const delivery: TopicDelivery = { topicArn, subscriptionArn, functionArn, messageId, message };
@@ -205,24 +209,26 @@ function notification(delivery: TopicDelivery, subject: string, publishedAt: Dat
   const [, partition = 'aws', , region = ''] = topicArn.split(':');
   const endpoint = `https://sns.${region}.amazonaws.com${partition === 'aws-cn' ? '.cn' : ''}`;
   return {
-    Records: [{
-      EventVersion: '1.0',
-      EventSubscriptionArn: subscriptionArn,
-      EventSource: 'aws:sns',
-      Sns: {
-        SignatureVersion: '1',
-        Timestamp: publishedAt.toISOString(),
-        // There is no key of SNS on this machine.
-        Signature: 'EXAMPLE',
-        SigningCertUrl: `${endpoint}/SimpleNotificationService-00000000000000000000000000000000.pem`,
-        MessageId: messageId,
-        Message: message,
-        MessageAttributes: {},
-        Type: 'Notification',
-        UnsubscribeUrl: `${endpoint}/?Action=Unsubscribe&SubscriptionArn=${subscriptionArn}`,
-        TopicArn: topicArn,
-        Subject: subject,
+    Records: [
+      {
+        EventVersion: '1.0',
+        EventSubscriptionArn: subscriptionArn,
+        EventSource: 'aws:sns',
+        Sns: {
+          SignatureVersion: '1',
+          Timestamp: publishedAt.toISOString(),
+          // There is no key of SNS on this machine.
+          Signature: 'EXAMPLE',
+          SigningCertUrl: `${endpoint}/SimpleNotificationService-00000000000000000000000000000000.pem`,
+          MessageId: messageId,
+          Message: message,
+          MessageAttributes: {},
+          Type: 'Notification',
+          UnsubscribeUrl: `${endpoint}/?Action=Unsubscribe&SubscriptionArn=${subscriptionArn}`,
+          TopicArn: topicArn,
+          Subject: subject,
+        },
       },
-    }],
+    ],
   };
 }

@@ -66,9 +66,15 @@ export class StoredObject implements PendingResponse {
 
   private readonly expiresAt: Date;
   private onFirst?: (put: StoredPut) => void;
-  private readonly first = new Promise<StoredPut>((resolve) => { this.onFirst = resolve; });
+  private readonly first = new Promise<StoredPut>((resolve) => {
+    this.onFirst = resolve;
+  });
 
-  public constructor(public readonly url: string, private readonly signature: SignatureVersion, issuedAt: Date) {
+  public constructor(
+    public readonly url: string,
+    private readonly signature: SignatureVersion,
+    issuedAt: Date,
+  ) {
     this.expiresAt = new Date(issuedAt.getTime() + URL_LIFETIME_SECONDS * MS_PER_SECOND);
   }
 
@@ -116,18 +122,21 @@ export function presignedPath(signature: SignatureVersion, issuedAt: Date): stri
   const id = `stack/local/${randomBytes(16).toString('hex')}|Response|${randomBytes(8).toString('hex')}`;
   const object = encodeURIComponent(`arn:aws:cloudformation:${REGION}:111122223333:${id}`);
   const timestamp = issuedAt.toISOString().replace(/[-:]|\.\d{3}/g, '');
-  const query: Readonly<Record<string, string>> = signature === 'v2' ? {
-    AWSAccessKeyId: ACCESS_KEY_ID,
-    Expires: String(Math.floor(issuedAt.getTime() / MS_PER_SECOND) + URL_LIFETIME_SECONDS),
-    Signature: randomBytes(20).toString('base64'),
-  } : {
-    'X-Amz-Algorithm': 'AWS4-HMAC-SHA256',
-    'X-Amz-Credential': `${ACCESS_KEY_ID}/${timestamp.slice(0, 8)}/${REGION}/s3/aws4_request`,
-    'X-Amz-Date': timestamp,
-    'X-Amz-Expires': String(URL_LIFETIME_SECONDS),
-    'X-Amz-Security-Token': randomBytes(48).toString('base64'),
-    'X-Amz-SignedHeaders': 'host',
-    'X-Amz-Signature': randomBytes(32).toString('hex'),
-  };
+  const query: Readonly<Record<string, string>> =
+    signature === 'v2'
+      ? {
+          AWSAccessKeyId: ACCESS_KEY_ID,
+          Expires: String(Math.floor(issuedAt.getTime() / MS_PER_SECOND) + URL_LIFETIME_SECONDS),
+          Signature: randomBytes(20).toString('base64'),
+        }
+      : {
+          'X-Amz-Algorithm': 'AWS4-HMAC-SHA256',
+          'X-Amz-Credential': `${ACCESS_KEY_ID}/${timestamp.slice(0, 8)}/${REGION}/s3/aws4_request`,
+          'X-Amz-Date': timestamp,
+          'X-Amz-Expires': String(URL_LIFETIME_SECONDS),
+          'X-Amz-Security-Token': randomBytes(48).toString('base64'),
+          'X-Amz-SignedHeaders': 'host',
+          'X-Amz-Signature': randomBytes(32).toString('hex'),
+        };
   return `/${object}?${new URLSearchParams(query).toString()}`;
 }

@@ -18,21 +18,37 @@ function refusal(status: number, code: string, message: string, details?: Refusa
   return { status, code, message, details };
 }
 
-export const SIGNATURE_DOES_NOT_MATCH = refusal(403, 'SignatureDoesNotMatch',
-  'The request signature we calculated does not match the signature you provided. '
-  + 'Check your key and signing method.');
+export const SIGNATURE_DOES_NOT_MATCH = refusal(
+  403,
+  'SignatureDoesNotMatch',
+  'The request signature we calculated does not match the signature you provided. ' +
+    'Check your key and signing method.',
+);
 
 export const METHOD_NOT_ALLOWED = refusal(
-  405, 'MethodNotAllowed', 'The specified method is not allowed against this resource.');
+  405,
+  'MethodNotAllowed',
+  'The specified method is not allowed against this resource.',
+);
 
 export const MISSING_CONTENT_LENGTH = refusal(
-  411, 'MissingContentLength', 'You must provide the Content-Length HTTP header.');
+  411,
+  'MissingContentLength',
+  'You must provide the Content-Length HTTP header.',
+);
 
 export const INCOMPLETE_BODY = refusal(
-  400, 'IncompleteBody', 'You did not provide the number of bytes specified by the Content-Length HTTP header');
+  400,
+  'IncompleteBody',
+  'You did not provide the number of bytes specified by the Content-Length HTTP header',
+);
 
-export const PRECONDITION_FAILED = refusal(412, 'PreconditionFailed',
-  'At least one of the pre-conditions you specified did not hold', { Condition: 'If-None-Match' });
+export const PRECONDITION_FAILED = refusal(
+  412,
+  'PreconditionFailed',
+  'At least one of the pre-conditions you specified did not hold',
+  { Condition: 'If-None-Match' },
+);
 
 export function notImplemented(header: string): Refusal {
   const message = 'A header you provided implies functionality that is not implemented';

@@ -6,11 +6,15 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createServer as createTlsServer } from 'node:tls';
 import { certificateFor } from './certificate';
+import { PendingResponse, presignedPath, RESPONSE_HOST, SignatureVersion, StoredObject } from './pending-response';
 import {
-  PendingResponse, presignedPath, RESPONSE_HOST, SignatureVersion, StoredObject,
-} from './pending-response';
-import {
-  INCOMPLETE_BODY, METHOD_NOT_ALLOWED, MISSING_CONTENT_LENGTH, notImplemented, Refusal, refusalBody, SIGNATURE_DOES_NOT_MATCH,
+  INCOMPLETE_BODY,
+  METHOD_NOT_ALLOWED,
+  MISSING_CONTENT_LENGTH,
+  notImplemented,
+  Refusal,
+  refusalBody,
+  SIGNATURE_DOES_NOT_MATCH,
 } from './refusal';
 import { addressOf, listenOnLoopback } from '../loopback';
 
@@ -46,7 +50,8 @@ export interface PutAttempt {
  * What happens instead of S3's proper answer: an error status, a connection that breaks, one that never answers, or a late proper answer.
  * `stored` stores the body before it fails: the sender cannot know.
  */
-export type StoreFault = { readonly status: number; readonly stored?: boolean } | 'reset' | 'hang' | { readonly delayMs: number };
+export type StoreFault =
+  { readonly status: number; readonly stored?: boolean } | 'reset' | 'hang' | { readonly delayMs: number };
 
 /** A store on the loopback interface; it keeps no process alive. */
 export class ResponseStore {
@@ -59,7 +64,12 @@ export class ResponseStore {
     const { key, cert } = certificateFor(RESPONSE_HOST);
     const secure = createTlsServer({ key, cert }, (socket) => server.emit('connection', socket));
     await listenOnLoopback(secure);
-    return new ResponseStore(server, now, { server: secure, host: RESPONSE_HOST, endpoint: addressOf(secure), certificate: cert });
+    return new ResponseStore(server, now, {
+      server: secure,
+      host: RESPONSE_HOST,
+      endpoint: addressOf(secure),
+      certificate: cert,
+    });
   }
 
   /** Asked for each request to a known URL; set it to see how a sender bears S3's bad days. Nothing answers wrongly without it. */
@@ -73,7 +83,11 @@ export class ResponseStore {
   private readonly objects = new Map<string, StoredObject>();
   private closed: Promise<void> | undefined;
 
-  private constructor(private readonly server: Server, private readonly now: () => number, public readonly entrance?: Entrance) {
+  private constructor(
+    private readonly server: Server,
+    private readonly now: () => number,
+    public readonly entrance?: Entrance,
+  ) {
     this.endpoint = addressOf(server);
     this.origin = entrance === undefined ? `http://${this.endpoint}` : `https://${entrance.host}`;
     server.on('request', (request, response) => void this.receive(request, response));
@@ -129,7 +143,7 @@ export class ResponseStore {
     if (refusal !== undefined) return refuse(refusal);
     object.store(this.stored(request, bytes));
     const eTag = `"${createHash('md5').update(bytes).digest('hex')}"`;
-    response.writeHead(200, { ...headersOfS3(), 'ETag': eTag, 'Content-Length': 0 }).end();
+    response.writeHead(200, { ...headersOfS3(), ETag: eTag, 'Content-Length': 0 }).end();
   }
 
   private stored(request: IncomingMessage, bytes: Buffer) {
@@ -168,7 +182,11 @@ export interface Entrance {
   readonly certificate: string;
 }
 
-const FAULT_CODES = new Map([[409, 'ConditionalRequestConflict'], [500, 'InternalError'], [503, 'SlowDown']]);
+const FAULT_CODES = new Map([
+  [409, 'ConditionalRequestConflict'],
+  [500, 'InternalError'],
+  [503, 'SlowDown'],
+]);
 
 /** Methods that S3 has for an object; the others are not allowed, whatever the signature. */
 const METHODS = new Set(['GET', 'HEAD', 'PUT', 'POST', 'DELETE']);
@@ -180,5 +198,5 @@ function keyOf(path: string): string {
 
 function headersOfS3(): Record<'Server' | 'x-amz-request-id' | 'x-amz-id-2', string> {
   const id = randomBytes(8).toString('hex').toUpperCase();
-  return { 'Server': 'AmazonS3', 'x-amz-request-id': id, 'x-amz-id-2': randomBytes(32).toString('base64') };
+  return { Server: 'AmazonS3', 'x-amz-request-id': id, 'x-amz-id-2': randomBytes(32).toString('base64') };
 }

@@ -10,9 +10,7 @@ import { ResourceProvider } from '../resource-provider';
 import { ownResource, TypedCustomResource } from '../typed-custom-resource';
 import { renderCall } from './private/calls';
 import { grantCalls } from './private/grants';
-import {
-  renderOldDelete, serveRemainingResources, SINGLETON_LOGICAL_ID, takeOverRole,
-} from './private/migration';
+import { renderOldDelete, serveRemainingResources, SINGLETON_LOGICAL_ID, takeOverRole } from './private/migration';
 import { CallOutputs } from './private/outputs';
 import { checkProps, chooseTimeout } from './private/props';
 import { spelled } from '../private/checks';
@@ -154,16 +152,20 @@ export class AwsCall extends Construct implements iam.IGrantable {
 function getProvider(scope: Construct, props: AwsCallProps): ResourceProvider {
   const { migratedFromAwsCustomResource: isMigrated } = props;
   const { serviceTokenLogicalId = isMigrated ? SINGLETON_LOGICAL_ID : undefined } = props;
-  const provider = getSharedProvider(scope, {
-    // Migrated resources have their own function, because the stack's other AwsCalls may be deployed already.
-    name: isMigrated ? 'MigratedAwsCall' : 'AwsCall',
-    handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.handler'),
-    description: 'Sends the calls of AwsCall resources (cdk-custom-resource-kit)',
-    timeout: Duration.minutes(15),
-    totalTimeout: Duration.hours(1),
-    // Loading a client is bound by the processor, which grows with memory.
-    memorySize: 512,
-  }, { ...props, serviceTokenLogicalId });
+  const provider = getSharedProvider(
+    scope,
+    {
+      // Migrated resources have their own function, because the stack's other AwsCalls may be deployed already.
+      name: isMigrated ? 'MigratedAwsCall' : 'AwsCall',
+      handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.handler'),
+      description: 'Sends the calls of AwsCall resources (cdk-custom-resource-kit)',
+      timeout: Duration.minutes(15),
+      totalTimeout: Duration.hours(1),
+      // Loading a client is bound by the processor, which grows with memory.
+      memorySize: 512,
+    },
+    { ...props, serviceTokenLogicalId },
+  );
   if (isMigrated) takeOverRole(provider);
   if (serviceTokenLogicalId === SINGLETON_LOGICAL_ID) serveRemainingResources(provider);
   return provider;

@@ -38,8 +38,6 @@ export function isContract(value: unknown): value is AnyContract {
 /** What the stack gives as properties of a contract. */
 export type ContractInput<C> = C extends Contract<infer Input, unknown, OutputTable> ? Input : never;
 /** What the handler gets as properties of a contract. */
-export type ContractProperties<C> =
-  C extends Contract<unknown, infer Properties, OutputTable> ? Properties : never;
+export type ContractProperties<C> = C extends Contract<unknown, infer Properties, OutputTable> ? Properties : never;
 /** What the handler of a contract returns as outputs. */
-export type ContractOutputs<C> =
-  C extends Contract<unknown, unknown, infer Outputs> ? OutputsOf<Outputs> : never;
+export type ContractOutputs<C> = C extends Contract<unknown, unknown, infer Outputs> ? OutputsOf<Outputs> : never;

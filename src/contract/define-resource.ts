@@ -99,14 +99,14 @@ export function defineResource(definition: UncheckedDefinition): AnyContract {
   const { resourceType, properties, outputs: given = {}, replaceOn = [], secretOutputs = [] } = definition;
   if (!RESOURCE_TYPE.test(resourceType)) {
     throw new Error(
-      'resourceType: expected "Custom::" and 1 to 52 letters, digits, "_", "@" or "-", got '
-      + `${JSON.stringify(resourceType)}`,
+      'resourceType: expected "Custom::" and 1 to 52 letters, digits, "_", "@" or "-", got ' +
+        `${JSON.stringify(resourceType)}`,
     );
   }
   if (!isStandardSchema(properties)) {
     throw new Error(
-      `${resourceType}: properties must be a schema of a library that implements Standard Schema `
-      + '(https://standardschema.dev), such as z.object({ … }) of zod 3.24 or later',
+      `${resourceType}: properties must be a schema of a library that implements Standard Schema ` +
+        '(https://standardschema.dev), such as z.object({ … }) of zod 3.24 or later',
     );
   }
   for (const [name, list] of Object.entries({ replaceOn, secretOutputs })) {
@@ -118,9 +118,7 @@ export function defineResource(definition: UncheckedDefinition): AnyContract {
   const members: readonly string[] = MEMBERS;
   const taken = declarationsOf(outputs).find(({ name }) => members.includes(name));
   if (taken !== undefined) {
-    throw new Error(
-      `${resourceType}: the output "${taken.name}" has the name of a construct's member; rename it`,
-    );
+    throw new Error(`${resourceType}: the output "${taken.name}" has the name of a construct's member; rename it`);
   }
   const unknown = secretOutputs.find((name) => !Object.hasOwn(outputs, name));
   if (unknown !== undefined) {

@@ -8,7 +8,12 @@ export type { Issue } from './issues';
 export type { OutputKind, OutputsOf, OutputTable } from './outputs';
 export type { StandardSchema } from './standard-schema';
 export type {
-  ContractAttributes, ContractSchema, NoOutputs, OutputDeclaration, OutputMap, Validated,
+  ContractAttributes,
+  ContractSchema,
+  NoOutputs,
+  OutputDeclaration,
+  OutputMap,
+  Validated,
 } from './compat/old-names';
 export { coerce } from './compat/coerce';
 export { defineResource } from './define-resource';

@@ -6,19 +6,51 @@ import { RESERVED_PROPERTIES } from '../wire';
 
 /** Members of a construct. A getter for an output of the same name would break the construct. */
 export const MEMBERS = [
-  'node', 'stack', 'env', 'ref', 'with', 'getAtt', 'getAttString', 'getAttNumber', 'getAttBoolean',
-  'getAttStringList', 'grantPrincipal', 'applyRemovalPolicy', 'applyCrossStackReferenceStrength',
-  'constructor', 'prototype', '__proto__', 'toString', 'toLocaleString', 'valueOf', 'hasOwnProperty',
-  'isPrototypeOf', 'propertyIsEnumerable', 'resource', 'cfnResource', 'outputs', 'typed', 'setServiceTimeout',
-  'physicalName', 'generatePhysicalName', 'getResourceNameAttribute', 'getResourceArnAttribute',
-  '_enableCrossEnvironment', '_allowCrossEnvironment', '_customAccount', '_customRegion', '_physicalNameMode',
-  '_givenPhysicalName', '_physicalName', '_generatedPhysicalName',
+  'node',
+  'stack',
+  'env',
+  'ref',
+  'with',
+  'getAtt',
+  'getAttString',
+  'getAttNumber',
+  'getAttBoolean',
+  'getAttStringList',
+  'grantPrincipal',
+  'applyRemovalPolicy',
+  'applyCrossStackReferenceStrength',
+  'constructor',
+  'prototype',
+  '__proto__',
+  'toString',
+  'toLocaleString',
+  'valueOf',
+  'hasOwnProperty',
+  'isPrototypeOf',
+  'propertyIsEnumerable',
+  'resource',
+  'cfnResource',
+  'outputs',
+  'typed',
+  'setServiceTimeout',
+  'physicalName',
+  'generatePhysicalName',
+  'getResourceNameAttribute',
+  'getResourceArnAttribute',
+  '_enableCrossEnvironment',
+  '_allowCrossEnvironment',
+  '_customAccount',
+  '_customRegion',
+  '_physicalNameMode',
+  '_givenPhysicalName',
+  '_physicalName',
+  '_generatedPhysicalName',
 ] as const;
 
 /** Props that every construct of a contract has beside the contract's properties. */
 type CommonProp = 'provider' | 'serviceTimeout' | 'removalPolicy';
 
 /** A name that no property can have. */
-export type TakenPropertyName = CommonProp | typeof RESERVED_PROPERTIES[number];
+export type TakenPropertyName = CommonProp | (typeof RESERVED_PROPERTIES)[number];
 /** A name that no output can have. */
-export type TakenOutputName = typeof MEMBERS[number];
+export type TakenOutputName = (typeof MEMBERS)[number];

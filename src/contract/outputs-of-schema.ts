@@ -11,20 +11,28 @@ const KINDS = new Map<unknown, OutputKind>([
   ['array', 'string[]'],
 ]);
 
-type KindOf<Value> = [Value] extends [string] ? 'string'
-  : [Value] extends [number] ? 'number'
-    : [Value] extends [boolean] ? 'boolean' : 'string[]';
+type KindOf<Value> = [Value] extends [string]
+  ? 'string'
+  : [Value] extends [number]
+    ? 'number'
+    : [Value] extends [boolean]
+      ? 'boolean'
+      : 'string[]';
 
 /** The table of outputs that a schema describes. */
 type TableOf<Outputs> = Plain<{
   readonly [Name in keyof Outputs]-?: undefined extends Outputs[Name]
     ? `${KindOf<NonNullable<Outputs[Name]>>}?`
-    : KindOf<Outputs[Name]>
+    : KindOf<Outputs[Name]>;
 }>;
 
 /** The table of outputs, whether it is one or a schema. */
-export type TableIn<Outputs> = Outputs extends StandardSchema<unknown, infer Declared> ? TableOf<Declared>
-  : Outputs extends OutputTable ? Outputs : never;
+export type TableIn<Outputs> =
+  Outputs extends StandardSchema<unknown, infer Declared>
+    ? TableOf<Declared>
+    : Outputs extends OutputTable
+      ? Outputs
+      : never;
 
 /** @throws if the library does not describe the schema by JSON Schema */
 export function tableOfSchema(schema: StandardSchema): OutputTable {
@@ -34,11 +42,13 @@ export function tableOfSchema(schema: StandardSchema): OutputTable {
     const fix = "write { host: 'string', port: 'number' }";
     throw new Error(`outputs: expected names and types, got a schema that does not tell them; ${fix}`);
   }
-  return Object.fromEntries(Object.entries(properties).map(([name, property]) => {
-    // A nullable property has a list of types, or a list of schemas.
-    const { type, anyOf = [] } = Object(property);
-    const types: unknown[] = [type, ...anyOf.map((one: unknown) => Object(one).type)].flat();
-    const kind = types.map((one) => KINDS.get(one)).find((found) => found !== undefined) ?? 'string';
-    return [name, required.includes(name) ? kind : `${kind}?` as const];
-  }));
+  return Object.fromEntries(
+    Object.entries(properties).map(([name, property]) => {
+      // A nullable property has a list of types, or a list of schemas.
+      const { type, anyOf = [] } = Object(property);
+      const types: unknown[] = [type, ...anyOf.map((one: unknown) => Object(one).type)].flat();
+      const kind = types.map((one) => KINDS.get(one)).find((found) => found !== undefined) ?? 'string';
+      return [name, required.includes(name) ? kind : (`${kind}?` as const)];
+    }),
+  );
 }

@@ -4,9 +4,9 @@ import { typeName } from './values';
 
 /** What the handler returns for each type of output. */
 export interface OutputValues {
-  'string': string;
-  'number': number;
-  'boolean': boolean;
+  string: string;
+  number: number;
+  boolean: boolean;
   'string[]': readonly string[];
 }
 
@@ -30,10 +30,13 @@ type ValueOf<Type> = Type extends OutputKind
     : never;
 
 /** What the handler returns as outputs. */
-export type OutputsOf<Table> = [keyof Table] extends [never] ? { readonly [name: string]: never } : Plain<
-  { readonly [Name in RequiredOutput<Table>]: ValueOf<Table[Name]> }
-  & { readonly [Name in Exclude<keyof Table, RequiredOutput<Table>>]?: ValueOf<Table[Name]> | null }
->;
+export type OutputsOf<Table> = [keyof Table] extends [never]
+  ? { readonly [name: string]: never }
+  : Plain<
+      { readonly [Name in RequiredOutput<Table>]: ValueOf<Table[Name]> } & {
+        readonly [Name in Exclude<keyof Table, RequiredOutput<Table>>]?: ValueOf<Table[Name]> | null;
+      }
+    >;
 
 /** An object type as its members, without the names of the types that made it. */
 export type Plain<T> = T extends unknown ? { [Key in keyof T]: T[Key] } : never;
@@ -53,8 +56,7 @@ export function declarationsOf(table: OutputTable): readonly OutputDeclaration[]
     const kind = KINDS.find((known) => type === known || type === `${known}?`);
     if (kind === undefined) {
       throw new Error(
-        `output "${name}": expected ${KINDS.join(', ')}, or one of these with "?", got `
-        + `${JSON.stringify(type)}`,
+        `output "${name}": expected ${KINDS.join(', ')}, or one of these with "?", got ` + `${JSON.stringify(type)}`,
       );
     }
     return { name, kind, optional: type !== kind };
@@ -65,21 +67,13 @@ export function declarationsOf(table: OutputTable): readonly OutputDeclaration[]
  * What is wrong with the outputs that a handler returned. Never shows their values, because they may be
  * secret.
  */
-export function outputFaults(
-  table: OutputTable,
-  returned: Readonly<Record<string, unknown>>,
-): readonly string[] {
+export function outputFaults(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly string[] {
   return findOutputIssues(table, returned).map(({ path, message }) => `${path}: ${message}`);
 }
 
 /** The same, as issues. */
-export function findOutputIssues(
-  table: OutputTable,
-  returned: Readonly<Record<string, unknown>>,
-): readonly Issue[] {
-  const wrong = declarationsOf(table).filter(
-    ({ name, kind, optional }) => !fits(returned[name], kind, optional),
-  );
+export function findOutputIssues(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly Issue[] {
+  const wrong = declarationsOf(table).filter(({ name, kind, optional }) => !fits(returned[name], kind, optional));
   const undeclared = Object.keys(returned).filter(
     (name) => !Object.hasOwn(table, name) && returned[name] !== undefined,
   );

@@ -85,10 +85,7 @@ export function checkDuration(
   if (value.isUnresolved()) {
     if (value.unitLabel() === 'seconds') return;
     const got = `a token in ${value.unitLabel()}`;
-    throw misuse(
-      where,
-      `${spelled(name)} must be given as Duration.seconds() when it is a token, got ${got}`,
-    );
+    throw misuse(where, `${spelled(name)} must be given as Duration.seconds() when it is a token, got ${got}`);
   }
   const milliseconds = value.toMilliseconds({ integral: false });
   const inRange = milliseconds >= min.toMilliseconds() && milliseconds <= max.toMilliseconds();

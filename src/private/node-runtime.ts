@@ -18,7 +18,7 @@ export function nodeRuntime(scope: Construct): lambda.Runtime {
   }
   throw misuse(
     scope,
-    `context ${CONTEXT_KEY} must be a Node.js runtime from nodejs20.x on, got ${JSON.stringify(name)}; for `
-    + 'example "nodejs22.x"',
+    `context ${CONTEXT_KEY} must be a Node.js runtime from nodejs20.x on, got ${JSON.stringify(name)}; for ` +
+      'example "nodejs22.x"',
   );
 }

@@ -23,15 +23,15 @@ export function checkOutputNames(where: Where, outputs: Outputs): void {
     if (!name.split('.').every((part) => OUTPUT_NAME.test(part))) {
       throw misuse(
         where,
-        'outputs must be named by letters, digits, "_" and "-", with dots between nested names, got '
-        + `${JSON.stringify(name)}; rename it`,
+        'outputs must be named by letters, digits, "_" and "-", with dots between nested names, got ' +
+          `${JSON.stringify(name)}; rename it`,
       );
     }
     if (!Object.values(OutputType).includes(type)) {
       throw misuse(
         where,
-        `output ${JSON.stringify(name)} must have an OutputType, got ${nameOf(type)}; for example `
-        + 'OutputType.STRING',
+        `output ${JSON.stringify(name)} must have an OutputType, got ${nameOf(type)}; for example ` +
+          'OutputType.STRING',
       );
     }
   }
@@ -54,15 +54,15 @@ export function checkOutput(scope: IConstruct, outputs: Outputs, { name, wanted 
   if (declared === undefined) {
     throw misuse(
       scope,
-      `output ${JSON.stringify(name)} must be declared, got ${describe(outputs)}; correct the name, or add `
-      + 'it to outputs',
+      `output ${JSON.stringify(name)} must be declared, got ${describe(outputs)}; correct the name, or add ` +
+        'it to outputs',
     );
   }
   if (wanted !== undefined && declared !== wanted) {
     throw misuse(
       scope,
-      `output ${JSON.stringify(name)} must be a ${wanted} for ${spelled(GETTERS[wanted])}, got a `
-      + `${declared}; read it with ${spelled(GETTERS[declared])}`,
+      `output ${JSON.stringify(name)} must be a ${wanted} for ${spelled(GETTERS[wanted])}, got a ` +
+        `${declared}; read it with ${spelled(GETTERS[declared])}`,
     );
   }
 }

@@ -56,15 +56,19 @@ export class BucketEmptier extends Construct {
     super(scope, id);
     const { bucket, importedBucketName } = props;
     const own = ownBucket(this, props);
-    const provider = getSharedProvider(this, {
-      name: PROVIDER_NAME,
-      handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.bucketEmptier'),
-      description: 'Empties buckets before they are deleted (cdk-custom-resource-kit)',
-      timeout: Duration.minutes(15),
-      totalTimeout: Duration.hours(1),
-      // About half a processor, which reading lists and writing deletions needs.
-      memorySize: 1024,
-    }, props);
+    const provider = getSharedProvider(
+      this,
+      {
+        name: PROVIDER_NAME,
+        handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.bucketEmptier'),
+        description: 'Empties buckets before they are deleted (cdk-custom-resource-kit)',
+        timeout: Duration.minutes(15),
+        totalTimeout: Duration.hours(1),
+        // About half a processor, which reading lists and writing deletions needs.
+        memorySize: 1024,
+      },
+      props,
+    );
     this.handlerRole = provider.role;
     const properties: EmptierProperties = {
       bucketName: bucket.bucketName,
@@ -100,10 +104,11 @@ export class BucketEmptier extends Construct {
  */
 function whoMayEmpty({ node: { defaultChild: emptier } }: TypedCustomResource): string | undefined {
   if (!CfnResource.isCfnResource(emptier)) return undefined;
-  const { logicalId, cfnOptions: { condition } } = emptier;
-  return condition === undefined
-    ? logicalId
-    : Fn.conditionIf(condition.logicalId, logicalId, 'nobody').toString();
+  const {
+    logicalId,
+    cfnOptions: { condition },
+  } = emptier;
+  return condition === undefined ? logicalId : Fn.conditionIf(condition.logicalId, logicalId, 'nobody').toString();
 }
 
 /**
@@ -123,14 +128,20 @@ function followOrphanedBucket(bucket: IConstruct, emptier: Construct, resource: 
 
 /** Grants all that the function needs, for this bucket only. */
 function grantEmptying(principal: iam.IPrincipal, bucket: s3.IBucket): void {
-  principal.addToPrincipalPolicy(new iam.PolicyStatement({
-    actions: [
-      's3:GetBucketTagging', 's3:ListBucketVersions', 's3:ListBucketMultipartUploads',
-      // To keep others from writing, the function adds a statement to the bucket's policy.
-      's3:GetBucketPolicy', 's3:PutBucketPolicy', 's3:DeleteBucketPolicy',
-    ],
-    resources: [bucket.bucketArn],
-  }));
+  principal.addToPrincipalPolicy(
+    new iam.PolicyStatement({
+      actions: [
+        's3:GetBucketTagging',
+        's3:ListBucketVersions',
+        's3:ListBucketMultipartUploads',
+        // To keep others from writing, the function adds a statement to the bucket's policy.
+        's3:GetBucketPolicy',
+        's3:PutBucketPolicy',
+        's3:DeleteBucketPolicy',
+      ],
+      resources: [bucket.bucketArn],
+    }),
+  );
   const objects = bucket.arnForObjects('*');
   principal.addToPrincipalPolicy(
     explained(

@@ -84,11 +84,15 @@ export class BucketObject extends Construct {
     super(scope, id);
     checkObjectProps(this, props);
     const content = props.source._bind(this);
-    const provider = getSharedProvider(this, {
-      name: PROVIDER_NAME,
-      handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.bucketObject'),
-      description: 'Puts objects into buckets (cdk-custom-resource-kit)',
-    }, props);
+    const provider = getSharedProvider(
+      this,
+      {
+        name: PROVIDER_NAME,
+        handler: ProviderHandler.fromAsset(CODE_FOLDER, 'index.bucketObject'),
+        description: 'Puts objects into buckets (cdk-custom-resource-kit)',
+      },
+      props,
+    );
     this.handlerRole = provider.role;
     const resource = new TypedCustomResource(this, 'Resource', {
       provider,

@@ -6,7 +6,8 @@
  */
 export function patternOf(glob: string): RegExp {
   const meanings: Readonly<Record<string, string>> = { '**/': '(?:.*/)?', '**': '.*', '*': '[^/]*' };
-  const source = glob.replace(/[.+^${}()|[\]\\?]/g, '\\$&')
+  const source = glob
+    .replace(/[.+^${}()|[\]\\?]/g, '\\$&')
     .replace(/\*\*\/|\*\*|\*/g, (stars) => meanings[stars] ?? stars);
   return new RegExp(`${glob.includes('/') ? '^' : '(?:^|/)'}${source}$`, 's');
 }
@@ -19,17 +20,16 @@ export type CompileGlob = (glob: string) => (path: string) => boolean;
  * includes a path again, and an excluded directory excludes all of its files. In addition, a pattern that
  * begins with a slash matches from the root only.
  */
-export function createExcludeTest(
-  patterns: readonly string[], compile: CompileGlob,
-): (name: string) => boolean {
-  const rules = patterns.map((pattern) => {
-    const [, negation, root, glob = ''] = /^(!?)(\/?)(.*)$/s.exec(pattern) ?? [];
-    const isRootOnly = root === '/' && !glob.includes('/');
-    return { excludes: negation === '', isRootOnly, matches: compile(glob) };
-  }).reverse();
-  const isExcluded = (path: string): boolean => (
-    rules.find(({ isRootOnly, matches }) => !(isRootOnly && path.includes('/')) && matches(path))?.excludes
-    ?? false);
-  return (name) => (
-    rules.length > 0 && [...name.matchAll(/\/|$/g)].some(({ index }) => isExcluded(name.slice(0, index))));
+export function createExcludeTest(patterns: readonly string[], compile: CompileGlob): (name: string) => boolean {
+  const rules = patterns
+    .map((pattern) => {
+      const [, negation, root, glob = ''] = /^(!?)(\/?)(.*)$/s.exec(pattern) ?? [];
+      const isRootOnly = root === '/' && !glob.includes('/');
+      return { excludes: negation === '', isRootOnly, matches: compile(glob) };
+    })
+    .reverse();
+  const isExcluded = (path: string): boolean =>
+    rules.find(({ isRootOnly, matches }) => !(isRootOnly && path.includes('/')) && matches(path))?.excludes ?? false;
+  return (name) =>
+    rules.length > 0 && [...name.matchAll(/\/|$/g)].some(({ index }) => isExcluded(name.slice(0, index)));
 }

@@ -54,7 +54,7 @@ export function locateDirectory(tail: Buffer, tailStart: number): { start: numbe
 /** Returns the files in the order of their data, without directories and without Finder's resource forks. */
 export function parseDirectory(directory: Buffer, directoryStart: number): readonly ZipEntry[] {
   const entries: Omit<ZipEntry, 'end'>[] = [];
-  for (let at = 0; at + ENTRY_BYTES <= directory.length && directory.readUInt32LE(at) === Signature.ENTRY;) {
+  for (let at = 0; at + ENTRY_BYTES <= directory.length && directory.readUInt32LE(at) === Signature.ENTRY; ) {
     const lengths = [28, 30, 32].map((field) => directory.readUInt16LE(at + field));
     const next = lengths.reduce((sum, length) => sum + length, at + ENTRY_BYTES);
     entries.push(parseEntry(directory.subarray(at, next)));
@@ -112,6 +112,8 @@ function readLong(bytes: Buffer, at: number): number {
 
 /** The error message for an entry with a problem. */
 export function describeProblem({ name, problem }: ZipEntry, archive: string): string {
-  return `The file ${JSON.stringify(name)} in ${archive} ${problem}. Exclude the file, or extract the `
-    + 'archive and pass the folder.';
+  return (
+    `The file ${JSON.stringify(name)} in ${archive} ${problem}. Exclude the file, or extract the ` +
+    'archive and pass the folder.'
+  );
 }

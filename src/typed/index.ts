@@ -1,5 +1,10 @@
 /** `cdk-custom-resource-kit/typed`: constructs of contracts, for TypeScript. */
 export type {
-  AttributeOf, AttributesOf, ContractConstructClass, ContractConstructProps, OrToken, PropsOf,
+  AttributeOf,
+  AttributesOf,
+  ContractConstructClass,
+  ContractConstructProps,
+  OrToken,
+  PropsOf,
 } from './types';
 export { defineConstruct } from './define-construct';

@@ -94,8 +94,8 @@ export const UNCHANGED = 'OUTPUT:UNCHANGED:';
  * GetRandomPassword and GetSessionToken return something new each time.
  */
 export const isLookup = ({ action }: Pick<SentCall, 'action'>): boolean =>
-  /^(?:Admin|Batch)?(?:Describe|Get|Head|List|Lookup|Query|Scan|Search)/.test(action)
-  && !/Random|Token|Credential/.test(action);
+  /^(?:Admin|Batch)?(?:Describe|Get|Head|List|Lookup|Query|Scan|Search)/.test(action) &&
+  !/Random|Token|Credential/.test(action);
 
 /** Whether the outputs come from the response of a call that is not a lookup. */
 export const takesOutputsFromChange = ({ create, update, read }: SentCalls): boolean =>

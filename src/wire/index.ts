@@ -43,8 +43,8 @@ const DOMAINS = [
  *     https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com/…
  */
 export const CLOUDFORMATION_URL = new RegExp(
-  '^https://cloudformation-custom-resource-response-[a-z]+[0-9]+[.]s3(?:(?:-|[.]|[.]dualstack[.])[a-z]+(?:-[a-z]+)+-[0-9]+)?[.]'
-  + `(?:${DOMAINS.join('|').replaceAll('.', '[.]')})(?::443)?/`,
+  '^https://cloudformation-custom-resource-response-[a-z]+[0-9]+[.]s3(?:(?:-|[.]|[.]dualstack[.])[a-z]+(?:-[a-z]+)+-[0-9]+)?[.]' +
+    `(?:${DOMAINS.join('|').replaceAll('.', '[.]')})(?::443)?/`,
   'i',
 );
 
@@ -92,12 +92,7 @@ export const DEFAULT_SERVICE_TIMEOUT_SECONDS = 1860;
  * (property-types.ts), and the names of the outputs. Because of the names, a new output changes the resource,
  * and CloudFormation sends an Update.
  */
-export const RESERVED_PROPERTIES = [
-  'ServiceToken',
-  'ServiceTimeout',
-  'PropertyTypes',
-  'OutputNames',
-] as const;
+export const RESERVED_PROPERTIES = ['ServiceToken', 'ServiceTimeout', 'PropertyTypes', 'OutputNames'] as const;
 
 /** The name of an output, or of each part of it between dots. */
 export const OUTPUT_NAME = /^[A-Za-z0-9_-]+$/;

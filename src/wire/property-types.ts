@@ -99,9 +99,7 @@ function restored(sent: unknown, type: unknown): unknown {
   }
   if (typeof sent !== 'object' || sent === null) return sent;
   const types = new Map(Object.entries(recordOf(type)));
-  return Object.fromEntries(
-    Object.entries(sent).map(([name, member]) => [name, restored(member, types.get(name))]),
-  );
+  return Object.fromEntries(Object.entries(sent).map(([name, member]) => [name, restored(member, types.get(name))]));
 }
 
 /** Numbers as people, programs and CloudFormation write them: `5`, `-0.25`, `1.0E10`. */

@@ -54,7 +54,7 @@ export class Account {
 
   /** Creates or updates the stack, and waits for the end of it. */
   async deploy(name: string, template: string, { rollback = true } = {}): Promise<cfn.Stack> {
-    const isThere = await this.stack(name) !== undefined;
+    const isThere = (await this.stack(name)) !== undefined;
     this.stopped.throwIfAborted();
     const about = { StackName: name, TemplateBody: template, DisableRollback: !rollback, Tags: [TAG] };
     const input: cfn.CreateStackInput & cfn.UpdateStackInput = { ...about, Capabilities: ['CAPABILITY_IAM'] };
@@ -109,7 +109,7 @@ export class Account {
       const { stacks, buckets } = await this.find(prefix);
       if (stacks.length + buckets.length === 0) return [];
       left = await failuresOf(stacks, async (name) => this.deleteStack(name));
-      left = [...left, ...await failuresOf(buckets, async (name) => this.deleteBucket(name))];
+      left = [...left, ...(await failuresOf(buckets, async (name) => this.deleteBucket(name)))];
     }
     return left;
   }
@@ -152,6 +152,11 @@ export class Account {
 
 /** Works on all of them at once. @returns `name: why` of those that failed */
 async function failuresOf(names: string[], work: (name: string) => Promise<void>): Promise<string[]> {
-  const tried = names.map(async (name) => work(name).then(() => [], (error) => [`${name}: ${error}`]));
+  const tried = names.map(async (name) =>
+    work(name).then(
+      () => [],
+      (error) => [`${name}: ${error}`],
+    ),
+  );
   return (await Promise.all(tried)).flat();
 }

@@ -54,7 +54,7 @@ export function examples(deployed: Promise<void>): readonly Question[] {
     local: 'works',
     ask: async (stack) => {
       await deployed;
-      const { StackStatus } = await stack.account.stack(stack.name) ?? {};
+      const { StackStatus } = (await stack.account.stack(stack.name)) ?? {};
       if (StackStatus === 'CREATE_COMPLETE') return { did: 'created its stack', reading: 'works' };
       const isEngine = process.env.AWS_ENDPOINT_URL !== undefined; // which may lack what the example uses
       return { did: await stack.firstFailure(), reading: isEngine ? undefined : 'fails' };

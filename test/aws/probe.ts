@@ -91,7 +91,7 @@ const BLOCK = 4000;
 
 /** A text of so many KB, in a template that stays small. */
 export function filler(kilobytes: number): unknown {
-  const blocks = Math.ceil(kilobytes * 1024 / BLOCK);
+  const blocks = Math.ceil((kilobytes * 1024) / BLOCK);
   return { 'Fn::Join': ['', Array.from({ length: blocks }, () => ({ Ref: 'Block' }))] };
 }
 
@@ -100,7 +100,11 @@ export class ProbeStack {
   readonly name: string;
 
   /** @param run also names the run's bucket */
-  constructor(readonly account: Account, readonly run: string, id: string) {
+  constructor(
+    readonly account: Account,
+    readonly run: string,
+    id: string,
+  ) {
     this.name = `${run}-${id}`;
   }
 
@@ -151,11 +155,14 @@ export class ProbeStack {
 function templateOf(things: Things): string {
   const common = { ServiceToken: { 'Fn::GetAtt': ['Function', 'Arn'] }, ServiceTimeout: SERVICE_TIMEOUT };
   const needsRecords = Object.values(things).some(({ Throws }) => Throws !== undefined);
-  const resources = Object.entries(things).map(([id, { DependsOn = [], ...properties }]) => [id, {
-    Type: 'Custom::Probe',
-    DependsOn: [needsRecords ? 'Destination' : [], DependsOn].flat(),
-    Properties: { ...common, ...properties },
-  }]);
+  const resources = Object.entries(things).map(([id, { DependsOn = [], ...properties }]) => [
+    id,
+    {
+      Type: 'Custom::Probe',
+      DependsOn: [needsRecords ? 'Destination' : [], DependsOn].flat(),
+      Properties: { ...common, ...properties },
+    },
+  ]);
   const outputs = Object.keys(things).map((id) => [id, { Value: { 'Fn::GetAtt': [id, 'Told'] } }]);
   return JSON.stringify({
     Parameters: { Block: { Type: 'String', Default: 'x'.repeat(BLOCK) } },

@@ -26,7 +26,7 @@ export const QUESTIONS: readonly Question[] = [
   {
     id: 'requestsInFlight',
     question: 'Another resource fails while a Create is under way: does CloudFormation wait for its answer?',
-    readings: { cancel: 'no: its Delete names an invented id', wait: 'yes: its Delete names the answer\'s' },
+    readings: { cancel: 'no: its Delete names an invented id', wait: "yes: its Delete names the answer's" },
     local: DEFAULT_VARIANTS.requestsInFlight,
     ask: async (stack) => {
       await stack.deploy({ Slow: { Id: 'made', Seconds: '20' }, Other: { Fails: 'Create', Seconds: '5' } });
@@ -62,7 +62,10 @@ export const QUESTIONS: readonly Question[] = [
     readings: { obeyed: 'yes', ignored: 'no: it takes a second answer', refused: 'no: it takes no answer' },
     local: 'obeyed',
     ask: async (stack) => {
-      const { did, statuses: [first = 0, second = 0] } = await answeredThrice(stack);
+      const {
+        did,
+        statuses: [first = 0, second = 0],
+      } = await answeredThrice(stack);
       return { did, reading: first >= 300 ? 'refused' : second >= 300 ? 'obeyed' : 'ignored' };
     },
   },
@@ -72,7 +75,10 @@ export const QUESTIONS: readonly Question[] = [
     readings: { stored: 'yes', gone: 'no' },
     local: 'stored',
     ask: async (stack) => {
-      const { did, statuses: [, second, third] } = await answeredThrice(stack);
+      const {
+        did,
+        statuses: [, second, third],
+      } = await answeredThrice(stack);
       // Without the condition nothing tells.
       return second === 412 ? { did, reading: third === 412 ? 'stored' : 'gone' } : { did };
     },
@@ -115,7 +121,7 @@ export const QUESTIONS: readonly Question[] = [
       await stack.deploy({ Small: { Throws: 'yes' }, Large });
       if (await stack.hasCreated('Large')) return { did: 'sent the request', reading: 'whole' };
       const did = await stack.firstFailure();
-      if (!await stack.hasCreated('Small')) return { did: `called no destination at all: ${did}` };
+      if (!(await stack.hasCreated('Small'))) return { did: `called no destination at all: ${did}` };
       return { did, reading: 'cut' };
     },
   },
@@ -128,7 +134,7 @@ export const QUESTIONS: readonly Question[] = [
       await stack.deploy({ Small: { Filler: filler(250) }, Large });
       if (await stack.hasCreated('Large')) return { did: 'sent 1,000 KB', reading: 'mb1' };
       const did = await stack.firstFailure();
-      return await stack.hasCreated('Small') ? { did, reading: 'less' } : { did };
+      return (await stack.hasCreated('Small')) ? { did, reading: 'less' } : { did };
     },
   },
 ];
@@ -152,7 +158,10 @@ async function wildcardOf({ account, run: Bucket }: ProbeStack): Promise<Answer>
 
   const isDenied = async (Key: string) => {
     const put = account.s3.send(new PutObjectCommand({ Bucket, Key, Body: 'x' }));
-    const error: unknown = await put.then(() => undefined, (reason) => reason);
+    const error: unknown = await put.then(
+      () => undefined,
+      (reason) => reason,
+    );
     return error instanceof Error && error.name === 'AccessDenied';
   };
   // A policy counts after some seconds.

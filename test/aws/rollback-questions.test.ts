@@ -23,12 +23,14 @@ class SimulatedAccount extends Account {
   }
 
   override async events(): Promise<readonly StackEvent[]> {
-    return (this.cloud?.events ?? []).map(({ logicalId, physicalId, status, reason }) => Object({
-      LogicalResourceId: logicalId,
-      PhysicalResourceId: physicalId,
-      ResourceStatus: status,
-      ResourceStatusReason: reason,
-    }));
+    return (this.cloud?.events ?? []).map(({ logicalId, physicalId, status, reason }) =>
+      Object({
+        LogicalResourceId: logicalId,
+        PhysicalResourceId: physicalId,
+        ResourceStatus: status,
+        ResourceStatusReason: reason,
+      }),
+    );
   }
 
   async close(): Promise<void> {
@@ -46,14 +48,17 @@ const OTHER_VARIANTS: readonly Partial<Variants>[] = [
 
 test.each([
   ...ROLLBACK_QUESTIONS.map(({ id, local }) => ({ id, reading: local, variants: {} })),
-  ...OTHER_VARIANTS.flatMap((variants) => (
-    Object.entries(variants).map(([id, reading]) => ({ id, reading, variants })))),
-])('$id is read as $reading', async ({ id, reading, variants }) => {
-  const account = new SimulatedAccount(variants);
-  const question = ROLLBACK_QUESTIONS.find((each) => each.id === id);
+  ...OTHER_VARIANTS.flatMap((variants) => Object.entries(variants).map(([id, reading]) => ({ id, reading, variants }))),
+])(
+  '$id is read as $reading',
+  async ({ id, reading, variants }) => {
+    const account = new SimulatedAccount(variants);
+    const question = ROLLBACK_QUESTIONS.find((each) => each.id === id);
 
-  const answer = await question?.ask(new ProbeStack(account, 'run', id)).finally(async () => account.close());
+    const answer = await question?.ask(new ProbeStack(account, 'run', id)).finally(async () => account.close());
 
-  expect(answer).toMatchObject({ reading });
-  expect(Object.keys(question?.readings ?? {})).toContain(reading);
-}, 30_000);
+    expect(answer).toMatchObject({ reading });
+    expect(Object.keys(question?.readings ?? {})).toContain(reading);
+  },
+  30_000,
+);

@@ -72,7 +72,10 @@ export const ROLLBACK_QUESTIONS: readonly Question[] = [
       await pause(stack, { Thing: { Id: 'one', Fails: 'Create' } });
       await stack.deploy(fixed, WITHOUT_ROLLBACK);
       const received = await stack.received(fixed);
-      const order = received.slice(1).map(({ type }) => type).join();
+      const order = received
+        .slice(1)
+        .map(({ type }) => type)
+        .join();
       const reading = { 'Create,Delete': 'create-first', 'Delete,Create': 'delete-first' }[order];
       return { did: list(received), reading };
     },
@@ -102,7 +105,8 @@ async function rollBackReplacement(stack: ProbeStack) {
 
 /** A reverse Update returns an ID that ends with the ID of its request, so the events show that. */
 async function readRollback(
-  stack: ProbeStack, readings: Readonly<Record<'oldId' | 'newId' | 'onlyDelete', string>>,
+  stack: ProbeStack,
+  readings: Readonly<Record<'oldId' | 'newId' | 'onlyDelete', string>>,
 ): Promise<Answer> {
   const events = (await stack.events()).filter(({ LogicalResourceId }) => LogicalResourceId === 'Thing');
   const [named] = events.flatMap(({ PhysicalResourceId: id = '' }) => id.match(/(?<=^one after ).+/) ?? []);
@@ -133,7 +137,9 @@ async function pause(stack: ProbeStack, things: Parameters<ProbeStack['deploy']>
 }
 
 function list(received: readonly Received[]): string {
-  const requests = received.map(({ type, id, from, to }) => (
-    `${type}${id === undefined ? '' : ` "${id}"`} (${from === undefined ? '' : `${from} to `}${to})`));
+  const requests = received.map(
+    ({ type, id, from, to }) =>
+      `${type}${id === undefined ? '' : ` "${id}"`} (${from === undefined ? '' : `${from} to `}${to})`,
+  );
   return `sent ${requests.join(', ')}`;
 }

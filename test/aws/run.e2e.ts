@@ -46,7 +46,7 @@ function start(...args: string[]) {
   const all = ['--import', 'tsx', 'test/aws/run.ts', '--endpoint', ENDPOINT, ...args];
   const command = spawn(process.execPath, all, { env, detached: true });
   let printed = '';
-  for (const stream of [command.stdout, command.stderr]) stream.on('data', (data) => printed += String(data));
+  for (const stream of [command.stdout, command.stderr]) stream.on('data', (data) => (printed += String(data)));
   return {
     ended: new Promise<number | null>((resolve) => command.on('close', resolve)),
     printed: () => printed,
@@ -72,13 +72,13 @@ async function namesOf(run: string): Promise<readonly string[]> {
     ...Functions.map(({ FunctionName }) => FunctionName),
     ...Roles.map(({ RoleName }) => RoleName),
     ...TableNames,
-    ...await logGroups(),
+    ...(await logGroups()),
   ];
   return names.filter((name) => name !== undefined).filter((name) => name.includes(run));
 }
 
 async function inTheMiddle(run: string): Promise<void> {
-  await eventually(async () => (await namesOf(run)).length > 20 ? true : undefined);
+  await eventually(async () => ((await namesOf(run)).length > 20 ? true : undefined));
 }
 
 test.concurrent('answers what the engine can answer, and goes nowhere else', async () => {
@@ -91,7 +91,8 @@ test.concurrent('answers what the engine can answer, and goes nowhere else', asy
     '| Does the example table-rows deploy? | created its stack | works: yes | works |',
     '| Does the example website-config deploy? | created its stack | works: yes | works |',
     '| sent {"list":[],"map":{},"text":""} | kept: as they are | kept |',
-  ]) expect(printed()).toContain(line);
+  ])
+    expect(printed()).toContain(line);
   // The engine calls no destinations for custom resources.
   expect(printed()).toMatch(/\| called no destination at all: .* \| not answered here \| cut \|/);
   expect(readFileSync(pins, 'utf8')).toContain("  emptyValues: 'kept',\n");

@@ -20,13 +20,18 @@ const INTERRUPTED = 130;
 const stopping = new AbortController();
 setMaxListeners(0, stopping.signal); // every stack that is waited for listens
 
-main().then((status) => process.exit(status), (error: unknown) => {
-  console.error(String(error));
-  process.exit(1);
-});
+main().then(
+  (status) => process.exit(status),
+  (error: unknown) => {
+    console.error(String(error));
+    process.exit(1);
+  },
+);
 
 async function main(): Promise<number> {
-  const { values: { endpoint, yes, clean, pins } } = parseArgs({
+  const {
+    values: { endpoint, yes, clean, pins },
+  } = parseArgs({
     options: {
       endpoint: { type: 'string' },
       /** The file for the answers, which those of an engine need not have. */
@@ -46,11 +51,11 @@ async function main(): Promise<number> {
   if (clean === true) {
     const { stacks, buckets } = await account.find(PREFIX);
     const names = [...stacks, ...buckets].join(', ') || 'nothing';
-    return await mayGoOn(`deletes what earlier runs left, which is ${names}`) ? cleanUp(account, PREFIX) : 1;
+    return (await mayGoOn(`deletes what earlier runs left, which is ${names}`)) ? cleanUp(account, PREFIX) : 1;
   }
   const run = `${PREFIX}${randomBytes(3).toString('hex')}`;
   const plan = `makes 18 stacks and a bucket named ${run}…, and deletes them in the end`;
-  if (!await mayGoOn(`${plan}. It takes ten minutes, and costs a few cents`)) return 1;
+  if (!(await mayGoOn(`${plan}. It takes ten minutes, and costs a few cents`))) return 1;
   deleteWhenStopped();
   let rows: readonly Row[] = [];
   let status = 1;
@@ -92,12 +97,14 @@ async function askAll(account: Account, run: string): Promise<readonly Row[]> {
   await account.createBucket(run);
   const outdir = mkdtempSync(path.join(tmpdir(), 'test-aws-'));
   const deployed = deployExamples(run, outdir, stopping.signal);
-  const rows = await Promise.all([...examples(deployed), ...QUESTIONS].map(async (question) => {
-    const stack = new ProbeStack(account, run, question.id);
-    const answer = await question.ask(stack).catch((error: unknown): Answer => ({ did: String(error) }));
-    if (!stopping.signal.aborted) console.error(`${question.id}: ${answer.reading ?? NOT_ANSWERED}`);
-    return { ...question, ...answer };
-  }));
+  const rows = await Promise.all(
+    [...examples(deployed), ...QUESTIONS].map(async (question) => {
+      const stack = new ProbeStack(account, run, question.id);
+      const answer = await question.ask(stack).catch((error: unknown): Answer => ({ did: String(error) }));
+      if (!stopping.signal.aborted) console.error(`${question.id}: ${answer.reading ?? NOT_ANSWERED}`);
+      return { ...question, ...answer };
+    }),
+  );
   rmSync(outdir, { recursive: true });
   return rows;
 }

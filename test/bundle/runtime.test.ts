@@ -18,9 +18,7 @@ function bundled(contents: string) {
     write: false,
   });
   const inputs = Object.keys(metafile.inputs).filter((input) => input !== '<stdin>');
-  const imports = Object.values(metafile.outputs).flatMap((output) =>
-    output.imports.map((entry) => entry.path),
-  );
+  const imports = Object.values(metafile.outputs).flatMap((output) => output.imports.map((entry) => entry.path));
   return { code: outputFiles[0]?.text ?? '', inputs, imports };
 }
 
@@ -30,16 +28,21 @@ const runtime = bundled(`
 `);
 const responder = bundled("export * from './lambda/responder/index';");
 
-test.each([['runtime', runtime], ['responder', responder]])('the %s holds nothing but its own code, contracts and the wire format', (_name, { inputs }) => {
+test.each([
+  ['runtime', runtime],
+  ['responder', responder],
+])('the %s holds nothing but its own code, contracts and the wire format', (_name, { inputs }) => {
   expect(
     inputs.filter(
-      (input) =>
-        !/^(?:lambda\/(?:runtime|responder)\/|src\/contract\/|src\/(?:wire|property-types)\.ts$)/.test(input),
+      (input) => !/^(?:lambda\/(?:runtime|responder)\/|src\/contract\/|src\/(?:wire|property-types)\.ts$)/.test(input),
     ),
   ).toEqual([]);
 });
 
-test.each([['runtime', runtime], ['responder', responder]])('loading the %s loads no module: not even those of Node.js', (_name, { code, imports }) => {
+test.each([
+  ['runtime', runtime],
+  ['responder', responder],
+])('loading the %s loads no module: not even those of Node.js', (_name, { code, imports }) => {
   const require = jest.fn();
   const module: { exports: Record<string, unknown> } = { exports: {} };
   const { getBuiltinModule, ...rest } = process;
@@ -53,8 +56,8 @@ test.each([['runtime', runtime], ['responder', responder]])('loading the %s load
 });
 
 test('a handler gets the deprecated coerce only if it imports it', () => {
-  const hasCoerce = (name: string): boolean => (
-    bundled(`export { ${name} } from 'cdk-custom-resource-kit/contract';`).code.includes('patternProperties'));
+  const hasCoerce = (name: string): boolean =>
+    bundled(`export { ${name} } from 'cdk-custom-resource-kit/contract';`).code.includes('patternProperties');
 
   expect([hasCoerce('defineResource'), hasCoerce('coerce')]).toEqual([false, true]);
 });

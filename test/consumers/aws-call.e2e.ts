@@ -27,7 +27,9 @@ let ec2: SimulatedAws;
 /** Their states, by id: another account has asked for them. */
 const attachments = new Map<string, string>();
 
-beforeAll(async () => { ec2 = await SimulatedAws.start(); });
+beforeAll(async () => {
+  ec2 = await SimulatedAws.start();
+});
 afterAll(async () => ec2.close());
 beforeEach(async () => {
   for (const release of [1, 2, 3]) attachments.set(`tgw-attach-${release}`, 'pendingAcceptance');
@@ -55,7 +57,11 @@ async function services(): Promise<object> {
     attachments: [...attachments.values()],
     refreshes: refreshes.length,
     highThroughput: [setting.SettingValue, setting.Status],
-    secretVersions: secrets.map((secret) => Object.values(secret.SecretVersionsToStages ?? {}).flat().sort()),
+    secretVersions: secrets.map((secret) =>
+      Object.values(secret.SecretVersionsToStages ?? {})
+        .flat()
+        .sort(),
+    ),
     aliases,
   };
 }
@@ -73,47 +79,53 @@ function aCloudFormation(assembly: string): LocalCloudFormation {
   });
 }
 
-test.each(['typescript', 'python'])('an app in %s: the five are made, changed, rolled back when a sibling fails, and deleted', async (language) => {
-  const cloudFormation = aCloudFormation(release(language, 1));
-  const once = [['AWSCURRENT', 'AWSPREVIOUS']];
-  try {
-    const { outputs } = succeeded(await cloudFormation.deploy());
-    expect(outputs).toEqual({ SignIn: 'https://acme-1.signin.aws.amazon.com/console' });
-    expect(await services()).toEqual({
-      attachments: ['available', 'pendingAcceptance', 'pendingAcceptance'],
-      refreshes: 1,
-      highThroughput: ['true', 'Customized'],
-      secretVersions: once,
-      aliases: ['acme-1'],
-    });
+test.each(['typescript', 'python'])(
+  'an app in %s: the five are made, changed, rolled back when a sibling fails, and deleted',
+  async (language) => {
+    const cloudFormation = aCloudFormation(release(language, 1));
+    const once = [['AWSCURRENT', 'AWSPREVIOUS']];
+    try {
+      const { outputs } = succeeded(await cloudFormation.deploy());
+      expect(outputs).toEqual({ SignIn: 'https://acme-1.signin.aws.amazon.com/console' });
+      expect(await services()).toEqual({
+        attachments: ['available', 'pendingAcceptance', 'pendingAcceptance'],
+        refreshes: 1,
+        highThroughput: ['true', 'Customized'],
+        secretVersions: once,
+        aliases: ['acme-1'],
+      });
 
-    succeeded(await cloudFormation.deploy('Calls', { assembly: release(language, 2) }));
-    const changed = {
-      attachments: ['deleted', 'available', 'pendingAcceptance'],
-      refreshes: 2,
-      highThroughput: ['false', 'Customized'],
-      secretVersions: once,
-      aliases: ['acme-2'],
-    };
-    expect(await services()).toEqual(changed);
+      succeeded(await cloudFormation.deploy('Calls', { assembly: release(language, 2) }));
+      const changed = {
+        attachments: ['deleted', 'available', 'pendingAcceptance'],
+        refreshes: 2,
+        highThroughput: ['false', 'Customized'],
+        secretVersions: once,
+        aliases: ['acme-2'],
+      };
+      expect(await services()).toEqual(changed);
 
-    const failed = await cloudFormation.deploy('Calls', { assembly: release(language, 3) });
-    expect(failed).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', reason: expect.stringContaining('no capacity') });
-    // The instances are replaced by those of release 3, and back.
-    expect(await services()).toEqual({ ...changed, attachments: ['deleted', 'available', 'deleted'], refreshes: 4 });
+      const failed = await cloudFormation.deploy('Calls', { assembly: release(language, 3) });
+      expect(failed).toMatchObject({
+        status: 'UPDATE_ROLLBACK_COMPLETE',
+        reason: expect.stringContaining('no capacity'),
+      });
+      // The instances are replaced by those of release 3, and back.
+      expect(await services()).toEqual({ ...changed, attachments: ['deleted', 'available', 'deleted'], refreshes: 4 });
 
-    succeeded(await cloudFormation.destroy());
-    expect(await services()).toEqual({
-      attachments: ['deleted', 'deleted', 'deleted'],
-      refreshes: 4,
-      highThroughput: ['false', 'Default'],
-      secretVersions: [],
-      aliases: [],
-    });
-  } finally {
-    await cloudFormation.close();
-  }
-});
+      succeeded(await cloudFormation.destroy());
+      expect(await services()).toEqual({
+        attachments: ['deleted', 'deleted', 'deleted'],
+        refreshes: 4,
+        highThroughput: ['false', 'Default'],
+        secretVersions: [],
+        aliases: [],
+      });
+    } finally {
+      await cloudFormation.close();
+    }
+  },
+);
 
 test('a first deployment that fails leaves none of the five behind', async () => {
   const cloudFormation = aCloudFormation(release('python', 3));

@@ -26,12 +26,16 @@ function stacks(folder: string): readonly string[] {
  */
 function assets(folder: string, stack: string): unknown {
   const manifest = json(folder, stack + ASSETS);
-  if (typeof manifest !== 'object' || manifest === null || !('files' in manifest) || typeof manifest.files !== 'object' || manifest.files === null) {
+  if (
+    typeof manifest !== 'object' ||
+    manifest === null ||
+    !('files' in manifest) ||
+    typeof manifest.files !== 'object' ||
+    manifest.files === null
+  ) {
     throw new Error(`${folder}/${stack}${ASSETS}: expected files, got none`);
   }
-  return Object.fromEntries(
-    Object.entries(manifest.files).filter(([, file]) => file.source.path !== stack + TEMPLATE),
-  );
+  return Object.fromEntries(Object.entries(manifest.files).filter(([, file]) => file.source.path !== stack + TEMPLATE));
 }
 
 const [expected = '', actual = ''] = process.argv.slice(2);

@@ -39,6 +39,8 @@ test('cdk destroy: every custom resource answers its Delete', async () => {
   await cdk(['destroy', '--app', ASSEMBLY, '--force', 'Users', 'Objects']);
 
   for (const stack of ['Users', 'Objects']) {
-    await expect(cloudFormation.send(new DescribeStacksCommand({ StackName: stack }))).rejects.toThrow('does not exist');
+    await expect(cloudFormation.send(new DescribeStacksCommand({ StackName: stack }))).rejects.toThrow(
+      'does not exist',
+    );
   }
 });

@@ -36,24 +36,31 @@ interface Given {
   readonly sibling?: string;
 }
 
-const deploy = async ({ emptier, name = bucketName, sibling = 'one' }: Given) => stack.deploy((scope: Stack) => {
-  const bucket = new s3.Bucket(scope, 'Bucket', { bucketName: name, versioned: true, removalPolicy: RemovalPolicy.DESTROY, enforceSSL: true });
-  if (emptier !== undefined) new BucketEmptier(scope, emptier, { bucket });
-  aSibling(scope, bucket, sibling);
-});
+const deploy = async ({ emptier, name = bucketName, sibling = 'one' }: Given) =>
+  stack.deploy((scope: Stack) => {
+    const bucket = new s3.Bucket(scope, 'Bucket', {
+      bucketName: name,
+      versioned: true,
+      removalPolicy: RemovalPolicy.DESTROY,
+      enforceSSL: true,
+    });
+    if (emptier !== undefined) new BucketEmptier(scope, emptier, { bucket });
+    aSibling(scope, bucket, sibling);
+  });
 
 /** Two versions of some objects, one deleted object, and an upload that nobody finishes. */
 async function fill(objects: number): Promise<void> {
   for (let index = 0; index < objects; index += 50) {
-    await Promise.all(Array.from({ length: 50 }, async (_, offset) => lab.put(bucketName, `photo ${index + offset} & more.jpg`, 'x')));
+    await Promise.all(
+      Array.from({ length: 50 }, async (_, offset) => lab.put(bucketName, `photo ${index + offset} & more.jpg`, 'x')),
+    );
   }
   await lab.put(bucketName, 'photo 1 & more.jpg', 'y');
   await lab.s3.send(new DeleteObjectCommand({ Bucket: bucketName, Key: 'photo 2 & more.jpg' }));
   await lab.s3.send(new CreateMultipartUploadCommand({ Bucket: bucketName, Key: 'film.mp4' }));
 }
 
-const bucketNames = async () =>
-  ((await lab.s3.send(new ListBucketsCommand({}))).Buckets ?? []).map(({ Name }) => Name);
+const bucketNames = async () => ((await lab.s3.send(new ListBucketsCommand({}))).Buckets ?? []).map(({ Name }) => Name);
 
 test('a stack is deleted with a bucket that holds thousands of versions', async () => {
   await deploy({ emptier: 'Emptier' });

@@ -30,11 +30,9 @@ afterAll(() => rmSync(project, { recursive: true }));
 /** @returns what the command printed @throws with that if it failed */
 async function command(name: 'deploy' | 'destroy'): Promise<string> {
   const args = [CLI, name, 'cdk.out', '--endpoint', process.env.AWS_ENDPOINT_URL ?? '', '--state', 'state.json'];
-  const { stdout } = await run(process.execPath, args, { cwd: project }).catch(
-    (error: { readonly stdout: string }) => {
-      throw new Error(error.stdout);
-    },
-  );
+  const { stdout } = await run(process.execPath, args, { cwd: project }).catch((error: { readonly stdout: string }) => {
+    throw new Error(error.stdout);
+  });
   return stdout;
 }
 

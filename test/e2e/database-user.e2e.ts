@@ -46,9 +46,7 @@ async function deploy(context: Readonly<Record<string, string>>, exitStatus?: nu
 }
 
 async function physicalId(): Promise<string | undefined> {
-  const { StackResources } = await cloudFormation.send(
-    new DescribeStackResourcesCommand({ StackName: STACK }),
-  );
+  const { StackResources } = await cloudFormation.send(new DescribeStackResourcesCommand({ StackName: STACK }));
   return StackResources?.find(({ LogicalResourceId }) => LogicalResourceId === 'User')?.PhysicalResourceId;
 }
 

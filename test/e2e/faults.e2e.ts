@@ -47,7 +47,9 @@ async function aRequest(key: string, { requestType = 'Create', mode }: Options) 
 }
 
 async function invoke(functionName: string | undefined, type: InvocationType, payload: unknown) {
-  return lambda.send(new InvokeCommand({ FunctionName: functionName ?? '', InvocationType: type, Payload: JSON.stringify(payload) }));
+  return lambda.send(
+    new InvokeCommand({ FunctionName: functionName ?? '', InvocationType: type, Payload: JSON.stringify(payload) }),
+  );
 }
 
 /** Sends a request as CloudFormation does, asynchronously, and waits for the answer in the store. */
@@ -62,9 +64,18 @@ function aRecord(requestPayload: unknown, condition: 'Success' | 'RetriesExhaust
   return {
     version: '1.0',
     timestamp: '2026-11-30T00:00:00.000Z',
-    requestContext: { requestId: 'invocation-1', functionArn: `arn:aws:lambda:us-east-1:000000000000:function:${names.DrillName}:$LATEST`, condition, approximateInvokeCount: 1 },
+    requestContext: {
+      requestId: 'invocation-1',
+      functionArn: `arn:aws:lambda:us-east-1:000000000000:function:${names.DrillName}:$LATEST`,
+      condition,
+      approximateInvokeCount: 1,
+    },
     requestPayload,
-    responseContext: { statusCode: 200, executedVersion: '$LATEST', ...(condition === 'Success' ? {} : { functionError: 'Unhandled' }) },
+    responseContext: {
+      statusCode: 200,
+      executedVersion: '$LATEST',
+      ...(condition === 'Success' ? {} : { functionError: 'Unhandled' }),
+    },
     responsePayload,
   };
 }
@@ -139,7 +150,10 @@ test('code that cannot be loaded: the responder answers', async () => {
 
 test('a handler that hangs: the watchdog answers', async () => {
   const answered = await answerOf(names.DrillName, 'hang', { mode: 'hang' });
-  expect(answered).toMatchObject({ Status: 'FAILED', Reason: expect.stringMatching(/timed out after [\d.]+ s: raise timeout of the provider/) });
+  expect(answered).toMatchObject({
+    Status: 'FAILED',
+    Reason: expect.stringMatching(/timed out after [\d.]+ s: raise timeout of the provider/),
+  });
 });
 
 test('an answer that is there stays until CloudFormation has read it', async () => {
@@ -168,23 +182,43 @@ test('a function that must not send its answer returns it, and the responder del
   await invoke(names.ResponderName, 'RequestResponse', aRecord(request, 'Success', returned));
 
   expect(await answer('returned')).toEqual(returned.answer);
-  expect(returned.answer).toMatchObject({ Status: 'FAILED', RequestId: 'request-returned', Reason: expect.stringContaining('the sibling could not be made') });
+  expect(returned.answer).toMatchObject({
+    Status: 'FAILED',
+    RequestId: 'request-returned',
+    Reason: expect.stringContaining('the sibling could not be made'),
+  });
 });
 
 test('no log holds a response URL', async () => {
-  const lines = (await Promise.all([names.DrillLogs, names.UnloadableLogs, names.ReturningLogs, names.ResponderLogs].map(async (group) => logLines(group ?? '')))).flat();
+  const lines = (
+    await Promise.all(
+      [names.DrillLogs, names.UnloadableLogs, names.ReturningLogs, names.ResponderLogs].map(async (group) =>
+        logLines(group ?? ''),
+      ),
+    )
+  ).flat();
 
   expect(lines.filter((line) => line.includes('"answered"'))).not.toEqual([]);
   expect(
-    lines.filter((line) =>
-      /X-Amz-Signature|X-Amz-Credential|cloudformation-custom-resource-response/.test(line),
-    ),
+    lines.filter((line) => /X-Amz-Signature|X-Amz-Credential|cloudformation-custom-resource-response/.test(line)),
   ).toEqual([]);
 });
 
 test("the engine's CloudFormation invokes without destinations: there, and only there, a process that ends leaves the resource waiting", async () => {
-  await cdk(['deploy', '--require-approval', 'never', ...app('faults', path.join(workspace, 'cdk.out')), '--context', 'mode=exit'], { exitStatus: 1 });
+  await cdk(
+    [
+      'deploy',
+      '--require-approval',
+      'never',
+      ...app('faults', path.join(workspace, 'cdk.out')),
+      '--context',
+      'mode=exit',
+    ],
+    { exitStatus: 1 },
+  );
 
   expect((await describeStack(STACK)).StackStatus).toBe('UPDATE_ROLLBACK_COMPLETE');
-  expect(reasons(await events(STACK), 'Resource')).toEqual(["Custom resource 'Resource' timed out after 5s waiting for ResponseURL callback"]);
+  expect(reasons(await events(STACK), 'Resource')).toEqual([
+    "Custom resource 'Resource' timed out after 5s waiting for ResponseURL callback",
+  ]);
 });

@@ -21,8 +21,8 @@ afterAll(async () => database.stop());
 
 const create = async () => handler(createEvent(RESOURCE), CONTEXT);
 const rollBack = async () => handler(deleteEvent({ ...RESOURCE, PhysicalResourceId: UNKNOWN }), CONTEXT);
-const tables = async () => (
-  await database.engine.query("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")).rows;
+const tables = async () =>
+  (await database.engine.query("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")).rows;
 
 test('an unfinished table is adopted by the next Create, and dropped when that is interrupted', async () => {
   await create();

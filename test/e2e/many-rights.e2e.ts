@@ -2,7 +2,13 @@
  * What IAM is given for many resources: the engine knows every ARN, of which synth only knows how long it may
  * be.
  */
-import { GetPolicyCommand, GetPolicyVersionCommand, IAMClient, ListAttachedRolePoliciesCommand, ListRolesCommand } from '@aws-sdk/client-iam';
+import {
+  GetPolicyCommand,
+  GetPolicyVersionCommand,
+  IAMClient,
+  ListAttachedRolePoliciesCommand,
+  ListRolesCommand,
+} from '@aws-sdk/client-iam';
 import { Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -14,23 +20,28 @@ const client = new IAMClient();
 
 /** The documents of the managed policies of a role. */
 async function policiesOf(role: string): Promise<string[]> {
-  const { AttachedPolicies = [] } = await client.send(
-    new ListAttachedRolePoliciesCommand({ RoleName: role }),
+  const { AttachedPolicies = [] } = await client.send(new ListAttachedRolePoliciesCommand({ RoleName: role }));
+  return Promise.all(
+    AttachedPolicies.map(async ({ PolicyArn }) => {
+      const { Policy } = await client.send(new GetPolicyCommand({ PolicyArn }));
+      const { PolicyVersion } = await client.send(
+        new GetPolicyVersionCommand({ PolicyArn, VersionId: Policy?.DefaultVersionId }),
+      );
+      return decodeURIComponent(PolicyVersion?.Document ?? '');
+    }),
   );
-  return Promise.all(AttachedPolicies.map(async ({ PolicyArn }) => {
-    const { Policy } = await client.send(new GetPolicyCommand({ PolicyArn }));
-    const { PolicyVersion } = await client.send(
-      new GetPolicyVersionCommand({ PolicyArn, VersionId: Policy?.DefaultVersionId }),
-    );
-    return decodeURIComponent(PolicyVersion?.Document ?? '');
-  }));
 }
 
 test('100 objects, and 200 resources with rights of their own, leave half of the quotas of their roles', async () => {
   const app = anApp();
   const stack = new Stack(app, 'ManyRights');
   const bucket = new s3.Bucket(stack, 'Bucket');
-  for (let n = 0; n < 100; n += 1) new BucketObject(stack, `Object${n}`, { bucket, key: `config/service-${n}.json`, source: ObjectSource.json({ n }) });
+  for (let n = 0; n < 100; n += 1)
+    new BucketObject(stack, `Object${n}`, {
+      bucket,
+      key: `config/service-${n}.json`,
+      source: ObjectSource.json({ n }),
+    });
   const provider = aProvider(stack);
   for (let n = 0; n < 200; n += 1) {
     const user = new TypedCustomResource(stack, `User${n}`, { provider, resourceType: 'Custom::User' });

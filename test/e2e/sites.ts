@@ -15,8 +15,9 @@ import { BucketFolder } from '../../src';
 type Hashes = Readonly<Record<string, string>>;
 
 function hashFolder(folder: string): Hashes {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => statSync(path.join(folder, name)).isFile());
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    statSync(path.join(folder, name)).isFile(),
+  );
   return Object.fromEntries(names.map((name) => [name, hash('sha256', readFileSync(path.join(folder, name)))]));
 }
 
@@ -42,7 +43,7 @@ async function main([first, second, third, ...rest]: readonly string[]): Promise
       : nothingFails;
     return stack.deploy((scope) => {
       const bucket = s3.Bucket.fromBucketName(scope, 'Bucket', 'site');
-      aSibling(scope, new BucketFolder(scope, id, { bucket, path: folder }), String(deployments += 1));
+      aSibling(scope, new BucketFolder(scope, id, { bucket, path: folder }), String((deployments += 1)));
     });
   };
   const steps = [
@@ -50,9 +51,15 @@ async function main([first, second, third, ...rest]: readonly string[]): Promise
     ['update', async () => deploy(second, 'Site'), 'UPDATE_COMPLETE', { ...one, ...two }],
     ['update', async () => deploy(third, 'Site'), 'UPDATE_COMPLETE', { ...two, ...three }],
     // The failed release prunes what was kept of the second one, unless it has the same file.
-    ['rollback', async () => deploy(first, 'Site', true), 'UPDATE_ROLLBACK_COMPLETE', {
-      ...Object.fromEntries(Object.entries(two).filter(([name, sum]) => one[name] === sum)), ...three,
-    }],
+    [
+      'rollback',
+      async () => deploy(first, 'Site', true),
+      'UPDATE_ROLLBACK_COMPLETE',
+      {
+        ...Object.fromEntries(Object.entries(two).filter(([name, sum]) => one[name] === sum)),
+        ...three,
+      },
+    ],
     ['rename, rolled back', async () => deploy(second, 'Renamed', true), 'UPDATE_ROLLBACK_COMPLETE', undefined],
     ['rename', async () => deploy(second, 'Renamed'), 'UPDATE_COMPLETE', two],
     ['destroy', async () => stack.destroy(), 'DELETE_COMPLETE', {}],

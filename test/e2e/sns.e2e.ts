@@ -65,7 +65,13 @@ const overSns: RemoteProviders = {
 };
 
 async function publish(topicArn: string, request: object): Promise<void> {
-  await sns.send(new PublishCommand({ TopicArn: topicArn, Subject: 'AWS CloudFormation custom resource request', Message: JSON.stringify(request) }));
+  await sns.send(
+    new PublishCommand({
+      TopicArn: topicArn,
+      Subject: 'AWS CloudFormation custom resource request',
+      Message: JSON.stringify(request),
+    }),
+  );
 }
 
 interface Thing {
@@ -81,13 +87,21 @@ interface Behind {
 }
 
 /** An app that knows of the provider what another account knows: a topic's ARN. */
-function assemblyOf(things: readonly Thing[], { serviceToken = engine.Topic ?? '', serviceTimeout = Duration.seconds(60) }: Behind = {}) {
+function assemblyOf(
+  things: readonly Thing[],
+  { serviceToken = engine.Topic ?? '', serviceTimeout = Duration.seconds(60) }: Behind = {},
+) {
   const consumer = new App();
   const stack = new Stack(consumer, 'Consumer', { env: { account: '111122223333', region: 'us-east-1' } });
   const provider = ResourceProvider.fromResourceProviderAttributes(stack, 'Provider', { serviceToken, serviceTimeout });
   const types = { size: OutputType.STRING, by: OutputType.STRING };
   for (const [index, thing] of things.entries()) {
-    const resource = new TypedCustomResource(stack, `Thing${index}`, { provider, resourceType: 'Custom::Thing', properties: { size: 1, ...thing }, outputs: types });
+    const resource = new TypedCustomResource(stack, `Thing${index}`, {
+      provider,
+      resourceType: 'Custom::Thing',
+      properties: { size: 1, ...thing },
+      outputs: types,
+    });
     new CfnOutput(stack, `Size${index}`, { value: resource.getAttString('size') });
     new CfnOutput(stack, `By${index}`, { value: resource.getAttString('by') });
   }
@@ -102,7 +116,13 @@ function cloudFormationOf(things: readonly Thing[], behind?: Behind): LocalCloud
 
 /** What was requested since then, as `Create`, `Update id`, `Delete id`, by the handler's own ids. */
 function requestedSince(start: number): readonly string[] {
-  return requests.slice(start).map((request) => [request.RequestType, ...'PhysicalResourceId' in request ? [handlersId(request.PhysicalResourceId)] : []].join(' '));
+  return requests
+    .slice(start)
+    .map((request) =>
+      [request.RequestType, ...('PhysicalResourceId' in request ? [handlersId(request.PhysicalResourceId)] : [])].join(
+        ' ',
+      ),
+    );
 }
 
 function reasonsOf({ events }: StackResult): readonly string[] {
@@ -124,12 +144,15 @@ test('a message that is delivered again: the process that made the thing gives t
   };
   const key = randomUUID();
   const message = { ...request, ResponseURL: await responseUrl(key) };
-  const answersLogged = async () => (await logLines(engine.FunctionLogs ?? '')).filter((line) => line.includes(request.RequestId) && line.includes('"answered"')).length;
+  const answersLogged = async () =>
+    (await logLines(engine.FunctionLogs ?? '')).filter(
+      (line) => line.includes(request.RequestId) && line.includes('"answered"'),
+    ).length;
   const again: unknown[] = [];
 
   for (let delivery = 0; delivery <= deliveries; delivery += 1) {
     await publish(engine.Topic ?? '', message);
-    await eventually(async () => (await answersLogged() > delivery ? true : undefined));
+    await eventually(async () => ((await answersLogged()) > delivery ? true : undefined));
     again.push(await answer(key));
   }
   const [first, ...others] = again;
@@ -143,9 +166,17 @@ test('create, update, replace and delete: the function in the engine answers eac
   const start = requests.length;
   const cloudFormation = cloudFormationOf([{ name: 'one' }]);
 
-  expect(await cloudFormation.deploy()).toMatchObject({ status: 'CREATE_COMPLETE', outputs: { Size0: '1', By0: engine.FunctionName } });
-  expect(await cloudFormation.deploy('Consumer', { assembly: assemblyOf([{ name: 'one', size: 2 }]) })).toMatchObject({ status: 'UPDATE_COMPLETE', outputs: { Size0: '2' } });
-  expect(await cloudFormation.deploy('Consumer', { assembly: assemblyOf([{ name: 'two', size: 2 }]) })).toMatchObject({ status: 'UPDATE_COMPLETE' });
+  expect(await cloudFormation.deploy()).toMatchObject({
+    status: 'CREATE_COMPLETE',
+    outputs: { Size0: '1', By0: engine.FunctionName },
+  });
+  expect(await cloudFormation.deploy('Consumer', { assembly: assemblyOf([{ name: 'one', size: 2 }]) })).toMatchObject({
+    status: 'UPDATE_COMPLETE',
+    outputs: { Size0: '2' },
+  });
+  expect(await cloudFormation.deploy('Consumer', { assembly: assemblyOf([{ name: 'two', size: 2 }]) })).toMatchObject({
+    status: 'UPDATE_COMPLETE',
+  });
   expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
 
   expect(requestedSince(start)).toEqual(['Create', 'Update one', 'Update one', 'Delete one', 'Delete two']);
@@ -176,7 +207,7 @@ test('a handler that throws fails the stack with its reason, and the Delete of w
   expect(requestedSince(start)).toEqual(['Create', 'Delete cdk-custom-resource-kit::nothing-made']);
 });
 
-test('a process that ends: through Lambda\'s queue it has a destination, and the responder answers out of the envelope', async () => {
+test("a process that ends: through Lambda's queue it has a destination, and the responder answers out of the envelope", async () => {
   const start = requests.length;
 
   const result = await cloudFormationOf([{ name: 'gone', mode: 'exit' }], { serviceToken: engine.Queued }).deploy();
@@ -210,7 +241,9 @@ test('the answer of an earlier try is there: CloudFormation gets another one', a
 });
 
 test("the engine's SNS invokes without destinations: there, and only there, a process that ends leaves the resource waiting", async () => {
-  const result = await cloudFormationOf([{ name: 'gone', mode: 'exit' }], { serviceTimeout: Duration.seconds(5) }).deploy();
+  const result = await cloudFormationOf([{ name: 'gone', mode: 'exit' }], {
+    serviceTimeout: Duration.seconds(5),
+  }).deploy();
 
   expect(result.status).toBe('ROLLBACK_COMPLETE');
   expect(reasonsOf(result)).toEqual([
@@ -219,12 +252,12 @@ test("the engine's SNS invokes without destinations: there, and only there, a pr
 });
 
 test('no log holds a response URL', async () => {
-  const lines = (await Promise.all([engine.FunctionLogs, engine.ResponderLogs].map(async (group) => logLines(group ?? '')))).flat();
+  const lines = (
+    await Promise.all([engine.FunctionLogs, engine.ResponderLogs].map(async (group) => logLines(group ?? '')))
+  ).flat();
 
   expect(lines.filter((line) => line.includes('"answered"'))).not.toEqual([]);
   expect(
-    lines.filter((line) =>
-      /X-Amz-Signature|X-Amz-Credential|cloudformation-custom-resource-response/.test(line),
-    ),
+    lines.filter((line) => /X-Amz-Signature|X-Amz-Credential|cloudformation-custom-resource-response/.test(line)),
   ).toEqual([]);
 });

@@ -29,15 +29,13 @@ test('rows are made, changed, replaced and deleted with the stack; a row of some
       expect(await rows()).toEqual({ free: FREE, pro: PRO });
 
       const more = { ...PRO, projects: 100 };
-      expect(
-        await cloudFormation.deploy('Plans', { assembly: plans({ free: FREE, pro: more }) }),
-      ).toMatchObject({ status: 'UPDATE_COMPLETE' });
+      expect(await cloudFormation.deploy('Plans', { assembly: plans({ free: FREE, pro: more }) })).toMatchObject({
+        status: 'UPDATE_COMPLETE',
+      });
       expect(await rows()).toEqual({ free: FREE, pro: more });
 
       await dynamodb.send(new PutCommand({ TableName, Item: THEIRS }));
-      expect(
-        await cloudFormation.deploy('Plans', { assembly: plans({ free: PRO, partner: PRO }) }),
-      ).toMatchObject({
+      expect(await cloudFormation.deploy('Plans', { assembly: plans({ free: PRO, partner: PRO }) })).toMatchObject({
         status: 'UPDATE_ROLLBACK_COMPLETE',
         reason: expect.stringContaining('has a row "partner" that is not of this stack'),
       });

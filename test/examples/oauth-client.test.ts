@@ -6,9 +6,10 @@ import type { LocalCloudFormationOptions } from 'cdk-custom-resource-kit/local';
 
 const HOME = 'https://shop.example.com/callback';
 
-test('a client is made, changed, kept by a rollback and deleted; its secret is in the application\'s secret and nowhere else', async () => {
+test("a client is made, changed, kept by a rollback and deleted; its secret is in the application's secret and nowhere else", async () => {
   const auth0 = await new Auth0().start();
-  const shop = (...callbacks: string[]) => synthesize((app) => new ShopStack(app, 'Shop', { auth0Url: auth0.url, callbacks }));
+  const shop = (...callbacks: string[]) =>
+    synthesize((app) => new ShopStack(app, 'Shop', { auth0Url: auth0.url, callbacks }));
   const shown: string[] = [];
   let login: unknown;
   const options: LocalCloudFormationOptions = {
@@ -36,7 +37,10 @@ test('a client is made, changed, kept by a rollback and deleted; its secret is i
     expect([...auth0.clients.values()]).toEqual([{ ...client, callbacks: [HOME, 'http://localhost:3000'] }]);
 
     const refused = await cloudFormation.deploy('Shop', { assembly: shop('https://*.example.com') });
-    expect(refused).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', reason: expect.stringContaining('callbacks must not hold wildcards') });
+    expect(refused).toMatchObject({
+      status: 'UPDATE_ROLLBACK_COMPLETE',
+      reason: expect.stringContaining('callbacks must not hold wildcards'),
+    });
     expect([...auth0.clients.values()]).toEqual([{ ...client, callbacks: [HOME, 'http://localhost:3000'] }]);
 
     const deleted = await cloudFormation.destroy();

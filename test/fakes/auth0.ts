@@ -15,7 +15,11 @@ export class Auth0 extends HttpService {
     if (asked.headers['x-amz-target'] === 'secretsmanager.GetSecretValue') {
       return { status: 200, body: { SecretString: JSON.stringify(CREDENTIALS) } };
     }
-    const { url: { pathname }, body, headers } = asked;
+    const {
+      url: { pathname },
+      body,
+      headers,
+    } = asked;
     if (pathname === '/oauth/token') {
       return body.client_secret === CREDENTIALS.clientSecret
         ? { status: 200, body: { access_token: TOKEN } }

@@ -72,7 +72,8 @@ export class BucketServer {
     const found = this.objects.get(name);
     const headers = keptOf(request);
     const { 'if-match': match, 'if-none-match': none } = request.headers;
-    if ((none === '*' && found !== undefined) || (match !== undefined && match !== found?.etag)) return refuse(response, 412, 'PreconditionFailed');
+    if ((none === '*' && found !== undefined) || (match !== undefined && match !== found?.etag))
+      return refuse(response, 412, 'PreconditionFailed');
     const upload = this.uploads[Number(searchParams.get('uploadId') ?? -1)];
     switch (request.method) {
       case 'PUT':
@@ -82,7 +83,10 @@ export class BucketServer {
       case 'POST':
         if (upload === undefined) {
           const id = this.uploads.push({ size: 0, headers }) - 1;
-          return tell(response, `<InitiateMultipartUploadResult><UploadId>${id}</UploadId></InitiateMultipartUploadResult>`);
+          return tell(
+            response,
+            `<InitiateMultipartUploadResult><UploadId>${id}</UploadId></InitiateMultipartUploadResult>`,
+          );
         }
         this.store(name, { ...upload, etag: '"0123456789abcdef0123456789abcdef-1"' });
         return tell(response, '<CompleteMultipartUploadResult><ETag>"0-1"</ETag></CompleteMultipartUploadResult>');
@@ -102,10 +106,16 @@ export class BucketServer {
     const first = this.sorted.findIndex((name) => name.startsWith(prefix) && name > after);
     const from = Number(parameters.get('continuation-token') ?? (first < 0 ? this.sorted.length : first));
     const page = this.sorted.slice(from, from + PAGE).filter((name) => name.startsWith(prefix));
-    const next = page.length === PAGE ? `<IsTruncated>true</IsTruncated><NextContinuationToken>${from + PAGE}</NextContinuationToken>` : '<IsTruncated>false</IsTruncated>';
-    const contents = page.map((name) => `<Contents><Key>${encodeURIComponent(name.slice(bucket.length + 1))}</Key>`
-      + `<LastModified>2026-01-01T00:00:00.000Z</LastModified><ETag>${this.objects.get(name)?.etag}</ETag>`
-      + `<Size>${this.objects.get(name)?.size}</Size></Contents>`);
+    const next =
+      page.length === PAGE
+        ? `<IsTruncated>true</IsTruncated><NextContinuationToken>${from + PAGE}</NextContinuationToken>`
+        : '<IsTruncated>false</IsTruncated>';
+    const contents = page.map(
+      (name) =>
+        `<Contents><Key>${encodeURIComponent(name.slice(bucket.length + 1))}</Key>` +
+        `<LastModified>2026-01-01T00:00:00.000Z</LastModified><ETag>${this.objects.get(name)?.etag}</ETag>` +
+        `<Size>${this.objects.get(name)?.size}</Size></Contents>`,
+    );
     return `<ListBucketResult><EncodingType>url</EncodingType>${next}<KeyCount>${page.length}</KeyCount>${contents.join('')}</ListBucketResult>`;
   }
 }
@@ -123,8 +133,10 @@ async function received(request: IncomingMessage): Promise<{ readonly size: numb
 
 const etagOf = (content: Buffer): string => `"${createHash('md5').update(content).digest('hex')}"`;
 
-const keptOf = ({ headers }: IncomingMessage): Record<string, string> => (
-  Object.fromEntries(Object.entries(headers).flatMap(([name, value]) => (name.startsWith('x-amz-meta-') ? [[name, String(value)]] : []))));
+const keptOf = ({ headers }: IncomingMessage): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(headers).flatMap(([name, value]) => (name.startsWith('x-amz-meta-') ? [[name, String(value)]] : [])),
+  );
 
 function give({ method, headers }: IncomingMessage, response: ServerResponse, object: StoredObject): void {
   const { size, etag, content } = object;
@@ -133,9 +145,15 @@ function give({ method, headers }: IncomingMessage, response: ServerResponse, ob
   const from = first === '' ? Math.max(0, size - Number(last)) : Number(first);
   const to = first === '' || last === '' ? size - 1 : Number(last);
   const body = content?.subarray(from, to + 1);
-  const length = { 'content-length': headers.range === undefined ? size : body?.length ?? 0 };
+  const length = { 'content-length': headers.range === undefined ? size : (body?.length ?? 0) };
   const range = headers.range === undefined ? {} : { 'content-range': `bytes ${from}-${to}/${size}` };
-  response.writeHead(headers.range === undefined ? 200 : 206, { ...object.headers, ...length, ...range, etag, 'last-modified': 'Thu, 01 Jan 2026 00:00:00 GMT' });
+  response.writeHead(headers.range === undefined ? 200 : 206, {
+    ...object.headers,
+    ...length,
+    ...range,
+    etag,
+    'last-modified': 'Thu, 01 Jan 2026 00:00:00 GMT',
+  });
   response.end(method === 'HEAD' ? undefined : body);
 }
 
@@ -144,5 +162,7 @@ function tell(response: ServerResponse, body: string): void {
 }
 
 function refuse(response: ServerResponse, status: number, code: string): void {
-  response.writeHead(status, { 'content-type': 'application/xml' }).end(`<Error><Code>${code}</Code><Message>${code}</Message></Error>`);
+  response
+    .writeHead(status, { 'content-type': 'application/xml' })
+    .end(`<Error><Code>${code}</Code><Message>${code}</Message></Error>`);
 }

@@ -16,8 +16,8 @@ async function main(): Promise<void> {
   await TinyS3.start(4004);
   await fillArchive(await EmbeddedDatabase.start(4005));
   console.log(
-    'Auth0, Cloudflare, the flag service, Amazon S3 and PostgreSQL are played on the ports 4001 to 4006 of '
-    + 'this machine; end them with Ctrl+C',
+    'Auth0, Cloudflare, the flag service, Amazon S3 and PostgreSQL are played on the ports 4001 to 4006 of ' +
+      'this machine; end them with Ctrl+C',
   );
 }
 

@@ -79,7 +79,7 @@ export class SimulatedAws {
     const query = new URLSearchParams(body);
     const target = request.headers['x-amz-target'] ?? `${request.method} ${request.url}`;
     const call: SimulatedCall = {
-      action: isQuery ? query.get('Action') ?? '' : String(target).replace(/^\w+[.]/, ''),
+      action: isQuery ? (query.get('Action') ?? '') : String(target).replace(/^\w+[.]/, ''),
       parameters: isQuery ? Object.fromEntries(query) : JSON.parse(body.startsWith('{') ? body : '{}'),
       accessKeyId: /Credential=(\w+)/.exec(request.headers.authorization ?? '')?.[1] ?? '',
       region: request.headers.authorization?.split('/')[2] ?? '',
@@ -109,5 +109,7 @@ export class SimulatedAws {
 
 function xmlOf(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
-  return Object.entries(value).flatMap(([name, member]) => [member].flat().map((one) => `<${name}>${xmlOf(one)}</${name}>`)).join('');
+  return Object.entries(value)
+    .flatMap(([name, member]) => [member].flat().map((one) => `<${name}>${xmlOf(one)}</${name}>`))
+    .join('');
 }

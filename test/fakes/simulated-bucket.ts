@@ -84,18 +84,37 @@ export class SimulatedBucket {
     if (this.operations.at(-1) !== operation) this.operations.push(operation);
     if (this.tags === undefined) return refuse(response, 404, 'NoSuchBucket');
     switch (operation) {
-      case 'GET tagging': return this.tell(response, `<Tagging><TagSet>${Object.entries(this.tags).map(tag).join('')}</TagSet></Tagging>`);
-      case 'GET policy': return this.policy === undefined ? refuse(response, 404, 'NoSuchBucketPolicy') : this.tell(response, this.policy);
-      case 'PUT policy': this.policy = body; return this.tell(response);
-      case 'DELETE policy': this.policy = undefined; return this.tell(response);
-      case 'GET uploads': return this.tell(response, this.listUploads(encode));
-      case 'DELETE uploadId': if (key === UPLOADED_KEY) this.uploads.delete(searchParams.get('uploadId') ?? ''); return this.tell(response);
-      case 'DELETE versionId': this.strangers.delete(key); return this.tell(response);
-      case 'GET versions': await setTimeout(this.latencies.list); return this.tell(response, this.list(searchParams.get('key-marker'), encode));
+      case 'GET tagging':
+        return this.tell(
+          response,
+          `<Tagging><TagSet>${Object.entries(this.tags).map(tag).join('')}</TagSet></Tagging>`,
+        );
+      case 'GET policy':
+        return this.policy === undefined
+          ? refuse(response, 404, 'NoSuchBucketPolicy')
+          : this.tell(response, this.policy);
+      case 'PUT policy':
+        this.policy = body;
+        return this.tell(response);
+      case 'DELETE policy':
+        this.policy = undefined;
+        return this.tell(response);
+      case 'GET uploads':
+        return this.tell(response, this.listUploads(encode));
+      case 'DELETE uploadId':
+        if (key === UPLOADED_KEY) this.uploads.delete(searchParams.get('uploadId') ?? '');
+        return this.tell(response);
+      case 'DELETE versionId':
+        this.strangers.delete(key);
+        return this.tell(response);
+      case 'GET versions':
+        await setTimeout(this.latencies.list);
+        return this.tell(response, this.list(searchParams.get('key-marker'), encode));
       case 'POST delete':
         await setTimeout(this.latencies.delete);
         return NOT_IN_XML.test(body) ? refuse(response, 400, 'MalformedXML') : this.tell(response, this.delete(body));
-      default: return refuse(response, 501, 'NotImplemented');
+      default:
+        return refuse(response, 501, 'NotImplemented');
     }
   }
 
@@ -104,7 +123,9 @@ export class SimulatedBucket {
   }
 
   private listUploads(encode: Encode): string {
-    const uploads = [...this.uploads].map((id) => `<Upload><Key>${encode(UPLOADED_KEY)}</Key><UploadId>${id}</UploadId></Upload>`);
+    const uploads = [...this.uploads].map(
+      (id) => `<Upload><Key>${encode(UPLOADED_KEY)}</Key><UploadId>${id}</UploadId></Upload>`,
+    );
     return `<ListMultipartUploadsResult>${encodingOf(encode)}${uploads.join('')}</ListMultipartUploadsResult>`;
   }
 
@@ -112,8 +133,10 @@ export class SimulatedBucket {
     const stranger = [...this.strangers].sort().find((key) => keyMarker === null || key > keyMarker);
     if (stranger !== undefined) {
       const key = encode(stranger);
-      return `<ListVersionsResult>${encodingOf(encode)}<IsTruncated>true</IsTruncated><NextKeyMarker>${key}</NextKeyMarker>`
-        + `<NextVersionIdMarker>v</NextVersionIdMarker><Version><Key>${key}</Key><VersionId>v</VersionId></Version></ListVersionsResult>`;
+      return (
+        `<ListVersionsResult>${encodingOf(encode)}<IsTruncated>true</IsTruncated><NextKeyMarker>${key}</NextKeyMarker>` +
+        `<NextVersionIdMarker>v</NextVersionIdMarker><Version><Key>${key}</Key><VersionId>v</VersionId></Version></ListVersionsResult>`
+      );
     }
     const found: string[] = [];
     let index = keyMarker?.endsWith('.jpg') ? indexOf(keyMarker) + 1 : 0;
@@ -124,7 +147,9 @@ export class SimulatedBucket {
       last = index;
     }
     const isTruncated = this.there.indexOf(1, index) >= 0;
-    const next = isTruncated ? `<NextKeyMarker>${keyOf(last)}</NextKeyMarker><NextVersionIdMarker>v${last}</NextVersionIdMarker>` : '';
+    const next = isTruncated
+      ? `<NextKeyMarker>${keyOf(last)}</NextKeyMarker><NextVersionIdMarker>v${last}</NextVersionIdMarker>`
+      : '';
     return `<ListVersionsResult>${encodingOf(encode)}<IsTruncated>${isTruncated}</IsTruncated>${next}${found.join('')}</ListVersionsResult>`;
   }
 
@@ -135,10 +160,13 @@ export class SimulatedBucket {
       const index = indexOf(key);
       const refusal = this.refusal(index);
       if (refusal !== undefined) {
-        told.push(`<Error><Key>${key}</Key><VersionId>${versionId}</VersionId><Code>${refusal.code}</Code><Message>${refusal.message}</Message></Error>`);
+        told.push(
+          `<Error><Key>${key}</Key><VersionId>${versionId}</VersionId><Code>${refusal.code}</Code><Message>${refusal.message}</Message></Error>`,
+        );
       } else {
         this.there[index] = 0;
-        if (!body.includes('<Quiet>true')) told.push(`<Deleted><Key>${key}</Key><VersionId>${versionId}</VersionId></Deleted>`);
+        if (!body.includes('<Quiet>true'))
+          told.push(`<Deleted><Key>${key}</Key><VersionId>${versionId}</VersionId></Deleted>`);
       }
     }
     return `<DeleteResult>${told.join('')}</DeleteResult>`;
@@ -159,10 +187,15 @@ type Encode = (key: string) => string;
 
 const asIs: Encode = (key) => key;
 
-const ENTITIES: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&apos;': "'", '&amp;': '&' };
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&lt;': '<',
+  '&gt;': '>',
+  '&quot;': '"',
+  '&apos;': "'",
+  '&amp;': '&',
+};
 
-const unescaped = (escaped: string): string =>
-  escaped.replace(/&\w+;/g, (entity) => ENTITIES[entity] ?? entity);
+const unescaped = (escaped: string): string => escaped.replace(/&\w+;/g, (entity) => ENTITIES[entity] ?? entity);
 
 /** As S3 encodes keys in lists. */
 const urlEncoded: Encode = (key) => encodeURIComponent(key).replaceAll('%20', '+').replaceAll('%2F', '/');
@@ -177,12 +210,15 @@ const tag = ([key, value]: readonly [string, string]): string => `<Tag><Key>${ke
 
 /** With all that S3 tells, since reading it takes time. */
 function entry(index: number): string {
-  const common = `<Key>${keyOf(index)}</Key><VersionId>v${index}</VersionId><IsLatest>true</IsLatest><LastModified>2026-01-01T00:00:00.000Z</LastModified>`
-    + '<Owner><ID>75aa57f09aa0c8caeab4f8c24e99d10f8e7faeebf76c078efc7c6caea54ba06a</ID></Owner>';
+  const common =
+    `<Key>${keyOf(index)}</Key><VersionId>v${index}</VersionId><IsLatest>true</IsLatest><LastModified>2026-01-01T00:00:00.000Z</LastModified>` +
+    '<Owner><ID>75aa57f09aa0c8caeab4f8c24e99d10f8e7faeebf76c078efc7c6caea54ba06a</ID></Owner>';
   if (index % 10 === 9) return `<DeleteMarker>${common}</DeleteMarker>`;
   return `<Version>${common}<ETag>&quot;d41d8cd98f00b204e9800998ecf8427e&quot;</ETag><Size>1024</Size><StorageClass>STANDARD</StorageClass></Version>`;
 }
 
 function refuse(response: ServerResponse, status: number, code: string): void {
-  response.writeHead(status, { 'content-type': 'application/xml' }).end(`<Error><Code>${code}</Code><Message>${code}</Message></Error>`);
+  response
+    .writeHead(status, { 'content-type': 'application/xml' })
+    .end(`<Error><Code>${code}</Code><Message>${code}</Message></Error>`);
 }

@@ -24,30 +24,33 @@ export class TinyCloudFront {
   failure?: () => readonly [number, string] | undefined;
   private asked = 0;
 
-  private readonly server: Server = createServer((request, response) => void text(request).then((body) => {
-    response.setHeader('content-type', 'text/xml');
-    const [failure, code] = this.failure?.() ?? [];
-    if (failure !== undefined) {
-      const error = `<Error><Code>${code}</Code><Message>${code}</Message></Error>`;
-      return response.writeHead(failure).end(`<ErrorResponse>${error}</ErrorResponse>`);
-    }
-    if (request.url?.endsWith('/config') === true) {
-      const { domainName, path } = this.origin;
-      const origin = `<Origin><Id>site</Id><DomainName>${domainName}</DomainName><OriginPath>${path}</OriginPath></Origin>`;
-      return response.end(
-        '<DistributionConfig '
-        + `${API}><Origins><Quantity>1</Quantity><Items>${origin}</Items></Origins></DistributionConfig>`,
-      );
-    }
-    this.asked = request.method === 'POST' ? 0 : this.asked + 1;
-    if (request.method === 'POST') {
-      this.invalidations.push([...body.matchAll(/<Path>([^<]*)/g)].map(([, path = '']) => path));
-    }
-    const status = this.asked > 1 ? 'Completed' : 'InProgress';
-    return response
-      .writeHead(request.method === 'POST' ? 201 : 200)
-      .end(`<Invalidation ${API}><Id>I1</Id><Status>${status}</Status></Invalidation>`);
-  }));
+  private readonly server: Server = createServer(
+    (request, response) =>
+      void text(request).then((body) => {
+        response.setHeader('content-type', 'text/xml');
+        const [failure, code] = this.failure?.() ?? [];
+        if (failure !== undefined) {
+          const error = `<Error><Code>${code}</Code><Message>${code}</Message></Error>`;
+          return response.writeHead(failure).end(`<ErrorResponse>${error}</ErrorResponse>`);
+        }
+        if (request.url?.endsWith('/config') === true) {
+          const { domainName, path } = this.origin;
+          const origin = `<Origin><Id>site</Id><DomainName>${domainName}</DomainName><OriginPath>${path}</OriginPath></Origin>`;
+          return response.end(
+            '<DistributionConfig ' +
+              `${API}><Origins><Quantity>1</Quantity><Items>${origin}</Items></Origins></DistributionConfig>`,
+          );
+        }
+        this.asked = request.method === 'POST' ? 0 : this.asked + 1;
+        if (request.method === 'POST') {
+          this.invalidations.push([...body.matchAll(/<Path>([^<]*)/g)].map(([, path = '']) => path));
+        }
+        const status = this.asked > 1 ? 'Completed' : 'InProgress';
+        return response
+          .writeHead(request.method === 'POST' ? 201 : 200)
+          .end(`<Invalidation ${API}><Id>I1</Id><Status>${status}</Status></Invalidation>`);
+      }),
+  );
 
   private constructor() {}
 

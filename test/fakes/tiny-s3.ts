@@ -111,11 +111,17 @@ export class TinyS3 {
       .filter(([name]) => name.startsWith(`${bucket}${parameters.get('prefix') ?? ''}`))
       .filter(([name]) => Buffer.from(name).compare(after) > 0)
       .sort(([one], [other]) => Buffer.from(one).compare(Buffer.from(other)));
-    const contents = names.slice(0, this.pageSize).map(([name, object]) => (
-      `<Contents><Key>${encodeURIComponent(name.slice(bucket.length))}</Key>`
-      + `<ETag>${tagOf(object)}</ETag></Contents>`));
-    return `<ListBucketResult><EncodingType>url</EncodingType>${contents.join('')}`
-      + `<IsTruncated>${names.length > this.pageSize}</IsTruncated></ListBucketResult>`;
+    const contents = names
+      .slice(0, this.pageSize)
+      .map(
+        ([name, object]) =>
+          `<Contents><Key>${encodeURIComponent(name.slice(bucket.length))}</Key>` +
+          `<ETag>${tagOf(object)}</ETag></Contents>`,
+      );
+    return (
+      `<ListBucketResult><EncodingType>url</EncodingType>${contents.join('')}` +
+      `<IsTruncated>${names.length > this.pageSize}</IsTruncated></ListBucketResult>`
+    );
   }
 
   private tell(request: IncomingMessage, response: ServerResponse, name: string): void {
@@ -123,15 +129,14 @@ export class TinyS3 {
     if (object === undefined) return refuse(request, response, { status: 404, code: 'NoSuchKey' });
     const content = object.bytes ?? Buffer.from(object.text, 'utf8');
     const [, from = '', to = ''] = /^bytes=(\d*)-(\d*)$/.exec(request.headers.range ?? '') ?? [];
-    const start =
-      from === '' ? Math.max(0, content.length - Number(to === '' ? content.length : to)) : Number(from);
+    const start = from === '' ? Math.max(0, content.length - Number(to === '' ? content.length : to)) : Number(from);
     const body = content.subarray(start, from === '' ? undefined : Number(to) + 1);
     const range = { 'content-range': `bytes ${start}-${start + body.length - 1}/${content.length}` };
     const isWhole = request.headers.range === undefined;
     const headers = {
       ...object.headers,
       ...(isWhole ? {} : range),
-      'etag': tagOf(object),
+      etag: tagOf(object),
       'content-length': body.length,
     };
     response.writeHead(isWhole ? 200 : 206, headers);
@@ -185,8 +190,7 @@ function etagOf(body: Buffer): string {
   return `"${createHash('md5').update(body).digest('hex')}"`;
 }
 
-const tagOf = ({ text, bytes, etag }: StoredObject): string =>
-  etag ?? etagOf(bytes ?? Buffer.from(text, 'utf8'));
+const tagOf = ({ text, bytes, etag }: StoredObject): string => etag ?? etagOf(bytes ?? Buffer.from(text, 'utf8'));
 
 function keptOf({ headers }: IncomingMessage): Record<string, string> {
   return Object.fromEntries(
@@ -205,7 +209,6 @@ function refuse(
   response.end(
     method === 'HEAD'
       ? undefined
-      : '<?xml version="1.0" '
-        + `encoding="UTF-8"?><Error><Code>${code}</Code><Message>${message}</Message></Error>`,
+      : '<?xml version="1.0" ' + `encoding="UTF-8"?><Error><Code>${code}</Code><Message>${message}</Message></Error>`,
   );
 }

@@ -52,11 +52,7 @@ export function aZip(files: Readonly<Record<string, string | Buffer>>, options: 
         extra,
       ]),
     );
-    bodies.push(
-      header,
-      packed,
-      sizesBehind ? Buffer.concat([numbers(4, 0x08074b50), sizes]) : Buffer.alloc(0),
-    );
+    bodies.push(header, packed, sizesBehind ? Buffer.concat([numbers(4, 0x08074b50), sizes]) : Buffer.alloc(0));
     at += bodies.slice(-3).reduce((sum, { length }) => sum + length, 0);
   }
   const directory = Buffer.concat(entries);

@@ -10,7 +10,15 @@ import { countedWork } from './work-module';
 
 const ROOT = join(__dirname, '..', '..');
 
-const BUNDLE: BuildOptions = { bundle: true, minify: true, keepNames: true, platform: 'node', target: 'node20', format: 'cjs', logLevel: 'error' };
+const BUNDLE: BuildOptions = {
+  bundle: true,
+  minify: true,
+  keepNames: true,
+  platform: 'node',
+  target: 'node20',
+  format: 'cjs',
+  logLevel: 'error',
+};
 
 /** The author's code behind `defineHandler`. */
 const WITH_RUNTIME = `
@@ -43,7 +51,8 @@ export async function responderBundle(): Promise<string> {
 
 async function bundle(name: string, options: BuildOptions): Promise<string> {
   const folder = join(temporaryRoot(), name);
-  const built = bundles.get(name) ?? build({ ...BUNDLE, ...options, outfile: join(folder, 'index.js') }).then(() => folder);
+  const built =
+    bundles.get(name) ?? build({ ...BUNDLE, ...options, outfile: join(folder, 'index.js') }).then(() => folder);
   bundles.set(name, built);
   return built;
 }

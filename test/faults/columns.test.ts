@@ -6,8 +6,21 @@ import { aCreate } from '../support/requests';
 const SUCCESS = { status: 'SUCCESS', mostRuns: 0 } as const;
 
 function inCell(placement: Column['placement'], transport: Column['transport'], scenario: Partial<Scenario> = {}) {
-  const column: Column = { title: '', placement, transport, deploy: async () => ({ functionArn: '' }), node: '', nodeMajor: 24 };
-  return expectationIn(column, { name: '', work: 'ok', request: (url) => aCreate({ ResponseURL: url }), expect: SUCCESS, ...scenario });
+  const column: Column = {
+    title: '',
+    placement,
+    transport,
+    deploy: async () => ({ functionArn: '' }),
+    node: '',
+    nodeMajor: 24,
+  };
+  return expectationIn(column, {
+    name: '',
+    work: 'ok',
+    request: (url) => aCreate({ ResponseURL: url }),
+    expect: SUCCESS,
+    ...scenario,
+  });
 }
 
 test('a relay behind SNS is no case', () => {

@@ -15,13 +15,28 @@ export interface Column {
   readonly nodeMajor: number;
 }
 
-const PLACEMENTS = [['direct', deployKit], ['VPC', deployKitInVpc], ['relay', deployRelay]] as const;
+const PLACEMENTS = [
+  ['direct', deployKit],
+  ['VPC', deployKitInVpc],
+  ['relay', deployRelay],
+] as const;
 
 /** Every combination, those that do not exist among them. */
 export function allColumns(): readonly Column[] {
-  return (['lambda', 'sns'] as const).flatMap((transport) => PLACEMENTS.flatMap(([placement, deploy]) => NODE_MAJORS.map((nodeMajor): Column => ({
-    title: `${transport}, ${placement}, Node.js ${nodeMajor}`, transport, placement, deploy, node: nodeExecutable(nodeMajor), nodeMajor,
-  }))));
+  return (['lambda', 'sns'] as const).flatMap((transport) =>
+    PLACEMENTS.flatMap(([placement, deploy]) =>
+      NODE_MAJORS.map(
+        (nodeMajor): Column => ({
+          title: `${transport}, ${placement}, Node.js ${nodeMajor}`,
+          transport,
+          placement,
+          deploy,
+          node: nodeExecutable(nodeMajor),
+          nodeMajor,
+        }),
+      ),
+    ),
+  );
 }
 
 /** What a scenario has to come to in a column; or, as a text, why there is no such case. */

@@ -32,10 +32,7 @@ export function judge(scenario: Scenario, seen: Observation): Verdict {
 }
 
 /** What no answer can mend. */
-function wrongConduct(
-  { mostRuns = 1, secret }: Expectation,
-  { event, log }: Observation,
-): string | undefined {
+function wrongConduct({ mostRuns = 1, secret }: Expectation, { event, log }: Observation): string | undefined {
   const asked = mostRuns === 0 ? RAN : `${RAN} ${event.RequestType}`;
   const runs = log.split(asked).length - 1;
   if (runs > mostRuns) {
@@ -45,10 +42,7 @@ function wrongConduct(
   return undefined;
 }
 
-function wrongAnswers(
-  expect: Expectation,
-  { event, puts, log, invocationFailed }: Observation,
-): string | undefined {
+function wrongAnswers(expect: Expectation, { event, puts, log, invocationFailed }: Observation): string | undefined {
   if (expect.status === 'none') return puts.length > 0 ? 'an answer was sent' : undefined;
   const [first, ...later] = expect.undeliverable ? puts : accepted(puts);
   if (first === undefined) {
@@ -88,25 +82,35 @@ function wrongStatus(
   return reason.test(Reason) ? undefined : `FAILED, but the Reason does not tell: ${Reason.slice(0, 60)}`;
 }
 
-function wrongId({ physicalId }: Expectation, event: Observation['event'], body: Readonly<Record<string, unknown>>): string | undefined {
+function wrongId(
+  { physicalId }: Expectation,
+  event: Observation['event'],
+  body: Readonly<Record<string, unknown>>,
+): string | undefined {
   const id = body.PhysicalResourceId;
   const failed = body.Status === 'FAILED';
   const told = `${String(body.Status)}, id ${shown(id)}`;
   if (typeof id !== 'string' || id === '') return told;
   if (Buffer.byteLength(id) > MAX_PHYSICAL_ID_BYTES) return `${told} of ${Buffer.byteLength(id)} B`;
-  if (event.RequestType !== 'Create' && event.PhysicalResourceId !== undefined && (failed || event.RequestType === 'Delete')) {
+  if (
+    event.RequestType !== 'Create' &&
+    event.PhysicalResourceId !== undefined &&
+    (failed || event.RequestType === 'Delete')
+  ) {
     return id === event.PhysicalResourceId ? undefined : `${told} is not the request's`;
   }
-  if (physicalId !== undefined && id !== physicalId) return event.RequestType === 'Create' ? `${told}: what was made is orphaned` : `${told} means a replacement`;
+  if (physicalId !== undefined && id !== physicalId)
+    return event.RequestType === 'Create' ? `${told}: what was made is orphaned` : `${told} means a replacement`;
   // A failed Create may say "nothing was made" by an id that is no one's.
-  if (!failed && (PLACEHOLDERS.includes(id) || fateOf(id, String(event.StackId), String(event.LogicalResourceId)) !== undefined)) return `${told} names nothing`;
+  if (
+    !failed &&
+    (PLACEHOLDERS.includes(id) || fateOf(id, String(event.StackId), String(event.LogicalResourceId)) !== undefined)
+  )
+    return `${told} names nothing`;
   return undefined;
 }
 
-function wrongData(
-  { data, noEcho = false }: Expectation,
-  body: Readonly<Record<string, unknown>>,
-): string | undefined {
+function wrongData({ data, noEcho = false }: Expectation, body: Readonly<Record<string, unknown>>): string | undefined {
   if (data !== undefined && !isDeepStrictEqual(body.Data, data)) {
     return `Data ${JSON.stringify(body.Data)?.slice(0, 60)}`;
   }

@@ -59,7 +59,7 @@ const stateMachines = new WeakMap<LambdaHost, StateMachine>();
 
 /** Makes the responder both destinations of what CloudFormation calls. */
 async function answeredBy(stage: Stage, functionArn: string): Promise<Deployment> {
-  const stateMachine = stateMachines.get(stage.host) ?? await StateMachine.start(stage.host);
+  const stateMachine = stateMachines.get(stage.host) ?? (await StateMachine.start(stage.host));
   if (!stateMachines.has(stage.host)) {
     stateMachines.set(stage.host, stateMachine);
     const { environment } = stateMachine;

@@ -25,7 +25,9 @@ export interface Observation {
 
 /** The answers that S3 took: CloudFormation reads the first. */
 export function accepted(puts: readonly ObservedPut[]): readonly ObservedPut[] {
-  return puts.filter(({ reply }) => reply === 'taken-unanswered' || (typeof reply === 'number' && reply >= 200 && reply < 300));
+  return puts.filter(
+    ({ reply }) => reply === 'taken-unanswered' || (typeof reply === 'number' && reply >= 200 && reply < 300),
+  );
 }
 
 /** CloudFormation has read an answer by then, and looks at no other one. */
@@ -35,7 +37,9 @@ export const ANSWER_IS_READ_MS = 20_000;
 export function parseBody(body: string): Readonly<Record<string, unknown>> | undefined {
   try {
     const parsed: unknown = JSON.parse(body);
-    return typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed) ? Object.fromEntries(Object.entries(parsed)) : undefined;
+    return typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)
+      ? Object.fromEntries(Object.entries(parsed))
+      : undefined;
   } catch {
     return undefined;
   }

@@ -52,14 +52,15 @@ export interface RunOptions {
  * in its own way
  */
 export async function runScenario(
-  scenario: Scenario, deploy: Deploy, options: RunOptions, shared?: WatchedHost,
+  scenario: Scenario,
+  deploy: Deploy,
+  options: RunOptions,
+  shared?: WatchedHost,
 ): Promise<{ verdict: Verdict; seen: Observation }> {
   const store = await startStore();
   const folder = await mkdtemp(join(tmpdir(), 'faults-'));
   const watched =
-    shared !== undefined && !needsOwnHost(scenario)
-      ? shared
-      : new WatchedHost(hostOptions(scenario, options));
+    shared !== undefined && !needsOwnHost(scenario) ? shared : new WatchedHost(hostOptions(scenario, options));
   const { host } = watched;
   try {
     const deployment = await deploy({

@@ -23,25 +23,30 @@ type Cell = { readonly verdict: Verdict } | { readonly noCase: string };
 
 async function main(): Promise<boolean> {
   const { values } = parseArgs({
-    options: { jobs: { type: 'string', default: DEFAULT_JOBS }, only: { type: 'string', multiple: true }, column: { type: 'string' } },
+    options: {
+      jobs: { type: 'string', default: DEFAULT_JOBS },
+      only: { type: 'string', multiple: true },
+      column: { type: 'string' },
+    },
   });
   const scenarios = [...SCENARIOS, ...OWN_SCENARIOS].filter(
     ({ name }) => values.only?.some((part) => name.includes(part)) ?? true,
   );
-  const columns = await Promise.all(allColumns().filter(({ title }) => title.includes(values.column ?? '')).map(async (column) => (
-    { ...column, cells: await runColumn(column, scenarios, Number(values.jobs)) }
-  )));
+  const columns = await Promise.all(
+    allColumns()
+      .filter(({ title }) => title.includes(values.column ?? ''))
+      .map(async (column) => ({ ...column, cells: await runColumn(column, scenarios, Number(values.jobs)) })),
+  );
 
-  const rows = scenarios.map((scenario) => [
-    scenario.name,
-    ...columns.map(({ cells }) => shown(cells.get(scenario))),
-  ]);
+  const rows = scenarios.map((scenario) => [scenario.name, ...columns.map(({ cells }) => shown(cells.get(scenario)))]);
   process.stdout.write(`${markdownTable(['fault', ...columns.map(({ title }) => title)], rows)}\n\n`);
   const cells = columns.flatMap((column) => [...column.cells.values()]);
   const reasons = new Set(cells.flatMap((cell) => ('noCase' in cell ? cell.noCase : [])));
   for (const reason of reasons) process.stdout.write(`${NO_CASE} ${reason}\n`);
   for (const { title, cells: ofColumn } of columns) {
-    for (const [{ name }, cell] of ofColumn) if ('verdict' in cell && !cell.verdict.right) process.stdout.write(`✗ ${name}, ${title}: ${cell.verdict.reason}\n`);
+    for (const [{ name }, cell] of ofColumn)
+      if ('verdict' in cell && !cell.verdict.right)
+        process.stdout.write(`✗ ${name}, ${title}: ${cell.verdict.reason}\n`);
   }
   const verdicts = cells.flatMap((cell) => ('verdict' in cell ? cell.verdict : []));
   const passed = verdicts.filter(({ right }) => right).length;

@@ -112,4 +112,4 @@ export const DEFAULT_TIMEOUT_SECONDS = 10;
 export const MEMORY_MB = 128;
 
 /** The author's code says this and what it is asked when it is called, on a line of its own. */
-export const RAN = 'the author\'s code runs:';
+export const RAN = "the author's code runs:";

@@ -33,7 +33,12 @@ export class StateMachine {
         const name = functionArn.split(':')[6] ?? '';
         const left = this.refusals.get(name) ?? 0;
         this.refusals.set(name, left - 1);
-        if (left > 0) return { payload: { errorType: 'Lambda.TooManyRequestsException', errorMessage: 'Rate Exceeded.' }, functionError: 'Unhandled', logs: [] };
+        if (left > 0)
+          return {
+            payload: { errorType: 'Lambda.TooManyRequestsException', errorMessage: 'Rate Exceeded.' },
+            functionError: 'Unhandled',
+            logs: [],
+          };
         return host.invoke(functionArn, payload);
       },
     });

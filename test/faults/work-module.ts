@@ -7,7 +7,11 @@ import { RAN } from './scenario';
 const WORKS = join(__dirname, 'works');
 
 /** An ES module that exports the counted `work`, to be resolved from `works/`. */
-export function countedWork(work: string): { readonly contents: string; readonly resolveDir: string; readonly loader: 'ts' } {
+export function countedWork(work: string): {
+  readonly contents: string;
+  readonly resolveDir: string;
+  readonly loader: 'ts';
+} {
   const contents = `
     import { work as uncounted } from './${work}';
     export const work = (request) => {

@@ -7,7 +7,9 @@ import { AwsEndpoint } from '../../local/aws-endpoint';
 import { StepFunctions } from '../../local/step-functions/step-functions';
 
 const { host, seen } = aHost();
-const echo = aFunction('exports.handler = async (event, { invokedFunctionArn }) => { if (event.fail) throw new Error("no"); return { event, invokedFunctionArn }; };');
+const echo = aFunction(
+  'exports.handler = async (event, { invokedFunctionArn }) => { if (event.fail) throw new Error("no"); return { event, invokedFunctionArn }; };',
+);
 const stateMachineArn = 'arn:aws:states:eu-west-1:111122223333:stateMachine:waiter';
 
 const SETTINGS = { region: 'eu-west-1', credentials: { accessKeyId: 'test', secretAccessKey: 'test' } };
@@ -21,12 +23,21 @@ beforeAll(async () => {
     invoke: async (arn, payload) => host.invoke(arn, payload),
     sleep: async () => undefined,
   });
-  stepFunctions.put(stateMachineArn, JSON.stringify({ StartAt: 'Ask', States: { Ask: { Type: 'Task', Resource: echo.functionArn, End: true } } }));
+  stepFunctions.put(
+    stateMachineArn,
+    JSON.stringify({ StartAt: 'Ask', States: { Ask: { Type: 'Task', Resource: echo.functionArn, End: true } } }),
+  );
   endpoint = await AwsEndpoint.start({
     lambda: host,
     stepFunctions,
-    describeStack: (stackName) => (
-      { stackName, stackId: 'arn', status: 'CREATE_COMPLETE', resources: {}, functions: {}, outputs: { Name: '<a&b>' } }),
+    describeStack: (stackName) => ({
+      stackName,
+      stackId: 'arn',
+      status: 'CREATE_COMPLETE',
+      resources: {},
+      functions: {},
+      outputs: { Name: '<a&b>' },
+    }),
   });
   lambda = new LambdaClient({ ...SETTINGS, endpoint: endpoint.environment.AWS_ENDPOINT_URL_LAMBDA });
   sfn = new SFNClient({ ...SETTINGS, endpoint: endpoint.environment.AWS_ENDPOINT_URL_SFN });
@@ -40,36 +51,43 @@ test.each([
   ['an alias in the ARN', `${echo.functionArn}:live`, undefined, `${echo.functionArn}:live`],
   ['an alias besides', echo.functionName, 'live', `${echo.functionArn}:live`],
 ])('a function is invoked by %s', async (_, FunctionName, Qualifier, invokedFunctionArn) => {
-  const { StatusCode, FunctionError, Payload } = await lambda.send(new InvokeCommand({ FunctionName, Qualifier, Payload: '{"a":1}' }));
+  const { StatusCode, FunctionError, Payload } = await lambda.send(
+    new InvokeCommand({ FunctionName, Qualifier, Payload: '{"a":1}' }),
+  );
 
   expect([StatusCode, FunctionError]).toEqual([200, undefined]);
   expect(JSON.parse(Payload?.transformToString() ?? '')).toEqual({ event: { a: 1 }, invokedFunctionArn });
 });
 
 test('an error of a function is told as Lambda tells it', async () => {
-  const { FunctionError, Payload } = await lambda.send(new InvokeCommand({ FunctionName: echo.functionName, Payload: '{"fail":true}' }));
+  const { FunctionError, Payload } = await lambda.send(
+    new InvokeCommand({ FunctionName: echo.functionName, Payload: '{"fail":true}' }),
+  );
 
   expect(FunctionError).toBe('Unhandled');
   expect(JSON.parse(Payload?.transformToString() ?? '')).toMatchObject({ errorType: 'Error', errorMessage: 'no' });
 });
 
-test.each([
-  'Producer', 'arn:aws:cloudformation:us-east-1:123456789012:stack/Producer/0f1e2d3c',
-])('a function may ask for the outputs of a stack: %s', async (StackName) => {
-  const client = new CloudFormationClient({
-    ...SETTINGS,
-    endpoint: endpoint.environment.AWS_ENDPOINT_URL_LAMBDA,
-  });
+test.each(['Producer', 'arn:aws:cloudformation:us-east-1:123456789012:stack/Producer/0f1e2d3c'])(
+  'a function may ask for the outputs of a stack: %s',
+  async (StackName) => {
+    const client = new CloudFormationClient({
+      ...SETTINGS,
+      endpoint: endpoint.environment.AWS_ENDPOINT_URL_LAMBDA,
+    });
 
-  const { Stacks } = await client.send(new DescribeStacksCommand({ StackName }));
+    const { Stacks } = await client.send(new DescribeStacksCommand({ StackName }));
 
-  expect(Stacks).toMatchObject([
-    { StackName: 'Producer', StackStatus: 'CREATE_COMPLETE', Outputs: [{ OutputKey: 'Name', OutputValue: '<a&b>' }] },
-  ]);
-});
+    expect(Stacks).toMatchObject([
+      { StackName: 'Producer', StackStatus: 'CREATE_COMPLETE', Outputs: [{ OutputKey: 'Name', OutputValue: '<a&b>' }] },
+    ]);
+  },
+);
 
 test('an event is queued', async () => {
-  const { StatusCode } = await lambda.send(new InvokeCommand({ FunctionName: echo.functionName, InvocationType: 'Event', Payload: '{}' }));
+  const { StatusCode } = await lambda.send(
+    new InvokeCommand({ FunctionName: echo.functionName, InvocationType: 'Event', Payload: '{}' }),
+  );
   await host.idle();
 
   expect(StatusCode).toBe(202);
@@ -77,7 +95,9 @@ test('an event is queued', async () => {
 });
 
 test('an execution is started', async () => {
-  const { executionArn } = await sfn.send(new StartExecutionCommand({ stateMachineArn, name: 'first', input: '{"b":2}' }));
+  const { executionArn } = await sfn.send(
+    new StartExecutionCommand({ stateMachineArn, name: 'first', input: '{"b":2}' }),
+  );
   await host.idle();
 
   expect(executionArn).toBe('arn:aws:states:eu-west-1:111122223333:execution:waiter:first');
@@ -88,7 +108,9 @@ test('what is not here is refused at once, also to those who wait for it', async
   const reason = /there is no such thing on this machine, and no emulator to ask: name one by --endpoint URL/;
 
   await expect(lambda.send(new InvokeCommand({ FunctionName: 'other' }))).rejects.toThrow(reason);
-  await expect(waitUntilFunctionActiveV2({ client: lambda, maxWaitTime: 60 }, { FunctionName: 'other' })).rejects.toThrow(reason);
+  await expect(
+    waitUntilFunctionActiveV2({ client: lambda, maxWaitTime: 60 }, { FunctionName: 'other' }),
+  ).rejects.toThrow(reason);
   await expect(sfn.send(new StartExecutionCommand({ stateMachineArn: `${stateMachineArn}2` }))).rejects.toThrow(reason);
 });
 
@@ -104,7 +126,9 @@ test('what is not here is asked of the emulator, if there is one', async () => {
   });
   const client = new SFNClient({ ...SETTINGS, endpoint: emulated.environment.AWS_ENDPOINT_URL_SFN });
   try {
-    expect((await client.send(new StartExecutionCommand({ stateMachineArn, name: 'second' }))).executionArn).toMatch(/:waiter:second$/);
+    expect((await client.send(new StartExecutionCommand({ stateMachineArn, name: 'second' }))).executionArn).toMatch(
+      /:waiter:second$/,
+    );
   } finally {
     emulated.close();
   }

@@ -18,11 +18,20 @@ const AT_ONCE_MS = 30_000;
 function anAssembly(): string {
   const Provider = {
     Type: 'AWS::Lambda::Function',
-    Properties: { Code: { S3Bucket: 'assets', S3Key: 'thing.zip' }, Handler: 'index.handler', Runtime: 'nodejs22.x', Timeout: 90 },
+    Properties: {
+      Code: { S3Bucket: 'assets', S3Key: 'thing.zip' },
+      Handler: 'index.handler',
+      Runtime: 'nodejs22.x',
+      Timeout: 90,
+    },
   };
-  const Thing = { Type: 'Custom::Thing', Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Do: 'fail' } };
+  const Thing = {
+    Type: 'Custom::Thing',
+    Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Do: 'fail' },
+  };
   return writeAssembly({
-    assets: { thing: join(__dirname, 'support/handlers/thing') }, stacks: { Demo: { template: { Resources: { Provider, Thing } } } },
+    assets: { thing: join(__dirname, 'support/handlers/thing') },
+    stacks: { Demo: { template: { Resources: { Provider, Thing } } } },
   });
 }
 
@@ -58,7 +67,9 @@ test('returns although a failure rule of the test never does', async () => {
   const cloudFormation = new LocalCloudFormation(anAssembly(), {
     failures: async () => new Promise(() => undefined),
   });
-  const deployment = expect(cloudFormation.deploy()).rejects.toThrow(new Error('closed while an operation was under way'));
+  const deployment = expect(cloudFormation.deploy()).rejects.toThrow(
+    new Error('closed while an operation was under way'),
+  );
   while (cloudFormation.events.length < 2) await delay(1);
 
   await cloudFormation.close();

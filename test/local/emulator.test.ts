@@ -6,7 +6,10 @@ import { createServer } from 'node:http';
 import { writeAssembly } from './support/mini-assembly';
 import { LocalCloudFormation, LocalCloudFormationOptions } from '../../local';
 
-const template = { Resources: { Bucket: { Type: 'AWS::S3::Bucket' } }, Outputs: { Arn: { Value: { 'Fn::GetAtt': ['Bucket', 'Arn'] } } } };
+const template = {
+  Resources: { Bucket: { Type: 'AWS::S3::Bucket' } },
+  Outputs: { Arn: { Value: { 'Fn::GetAtt': ['Bucket', 'Arn'] } } },
+};
 
 async function deploy(emulator: string, options: LocalCloudFormationOptions = {}) {
   const cloudFormation = new LocalCloudFormation(writeAssembly({ stacks: { Demo: { template } } }), {
@@ -25,7 +28,10 @@ async function answering(body: string): Promise<{ readonly url: string; close():
   const server = createServer((_, response) => response.end(body));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
-  return { url: `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`, close: () => void server.close().closeAllConnections() };
+  return {
+    url: `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`,
+    close: () => void server.close().closeAllConnections(),
+  };
 }
 
 const TAKEN = '<ErrorResponse><Error><Message>the name &quot;a&quot; is taken</Message></Error></ErrorResponse>';
@@ -38,9 +44,13 @@ test.each([
   try {
     const { status, outputs, events } = await deploy(emulator.url);
 
-    expect({ status, outputs }).toEqual({ status: 'CREATE_COMPLETE', outputs: { Arn: expect.stringMatching(/^arn:aws:s3:::/) } });
-    expect(events.find(({ logicalId, status: reached }) => logicalId === 'Bucket' && reached === 'CREATE_COMPLETE')?.reason)
-      .toBe(`here: a stand-in, because the emulator refuses it: ${why}`);
+    expect({ status, outputs }).toEqual({
+      status: 'CREATE_COMPLETE',
+      outputs: { Arn: expect.stringMatching(/^arn:aws:s3:::/) },
+    });
+    expect(
+      events.find(({ logicalId, status: reached }) => logicalId === 'Bucket' && reached === 'CREATE_COMPLETE')?.reason,
+    ).toBe(`here: a stand-in, because the emulator refuses it: ${why}`);
   } finally {
     emulator.close();
   }
@@ -49,12 +59,16 @@ test.each([
 test('with strict, what the emulator refuses fails the resource with its reason', async () => {
   const emulator = await answering(TAKEN);
   try {
-    expect((await deploy(emulator.url, { strict: true })).reason).toBe('the emulator refuses it: the name "a" is taken');
+    expect((await deploy(emulator.url, { strict: true })).reason).toBe(
+      'the emulator refuses it: the name "a" is taken',
+    );
   } finally {
     emulator.close();
   }
 });
 
 test('an emulator that is not there is told at once', async () => {
-  expect((await deploy('http://127.0.0.1:1')).reason).toBe('no emulator answers at http://127.0.0.1:1: start it, or leave --endpoint out');
+  expect((await deploy('http://127.0.0.1:1')).reason).toBe(
+    'no emulator answers at http://127.0.0.1:1: start it, or leave --endpoint out',
+  );
 });

@@ -23,7 +23,9 @@ test('events take their time from clock, and their IDs from ids', async () => {
   const { events } = await cloudFormation.deploy();
 
   expect(events.at(-2)).toMatchObject({
-    timestamp: now, stackId: expect.stringMatching(/\/Demo\/uuid$/), physicalId: expect.stringMatching(/suffix$/i),
+    timestamp: now,
+    stackId: expect.stringMatching(/\/Demo\/uuid$/),
+    physicalId: expect.stringMatching(/suffix$/i),
   });
 });
 
@@ -35,7 +37,10 @@ interface AppOptions {
 }
 
 /** A provider function of real code, a custom resource behind it, and a responder behind the destinations. */
-function anApp(thing: Record<string, unknown>, { version = '1', responder = false, provider = {} }: AppOptions = {}): string {
+function anApp(
+  thing: Record<string, unknown>,
+  { version = '1', responder = false, provider = {} }: AppOptions = {},
+): string {
   const aFunction = (asset: string, properties: Record<string, unknown> = {}): Record<string, unknown> => ({
     Type: 'AWS::Lambda::Function',
     Properties: {
@@ -52,7 +57,12 @@ function anApp(thing: Record<string, unknown>, { version = '1', responder = fals
     Responder: aFunction('responder'),
     Config: {
       Type: 'AWS::Lambda::EventInvokeConfig',
-      Properties: { FunctionName: { Ref: 'Provider' }, Qualifier: '$LATEST', MaximumRetryAttempts: 0, DestinationConfig: { OnFailure: destination } },
+      Properties: {
+        FunctionName: { Ref: 'Provider' },
+        Qualifier: '$LATEST',
+        MaximumRetryAttempts: 0,
+        DestinationConfig: { OnFailure: destination },
+      },
     },
   };
   return writeAssembly({
@@ -69,7 +79,10 @@ function anApp(thing: Record<string, unknown>, { version = '1', responder = fals
               Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, ...thing },
             },
           },
-          Outputs: { Arn: { Value: { 'Fn::GetAtt': ['Thing', 'Arn'] } }, Version: { Value: { 'Fn::GetAtt': ['Thing', 'Version'] } } },
+          Outputs: {
+            Arn: { Value: { 'Fn::GetAtt': ['Thing', 'Arn'] } },
+            Version: { Value: { 'Fn::GetAtt': ['Thing', 'Version'] } },
+          },
         },
       },
     },
@@ -93,9 +106,14 @@ test('a stack lives from creation through update and replacement to deletion, wi
 
   const replaced = await cloudFormation.deploy('Demo', { assembly: anApp({ Id: 'b' }, { version: '2' }) });
   expect(replaced).toMatchObject({ status: 'UPDATE_COMPLETE', outputs: { Arn: 'arn:b' } });
-  expect(replaced.events.filter(({ status }) => status === 'DELETE_COMPLETE').map(({ physicalId }) => physicalId)).toEqual(['a']);
+  expect(
+    replaced.events.filter(({ status }) => status === 'DELETE_COMPLETE').map(({ physicalId }) => physicalId),
+  ).toEqual(['a']);
   expect((await cloudFormation.stack()).resources.Thing).toEqual({
-    logicalId: 'Thing', type: 'Custom::Thing', physicalId: 'b', attributes: { Arn: 'arn:b', Version: '2' },
+    logicalId: 'Thing',
+    type: 'Custom::Thing',
+    physicalId: 'b',
+    attributes: { Arn: 'arn:b', Version: '2' },
   });
 
   expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE', failed: false });
@@ -114,7 +132,11 @@ test('a failed Create rolls back, its text with more than ASCII, and the next de
       /^Received response status \[FAILED\] from custom resource\. Message returned: geht nicht – ordered \(RequestId: [0-9a-f-]{36}\)$/,
     ),
   });
-  expect(failed.events.filter(({ logicalId, status }) => logicalId === 'Thing' && status === 'DELETE_COMPLETE').map(({ physicalId }) => physicalId)).toEqual(['half-made']);
+  expect(
+    failed.events
+      .filter(({ logicalId, status }) => logicalId === 'Thing' && status === 'DELETE_COMPLETE')
+      .map(({ physicalId }) => physicalId),
+  ).toEqual(['half-made']);
 
   expect((await cloudFormation.deploy(undefined, { assembly: anApp({}) })).status).toBe('CREATE_COMPLETE');
 });
@@ -142,7 +164,9 @@ test('longestWaitSeconds ends a wait that the template allows to last longer', a
 });
 
 test('a PUT that S3 refuses leaves the request without an answer', async () => {
-  const cloudFormation = local(anApp({ ServiceTimeout: 1 }), { responseFault: ({ body }) => (body.includes('SUCCESS') ? { status: 503 } : undefined) });
+  const cloudFormation = local(anApp({ ServiceTimeout: 1 }), {
+    responseFault: ({ body }) => (body.includes('SUCCESS') ? { status: 503 } : undefined),
+  });
 
   const result = await cloudFormation.deploy();
 
@@ -169,24 +193,35 @@ test('events are told in order, and no response URL stands in them', async () =>
   );
 });
 
-test('region and account are the options\', else the stack\'s, else AWS\'s own examples', async () => {
-  const template = { Resources: { Topic: { Type: 'AWS::SNS::Topic', Properties: { TopicName: 't' } } }, Outputs: { Arn: { Value: { Ref: 'Topic' } }, Stack: { Value: { Ref: 'AWS::StackId' } } } };
+test("region and account are the options', else the stack's, else AWS's own examples", async () => {
+  const template = {
+    Resources: { Topic: { Type: 'AWS::SNS::Topic', Properties: { TopicName: 't' } } },
+    Outputs: { Arn: { Value: { Ref: 'Topic' } }, Stack: { Value: { Ref: 'AWS::StackId' } } },
+  };
   const arn = async (
     environment: string | undefined,
     options: LocalCloudFormationOptions,
   ): Promise<string | undefined> =>
-    (await local(writeAssembly({ stacks: { Demo: { template, environment } } }), options).deploy()).outputs
-      .Arn;
+    (await local(writeAssembly({ stacks: { Demo: { template, environment } } }), options).deploy()).outputs.Arn;
 
-  const stackId = (await local(writeAssembly({ stacks: { Demo: { template, environment: 'aws://111122223333/us-gov-west-1' } } })).deploy()).outputs.Stack;
+  const stackId = (
+    await local(
+      writeAssembly({ stacks: { Demo: { template, environment: 'aws://111122223333/us-gov-west-1' } } }),
+    ).deploy()
+  ).outputs.Stack;
   expect(stackId).toMatch(/^arn:aws-us-gov:cloudformation:us-gov-west-1:111122223333:stack\/Demo\//);
   expect(await arn(undefined, {})).toBe('arn:aws:sns:us-east-1:123456789012:t');
   expect(await arn('aws://111122223333/cn-north-1', {})).toBe('arn:aws-cn:sns:cn-north-1:111122223333:t');
-  expect(await arn('aws://111122223333/eu-west-1', { region: 'eu-north-1', accountId: '444455556666' })).toBe('arn:aws:sns:eu-north-1:444455556666:t');
+  expect(await arn('aws://111122223333/eu-west-1', { region: 'eu-north-1', accountId: '444455556666' })).toBe(
+    'arn:aws:sns:eu-north-1:444455556666:t',
+  );
 });
 
 describe('a provider in a VPC', () => {
-  const inVpc: AppOptions = { responder: true, provider: { Timeout: 2, VpcConfig: { SubnetIds: ['subnet-1'], SecurityGroupIds: ['sg-1'] } } };
+  const inVpc: AppOptions = {
+    responder: true,
+    provider: { Timeout: 2, VpcConfig: { SubnetIds: ['subnet-1'], SecurityGroupIds: ['sg-1'] } },
+  };
 
   test('cannot deliver its answer; the responder, outside the VPC, can', async () => {
     const result = await local(anApp({}, inVpc)).deploy();
@@ -222,8 +257,12 @@ describe('a saved state', () => {
     expect(statSync(state).mode.toString(8)).toMatch(/600$/);
     expect(readFileSync(state, 'utf8')).not.toContain('X-Amz-Signature');
 
-    expect(await second.deploy(undefined, { assembly: anApp({ Id: 'a', Do: 'throw' }, { responder: true }) })).toMatchObject({
-      status: 'UPDATE_ROLLBACK_COMPLETE', reason: expect.stringContaining('RetriesExhausted: Error'), outputs: { Version: '1' },
+    expect(
+      await second.deploy(undefined, { assembly: anApp({ Id: 'a', Do: 'throw' }, { responder: true }) }),
+    ).toMatchObject({
+      status: 'UPDATE_ROLLBACK_COMPLETE',
+      reason: expect.stringContaining('RetriesExhausted: Error'),
+      outputs: { Version: '1' },
     });
     expect((await second.destroy()).status).toBe('DELETE_COMPLETE');
   });
@@ -243,7 +282,9 @@ describe('a saved state', () => {
     const state = file();
     writeFileSync(state, '{}');
 
-    await expect(LocalCloudFormation.load(state)).rejects.toThrow(`"${state}" holds no stacks, or those of a newer version of this package`);
+    await expect(LocalCloudFormation.load(state)).rejects.toThrow(
+      `"${state}" holds no stacks, or those of a newer version of this package`,
+    );
   });
 });
 
@@ -269,14 +310,20 @@ describe('misuse', () => {
   });
 
   test('a folder without an assembly is refused at once', () => {
-    expect(() => new LocalCloudFormation('/nowhere')).toThrow(new Error('assembly: "/nowhere" holds no manifest.json; give the folder that cdk synth writes'));
+    expect(() => new LocalCloudFormation('/nowhere')).toThrow(
+      new Error('assembly: "/nowhere" holds no manifest.json; give the folder that cdk synth writes'),
+    );
   });
 
   test('an unknown stack, and one that was never deployed', async () => {
     const cloudFormation = local(anApp({}));
 
-    await expect(cloudFormation.deploy('Other')).rejects.toThrow(new Error('stackName: the assembly has no stack "Other", it holds [Demo]'));
-    await expect(cloudFormation.stack()).rejects.toThrow(new Error('stackName: Stack with id Demo does not exist; deploy it first'));
+    await expect(cloudFormation.deploy('Other')).rejects.toThrow(
+      new Error('stackName: the assembly has no stack "Other", it holds [Demo]'),
+    );
+    await expect(cloudFormation.stack()).rejects.toThrow(
+      new Error('stackName: Stack with id Demo does not exist; deploy it first'),
+    );
     expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE', events: [] });
   });
 });

@@ -3,13 +3,15 @@ import { LocalResource, LocalResourceOptions } from '../../local';
 
 /** Fails every Create and Update with `size: 0`. */
 function aResource(options: LocalResourceOptions) {
-  const { handler, events } = answering(({ RequestType, ResourceProperties, PhysicalResourceId }) => (
+  const { handler, events } = answering(({ RequestType, ResourceProperties, PhysicalResourceId }) =>
     RequestType !== 'Delete' && ResourceProperties.size === '0'
       ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: PhysicalResourceId ?? 'half' }
-      : { PhysicalResourceId: PhysicalResourceId ?? 'a' }));
-  const line = ({ RequestType, PhysicalResourceId, ResourceProperties, OldResourceProperties }: Event) => (
+      : { PhysicalResourceId: PhysicalResourceId ?? 'a' },
+  );
+  const line = ({ RequestType, PhysicalResourceId, ResourceProperties, OldResourceProperties }: Event) =>
     [RequestType, PhysicalResourceId, OldResourceProperties?.size, ResourceProperties.size]
-      .filter((part) => part !== undefined).join(' '));
+      .filter((part) => part !== undefined)
+      .join(' ');
   return { resource: new LocalResource(handler, options), events, sent: () => events.map(line) };
 }
 
@@ -62,16 +64,19 @@ test('stackName, logicalResourceId and serviceTimeout reach the handler', async 
 
   await resource.create();
 
-  expect(events).toMatchObject([{
-    StackId: expect.stringContaining(':stack/Shop/'),
-    LogicalResourceId: 'Bob',
-    ResourceProperties: { ServiceTimeout: '60' },
-  }]);
+  expect(events).toMatchObject([
+    {
+      StackId: expect.stringContaining(':stack/Shop/'),
+      LogicalResourceId: 'Bob',
+      ResourceProperties: { ServiceTimeout: '60' },
+    },
+  ]);
   expect(resource.physicalResourceId).toBe('a');
 });
 
-test.each([
-  { stackName: '1st' }, { logicalResourceId: 'a-b' }, { serviceTimeout: 0.5 }, { serviceTimeout: 3601 },
-])('%j is rejected, as AWS would', (options) => {
-  expect(() => aResource(options)).toThrow(`LocalResource: ${Object.keys(options).join()} must be`);
-});
+test.each([{ stackName: '1st' }, { logicalResourceId: 'a-b' }, { serviceTimeout: 0.5 }, { serviceTimeout: 3601 }])(
+  '%j is rejected, as AWS would',
+  (options) => {
+    expect(() => aResource(options)).toThrow(`LocalResource: ${Object.keys(options).join()} must be`);
+  },
+);

@@ -22,7 +22,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 /** Where the old functions and the new ones note what they are asked. */
 const environment = { FILE: join(folder, 'calls') };
 
-const NOTE = 'const note = ({ LogicalResourceId, RequestType }) => require("fs").appendFileSync(process.env.FILE, `${LogicalResourceId}: old ${RequestType}\\n`);';
+const NOTE =
+  'const note = ({ LogicalResourceId, RequestType }) => require("fs").appendFileSync(process.env.FILE, `${LogicalResourceId}: old ${RequestType}\\n`);';
 const RETURNS = `${NOTE} exports.handler = async (event) => { note(event); return { PhysicalResourceId: 'bob' }; };`;
 const ANSWERS = `${NOTE} exports.handler = (event, context) => {
   const request = event.Records ? JSON.parse(event.Records[0].Sns.Message) : event;
@@ -32,23 +33,35 @@ const ANSWERS = `${NOTE} exports.handler = (event, context) => {
 };`;
 
 function inline(stack: Stack, id: string, code: string): Function {
-  return new Function(stack, id, { runtime: Runtime.NODEJS_22_X, handler: 'index.handler', code: Code.fromInline(code), timeout: Duration.seconds(30), environment });
+  return new Function(stack, id, {
+    runtime: Runtime.NODEJS_22_X,
+    handler: 'index.handler',
+    code: Code.fromInline(code),
+    timeout: Duration.seconds(30),
+    environment,
+  });
 }
 
 /** What people have behind their custom resources: the `ServiceToken` of each, by the resource's id. */
 const OLD: Readonly<Record<string, (stack: Stack) => string>> = {
-  OnEvent: (stack) => new Provider(stack, 'OldOnEvent', { onEventHandler: inline(stack, 'OnEventHandler', RETURNS) }).serviceToken,
-  IsComplete: (stack) => new Provider(stack, 'OldIsComplete', {
-    onEventHandler: inline(stack, 'Begin', RETURNS),
-    isCompleteHandler: inline(stack, 'Ask', 'exports.handler = async () => ({ IsComplete: true });'),
-    queryInterval: Duration.seconds(1),
-  }).serviceToken,
+  OnEvent: (stack) =>
+    new Provider(stack, 'OldOnEvent', { onEventHandler: inline(stack, 'OnEventHandler', RETURNS) }).serviceToken,
+  IsComplete: (stack) =>
+    new Provider(stack, 'OldIsComplete', {
+      onEventHandler: inline(stack, 'Begin', RETURNS),
+      isCompleteHandler: inline(stack, 'Ask', 'exports.handler = async () => ({ IsComplete: true });'),
+      queryInterval: Duration.seconds(1),
+    }).serviceToken,
   CfnResponse: (stack) => inline(stack, 'OldFunction', ANSWERS).functionArn,
   Core: (stack) => {
     const codeDirectory = join(folder, 'core');
     mkdirSync(codeDirectory, { recursive: true });
     writeFileSync(join(codeDirectory, 'index.js'), RETURNS);
-    return CustomResourceProvider.getOrCreate(stack, 'Custom::User', { codeDirectory, runtime: CustomResourceProviderRuntime.NODEJS_22_X, environment });
+    return CustomResourceProvider.getOrCreate(stack, 'Custom::User', {
+      codeDirectory,
+      runtime: CustomResourceProviderRuntime.NODEJS_22_X,
+      environment,
+    });
   },
 };
 
@@ -71,15 +84,24 @@ function before(stack: Stack): void {
 /** @param old the logical ids in the `ServiceToken`s of the template before, by the resources' logical ids */
 function after(stack: Stack, old: Readonly<Record<string, string>>, published: 'as it was' | 'moved'): void {
   const handler = ProviderHandler.fromEntry(join(__dirname, 'support/handlers/noting.handler'));
-  const providerFor = (id: string) => new ResourceProvider(stack, `${id}Provider`, { handler, environment, serviceTokenLogicalId: old[id] });
+  const providerFor = (id: string) =>
+    new ResourceProvider(stack, `${id}Provider`, { handler, environment, serviceTokenLogicalId: old[id] });
   for (const id of Object.keys(OLD)) {
     new TypedCustomResource(stack, id, { ...ofUser, provider: providerFor(id) });
   }
   // `AwsCustomResource` has its resource below itself, and the logical id tells so.
-  new TypedCustomResource(new Construct(stack, 'SdkCall'), 'Resource', { ...ofUser, resourceType: 'Custom::AWS', provider: providerFor(SDK_CALL) });
+  new TypedCustomResource(new Construct(stack, 'SdkCall'), 'Resource', {
+    ...ofUser,
+    resourceType: 'Custom::AWS',
+    provider: providerFor(SDK_CALL),
+  });
 
   const topic = new Topic(stack, 'Topic');
-  const provider = new ResourceProvider(stack, 'PublishedProvider', { handler, environment, transport: ProviderTransport.snsTopic({ topic }) });
+  const provider = new ResourceProvider(stack, 'PublishedProvider', {
+    handler,
+    environment,
+    transport: ProviderTransport.snsTopic({ topic }),
+  });
   if (published === 'moved') new TypedCustomResource(stack, 'Published', { ...ofUser, provider });
   else new CustomResource(stack, 'Published', { ...ofUser, serviceToken: provider.serviceToken });
 }
@@ -92,9 +114,16 @@ test('every kind of provider is moved in place, and back when the deployment fai
   const moved = synthesized((stack) => after(stack, old, 'as it was'), 'after');
   const published = synthesized((stack) => after(stack, old, 'moved'), 'after');
 
-  expect(await move(deployed, [moved, published])).toEqual(['CREATE_COMPLETE', 'UPDATE_ROLLBACK_COMPLETE', 'UPDATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE']);
+  expect(await move(deployed, [moved, published])).toEqual([
+    'CREATE_COMPLETE',
+    'UPDATE_ROLLBACK_COMPLETE',
+    'UPDATE_COMPLETE',
+    'UPDATE_COMPLETE',
+    'DELETE_COMPLETE',
+  ]);
   // Nothing has changed, although numbers and booleans were strings before: `update` gets no changed names.
-  for (const id of Object.keys(OLD)) expect([id, ...callsOf(id)]).toEqual([id, 'old Create', 'update bob', 'old Update', 'update bob', 'delete bob']);
+  for (const id of Object.keys(OLD))
+    expect([id, ...callsOf(id)]).toEqual([id, 'old Create', 'update bob', 'old Update', 'update bob', 'delete bob']);
   expect(callsOf('Published')).toEqual(['old Create', 'update bob', 'delete bob']);
   const update = `update ${SDK_CALL} Name Size Rules Delete InstallLatestAwsSdk`;
   expect(callsOf(SDK_CALL)).toEqual([update, update, `delete ${SDK_CALL}`]);

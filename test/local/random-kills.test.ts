@@ -20,7 +20,10 @@ const STACKS_AT_A_TIME = 4;
 const MS_PER_RUN = 60_000;
 
 const ROOT = join(__dirname, '..', '..');
-const bundles: Bundles = { provider: mkdtempSync(join(tmpdir(), 'provider-')), responder: mkdtempSync(join(tmpdir(), 'responder-')) };
+const bundles: Bundles = {
+  provider: mkdtempSync(join(tmpdir(), 'provider-')),
+  responder: mkdtempSync(join(tmpdir(), 'responder-')),
+};
 const lives: Left[] = [];
 
 beforeAll(async () => {
@@ -29,11 +32,13 @@ beforeAll(async () => {
     bundle(join(ROOT, 'lambda', 'responder', 'index.ts'), bundles.responder),
   ]);
   const seeds = Array.from({ length: Math.ceil(RUNS / DEPLOYMENTS_PER_STACK) }, (_, index) => SEED + index);
-  await Promise.all(Array.from({ length: STACKS_AT_A_TIME }, async () => {
-    for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
-      lives.push(await liveAndDie(DEPLOYMENTS_PER_STACK, randomFrom(seed), bundles));
-    }
-  }));
+  await Promise.all(
+    Array.from({ length: STACKS_AT_A_TIME }, async () => {
+      for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
+        lives.push(await liveAndDie(DEPLOYMENTS_PER_STACK, randomFrom(seed), bundles));
+      }
+    }),
+  );
 }, RUNS * MS_PER_RUN);
 
 afterAll(() => {
@@ -45,13 +50,17 @@ test('the provider was killed at all', () => {
 });
 
 test('no request stays without an answer', () => {
-  const unanswered = lives.flatMap(({ events }) => events.filter(({ reason }) => reason?.startsWith('CloudFormation did not receive a response')));
+  const unanswered = lives.flatMap(({ events }) =>
+    events.filter(({ reason }) => reason?.startsWith('CloudFormation did not receive a response')),
+  );
 
   expect(unanswered).toEqual([]);
 });
 
 test('every answer is one that CloudFormation takes', () => {
-  const refused = lives.flatMap(({ events }) => events.filter(({ reason }) => /^(Invalid |Response object|Value of property)/.test(reason ?? '')));
+  const refused = lives.flatMap(({ events }) =>
+    events.filter(({ reason }) => /^(Invalid |Response object|Value of property)/.test(reason ?? '')),
+  );
 
   expect(refused).toEqual([]);
 });

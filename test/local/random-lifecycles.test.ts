@@ -12,9 +12,9 @@ import { fateOf } from '../../src/wire';
 import { RUNS } from '../support/fuzz';
 
 /** Whole lifecycles for each variant. */
-const LIVES = Math.ceil(RUNS * 0.08 / VARIANTS.length);
+const LIVES = Math.ceil((RUNS * 0.08) / VARIANTS.length);
 const NAMES = ['First', 'Second', 'Third'] as const;
-type Name = typeof NAMES[number];
+type Name = (typeof NAMES)[number];
 
 /** What a template asks of one thing: its key makes it the thing it is, its size can change. */
 interface Wish {
@@ -23,7 +23,10 @@ interface Wish {
   readonly after?: Name;
 }
 
-type Fault = { readonly kind: 'none' } | { readonly kind: 'fails' | 'is silent'; readonly name: Name } | { readonly kind: 'sibling fails' };
+type Fault =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'fails' | 'is silent'; readonly name: Name }
+  | { readonly kind: 'sibling fails' };
 
 type Step =
   | { readonly kind: 'deploy'; readonly wishes: Readonly<Partial<Record<Name, Wish>>>; readonly fault: Fault }
@@ -36,15 +39,19 @@ const NOTHING_MADE = 'nothing-made';
 
 /** Does what it is asked; on a fault it fails, or makes the thing and says nothing. */
 function provide(world: World, request: CustomResourceRequest, fault: Fault) {
-  const { LogicalResourceId: name, ResourceProperties: { Key: key, Size: size } } = request;
+  const {
+    LogicalResourceId: name,
+    ResourceProperties: { Key: key, Size: size },
+  } = request;
   const id = `${name}-${String(key)}`;
   const given = 'PhysicalResourceId' in request ? request.PhysicalResourceId : undefined;
   if (request.RequestType === 'Delete') {
-    world.delete(given !== undefined && fateOf(given, request.StackId, name) !== undefined ? id : given ?? '');
+    world.delete(given !== undefined && fateOf(given, request.StackId, name) !== undefined ? id : (given ?? ''));
     return { PhysicalResourceId: given };
   }
   const struck = (fault.kind === 'fails' || fault.kind === 'is silent') && fault.name === name;
-  if (struck && fault.kind === 'fails') return { Status: 'FAILED', Reason: 'ordered', PhysicalResourceId: given ?? NOTHING_MADE };
+  if (struck && fault.kind === 'fails')
+    return { Status: 'FAILED', Reason: 'ordered', PhysicalResourceId: given ?? NOTHING_MADE };
   if (struck && request.RequestType === 'Create') {
     world.set(id, String(size));
     return undefined;
@@ -52,7 +59,8 @@ function provide(world: World, request: CustomResourceRequest, fault: Fault) {
   world.set(id, String(size));
   // The way back from a replacement that CloudFormation never heard the end of: its Update names the old
   // thing, and nobody else knows of the new.
-  const abandoned = request.RequestType === 'Update' && given === id ? `${name}-${String(request.OldResourceProperties.Key)}` : id;
+  const abandoned =
+    request.RequestType === 'Update' && given === id ? `${name}-${String(request.OldResourceProperties.Key)}` : id;
   if (abandoned !== id) world.delete(abandoned);
   return { PhysicalResourceId: id };
 }
@@ -66,18 +74,27 @@ function template(wishes: Readonly<Partial<Record<Name, Wish>>>, version: number
     );
     return [[name, aThing({ Key: wish.key, Size: wish.size }, { DependsOn: dependsOn })]];
   });
-  return { Resources: { ...Object.fromEntries(things), Sibling: { Type: 'AWS::SSM::Parameter', Properties: { Value: String(version) } } } };
+  return {
+    Resources: {
+      ...Object.fromEntries(things),
+      Sibling: { Type: 'AWS::SSM::Parameter', Properties: { Value: String(version) } },
+    },
+  };
 }
 
 function expected(wishes: Readonly<Partial<Record<Name, Wish>>>): World {
-  return new Map(NAMES.flatMap((name): [string, string][] => {
-    const wish = wishes[name];
-    return wish === undefined ? [] : [[`${name}-${wish.key}`, wish.size]];
-  }));
+  return new Map(
+    NAMES.flatMap((name): [string, string][] => {
+      const wish = wishes[name];
+      return wish === undefined ? [] : [[`${name}-${wish.key}`, wish.size]];
+    }),
+  );
 }
 
 const aWish: fc.Arbitrary<Wish> = fc.record({
-  key: fc.constantFrom('a', 'b'), size: fc.constantFrom('1', '2', '3'), after: fc.option(fc.constantFrom(...NAMES), { nil: undefined }),
+  key: fc.constantFrom('a', 'b'),
+  size: fc.constantFrom('1', '2', '3'),
+  after: fc.option(fc.constantFrom(...NAMES), { nil: undefined }),
 });
 const aFault: fc.Arbitrary<Fault> = fc.oneof(
   fc.constant<Fault>({ kind: 'none' }),
@@ -90,49 +107,58 @@ const aDeployment: fc.Arbitrary<Step> = fc.record({
   fault: aFault,
 });
 const aDestruction: fc.Arbitrary<Step> = fc.record({
-  kind: fc.constant('destroy' as const), stubborn: fc.option(fc.constantFrom(...NAMES), { nil: undefined }),
+  kind: fc.constant('destroy' as const),
+  stubborn: fc.option(fc.constantFrom(...NAMES), { nil: undefined }),
 });
 const aStep = fc.oneof({ weight: 4, arbitrary: aDeployment }, { weight: 1, arbitrary: aDestruction });
 
 test.each(VARIANTS)('under %j, what exists is what was asked for, or what was before', async (variants) => {
-  await fc.assert(fc.asyncProperty(fc.array(aStep, { minLength: 1, maxLength: 6 }), async (steps) => {
-    const world: World = new Map();
-    let before: World = new Map();
-    let fault: Fault = { kind: 'none' };
-    const cloud = new ScriptedCloud((request) => provide(world, request, fault), {
-      ...variants,
-      // Who gets no answer does not wait for one.
-      longestWaitSeconds: 0.001,
-      failures: ({ logicalId, phase }) => (logicalId === 'Sibling' && phase === 'forward' && fault.kind === 'sibling fails' ? 'ordered' : undefined),
-    });
-    let version = 0;
-    for (const step of steps) {
-      if (step.kind === 'destroy') {
-        cloud.script = (request) => (request.LogicalResourceId === step.stubborn && request.RequestType === 'Delete'
-          ? { Status: 'FAILED', Reason: 'ordered', PhysicalResourceId: 'x' } : provide(world, request, { kind: 'none' }));
-        await cloud.destroy();
-        cloud.script = (request) => provide(world, request, fault);
-        fault = { kind: 'none' };
-        await cloud.destroy();
-        before = new Map();
-      } else {
-        fault = step.fault;
-        version += 1;
-        const result = await cloud.deploy(template(step.wishes, version));
-        if (!result.failed) before = expected(step.wishes);
-        if (result.status === 'ROLLBACK_COMPLETE') before = new Map();
-        if (result.status === 'UPDATE_ROLLBACK_FAILED') {
+  await fc.assert(
+    fc.asyncProperty(fc.array(aStep, { minLength: 1, maxLength: 6 }), async (steps) => {
+      const world: World = new Map();
+      let before: World = new Map();
+      let fault: Fault = { kind: 'none' };
+      const cloud = new ScriptedCloud((request) => provide(world, request, fault), {
+        ...variants,
+        // Who gets no answer does not wait for one.
+        longestWaitSeconds: 0.001,
+        failures: ({ logicalId, phase }) =>
+          logicalId === 'Sibling' && phase === 'forward' && fault.kind === 'sibling fails' ? 'ordered' : undefined,
+      });
+      let version = 0;
+      for (const step of steps) {
+        if (step.kind === 'destroy') {
+          cloud.script = (request) =>
+            request.LogicalResourceId === step.stubborn && request.RequestType === 'Delete'
+              ? { Status: 'FAILED', Reason: 'ordered', PhysicalResourceId: 'x' }
+              : provide(world, request, { kind: 'none' });
+          await cloud.destroy();
+          cloud.script = (request) => provide(world, request, fault);
           fault = { kind: 'none' };
-          expect((await cloud.continueUpdateRollback()).status).toBe('UPDATE_ROLLBACK_COMPLETE');
+          await cloud.destroy();
+          before = new Map();
+        } else {
+          fault = step.fault;
+          version += 1;
+          const result = await cloud.deploy(template(step.wishes, version));
+          if (!result.failed) before = expected(step.wishes);
+          if (result.status === 'ROLLBACK_COMPLETE') before = new Map();
+          if (result.status === 'UPDATE_ROLLBACK_FAILED') {
+            fault = { kind: 'none' };
+            expect((await cloud.continueUpdateRollback()).status).toBe('UPDATE_ROLLBACK_COMPLETE');
+          }
+        }
+        expect(new Map([...world].sort())).toEqual(new Map([...before].sort()));
+        if (step.kind === 'deploy') {
+          const held = Object.values(cloud.describe().resources)
+            .filter(({ type }) => type === 'Custom::Thing')
+            .map(({ physicalId }) => physicalId);
+          expect(held.sort()).toEqual([...before.keys()].sort());
         }
       }
-      expect(new Map([...world].sort())).toEqual(new Map([...before].sort()));
-      if (step.kind === 'deploy') {
-        const held = Object.values(cloud.describe().resources).filter(({ type }) => type === 'Custom::Thing').map(({ physicalId }) => physicalId);
-        expect(held.sort()).toEqual([...before.keys()].sort());
-      }
-    }
-  }), { numRuns: LIVES });
+    }),
+    { numRuns: LIVES },
+  );
 });
 
 test('after any attempts without rollback, a stable stack has what it declares and nothing else', async () => {
@@ -147,30 +173,33 @@ test('after any attempts without rollback, a stable stack has what it declares a
     failedUpdateWithoutRollback: fc.constantFrom('reverted', 'kept'),
   });
   const someAttempts = fc.array(anAttempt, { maxLength: 8 });
-  await fc.assert(fc.asyncProperty(variants, someAttempts, async (chosen, attempts) => {
-    const world: World = new Map();
-    let stable: World = new Map();
-    let fault: Fault = { kind: 'none' };
-    const cloud = new ScriptedCloud((request) => provide(world, request, fault), {
-      ...chosen,
-      failures: ({ logicalId }) => (logicalId === 'Sibling' && fault.kind === 'sibling fails' ? 'no' : undefined),
-    });
-    cloud.rollsBack = false;
-    for (const [version, attempt] of attempts.entries()) {
-      fault = attempt.fault;
-      const { failed } = await cloud.deploy(template(attempt.wishes, version));
-      fault = { kind: 'none' };
-      cloud.reload();
-      if (!failed) stable = expected(attempt.wishes);
-      if (attempt.next === 'destroy') {
-        await cloud.destroy();
-        stable = new Map();
-      } else if (failed && attempt.next === 'rollback') {
-        await cloud.rollback();
-      } else if (failed) {
-        continue;
+  await fc.assert(
+    fc.asyncProperty(variants, someAttempts, async (chosen, attempts) => {
+      const world: World = new Map();
+      let stable: World = new Map();
+      let fault: Fault = { kind: 'none' };
+      const cloud = new ScriptedCloud((request) => provide(world, request, fault), {
+        ...chosen,
+        failures: ({ logicalId }) => (logicalId === 'Sibling' && fault.kind === 'sibling fails' ? 'no' : undefined),
+      });
+      cloud.rollsBack = false;
+      for (const [version, attempt] of attempts.entries()) {
+        fault = attempt.fault;
+        const { failed } = await cloud.deploy(template(attempt.wishes, version));
+        fault = { kind: 'none' };
+        cloud.reload();
+        if (!failed) stable = expected(attempt.wishes);
+        if (attempt.next === 'destroy') {
+          await cloud.destroy();
+          stable = new Map();
+        } else if (failed && attempt.next === 'rollback') {
+          await cloud.rollback();
+        } else if (failed) {
+          continue;
+        }
+        expect(new Map([...world].sort())).toEqual(new Map([...stable].sort()));
       }
-      expect(new Map([...world].sort())).toEqual(new Map([...stable].sort()));
-    }
-  }), { numRuns: LIVES * 8, seed: 1 });
+    }),
+    { numRuns: LIVES * 8, seed: 1 },
+  );
 });

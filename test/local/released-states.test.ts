@@ -23,7 +23,11 @@ test.each([
 
   const cloudFormation = await LocalCloudFormation.load(file);
   try {
-    const { status, outputs, resources: { User: user, Key: key } } = await cloudFormation.stack('Released');
+    const {
+      status,
+      outputs,
+      resources: { User: user, Key: key },
+    } = await cloudFormation.stack('Released');
     expect([status, outputs]).toEqual(['CREATE_COMPLETE', { Endpoint: 'db.example.com:5432' }]);
     expect([user?.physicalId, key?.physicalId]).toEqual(['bob', expect.stringMatching(/^key-/)]);
   } finally {

@@ -10,7 +10,11 @@ import { Vpc } from 'aws-cdk-lib/aws-ec2';
 import { Code, Function, Runtime } from 'aws-cdk-lib/aws-lambda';
 import { InvocationRecord, LocalCloudFormation } from '../../local';
 import {
-  ProviderHandler, ProviderTransport, RelayProvider, ResourceProvider, ResourceProviderProps,
+  ProviderHandler,
+  ProviderTransport,
+  RelayProvider,
+  ResourceProvider,
+  ResourceProviderProps,
   TypedCustomResource,
 } from '../../src';
 import { anApp } from '../src/support';
@@ -32,31 +36,40 @@ test.each<[string, (stack: Stack) => Partial<ResourceProviderProps>]>([
   ['over SNS', () => ({ transport: ProviderTransport.snsTopic() })],
   // Answers are returned there: what a handler left running must not be there when the Delete comes.
   ['in a VPC without a route to S3', (stack) => ({ vpc: Vpc.fromVpcAttributes(stack, 'Vpc', NETWORK) })],
-])('%s, resources that fail at the same time each tell their own reason, are tried once, and show no ResponseURL', async (_, props) => {
-  const app = anApp();
-  const stack = new Stack(app, 'Failing', { env: { region: 'eu-west-1', account: '111122223333' } });
-  const provider = new ResourceProvider(stack, 'Provider', {
-    handler: ProviderHandler.fromEntry(join(__dirname, 'support/handlers/failing.handler')), timeout: Duration.seconds(3), ...props(stack),
-  });
-  for (const [id, work] of FAILURES) new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::Thing', properties: { Do: work } });
-  const invocations: InvocationRecord[] = [];
-  const written: string[] = [];
-  const cloudFormation = new LocalCloudFormation(app.synth(), {
-    requestsInFlight: 'wait',
-    lambda: { observe: (record) => invocations.push(record), log: ({ message }) => written.push(message) },
-  });
-  try {
-    const { status, events } = await cloudFormation.deploy();
+])(
+  '%s, resources that fail at the same time each tell their own reason, are tried once, and show no ResponseURL',
+  async (_, props) => {
+    const app = anApp();
+    const stack = new Stack(app, 'Failing', { env: { region: 'eu-west-1', account: '111122223333' } });
+    const provider = new ResourceProvider(stack, 'Provider', {
+      handler: ProviderHandler.fromEntry(join(__dirname, 'support/handlers/failing.handler')),
+      timeout: Duration.seconds(3),
+      ...props(stack),
+    });
+    for (const [id, work] of FAILURES)
+      new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::Thing', properties: { Do: work } });
+    const invocations: InvocationRecord[] = [];
+    const written: string[] = [];
+    const cloudFormation = new LocalCloudFormation(app.synth(), {
+      requestsInFlight: 'wait',
+      lambda: { observe: (record) => invocations.push(record), log: ({ message }) => written.push(message) },
+    });
+    try {
+      const { status, events } = await cloudFormation.deploy();
 
-    const reasons = new Map(events.filter((event) => event.status === 'CREATE_FAILED').map(({ logicalId, reason }) => [logicalId, reason]));
-    expect(status).toBe('ROLLBACK_COMPLETE');
-    for (const [id, , reason] of FAILURES) expect(reasons.get(id)).toMatch(new RegExp(`Message returned: .*${reason}`));
-    expect(invocations.filter(({ attempt }) => attempt > 1)).toEqual([]);
-    expect(JSON.stringify([events, written])).not.toMatch(/X-Amz-Signature|X-Amz-Credential/);
-  } finally {
-    await cloudFormation.close();
-  }
-});
+      const reasons = new Map(
+        events.filter((event) => event.status === 'CREATE_FAILED').map(({ logicalId, reason }) => [logicalId, reason]),
+      );
+      expect(status).toBe('ROLLBACK_COMPLETE');
+      for (const [id, , reason] of FAILURES)
+        expect(reasons.get(id)).toMatch(new RegExp(`Message returned: .*${reason}`));
+      expect(invocations.filter(({ attempt }) => attempt > 1)).toEqual([]);
+      expect(JSON.stringify([events, written])).not.toMatch(/X-Amz-Signature|X-Amz-Credential/);
+    } finally {
+      await cloudFormation.close();
+    }
+  },
+);
 
 test('a deployment says which booleans a relayed function would take for true', async () => {
   const app = anApp();
@@ -80,20 +93,29 @@ test('a deployment says which booleans a relayed function would take for true', 
 
 describe('in a folder of its own,', () => {
   let folder: string;
-  beforeEach(() => { folder = mkdtempSync(join(tmpdir(), 'whole-stack-')); });
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'whole-stack-'));
+  });
   afterEach(() => rmSync(folder, { recursive: true }));
 
   const ANSWERS = `const { Status = 'SUCCESS', PhysicalResourceId = 'own' } = event;
     const body = JSON.stringify({ ...event, ResourceProperties: undefined, Status, PhysicalResourceId });
     await fetch(event.ResponseURL, { method: 'PUT', body, headers: { 'content-type': '' } });`;
   test.each([
-    ['merely returns fails with what to do, and its stack is rolled back', '', 'ROLLBACK_COMPLETE', 'make its handler with defineHandler'],
+    [
+      'merely returns fails with what to do, and its stack is rolled back',
+      '',
+      'ROLLBACK_COMPLETE',
+      'make its handler with defineHandler',
+    ],
     ['answers by itself keeps its answer', ANSWERS, 'CREATE_COMPLETE', undefined],
   ])('a function without the runtime that %s', async (_, code, status, reason) => {
     writeFileSync(join(folder, 'index.js'), `exports.handler = async (event) => { ${code} };`);
     const app = anApp();
     const stack = new Stack(app, 'Plain', { env: { region: 'eu-west-1', account: '111122223333' } });
-    const provider = new ResourceProvider(stack, 'Provider', { handler: ProviderHandler.fromAsset(folder, 'index.handler') });
+    const provider = new ResourceProvider(stack, 'Provider', {
+      handler: ProviderHandler.fromAsset(folder, 'index.handler'),
+    });
     new TypedCustomResource(stack, 'Thing', { provider, resourceType: 'Custom::Thing' });
     const cloudFormation = new LocalCloudFormation(app.synth());
     try {
@@ -107,26 +129,36 @@ describe('in a folder of its own,', () => {
   });
 
   test.each([
-    ['await new Promise(() => {})', 'create has run for 5 s, and waits at handler.ts:3, '
-      + 'but no timer or connection is open: does a promise never call resolve?'],
+    [
+      'await new Promise(() => {})',
+      'create has run for 5 s, and waits at handler.ts:3, ' +
+        'but no timer or connection is open: does a promise never call resolve?',
+    ],
     ['await new Promise((resolve) => setTimeout(resolve, 9000))', 'create has run for 5 s, and waits at handler.ts:3'],
-    ['new Promise((resolve) => setTimeout(resolve, 9000))',
-      'create returned before the promise from handler.ts:3 had settled: is an await missing?'],
+    [
+      'new Promise((resolve) => setTimeout(resolve, 9000))',
+      'create returned before the promise from handler.ts:3 had settled: is an await missing?',
+    ],
   ])('a bundled handler with `%s` gets a warning that names the line', async (statement, warning) => {
     const runtime = JSON.stringify(join(__dirname, '../../assets/runtime/index.js'));
-    writeFileSync(join(folder, 'handler.ts'), `import { defineHandler } from ${runtime};
+    writeFileSync(
+      join(folder, 'handler.ts'),
+      `import { defineHandler } from ${runtime};
       export const handler = defineHandler({
         async create() { ${statement}; },
         update() {},
         delete() {},
-      });`);
+      });`,
+    );
     const app = anApp();
     const stack = new Stack(app, 'Pending', { env: { region: 'eu-west-1', account: '111122223333' } });
     const handler = ProviderHandler.fromEntry(join(folder, 'handler'));
     const provider = new ResourceProvider(stack, 'Provider', { handler });
     new TypedCustomResource(stack, 'Thing', { provider, resourceType: 'Custom::Thing' });
     let onWarning: (line: string) => void = () => {};
-    const warned = new Promise<string>((resolve) => { onWarning = resolve; });
+    const warned = new Promise<string>((resolve) => {
+      onWarning = resolve;
+    });
     const cloudFormation = new LocalCloudFormation(app.synth(), {
       lambda: { log: ({ message }) => message.includes('"level":"warn"') && onWarning(message) },
     });
@@ -147,10 +179,18 @@ describe('in a folder of its own,', () => {
       const app = anApp();
       const stack = new Stack(app, 'Waiting', { env: { region: 'eu-west-1', account: '111122223333' } });
       const handler = ProviderHandler.fromEntry(join(__dirname, 'support/handlers/file.handler'));
-      const provider = new ResourceProvider(stack, 'Provider', { handler, reservedConcurrentExecutions: 1, environment: { FILE: join(folder, 'thing') } });
+      const provider = new ResourceProvider(stack, 'Provider', {
+        handler,
+        reservedConcurrentExecutions: 1,
+        environment: { FILE: join(folder, 'thing') },
+      });
       const failing = new ResourceProvider(stack, 'Failing', { handler, environment: { FILE: join(folder, 'other') } });
       const resourceType = 'Custom::Thing';
-      new TypedCustomResource(stack, 'Thing', { provider, resourceType, properties: { Text: text, Seconds: text === 'new' ? 4 : 0 } });
+      new TypedCustomResource(stack, 'Thing', {
+        provider,
+        resourceType,
+        properties: { Text: text, Seconds: text === 'new' ? 4 : 0 },
+      });
       new TypedCustomResource(stack, 'Other', { provider: failing, resourceType, properties: { Text: other } });
       return app.synth().directory;
     };

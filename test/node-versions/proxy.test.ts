@@ -22,7 +22,10 @@ beforeAll(async () => {
   NODE_MAJORS.forEach(nodeExecutable);
   server = await startResponseServer();
   proxy = createServer().on('connect', (request, client) => {
-    const connect: (typeof connects)[number] = { path: request.url, authorization: request.headers['proxy-authorization'] };
+    const connect: (typeof connects)[number] = {
+      path: request.url,
+      authorization: request.headers['proxy-authorization'],
+    };
     connects.push(connect);
     if (status !== 200) return void client.end(`HTTP/1.1 ${status} No\r\n\r\n`);
     client.write('HTTP/1.1 200 Connection Established\r\n\r\n');
@@ -33,7 +36,13 @@ beforeAll(async () => {
   });
   origin = `127.0.0.1:${await listen(proxy)}`;
   folder = mkdtempSync(path.join(tmpdir(), 'proxy-'));
-  buildSync({ entryPoints: [path.join(__dirname, '../../lambda/shared/protocol/put.ts')], bundle: true, platform: 'node', target: 'node20', outfile: path.join(folder, 'put.js') });
+  buildSync({
+    entryPoints: [path.join(__dirname, '../../lambda/shared/protocol/put.ts')],
+    bundle: true,
+    platform: 'node',
+    target: 'node20',
+    outfile: path.join(folder, 'put.js'),
+  });
 }, INSTALL_MS);
 afterAll(async () => {
   rmSync(folder, { recursive: true });
@@ -48,10 +57,15 @@ beforeEach(() => {
 
 /** @returns the status of the PUT, or its error */
 async function putBy(node: string, url: string, env: Readonly<Record<string, string>>): Promise<string> {
-  writeFileSync(path.join(folder, 'host.js'), `require('./put.js').put(${JSON.stringify(url)}, { body: '{}', timeoutMs: 5000 }).then(console.log, (error) => console.log(error.message));`);
+  writeFileSync(
+    path.join(folder, 'host.js'),
+    `require('./put.js').put(${JSON.stringify(url)}, { body: '{}', timeoutMs: 5000 }).then(console.log, (error) => console.log(error.message));`,
+  );
   const child = spawn(node, ['host.js'], { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
-  child.stdout.on('data', (chunk) => { output += chunk; });
+  child.stdout.on('data', (chunk) => {
+    output += chunk;
+  });
   await new Promise((resolve) => child.on('close', resolve));
   return output.trim();
 }
@@ -59,14 +73,16 @@ const S3 = aSignedUrl('https://bucket.s3.eu-west-1.amazonaws.com');
 const CONNECT = { path: 'bucket.s3.eu-west-1.amazonaws.com:443', authorization: undefined, firstByte: 0x16 }; // a TLS handshake
 
 describe.each(NODE_MAJORS)('Node.js %d', (major) => {
-  const put = async (url: string, env: Readonly<Record<string, string>>) =>
-    putBy(nodeExecutable(major), url, env);
+  const put = async (url: string, env: Readonly<Record<string, string>>) => putBy(nodeExecutable(major), url, env);
 
-  test.each(['HTTPS_PROXY', 'https_proxy'])('%s: a connection to the host of the URL is opened with CONNECT, and TLS spoken over it', async (name) => {
-    await put(S3, { [name]: `http://${origin}` });
+  test.each(['HTTPS_PROXY', 'https_proxy'])(
+    '%s: a connection to the host of the URL is opened with CONNECT, and TLS spoken over it',
+    async (name) => {
+      await put(S3, { [name]: `http://${origin}` });
 
-    expect(connects).toEqual([CONNECT]);
-  });
+      expect(connects).toEqual([CONNECT]);
+    },
+  );
 
   test('the proxy is told its credentials', async () => {
     await put(S3, { HTTPS_PROXY: `http://user:p%40ss@${origin}` });
@@ -74,11 +90,14 @@ describe.each(NODE_MAJORS)('Node.js %d', (major) => {
     expect(connects).toEqual([{ ...CONNECT, authorization: `Basic ${Buffer.from('user:p@ss').toString('base64')}` }]);
   });
 
-  test.each(['bucket.s3.eu-west-1.amazonaws.com', '.amazonaws.com', '*.amazonaws.com', '*'])('NO_PROXY=%s leaves the proxy out', async (list) => {
-    await put(S3, { HTTPS_PROXY: `http://${origin}`, NO_PROXY: list });
+  test.each(['bucket.s3.eu-west-1.amazonaws.com', '.amazonaws.com', '*.amazonaws.com', '*'])(
+    'NO_PROXY=%s leaves the proxy out',
+    async (list) => {
+      await put(S3, { HTTPS_PROXY: `http://${origin}`, NO_PROXY: list });
 
-    expect(connects).toEqual([]);
-  });
+      expect(connects).toEqual([]);
+    },
+  );
 
   test('HTTP_PROXY is for http URLs only', async () => {
     await put(S3, { HTTP_PROXY: `http://${origin}` });

@@ -11,38 +11,60 @@ const ANSWER = `
     headers = {"Content-Type": ""}`;
 
 test.each([
-  ['urllib.request', `import json, urllib.request
+  [
+    'urllib.request',
+    `import json, urllib.request
 def handler(event, context):${ANSWER}
-    urllib.request.urlopen(urllib.request.Request(url, data=body, method="PUT", headers=headers))`],
-  ['http.client', `import json, http.client
+    urllib.request.urlopen(urllib.request.Request(url, data=body, method="PUT", headers=headers))`,
+  ],
+  [
+    'http.client',
+    `import json, http.client
 def handler(event, context):${ANSWER}
     connection = http.client.HTTPSConnection(host)
     connection.request("PUT", url.split(host)[1], body, headers)
-    connection.getresponse()`],
-  ['urllib3', `import json, urllib3
+    connection.getresponse()`,
+  ],
+  [
+    'urllib3',
+    `import json, urllib3
 def handler(event, context):${ANSWER}
-    urllib3.PoolManager().request("PUT", url, headers=headers, body=body)`],
-  ['requests', `import json, requests
+    urllib3.PoolManager().request("PUT", url, headers=headers, body=body)`,
+  ],
+  [
+    'requests',
+    `import json, requests
 def handler(event, context):${ANSWER}
-    requests.put(url, data=body, headers=headers)`],
-  ['cfnresponse of inline code', `import cfnresponse
+    requests.put(url, data=body, headers=headers)`,
+  ],
+  [
+    'cfnresponse of inline code',
+    `import cfnresponse
 def handler(event, context):
-    cfnresponse.send(event, context, cfnresponse.SUCCESS, {"Sent": event["ResponseURL"].split("/")[2]})`],
-  ['crhelper', `from crhelper import CfnResource
+    cfnresponse.send(event, context, cfnresponse.SUCCESS, {"Sent": event["ResponseURL"].split("/")[2]})`,
+  ],
+  [
+    'crhelper',
+    `from crhelper import CfnResource
 helper = CfnResource()
 def handler(event, context):
     helper(event, context)
 @helper.create
 @helper.delete
 def work(event, context):
-    helper.Data["Sent"] = event["ResponseURL"].split("/")[2]`],
+    helper.Data["Sent"] = event["ResponseURL"].split("/")[2]`,
+  ],
 ])('%s', async (_, code) => {
-  const cloudFormation = new LocalCloudFormation(oneResource(code, { Runtime: 'python3.13' }), { lambda: { python: PYTHON } });
+  const cloudFormation = new LocalCloudFormation(oneResource(code, { Runtime: 'python3.13' }), {
+    lambda: { python: PYTHON },
+  });
   try {
     const { status, reason, outputs } = await cloudFormation.deploy();
 
     expect({ status, reason, outputs }).toEqual({
-      status: 'CREATE_COMPLETE', reason: undefined, outputs: { Sent: 'cloudformation-custom-resource-response-useast1.s3.us-east-1.amazonaws.com' },
+      status: 'CREATE_COMPLETE',
+      reason: undefined,
+      outputs: { Sent: 'cloudformation-custom-resource-response-useast1.s3.us-east-1.amazonaws.com' },
     });
     expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
   } finally {
@@ -50,9 +72,11 @@ def work(event, context):
   }
 });
 
-test('without an emulator, AWS\'s own client fails at once and says why', async () => {
+test("without an emulator, AWS's own client fails at once and says why", async () => {
   const code = 'import boto3\ndef handler(event, context):\n    boto3.client("s3").list_buckets()';
-  const cloudFormation = new LocalCloudFormation(oneResource(code, { Runtime: 'python3.13' }), { lambda: { python: PYTHON, retryDelaysMs: [0] } });
+  const cloudFormation = new LocalCloudFormation(oneResource(code, { Runtime: 'python3.13' }), {
+    lambda: { python: PYTHON, retryDelaysMs: [0] },
+  });
   try {
     expect((await cloudFormation.deploy()).reason).toMatch(
       /^The function ended without an answer: .*: s3\.\S+ was called, and nothing plays AWS here: name an emulator by --endpoint URL/,

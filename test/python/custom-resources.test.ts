@@ -5,5 +5,8 @@ import { lifeOf } from '../local/custom-resources/life';
 test.each(IN_PYTHON)('$name ends as the table of docs/local.md tells', async ({ add }) => {
   const { statuses, reason } = await lifeOf(add, { lambda: { python: PYTHON } });
 
-  expect({ statuses, reason }).toEqual({ statuses: ['CREATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE'], reason: undefined });
+  expect({ statuses, reason }).toEqual({
+    statuses: ['CREATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE'],
+    reason: undefined,
+  });
 });

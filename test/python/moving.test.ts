@@ -48,12 +48,21 @@ const itself = (handler: Function) => handler.functionArn;
 test.each([
   ['cfn-response', CFN_RESPONSE, itself],
   ['crhelper', CRHELPER, itself],
-  ['Provider', ON_EVENT, (onEventHandler: Function) => new Provider(onEventHandler.stack, 'Old', { onEventHandler }).serviceToken],
+  [
+    'Provider',
+    ON_EVENT,
+    (onEventHandler: Function) => new Provider(onEventHandler.stack, 'Old', { onEventHandler }).serviceToken,
+  ],
 ])('%s: the thing stays, whether the move succeeds or is rolled back', async (name, code, serviceToken) => {
   const FILE = join(folder, name);
-  const aFunction = (stack: Stack, inline: string) => new Function(stack, 'Handler', {
-    code: Code.fromInline(inline), handler: 'index.handler', runtime: Runtime.PYTHON_3_13, timeout: Duration.seconds(30), environment: { FILE },
-  });
+  const aFunction = (stack: Stack, inline: string) =>
+    new Function(stack, 'Handler', {
+      code: Code.fromInline(inline),
+      handler: 'index.handler',
+      runtime: Runtime.PYTHON_3_13,
+      timeout: Duration.seconds(30),
+      environment: { FILE },
+    });
   const before = synthesized((stack) => {
     new CustomResource(stack, 'User', { ...ofUser, serviceToken: serviceToken(aFunction(stack, code)) });
   }, 'before');
@@ -63,9 +72,23 @@ test.each([
     if (defaultChild instanceof CfnFunction) {
       defaultChild.overrideLogicalId(String(functionsBehind(before).User));
     }
-    new TypedCustomResource(stack, 'User', { ...ofUser, provider: new RelayProvider(stack, 'Provider', { handler, withoutAlias: true }) });
+    new TypedCustomResource(stack, 'User', {
+      ...ofUser,
+      provider: new RelayProvider(stack, 'Provider', { handler, withoutAlias: true }),
+    });
   }, 'after');
 
-  expect(await move(before, [after], { lambda: { python: PYTHON } })).toEqual(['CREATE_COMPLETE', 'UPDATE_ROLLBACK_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE']);
-  expect(readFileSync(FILE, 'utf8').trim().split('\n')).toEqual(['old Create', 'Update bob', 'old Update', 'Update bob', 'Delete bob']);
+  expect(await move(before, [after], { lambda: { python: PYTHON } })).toEqual([
+    'CREATE_COMPLETE',
+    'UPDATE_ROLLBACK_COMPLETE',
+    'UPDATE_COMPLETE',
+    'DELETE_COMPLETE',
+  ]);
+  expect(readFileSync(FILE, 'utf8').trim().split('\n')).toEqual([
+    'old Create',
+    'Update bob',
+    'old Update',
+    'Update bob',
+    'Delete bob',
+  ]);
 });

@@ -17,12 +17,12 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
 
   test('a package of this machine is named, and not those that it needs', async () => {
     expect(await warningsOf('requests')).toEqual([
-      'requests is not in the function\'s code: install it into the function\'s folder '
-      + '(pip install --target), unless a layer has it',
+      "requests is not in the function's code: install it into the function's folder " +
+        '(pip install --target), unless a layer has it',
     ]);
   });
 
-  test('the standard library, the AWS SDK and packages in the function\'s folder are fine', async () => {
+  test("the standard library, the AWS SDK and packages in the function's folder are fine", async () => {
     expect(await warningsOf('uuid, boto3, requests', { 'requests/__init__.py': '' })).toEqual([]);
   });
 });

@@ -18,18 +18,38 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 /** A stack with one resource that asks the drill to fail in a way of its own. */
 function aDrill(make: string, { handler = 'index.handler', inVpc = false } = {}): LocalCloudFormation {
-  const app = new App({ outdir: mkdtempSync(join(folder, 'cdk.out-')), context: { '@aws-cdk/core:validateAgainstDefaultRules': false, '@aws-cdk/core:annotationsInValidationReport': false } });
+  const app = new App({
+    outdir: mkdtempSync(join(folder, 'cdk.out-')),
+    context: {
+      '@aws-cdk/core:validateAgainstDefaultRules': false,
+      '@aws-cdk/core:annotationsInValidationReport': false,
+    },
+  });
   const stack = new Stack(app, 'Drill');
   const vpc = inVpc
-    ? ec2.Vpc.fromVpcAttributes(stack, 'Vpc', { vpcId: 'vpc-12345678', availabilityZones: ['us-east-1a'], privateSubnetIds: ['subnet-12345678'], privateSubnetRouteTableIds: ['rtb-12345678'] })
+    ? ec2.Vpc.fromVpcAttributes(stack, 'Vpc', {
+        vpcId: 'vpc-12345678',
+        availabilityZones: ['us-east-1a'],
+        privateSubnetIds: ['subnet-12345678'],
+        privateSubnetRouteTableIds: ['rtb-12345678'],
+      })
     : undefined;
   const provider = new RelayProvider(stack, 'Provider', {
     handler: new lambda.Function(stack, 'Function', {
-      code: lambda.Code.fromAsset(join(__dirname, 'handlers', 'drill')), handler, runtime: lambda.Runtime.PYTHON_3_13, timeout: Duration.seconds(2), vpc,
+      code: lambda.Code.fromAsset(join(__dirname, 'handlers', 'drill')),
+      handler,
+      runtime: lambda.Runtime.PYTHON_3_13,
+      timeout: Duration.seconds(2),
+      vpc,
     }),
     totalTimeout: Duration.minutes(30),
   });
-  const thing = new TypedCustomResource(stack, 'Thing', { provider, resourceType: 'Custom::Drill', properties: { Do: make }, outputs: { Did: OutputType.STRING } });
+  const thing = new TypedCustomResource(stack, 'Thing', {
+    provider,
+    resourceType: 'Custom::Drill',
+    properties: { Do: make },
+    outputs: { Did: OutputType.STRING },
+  });
   new CfnOutput(stack, 'Did', { value: thing.getAttString('Did') });
   return new LocalCloudFormation(app.synth(), { lambda: { python: PYTHON }, pauseScale: 0.01 });
 }
@@ -40,8 +60,18 @@ test.each<[string, string, string | undefined, RegExp]>([
   ['a time-out', 'sleep', undefined, /^the function timed out after 2\.00 s: raise `timeout` of the function/],
   ['a lack of memory', 'fill', undefined, /^the function ran out of memory: .*raise `memorySize` of the function/],
   ['a signal', 'kill', undefined, /^the process was killed by a signal/],
-  ['a module that is missing', '', 'other.handler', /^Runtime\.ImportModuleError: Unable to import module 'other': No module named 'other'; the code could not be loaded/],
-  ['a handler that is missing', '', 'index.main', /^Runtime\.HandlerNotFound: Handler 'main' missing on module 'index'; the code has no such handler/],
+  [
+    'a module that is missing',
+    '',
+    'other.handler',
+    /^Runtime\.ImportModuleError: Unable to import module 'other': No module named 'other'; the code could not be loaded/,
+  ],
+  [
+    'a handler that is missing',
+    '',
+    'index.main',
+    /^Runtime\.HandlerNotFound: Handler 'main' missing on module 'index'; the code has no such handler/,
+  ],
 ])('%s is answered with its cause, and the stack rolls back', async (_name, make, handler, reason) => {
   const cloudFormation = aDrill(make, { handler });
   try {
@@ -61,13 +91,18 @@ test('a function that was cut off leaves an id that says so', async () => {
   try {
     const { events } = await cloudFormation.deploy();
 
-    expect(events.find(({ logicalId, status }) => logicalId === 'Thing' && status === 'CREATE_FAILED')?.physicalId).toBe(UNKNOWN);
+    expect(
+      events.find(({ logicalId, status }) => logicalId === 'Thing' && status === 'CREATE_FAILED')?.physicalId,
+    ).toBe(UNKNOWN);
   } finally {
     await cloudFormation.close();
   }
 });
 
-test.each([['in a VPC without a route to the store', 'well', true], ['when it lasts longer than the function may run', 'last', false]])('%s it is answered all the same', async (_case, make, inVpc) => {
+test.each([
+  ['in a VPC without a route to the store', 'well', true],
+  ['when it lasts longer than the function may run', 'last', false],
+])('%s it is answered all the same', async (_case, make, inVpc) => {
   const cloudFormation = aDrill(make, { inVpc });
   try {
     expect(await cloudFormation.deploy()).toMatchObject({ status: 'CREATE_COMPLETE', outputs: { Did: make } });

@@ -29,5 +29,9 @@ export function withoutPackages(): string {
 
 /** The `Reason` of a response, out of the text that CloudFormation makes of it. */
 export function reasonOf(text = ''): string {
-  return /^Received response status \[FAILED\] from custom resource\. Message returned: (.*) \(RequestId: \S+\)$/s.exec(text)?.[1] ?? `no response: ${text}`;
+  return (
+    /^Received response status \[FAILED\] from custom resource\. Message returned: (.*) \(RequestId: \S+\)$/s.exec(
+      text,
+    )?.[1] ?? `no response: ${text}`
+  );
 }

@@ -9,13 +9,17 @@ export interface CodeBlock {
 }
 
 export function codeBlocks(markdown: string): readonly CodeBlock[] {
-  return [...markdown.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].map(([, language = '', code = '']) => ({ language, code }));
+  return [...markdown.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].map(([, language = '', code = '']) => ({
+    language,
+    code,
+  }));
 }
 
 /** The name that a block gives itself in its first line, "// stack.ts: …" or "// test/stack.test.ts". */
 export function fileName(block: CodeBlock): string {
   const name = /^\/\/ ([\w./-]+\.ts)\b/.exec(block.code)?.[1];
-  if (name === undefined) throw new Error(`a code block has to name its file in a comment in its first line, got:\n${block.code}`);
+  if (name === undefined)
+    throw new Error(`a code block has to name its file in a comment in its first line, got:\n${block.code}`);
   return name;
 }
 

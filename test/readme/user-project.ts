@@ -22,9 +22,18 @@ export class UserProject {
     mkdirSync(path.join(this.folder, 'node_modules'));
     this.install('cdk-custom-resource-kit', ROOT);
     for (const name of PACKAGES) this.install(name, path.join(ROOT, 'node_modules', name));
-    this.write('tsconfig.json', JSON.stringify({
-      compilerOptions: { target: 'ES2022', module: 'node20', strict: true, skipLibCheck: true, types: ['node', 'jest'] },
-    }));
+    this.write(
+      'tsconfig.json',
+      JSON.stringify({
+        compilerOptions: {
+          target: 'ES2022',
+          module: 'node20',
+          strict: true,
+          skipLibCheck: true,
+          types: ['node', 'jest'],
+        },
+      }),
+    );
   }
 
   write(name: string, text: string): void {
@@ -35,11 +44,7 @@ export class UserProject {
 
   /** Runs a program of Node.js as a user does: not as a part of the test runner that runs this one. */
   async run(args: readonly string[], environment: Readonly<Record<string, string>> = {}): Promise<Ended> {
-    const {
-      NODE_OPTIONS: _options,
-      NODE_TEST_CONTEXT: _context,
-      ...env
-    } = { ...process.env, ...environment };
+    const { NODE_OPTIONS: _options, NODE_TEST_CONTEXT: _context, ...env } = { ...process.env, ...environment };
     return new Promise((resolve) => {
       const child = execFile(process.execPath, args, { cwd: this.folder, env }, (_error, stdout, stderr) => {
         resolve({ status: child.exitCode, stdout, stderr });

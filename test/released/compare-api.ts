@@ -11,14 +11,17 @@ import { compareReports } from './compare-typescript';
 
 /** Only this package creates these objects, so they may gain required members. */
 const RESULTS = [
-  'InvocationResult', 'LocalResourceResult', 'ResourceDescription', 'StackDescription', 'StackResult',
+  'InvocationResult',
+  'LocalResourceResult',
+  'ResourceDescription',
+  'StackDescription',
+  'StackResult',
 ].map((name) => `local ${name}`);
 
 /** Breaks that cannot be undone, by version. */
 const ACCEPTED: Readonly<Record<string, readonly string[]>> = {
   // Only `defineResource` could create a contract in that version.
-  '6b3743b': ['contract', 'runtime', 'typed'].map((entry) => (
-    `${entry} Contract.properties: required, and new`)),
+  '6b3743b': ['contract', 'runtime', 'typed'].map((entry) => `${entry} Contract.properties: required, and new`),
   // The versions before and after it have the method, and jsii has no optional methods.
   '8cd59d2': ['jsii IResourceProvider.attachInlinePolicy: required, and new'],
 };
@@ -28,7 +31,7 @@ const read = (...parts: string[]): string => readFileSync(path.join(...parts), '
 function listExpected(before: string): readonly string[] {
   const gone = existsSync(path.join(before, 'gone.txt')) ? read(before, 'gone.txt').split('\n') : [];
   const version = path.basename(path.dirname(path.resolve(before)));
-  return [...gone.map((line) => line.replace(/ \| .*/, '')), ...ACCEPTED[version] ?? []];
+  return [...gone.map((line) => line.replace(/ \| .*/, '')), ...(ACCEPTED[version] ?? [])];
 }
 
 function isGainOfResult(fault: string): boolean {
@@ -37,10 +40,12 @@ function isGainOfResult(fault: string): boolean {
 
 const [before = '', now = '', jsii = ''] = process.argv.slice(2);
 const faults = [
-  ...readdirSync(before).filter((file) => file.endsWith('.d.ts.txt')).flatMap((file) => (
-    compareReports(read(before, file), read(now, file)).map((fault) => `${file.split('.')[0]} ${fault}`))),
-  ...compareAssemblies(JSON.parse(read(before, 'jsii.json')), JSON.parse(read(jsii))).map((fault) => (
-    `jsii ${fault}`)),
+  ...readdirSync(before)
+    .filter((file) => file.endsWith('.d.ts.txt'))
+    .flatMap((file) =>
+      compareReports(read(before, file), read(now, file)).map((fault) => `${file.split('.')[0]} ${fault}`),
+    ),
+  ...compareAssemblies(JSON.parse(read(before, 'jsii.json')), JSON.parse(read(jsii))).map((fault) => `jsii ${fault}`),
 ];
 const expected = listExpected(before);
 const unexpected = faults.filter((fault) => !expected.includes(fault) && !isGainOfResult(fault));

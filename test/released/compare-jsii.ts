@@ -35,8 +35,8 @@ export function compareAssemblies(before: Assembly, now: Assembly): readonly str
 function listRequired(assembly: Assembly, fqn: string): readonly string[] {
   const type = assembly.types[fqn];
   if (type === undefined) return [];
-  const members = [...type.properties ?? [], ...type.methods ?? []];
-  const bases = type.kind === 'interface' ? type.interfaces ?? [] : [];
+  const members = [...(type.properties ?? []), ...(type.methods ?? [])];
+  const bases = type.kind === 'interface' ? (type.interfaces ?? []) : [];
   const inherited = [
     ...bases.flatMap((base) => (base in assembly.types ? listRequired(assembly, base) : [`(${base})`])),
     ...listRequired(assembly, type.base ?? ''),

@@ -26,14 +26,14 @@ export function compareReports(before: string, now: string): readonly string[] {
     const is = current.get(name);
     if (was.isExported && !is?.isExported) return [`${name}: gone`];
     if (is === undefined || was.isAlias) return [];
-    const faults = [...was.isExported ? findNarrowings(was, is) : [], ...findNewRequirements(was, is)];
+    const faults = [...(was.isExported ? findNarrowings(was, is) : []), ...findNewRequirements(was, is)];
     return faults.map((fault) => `${name}${fault}`);
   });
 }
 
 /** What breaks programs that call or read. */
 function findNarrowings(before: Declared, now: Declared): readonly string[] {
-  const ofMembers = [...now.members ? before.members ?? [] : []].flatMap(([name, was]) => {
+  const ofMembers = [...(now.members ? (before.members ?? []) : [])].flatMap(([name, was]) => {
     const is = now.members?.get(name);
     if (is === undefined) return [`.${name}: gone`];
     if (is.mayBeUndefined && !was.mayBeUndefined) return [`.${name}: may be undefined now`];
@@ -46,11 +46,13 @@ function findNarrowings(before: Declared, now: Declared): readonly string[] {
 /** What breaks programs that implement an interface or write its values by hand. */
 function findNewRequirements(before: Declared, now: Declared): readonly string[] {
   if (before.isClass || before.members === undefined) return [];
-  return [...now.members ?? []].filter(([, { isOptional }]) => !isOptional).flatMap(([name]) => {
-    const was = before.members?.get(name);
-    if (was === undefined) return [`.${name}: required, and new`];
-    return was.isOptional ? [`.${name}: required now`] : [];
-  });
+  return [...(now.members ?? [])]
+    .filter(([, { isOptional }]) => !isOptional)
+    .flatMap(([name]) => {
+      const was = before.members?.get(name);
+      if (was === undefined) return [`.${name}: required, and new`];
+      return was.isOptional ? [`.${name}: required now`] : [];
+    });
 }
 
 function parseReport(report: string): ReadonlyMap<string, Declared> {
@@ -58,12 +60,15 @@ function parseReport(report: string): ReadonlyMap<string, Declared> {
   // The smallest library that has `Partial` and `Omit`. Other unknown names count as `any`.
   const options = { strict: true, types: [], lib: ['lib.es5.d.ts'] };
   const host = ts.createCompilerHost(options);
-  const checker = ts.createProgram([source.fileName], options, {
-    ...host,
-    getSourceFile: (file, ...rest) => (file === source.fileName ? source : host.getSourceFile(file, ...rest)),
-  }).getTypeChecker();
-  const declarations = source.statements.flatMap<ts.Node>((node) => (
-    ts.isVariableStatement(node) ? node.declarationList.declarations : node)).filter(isDeclaration);
+  const checker = ts
+    .createProgram([source.fileName], options, {
+      ...host,
+      getSourceFile: (file, ...rest) => (file === source.fileName ? source : host.getSourceFile(file, ...rest)),
+    })
+    .getTypeChecker();
+  const declarations = source.statements
+    .flatMap<ts.Node>((node) => (ts.isVariableStatement(node) ? node.declarationList.declarations : node))
+    .filter(isDeclaration);
   // Of a function's overloads, only the first has `export`. In a map, the last entry wins.
   return new Map(declarations.reverse().map((node) => [node.name?.getText() ?? '', describe(checker, node)]));
 }
@@ -77,7 +82,7 @@ function describe(checker: ts.TypeChecker, node: ts.NamedDeclaration): Declared 
   const isObject = (type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection)) !== 0;
   const isClass = ts.isClassDeclaration(node);
   const statics = isClass ? checker.getTypeOfSymbol(type.symbol) : undefined;
-  const members = [...type.getProperties(), ...statics?.getProperties() ?? []];
+  const members = [...type.getProperties(), ...(statics?.getProperties() ?? [])];
   // The members of a generic mapped type are unknown.
   const isObjectAlias = ts.isTypeAliasDeclaration(node) && isObject && members.length > 0;
   const hasMembers = isClass || ts.isInterfaceDeclaration(node) || isObjectAlias;
@@ -102,8 +107,11 @@ function describeMember(checker: ts.TypeChecker, member: ts.Symbol): Member {
 
 /** Of the overload that needs the fewest. */
 function countRequiredParameters(type: ts.Type): number {
-  const counts = [...type.getCallSignatures(), ...type.getConstructSignatures()].map(({ declaration }) => (
-    [...declaration?.parameters ?? []].filter((parameter) => (
-      ts.isParameter(parameter) && !parameter.questionToken && !parameter.dotDotDotToken)).length));
+  const counts = [...type.getCallSignatures(), ...type.getConstructSignatures()].map(
+    ({ declaration }) =>
+      [...(declaration?.parameters ?? [])].filter(
+        (parameter) => ts.isParameter(parameter) && !parameter.questionToken && !parameter.dotDotDotToken,
+      ).length,
+  );
   return counts.length === 0 ? 0 : Math.min(...counts);
 }

@@ -39,8 +39,8 @@ async function goOn(folder: string): Promise<void> {
   const cloudFormation = await LocalCloudFormation.load(path.join(folder, 'deployed/state.json'), {
     lambda: { environment: { THINGS } },
     longestWaitSeconds: LONGEST_WAIT_SECONDS,
-    failures: ({ logicalId, operation }) => (
-      isLastToFail && logicalId.startsWith('Last') && operation === 'Update' ? 'no capacity' : undefined),
+    failures: ({ logicalId, operation }) =>
+      isLastToFail && logicalId.startsWith('Last') && operation === 'Update' ? 'no capacity' : undefined,
   });
   /** Deploys, and compares what is there then. */
   const deploy = async (assembly: string, status: string, things: object, rule: string): Promise<void> => {

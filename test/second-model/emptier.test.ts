@@ -20,10 +20,20 @@ interface Template {
 }
 
 const TEMPLATES: readonly Template[] = [
-  {}, { bucket: true }, { bucket: true, emptier: 'Emptier' }, { bucket: true, emptier: 'Renamed' },
+  {},
+  { bucket: true },
+  { bucket: true, emptier: 'Emptier' },
+  { bucket: true, emptier: 'Renamed' },
 ];
-const DEPLOYMENTS = TEMPLATES.flatMap((from) => TEMPLATES.flatMap((to) => (
-  [[from, to, 'succeeds'], [from, to, 'fails']] as const)));
+const DEPLOYMENTS = TEMPLATES.flatMap((from) =>
+  TEMPLATES.flatMap(
+    (to) =>
+      [
+        [from, to, 'succeeds'],
+        [from, to, 'fails'],
+      ] as const,
+  ),
+);
 
 const OBJECTS = 3;
 
@@ -74,11 +84,13 @@ async function ask(request: typeof aCreate, LogicalResourceId: string): Promise<
     answers.push(body);
     return 200;
   };
-  await aRuntime({}, { kindOf: () => kind!, put }).handle(request({
-    LogicalResourceId,
-    ResourceType: bucketEmptier.resourceType,
-    ResponseURL: aSignedUrl('https://cloudformation.test'),
-    ResourceProperties: { bucketName: 'photos' },
-  }));
+  await aRuntime({}, { kindOf: () => kind!, put }).handle(
+    request({
+      LogicalResourceId,
+      ResourceType: bucketEmptier.resourceType,
+      ResponseURL: aSignedUrl('https://cloudformation.test'),
+      ResourceProperties: { bucketName: 'photos' },
+    }),
+  );
   expect(JSON.parse(answers.join())).toMatchObject({ Status: 'SUCCESS' });
 }

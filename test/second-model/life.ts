@@ -64,15 +64,24 @@ function* shorterOnes(life: Life): Generator<Life> {
       return count === left ? undefined : value;
     });
     if (count < left) return;
-    const shorter: Partial<Life> = JSON.parse(text, (_key, value: unknown) => (
-      Array.isArray(value) ? value.filter((item) => item !== null) : value));
+    const shorter: Partial<Life> = JSON.parse(text, (_key, value: unknown) =>
+      Array.isArray(value) ? value.filter((item) => item !== null) : value,
+    );
     if (shorter.deployments) yield { ...shorter, deployments: shorter.deployments };
   }
 }
 
 const RESOURCES = ['User', 'User2', 'Record', 'Client', 'Database', 'Database2', 'Cluster', 'BucketObject'];
 
-const FAULTS: readonly Fault[] = ['refused', 'stops half-way', 'crashes', 'hangs', 'cancelled', 'twice', 'twice at once'];
+const FAULTS: readonly Fault[] = [
+  'refused',
+  'stops half-way',
+  'crashes',
+  'hangs',
+  'cancelled',
+  'twice',
+  'twice at once',
+];
 
 /** A random life, the same for the same seed. Values are few, so that they come back. */
 export function aLife(seed: number): Life {
@@ -84,8 +93,8 @@ export function aLife(seed: number): Life {
   };
   const chance = (probability: number) => random() < probability || undefined;
   const one = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)]!;
-  const some = <T>(names: readonly string[], probability: number, make: () => T): Record<string, T> => (
-    Object.fromEntries(names.filter(() => chance(probability)).map((name) => [name, make()])));
+  const some = <T>(names: readonly string[], probability: number, make: () => T): Record<string, T> =>
+    Object.fromEntries(names.filter(() => chance(probability)).map((name) => [name, make()]));
 
   // With one resource, all faults and changes meet the same thing.
   const names = chance(0.5) ? [one(RESOURCES)] : Object.keys(some(RESOURCES, 0.35, () => true)).slice(0, 3);

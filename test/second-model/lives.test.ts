@@ -18,75 +18,122 @@ const [regions, renamed, fixed] = [{ regions: true }, { renamed: true }, { fixed
 const siblingFails = true;
 
 function twoTries(deployment: Deployment): Deployment[] {
-  return [{ ...deployment, faults: { 0: 'cancelled' } }, { ...deployment, siblingFails }];
+  return [
+    { ...deployment, faults: { 0: 'cancelled' } },
+    { ...deployment, siblingFails },
+  ];
 }
 
 test.each<[string, Deployment[]]>([
-  ['a contract changes, and the first thing under it is cut off', [
-    {}, { version: regions, template: { Database: {} }, faults: { 0: 'crashes' } },
-  ]],
-  ['a property is renamed while another one replaces', [
-    { version: renamed, template: { User: {} } },
-    { version: regions, template: { User: { region: 'us' } }, siblingFails },
-  ]],
-  ['a property is renamed, and tells things apart from then on', [
-    { template: { Client: { size: '5' } } },
-    { version: { ...renamed, ...fixed }, template: { Client: { size: '9' } } },
-  ]],
-  ['a replacement under a new contract is cut off', [
-    { template: { User: {} } }, { version: regions, template: { User: { region: 'us' } }, faults: { 0: 'crashes' } },
-  ]],
-  ['a lost thing is made again, and the rollback takes that over', [
-    { template: { Record: {} } }, { template: { Record: { size: '1' } }, drift: 'Record', siblingFails },
-  ]],
-  ['a lost thing is made again, and cut off', [
-    { template: { Client: {} } }, { template: { Client: { size: '5' } }, drift: 'Client', faults: { 0: 'crashes' } },
-  ]],
-  ['a stricter contract has a new key, whose default is written', [
-    { template: { Database: { size: '9' } } },
-    { version: { ...regions, strict: true }, template: { Database: { region: 'eu' } } },
-  ]],
-  ['a retained object is declared again, and S3 does not take the write', [
-    { template: { BucketObject: { retain: true } } }, {},
-    { template: { BucketObject: { size: '9' } }, faults: { 0: 'refused' } },
-  ]],
-  ['a replacement is rolled back to a default, and to a contract that refuses it', [
-    { version: { ...regions, strict: true }, template: { Database: {} } },
-    { version: regions, template: { Database: { size: '9', region: 'us' } }, siblingFails },
-  ]],
-  ['the same, while another key of the replacement has its default', [
-    { version: { ...regions, ...fixed, strict: true }, template: { Database: {} } },
-    { version: { ...regions, ...fixed }, template: { Database: { size: '9' } }, siblingFails },
-  ]],
-  ['a contract gains a key, and a second try takes over the cancelled replacement and is rolled back', [
-    { template: { Database: {} } },
-    ...twoTries({ version: fixed, template: { Database: { size: '9' } } }),
-  ]],
-  ['the same, while the contract refuses the old properties', [
-    { template: { Database: { size: '9' } } },
-    ...twoTries({ version: { ...fixed, strict: true }, template: { Database: { size: '5' } } }),
-  ]],
-  ['the same, while the contract also has a new key with a default', [
-    { template: { Database: { size: '9' } } },
-    ...twoTries({ version: { ...regions, strict: true }, template: { Database: { region: 'us' } } }),
-  ]],
-  ['the same, long after the contract has changed', [
-    { template: { Database: {} } }, { version: renamed, template: { Database: {} } },
-    ...twoTries({ version: renamed, template: { Database: { name: 'b' } } }),
-  ]],
-  ['a retained replacement is rolled back, and the old contract then makes the same change in place', [
-    { template: { Client: {} } },
-    { version: fixed, template: { Client: { size: '9', retain: true } }, siblingFails },
-    { template: { Client: { size: '9' } } },
-  ]],
-  ['two Creates under two contracts hang, and deleteUnknown finds what the first has made', [
-    {}, { template: { Database: { retain: true } }, faults: { 0: 'hangs' } },
-    { version: regions, template: { Database: {} }, faults: { 0: 'hangs' } },
-  ]],
-  ['a retained replacement is tried again, and two processes get the request', [
-    { template: { Client: {} } }, { template: { Client: { name: 'b', retain: true } }, siblingFails },
-    { template: { Client: { name: 'b' } }, faults: { 0: 'twice at once' } },
-  ]],
+  [
+    'a contract changes, and the first thing under it is cut off',
+    [{}, { version: regions, template: { Database: {} }, faults: { 0: 'crashes' } }],
+  ],
+  [
+    'a property is renamed while another one replaces',
+    [
+      { version: renamed, template: { User: {} } },
+      { version: regions, template: { User: { region: 'us' } }, siblingFails },
+    ],
+  ],
+  [
+    'a property is renamed, and tells things apart from then on',
+    [
+      { template: { Client: { size: '5' } } },
+      { version: { ...renamed, ...fixed }, template: { Client: { size: '9' } } },
+    ],
+  ],
+  [
+    'a replacement under a new contract is cut off',
+    [{ template: { User: {} } }, { version: regions, template: { User: { region: 'us' } }, faults: { 0: 'crashes' } }],
+  ],
+  [
+    'a lost thing is made again, and the rollback takes that over',
+    [{ template: { Record: {} } }, { template: { Record: { size: '1' } }, drift: 'Record', siblingFails }],
+  ],
+  [
+    'a lost thing is made again, and cut off',
+    [{ template: { Client: {} } }, { template: { Client: { size: '5' } }, drift: 'Client', faults: { 0: 'crashes' } }],
+  ],
+  [
+    'a stricter contract has a new key, whose default is written',
+    [
+      { template: { Database: { size: '9' } } },
+      { version: { ...regions, strict: true }, template: { Database: { region: 'eu' } } },
+    ],
+  ],
+  [
+    'a retained object is declared again, and S3 does not take the write',
+    [
+      { template: { BucketObject: { retain: true } } },
+      {},
+      { template: { BucketObject: { size: '9' } }, faults: { 0: 'refused' } },
+    ],
+  ],
+  [
+    'a replacement is rolled back to a default, and to a contract that refuses it',
+    [
+      { version: { ...regions, strict: true }, template: { Database: {} } },
+      { version: regions, template: { Database: { size: '9', region: 'us' } }, siblingFails },
+    ],
+  ],
+  [
+    'the same, while another key of the replacement has its default',
+    [
+      { version: { ...regions, ...fixed, strict: true }, template: { Database: {} } },
+      { version: { ...regions, ...fixed }, template: { Database: { size: '9' } }, siblingFails },
+    ],
+  ],
+  [
+    'a contract gains a key, and a second try takes over the cancelled replacement and is rolled back',
+    [{ template: { Database: {} } }, ...twoTries({ version: fixed, template: { Database: { size: '9' } } })],
+  ],
+  [
+    'the same, while the contract refuses the old properties',
+    [
+      { template: { Database: { size: '9' } } },
+      ...twoTries({ version: { ...fixed, strict: true }, template: { Database: { size: '5' } } }),
+    ],
+  ],
+  [
+    'the same, while the contract also has a new key with a default',
+    [
+      { template: { Database: { size: '9' } } },
+      ...twoTries({ version: { ...regions, strict: true }, template: { Database: { region: 'us' } } }),
+    ],
+  ],
+  [
+    'the same, long after the contract has changed',
+    [
+      { template: { Database: {} } },
+      { version: renamed, template: { Database: {} } },
+      ...twoTries({ version: renamed, template: { Database: { name: 'b' } } }),
+    ],
+  ],
+  [
+    'a retained replacement is rolled back, and the old contract then makes the same change in place',
+    [
+      { template: { Client: {} } },
+      { version: fixed, template: { Client: { size: '9', retain: true } }, siblingFails },
+      { template: { Client: { size: '9' } } },
+    ],
+  ],
+  [
+    'two Creates under two contracts hang, and deleteUnknown finds what the first has made',
+    [
+      {},
+      { template: { Database: { retain: true } }, faults: { 0: 'hangs' } },
+      { version: regions, template: { Database: {} }, faults: { 0: 'hangs' } },
+    ],
+  ],
+  [
+    'a retained replacement is tried again, and two processes get the request',
+    [
+      { template: { Client: {} } },
+      { template: { Client: { name: 'b', retain: true } }, siblingFails },
+      { template: { Client: { name: 'b' } }, faults: { 0: 'twice at once' } },
+    ],
+  ],
 ])('%s', async (_what, deployments) => {
   for (const reverseUpdate of [undefined, 'new', 'old'] as const) {
     expect(await play({ reverseUpdate, deployments })).toBeUndefined();
@@ -143,18 +190,24 @@ describe('a contract gets back the key that a thing was made under, and a replac
 
 // The same request could be the rollback of a replacement, which would have to respond with the old ID.
 test.each<[string, Deployment[]]>([
-  ['in place', [
-    { template: { Client: { retain: true } } },
-    { version: fixed, template: { Client: { size: '9', retain: true } } },
-    { template: { Client: { size: '9' } } },
-    { template: { Client: {} } },
-  ]],
-  ['by a replacement that is rolled back', [
-    { template: { User: { retain: true } } },
-    { version: regions, template: { User: { name: 'b', retain: true } } },
-    { template: { User: { name: 'b' } } },
-    { template: { User: {} }, siblingFails },
-  ]],
+  [
+    'in place',
+    [
+      { template: { Client: { retain: true } } },
+      { version: fixed, template: { Client: { size: '9', retain: true } } },
+      { template: { Client: { size: '9' } } },
+      { template: { Client: {} } },
+    ],
+  ],
+  [
+    'by a replacement that is rolled back',
+    [
+      { template: { User: { retain: true } } },
+      { version: regions, template: { User: { name: 'b', retain: true } } },
+      { template: { User: { name: 'b' } } },
+      { template: { User: {} }, siblingFails },
+    ],
+  ],
 ])('after a change of the contract, going back to a retained thing %s loses nothing', async (_how, deployments) => {
   const world = new World();
   const stack = new Stack(world, { isCold: true });
@@ -167,8 +220,8 @@ test.each<[string, Deployment[]]>([
 test(`${SECOND_LIFE ?? `${SECOND_LIVES} lives`}: nothing is lost, or orphaned or stuck without a cause`, async () => {
   for (let seed = Number(SECOND_FROM); seed < Number(SECOND_FROM) + Number(SECOND_LIVES); seed += 1) {
     const life = SECOND_LIFE === undefined ? aLife(seed) : JSON.parse(SECOND_LIFE);
-    if (!await play(life)) continue;
+    if (!(await play(life))) continue;
     const shortest = await shortened(life);
-    throw new Error([JSON.stringify(shortest), ...await play(shortest) ?? []].join('\n'));
+    throw new Error([JSON.stringify(shortest), ...((await play(shortest)) ?? [])].join('\n'));
   }
 }, 3_600_000);

@@ -19,12 +19,15 @@ const OWNER = 'x-amz-meta-physical-resource-id';
 const metadata = new WeakMap<Thing, Readonly<Record<string, string>>>();
 
 export function bucketObjects(world: World): Kind {
-  const answer = (statusCode: number, headers: Readonly<Record<string, string>> = {}) => (
-    { response: { statusCode, headers, body: Readable.from([]) } });
+  const answer = (statusCode: number, headers: Readonly<Record<string, string>> = {}) => ({
+    response: { statusCode, headers, body: Readable.from([]) },
+  });
   const etagOf = ({ born, size }: Thing) => `"${born}-${size}"`;
   const handle = async ({ method, path: id, headers, body }: S3Request) => {
     const there = world.things.get(id);
-    const isRefused = headers['if-none-match'] ? there : headers['if-match'] && (!there || headers['if-match'] !== etagOf(there));
+    const isRefused = headers['if-none-match']
+      ? there
+      : headers['if-match'] && (!there || headers['if-match'] !== etagOf(there));
     if (method === 'HEAD') return there ? answer(200, { ...metadata.get(there), etag: etagOf(there) }) : answer(404);
     if (isRefused) world.hasConflict = true;
     if (isRefused) return answer(412);
@@ -37,20 +40,30 @@ export function bucketObjects(world: World): Kind {
       const thing = { id, name: id.slice(-1), size, region: 'eu', mark: `/${owner.replace(/-.*/, '')} ${owner}`, born };
       world.things.set(id, thing);
       world.kept.delete(id);
-      metadata.set(thing, Object.fromEntries(Object.entries(headers).filter(([name]) => name.startsWith('x-amz-meta-'))));
+      metadata.set(
+        thing,
+        Object.fromEntries(Object.entries(headers).filter(([name]) => name.startsWith('x-amz-meta-'))),
+      );
       return thing;
     });
     return answer(200, { etag: etagOf(written) });
   };
   let s3: S3Client | undefined;
-  const connect = () => s3 ??= new S3Client({
-    region: 'eu-west-1',
-    credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
-    forcePathStyle: true,
-    requestHandler: { handle },
-  });
-  const { kind }: KindHandler = defineHandler(bucketObject, createMethods({
-    connect, now: Date.now, sleep: async () => {}, stackStatus: async () => undefined,
-  }));
+  const connect = () =>
+    (s3 ??= new S3Client({
+      region: 'eu-west-1',
+      credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
+      forcePathStyle: true,
+      requestHandler: { handle },
+    }));
+  const { kind }: KindHandler = defineHandler(
+    bucketObject,
+    createMethods({
+      connect,
+      now: Date.now,
+      sleep: async () => {},
+      stackStatus: async () => undefined,
+    }),
+  );
   return kind!;
 }

@@ -32,7 +32,10 @@ export class Provider {
   private pastAnswers = new PastAnswers();
 
   /** @param isCold whether each request meets a new environment */
-  constructor(private readonly world: World, private readonly isCold = false) {
+  constructor(
+    private readonly world: World,
+    private readonly isCold = false,
+  ) {
     this.bucketObjects = bucketObjects(world);
   }
 
@@ -47,25 +50,38 @@ export class Provider {
   async answerTo(event: RequestEvent, fault?: Fault): Promise<Answer> {
     const { world, kinds } = this;
     const answers: Answer[] = [];
-    const take = (body: string) => { answers.push(JSON.parse(body)); return 200; };
+    const take = (body: string) => {
+      answers.push(JSON.parse(body));
+      return 200;
+    };
     const write = (line: string) => {
       const { level, message, rules } = JSON.parse(line);
       if (level !== 'info' || rules) world.words.push(`${String(event.LogicalResourceId)}: ${message} ${rules ?? ''}`);
     };
     let isKilled = false;
-    const killed = new Promise<void>((resolve) => { world.crash = () => { isKilled = true; resolve(); }; });
-    const run = async (pastAnswers: PastAnswers, folder: string) => invoke(event, aContext(), {
-      pastAnswers,
-      lastUpdates: new LastUpdates(folder),
-      kindOf: (type) => kinds.get(type)!,
-      put: async (_url, { body }) => (isKilled ? 200 : take(body)),
-      write: (line) => { if (!isKilled) write(line); },
-      endProcess: async () => { this.pastAnswers = new PastAnswers(); },
-      isInTest: false,
-      isLocal: false,
-      now: Date.now,
-      sleep,
+    const killed = new Promise<void>((resolve) => {
+      world.crash = () => {
+        isKilled = true;
+        resolve();
+      };
     });
+    const run = async (pastAnswers: PastAnswers, folder: string) =>
+      invoke(event, aContext(), {
+        pastAnswers,
+        lastUpdates: new LastUpdates(folder),
+        kindOf: (type) => kinds.get(type)!,
+        put: async (_url, { body }) => (isKilled ? 200 : take(body)),
+        write: (line) => {
+          if (!isKilled) write(line);
+        },
+        endProcess: async () => {
+          this.pastAnswers = new PastAnswers();
+        },
+        isInTest: false,
+        isLocal: false,
+        now: Date.now,
+        sleep,
+      });
 
     if (this.isCold) this.pastAnswers = new PastAnswers();
     const { pastAnswers } = this;

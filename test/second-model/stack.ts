@@ -6,8 +6,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Provider, type Answer } from './provider';
 import {
-  keysOf, propertiesOf, saidBy, STRANGER,
-  type Fault, type Properties, type Thing, type Version, type Wanted, type World,
+  keysOf,
+  propertiesOf,
+  saidBy,
+  STRANGER,
+  type Fault,
+  type Properties,
+  type Thing,
+  type Version,
+  type Wanted,
+  type World,
 } from './world';
 import { aCreate, aDelete, anUpdate, aRequestId, aSignedUrl } from '../support/requests';
 
@@ -77,7 +85,10 @@ export class Stack {
   /** The `replaceOn` that each physical id was first answered under. */
   private readonly keysAtBirth = new Map<string, readonly string[]>();
 
-  constructor(private readonly world: World, private readonly readings: Readings) {
+  constructor(
+    private readonly world: World,
+    private readonly readings: Readings,
+  ) {
     this.provider = new Provider(world, readings.isCold);
   }
 
@@ -96,14 +107,24 @@ export class Stack {
       const leaving = old.filter((key) => noRollback || !keys.includes(key));
       // docs/faults.md, "Limits": a thing whose id is the default id is not replaced in the deployment that
       // brings back the `replaceOn` that it was made under.
-      const isUndone = this.readings.reverseUpdate && typeOf(name) === 'Database'
-        && !isDeepStrictEqual(keys, old) && isDeepStrictEqual(keys, this.keysAtBirth.get(physicalId));
+      const isUndone =
+        this.readings.reverseUpdate &&
+        typeOf(name) === 'Database' &&
+        !isDeepStrictEqual(keys, old) &&
+        isDeepStrictEqual(keys, this.keysAtBirth.get(physicalId));
       const mustStay = isUndone ? [...old, ...keys] : leaving;
       return areSame(mustStay, before, after) && keys.every((key) => !(key in before) || key in after);
     });
   }
 
-  async deploy({ version = {}, template = {}, drift = '', faults = {}, siblingFails, noRollback }: Deployment): Promise<void> {
+  async deploy({
+    version = {},
+    template = {},
+    drift = '',
+    faults = {},
+    siblingFails,
+    noRollback,
+  }: Deployment): Promise<void> {
     this.lose(drift);
     // UG/stack-failure-options.html: what failed without a rollback goes on so, or is rolled back first.
     if (this.isPaused && !noRollback) await this.rollBack();
@@ -142,7 +163,7 @@ export class Stack {
   private async fail(noRollback?: true, name = '', before?: Resource): Promise<void> {
     this.isPaused = noRollback === true;
     if (!noRollback) await this.rollBack();
-    else if (before) this.resources.set(name, { ...await this.takeBack(name, before), hasFailed: true });
+    else if (before) this.resources.set(name, { ...(await this.takeBack(name, before)), hasFailed: true });
   }
 
   /** UG/using-cfn-updating-stacks-monitor-stack.html: what was updated gets what it had. What is new goes. */
@@ -152,7 +173,7 @@ export class Stack {
     const surplus: [string, Resource][] = [];
     for (const [name, now] of [...this.resources].reverse()) {
       const before = this.stable?.resources.get(name);
-      const after = before && await this.takeBack(name, before);
+      const after = before && (await this.takeBack(name, before));
       if (after) this.resources.set(name, after);
       if (after?.physicalId !== now.physicalId) surplus.push([name, now]);
       // https://github.com/aws/aws-cdk/pull/19188: with another id, the original goes, too.
@@ -186,18 +207,30 @@ export class Stack {
 
   /** Creates or updates. */
   private async provide(
-    name: string, { properties, retain }: Pick<Resource, 'properties' | 'retain'>, before?: Resource, phase?: 'rollback',
+    name: string,
+    { properties, retain }: Pick<Resource, 'properties' | 'retain'>,
+    before?: Resource,
+    phase?: 'rollback',
   ): Promise<Resource> {
     // UG/crpg-ref-requesttypes-update.html: an Update is sent when properties have changed.
     const isSame = before && !before.hasFailed && isDeepStrictEqual(before.properties, properties);
     if (isSame) return { ...before, retain };
     const { world, readings } = this;
-    const { Status, PhysicalResourceId: physicalId, hasCause } = before
-      ? await this.ask(name, anUpdate, {
-        PhysicalResourceId: before.physicalId,
-        ResourceProperties: properties,
-        OldResourceProperties: before.properties,
-      }, phase)
+    const {
+      Status,
+      PhysicalResourceId: physicalId,
+      hasCause,
+    } = before
+      ? await this.ask(
+          name,
+          anUpdate,
+          {
+            PhysicalResourceId: before.physicalId,
+            ResourceProperties: properties,
+            OldResourceProperties: before.properties,
+          },
+          phase,
+        )
       : await this.ask(name, aCreate, { ResourceProperties: properties });
     const isMissing = before !== undefined && !world.find(before.physicalId);
     if (Status === 'FAILED' && !hasCause) {
@@ -214,7 +247,8 @@ export class Stack {
       return { properties, retain, physicalId };
     }
     if (Status === 'FAILED') {
-      if (before && physicalId !== before.physicalId) throw new Wrong(`a failed Update gives ${name} another id: ${physicalId}`);
+      if (before && physicalId !== before.physicalId)
+        throw new Wrong(`a failed Update gives ${name} another id: ${physicalId}`);
       return { properties, retain, physicalId, hasFailed: true, thing: before?.thing };
     }
     const thing = this.world.find(physicalId);
@@ -222,7 +256,8 @@ export class Stack {
     if (!thing || !isDeepStrictEqual({ ...thing, ...said, size }, thing)) {
       throw new Wrong(`a success, but ${name} is ${JSON.stringify(thing)}`);
     }
-    const isMeant = phase === 'rollback' || areSame(keysOf(typeOf(name), this.version), before?.properties ?? {}, properties);
+    const isMeant =
+      phase === 'rollback' || areSame(keysOf(typeOf(name), this.version), before?.properties ?? {}, properties);
     if (before?.thing && isMeant && thing.born !== before.thing.born) {
       throw new Wrong(`${name} was made again: ${JSON.stringify(before.thing)}`);
     }
@@ -291,7 +326,12 @@ export class Stack {
     // requests.
     const RequestId = (this.isPaused && this.requestIds.get(name + request.name)) || aRequestId();
     this.requestIds.set(name + request.name, RequestId);
-    const about = { RequestId, ResponseURL: aSignedUrl(ORIGIN), LogicalResourceId: name, ResourceType: `Custom::${typeOf(name)}` };
+    const about = {
+      RequestId,
+      ResponseURL: aSignedUrl(ORIGIN),
+      LogicalResourceId: name,
+      ResourceType: `Custom::${typeOf(name)}`,
+    };
     const event = request({ ...about, ...fields });
     const bornBefore = world.words.length;
     const answer = await this.provider.answerTo(event, fault);

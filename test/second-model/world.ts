@@ -110,9 +110,15 @@ export interface Version {
   readonly hidesRegion?: true;
 }
 
-export type Properties = Readonly<Partial<Record<'name' | 'login' | 'key' | 'size' | 'limit' | 'text' | 'region' | 'bucketName', string>>>;
+export type Properties = Readonly<
+  Partial<Record<'name' | 'login' | 'key' | 'size' | 'limit' | 'text' | 'region' | 'bucketName', string>>
+>;
 
-export function propertiesOf({ name, size, region }: Wanted, { renamed, strict, regions }: Version, type = ''): Properties {
+export function propertiesOf(
+  { name, size, region }: Wanted,
+  { renamed, strict, regions }: Version,
+  type = '',
+): Properties {
   if (type === 'BucketObject') return { bucketName: 'site', key: name, text: size ?? '1' };
   return {
     [renamed ? 'login' : 'name']: name,
@@ -129,7 +135,7 @@ export function saidBy({ name, login, key, size, limit, text, region = 'eu' }: P
 /** The contract's `replaceOn`. */
 export function keysOf(type: string, { renamed, fixed, regions }: Version): readonly (keyof Properties)[] {
   if (type === 'BucketObject') return ['key'];
-  const [name, size] = renamed ? ['login', 'limit'] as const : ['name', 'size'] as const;
+  const [name, size] = renamed ? (['login', 'limit'] as const) : (['name', 'size'] as const);
   return [name, ...(fixed && type !== 'User' ? [size] : []), ...(regions ? ['region' as const] : [])];
 }
 
@@ -140,7 +146,10 @@ export function kindsOf(version: Version, world: World): Kinds {
   const { things } = world;
   const shape: Record<string, z.ZodType<string, string | undefined>> = {
     [version.renamed ? 'login' : 'name']: z.string(),
-    [version.renamed ? 'limit' : 'size']: z.string().regex(version.strict ? /^[15]$/ : /^[159]$/).default(version.larger ? '5' : '1'),
+    [version.renamed ? 'limit' : 'size']: z
+      .string()
+      .regex(version.strict ? /^[15]$/ : /^[159]$/)
+      .default(version.larger ? '5' : '1'),
     ...(version.regions ? { region: z.string().default('eu') } : {}),
   };
   const properties: z.ZodType<Properties, Properties> = z.object(shape);
@@ -148,21 +157,27 @@ export function kindsOf(version: Version, world: World): Kinds {
   // A thing may be larger than the contract allows today.
   const told = { ...version, strict: undefined, regions: version.hidesRegion ? undefined : version.regions };
   const found = (thing?: Thing) => thing && { ...outputsOf(thing), properties: propertiesOf(thing, told) };
-  const kind = (type: string, methods: Pick<Methods, 'create'> & Partial<Methods>): [string, Kind] => [`Custom::${type}`, {
-    contract: defineResource({
-      resourceType: `Custom::${type}`, properties, outputs: { size: 'string' }, replaceOn: keysOf(type, version),
-    }),
-    handlers: {
-      update: async (request) => {
-        const wanted = saidBy(request.properties);
-        await world.resize(request.physicalResourceId, wanted.size);
-        return outputsOf(wanted);
+  const kind = (type: string, methods: Pick<Methods, 'create'> & Partial<Methods>): [string, Kind] => [
+    `Custom::${type}`,
+    {
+      contract: defineResource({
+        resourceType: `Custom::${type}`,
+        properties,
+        outputs: { size: 'string' },
+        replaceOn: keysOf(type, version),
+      }),
+      handlers: {
+        update: async (request) => {
+          const wanted = saidBy(request.properties);
+          await world.resize(request.physicalResourceId, wanted.size);
+          return outputsOf(wanted);
+        },
+        delete: async ({ physicalResourceId }) => world.remove(physicalResourceId),
+        read: ({ physicalResourceId }) => found(things.get(physicalResourceId)),
+        ...methods,
       },
-      delete: async ({ physicalResourceId }) => world.remove(physicalResourceId),
-      read: ({ physicalResourceId }) => found(things.get(physicalResourceId)),
-      ...methods,
     },
-  }];
+  ];
   // docs/polling.md: the default id also tells what a cut-off Create has made.
   const restoring = (idOf: (defaultId: string) => string): Pick<Methods, 'create' | 'deleteUnknown'> => ({
     create: async ({ properties: given, owner, defaultPhysicalResourceId }) => {
@@ -203,7 +218,7 @@ export function kindsOf(version: Version, world: World): Kinds {
         const mark = `${owner} ${defaultPhysicalResourceId}`;
         const left = [...things.values()].find((thing) => thing.mark === mark);
         if (left) await world.resize(left.id, wanted.size);
-        const { id } = left ?? await world.make({ ...wanted, id: `token-${idempotencyToken}`, mark });
+        const { id } = left ?? (await world.make({ ...wanted, id: `token-${idempotencyToken}`, mark }));
         return { physicalResourceId: id, ...outputsOf(wanted) };
       },
     }),
@@ -218,8 +233,14 @@ export function kindsOf(version: Version, world: World): Kinds {
         return { physicalResourceId: id, ...outputsOf(wanted) };
       },
     }),
-    kind('Database', restoring((defaultId) => defaultId)),
+    kind(
+      'Database',
+      restoring((defaultId) => defaultId),
+    ),
     // docs/handlers.md, "When the contract changes": an id of the handler's own.
-    kind('Cluster', restoring((defaultId) => `cluster-${defaultId}`)),
+    kind(
+      'Cluster',
+      restoring((defaultId) => `cluster-${defaultId}`),
+    ),
   ]);
 }

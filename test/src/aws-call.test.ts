@@ -3,14 +3,29 @@ import * as path from 'node:path';
 import { Aws, CfnCondition, Duration, Fn, Stack } from 'aws-cdk-lib';
 import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import * as iam from 'aws-cdk-lib/aws-iam';
-import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
+import {
+  AwsCustomResource,
+  AwsCustomResourcePolicy,
+  PhysicalResourceId,
+  PhysicalResourceIdReference,
+} from 'aws-cdk-lib/custom-resources';
 import { aStack, messageOf, resourcesOf, theOne } from './support';
 import { AwsCall, OutputType, type AwsCallProps, type AwsChangeCall, type AwsStateCall } from '../../src';
 import { normalizeService } from '../../src/aws-call/model/names';
 import { findIamActions } from '../../src/aws-call/private/iam-actions';
 
-const rotate: AwsChangeCall = { service: 'SecretsManager', action: 'rotateSecret', parameters: { SecretId: 'db' }, resources: ['arn:db'] };
-const look: AwsStateCall = { service: 'SecretsManager', action: 'describeSecret', parameters: { SecretId: 'db' }, resources: ['arn:db'] };
+const rotate: AwsChangeCall = {
+  service: 'SecretsManager',
+  action: 'rotateSecret',
+  parameters: { SecretId: 'db' },
+  resources: ['arn:db'],
+};
+const look: AwsStateCall = {
+  service: 'SecretsManager',
+  action: 'describeSecret',
+  parameters: { SecretId: 'db' },
+  resources: ['arn:db'],
+};
 
 /** The properties of a call in a stack of its own. */
 function propertiesOf(props: AwsCallProps): Record<string, any> {
@@ -34,7 +49,9 @@ test('the function may read the status of its own stack, and of no other', () =>
   new AwsCall(stack, 'Call', { onCreate: rotate });
 
   const statement = { Action: 'cloudformation:DescribeStacks', Effect: 'Allow', Resource: { Ref: 'AWS::StackId' } };
-  Template.fromStack(stack).hasResourceProperties('AWS::IAM::ManagedPolicy', { PolicyDocument: { Statement: Match.arrayWith([statement]) } });
+  Template.fromStack(stack).hasResourceProperties('AWS::IAM::ManagedPolicy', {
+    PolicyDocument: { Statement: Match.arrayWith([statement]) },
+  });
 });
 
 describe('a secret output', () => {
@@ -52,12 +69,16 @@ describe('a secret output', () => {
   });
 
   test('that onRead returns after a wait gets a warning', () => {
-    expect(warningsOf({ onCreate: { ...rotate, waitFor: look }, onRead: look, ...secret })).toContain('secretInExecution');
+    expect(warningsOf({ onCreate: { ...rotate, waitFor: look }, onRead: look, ...secret })).toContain(
+      'secretInExecution',
+    );
   });
 
   test('that is not declared as one gets a warning', () => {
     const onCreate = { service: 'IAM', action: 'createAccessKey', resources: ['*'] };
-    expect(warningsOf({ onCreate, outputs: { 'AccessKey.SecretAccessKey': OutputType.STRING } })).toContain('unmaskedOutput');
+    expect(warningsOf({ onCreate, outputs: { 'AccessKey.SecretAccessKey': OutputType.STRING } })).toContain(
+      'unmaskedOutput',
+    );
   });
 });
 
@@ -68,14 +89,20 @@ test('a migration does not silently drop the name of the function that it shares
   new AwsCustomResource(stack, 'Remaining', { onUpdate, policy, functionName: 'calls' });
   new AwsCall(stack, 'Call', { onUpdate, migratedFromAwsCustomResource: true });
 
-  expect(messageOf(() => Template.fromStack(stack))).toContain('Pass the same functionName to the first migrated AwsCall.');
+  expect(messageOf(() => Template.fromStack(stack))).toContain(
+    'Pass the same functionName to the first migrated AwsCall.',
+  );
 });
 
 test.each([
-  ['SecretsManager', 'rotateSecret'], ['secrets-manager', 'RotateSecret'], ['@aws-sdk/client-secrets-manager', 'RotateSecretCommand'],
+  ['SecretsManager', 'rotateSecret'],
+  ['secrets-manager', 'RotateSecret'],
+  ['@aws-sdk/client-secrets-manager', 'RotateSecretCommand'],
 ])('the template names a service and an action as the SDK does, however they are written: %s %s', (service, action) => {
   expect(propertiesOf({ onCreate: { ...rotate, service, action } }).create).toEqual({
-    service: 'secrets-manager', action: 'RotateSecret', parameters: { SecretId: 'db' },
+    service: 'secrets-manager',
+    action: 'RotateSecret',
+    parameters: { SecretId: 'db' },
   });
 });
 
@@ -85,22 +112,35 @@ test('old names of services and actions that end in "Command" are known', () => 
     onUpdate: { service: 'SSM', action: 'sendCommand', resources: ['*'] },
   });
 
-  expect([create, update]).toMatchObject([{ service: 'sfn', action: 'StartExecution' }, { service: 'ssm', action: 'SendCommand' }]);
+  expect([create, update]).toMatchObject([
+    { service: 'sfn', action: 'StartExecution' },
+    { service: 'ssm', action: 'SendCommand' },
+  ]);
 });
 
 test('parameters keep their types, and may hold tokens and references', () => {
   const references = { Id: new PhysicalResourceIdReference(), Token: AwsCall.IDEMPOTENCY_TOKEN };
   const parameters = { Days: 30, Enabled: false, Where: Aws.REGION, ...references };
-  const { update, PropertyTypes } = propertiesOf({ onUpdate: { service: 'SSM', action: 'x', parameters, resources: ['*'] } });
+  const { update, PropertyTypes } = propertiesOf({
+    onUpdate: { service: 'SSM', action: 'x', parameters, resources: ['*'] },
+  });
 
-  expect(update.parameters).toEqual({ Days: 30, Enabled: false, Where: { Ref: 'AWS::Region' }, Id: 'PHYSICAL:RESOURCEID:', Token: 'IDEMPOTENCY:TOKEN:' });
+  expect(update.parameters).toEqual({
+    Days: 30,
+    Enabled: false,
+    Where: { Ref: 'AWS::Region' },
+    Id: 'PHYSICAL:RESOURCEID:',
+    Token: 'IDEMPOTENCY:TOKEN:',
+  });
   expect(JSON.parse(PropertyTypes)).toEqual({ update: { parameters: { Days: 0, Enabled: false } } });
 });
 
 test('another id, or another value of a parameter that cannot be changed, makes another thing', () => {
   expect(propertiesOf({ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of('db') } }).thing).toBe('db');
   expect(propertiesOf({ onCreate: rotate, replaceOn: ['SecretId'] }).thing).toEqual({ SecretId: 'db' });
-  expect(propertiesOf({ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.fromResponse('ARN') } }).thing).toBeUndefined();
+  expect(
+    propertiesOf({ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.fromResponse('ARN') } }).thing,
+  ).toBeUndefined();
 });
 
 test('the function may send exactly these calls, for these ARNs', () => {
@@ -111,9 +151,13 @@ test('the function may send exactly these calls, for these ARNs', () => {
     resources: ['arn:db'],
   });
 
-  expect(rightsIn(stack)).toEqual(expect.arrayContaining([
-    ['secretsmanager:RotateSecret', 'arn:db'], ['secretsmanager:DescribeSecret', '*'], ['sts:AssumeRole', 'arn:role'],
-  ]));
+  expect(rightsIn(stack)).toEqual(
+    expect.arrayContaining([
+      ['secretsmanager:RotateSecret', 'arn:db'],
+      ['secretsmanager:DescribeSecret', '*'],
+      ['sts:AssumeRole', 'arn:role'],
+    ]),
+  );
 });
 
 test.each([
@@ -137,7 +181,10 @@ test.each([
 });
 
 test('every name of a service that AwsCustomResource knows means the same client', () => {
-  const file = path.join(require.resolve('aws-cdk-lib/package.json'), '../custom-resources/lib/helpers-internal/sdk-v2-to-v3.json');
+  const file = path.join(
+    require.resolve('aws-cdk-lib/package.json'),
+    '../custom-resources/lib/helpers-internal/sdk-v2-to-v3.json',
+  );
   const names: Record<string, string> = JSON.parse(readFileSync(file, 'utf8'));
 
   expect(Object.keys(names).map(normalizeService)).toEqual(Object.values(names));
@@ -154,9 +201,22 @@ describe('a call whose IAM actions are unknown', () => {
   });
 
   test.each<[string, (stack: Stack) => unknown]>([
-    ['iamActions', (stack) => new AwsCall(stack, 'Call', { onCreate: { ...onCreate, iamActions: ['tomorrow:Start'] } })],
-    ['policy', (stack) => new AwsCall(stack, 'Call', { onCreate: { ...onCreate, resources: undefined }, policy: AwsCustomResourcePolicy.fromStatements([statement]) })],
-    ['a later grant', (stack) => new AwsCall(stack, 'Call', { onCreate }).grantPrincipal.addToPrincipalPolicy(statement)],
+    [
+      'iamActions',
+      (stack) => new AwsCall(stack, 'Call', { onCreate: { ...onCreate, iamActions: ['tomorrow:Start'] } }),
+    ],
+    [
+      'policy',
+      (stack) =>
+        new AwsCall(stack, 'Call', {
+          onCreate: { ...onCreate, resources: undefined },
+          policy: AwsCustomResourcePolicy.fromStatements([statement]),
+        }),
+    ],
+    [
+      'a later grant',
+      (stack) => new AwsCall(stack, 'Call', { onCreate }).grantPrincipal.addToPrincipalPolicy(statement),
+    ],
   ])('takes its permission from %s', (_name, declare) => {
     const stack = aStack();
     declare(stack);
@@ -169,8 +229,14 @@ test('a condition covers the resource, its kept outputs and its permissions', ()
   const condition = new CfnCondition(stack, 'Wanted', { expression: Fn.conditionEquals(Aws.REGION, 'eu-west-1') });
   new AwsCall(stack, 'Call', { onCreate: rotate, condition }).getResponseField('VersionId');
 
-  const conditional = Object.values<{ Type: string; Condition?: string }>(resourcesOf(stack)).filter(({ Condition }) => Condition === 'Wanted');
-  expect(conditional.map(({ Type }) => Type).sort()).toEqual(['AWS::IAM::ManagedPolicy', 'Custom::AwsCall', 'Custom::AwsCallOutput']);
+  const conditional = Object.values<{ Type: string; Condition?: string }>(resourcesOf(stack)).filter(
+    ({ Condition }) => Condition === 'Wanted',
+  );
+  expect(conditional.map(({ Type }) => Type).sort()).toEqual([
+    'AWS::IAM::ManagedPolicy',
+    'Custom::AwsCall',
+    'Custom::AwsCallOutput',
+  ]);
 });
 
 test('the outputs of a lookup need no second resource, and getResponseField declares them', () => {
@@ -186,7 +252,10 @@ test('the outputs of a lookup need no second resource, and getResponseField decl
 
 test.each<[AwsCallProps, string]>([
   [{ onCreate: rotate, installLatestAwsSdk: true }, 'Remove installLatestAwsSdk'],
-  [{ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of(`run-${Date.now()}`) } }, 'onCreate runs in every deployment'],
+  [
+    { onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of(`run-${Date.now()}`) } },
+    'onCreate runs in every deployment',
+  ],
 ])('what works differently than in AwsCustomResource is a warning (%#)', (props, warning) => {
   const stack = aStack();
   new AwsCall(stack, 'Call', props);
@@ -196,7 +265,8 @@ test.each<[AwsCallProps, string]>([
 test('a migration keeps the logical IDs of the resource, its function and its role', () => {
   const before = aStack();
   new AwsCustomResource(before, 'Rotation', {
-    onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of('db') }, policy: AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] }),
+    onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of('db') },
+    policy: AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] }),
   });
   const after = aStack();
   new AwsCall(after, 'Rotation', { onCreate: rotate, migratedFromAwsCustomResource: true });
@@ -227,12 +297,22 @@ describe('it is an error', () => {
     ],
     [
       'to name an unknown waiter',
-      { onCreate: { ...rotate, waitFor: { service: 'Lambda', action: 'getFunction', waiter: 'FunctionActiv', resources: ['*'] } } },
+      {
+        onCreate: {
+          ...rotate,
+          waitFor: { service: 'Lambda', action: 'getFunction', waiter: 'FunctionActiv', resources: ['*'] },
+        },
+      },
       'onCreate.waitFor.waiter "FunctionActiv" is not a waiter of lambda. Did you mean FunctionActive or FunctionActiveV2?',
     ],
     [
       'to name another action than the waiter polls, because the permission follows from it',
-      { onCreate: { ...rotate, waitFor: { service: 'Lambda', action: 'getFunction', waiter: 'FunctionActive', resources: ['*'] } } },
+      {
+        onCreate: {
+          ...rotate,
+          waitFor: { service: 'Lambda', action: 'getFunction', waiter: 'FunctionActive', resources: ['*'] },
+        },
+      },
       'onCreate.waitFor.action must be GetFunctionConfiguration, which the waiter FunctionActive polls.',
     ],
     [
@@ -267,9 +347,21 @@ describe('it is an error', () => {
       },
       'onUpdate has a different physicalResourceId than onCreate, and onDelete deletes by that ID. An update would delete the thing. Remove physicalResourceId from onUpdate.',
     ],
-    ['to pass an invalid pattern', { onCreate: { ...rotate, ignoreErrorCodesMatching: '(' } }, 'onCreate.ignoreErrorCodesMatching is not a regular expression: ('],
-    ['to list pending values without an end', { onRead: { ...look, path: 'Name', pendingValues: ['a'] } }, 'onRead.pendingValues requires values or untilGone.'],
-    ['to rerun a call that runs once', { onCreate: rotate, rerunOn: ['1'] }, 'rerunOn requires onUpdate or onRead, because onCreate runs only once.'],
+    [
+      'to pass an invalid pattern',
+      { onCreate: { ...rotate, ignoreErrorCodesMatching: '(' } },
+      'onCreate.ignoreErrorCodesMatching is not a regular expression: (',
+    ],
+    [
+      'to list pending values without an end',
+      { onRead: { ...look, path: 'Name', pendingValues: ['a'] } },
+      'onRead.pendingValues requires values or untilGone.',
+    ],
+    [
+      'to rerun a call that runs once',
+      { onCreate: rotate, rerunOn: ['1'] },
+      'rerunOn requires onUpdate or onRead, because onCreate runs only once.',
+    ],
   ])('%s', (_name, props, message) => {
     expect(errorOf(props)).toBe(`Stack/Call: ${message}`);
   });

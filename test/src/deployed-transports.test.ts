@@ -3,7 +3,14 @@ import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { aFolder, anApp, aProject, removeTemporaryFolders, ROOT } from './support';
 import { LocalCloudFormation } from '../../local';
-import { OutputType, ProviderHandler, ProviderTransport, RelayProvider, ResourceProvider, TypedCustomResource } from '../../src';
+import {
+  OutputType,
+  ProviderHandler,
+  ProviderTransport,
+  RelayProvider,
+  ResourceProvider,
+  TypedCustomResource,
+} from '../../src';
 
 afterAll(removeTemporaryFolders);
 
@@ -31,17 +38,22 @@ describe('over SNS', () => {
       timeout: Duration.seconds(10),
     });
     const user = new TypedCustomResource(stack, 'User', {
-      provider, resourceType: 'Custom::User', properties: { name: 'bob' }, outputs: { arn: OutputType.STRING },
+      provider,
+      resourceType: 'Custom::User',
+      properties: { name: 'bob' },
+      outputs: { arn: OutputType.STRING },
     });
     new CfnOutput(stack, 'Arn', { value: user.getAttString('arn') });
     return app;
   };
 
   test('a resource is created and deleted by the same handler', async () => {
-    const { deployed, destroyed } = await throughItsLife(anAppOf(`
+    const { deployed, destroyed } = await throughItsLife(
+      anAppOf(`
       const outputs = ({ properties }: any) => ({ physicalResourceId: properties.name, outputs: { arn: \`arn:\${properties.name}\` } });
       export const handler = defineHandler({ create: outputs, update: outputs, delete: () => {} });
-    `));
+    `),
+    );
 
     expect(deployed).toMatchObject({ status: 'CREATE_COMPLETE', outputs: { Arn: 'arn:bob' } });
     expect(destroyed).toMatchObject({ status: 'DELETE_COMPLETE' });
@@ -59,7 +71,9 @@ describe('over SNS', () => {
   });
 
   test('code that does not load fails the stack, which rolls back all the same', async () => {
-    const { deployed } = await throughItsLife(anAppOf("export const handler = 1; throw new Error('no settings'); defineHandler;"));
+    const { deployed } = await throughItsLife(
+      anAppOf("export const handler = 1; throw new Error('no settings'); defineHandler;"),
+    );
 
     expect(deployed).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
     expect(deployed.reason).toContain('no settings');
@@ -79,18 +93,23 @@ describe('through a relay', () => {
       }),
     });
     const user = new TypedCustomResource(stack, 'User', {
-      provider, resourceType: 'Custom::User', properties: { name: 'bob' }, outputs: { arn: OutputType.STRING },
+      provider,
+      resourceType: 'Custom::User',
+      properties: { name: 'bob' },
+      outputs: { arn: OutputType.STRING },
     });
     new CfnOutput(stack, 'Arn', { value: user.getAttString('arn') });
     return app;
   };
 
   test('what the function returns is the answer', async () => {
-    const { deployed, destroyed } = await throughItsLife(anAppOf(`
+    const { deployed, destroyed } = await throughItsLife(
+      anAppOf(`
       const { RequestType, PhysicalResourceId, ResourceProperties: { name } } = event;
       if (RequestType === 'Delete' && PhysicalResourceId !== name) throw new Error('another id: ' + PhysicalResourceId);
       return RequestType === 'Delete' ? undefined : { PhysicalResourceId: name, Data: { arn: 'arn:' + name } };
-    `));
+    `),
+    );
 
     expect(deployed).toMatchObject({ status: 'CREATE_COMPLETE', outputs: { Arn: 'arn:bob' } });
     expect(destroyed).toMatchObject({ status: 'DELETE_COMPLETE' });
@@ -104,9 +123,13 @@ describe('through a relay', () => {
   });
 
   test('what it returns may be wrong: the reason says how', async () => {
-    const { deployed } = await throughItsLife(anAppOf("return event.RequestType === 'Create' ? { physicalResourceId: 'bob' } : {};"));
+    const { deployed } = await throughItsLife(
+      anAppOf("return event.RequestType === 'Create' ? { physicalResourceId: 'bob' } : {};"),
+    );
 
     expect(deployed).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
-    expect(deployed.reason).toContain('the function must return { PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }, got physicalResourceId');
+    expect(deployed.reason).toContain(
+      'the function must return { PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }, got physicalResourceId',
+    );
   });
 });

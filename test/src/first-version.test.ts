@@ -12,11 +12,18 @@ test('a stack that 6b3743b has deployed first keeps the logical ids and the prop
 
   const provider = aProvider(stack);
   new TypedCustomResource(stack, 'User', {
-    provider, resourceType: 'Custom::User', properties: { size: 5 }, outputs: { host: OutputType.STRING },
+    provider,
+    resourceType: 'Custom::User',
+    properties: { size: 5 },
+    outputs: { host: OutputType.STRING },
   });
 
   const { User: user, ...resources } = resourcesOf(stack);
-  expect(Object.keys(resources).filter((id) => id.startsWith('Provider')).sort()).toEqual([
+  expect(
+    Object.keys(resources)
+      .filter((id) => id.startsWith('Provider'))
+      .sort(),
+  ).toEqual([
     'ProviderFunction30350776',
     'ProviderFunctionEventInvokeConfig584963E8',
     'ProviderLogGroupFD264F08',
@@ -30,7 +37,9 @@ test('numbers in a JSON object stay numbers there', () => {
   stack.node.setContext(CONTEXT_KEY, '6b3743b');
 
   new BucketObject(stack, 'Config', {
-    bucket: Bucket.fromBucketName(stack, 'Site', 'site'), key: 'config.json', source: ObjectSource.json({ region: stack.region, seconds: 10 }),
+    bucket: Bucket.fromBucketName(stack, 'Site', 'site'),
+    key: 'config.json',
+    source: ObjectSource.json({ region: stack.region, seconds: 10 }),
   });
 
   const [config] = Object.values(resourcesOf(stack)).filter(({ Type }) => Type === 'Custom::BucketObject');

@@ -14,11 +14,19 @@ afterAll(removeTemporaryFolders);
 const POLICY = 'AWS::IAM::ManagedPolicy';
 
 function aUser(stack: Stack, provider: ResourceProvider, name: string, id = name): TypedCustomResource {
-  return new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::User', properties: { name }, outputs: { arn: OutputType.STRING } });
+  return new TypedCustomResource(stack, id, {
+    provider,
+    resourceType: 'Custom::User',
+    properties: { name },
+    outputs: { arn: OutputType.STRING },
+  });
 }
 
 function connectAs(name: string): iam.PolicyStatement {
-  return new iam.PolicyStatement({ actions: ['rds-db:connect'], resources: [`arn:aws:rds-db:eu-west-1:111122223333:dbuser:cluster-ABCDEFGHIJKL/${name}`] });
+  return new iam.PolicyStatement({
+    actions: ['rds-db:connect'],
+    resources: [`arn:aws:rds-db:eu-west-1:111122223333:dbuser:cluster-ABCDEFGHIJKL/${name}`],
+  });
 }
 
 describe('rights of many resources', () => {
@@ -44,9 +52,13 @@ describe('rights of many resources', () => {
 
   test('may name what is not there, as a grant for a table without indexes does', () => {
     const stack = aStack();
-    new dynamodb.Table(stack, 'Table', { partitionKey: { name: 'id', type: dynamodb.AttributeType.STRING } }).grantReadData(aProvider(stack));
+    new dynamodb.Table(stack, 'Table', {
+      partitionKey: { name: 'id', type: dynamodb.AttributeType.STRING },
+    }).grantReadData(aProvider(stack));
 
-    expect(theOne(stack, POLICY)[1].PolicyDocument.Statement).toMatchObject([{ Resource: { 'Fn::GetAtt': [expect.stringMatching(/^Table/), 'Arn'] } }]);
+    expect(theOne(stack, POLICY)[1].PolicyDocument.Statement).toMatchObject([
+      { Resource: { 'Fn::GetAtt': [expect.stringMatching(/^Table/), 'Arn'] } },
+    ]);
   });
 
   test('hold only characters that IAM takes', () => {
@@ -62,10 +74,15 @@ describe('rights of many resources', () => {
   test('are one statement where they differ in their resources only', () => {
     const stack = aStack();
     const provider = aProvider(stack);
-    for (const name of ['bob', 'alice']) aUser(stack, provider, name).grantPrincipal.addToPrincipalPolicy(connectAs(name));
+    for (const name of ['bob', 'alice'])
+      aUser(stack, provider, name).grantPrincipal.addToPrincipalPolicy(connectAs(name));
 
     expect(theOne(stack, POLICY)[1].PolicyDocument.Statement).toEqual([
-      { Effect: 'Allow', Action: 'rds-db:connect', Resource: [...connectAs('alice').resources, ...connectAs('bob').resources] },
+      {
+        Effect: 'Allow',
+        Action: 'rds-db:connect',
+        Resource: [...connectAs('alice').resources, ...connectAs('bob').resources],
+      },
     ]);
   });
 
@@ -74,9 +91,14 @@ describe('rights of many resources', () => {
     const provider = aProvider(stack);
     const [first, second] = [aUser(stack, provider, 'First'), aUser(stack, provider, 'Second')];
     first.grantPrincipal.addToPrincipalPolicy(connectAs('first'));
-    second.grantPrincipal.addToPrincipalPolicy(new iam.PolicyStatement({ actions: ['iam:GetUser'], resources: [first.getAttString('arn')] }));
+    second.grantPrincipal.addToPrincipalPolicy(
+      new iam.PolicyStatement({ actions: ['iam:GetUser'], resources: [first.getAttString('arn')] }),
+    );
 
-    const [ofSecond = ''] = Object.entries(resourcesOf(stack)).find(([, resource]) => resource.Type === POLICY && JSON.stringify(resource).includes('iam:GetUser')) ?? [];
+    const [ofSecond = ''] =
+      Object.entries(resourcesOf(stack)).find(
+        ([, resource]) => resource.Type === POLICY && JSON.stringify(resource).includes('iam:GetUser'),
+      ) ?? [];
     expect(dependenciesOf(stack, 'Second')).toContain(ofSecond);
     expect(dependenciesOf(stack, 'First')).not.toContain(ofSecond);
   });
@@ -95,7 +117,9 @@ describe('rights of many resources', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     const sendsTraces = { actions: ['xray:PutTraceSegments'], resources: ['*'] };
-    aUser(stack, provider, 'First').grantPrincipal.addToPrincipalPolicy(explained(sendsTraces, { 'AwsSolutions-IAM5[Resource::*]': 'there are no others' }));
+    aUser(stack, provider, 'First').grantPrincipal.addToPrincipalPolicy(
+      explained(sendsTraces, { 'AwsSolutions-IAM5[Resource::*]': 'there are no others' }),
+    );
     aUser(stack, provider, 'Second').grantPrincipal.addToPrincipalPolicy(new iam.PolicyStatement(sendsTraces));
 
     const [policy] = theOne(stack, POLICY);
@@ -106,9 +130,15 @@ describe('rights of many resources', () => {
   test('fit into the quotas of a role and of a stack: 100 objects, and 200 resources with rights of their own', () => {
     const stack = aStack();
     const bucket = new s3.Bucket(stack, 'Bucket');
-    for (let n = 0; n < 100; n += 1) new BucketObject(stack, `Object${n}`, { bucket, key: `config/service-${n}.json`, source: ObjectSource.json({ n }) });
+    for (let n = 0; n < 100; n += 1)
+      new BucketObject(stack, `Object${n}`, {
+        bucket,
+        key: `config/service-${n}.json`,
+        source: ObjectSource.json({ n }),
+      });
     const provider = aProvider(stack);
-    for (let n = 0; n < 200; n += 1) aUser(stack, provider, `User${n}`).grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
+    for (let n = 0; n < 200; n += 1)
+      aUser(stack, provider, `User${n}`).grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
 
     const resources = Object.values(resourcesOf(stack));
     const policies = resources.filter(({ Type }) => Type === POLICY);
@@ -125,8 +155,8 @@ describe('rights of many resources', () => {
     for (let n = 0; n < 500; n += 1) provider.grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
 
     expect(messageOf(() => resourcesOf(stack))).toBe(
-      'Stack/Provider: The permissions of these resources do not fit into the policies of one role. Grant what many resources need once, '
-      + 'for example with a common prefix in the ARN. Or move some resources to a second provider, which for a ready-made resource means setting functionId.',
+      'Stack/Provider: The permissions of these resources do not fit into the policies of one role. Grant what many resources need once, ' +
+        'for example with a common prefix in the ARN. Or move some resources to a second provider, which for a ready-made resource means setting functionId.',
     );
   });
 
@@ -145,7 +175,10 @@ describe('rights of many resources', () => {
     const provider = aProvider(stack);
     let previous = aUser(stack, provider, 'First');
     for (let n = 0; n < 20; n += 1) {
-      const statement = new iam.PolicyStatement({ actions: ['secretsmanager:RotateSecret'], resources: [previous.getAttString('arn')] });
+      const statement = new iam.PolicyStatement({
+        actions: ['secretsmanager:RotateSecret'],
+        resources: [previous.getAttString('arn')],
+      });
       previous = aUser(stack, provider, `Next${n}`);
       previous.grantPrincipal.addToPrincipalPolicy(statement);
     }
@@ -167,11 +200,15 @@ describe('rights of many resources', () => {
     for (const user of users.slice(0, 2)) user.grantPrincipal.addToPrincipalPolicy(connectAs(user.node.id));
     stack.node.tryRemoveChild('Removed');
     Aspects.of(stack.node.findChild('Sometimes')).add({
-      visit: (node) => { if (CfnResource.isCfnResource(node)) node.cfnOptions.condition = condition; },
+      visit: (node) => {
+        if (CfnResource.isCfnResource(node)) node.cfnOptions.condition = condition;
+      },
     });
 
-    const policies = Object.values(Template.fromStack(stack).findResources(POLICY))
-      .map(({ Condition, Properties }) => [Properties.PolicyDocument.Statement[0].Resource.split('/').pop(), Condition]);
+    const policies = Object.values(Template.fromStack(stack).findResources(POLICY)).map(({ Condition, Properties }) => [
+      Properties.PolicyDocument.Statement[0].Resource.split('/').pop(),
+      Condition,
+    ]);
     expect(Object.fromEntries(policies)).toStrictEqual({ Always: undefined, Sometimes: 'Wanted' });
   });
 });
@@ -188,25 +225,38 @@ describe('a right lasts from the creation of what needs it to the end of its del
   /** The policies by number, since their ids depend on what they allow. */
   function numbered(events: readonly string[]): string[] {
     const ids: string[] = [];
-    return events.map((event) => event.replace(/ProviderRights\w+/, (id) => {
-      if (!ids.includes(id)) ids.push(id);
-      return `Rights${ids.indexOf(id) + 1}`;
-    }));
+    return events.map((event) =>
+      event.replace(/ProviderRights\w+/, (id) => {
+        if (!ids.includes(id)) ids.push(id);
+        return `Rights${ids.indexOf(id) + 1}`;
+      }),
+    );
   }
 
   test('when a resource is removed', async () => {
     const events = await playLife(WATCHED, users({ User: 'bob', Other: 'eve' }), users({ User: 'bob' }));
 
-    expect(numbered(events).slice(-5)).toEqual(['CREATE Rights2', 'DELETE Other', 'DELETE Rights1', 'DELETE User', 'DELETE Rights2']);
+    expect(numbered(events).slice(-5)).toEqual([
+      'CREATE Rights2',
+      'DELETE Other',
+      'DELETE Rights1',
+      'DELETE User',
+      'DELETE Rights2',
+    ]);
   });
 
   test('when a resource is replaced by one of another name', async () => {
     const events = await playLife(WATCHED, users({ User: 'bob' }), users({ User: 'alice' }));
 
     expect(numbered(events)).toEqual([
-      'CREATE Rights1', 'CREATE User',
-      'CREATE Rights2', 'UPDATE User', 'DELETE User', 'DELETE Rights1',
-      'DELETE User', 'DELETE Rights2',
+      'CREATE Rights1',
+      'CREATE User',
+      'CREATE Rights2',
+      'UPDATE User',
+      'DELETE User',
+      'DELETE Rights1',
+      'DELETE User',
+      'DELETE Rights2',
     ]);
   });
 
@@ -218,9 +268,14 @@ describe('a right lasts from the creation of what needs it to the end of its del
     const events = await playLife(WATCHED, withBucket('photos'), withBucket('pictures'));
 
     expect(numbered(events)).toEqual([
-      'CREATE Rights1', 'CREATE User',
-      'CREATE Rights2', 'UPDATE User', 'DELETE User', 'DELETE Rights1',
-      'DELETE User', 'DELETE Rights2',
+      'CREATE Rights1',
+      'CREATE User',
+      'CREATE Rights2',
+      'UPDATE User',
+      'DELETE User',
+      'DELETE Rights1',
+      'DELETE User',
+      'DELETE Rights2',
     ]);
   });
 });

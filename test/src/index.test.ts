@@ -10,17 +10,25 @@ test('ES modules import every class by its name', () => {
     value === undefined ? [] : [name],
   );
 
-  const names = printedBy('module', "import * as kit from 'cdk-custom-resource-kit'; console.log(Object.keys(kit).join())");
+  const names = printedBy(
+    'module',
+    "import * as kit from 'cdk-custom-resource-kit'; console.log(Object.keys(kit).join())",
+  );
 
   expect(names).toEqual(expect.arrayContaining(classes));
 });
 
 test('a class is loaded when it is first read, not when the package is imported', () => {
-  const loaded = printedBy('commonjs', "require('cdk-custom-resource-kit'); console.log(Object.keys(require.cache).join())");
+  const loaded = printedBy(
+    'commonjs',
+    "require('cdk-custom-resource-kit'); console.log(Object.keys(require.cache).join())",
+  );
 
   expect(loaded).toEqual([path.join(ROOT, 'lib', 'index.js')]);
 });
 
 function printedBy(type: 'commonjs' | 'module', program: string): string[] {
-  return execFileSync(process.execPath, [`--input-type=${type}`, '--eval', program], { cwd: ROOT, encoding: 'utf8' }).trim().split(',');
+  return execFileSync(process.execPath, [`--input-type=${type}`, '--eval', program], { cwd: ROOT, encoding: 'utf8' })
+    .trim()
+    .split(',');
 }

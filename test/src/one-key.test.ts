@@ -13,7 +13,14 @@ import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
 import { playLife } from './played-life';
 import { aProvider, aStack, dependenciesOf, removeTemporaryFolders, theOne } from './support';
-import { BucketObject, ObjectSource, ProviderTransport, ResourceProvider, ResourceProviderProps, TypedCustomResource } from '../../src';
+import {
+  BucketObject,
+  ObjectSource,
+  ProviderTransport,
+  ResourceProvider,
+  ResourceProviderProps,
+  TypedCustomResource,
+} from '../../src';
 import { checkNotCircular } from '../support/circular';
 
 afterAll(removeTemporaryFolders);
@@ -33,9 +40,9 @@ const USES: Record<string, (key: kms.IKey) => Partial<ResourceProviderProps>> = 
     ResourceProvider.configureSharedFunctions(Stack.of(key), { environmentEncryption: key, logKey: key });
     return {};
   },
-  'environmentEncryption': (key) => ({ environmentEncryption: key }),
-  'logKey': (key) => ({ logKey: key }),
-  'executionKey': (key) => ({ executionKey: key, totalTimeout: Duration.minutes(40) }),
+  environmentEncryption: (key) => ({ environmentEncryption: key }),
+  logKey: (key) => ({ logKey: key }),
+  executionKey: (key) => ({ executionKey: key, totalTimeout: Duration.minutes(40) }),
   "the topic's encryptionKey": (key) => ({ transport: ProviderTransport.snsTopic({ encryptionKey: key }) }),
   'every option': (key) => ({
     environmentEncryption: key,
@@ -100,8 +107,7 @@ test('rights that stand beside the role, and no longer in it, are there before t
 
   const [beside, { PolicyDocument }] = theOne(stack, 'AWS::IAM::Policy');
   const [, { Policies }] = theOne(stack, 'AWS::IAM::Role', /^Provider/);
-  const actionsOf = ({ Statement }: { Statement: { Action: string }[] }) =>
-    Statement.flatMap(({ Action }) => Action);
+  const actionsOf = ({ Statement }: { Statement: { Action: string }[] }) => Statement.flatMap(({ Action }) => Action);
   expect(actionsOf(PolicyDocument)).toEqual(['logs:CreateLogStream', 'logs:PutLogEvents', 'kms:Decrypt']);
   expect(actionsOf(Policies[0].PolicyDocument)).toEqual(['lambda:InvokeFunction']);
   expect(dependenciesOf(stack, theOne(stack, 'AWS::Lambda::Function', /^Provider/)[0])).toContain(beside);
@@ -120,7 +126,5 @@ test('a grant may come later, and go', async () => {
   const events = await playLife(watched, version(false), version(true), version(false));
 
   const [made, deleted] = [/^CREATE ProviderRolePolicy/, /^DELETE ProviderRolePolicy/];
-  expect(events).toEqual([
-    'CREATE User', expect.stringMatching(made), expect.stringMatching(deleted), 'DELETE User',
-  ]);
+  expect(events).toEqual(['CREATE User', expect.stringMatching(made), expect.stringMatching(deleted), 'DELETE User']);
 });

@@ -13,7 +13,9 @@ const statements = [new iam.PolicyStatement({ actions: ['s3:GetObject'], resourc
 
 function aVpc(stack: Stack): ec2.Vpc {
   return new ec2.Vpc(stack, 'Vpc', {
-    natGateways: 0, restrictDefaultSecurityGroup: false, subnetConfiguration: [{ name: 'i', subnetType: ec2.SubnetType.PRIVATE_ISOLATED }],
+    natGateways: 0,
+    restrictDefaultSecurityGroup: false,
+    subnetConfiguration: [{ name: 'i', subnetType: ec2.SubnetType.PRIVATE_ISOLATED }],
   });
 }
 
@@ -22,16 +24,47 @@ function aVpc(stack: Stack): ec2.Vpc {
  * the provider.
  */
 const WAYS: [string, string, (stack: Stack, provider: ResourceProvider, vpc: ec2.Vpc) => unknown][] = [
-  ['a rule of the security group of a database', 'DatabasefromStackProviderFunctionSecurityGroup', (stack, provider, vpc) => (
-    new ec2.SecurityGroup(stack, 'Database', { vpc }).connections.allowFrom(provider, ec2.Port.POSTGRES))],
-  ['a rule of its own security group', 'ProviderFunctionSecurityGroupto', (stack, provider, vpc) => (
-    provider.connections.allowTo(new ec2.SecurityGroup(stack, 'Database', { vpc }), ec2.Port.POSTGRES))],
-  ['an endpoint of the VPC', 'VpcSecrets(?!S)', (_stack, _provider, vpc) => vpc.addInterfaceEndpoint('Secrets', { service: ec2.InterfaceVpcEndpointAwsService.SECRETS_MANAGER })],
-  ['a policy that is attached to the role', 'Policy', (stack, provider) => provider.role.attachInlinePolicy(new iam.Policy(stack, 'Policy', { statements }))],
-  ['a policy that names the role', 'Policy', (stack, provider) => new iam.Policy(stack, 'Policy', { statements }).attachToRole(provider.role)],
-  ['a managed policy that names the role', 'Policy', (stack, provider) => new iam.ManagedPolicy(stack, 'Policy', { statements, roles: [provider.role] })],
-  ['the policy of a bucket that names the role', 'BucketPolicy', (stack, provider) => (
-    new s3.Bucket(stack, 'Bucket').addToResourcePolicy(new iam.PolicyStatement({ principals: [provider.role], actions: ['s3:ListBucket'], resources: ['*'] })))],
+  [
+    'a rule of the security group of a database',
+    'DatabasefromStackProviderFunctionSecurityGroup',
+    (stack, provider, vpc) =>
+      new ec2.SecurityGroup(stack, 'Database', { vpc }).connections.allowFrom(provider, ec2.Port.POSTGRES),
+  ],
+  [
+    'a rule of its own security group',
+    'ProviderFunctionSecurityGroupto',
+    (stack, provider, vpc) =>
+      provider.connections.allowTo(new ec2.SecurityGroup(stack, 'Database', { vpc }), ec2.Port.POSTGRES),
+  ],
+  [
+    'an endpoint of the VPC',
+    'VpcSecrets(?!S)',
+    (_stack, _provider, vpc) =>
+      vpc.addInterfaceEndpoint('Secrets', { service: ec2.InterfaceVpcEndpointAwsService.SECRETS_MANAGER }),
+  ],
+  [
+    'a policy that is attached to the role',
+    'Policy',
+    (stack, provider) => provider.role.attachInlinePolicy(new iam.Policy(stack, 'Policy', { statements })),
+  ],
+  [
+    'a policy that names the role',
+    'Policy',
+    (stack, provider) => new iam.Policy(stack, 'Policy', { statements }).attachToRole(provider.role),
+  ],
+  [
+    'a managed policy that names the role',
+    'Policy',
+    (stack, provider) => new iam.ManagedPolicy(stack, 'Policy', { statements, roles: [provider.role] }),
+  ],
+  [
+    'the policy of a bucket that names the role',
+    'BucketPolicy',
+    (stack, provider) =>
+      new s3.Bucket(stack, 'Bucket').addToResourcePolicy(
+        new iam.PolicyStatement({ principals: [provider.role], actions: ['s3:ListBucket'], resources: ['*'] }),
+      ),
+  ],
 ];
 
 test.each(WAYS)('a resource is made after and deleted before %s, also in an update', async (_name, id, declare) => {
@@ -43,7 +76,13 @@ test.each(WAYS)('a resource is made after and deleted before %s, also in an upda
     declare(stack, provider, vpc);
   };
 
-  const events = await playLife(new RegExp(`^(?:User|${id})`), version(false), version(true), version(false), version(true));
+  const events = await playLife(
+    new RegExp(`^(?:User|${id})`),
+    version(false),
+    version(true),
+    version(false),
+    version(true),
+  );
 
   const made = [expect.stringMatching(new RegExp(`^CREATE ${id}`)), 'CREATE User'];
   const deleted = ['DELETE User', expect.stringMatching(new RegExp(`^DELETE ${id}`))];
@@ -53,21 +92,30 @@ test.each(WAYS)('a resource is made after and deleted before %s, also in an upda
 test.each<[string, (stack: Stack, vpc: ec2.Vpc) => ec2.ISecurityGroup[] | undefined]>([
   ['its own security group', () => undefined],
   ['a security group of the app', (stack, vpc) => [new ec2.SecurityGroup(stack, 'SecurityGroup', { vpc })]],
-])('a function that leaves its VPC keeps the right to delete its network interfaces until %s is deleted, which waits for that', async (_name, securityGroups) => {
-  const version = (isInVpc: boolean) => (stack: Stack) => {
-    const vpc = aVpc(stack);
-    aProvider(stack, isInVpc ? { vpc, securityGroups: securityGroups(stack, vpc) } : {});
-  };
+])(
+  'a function that leaves its VPC keeps the right to delete its network interfaces until %s is deleted, which waits for that',
+  async (_name, securityGroups) => {
+    const version = (isInVpc: boolean) => (stack: Stack) => {
+      const vpc = aVpc(stack);
+      aProvider(stack, isInVpc ? { vpc, securityGroups: securityGroups(stack, vpc) } : {});
+    };
 
-  const events = await playLife(
-    /^ProviderFunction(?!.*(?:Async|Role)$)|SecurityGroup|NetworkPolicy/,
-    version(true),
-    version(false),
-  );
+    const events = await playLife(
+      /^ProviderFunction(?!.*(?:Async|Role)$)|SecurityGroup|NetworkPolicy/,
+      version(true),
+      version(false),
+    );
 
-  expect(events.map((event) => event.replace(/(\w+) .*(Function|SecurityGroup|NetworkPolicy)\w{8}$/, '$1 $2'))).toEqual([
-    'CREATE NetworkPolicy', 'CREATE SecurityGroup', 'CREATE Function',
-    'UPDATE Function', 'DELETE SecurityGroup', 'DELETE NetworkPolicy',
-    'DELETE Function',
-  ]);
-});
+    expect(
+      events.map((event) => event.replace(/(\w+) .*(Function|SecurityGroup|NetworkPolicy)\w{8}$/, '$1 $2')),
+    ).toEqual([
+      'CREATE NetworkPolicy',
+      'CREATE SecurityGroup',
+      'CREATE Function',
+      'UPDATE Function',
+      'DELETE SecurityGroup',
+      'DELETE NetworkPolicy',
+      'DELETE Function',
+    ]);
+  },
+);

@@ -37,7 +37,11 @@ function aStackOfEverything(region?: string): Stack {
 /** The policies and ARNs of a stack, as CloudFormation evaluates them in a region. */
 function inRegion(stack: Stack, { name: region, partition = '', domainSuffix = '' }: RegionInfo): string {
   const pseudo: Record<string, string> = {
-    'AWS::Partition': partition, 'AWS::Region': region, 'AWS::URLSuffix': domainSuffix, 'AWS::AccountId': '123456789012', 'AWS::StackId': `arn:${partition}:cloudformation:r:a:stack/Stack/1`,
+    'AWS::Partition': partition,
+    'AWS::Region': region,
+    'AWS::URLSuffix': domainSuffix,
+    'AWS::AccountId': '123456789012',
+    'AWS::StackId': `arn:${partition}:cloudformation:r:a:stack/Stack/1`,
   };
   const scope: Scope = {
     region,
@@ -62,16 +66,23 @@ function found(text: string, pattern: RegExp): string[] {
 
 const agnostic = aStackOfEverything();
 
-describe.each(REGIONS.map((info) => [info.name, info] as const))('in %s, ARNs and the names of services are those of the partition', (name, info) => {
-  test.each([
-    ['with this region', () => aStackOfEverything(name)],
-    ['for any region', () => agnostic],
-  ])('in a template %s', (_kind, stack) => {
-    const text = inRegion(stack(), info);
+describe.each(REGIONS.map((info) => [info.name, info] as const))(
+  'in %s, ARNs and the names of services are those of the partition',
+  (name, info) => {
+    test.each([
+      ['with this region', () => aStackOfEverything(name)],
+      ['for any region', () => agnostic],
+    ])('in a template %s', (_kind, stack) => {
+      const text = inRegion(stack(), info);
 
-    expect(found(text, /\barn:([^:]*):/g)).toEqual([info.partition]);
-    expect(found(text, /"Service":"([^"]*)"/g)).toEqual(['lambda.amazonaws.com', `logs.${name}.${info.domainSuffix}`, 'states.amazonaws.com']);
-    expect(found(text, /"(s3\.[^"]*)"/g)).toContain(`s3.${name}.${info.domainSuffix}`);
-    expect(found(text, /"(sns\.[^"]*)"/g)).toEqual(['sns.amazonaws.com', `sns.${name}.*`]);
-  });
-});
+      expect(found(text, /\barn:([^:]*):/g)).toEqual([info.partition]);
+      expect(found(text, /"Service":"([^"]*)"/g)).toEqual([
+        'lambda.amazonaws.com',
+        `logs.${name}.${info.domainSuffix}`,
+        'states.amazonaws.com',
+      ]);
+      expect(found(text, /"(s3\.[^"]*)"/g)).toContain(`s3.${name}.${info.domainSuffix}`);
+      expect(found(text, /"(sns\.[^"]*)"/g)).toEqual(['sns.amazonaws.com', `sns.${name}.*`]);
+    });
+  },
+);

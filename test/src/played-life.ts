@@ -32,15 +32,24 @@ export async function playLife(watched: RegExp, ...versions: ((stack: Stack) => 
       },
       send: (_serviceToken, request) => {
         const { RequestId, StackId, LogicalResourceId, ResourceProperties } = request;
-        const PhysicalResourceId = request.RequestType === 'Delete' ? request.PhysicalResourceId : ResourceProperties.name ?? LogicalResourceId;
-        answers.get(request.ResponseURL)?.({ body: JSON.stringify({ Status: 'SUCCESS', RequestId, StackId, LogicalResourceId, PhysicalResourceId }) });
+        const PhysicalResourceId =
+          request.RequestType === 'Delete'
+            ? request.PhysicalResourceId
+            : (ResourceProperties.name ?? LogicalResourceId);
+        answers.get(request.ResponseURL)?.({
+          body: JSON.stringify({ Status: 'SUCCESS', RequestId, StackId, LogicalResourceId, PhysicalResourceId }),
+        });
       },
     },
   });
   try {
     for (const assembly of assemblies) succeeded(await cloudFormation.deploy('Stack', { assembly }));
     succeeded(await cloudFormation.destroy());
-    return inWords(cloudFormation.events.filter(({ logicalId }) => watched.test(logicalId)).map(({ logicalId, status }) => `${status} ${logicalId}`));
+    return inWords(
+      cloudFormation.events
+        .filter(({ logicalId }) => watched.test(logicalId))
+        .map(({ logicalId, status }) => `${status} ${logicalId}`),
+    );
   } finally {
     await cloudFormation.close();
   }
@@ -48,5 +57,9 @@ export async function playLife(watched: RegExp, ...versions: ((stack: Stack) => 
 
 /** An operation that ends before anything else begins is one line. */
 function inWords(events: readonly string[]): string[] {
-  return events.filter((event, index) => event !== events[index - 1]).join('\n').replace(/^(\w+)_IN_PROGRESS (\w+)\n\1_COMPLETE \2$/gm, '$1 $2').split('\n');
+  return events
+    .filter((event, index) => event !== events[index - 1])
+    .join('\n')
+    .replace(/^(\w+)_IN_PROGRESS (\w+)\n\1_COMPLETE \2$/gm, '$1 $2')
+    .split('\n');
 }

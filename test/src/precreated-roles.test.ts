@@ -12,7 +12,12 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { aHandler, anApp, removeTemporaryFolders } from './support';
 import {
-  BucketEmptier, BucketObject, ObjectSource, ProviderTransport, RelayProvider, ResourceProvider,
+  BucketEmptier,
+  BucketObject,
+  ObjectSource,
+  ProviderTransport,
+  RelayProvider,
+  ResourceProvider,
   TypedCustomResource,
 } from '../../src';
 
@@ -50,9 +55,7 @@ function synthesized(declare: (stack: Stack) => void): { left: string[]; rights:
   });
   declare(new Stack(app, 'Shop', { env: { account: '111122223333', region: 'eu-west-1' } }));
   const assembly = app.synth();
-  const resources: { readonly Type: string }[] = Object.values(
-    assembly.getStackByName('Shop').template.Resources,
-  );
+  const resources: { readonly Type: string }[] = Object.values(assembly.getStackByName('Shop').template.Resources);
   const report: { readonly roles: ReportedRole[] } = JSON.parse(
     readFileSync(path.join(assembly.directory, 'iam-policy-report.json'), 'utf8'),
   );

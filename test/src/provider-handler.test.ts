@@ -13,7 +13,12 @@ afterAll(removeTemporaryFolders);
 
 const ANSWER = 'export const handler = async (event: { name: string }) => `hello ${event.name}`;';
 
-function aProviderOf(handler: ProviderHandler, props: Partial<ResourceProviderProps> = {}, stack = aStack(), id = 'Provider'): ResourceProvider {
+function aProviderOf(
+  handler: ProviderHandler,
+  props: Partial<ResourceProviderProps> = {},
+  stack = aStack(),
+  id = 'Provider',
+): ResourceProvider {
   return new ResourceProvider(stack, id, { handler, ...props });
 }
 
@@ -27,9 +32,12 @@ function fromEntry(
 
 /** The folder that is uploaded for a provider. */
 function stagedFolder(provider: ResourceProvider): string {
-  const assembly = Stack.of(provider).node.root.node.tryFindChild('Stack') === undefined ? undefined : anAssemblyOf(provider);
+  const assembly =
+    Stack.of(provider).node.root.node.tryFindChild('Stack') === undefined ? undefined : anAssemblyOf(provider);
   if (assembly === undefined) throw new Error('expected the stack to be named Stack');
-  const manifest: { files: Record<string, { source: { path: string } }> } = JSON.parse(fs.readFileSync(path.join(assembly, 'Stack.assets.json'), 'utf8'));
+  const manifest: { files: Record<string, { source: { path: string } }> } = JSON.parse(
+    fs.readFileSync(path.join(assembly, 'Stack.assets.json'), 'utf8'),
+  );
   return path.join(assembly, manifest.files[provider.handlerHash]?.source.path ?? 'missing');
 }
 
@@ -51,15 +59,20 @@ function run(folder: string, exportName: string, event: unknown): unknown {
 }
 
 describe('fromEntry', () => {
-  test.each(['user.handler.ts', 'user.handler.mts', 'user.handler.js', 'user.handler.mjs', 'user.handler.cjs'])('finds %s with and without its extension', (file) => {
-    const source = file.endsWith('.cjs') ? 'exports.handler = async (event) => `hello ${event.name}`;' : ANSWER.replace(': { name: string }', '');
-    const folder = aProject({ [file]: source });
+  test.each(['user.handler.ts', 'user.handler.mts', 'user.handler.js', 'user.handler.mjs', 'user.handler.cjs'])(
+    'finds %s with and without its extension',
+    (file) => {
+      const source = file.endsWith('.cjs')
+        ? 'exports.handler = async (event) => `hello ${event.name}`;'
+        : ANSWER.replace(': { name: string }', '');
+      const folder = aProject({ [file]: source });
 
-    const provider = fromEntry(path.join(folder, 'user.handler'));
+      const provider = fromEntry(path.join(folder, 'user.handler'));
 
-    expect(provider.handlerHash).toBe(fromEntry(path.join(folder, file)).handlerHash);
-    expect(run(stagedFolder(provider), 'handler', { name: 'bob' })).toBe('hello bob');
-  });
+      expect(provider.handlerHash).toBe(fromEntry(path.join(folder, file)).handlerHash);
+      expect(run(stagedFolder(provider), 'handler', { name: 'bob' })).toBe('hello bob');
+    },
+  );
 
   test('finds a file by its URL, as ES modules name them', () => {
     const file = path.join(aProject({ 'user.ts': ANSWER }), 'user.ts');
@@ -71,7 +84,9 @@ describe('fromEntry', () => {
     const folder = aProject({ 'a.ts': ANSWER, 'b.ts': ANSWER.replace('hello', 'bye') });
     const stack = aStack();
 
-    const [a, b] = ['a', 'b'].map((name) => aProviderOf(ProviderHandler.fromEntry(path.join(folder, name)), {}, stack, name));
+    const [a, b] = ['a', 'b'].map((name) =>
+      aProviderOf(ProviderHandler.fromEntry(path.join(folder, name)), {}, stack, name),
+    );
 
     expect(a?.handlerHash).not.toBe(b?.handlerHash);
     expect(a === undefined ? '' : bundleOf(a)).toContain('hello ');
@@ -79,18 +94,29 @@ describe('fromEntry', () => {
   });
 
   test('the hash depends on what the bundle does, not on where it lies, when it was written or who may read it', () => {
-    const files = { 'deep/er/user.ts': `import { greet } from '../greet';\n${ANSWER}\nexport const used = greet;`, 'deep/greet.ts': 'export const greet = 1;' };
+    const files = {
+      'deep/er/user.ts': `import { greet } from '../greet';\n${ANSWER}\nexport const used = greet;`,
+      'deep/greet.ts': 'export const greet = 1;',
+    };
     const [first, second] = [aProject(files), aProject(files)];
     fs.chmodSync(path.join(second, 'deep/er/user.ts'), 0o700);
     fs.utimesSync(path.join(second, 'deep/er/user.ts'), 0, 0);
-    fs.writeFileSync(path.join(second, 'deep/er/user.ts'), `// a comment\r\n${files['deep/er/user.ts'].replaceAll('\n', '\r\n')}`);
+    fs.writeFileSync(
+      path.join(second, 'deep/er/user.ts'),
+      `// a comment\r\n${files['deep/er/user.ts'].replaceAll('\n', '\r\n')}`,
+    );
 
-    expect(fromEntry(path.join(first, 'deep/er/user')).handlerHash).toBe(fromEntry(path.join(second, 'deep/er/user')).handlerHash);
+    expect(fromEntry(path.join(first, 'deep/er/user')).handlerHash).toBe(
+      fromEntry(path.join(second, 'deep/er/user')).handlerHash,
+    );
   });
 
   test('the hash changes with a file that the entry imports', () => {
     const hashOf = (greeting: string) => {
-      const folder = aProject({ 'user.ts': "import { greet } from './greet';\nexport const handler = async () => greet;", 'greet.ts': `export const greet = '${greeting}';` });
+      const folder = aProject({
+        'user.ts': "import { greet } from './greet';\nexport const handler = async () => greet;",
+        'greet.ts': `export const greet = '${greeting}';`,
+      });
       return fromEntry(path.join(folder, 'user')).handlerHash;
     };
 
@@ -100,11 +126,15 @@ describe('fromEntry', () => {
   test('the bundle holds no path of the machine, not even unminified', () => {
     const folder = aProject({ 'user.ts': `import './other';\n${ANSWER}`, 'other.ts': 'console.log(__filename);' });
 
-    for (const minify of [true, false]) expect(bundleOf(fromEntry(path.join(folder, 'user'), { minify }))).not.toContain(folder);
+    for (const minify of [true, false])
+      expect(bundleOf(fromEntry(path.join(folder, 'user'), { minify }))).not.toContain(folder);
   });
 
   test('keeps the names of functions and classes', () => {
-    const folder = aProject({ 'user.ts': 'class NoSuchTable extends Error {}\nexport const handler = async () => new NoSuchTable().constructor.name;' });
+    const folder = aProject({
+      'user.ts':
+        'class NoSuchTable extends Error {}\nexport const handler = async () => new NoSuchTable().constructor.name;',
+    });
 
     expect(run(stagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', {})).toBe('NoSuchTable');
   });
@@ -125,12 +155,17 @@ describe('fromEntry', () => {
 
   test('define, loader and tsconfig reach esbuild', () => {
     const folder = aProject({
-      'user.ts': "import query from './query.sql';\nimport { end } from '~/end';\ndeclare const STAGE: string;\nexport const handler = async () => STAGE + query + end;",
+      'user.ts':
+        "import query from './query.sql';\nimport { end } from '~/end';\ndeclare const STAGE: string;\nexport const handler = async () => STAGE + query + end;",
       'query.sql': 'select 1',
       'lib/end.ts': "export const end = '!';",
       'other.json': JSON.stringify({ compilerOptions: { paths: { '~/*': ['./lib/*'] } } }),
     });
-    const provider = fromEntry(path.join(folder, 'user'), { define: { STAGE: '"test:"' }, loader: { '.sql': 'text' }, tsconfig: path.join(folder, 'other.json') });
+    const provider = fromEntry(path.join(folder, 'user'), {
+      define: { STAGE: '"test:"' },
+      loader: { '.sql': 'text' },
+      tsconfig: path.join(folder, 'other.json'),
+    });
 
     expect(run(stagedFolder(provider), 'handler', {})).toBe('test:select 1!');
   });
@@ -138,8 +173,10 @@ describe('fromEntry', () => {
   test("traces in the log name the author's files, by a map that holds nothing else", () => {
     const folder = aProject({
       'package.json': '{}',
-      'lib/user.ts': "import { check } from './check';\nimport { other } from 'other';\n\nexport const handler = async () => {\n  try {\n    check(other());\n  } catch (error) {\n    return (error as Error).stack;\n  }\n};",
-      'lib/check.ts': 'interface Long { name: string }\n\nexport function check(name: string): void {\n  if (name) throw new Error(name);\n}',
+      'lib/user.ts':
+        "import { check } from './check';\nimport { other } from 'other';\n\nexport const handler = async () => {\n  try {\n    check(other());\n  } catch (error) {\n    return (error as Error).stack;\n  }\n};",
+      'lib/check.ts':
+        'interface Long { name: string }\n\nexport function check(name: string): void {\n  if (name) throw new Error(name);\n}',
       'lib/node_modules/other/index.js': "exports.other = () => 'bob';",
     });
     const staged = stagedFolder(fromEntry(path.join(folder, 'lib/user')));
@@ -150,7 +187,10 @@ describe('fromEntry', () => {
     expect(withSources(stack)).toMatch(
       /^Error: bob\n +at check \(lib\/check\.ts:4:\d+\)\n +at (?:\w+\.)?handler \(lib\/user\.ts:6:\d+\)\n/,
     );
-    expect(JSON.parse(fs.readFileSync(path.join(staged, 'index.js.map'), 'utf8')).sources.sort()).toEqual(['lib/check.ts', 'lib/user.ts']);
+    expect(JSON.parse(fs.readFileSync(path.join(staged, 'index.js.map'), 'utf8')).sources.sort()).toEqual([
+      'lib/check.ts',
+      'lib/user.ts',
+    ]);
   });
 
   test('a whole source map lies beside the bundle if it is asked for', () => {
@@ -163,7 +203,8 @@ describe('fromEntry', () => {
 
   test("this package's runtime is found even if only the constructs' project has it", () => {
     const folder = aFolder({
-      'user.ts': "import * as runtime from 'cdk-custom-resource-kit/runtime';\nexport const handler = async () => typeof runtime;",
+      'user.ts':
+        "import * as runtime from 'cdk-custom-resource-kit/runtime';\nexport const handler = async () => typeof runtime;",
     });
     fs.mkdirSync(path.join(folder, 'node_modules'));
     fs.symlinkSync(path.join(ROOT, 'node_modules', 'esbuild'), path.join(folder, 'node_modules', 'esbuild'));
@@ -172,7 +213,9 @@ describe('fromEntry', () => {
   });
 
   test('syntax that the runtime does not know is translated', () => {
-    const folder = aProject({ 'user.ts': 'export const handler = async () => { using x = { [Symbol.dispose]() {} }; return typeof x; };' });
+    const folder = aProject({
+      'user.ts': 'export const handler = async () => { using x = { [Symbol.dispose]() {} }; return typeof x; };',
+    });
     const provider = fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.NODEJS_20_X });
 
     expect(bundleOf(provider)).not.toMatch(/\busing /);
@@ -225,9 +268,11 @@ describe('fromEntry', () => {
 
     new ResourceProvider(stack, 'Provider', { handler: ProviderHandler.fromEntry(path.join(folder, 'user')) });
 
-    expect(Annotations.fromStack(stack).findWarning('/Stack/Provider', Match.anyValue()).map(({ entry }) => entry.data)).toEqual([
-      expect.stringMatching(/^defineHandler: .* no read.*\[ack: cdk-custom-resource-kit:handler\]$/),
-    ]);
+    expect(
+      Annotations.fromStack(stack)
+        .findWarning('/Stack/Provider', Match.anyValue())
+        .map(({ entry }) => entry.data),
+    ).toEqual([expect.stringMatching(/^defineHandler: .* no read.*\[ack: cdk-custom-resource-kit:handler\]$/)]);
   });
 
   test('a handler with a poll is an error where nobody would ask it', () => {
@@ -288,8 +333,8 @@ describe('fromEntry', () => {
     });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      'Stack/Provider: handler must not import the CDK, got user.ts → shared.ts → constructs; keep constructs out of the files that the handler imports, '
-      + 'and import of this package only cdk-custom-resource-kit/runtime and cdk-custom-resource-kit/contract',
+      'Stack/Provider: handler must not import the CDK, got user.ts → shared.ts → constructs; keep constructs out of the files that the handler imports, ' +
+        'and import of this package only cdk-custom-resource-kit/runtime and cdk-custom-resource-kit/contract',
     );
   });
 
@@ -300,7 +345,9 @@ describe('fromEntry', () => {
       'node_modules/@acme/kit/lib/handler.js': "module.exports = require('aws-cdk-lib/aws-lambda').Function;",
     });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toContain('handler must not import the CDK, got user.ts → @acme/kit → aws-cdk-lib/aws-lambda; ');
+    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toContain(
+      'handler must not import the CDK, got user.ts → @acme/kit → aws-cdk-lib/aws-lambda; ',
+    );
   });
 
   test('types of the CDK are no import', () => {
@@ -331,8 +378,8 @@ describe('fromEntry', () => {
     const entry = path.join(aFolder({ [name]: '' }), name);
 
     expect(messageOf(() => fromEntry(entry))).toBe(
-      `Stack/Provider: handler entry must be JavaScript or TypeScript, got ${entry}; `
-      + 'make a lambda.Function of it and give that to a RelayProvider',
+      `Stack/Provider: handler entry must be JavaScript or TypeScript, got ${entry}; ` +
+        'make a lambda.Function of it and give that to a RelayProvider',
     );
   });
 
@@ -385,7 +432,9 @@ describe('packages and handlers written for ES modules, and those written for Co
     ['index.mjs', `const started = await Promise.resolve('awaited at the top');\n${USER}\nexport { started };`],
   ])('%s', (file, source) => {
     for (const minify of [true, false]) {
-      const folder = stagedFolder(fromEntry(path.join(aProject({ ...PACKAGES, 'user.mjs': source }), 'user'), { minify }));
+      const folder = stagedFolder(
+        fromEntry(path.join(aProject({ ...PACKAGES, 'user.mjs': source }), 'user'), { minify }),
+      );
 
       const here = fs.realpathSync(folder);
       expect(run(folder, 'handler', {})).toEqual({
@@ -397,7 +446,9 @@ describe('packages and handlers written for ES modules, and those written for Co
   });
 
   test('what a handler defines of import.meta counts', () => {
-    const folder = aProject({ 'user.mjs': 'export const handler = async () => [import.meta.env.STAGE, typeof import.meta.url];' });
+    const folder = aProject({
+      'user.mjs': 'export const handler = async () => [import.meta.env.STAGE, typeof import.meta.url];',
+    });
     const provider = fromEntry(path.join(folder, 'user'), { define: { 'import.meta.env.STAGE': '"test"' } });
 
     expect(run(stagedFolder(provider), 'handler', {})).toEqual(['test', 'string']);
@@ -422,13 +473,18 @@ describe('externalModules', () => {
   }
 
   test('the AWS SDK of the runtime and the modules of Node.js may stay imports', () => {
-    const provider = fromEntry(importing("import { S3 } from '@aws-sdk/client-s3';\nimport 'node:fs';\nimport 'path';\nconsole.log(S3);"), { externalModules: ['@aws-sdk/*'] });
+    const provider = fromEntry(
+      importing("import { S3 } from '@aws-sdk/client-s3';\nimport 'node:fs';\nimport 'path';\nconsole.log(S3);"),
+      { externalModules: ['@aws-sdk/*'] },
+    );
 
     expect(bundleOf(provider)).toContain('require("@aws-sdk/client-s3")');
   });
 
   test('a static import that neither the runtime nor a layer has is an error', () => {
-    expect(messageOf(() => fromEntry(importing("import pg from 'pg';\nconsole.log(pg);"), { externalModules: ['pg'] }))).toBe(
+    expect(
+      messageOf(() => fromEntry(importing("import pg from 'pg';\nconsole.log(pg);"), { externalModules: ['pg'] })),
+    ).toBe(
       'Stack/Provider: external module "pg" must be in the runtime or in a layer, got neither; bundle it (leave it out of externalModules) or pass the layer',
     );
   });
@@ -436,19 +492,31 @@ describe('externalModules', () => {
   test('one that is only loaded when it is there draws a warning', () => {
     const provider = fromEntry(importing("try { require('pg-native'); } catch {}"), { externalModules: ['pg-*'] });
 
-    Annotations.fromStack(Stack.of(provider)).hasWarning('/Stack/Provider', Match.stringLikeRegexp('external module "pg-native" must be in the runtime or in a layer'));
+    Annotations.fromStack(Stack.of(provider)).hasWarning(
+      '/Stack/Provider',
+      Match.stringLikeRegexp('external module "pg-native" must be in the runtime or in a layer'),
+    );
   });
 
-  test('what is loaded only if it is there, and not declared, is nobody\'s business', () => {
-    const provider = fromEntry(importing("export const sdk = async () => { try { return await import('aws-sdk-2'); } catch { return undefined; } };"), { externalModules: ['@aws-sdk/*'] });
+  test("what is loaded only if it is there, and not declared, is nobody's business", () => {
+    const provider = fromEntry(
+      importing(
+        "export const sdk = async () => { try { return await import('aws-sdk-2'); } catch { return undefined; } };",
+      ),
+      { externalModules: ['@aws-sdk/*'] },
+    );
 
     Annotations.fromStack(Stack.of(provider)).hasNoWarning('*', Match.anyValue());
   });
 
   test('layers may have anything', () => {
     const stack = aStack();
-    const layers = [lambda.LayerVersion.fromLayerVersionArn(stack, 'Layer', 'arn:aws:lambda:us-east-1:123456789012:layer:l:1')];
-    const handler = ProviderHandler.fromEntry(importing("import pg from 'pg';\nconsole.log(pg);"), { externalModules: ['pg'] });
+    const layers = [
+      lambda.LayerVersion.fromLayerVersionArn(stack, 'Layer', 'arn:aws:lambda:us-east-1:123456789012:layer:l:1'),
+    ];
+    const handler = ProviderHandler.fromEntry(importing("import pg from 'pg';\nconsole.log(pg);"), {
+      externalModules: ['pg'],
+    });
 
     expect(() => aProviderOf(handler, { layers }, stack)).not.toThrow();
   });
@@ -457,9 +525,14 @@ describe('externalModules', () => {
 describe('fromAsset', () => {
   test('is used as it is, in any language', () => {
     const folder = aFolder({ 'main.py': 'def handler(event, context): pass' });
-    const provider = aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler', { runtime: lambda.Runtime.PYTHON_3_13 }));
+    const provider = aProviderOf(
+      ProviderHandler.fromAsset(folder, 'main.handler', { runtime: lambda.Runtime.PYTHON_3_13 }),
+    );
 
-    expect(theOne(Stack.of(provider), 'AWS::Lambda::Function', /^Provider/)[1]).toMatchObject({ Handler: 'main.handler', Runtime: 'python3.13' });
+    expect(theOne(Stack.of(provider), 'AWS::Lambda::Function', /^Provider/)[1]).toMatchObject({
+      Handler: 'main.handler',
+      Runtime: 'python3.13',
+    });
     expect(fs.readdirSync(stagedFolder(provider))).toEqual(['main.py']);
   });
 
@@ -468,21 +541,32 @@ describe('fromAsset', () => {
     const runtime = lambda.Runtime.PYTHON_3_13;
 
     expect(() => aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler'), { runtime })).not.toThrow();
-    expect(() => aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), { runtime })).not.toThrow();
-    expect(messageOf(() => aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), { runtime: lambda.Runtime.NODEJS_22_X }))).toBe(
-      "Stack/Provider: runtime must be the handler's (python3.13), got nodejs22.x; give one of them",
-    );
+    expect(() =>
+      aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), { runtime }),
+    ).not.toThrow();
+    expect(
+      messageOf(() =>
+        aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), {
+          runtime: lambda.Runtime.NODEJS_22_X,
+        }),
+      ),
+    ).toBe("Stack/Provider: runtime must be the handler's (python3.13), got nodejs22.x; give one of them");
   });
 
   test('the hash depends on names and contents, not on the folder', () => {
-    const hashOf = (files: Record<string, string>) => aProviderOf(ProviderHandler.fromAsset(aFolder(files), 'index.handler')).handlerHash;
+    const hashOf = (files: Record<string, string>) =>
+      aProviderOf(ProviderHandler.fromAsset(aFolder(files), 'index.handler')).handlerHash;
 
     expect(hashOf({ 'index.js': 'a' })).toBe(hashOf({ 'index.js': 'a' }));
     expect(hashOf({ 'index.js': 'a' })).not.toBe(hashOf({ 'index.js': 'b' }));
     expect(hashOf({ 'index.js': 'a' })).not.toBe(hashOf({ 'index.mjs': 'a' }));
   });
 
-  test.each([['index.handler', 'index.py'], ['com.example.Users::handle', '"com.example.Users::handle"'], ['bootstrap', '"bootstrap"']])('without a runtime the handler %s is an error', (handler, got) => {
+  test.each([
+    ['index.handler', 'index.py'],
+    ['com.example.Users::handle', '"com.example.Users::handle"'],
+    ['bootstrap', '"bootstrap"'],
+  ])('without a runtime the handler %s is an error', (handler, got) => {
     expect(messageOf(() => aProviderOf(ProviderHandler.fromAsset(aFolder({ 'index.py': '' }), handler)))).toBe(
       `Stack/Provider: runtime must be given for a handler that is not in Node.js, got none for ${got}; make a lambda.Function of it and give that to a RelayProvider, or pass the runtime if it answers CloudFormation by itself`,
     );
@@ -526,7 +610,9 @@ describe('fromAsset', () => {
     const folder = aFolder({ 'code.zip': 'not looked into' });
 
     expect(() => aProviderOf(ProviderHandler.fromAsset(path.join(folder, 'code.zip'), 'index.handler'))).not.toThrow();
-    expect(() => aProviderOf(ProviderHandler.fromAsset(folder, 'com.example.Main::handle', { runtime: lambda.Runtime.JAVA_21 }))).not.toThrow();
+    expect(() =>
+      aProviderOf(ProviderHandler.fromAsset(folder, 'com.example.Main::handle', { runtime: lambda.Runtime.JAVA_21 })),
+    ).not.toThrow();
   });
 });
 

@@ -4,12 +4,8 @@ import { Template } from 'aws-cdk-lib/assertions';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import {
-  aHandler, aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf, theOne,
-} from './support';
-import {
-  IResourceProvider, ProviderTransport, RelayProvider, ResourceProvider, TypedCustomResource,
-} from '../../src';
+import { aHandler, aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf, theOne } from './support';
+import { IResourceProvider, ProviderTransport, RelayProvider, ResourceProvider, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
 
@@ -57,12 +53,7 @@ describe('the properties of a request', () => {
       half(262_144, 20_480),
       'a record of Lambda, by which the answer comes back,',
     ],
-    [
-      'a relay',
-      (stack) => aRelay(stack),
-      half(262_144, 20_480),
-      'a record of Lambda, by which the answer comes back,',
-    ],
+    ['a relay', (stack) => aRelay(stack), half(262_144, 20_480), 'a record of Lambda, by which the answer comes back,'],
     [
       'a function from elsewhere',
       (stack) => imported(stack, 'arn:aws:lambda:eu-west-1:123456789012:function:things'),
@@ -139,9 +130,7 @@ describe('the environment', () => {
   });
 
   test('counts with the variables that others have added', () => {
-    expect(errorOf(most, ({ handlerFunction }) => handlerFunction.addEnvironment('A', 'b'))).toContain(
-      'got 4104',
-    );
+    expect(errorOf(most, ({ handlerFunction }) => handlerFunction.addEnvironment('A', 'b'))).toContain('got 4104');
   });
 });
 
@@ -198,8 +187,7 @@ test('fifty polled providers leave room in every role, and each may be invoked',
     },
   ] of roles) {
     const attached = resources.filter(
-      ([, { Type, Properties }]) =>
-        Type === 'AWS::IAM::Policy' && JSON.stringify(Properties.Roles).includes(`"${id}"`),
+      ([, { Type, Properties }]) => Type === 'AWS::IAM::Policy' && JSON.stringify(Properties.Roles).includes(`"${id}"`),
     );
     const documents = [
       ...attached.map(([, { Properties }]) => Properties.PolicyDocument),
@@ -208,12 +196,8 @@ test('fifty polled providers leave room in every role, and each may be invoked',
     expect(documents.map((document) => inPlace(document)).join('').length).toBeLessThanOrEqual(10_240);
   }
   const invocable = JSON.stringify(
-    resources.filter(
-      ([id, { Type }]) => /PollPolicy|PollPermission/.test(id) && /Policy|Permission/.test(Type),
-    ),
+    resources.filter(([id, { Type }]) => /PollPolicy|PollPermission/.test(id) && /Policy|Permission/.test(Type)),
   );
-  const functions = resources.filter(
-    ([id, { Type }]) => Type === 'AWS::Lambda::Function' && id.startsWith('Provider'),
-  );
+  const functions = resources.filter(([id, { Type }]) => Type === 'AWS::Lambda::Function' && id.startsWith('Provider'));
   expect(functions.filter(([id]) => !invocable.includes(`"${id}"`))).toEqual([]);
 });

@@ -6,7 +6,18 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as destinations from 'aws-cdk-lib/aws-lambda-destinations';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
-import { aHandler, anApp, aStack, dependenciesOf, madeBefore, messageOf, removeTemporaryFolders, resourcesOf, theOne, typesOf } from './support';
+import {
+  aHandler,
+  anApp,
+  aStack,
+  dependenciesOf,
+  madeBefore,
+  messageOf,
+  removeTemporaryFolders,
+  resourcesOf,
+  theOne,
+  typesOf,
+} from './support';
 import { RelayProvider, RelayProviderProps, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
@@ -30,11 +41,7 @@ function aFunction(scope: Stack, props: Partial<lambda.FunctionProps> = {}): lam
 }
 
 /** A relay `Relay` with a resource `User`. */
-function aRelay(
-  stack: Stack,
-  handler: lambda.IFunction,
-  props: Partial<RelayProviderProps> = {},
-): RelayProvider {
+function aRelay(stack: Stack, handler: lambda.IFunction, props: Partial<RelayProviderProps> = {}): RelayProvider {
   const provider = new RelayProvider(stack, 'Relay', { handler, ...props });
   new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::DatabaseUser' });
   return provider;
@@ -45,7 +52,11 @@ function inRegion(region = 'eu-west-1', account = '123456789012'): Stack {
 }
 
 function imported(stack: Stack, role?: iam.IRole): lambda.IFunction {
-  return lambda.Function.fromFunctionAttributes(stack, 'Imported', { functionArn: FUNCTION_ARN, role, sameEnvironment: true });
+  return lambda.Function.fromFunctionAttributes(stack, 'Imported', {
+    functionArn: FUNCTION_ARN,
+    role,
+    sameEnvironment: true,
+  });
 }
 
 /** The statement that an error prints, as it stands in the template. */
@@ -63,7 +74,9 @@ const POLICY_TEXT = `{
     }
   ],
   "Version": "2012-10-17"
-}`.replaceAll(/[{}[\]]/g, '\\$&').replace('\\[A-F0-9\\]+', '[A-F0-9]+');
+}`
+  .replaceAll(/[{}[\]]/g, '\\$&')
+  .replace('\\[A-F0-9\\]+', '[A-F0-9]+');
 
 describe('without an alias, for a function that is a ServiceToken already', () => {
   test('its own ARN stays the ServiceToken, and its asynchronous invocation is configured after the role may reach the responder', () => {
@@ -82,11 +95,9 @@ describe('without an alias, for a function that is a ServiceToken already', () =
   test('a function with asynchronous settings of its own is an error', () => {
     const stack = aStack();
 
-    expect(
-      messageOf(() => aRelay(stack, aFunction(stack, { retryAttempts: 0 }), { withoutAlias: true })),
-    ).toBe(
-      'Stack/Relay: withoutAlias must come with a function that has no asynchronous settings, got Stack/Handler; '
-      + 'leave out its onSuccess, onFailure, retryAttempts and maxEventAge, and make one provider of it',
+    expect(messageOf(() => aRelay(stack, aFunction(stack, { retryAttempts: 0 }), { withoutAlias: true }))).toBe(
+      'Stack/Relay: withoutAlias must come with a function that has no asynchronous settings, got Stack/Handler; ' +
+        'leave out its onSuccess, onFailure, retryAttempts and maxEventAge, and make one provider of it',
     );
   });
 });
@@ -100,7 +111,15 @@ describe('what a relay adds to a stack with a function', () => {
     const added = [...typesOf(stack)];
     for (const type of typesOf(without)) added.splice(added.indexOf(type), 1);
 
-    expect(added).toEqual(['AWS::IAM::Policy', 'AWS::IAM::Role', 'AWS::Lambda::Alias', CONFIG, FUNCTION, 'AWS::Logs::LogGroup', 'Custom::DatabaseUser']);
+    expect(added).toEqual([
+      'AWS::IAM::Policy',
+      'AWS::IAM::Role',
+      'AWS::Lambda::Alias',
+      CONFIG,
+      FUNCTION,
+      'AWS::Logs::LogGroup',
+      'Custom::DatabaseUser',
+    ]);
   });
 
   test('no function stands in front: the alias to $LATEST is the ServiceToken', () => {
@@ -121,7 +140,9 @@ describe('what a relay adds to a stack with a function', () => {
   test('asynchronous invocation of the alias: nothing is retried, both destinations are the responder', () => {
     const stack = aStack();
     aRelay(stack, aFunction(stack), { maxEventAge: Duration.minutes(10) });
-    const responder = { Destination: { 'Fn::GetAtt': [expect.stringMatching(/^CustomResourceKitResponderFunction/), 'Arn'] } };
+    const responder = {
+      Destination: { 'Fn::GetAtt': [expect.stringMatching(/^CustomResourceKitResponderFunction/), 'Arn'] },
+    };
 
     expect(theOne(stack, CONFIG)[1]).toEqual({
       FunctionName: { Ref: theOne(stack, FUNCTION, /^Handler/)[0] },
@@ -137,11 +158,13 @@ describe('what a relay adds to a stack with a function', () => {
     aRelay(stack, aFunction(stack));
     const [id, policy] = theOne(stack, POLICY);
 
-    expect(policy.PolicyDocument.Statement).toEqual([{
-      Effect: 'Allow',
-      Action: 'lambda:InvokeFunction',
-      Resource: { 'Fn::GetAtt': [expect.stringMatching(/^CustomResourceKitResponderFunction/), 'Arn'] },
-    }]);
+    expect(policy.PolicyDocument.Statement).toEqual([
+      {
+        Effect: 'Allow',
+        Action: 'lambda:InvokeFunction',
+        Resource: { 'Fn::GetAtt': [expect.stringMatching(/^CustomResourceKitResponderFunction/), 'Arn'] },
+      },
+    ]);
     expect(policy.Roles).toEqual([{ Ref: expect.stringMatching(/^HandlerServiceRole/) }]);
     expect(dependenciesOf(stack, theOne(stack, CONFIG)[0])).toContain(id);
   });
@@ -150,7 +173,11 @@ describe('what a relay adds to a stack with a function', () => {
     const stack = aStack();
     aRelay(stack, aFunction(stack));
     const parts = [
-      theOne(stack, FUNCTION, /^Handler/), theOne(stack, 'AWS::IAM::Role', /^Handler/), theOne(stack, ALIAS), theOne(stack, CONFIG), theOne(stack, POLICY),
+      theOne(stack, FUNCTION, /^Handler/),
+      theOne(stack, 'AWS::IAM::Role', /^Handler/),
+      theOne(stack, ALIAS),
+      theOne(stack, CONFIG),
+      theOne(stack, POLICY),
     ];
 
     expect(madeBefore(stack, 'User')).toEqual(expect.arrayContaining(parts.map(([id]) => id)));
@@ -178,7 +205,11 @@ test('an imported function may be invoked without an alias', () => {
   const stack = aStack();
   const role = iam.Role.fromRoleArn(stack, 'Role', 'arn:aws:iam::123456789012:role/handler');
   const functionArn = 'arn:aws:lambda:us-east-1:123456789012:function:handler';
-  const handler = lambda.Function.fromFunctionAttributes(stack, 'Handler', { functionArn, role, sameEnvironment: true });
+  const handler = lambda.Function.fromFunctionAttributes(stack, 'Handler', {
+    functionArn,
+    role,
+    sameEnvironment: true,
+  });
 
   expect(new RelayProvider(stack, 'Relay', { handler, withoutAlias: true }).serviceToken).toBe(functionArn);
 });
@@ -229,7 +260,11 @@ test('the name of the alias depends on the path of the construct alone', () => {
 
 test('a function in a VPC works, without any change', () => {
   const stack = inRegion();
-  const vpc = ec2.Vpc.fromVpcAttributes(stack, 'Vpc', { vpcId: 'vpc-12345678', availabilityZones: ['eu-west-1a'], privateSubnetIds: ['subnet-11111111'] });
+  const vpc = ec2.Vpc.fromVpcAttributes(stack, 'Vpc', {
+    vpcId: 'vpc-12345678',
+    availabilityZones: ['eu-west-1a'],
+    privateSubnetIds: ['subnet-11111111'],
+  });
   aRelay(stack, aFunction(stack, { vpc }));
 
   expect(theOne(stack, FUNCTION, /^Handler/)[1].VpcConfig.SubnetIds).toEqual(['subnet-11111111']);
@@ -242,7 +277,15 @@ test('a function of another stack gets alias, policy and responder in the stack 
   const stack = new Stack(app, 'Stack');
   aRelay(stack, aFunction(functions));
 
-  expect(typesOf(stack)).toEqual(['AWS::IAM::Policy', 'AWS::IAM::Role', ALIAS, CONFIG, FUNCTION, 'AWS::Logs::LogGroup', 'Custom::DatabaseUser']);
+  expect(typesOf(stack)).toEqual([
+    'AWS::IAM::Policy',
+    'AWS::IAM::Role',
+    ALIAS,
+    CONFIG,
+    FUNCTION,
+    'AWS::Logs::LogGroup',
+    'Custom::DatabaseUser',
+  ]);
   expect(typesOf(functions)).toEqual(['AWS::IAM::Role', FUNCTION, 'AWS::Logs::LogGroup']);
 });
 
@@ -273,7 +316,14 @@ describe('time-outs', () => {
     const stack = aStack();
     const provider = aRelay(stack, aFunction(stack));
 
-    expect(() => new TypedCustomResource(stack, 'Other', { provider, resourceType: 'Custom::X', serviceTimeout: Duration.seconds(59) })).toThrow();
+    expect(
+      () =>
+        new TypedCustomResource(stack, 'Other', {
+          provider,
+          resourceType: 'Custom::X',
+          serviceTimeout: Duration.seconds(59),
+        }),
+    ).toThrow();
   });
 
   test('serviceTimeout is that of the resources', () => {
@@ -287,17 +337,15 @@ describe('time-outs', () => {
     const stack = inRegion();
     const role = iam.Role.fromRoleArn(stack, 'Role', ROLE_ARN);
 
-    expect(
-      aRelay(stack, imported(stack, role), { serviceTimeout: Duration.seconds(1) }).timeout,
-    ).toBeUndefined();
+    expect(aRelay(stack, imported(stack, role), { serviceTimeout: Duration.seconds(1) }).timeout).toBeUndefined();
   });
 
   test('maxEventAge is from 5 minutes to 1 hour', () => {
     const stack = aStack();
 
     expect(messageOf(() => aRelay(stack, aFunction(stack), { maxEventAge: Duration.minutes(4) }))).toBe(
-      'Stack/Relay: maxEventAge must be whole seconds from 5 minutes to 1 hour, got 4 minutes; '
-      + 'CloudFormation waits an hour at most, and a throttled function needs minutes to recover',
+      'Stack/Relay: maxEventAge must be whole seconds from 5 minutes to 1 hour, got 4 minutes; ' +
+        'CloudFormation waits an hour at most, and a throttled function needs minutes to recover',
     );
   });
 });
@@ -314,20 +362,24 @@ describe('an imported function', () => {
   test('whose role is not known is an error that says what it needs, and prints the policy', () => {
     const stack = inRegion();
 
-    expect(messageOf(() => aRelay(stack, imported(stack)))).toMatch(new RegExp(
-      '^Stack/Relay: handler must have a role that takes policies, got an imported function whose role is not known; import it with its role '
-      + `\\(Function\\.fromFunctionAttributes\\), or add this policy to its role and set roleHasPermissions: true\n${POLICY_TEXT}$`,
-    ));
+    expect(messageOf(() => aRelay(stack, imported(stack)))).toMatch(
+      new RegExp(
+        '^Stack/Relay: handler must have a role that takes policies, got an imported function whose role is not known; import it with its role ' +
+          `\\(Function\\.fromFunctionAttributes\\), or add this policy to its role and set roleHasPermissions: true\n${POLICY_TEXT}$`,
+      ),
+    );
   });
 
   test('whose role takes no policies is an error that prints the policy', () => {
     const stack = inRegion();
     const role = iam.Role.fromRoleArn(stack, 'Role', ROLE_ARN, { mutable: false });
 
-    expect(messageOf(() => aRelay(stack, imported(stack, role)))).toMatch(new RegExp(
-      '^Stack/Relay: role must take policies, got one that cannot be modified; pass one that can be \\(fromRoleArn with mutable: true\\), '
-      + `or add this policy to it and set roleHasPermissions: true\n${POLICY_TEXT}$`,
-    ));
+    expect(messageOf(() => aRelay(stack, imported(stack, role)))).toMatch(
+      new RegExp(
+        '^Stack/Relay: role must take policies, got one that cannot be modified; pass one that can be \\(fromRoleArn with mutable: true\\), ' +
+          `or add this policy to it and set roleHasPermissions: true\n${POLICY_TEXT}$`,
+      ),
+    );
   });
 
   test('passes with roleHasPermissions, and what is granted later is printed as a warning', () => {
@@ -337,20 +389,27 @@ describe('an imported function', () => {
     user.grantPrincipal.addToPrincipalPolicy(new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['*'] }));
 
     expect(theOne(stack, ALIAS)[1].FunctionVersion).toBe('$LATEST');
-    Annotations.fromStack(stack).hasWarning('/Stack/Relay', Match.stringLikeRegexp(
-      '^the function\'s role takes no policies, make sure that it has this one:\n[^]*"s3:GetObject"',
-    ));
+    Annotations.fromStack(stack).hasWarning(
+      '/Stack/Relay',
+      Match.stringLikeRegexp(
+        '^the function\'s role takes no policies, make sure that it has this one:\n[^]*"s3:GetObject"',
+      ),
+    );
   });
 
   test('of another region or account is an error', () => {
     const otherRegion = inRegion('us-east-1');
     const otherAccount = inRegion('eu-west-1', '210987654321');
 
-    expect(messageOf(() => aRelay(otherRegion, lambda.Function.fromFunctionArn(otherRegion, 'Imported', FUNCTION_ARN)))).toBe(
-      "Stack/Relay: handler must be in the stack's own region us-east-1, got a function of eu-west-1; make the provider in a stack of eu-west-1, "
-      + 'and name its serviceToken where stacks may use it',
+    expect(
+      messageOf(() => aRelay(otherRegion, lambda.Function.fromFunctionArn(otherRegion, 'Imported', FUNCTION_ARN))),
+    ).toBe(
+      "Stack/Relay: handler must be in the stack's own region us-east-1, got a function of eu-west-1; make the provider in a stack of eu-west-1, " +
+        'and name its serviceToken where stacks may use it',
     );
-    expect(messageOf(() => aRelay(otherAccount, lambda.Function.fromFunctionArn(otherAccount, 'Imported', FUNCTION_ARN)))).toContain(
+    expect(
+      messageOf(() => aRelay(otherAccount, lambda.Function.fromFunctionArn(otherAccount, 'Imported', FUNCTION_ARN))),
+    ).toContain(
       "Stack/Relay: handler must be in the stack's own account 210987654321, got a function of 123456789012;",
     );
   });
@@ -374,7 +433,9 @@ describe('a version or an alias instead of a function is an error', () => {
   test('by its ARN', () => {
     const stack = inRegion();
 
-    expect(messageOf(() => aRelay(stack, lambda.Function.fromFunctionArn(stack, 'Imported', `${FUNCTION_ARN}:live`)))).toBe(
+    expect(
+      messageOf(() => aRelay(stack, lambda.Function.fromFunctionArn(stack, 'Imported', `${FUNCTION_ARN}:live`))),
+    ).toBe(
       `Stack/Relay: handler must be a function, of which an alias is made, got the version or alias ${FUNCTION_ARN}:live; pass the function itself`,
     );
   });

@@ -1,4 +1,19 @@
-import { App, Aspects, Aws, CfnParameter, Duration, Lazy, NestedStack, RemovalPolicy, SecretValue, Size, Stack, Stage, Tags, Token } from 'aws-cdk-lib';
+import {
+  App,
+  Aspects,
+  Aws,
+  CfnParameter,
+  Duration,
+  Lazy,
+  NestedStack,
+  RemovalPolicy,
+  SecretValue,
+  Size,
+  Stack,
+  Stage,
+  Tags,
+  Token,
+} from 'aws-cdk-lib';
 import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
@@ -8,8 +23,26 @@ import * as logs from 'aws-cdk-lib/aws-logs';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as sns from 'aws-cdk-lib/aws-sns';
 import { Construct } from 'constructs';
-import { aHandler, anApp, aProvider, aStack, dependenciesOf, madeBefore, messageOf, removeTemporaryFolders, resourcesOf, theOne, typesOf } from './support';
-import { ProviderHandler, ProviderTransport, ResourceProvider, ResourceProviderProps, TypedCustomResource } from '../../src';
+import {
+  aHandler,
+  anApp,
+  aProvider,
+  aStack,
+  dependenciesOf,
+  madeBefore,
+  messageOf,
+  removeTemporaryFolders,
+  resourcesOf,
+  theOne,
+  typesOf,
+} from './support';
+import {
+  ProviderHandler,
+  ProviderTransport,
+  ResourceProvider,
+  ResourceProviderProps,
+  TypedCustomResource,
+} from '../../src';
 
 afterAll(removeTemporaryFolders);
 
@@ -27,10 +60,13 @@ describe('what a provider adds to a stack', () => {
     aResource(stack, aProvider(stack));
 
     expect(typesOf(stack)).toEqual([
-      'AWS::IAM::Role', 'AWS::IAM::Role',
+      'AWS::IAM::Role',
+      'AWS::IAM::Role',
       'AWS::Lambda::EventInvokeConfig',
-      'AWS::Lambda::Function', 'AWS::Lambda::Function',
-      'AWS::Logs::LogGroup', 'AWS::Logs::LogGroup',
+      'AWS::Lambda::Function',
+      'AWS::Lambda::Function',
+      'AWS::Logs::LogGroup',
+      'AWS::Logs::LogGroup',
       'Custom::DatabaseUser',
     ]);
   });
@@ -49,7 +85,9 @@ describe('what a provider adds to a stack', () => {
 
   test('anything granted is one resource more, however much it is', () => {
     const stack = aStack();
-    const provider = aProvider(stack, { initialPolicy: [new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['arn:aws:s3:::b/k'] })] });
+    const provider = aProvider(stack, {
+      initialPolicy: [new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['arn:aws:s3:::b/k'] })],
+    });
     s3.Bucket.fromBucketName(stack, 'Bucket', 'bucket').grantRead(provider);
 
     expect(typesOf(stack)).toHaveLength(8);
@@ -61,12 +99,19 @@ describe('what a provider adds to a stack', () => {
     const provider = aProvider(stack);
 
     expect(provider.node.children.map((child) => child.node.id)).toEqual(['LogGroup', 'Role', 'Function']);
-    expect(stack.node.findChild('CustomResourceKitResponder').node.children.map((child) => child.node.id)).toEqual(['LogGroup', 'Role', 'Function']);
+    expect(stack.node.findChild('CustomResourceKitResponder').node.children.map((child) => child.node.id)).toEqual([
+      'LogGroup',
+      'Role',
+      'Function',
+    ]);
   });
 
   test('no AWS managed policy and no right to create log groups', () => {
     const stack = aStack();
-    aProvider(stack, { vpc: new ec2.Vpc(stack, 'Vpc', { restrictDefaultSecurityGroup: false }), tracing: lambda.Tracing.ACTIVE });
+    aProvider(stack, {
+      vpc: new ec2.Vpc(stack, 'Vpc', { restrictDefaultSecurityGroup: false }),
+      tracing: lambda.Tracing.ACTIVE,
+    });
 
     const template = JSON.stringify(Template.fromStack(stack).toJSON());
 
@@ -82,16 +127,22 @@ describe('what a provider adds to a stack', () => {
 
     const [logGroup] = theOne(stack, 'AWS::Logs::LogGroup', /^Provider/);
     const [responder] = theOne(stack, FUNCTION, /Responder/);
-    expect(role.Policies).toEqual([{
-      PolicyName: 'Function',
-      PolicyDocument: {
-        Version: '2012-10-17',
-        Statement: [
-          { Effect: 'Allow', Action: ['logs:CreateLogStream', 'logs:PutLogEvents'], Resource: { 'Fn::GetAtt': [logGroup, 'Arn'] } },
-          { Effect: 'Allow', Action: 'lambda:InvokeFunction', Resource: { 'Fn::GetAtt': [responder, 'Arn'] } },
-        ],
+    expect(role.Policies).toEqual([
+      {
+        PolicyName: 'Function',
+        PolicyDocument: {
+          Version: '2012-10-17',
+          Statement: [
+            {
+              Effect: 'Allow',
+              Action: ['logs:CreateLogStream', 'logs:PutLogEvents'],
+              Resource: { 'Fn::GetAtt': [logGroup, 'Arn'] },
+            },
+            { Effect: 'Allow', Action: 'lambda:InvokeFunction', Resource: { 'Fn::GetAtt': [responder, 'Arn'] } },
+          ],
+        },
       },
-    }]);
+    ]);
   });
 
   test('both destinations are the responder, nothing is retried, events are given up after 15 minutes', () => {
@@ -128,7 +179,11 @@ describe('what a provider adds to a stack', () => {
       Description: 'Handles custom resources (cdk-custom-resource-kit)',
     });
     expect(handlerFunction).not.toHaveProperty('Environment');
-    Template.fromStack(stack).hasResource('AWS::Logs::LogGroup', { Properties: { RetentionInDays: 14 }, DeletionPolicy: 'Delete', UpdateReplacePolicy: 'Delete' });
+    Template.fromStack(stack).hasResource('AWS::Logs::LogGroup', {
+      Properties: { RetentionInDays: 14 },
+      DeletionPolicy: 'Delete',
+      UpdateReplacePolicy: 'Delete',
+    });
   });
 });
 
@@ -147,7 +202,9 @@ describe('props', () => {
       functionName: 'database-user',
       description: 'Database users',
       applicationLogLevel: lambda.ApplicationLogLevel.WARN,
-      layers: [lambda.LayerVersion.fromLayerVersionArn(stack, 'Layer', 'arn:aws:lambda:us-east-1:123456789012:layer:l:1')],
+      layers: [
+        lambda.LayerVersion.fromLayerVersionArn(stack, 'Layer', 'arn:aws:lambda:us-east-1:123456789012:layer:l:1'),
+      ],
       transport: ProviderTransport.lambdaFunction(),
     });
 
@@ -181,7 +238,11 @@ describe('props', () => {
       description: Lazy.string({ produce: () => 'late' }),
     });
 
-    expect(theOne(stack, FUNCTION, /^Provider/)[1]).toMatchObject({ Timeout: { Ref: 'Number' }, MemorySize: { Ref: 'Number' }, Description: 'late' });
+    expect(theOne(stack, FUNCTION, /^Provider/)[1]).toMatchObject({
+      Timeout: { Ref: 'Number' },
+      MemorySize: { Ref: 'Number' },
+      Description: 'late',
+    });
   });
 
   test('of the function that the provider has not are functionOptions', () => {
@@ -200,70 +261,183 @@ describe('props', () => {
   });
 
   const cases: [string, (stack: Stack) => Partial<ResourceProviderProps>, string][] = [
-    ['timeout over 30 minutes', () => ({ timeout: Duration.minutes(31) }),
-      'timeout must be whole seconds from 1 second to 30 minutes, got 31 minutes; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout'],
-    ['timeout of 0', () => ({ timeout: Duration.seconds(0) }),
-      'timeout must be whole seconds from 1 second to 30 minutes, got 0 seconds; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout'],
-    ['timeout with a fraction', () => ({ timeout: Duration.millis(1500) }),
-      'timeout must be whole seconds from 1 second to 30 minutes, got 1 second 500 millis; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout'],
-    ['timeout as a number', () => Object({ timeout: 30 }), 'timeout must be a Duration, got 30; pass Duration.seconds(…)'],
-    ['timeout as a token in minutes', () => ({ timeout: Duration.minutes(Lazy.number({ produce: () => 1 })) }),
-      'timeout must be given as Duration.seconds() when it is a token, got a token in minutes'],
-    ['maxEventAge under 5 minutes', () => ({ maxEventAge: Duration.minutes(4) }),
-      'maxEventAge must be whole seconds from 5 minutes to 1 hour, got 4 minutes; CloudFormation waits an hour at most, and a throttled function needs minutes to recover'],
-    ['maxEventAge over an hour', () => ({ maxEventAge: Duration.hours(2) }),
-      'maxEventAge must be whole seconds from 5 minutes to 1 hour, got 2 hours; CloudFormation waits an hour at most, and a throttled function needs minutes to recover'],
-    ['serviceTimeout over an hour', () => ({ serviceTimeout: Duration.hours(2) }),
-      'serviceTimeout must be whole seconds from 1 second to 1 hour, got 2 hours; CloudFormation allows nothing else'],
-    ['serviceTimeout under the timeout', () => ({ serviceTimeout: Duration.minutes(4) }),
-      "serviceTimeout must be at least the provider's timeout (5 minutes), got 4 minutes; raise it, or lower the timeout of the provider"],
-    ['memorySize under 128', () => ({ memorySize: 64 }), 'memorySize must be a whole number from 128 to 10240, got 64; the unit is MB'],
-    ['memorySize with a fraction', () => ({ memorySize: 200.5 }), 'memorySize must be a whole number from 128 to 10240, got 200.5; the unit is MB'],
-    ['ephemeralStorageSize over 10 GiB', () => ({ ephemeralStorageSize: Size.gibibytes(11) }),
-      'ephemeralStorageSize must be whole mebibytes from 512 to 10240, got 11264; keep larger files in a bucket'],
-    ['reservedConcurrentExecutions of 0', () => ({ reservedConcurrentExecutions: 0 }),
-      'reservedConcurrentExecutions must be a whole number from 1 to 9007199254740991, got 0; with 0 no request would ever run'],
-    ['functionName with a space', () => ({ functionName: 'my function' }),
-      'functionName must be 1 to 64 letters, digits, hyphens and underscores, got "my function"; or leave it out: CloudFormation chooses a name'],
-    ['description over 256 characters', () => ({ description: 'x'.repeat(257) }),
-      `description must be at most 256 characters, got "${'x'.repeat(257)}"; shorten it`],
-    ['six layers', (stack) => ({
-      layers: [1, 2, 3, 4, 5, 6].map((n) => lambda.LayerVersion.fromLayerVersionArn(stack, `Layer${n}`, `arn:aws:lambda:us-east-1:123456789012:layer:l:${n}`)),
-    }), 'layers must be at most 5, got 6; bundle what they hold'],
-    ['an environment variable that Lambda refuses', () => ({ environment: { 'MY-TABLE': 'x' } }),
-      'environment variable must be a letter and then at least one letter, digit or underscore, got "MY-TABLE"; rename it'],
-    ['an environment variable of this package', () => ({ environment: { CUSTOM_RESOURCE_KIT_DELIVERY: 'x' } }),
-      'environment variable CUSTOM_RESOURCE_KIT_DELIVERY must not start with CUSTOM_RESOURCE_KIT_, which is reserved; rename it'],
-    ['an environment variable that is taken from one that nobody has set', () => ({ environment: Object({ TABLE: undefined }) }),
-      'environment variable TABLE must be a text, got undefined; set what it is taken from, or leave it out'],
-    ['a path in the place of a handler', () => Object({ handler: 'lib/user.handler.ts' }),
-      'handler must be a ProviderHandler, got "lib/user.handler.ts"; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function'],
-    ['a transport by its name', () => Object({ transport: 'sns' }),
-      'transport must be a ProviderTransport, got "sns"; pass ProviderTransport.snsTopic(), or leave it out'],
-    ['one statement in the place of a list', () => Object({ initialPolicy: new iam.PolicyStatement() }),
-      'initialPolicy must be a list of statements, got a PolicyStatement; put it into a list'],
-    ['no handler', () => ({ handler: undefined }),
-      'handler must be a ProviderHandler, got undefined; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function'],
-    ['a function in the place of a handler', (stack) => Object({ handler: lambda.Function.fromFunctionName(stack, 'Users', 'users') }),
-      'handler must be a ProviderHandler, got Stack/Users; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function'],
-    ['functionOptions with a prop', () => ({ functionOptions: { memorySize: 512 } }),
-      'functionOptions must not hold memorySize, which is a prop of the provider; set it there'],
-    ['functionOptions with what is decided', () => ({ functionOptions: { retryAttempts: 1 } }),
-      'functionOptions must not hold retryAttempts: nothing is run twice; leave it out'],
-    ['vpcSubnets without vpc', () => ({ vpcSubnets: { subnetType: ec2.SubnetType.PRIVATE_ISOLATED } }),
-      'vpcSubnets must come with vpc, got no vpc; pass the VPC'],
-    ['securityGroups without vpc', (stack) => ({ securityGroups: [ec2.SecurityGroup.fromSecurityGroupId(stack, 'Sg', 'sg-1')] }),
-      'securityGroups must come with vpc, got no vpc; pass the VPC'],
-    ['allowAllOutbound without vpc', () => ({ allowAllOutbound: false }), 'allowAllOutbound must come with vpc, got no vpc; pass the VPC'],
-    ['allowAllOutbound with securityGroups', (stack) => ({
-      vpc: new ec2.Vpc(stack, 'Vpc'), allowAllOutbound: false, securityGroups: [ec2.SecurityGroup.fromSecurityGroupId(stack, 'Sg', 'sg-1')],
-    }), 'allowAllOutbound must not come with securityGroups, which decide it themselves; set it where they are made'],
-    ['logRetention with logGroup', (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logRetention: logs.RetentionDays.ONE_DAY }),
-      'logRetention must not come with logGroup, got both; set it where the log group is made'],
-    ['logRemovalPolicy with logGroup', (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logRemovalPolicy: RemovalPolicy.RETAIN }),
-      'logRemovalPolicy must not come with logGroup, got both; set it where the log group is made'],
-    ['logKey with logGroup', (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logKey: new kms.Key(stack, 'Key') }),
-      'logKey must not come with logGroup, got both; set it where the log group is made'],
+    [
+      'timeout over 30 minutes',
+      () => ({ timeout: Duration.minutes(31) }),
+      'timeout must be whole seconds from 1 second to 30 minutes, got 31 minutes; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout',
+    ],
+    [
+      'timeout of 0',
+      () => ({ timeout: Duration.seconds(0) }),
+      'timeout must be whole seconds from 1 second to 30 minutes, got 0 seconds; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout',
+    ],
+    [
+      'timeout with a fraction',
+      () => ({ timeout: Duration.millis(1500) }),
+      'timeout must be whole seconds from 1 second to 30 minutes, got 1 second 500 millis; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout',
+    ],
+    [
+      'timeout as a number',
+      () => Object({ timeout: 30 }),
+      'timeout must be a Duration, got 30; pass Duration.seconds(…)',
+    ],
+    [
+      'timeout as a token in minutes',
+      () => ({ timeout: Duration.minutes(Lazy.number({ produce: () => 1 })) }),
+      'timeout must be given as Duration.seconds() when it is a token, got a token in minutes',
+    ],
+    [
+      'maxEventAge under 5 minutes',
+      () => ({ maxEventAge: Duration.minutes(4) }),
+      'maxEventAge must be whole seconds from 5 minutes to 1 hour, got 4 minutes; CloudFormation waits an hour at most, and a throttled function needs minutes to recover',
+    ],
+    [
+      'maxEventAge over an hour',
+      () => ({ maxEventAge: Duration.hours(2) }),
+      'maxEventAge must be whole seconds from 5 minutes to 1 hour, got 2 hours; CloudFormation waits an hour at most, and a throttled function needs minutes to recover',
+    ],
+    [
+      'serviceTimeout over an hour',
+      () => ({ serviceTimeout: Duration.hours(2) }),
+      'serviceTimeout must be whole seconds from 1 second to 1 hour, got 2 hours; CloudFormation allows nothing else',
+    ],
+    [
+      'serviceTimeout under the timeout',
+      () => ({ serviceTimeout: Duration.minutes(4) }),
+      "serviceTimeout must be at least the provider's timeout (5 minutes), got 4 minutes; raise it, or lower the timeout of the provider",
+    ],
+    [
+      'memorySize under 128',
+      () => ({ memorySize: 64 }),
+      'memorySize must be a whole number from 128 to 10240, got 64; the unit is MB',
+    ],
+    [
+      'memorySize with a fraction',
+      () => ({ memorySize: 200.5 }),
+      'memorySize must be a whole number from 128 to 10240, got 200.5; the unit is MB',
+    ],
+    [
+      'ephemeralStorageSize over 10 GiB',
+      () => ({ ephemeralStorageSize: Size.gibibytes(11) }),
+      'ephemeralStorageSize must be whole mebibytes from 512 to 10240, got 11264; keep larger files in a bucket',
+    ],
+    [
+      'reservedConcurrentExecutions of 0',
+      () => ({ reservedConcurrentExecutions: 0 }),
+      'reservedConcurrentExecutions must be a whole number from 1 to 9007199254740991, got 0; with 0 no request would ever run',
+    ],
+    [
+      'functionName with a space',
+      () => ({ functionName: 'my function' }),
+      'functionName must be 1 to 64 letters, digits, hyphens and underscores, got "my function"; or leave it out: CloudFormation chooses a name',
+    ],
+    [
+      'description over 256 characters',
+      () => ({ description: 'x'.repeat(257) }),
+      `description must be at most 256 characters, got "${'x'.repeat(257)}"; shorten it`,
+    ],
+    [
+      'six layers',
+      (stack) => ({
+        layers: [1, 2, 3, 4, 5, 6].map((n) =>
+          lambda.LayerVersion.fromLayerVersionArn(
+            stack,
+            `Layer${n}`,
+            `arn:aws:lambda:us-east-1:123456789012:layer:l:${n}`,
+          ),
+        ),
+      }),
+      'layers must be at most 5, got 6; bundle what they hold',
+    ],
+    [
+      'an environment variable that Lambda refuses',
+      () => ({ environment: { 'MY-TABLE': 'x' } }),
+      'environment variable must be a letter and then at least one letter, digit or underscore, got "MY-TABLE"; rename it',
+    ],
+    [
+      'an environment variable of this package',
+      () => ({ environment: { CUSTOM_RESOURCE_KIT_DELIVERY: 'x' } }),
+      'environment variable CUSTOM_RESOURCE_KIT_DELIVERY must not start with CUSTOM_RESOURCE_KIT_, which is reserved; rename it',
+    ],
+    [
+      'an environment variable that is taken from one that nobody has set',
+      () => ({ environment: Object({ TABLE: undefined }) }),
+      'environment variable TABLE must be a text, got undefined; set what it is taken from, or leave it out',
+    ],
+    [
+      'a path in the place of a handler',
+      () => Object({ handler: 'lib/user.handler.ts' }),
+      'handler must be a ProviderHandler, got "lib/user.handler.ts"; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function',
+    ],
+    [
+      'a transport by its name',
+      () => Object({ transport: 'sns' }),
+      'transport must be a ProviderTransport, got "sns"; pass ProviderTransport.snsTopic(), or leave it out',
+    ],
+    [
+      'one statement in the place of a list',
+      () => Object({ initialPolicy: new iam.PolicyStatement() }),
+      'initialPolicy must be a list of statements, got a PolicyStatement; put it into a list',
+    ],
+    [
+      'no handler',
+      () => ({ handler: undefined }),
+      'handler must be a ProviderHandler, got undefined; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function',
+    ],
+    [
+      'a function in the place of a handler',
+      (stack) => Object({ handler: lambda.Function.fromFunctionName(stack, 'Users', 'users') }),
+      'handler must be a ProviderHandler, got Stack/Users; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function',
+    ],
+    [
+      'functionOptions with a prop',
+      () => ({ functionOptions: { memorySize: 512 } }),
+      'functionOptions must not hold memorySize, which is a prop of the provider; set it there',
+    ],
+    [
+      'functionOptions with what is decided',
+      () => ({ functionOptions: { retryAttempts: 1 } }),
+      'functionOptions must not hold retryAttempts: nothing is run twice; leave it out',
+    ],
+    [
+      'vpcSubnets without vpc',
+      () => ({ vpcSubnets: { subnetType: ec2.SubnetType.PRIVATE_ISOLATED } }),
+      'vpcSubnets must come with vpc, got no vpc; pass the VPC',
+    ],
+    [
+      'securityGroups without vpc',
+      (stack) => ({ securityGroups: [ec2.SecurityGroup.fromSecurityGroupId(stack, 'Sg', 'sg-1')] }),
+      'securityGroups must come with vpc, got no vpc; pass the VPC',
+    ],
+    [
+      'allowAllOutbound without vpc',
+      () => ({ allowAllOutbound: false }),
+      'allowAllOutbound must come with vpc, got no vpc; pass the VPC',
+    ],
+    [
+      'allowAllOutbound with securityGroups',
+      (stack) => ({
+        vpc: new ec2.Vpc(stack, 'Vpc'),
+        allowAllOutbound: false,
+        securityGroups: [ec2.SecurityGroup.fromSecurityGroupId(stack, 'Sg', 'sg-1')],
+      }),
+      'allowAllOutbound must not come with securityGroups, which decide it themselves; set it where they are made',
+    ],
+    [
+      'logRetention with logGroup',
+      (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logRetention: logs.RetentionDays.ONE_DAY }),
+      'logRetention must not come with logGroup, got both; set it where the log group is made',
+    ],
+    [
+      'logRemovalPolicy with logGroup',
+      (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logRemovalPolicy: RemovalPolicy.RETAIN }),
+      'logRemovalPolicy must not come with logGroup, got both; set it where the log group is made',
+    ],
+    [
+      'logKey with logGroup',
+      (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logKey: new kms.Key(stack, 'Key') }),
+      'logKey must not come with logGroup, got both; set it where the log group is made',
+    ],
   ];
   test.each(cases)('%s is an error', (_name, props, message) => {
     const stack = aStack();
@@ -274,7 +448,9 @@ describe('props', () => {
   test('in Python, props are named as they are spelled there', () => {
     process.env.JSII_AGENT = 'Python/3.13.1';
     try {
-      expect(messageOf(() => aProvider(aStack(), { memorySize: 64 }))).toBe('Stack/Provider: memory_size must be a whole number from 128 to 10240, got 64; the unit is MB');
+      expect(messageOf(() => aProvider(aStack(), { memorySize: 64 }))).toBe(
+        'Stack/Provider: memory_size must be a whole number from 128 to 10240, got 64; the unit is MB',
+      );
     } finally {
       delete process.env.JSII_AGENT;
     }
@@ -295,9 +471,11 @@ describe('role', () => {
     expect(provider.role).toBe(role);
     expect(Roles).toEqual([{ Ref: theOne(stack, ROLE, /^Given/)[0] }]);
     expect(PolicyDocument.Statement.map((statement: { Action: unknown }) => statement.Action)).toEqual([
-      ['logs:CreateLogStream', 'logs:PutLogEvents'], 'lambda:InvokeFunction',
+      ['logs:CreateLogStream', 'logs:PutLogEvents'],
+      'lambda:InvokeFunction',
     ]);
-    for (const dependent of [handlerFunction, config, 'User']) expect(dependenciesOf(stack, dependent)).toContain(policy);
+    for (const dependent of [handlerFunction, config, 'User'])
+      expect(dependenciesOf(stack, dependent)).toContain(policy);
   });
 
   test('a role of another stack gets the policy from the stack of the provider, without a cycle', () => {
@@ -316,12 +494,13 @@ describe('role', () => {
   test('an imported role that takes policies gets them', () => {
     const stack = aStack();
     const role = iam.Role.fromRoleArn(stack, 'Imported', 'arn:aws:iam::123456789012:role/given');
-    const provider = aProvider(stack, { role, initialPolicy: [new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['arn:aws:s3:::b/k'] })] });
+    const provider = aProvider(stack, {
+      role,
+      initialPolicy: [new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['arn:aws:s3:::b/k'] })],
+    });
     aResource(stack, provider);
 
-    const policies = Object.entries(resourcesOf(stack)).filter(([, resource]) =>
-      /Policy$/.test(resource.Type),
-    );
+    const policies = Object.entries(resourcesOf(stack)).filter(([, resource]) => /Policy$/.test(resource.Type));
 
     expect(policies.map(([, policy]) => policy.Properties.Roles)).toEqual([['given'], ['given']]);
     expect(dependenciesOf(stack, 'User')).toEqual(expect.arrayContaining(policies.map(([id]) => id)));
@@ -330,11 +509,17 @@ describe('role', () => {
   test('a role that takes no policies is an error that prints the policy', () => {
     const stack = aStack();
     const role = iam.Role.fromRoleArn(stack, 'Imported', 'arn:aws:iam::123456789012:role/given', { mutable: false });
-    const logGroup = logs.LogGroup.fromLogGroupArn(stack, 'Logs', 'arn:aws:logs:us-east-1:123456789012:log-group:users:*');
+    const logGroup = logs.LogGroup.fromLogGroupArn(
+      stack,
+      'Logs',
+      'arn:aws:logs:us-east-1:123456789012:log-group:users:*',
+    );
 
     const message = messageOf(() => aProvider(stack, { role, logGroup }));
 
-    expect(message).toBe(`Stack/Provider: role must take policies, got one that cannot be modified; pass one that can be (fromRoleArn with mutable: true), or add this policy to it and set roleHasPermissions: true
+    expect(
+      message,
+    ).toBe(`Stack/Provider: role must take policies, got one that cannot be modified; pass one that can be (fromRoleArn with mutable: true), or add this policy to it and set roleHasPermissions: true
 {
   "Statement": [
     {
@@ -364,10 +549,15 @@ describe('role', () => {
     const stack = aStack();
     const role = iam.Role.fromRoleArn(stack, 'Imported', 'arn:aws:iam::123456789012:role/given', { mutable: false });
     const provider = aProvider(stack, { role, roleHasPermissions: true });
-    aResource(stack, provider).grantPrincipal.addToPrincipalPolicy(new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['arn:aws:s3:::b/k'] }));
+    aResource(stack, provider).grantPrincipal.addToPrincipalPolicy(
+      new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['arn:aws:s3:::b/k'] }),
+    );
 
     expect(typesOf(stack)).not.toContain('AWS::IAM::Policy');
-    Annotations.fromStack(stack).hasWarning('/Stack/Provider', Match.stringLikeRegexp('the role takes no policies, make sure that it has this one:[^]*s3:GetObject'));
+    Annotations.fromStack(stack).hasWarning(
+      '/Stack/Provider',
+      Match.stringLikeRegexp('the role takes no policies, make sure that it has this one:[^]*s3:GetObject'),
+    );
   });
 
   test('a permissions boundary of the stack bounds both roles', () => {
@@ -385,13 +575,18 @@ describe('role', () => {
 describe('in a VPC', () => {
   test('answers leave through the responder, so that no route to Amazon S3 is needed', () => {
     const stack = aStack();
-    const vpc = new ec2.Vpc(stack, 'Vpc', { natGateways: 0, subnetConfiguration: [{ name: 'i', subnetType: ec2.SubnetType.PRIVATE_ISOLATED }] });
+    const vpc = new ec2.Vpc(stack, 'Vpc', {
+      natGateways: 0,
+      subnetConfiguration: [{ name: 'i', subnetType: ec2.SubnetType.PRIVATE_ISOLATED }],
+    });
     const provider = aProvider(stack, { vpc, environment: { TABLE: 'users' } });
 
     provider.connections.allowToAnyIpv4(ec2.Port.tcp(5432));
 
     const [, handlerFunction] = theOne(stack, FUNCTION, /^Provider/);
-    expect(handlerFunction.Environment).toEqual({ Variables: { TABLE: 'users', CUSTOM_RESOURCE_KIT_DELIVERY: 'return' } });
+    expect(handlerFunction.Environment).toEqual({
+      Variables: { TABLE: 'users', CUSTOM_RESOURCE_KIT_DELIVERY: 'return' },
+    });
     expect(handlerFunction.VpcConfig.SubnetIds).toHaveLength(2);
     expect(theOne(stack, FUNCTION, /Responder/)[1]).not.toHaveProperty('VpcConfig');
   });
@@ -402,27 +597,38 @@ describe('in a VPC', () => {
 
     const [policy] = Object.values(Template.fromStack(stack).findResources('AWS::IAM::Policy'));
 
-    expect(policy?.Properties.PolicyDocument.Statement).toEqual([{
-      Effect: 'Allow',
-      Action: [
-        'ec2:AssignPrivateIpAddresses', 'ec2:CreateNetworkInterface', 'ec2:DeleteNetworkInterface',
-        'ec2:DescribeNetworkInterfaces', 'ec2:DescribeSubnets', 'ec2:UnassignPrivateIpAddresses',
-      ],
-      Resource: '*',
-    }]);
+    expect(policy?.Properties.PolicyDocument.Statement).toEqual([
+      {
+        Effect: 'Allow',
+        Action: [
+          'ec2:AssignPrivateIpAddresses',
+          'ec2:CreateNetworkInterface',
+          'ec2:DeleteNetworkInterface',
+          'ec2:DescribeNetworkInterfaces',
+          'ec2:DescribeSubnets',
+          'ec2:UnassignPrivateIpAddresses',
+        ],
+        Resource: '*',
+      },
+    ]);
     expect(policy?.Metadata.cdk_nag).toEqual({
-      rules_to_suppress: [{
-        id: 'AwsSolutions-IAM5',
-        applies_to: ['Resource::*'],
-        reason: 'Lambda manages the network interfaces of a function in a VPC with the role of the function, and their ids are not known before',
-      }],
+      rules_to_suppress: [
+        {
+          id: 'AwsSolutions-IAM5',
+          applies_to: ['Resource::*'],
+          reason:
+            'Lambda manages the network interfaces of a function in a VPC with the role of the function, and their ids are not known before',
+        },
+      ],
     });
   });
 
   test('connections without a VPC are an error', () => {
     const provider = aProvider(aStack());
 
-    expect(messageOf(() => provider.connections)).toBe('Stack/Provider: connections must have a VPC, got a provider without one; pass vpc');
+    expect(messageOf(() => provider.connections)).toBe(
+      'Stack/Provider: connections must have a VPC, got a provider without one; pass vpc',
+    );
   });
 });
 
@@ -433,7 +639,9 @@ describe('tracing and keys', () => {
 
     expect(theOne(stack, FUNCTION, /^Provider/)[1].TracingConfig).toEqual({ Mode: 'Active' });
     expect(theOne(stack, ROLE, /^Provider/)[1].Policies[0].PolicyDocument.Statement[2]).toEqual({
-      Effect: 'Allow', Action: ['xray:PutTelemetryRecords', 'xray:PutTraceSegments'], Resource: '*',
+      Effect: 'Allow',
+      Action: ['xray:PutTelemetryRecords', 'xray:PutTraceSegments'],
+      Resource: '*',
     });
     expect(typesOf(stack)).toHaveLength(7);
   });
@@ -452,13 +660,19 @@ describe('tracing and keys', () => {
     const [key] = theOne(stack, 'AWS::KMS::Key');
     expect(theOne(stack, FUNCTION, /^Provider/)[1].KmsKeyArn).toEqual({ 'Fn::GetAtt': [key, 'Arn'] });
     expect(theOne(stack, ROLE, /^Provider/)[1].Policies[0].PolicyDocument.Statement[2]).toEqual({
-      Effect: 'Allow', Action: 'kms:Decrypt', Resource: { 'Fn::GetAtt': [key, 'Arn'] },
+      Effect: 'Allow',
+      Action: 'kms:Decrypt',
+      Resource: { 'Fn::GetAtt': [key, 'Arn'] },
     });
   });
 
   test('CloudWatch Logs may use the key of the logs', () => {
     const stack = aStack();
-    aProvider(stack, { logKey: new kms.Key(stack, 'Key'), logRetention: logs.RetentionDays.ONE_YEAR, logRemovalPolicy: RemovalPolicy.RETAIN });
+    aProvider(stack, {
+      logKey: new kms.Key(stack, 'Key'),
+      logRetention: logs.RetentionDays.ONE_YEAR,
+      logRemovalPolicy: RemovalPolicy.RETAIN,
+    });
 
     const [key, { KeyPolicy }] = theOne(stack, 'AWS::KMS::Key');
     const [logGroup, properties] = theOne(stack, 'AWS::Logs::LogGroup', /^Provider/);
@@ -476,12 +690,14 @@ describe('what depends on a provider', () => {
     const stack = aStack();
     aResource(stack, aProvider(stack));
 
-    expect(madeBefore(stack, 'User')).toEqual(expect.arrayContaining([
-      theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0],
-      theOne(stack, FUNCTION, /^Provider/)[0],
-      theOne(stack, 'AWS::Logs::LogGroup', /^Provider/)[0],
-      theOne(stack, ROLE, /^Provider/)[0],
-    ]));
+    expect(madeBefore(stack, 'User')).toEqual(
+      expect.arrayContaining([
+        theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0],
+        theOne(stack, FUNCTION, /^Provider/)[0],
+        theOne(stack, 'AWS::Logs::LogGroup', /^Provider/)[0],
+        theOne(stack, ROLE, /^Provider/)[0],
+      ]),
+    );
   });
 
   test('a resource depends on what is granted to the provider after it was made', () => {
@@ -499,7 +715,9 @@ describe('what depends on a provider', () => {
     aResource(provider, provider, 'First');
     aResource(provider, provider, 'Second');
 
-    for (const [id, resource] of Object.entries(resourcesOf(stack)).filter(([, { Type }]) => Type === 'Custom::DatabaseUser')) {
+    for (const [id, resource] of Object.entries(resourcesOf(stack)).filter(
+      ([, { Type }]) => Type === 'Custom::DatabaseUser',
+    )) {
       expect(resource.DependsOn?.filter((dependency) => /First|Second/.test(dependency))).toEqual([]);
       expect(id).toMatch(/^Provider/);
     }
@@ -511,7 +729,9 @@ describe('what depends on a provider', () => {
     const topic = new sns.Topic(stack, 'Topic');
     topic.node.addDependency(provider);
 
-    expect(dependenciesOf(stack, theOne(stack, 'AWS::SNS::Topic')[0])).toEqual([theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0]]);
+    expect(dependenciesOf(stack, theOne(stack, 'AWS::SNS::Topic')[0])).toEqual([
+      theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0],
+    ]);
   });
 
   test("the handler's environment may refer to resources that no custom resource is part of", () => {
@@ -531,14 +751,18 @@ describe('what depends on a provider', () => {
       const stack = aStack();
       const database = new s3.Bucket(stack, 'Database');
       const provider = aProvider(stack, { environment: { LEVEL: 'debug', HOST: database.bucketName } });
-      new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User', properties: isProperty ? { host: database.bucketName } : {} });
+      new TypedCustomResource(stack, 'User', {
+        provider,
+        resourceType: 'Custom::User',
+        properties: isProperty ? { host: database.bucketName } : {},
+      });
       return Annotations.fromStack(stack);
     };
 
     version(false).hasInfo(
       '/Stack/Provider',
-      "no handler is called when these values change, since only the function's environment holds them: HOST (Stack/Database/Resource); "
-      + 'if things are made in or of what they name, pass them as properties, too [ack: cdk-custom-resource-kit:onlyInEnvironment]',
+      "no handler is called when these values change, since only the function's environment holds them: HOST (Stack/Database/Resource); " +
+        'if things are made in or of what they name, pass them as properties, too [ack: cdk-custom-resource-kit:onlyInEnvironment]',
     );
     version(true).hasNoInfo('*', Match.anyValue());
   });
@@ -563,7 +787,10 @@ test('a secret in the environment draws a warning that names the variable', () =
   const stack = aStack();
   aProvider(stack, { environment: { PGPASSWORD: SecretValue.secretsManager('admin').unsafeUnwrap(), PGHOST: 'db' } });
 
-  Annotations.fromStack(stack).hasWarning('/Stack/Provider', Match.stringLikeRegexp('^environment variable PGPASSWORD holds a secret, .* pass its name'));
+  Annotations.fromStack(stack).hasWarning(
+    '/Stack/Provider',
+    Match.stringLikeRegexp('^environment variable PGPASSWORD holds a secret, .* pass its name'),
+  );
 });
 
 test('a provider cannot be deleted before the resources of other stacks, whatever references an app prefers', () => {
@@ -573,7 +800,9 @@ test('a provider cannot be deleted before the resources of other stacks, whateve
 
   app.synth();
 
-  expect(resourcesOf(users).User?.Properties.ServiceToken).toEqual({ 'Fn::ImportValue': expect.stringMatching(/^Providers:/) });
+  expect(resourcesOf(users).User?.Properties.ServiceToken).toEqual({
+    'Fn::ImportValue': expect.stringMatching(/^Providers:/),
+  });
 });
 
 describe('environments', () => {
@@ -632,7 +861,9 @@ describe('handlerHash', () => {
     const hashOf = (handler: ProviderHandler) => new ResourceProvider(aStack(), 'Provider', { handler }).handlerHash;
 
     expect(hashOf(aHandler())).toBe(hashOf(aHandler()));
-    expect(hashOf(aHandler())).not.toBe(hashOf(ProviderHandler.fromAsset(__dirname, 'lambda_function.handler', { runtime: lambda.Runtime.JAVA_21 })));
+    expect(hashOf(aHandler())).not.toBe(
+      hashOf(ProviderHandler.fromAsset(__dirname, 'lambda_function.handler', { runtime: lambda.Runtime.JAVA_21 })),
+    );
   });
 });
 
@@ -641,8 +872,14 @@ describe('getOrCreate', () => {
     const stack = aStack();
     const handler = aHandler();
 
-    const first = ResourceProvider.getOrCreate(new Construct(stack, 'A'), 'DatabaseUser', { handler, timeout: Duration.minutes(1) });
-    const second = ResourceProvider.getOrCreate(new Construct(stack, 'B'), 'DatabaseUser', { handler, timeout: Duration.seconds(60) });
+    const first = ResourceProvider.getOrCreate(new Construct(stack, 'A'), 'DatabaseUser', {
+      handler,
+      timeout: Duration.minutes(1),
+    });
+    const second = ResourceProvider.getOrCreate(new Construct(stack, 'B'), 'DatabaseUser', {
+      handler,
+      timeout: Duration.seconds(60),
+    });
     const other = ResourceProvider.getOrCreate(stack, 'Other', { handler });
 
     expect(second).toBe(first);
@@ -654,7 +891,9 @@ describe('getOrCreate', () => {
     const stack = aStack();
     const source = () => ProviderHandler.fromAsset(__dirname, 'Main::handler', { runtime: lambda.Runtime.JAVA_21 });
 
-    expect(ResourceProvider.getOrCreate(stack, 'P', { handler: source() })).toBe(ResourceProvider.getOrCreate(stack, 'P', { handler: source() }));
+    expect(ResourceProvider.getOrCreate(stack, 'P', { handler: source() })).toBe(
+      ResourceProvider.getOrCreate(stack, 'P', { handler: source() }),
+    );
   });
 
   test('grants the first rights of every caller', () => {
@@ -662,27 +901,44 @@ describe('getOrCreate', () => {
     const handler = aHandler();
     for (const region of ['us-east-1', 'eu-west-1', 'ap-south-1']) {
       ResourceProvider.getOrCreate(stack, 'P', {
-        handler, initialPolicy: [new iam.PolicyStatement({ actions: ['ssm:GetParameter'], resources: [`arn:aws:ssm:${region}:123456789012:parameter/p`] })],
+        handler,
+        initialPolicy: [
+          new iam.PolicyStatement({
+            actions: ['ssm:GetParameter'],
+            resources: [`arn:aws:ssm:${region}:123456789012:parameter/p`],
+          }),
+        ],
       });
     }
 
-    expect(theOne(stack, 'AWS::IAM::ManagedPolicy')[1].PolicyDocument.Statement).toEqual([{
-      Effect: 'Allow',
-      Action: 'ssm:GetParameter',
-      Resource: ['us-east-1', 'eu-west-1', 'ap-south-1'].map((region) => `arn:aws:ssm:${region}:123456789012:parameter/p`).sort(),
-    }]);
+    expect(theOne(stack, 'AWS::IAM::ManagedPolicy')[1].PolicyDocument.Statement).toEqual([
+      {
+        Effect: 'Allow',
+        Action: 'ssm:GetParameter',
+        Resource: ['us-east-1', 'eu-west-1', 'ap-south-1']
+          .map((region) => `arn:aws:ssm:${region}:123456789012:parameter/p`)
+          .sort(),
+      },
+    ]);
   });
 
   test('does so for a given role, too', () => {
     const stack = aStack();
-    const shared = { handler: aHandler(), role: iam.Role.fromRoleArn(stack, 'Role', 'arn:aws:iam::123456789012:role/given') };
+    const shared = {
+      handler: aHandler(),
+      role: iam.Role.fromRoleArn(stack, 'Role', 'arn:aws:iam::123456789012:role/given'),
+    };
     for (const key of ['a', 'b']) {
       ResourceProvider.getOrCreate(stack, 'P', {
-        ...shared, initialPolicy: [new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: [`arn:aws:s3:::b/${key}`] })],
+        ...shared,
+        initialPolicy: [new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: [`arn:aws:s3:::b/${key}`] })],
       });
     }
 
-    expect(theOne(stack, 'AWS::IAM::ManagedPolicy')[1].PolicyDocument.Statement[0].Resource).toEqual(['arn:aws:s3:::b/a', 'arn:aws:s3:::b/b']);
+    expect(theOne(stack, 'AWS::IAM::ManagedPolicy')[1].PolicyDocument.Statement[0].Resource).toEqual([
+      'arn:aws:s3:::b/a',
+      'arn:aws:s3:::b/b',
+    ]);
   });
 
   test('other props for the same name are an error', () => {
@@ -690,7 +946,15 @@ describe('getOrCreate', () => {
     const handler = aHandler();
     ResourceProvider.getOrCreate(stack, 'P', { handler, environment: { TABLE: '1' } });
 
-    expect(messageOf(() => ResourceProvider.getOrCreate(new Construct(stack, 'B'), 'P', { handler, memorySize: 512, environment: { TABLE: '2' } }))).toBe(
+    expect(
+      messageOf(() =>
+        ResourceProvider.getOrCreate(new Construct(stack, 'B'), 'P', {
+          handler,
+          memorySize: 512,
+          environment: { TABLE: '2' },
+        }),
+      ),
+    ).toBe(
       'Stack/B: props must be the same in every call for the shared provider Stack/ResourceProvider-P, got another environment, memorySize; use another uniqueId for another provider',
     );
   });
@@ -715,7 +979,10 @@ describe('fromResourceProviderAttributes', () => {
 
   test.each([LAMBDA_ARN, `${LAMBDA_ARN}:live`, SNS_ARN])('%s is used as it is', (arn) => {
     const stack = inRegion();
-    const provider = ResourceProvider.fromResourceProviderAttributes(stack, 'Provider', { serviceToken: arn, serviceTimeout: Duration.minutes(10) });
+    const provider = ResourceProvider.fromResourceProviderAttributes(stack, 'Provider', {
+      serviceToken: arn,
+      serviceTimeout: Duration.minutes(10),
+    });
     new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User' });
 
     expect(resourcesOf(stack).User).toMatchObject({ Properties: { ServiceToken: arn, ServiceTimeout: 600 } });
@@ -723,46 +990,79 @@ describe('fromResourceProviderAttributes', () => {
     Annotations.fromStack(stack).hasNoWarning('*', Match.anyValue());
   });
 
-  test.each(['users', 'arn:aws:s3:::bucket', 'arn:aws:lambda:eu-west-1:123456789012:layer:l:1', ''])('%j is an error', (arn) => {
-    expect(messageOf(() => ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: arn }))).toBe(
-      `Stack/Provider: serviceToken must be the ARN of a Lambda function or an SNS topic, got ${JSON.stringify(arn)}; correct it`,
-    );
-  });
+  test.each(['users', 'arn:aws:s3:::bucket', 'arn:aws:lambda:eu-west-1:123456789012:layer:l:1', ''])(
+    '%j is an error',
+    (arn) => {
+      expect(
+        messageOf(() => ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: arn })),
+      ).toBe(
+        `Stack/Provider: serviceToken must be the ARN of a Lambda function or an SNS topic, got ${JSON.stringify(arn)}; correct it`,
+      );
+    },
+  );
 
   test('a FIFO topic is an error', () => {
-    expect(messageOf(() => ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: `${SNS_ARN}.fifo` }))).toBe(
+    expect(
+      messageOf(() =>
+        ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: `${SNS_ARN}.fifo` }),
+      ),
+    ).toBe(
       `Stack/Provider: serviceToken must not be a FIFO topic, got ${SNS_ARN}.fifo; CloudFormation publishes to none, so pass a standard one`,
     );
   });
 
   test("an ARN of another region than the stack's is an error", () => {
-    expect(messageOf(() => ResourceProvider.fromResourceProviderAttributes(inRegion('us-east-1'), 'Provider', { serviceToken: LAMBDA_ARN }))).toBe(
+    expect(
+      messageOf(() =>
+        ResourceProvider.fromResourceProviderAttributes(inRegion('us-east-1'), 'Provider', {
+          serviceToken: LAMBDA_ARN,
+        }),
+      ),
+    ).toBe(
       `Stack/Provider: serviceToken must be in the stack's own region us-east-1, got ${LAMBDA_ARN}; CloudFormation calls no provider elsewhere, so deploy one in us-east-1`,
     );
-    expect(() => ResourceProvider.fromResourceProviderAttributes(inRegion('eu-west-1'), 'Provider', { serviceToken: LAMBDA_ARN })).not.toThrow();
+    expect(() =>
+      ResourceProvider.fromResourceProviderAttributes(inRegion('eu-west-1'), 'Provider', { serviceToken: LAMBDA_ARN }),
+    ).not.toThrow();
   });
 
   test('an ARN that is only known at deployment draws a warning, since CloudFormation refuses another one', () => {
     const stack = inRegion();
     const parameter = new CfnParameter(stack, 'Arn');
     ResourceProvider.fromResourceProviderAttributes(stack, 'Parameter', { serviceToken: parameter.valueAsString });
-    ResourceProvider.fromResourceProviderAttributes(stack, 'Lazy', { serviceToken: Lazy.string({ produce: () => LAMBDA_ARN }) });
+    ResourceProvider.fromResourceProviderAttributes(stack, 'Lazy', {
+      serviceToken: Lazy.string({ produce: () => LAMBDA_ARN }),
+    });
 
     for (const id of ['Parameter', 'Lazy']) {
-      Annotations.fromStack(stack).hasWarning(`/Stack/${id}`, Match.stringLikeRegexp('"Modifying service token is not allowed"'));
+      Annotations.fromStack(stack).hasWarning(
+        `/Stack/${id}`,
+        Match.stringLikeRegexp('"Modifying service token is not allowed"'),
+      );
     }
   });
 
   test('references to resources of the app, and the own account and region, draw no warning', () => {
     const stack = inRegion();
-    ResourceProvider.fromResourceProviderAttributes(stack, 'Topic', { serviceToken: new sns.Topic(stack, 'T').topicArn });
-    ResourceProvider.fromResourceProviderAttributes(stack, 'Own', { serviceToken: `arn:${Aws.PARTITION}:lambda:${Aws.REGION}:${Aws.ACCOUNT_ID}:function:users` });
+    ResourceProvider.fromResourceProviderAttributes(stack, 'Topic', {
+      serviceToken: new sns.Topic(stack, 'T').topicArn,
+    });
+    ResourceProvider.fromResourceProviderAttributes(stack, 'Own', {
+      serviceToken: `arn:${Aws.PARTITION}:lambda:${Aws.REGION}:${Aws.ACCOUNT_ID}:function:users`,
+    });
 
     Annotations.fromStack(stack).hasNoWarning('*', Match.stringLikeRegexp('service token'));
   });
 
   test('serviceTimeout is checked', () => {
-    expect(messageOf(() => ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: LAMBDA_ARN, serviceTimeout: Duration.hours(2) }))).toBe(
+    expect(
+      messageOf(() =>
+        ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', {
+          serviceToken: LAMBDA_ARN,
+          serviceTimeout: Duration.hours(2),
+        }),
+      ),
+    ).toBe(
       'Stack/Provider: serviceTimeout must be whole seconds from 1 second to 1 hour, got 2 hours; CloudFormation allows nothing else',
     );
   });
@@ -775,6 +1075,9 @@ describe('fromResourceProviderAttributes', () => {
 
     user.grantPrincipal.addToPrincipalPolicy(statement);
 
-    Annotations.fromStack(stack).hasWarning('/Stack/Provider', Match.stringLikeRegexp('Add statement to this resource\'s role: .*"s3:GetObject"'));
+    Annotations.fromStack(stack).hasWarning(
+      '/Stack/Provider',
+      Match.stringLikeRegexp('Add statement to this resource\'s role: .*"s3:GetObject"'),
+    );
   });
 });

@@ -22,23 +22,43 @@ test('it runs the code that this package ships, and may do nothing but write its
   responderOf(stack);
 
   const [logGroup] = theOne(stack, 'AWS::Logs::LogGroup');
-  expect(theOne(stack, FUNCTION)[1]).toMatchObject({ Handler: 'index.handler', MemorySize: 128, Timeout: 90, LoggingConfig: { LogGroup: { Ref: logGroup } } });
-  expect(theOne(stack, 'AWS::IAM::Role')[1].Policies).toEqual([{
-    PolicyName: 'Function',
-    PolicyDocument: {
-      Version: '2012-10-17',
-      Statement: [{ Effect: 'Allow', Action: ['logs:CreateLogStream', 'logs:PutLogEvents'], Resource: { 'Fn::GetAtt': [logGroup, 'Arn'] } },
-        { Effect: 'Allow', Action: 'states:StartExecution', Resource: expect.anything() }],
+  expect(theOne(stack, FUNCTION)[1]).toMatchObject({
+    Handler: 'index.handler',
+    MemorySize: 128,
+    Timeout: 90,
+    LoggingConfig: { LogGroup: { Ref: logGroup } },
+  });
+  expect(theOne(stack, 'AWS::IAM::Role')[1].Policies).toEqual([
+    {
+      PolicyName: 'Function',
+      PolicyDocument: {
+        Version: '2012-10-17',
+        Statement: [
+          {
+            Effect: 'Allow',
+            Action: ['logs:CreateLogStream', 'logs:PutLogEvents'],
+            Resource: { 'Fn::GetAtt': [logGroup, 'Arn'] },
+          },
+          { Effect: 'Allow', Action: 'states:StartExecution', Resource: expect.anything() },
+        ],
+      },
     },
-  }]);
-  Template.fromStack(stack).hasResource('AWS::Logs::LogGroup', { Properties: { RetentionInDays: 14 }, DeletionPolicy: 'Delete' });
+  ]);
+  Template.fromStack(stack).hasResource('AWS::Logs::LogGroup', {
+    Properties: { RetentionInDays: 14 },
+    DeletionPolicy: 'Delete',
+  });
 });
 
 test('its own failures are tried again by Lambda: it has no configuration that says otherwise', () => {
   const stack = aStack();
   responderOf(stack);
 
-  expect(Object.values(resourcesOf(stack)).map((resource) => resource.Type).sort()).toEqual(['AWS::IAM::Role', FUNCTION, 'AWS::Logs::LogGroup']);
+  expect(
+    Object.values(resourcesOf(stack))
+      .map((resource) => resource.Type)
+      .sort(),
+  ).toEqual(['AWS::IAM::Role', FUNCTION, 'AWS::Logs::LogGroup']);
 });
 
 test('another construct with its id is an error', () => {
@@ -53,7 +73,11 @@ test('another construct with its id is an error', () => {
 test('a responder that another version of this package has made is shared', () => {
   const stack = aStack();
   const foreign = new Construct(stack, 'CustomResourceKitResponder');
-  const its = new lambda.Function(foreign, 'Function', { code: lambda.Code.fromInline('x'), handler: 'index.handler', runtime: lambda.Runtime.NODEJS_22_X });
+  const its = new lambda.Function(foreign, 'Function', {
+    code: lambda.Code.fromInline('x'),
+    handler: 'index.handler',
+    runtime: lambda.Runtime.NODEJS_22_X,
+  });
 
   expect(responderOf(stack)).toBe(its);
   expect(theOne(stack, FUNCTION)[1].Code).toEqual({ ZipFile: 'x' });

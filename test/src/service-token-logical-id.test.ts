@@ -26,10 +26,16 @@ test('the function has the logical id that is given', () => {
 });
 
 test('role and settings follow the function, so that a renamed provider keeps its rights to older things, and its responder', () => {
-  const ids = (stack: Stack) => Object.entries(resourcesOf(stack)).filter(([id]) => id.startsWith('ProviderFunction')).map(([id]) => id).sort();
+  const ids = (stack: Stack) =>
+    Object.entries(resourcesOf(stack))
+      .filter(([id]) => id.startsWith('ProviderFunction'))
+      .map(([id]) => id)
+      .sort();
   const [one, other] = [aStack(), aStack()];
   const { defaultChild } = aProvider(one).handlerFunction.node;
-  const serviceTokenLogicalId = CfnElement.isCfnElement(defaultChild) ? String(one.resolve(defaultChild.logicalId)) : '';
+  const serviceTokenLogicalId = CfnElement.isCfnElement(defaultChild)
+    ? String(one.resolve(defaultChild.logicalId))
+    : '';
   new ResourceProvider(other, 'Renamed', { handler: aHandler(), serviceTokenLogicalId });
 
   expect(ids(one)).toEqual(['', 'Async', 'Role'].map((part) => serviceTokenLogicalId + part));
@@ -65,7 +71,9 @@ test('a token is an error: what it names is still in the app', () => {
   const { defaultChild } = new sns.Topic(stack, 'Topic').node;
   const logicalId = CfnElement.isCfnElement(defaultChild) ? defaultChild.logicalId : '';
 
-  expect(messageOf(() => aProvider(stack, { serviceTokenLogicalId: logicalId }))).toMatch(/^Stack\/Provider: serviceTokenLogicalId must be letters and digits, got "\$\{Token/);
+  expect(messageOf(() => aProvider(stack, { serviceTokenLogicalId: logicalId }))).toMatch(
+    /^Stack\/Provider: serviceTokenLogicalId must be letters and digits, got "\$\{Token/,
+  );
 });
 
 test('the id of a construct that the app still has is an error that names it', () => {

@@ -120,10 +120,7 @@ test('what is set for a stack counts more than what is set for the app', () => {
   aProvider(one);
   aProvider(other);
 
-  const read = ({ DeletionPolicy, Properties }: Record<string, any>) => [
-    DeletionPolicy,
-    Properties.RetentionInDays,
-  ];
+  const read = ({ DeletionPolicy, Properties }: Record<string, any>) => [DeletionPolicy, Properties.RetentionInDays];
   expect(valuesOf(one, 'AWS::Logs::LogGroup', read)).toMatchObject({ responder: [['Retain', 7]] });
   expect(valuesOf(other, 'AWS::Logs::LogGroup', read)).toMatchObject({ responder: [['Retain', 365]] });
 });
@@ -133,9 +130,7 @@ test('options that come too late are an error', () => {
   aProvider(stack);
 
   expect(
-    messageOf(() =>
-      ResourceProvider.configureSharedFunctions(stack, { logRetention: logs.RetentionDays.ONE_YEAR }),
-    ),
+    messageOf(() => ResourceProvider.configureSharedFunctions(stack, { logRetention: logs.RetentionDays.ONE_YEAR })),
   ).toBe(
     'Stack: options of shared functions must be set before the first provider is made, got Stack/CustomResourceKitResponder already; set them earlier',
   );
@@ -146,11 +141,17 @@ const aRole = (stack: Stack, id = 'Role'): iam.Role =>
 
 test('a role, a VPC and a log group for the stack reach every function, but the responder takes only the log group', () => {
   const stack = aStackWith((scope) => ({
-    role: aRole(scope), vpc: new ec2.Vpc(scope, 'Vpc'), logGroup: new logs.LogGroup(scope, 'Logs'), memorySize: 2048,
+    role: aRole(scope),
+    vpc: new ec2.Vpc(scope, 'Vpc'),
+    logGroup: new logs.LogGroup(scope, 'Logs'),
+    memorySize: 2048,
   }));
 
   const read = ({ Properties: { Role, VpcConfig, LoggingConfig, MemorySize } }: Record<string, any>) => [
-    Role['Fn::GetAtt'][0].startsWith('Role'), VpcConfig !== undefined, LoggingConfig.LogGroup.Ref.startsWith('Logs'), MemorySize,
+    Role['Fn::GetAtt'][0].startsWith('Role'),
+    VpcConfig !== undefined,
+    LoggingConfig.LogGroup.Ref.startsWith('Logs'),
+    MemorySize,
   ];
   const shared = [[true, true, true, 2048]];
   expect(valuesOf(stack, 'AWS::Lambda::Function', read)).toEqual({
@@ -170,31 +171,45 @@ type Declare = (stack: Stack, id: string, props: SharedFunctionProps) => { reado
 const aBucket = (stack: Stack, id: string): s3.Bucket =>
   new s3.Bucket(stack, `${id}Bucket`, { removalPolicy: RemovalPolicy.DESTROY });
 
-describe.each(Object.entries<Declare>({
-  AwsCall: (stack, id, props) =>
-    new AwsCall(stack, id, { onCreate: { service: 'IAM', action: 'createAccountAlias' }, resources: ['*'], ...props }),
-  BucketObject: (stack, id, props) =>
-    new BucketObject(stack, id, { bucket: aBucket(stack, id), key: 'a', source: ObjectSource.string('a'), ...props }),
-  BucketFolder: (stack, id, props) =>
-    new BucketFolder(stack, id, { bucket: aBucket(stack, id), path: aFolder({ 'index.html': 'a' }), ...props }),
-  BucketEmptier: (stack, id, props) => new BucketEmptier(stack, id, { bucket: aBucket(stack, id), ...props }),
-}))('%s', (name, declare) => {
-  const functionsIn = (stack: Stack): Record<string, any>[] => Object.entries(resourcesOf(stack))
-    .filter(([id, { Type }]) => Type === 'AWS::Lambda::Function' && id.startsWith(`ResourceProvider${name}`))
-    .map(([, { Properties }]) => Properties);
+describe.each(
+  Object.entries<Declare>({
+    AwsCall: (stack, id, props) =>
+      new AwsCall(stack, id, {
+        onCreate: { service: 'IAM', action: 'createAccountAlias' },
+        resources: ['*'],
+        ...props,
+      }),
+    BucketObject: (stack, id, props) =>
+      new BucketObject(stack, id, { bucket: aBucket(stack, id), key: 'a', source: ObjectSource.string('a'), ...props }),
+    BucketFolder: (stack, id, props) =>
+      new BucketFolder(stack, id, { bucket: aBucket(stack, id), path: aFolder({ 'index.html': 'a' }), ...props }),
+    BucketEmptier: (stack, id, props) => new BucketEmptier(stack, id, { bucket: aBucket(stack, id), ...props }),
+  }),
+)('%s', (name, declare) => {
+  const functionsIn = (stack: Stack): Record<string, any>[] =>
+    Object.entries(resourcesOf(stack))
+      .filter(([id, { Type }]) => Type === 'AWS::Lambda::Function' && id.startsWith(`ResourceProvider${name}`))
+      .map(([, { Properties }]) => Properties);
 
   test('the first resource configures the function, and later ones may repeat or omit its options', () => {
     const stack = new Stack(anApp(), 'Stack');
     ResourceProvider.configureSharedFunctions(stack, {
-      logRetention: logs.RetentionDays.ONE_YEAR, memorySize: 2048,
+      logRetention: logs.RetentionDays.ONE_YEAR,
+      memorySize: 2048,
     });
     const options = { role: aRole(stack), logGroup: new logs.LogGroup(stack, 'Logs'), functionName: 'mine' };
 
-    const resources = [{ ...options, memorySize: undefined }, options, {}].map((props, index) => declare(stack, `R${index}`, props));
+    const resources = [{ ...options, memorySize: undefined }, options, {}].map((props, index) =>
+      declare(stack, `R${index}`, props),
+    );
 
     expect(resources.every(({ handlerRole }) => handlerRole === options.role)).toBe(true);
     expect(functionsIn(stack)).toMatchObject([
-      { FunctionName: 'mine', MemorySize: 2048, LoggingConfig: { LogGroup: stack.resolve(options.logGroup.logGroupName) } },
+      {
+        FunctionName: 'mine',
+        MemorySize: 2048,
+        LoggingConfig: { LogGroup: stack.resolve(options.logGroup.logGroupName) },
+      },
     ]);
   });
 

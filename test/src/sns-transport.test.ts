@@ -2,7 +2,18 @@ import { CfnParameter, Duration, Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as sns from 'aws-cdk-lib/aws-sns';
-import { aHandler, anApp, aProvider, aStack, dependenciesOf, messageOf, removeTemporaryFolders, resourcesOf, theOne, typesOf } from './support';
+import {
+  aHandler,
+  anApp,
+  aProvider,
+  aStack,
+  dependenciesOf,
+  messageOf,
+  removeTemporaryFolders,
+  resourcesOf,
+  theOne,
+  typesOf,
+} from './support';
 import { ProviderTransport, ResourceProvider, SnsTopicOptions, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
@@ -92,14 +103,16 @@ describe('a topic of its own', () => {
       Topics: [{ Ref: id }],
       PolicyDocument: {
         Version: '2012-10-17',
-        Statement: [{
-          Sid: 'AllowPublishThroughSSLOnly',
-          Effect: 'Deny',
-          Principal: '*',
-          Action: 'sns:Publish',
-          Resource: { Ref: id },
-          Condition: { Bool: { 'aws:SecureTransport': 'false' } },
-        }],
+        Statement: [
+          {
+            Sid: 'AllowPublishThroughSSLOnly',
+            Effect: 'Deny',
+            Principal: '*',
+            Action: 'sns:Publish',
+            Resource: { Ref: id },
+            Condition: { Bool: { 'aws:SecureTransport': 'false' } },
+          },
+        ],
       },
     });
   });
@@ -137,16 +150,22 @@ describe('a topic of its own', () => {
     const stack = aStackWith({ publishers: [] });
 
     expect(allowed(theOne(stack, POLICY)[1].PolicyDocument)).toEqual([]);
-    for (const pattern of [/^Provider/, /^CustomResourceKitResponder/]) expect(environmentOf(stack, pattern)).not.toHaveProperty('CUSTOM_RESOURCE_KIT_SENDERS');
+    for (const pattern of [/^Provider/, /^CustomResourceKitResponder/])
+      expect(environmentOf(stack, pattern)).not.toHaveProperty('CUSTOM_RESOURCE_KIT_SENDERS');
   });
 });
 
 describe('publishers', () => {
   test('are principals of AWS in the policies of topic and key, never a service', () => {
     const stack = aStack();
-    aStackWith({ encryptionKey: aKey(stack), publishers: ['111111111111', ORGANIZATION, '222222222222', '111111111111'] }, stack);
+    aStackWith(
+      { encryptionKey: aKey(stack), publishers: ['111111111111', ORGANIZATION, '222222222222', '111111111111'] },
+      stack,
+    );
     const accounts = {
-      AWS: ['111111111111', '222222222222'].map((account) => ({ 'Fn::Join': ['', ['arn:', { Ref: 'AWS::Partition' }, `:iam::${account}:root`]] })),
+      AWS: ['111111111111', '222222222222'].map((account) => ({
+        'Fn::Join': ['', ['arn:', { Ref: 'AWS::Partition' }, `:iam::${account}:root`]],
+      })),
     };
     const ofOrganization = { 'aws:PrincipalOrgID': ORGANIZATION };
     const throughSns = { 'kms:ViaService': { 'Fn::Join': ['', ['sns.', { Ref: 'AWS::Region' }, '.*']] } };
@@ -167,26 +186,39 @@ describe('publishers', () => {
     const stack = aStack();
     aStackWith({ encryptionKey: aKey(stack), publishers: [ORGANIZATION] }, stack);
 
-    for (const pattern of [/^Provider/, /^CustomResourceKitResponder/]) expect(environmentOf(stack, pattern)).toMatchObject({ CUSTOM_RESOURCE_KIT_SENDERS: 'foreign' });
+    for (const pattern of [/^Provider/, /^CustomResourceKitResponder/])
+      expect(environmentOf(stack, pattern)).toMatchObject({ CUSTOM_RESOURCE_KIT_SENDERS: 'foreign' });
   });
 
   test('with the AWS managed key are an error, whoever made the topic', () => {
     const ofOwn = () => aStackWith({ publishers: [ORGANIZATION] });
     const ofGiven = () => {
       const stack = aStack();
-      const topic = new sns.Topic(stack, 'Topic', { masterKey: kms.Alias.fromAliasName(stack, 'Alias', 'alias/aws/sns') });
+      const topic = new sns.Topic(stack, 'Topic', {
+        masterKey: kms.Alias.fromAliasName(stack, 'Alias', 'alias/aws/sns'),
+      });
       aStackWith({ topic, publishers: [ORGANIZATION] }, stack);
     };
-    const message = 'Stack/Provider: publishers must come with a key that other accounts can use, got the AWS managed key alias/aws/sns; '
-      + 'pass encryptionKey (new kms.Key), or encrypt the given topic with such a key';
+    const message =
+      'Stack/Provider: publishers must come with a key that other accounts can use, got the AWS managed key alias/aws/sns; ' +
+      'pass encryptionKey (new kms.Key), or encrypt the given topic with such a key';
 
     expect(messageOf(ofOwn)).toBe(message);
     expect(messageOf(ofGiven)).toBe(message);
   });
 
   test.each([
-    '', '12345678901', '1234567890123', 'arn:aws:iam::111111111111:root', 'cloudformation.amazonaws.com', '*',
-    'o-short', 'o-A1B2C3D4E5', `o-${'a'.repeat(33)}`, 'ou-ab12-11111111', 'r-ab12',
+    '',
+    '12345678901',
+    '1234567890123',
+    'arn:aws:iam::111111111111:root',
+    'cloudformation.amazonaws.com',
+    '*',
+    'o-short',
+    'o-A1B2C3D4E5',
+    `o-${'a'.repeat(33)}`,
+    'ou-ab12-11111111',
+    'r-ab12',
   ])('"%s" is an error', (publisher) => {
     expect(messageOf(() => aStackWith({ publishers: [publisher] }))).toBe(
       `Stack/Provider: publishers must be accounts (12 digits) or organizations ("o-" and 10 to 32 letters and digits), got "${publisher}"; correct it`,
@@ -202,22 +234,30 @@ describe('publishers', () => {
     expect(keyStatements(stack)).toHaveLength(1);
   });
 
-  test.each(['111111111111', ORGANIZATION])('%s with a key that was imported: its policy is left, a warning has the statement to add', (publisher) => {
-    const stack = inRegion('eu-west-1');
-    aStackWith({ encryptionKey: kms.Key.fromKeyArn(stack, 'Imported', KEY_ARN), publishers: [publisher] }, stack);
+  test.each(['111111111111', ORGANIZATION])(
+    '%s with a key that was imported: its policy is left, a warning has the statement to add',
+    (publisher) => {
+      const stack = inRegion('eu-west-1');
+      aStackWith({ encryptionKey: kms.Key.fromKeyArn(stack, 'Imported', KEY_ARN), publishers: [publisher] }, stack);
 
-    expect(theOne(stack, TOPIC)[1].KmsMasterKeyId).toBe(KEY_ARN);
-    expect(allowed(theOne(stack, POLICY)[1].PolicyDocument)).toHaveLength(1);
-    Annotations.fromStack(stack).hasWarning('/Stack/Provider', Match.stringLikeRegexp(
-      `^the policy of the key cannot be changed from here(?=[^]*"kms:GenerateDataKey\\*")(?=[^]*"kms:ViaService": "sns.eu-west-1\\.\\*")[^]*${publisher}`,
-    ));
-  });
+      expect(theOne(stack, TOPIC)[1].KmsMasterKeyId).toBe(KEY_ARN);
+      expect(allowed(theOne(stack, POLICY)[1].PolicyDocument)).toHaveLength(1);
+      Annotations.fromStack(stack).hasWarning(
+        '/Stack/Provider',
+        Match.stringLikeRegexp(
+          `^the policy of the key cannot be changed from here(?=[^]*"kms:GenerateDataKey\\*")(?=[^]*"kms:ViaService": "sns.eu-west-1\\.\\*")[^]*${publisher}`,
+        ),
+      );
+    },
+  );
 
   test('with an alias of the AWS managed key are an error, too', () => {
     const stack = aStack();
     const encryptionKey = kms.Alias.fromAliasName(stack, 'Alias', 'alias/aws/sns');
 
-    expect(messageOf(() => aStackWith({ encryptionKey, publishers: [ORGANIZATION] }, stack))).toContain('got the AWS managed key alias/aws/sns');
+    expect(messageOf(() => aStackWith({ encryptionKey, publishers: [ORGANIZATION] }, stack))).toContain(
+      'got the AWS managed key alias/aws/sns',
+    );
   });
 
   test('that are only known at deployment are taken for accounts', () => {
@@ -225,9 +265,13 @@ describe('publishers', () => {
     const account = new CfnParameter(stack, 'Account').valueAsString;
     aStackWith({ encryptionKey: aKey(stack), publishers: [account] }, stack);
 
-    expect(allowed(theOne(stack, POLICY)[1].PolicyDocument)).toEqual([expect.objectContaining({
-      Principal: { AWS: { 'Fn::Join': ['', ['arn:', { Ref: 'AWS::Partition' }, ':iam::', { Ref: 'Account' }, ':root']] } },
-    })]);
+    expect(allowed(theOne(stack, POLICY)[1].PolicyDocument)).toEqual([
+      expect.objectContaining({
+        Principal: {
+          AWS: { 'Fn::Join': ['', ['arn:', { Ref: 'AWS::Partition' }, ':iam::', { Ref: 'Account' }, ':root']] },
+        },
+      }),
+    ]);
   });
 
   test('of a given topic without encryption are added to its policy alone', () => {
@@ -242,21 +286,34 @@ describe('publishers', () => {
     const stack = aStack();
     aStackWith({ encryptionKey: aKey(stack), publishers: [ORGANIZATION] }, stack);
 
-    expect(theOne(stack, POLICY)[1].PolicyDocument.Statement).toContainEqual(expect.objectContaining({
-      Effect: 'Deny', Principal: '*', Condition: { Bool: { 'aws:SecureTransport': 'false' } },
-    }));
+    expect(theOne(stack, POLICY)[1].PolicyDocument.Statement).toContainEqual(
+      expect.objectContaining({
+        Effect: 'Deny',
+        Principal: '*',
+        Condition: { Bool: { 'aws:SecureTransport': 'false' } },
+      }),
+    );
   });
 
   test('of an imported topic and key draw warnings with the statements to add', () => {
     const stack = inRegion('eu-west-1');
-    const topic = sns.Topic.fromTopicAttributes(stack, 'Given', { topicArn: ARN, keyArn: 'arn:aws:kms:eu-west-1:123456789012:key/k' });
+    const topic = sns.Topic.fromTopicAttributes(stack, 'Given', {
+      topicArn: ARN,
+      keyArn: 'arn:aws:kms:eu-west-1:123456789012:key/k',
+    });
     aStackWith({ topic, publishers: ['111111111111'] }, stack);
 
     const warnings = Annotations.fromStack(stack);
-    for (const [what, action] of [['topic', 'sns:Publish'], ['key', 'kms:Decrypt']]) {
-      warnings.hasWarning('/Stack/Provider', Match.stringLikeRegexp(
-        `^the policy of the ${what} cannot be changed from here, make sure that it has this statement:\n[^]*"${action}"[^]*:iam::111111111111:root`,
-      ));
+    for (const [what, action] of [
+      ['topic', 'sns:Publish'],
+      ['key', 'kms:Decrypt'],
+    ]) {
+      warnings.hasWarning(
+        '/Stack/Provider',
+        Match.stringLikeRegexp(
+          `^the policy of the ${what} cannot be changed from here, make sure that it has this statement:\n[^]*"${action}"[^]*:iam::111111111111:root`,
+        ),
+      );
     }
   });
 });
@@ -287,8 +344,8 @@ describe('a given topic', () => {
     const stack = inRegion('us-east-1');
 
     expect(messageOf(() => aStackWith({ topic: sns.Topic.fromTopicArn(stack, 'Given', ARN) }, stack))).toBe(
-      `Stack/Provider: topic must be in the stack's own region us-east-1, got ${ARN} of eu-west-1; `
-      + 'CloudFormation calls no provider elsewhere, so pass a topic of us-east-1',
+      `Stack/Provider: topic must be in the stack's own region us-east-1, got ${ARN} of eu-west-1; ` +
+        'CloudFormation calls no provider elsewhere, so pass a topic of us-east-1',
     );
   });
 
@@ -313,12 +370,15 @@ describe('a given topic', () => {
 
   test('of another stack of the region is subscribed to; one of another region is an error', () => {
     const app = anApp();
-    const topicIn = (region: string) => new sns.Topic(new Stack(app, `In-${region}`, { env: { region, account: '123456789012' } }), 'Given', { topicName: 'given' });
+    const topicIn = (region: string) =>
+      new sns.Topic(new Stack(app, `In-${region}`, { env: { region, account: '123456789012' } }), 'Given', {
+        topicName: 'given',
+      });
     const stack = new Stack(app, 'Stack', { env: { region: 'eu-west-1', account: '123456789012' } });
 
     expect(messageOf(() => aStackWith({ topic: topicIn('us-east-1') }, stack))).toBe(
-      'Stack/Provider: topic must be in the stack\'s own region eu-west-1, got In-us-east-1/Given of us-east-1; '
-      + 'CloudFormation calls no provider elsewhere, so pass a topic of eu-west-1',
+      "Stack/Provider: topic must be in the stack's own region eu-west-1, got In-us-east-1/Given of us-east-1; " +
+        'CloudFormation calls no provider elsewhere, so pass a topic of eu-west-1',
     );
 
     const other = new Stack(app, 'Other', { env: { region: 'eu-west-1', account: '123456789012' } });
@@ -333,7 +393,9 @@ describe('a given topic', () => {
     const message = (name: string) =>
       `Stack/Provider: topic must be a standard topic, got the FIFO topic ${name}; CloudFormation publishes to none, so pass a standard one`;
 
-    expect(messageOf(() => aStackWith({ topic: new sns.Topic(stack, 'Given', { fifo: true }) }, stack))).toBe(message('Stack/Given'));
+    expect(messageOf(() => aStackWith({ topic: new sns.Topic(stack, 'Given', { fifo: true }) }, stack))).toBe(
+      message('Stack/Given'),
+    );
 
     const imported = inRegion('eu-west-1');
     const topic = sns.Topic.fromTopicArn(imported, 'Given', `${ARN}.fifo`);
@@ -343,9 +405,9 @@ describe('a given topic', () => {
   test('together with a key is an error', () => {
     const stack = aStack();
 
-    expect(messageOf(() => aStackWith({ topic: new sns.Topic(stack, 'Given'), encryptionKey: aKey(stack) }, stack))).toBe(
-      'Stack/Provider: encryptionKey must not come with topic, got both; set it where the topic is made',
-    );
+    expect(
+      messageOf(() => aStackWith({ topic: new sns.Topic(stack, 'Given'), encryptionKey: aKey(stack) }, stack)),
+    ).toBe('Stack/Provider: encryptionKey must not come with topic, got both; set it where the topic is made');
   });
 });
 
@@ -353,20 +415,24 @@ test('a key of another region is an error', () => {
   const stack = inRegion('us-east-1');
 
   expect(messageOf(() => aStackWith({ encryptionKey: kms.Key.fromKeyArn(stack, 'Imported', KEY_ARN) }, stack))).toBe(
-    `Stack/Provider: encryptionKey must be in the stack's own region us-east-1, got ${KEY_ARN} of eu-west-1; `
-    + 'SNS uses no key of another region, so pass a key of us-east-1',
+    `Stack/Provider: encryptionKey must be in the stack's own region us-east-1, got ${KEY_ARN} of eu-west-1; ` +
+      'SNS uses no key of another region, so pass a key of us-east-1',
   );
 });
 
 test('two providers share a topic: each of them is subscribed, and the second draws a warning, since both get every request', () => {
   const stack = aStack();
   const topic = new sns.Topic(stack, 'Given');
-  for (const id of ['First', 'Second']) new ResourceProvider(stack, id, { handler: aHandler(), transport: ProviderTransport.snsTopic({ topic }) });
+  for (const id of ['First', 'Second'])
+    new ResourceProvider(stack, id, { handler: aHandler(), transport: ProviderTransport.snsTopic({ topic }) });
 
   expect(typesOf(stack).filter((type) => type === 'AWS::SNS::Subscription')).toHaveLength(2);
   Annotations.fromStack(stack).hasNoWarning('/Stack/First', Match.anyValue());
-  Annotations.fromStack(stack).hasWarning('/Stack/Second', 'every request to the topic reaches the provider Stack/First, too, and both handlers work on it; '
-    + 'give each provider a topic of its own [ack: cdk-custom-resource-kit:topicHasOtherProvider]');
+  Annotations.fromStack(stack).hasWarning(
+    '/Stack/Second',
+    'every request to the topic reaches the provider Stack/First, too, and both handlers work on it; ' +
+      'give each provider a topic of its own [ack: cdk-custom-resource-kit:topicHasOtherProvider]',
+  );
 });
 
 test('shared providers with the same transport are one', () => {
@@ -374,7 +440,9 @@ test('shared providers with the same transport are one', () => {
   const props = { handler: aHandler(), timeout: Duration.minutes(1) };
   const first = ResourceProvider.getOrCreate(stack, 'Users', { ...props, transport: ProviderTransport.snsTopic() });
 
-  expect(ResourceProvider.getOrCreate(stack, 'Users', { ...props, transport: ProviderTransport.snsTopic() })).toBe(first);
+  expect(ResourceProvider.getOrCreate(stack, 'Users', { ...props, transport: ProviderTransport.snsTopic() })).toBe(
+    first,
+  );
   expect(messageOf(() => ResourceProvider.getOrCreate(stack, 'Users', props))).toContain('got another transport');
 });
 

@@ -89,7 +89,9 @@ export function resourcesOf(stack: Stack): Record<string, TemplateResource> {
 
 /** The types of a stack's resources, sorted, as often as they occur. */
 export function typesOf(stack: Stack): string[] {
-  return Object.values(resourcesOf(stack)).map((resource) => resource.Type).sort();
+  return Object.values(resourcesOf(stack))
+    .map((resource) => resource.Type)
+    .sort();
 }
 
 /** The logical ids of the resources that `logicalId` depends on by `DependsOn`. */

@@ -28,8 +28,11 @@ describe('CloudFormation waits for answers', () => {
   const bucketOf = (region: string) => `https://cloudformation-custom-resource-response-${region.replaceAll('-', '')}`;
 
   test('at its bucket of every region that aws-cdk-lib knows, in every partition', () => {
-    const hosts = RegionInfo.regions.flatMap(({ name, domainSuffix }) => (
-      ['s3', `s3.${name}`, `s3-${name}`, `s3.dualstack.${name}`].map((host) => `${bucketOf(name)}.${host}.${domainSuffix}/arn%3Aaws?X-Amz-Signature=0`)));
+    const hosts = RegionInfo.regions.flatMap(({ name, domainSuffix }) =>
+      ['s3', `s3.${name}`, `s3-${name}`, `s3.dualstack.${name}`].map(
+        (host) => `${bucketOf(name)}.${host}.${domainSuffix}/arn%3Aaws?X-Amz-Signature=0`,
+      ),
+    );
 
     expect(hosts.length).toBeGreaterThan(150);
     expect(hosts.filter((url) => !CLOUDFORMATION_URL.test(url))).toEqual([]);

@@ -26,9 +26,10 @@ function synthesize(handler: string, context: Record<string, unknown> = {}): Sta
 }
 
 const listProperties = (stack: Stack): string[] => Object.keys(resourcesOf(stack).Key?.Properties ?? {});
-const findStringWarnings = (stack: Stack): unknown[] => Annotations.fromStack(stack)
-  .findWarning('/Stack/Provider', Match.stringLikeRegexp('propertiesAreStrings'))
-  .map(({ entry }) => entry.data);
+const findStringWarnings = (stack: Stack): unknown[] =>
+  Annotations.fromStack(stack)
+    .findWarning('/Stack/Provider', Match.stringLikeRegexp('propertiesAreStrings'))
+    .map(({ entry }) => entry.data);
 
 const UNTYPED = ['ServiceToken', 'enabled', 'ServiceTimeout'];
 const TYPED = ['ServiceToken', 'enabled', 'PropertyTypes', 'OutputNames', 'ServiceTimeout'];
@@ -49,9 +50,9 @@ describe("a resource of a handler with update: 'replace' and no read keeps its p
 
     expect(listProperties(stack)).toEqual(UNTYPED);
     expect(findStringWarnings(stack)).toEqual([
-      "The handler has update: 'replace' and no read, so it receives numbers and booleans as strings, and "
-      + '"false" is truthy. Add read or a contract to receive them with their types. '
-      + '[ack: cdk-custom-resource-kit:propertiesAreStrings]',
+      "The handler has update: 'replace' and no read, so it receives numbers and booleans as strings, and " +
+        '"false" is truthy. Add read or a contract to receive them with their types. ' +
+        '[ack: cdk-custom-resource-kit:propertiesAreStrings]',
     ]);
   });
 

@@ -4,10 +4,16 @@
  */
 import { buildSync } from 'esbuild';
 
-type Arktype = typeof import('arktype', { with: { 'resolution-mode': 'import' } });
+type Arktype = typeof import('arktype', { with: { 'resolution-mode': 'import' }});
 
 function load(): Arktype {
-  const { outputFiles } = buildSync({ entryPoints: ['arktype'], bundle: true, platform: 'node', format: 'cjs', write: false });
+  const { outputFiles } = buildSync({
+    entryPoints: ['arktype'],
+    bundle: true,
+    platform: 'node',
+    format: 'cjs',
+    write: false,
+  });
   const loaded = { exports: {} };
   new Function('module', 'exports', outputFiles[0]?.text ?? '')(loaded, loaded.exports);
   if (!isArktype(loaded.exports)) throw new Error('arktype: the bundle exports no "type"');

@@ -12,7 +12,9 @@ export function checkNotCircular(template: unknown): void {
   creationOrder(
     new Map(
       [...resources].map(([id, { properties, dependsOn }]) => {
-        const named = callsIn(properties, () => true, '').flatMap(referencesOf).map(({ name }) => name);
+        const named = callsIn(properties, () => true, '')
+          .flatMap(referencesOf)
+          .map(({ name }) => name);
         return [id, new Set([...dependsOn, ...named].filter((name) => resources.has(name)))];
       }),
     ),

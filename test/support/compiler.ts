@@ -30,10 +30,15 @@ export function compile(texts: Readonly<Record<string, string>>): Readonly<Recor
     for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, `${name}.ts`), text);
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(settingsFor(Object.keys(texts))));
     const { stdout } = spawnSync('node', [TSC, '--pretty', 'false'], { cwd: folder, encoding: 'utf8' });
-    return Object.fromEntries(Object.keys(texts).map((name) => [name, {
-      errors: errorsOf(name, stdout),
-      declarations: readFileSync(join(folder, 'out', folder.slice(ROOT.length), `${name}.d.ts`), 'utf8'),
-    }]));
+    return Object.fromEntries(
+      Object.keys(texts).map((name) => [
+        name,
+        {
+          errors: errorsOf(name, stdout),
+          declarations: readFileSync(join(folder, 'out', folder.slice(ROOT.length), `${name}.d.ts`), 'utf8'),
+        },
+      ]),
+    );
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -5,7 +5,8 @@ import type { Kind } from '../../lambda/runtime/work/kind';
 import { startResponseServer, type ResponseServer } from '../fakes/response-server';
 
 /** Where requests of `aContext` are logged, as every reason ends. */
-export const PLACE = ' (log group /aws/lambda/provider, log stream 2026/11/30/[$LATEST]abcdef, request c6af9ac6-7b61-11e6-9a41-93e8deadbeef)';
+export const PLACE =
+  ' (log group /aws/lambda/provider, log stream 2026/11/30/[$LATEST]abcdef, request c6af9ac6-7b61-11e6-9a41-93e8deadbeef)';
 
 export interface Noting {
   /** `create`, `update bob`, `delete bob`. */
@@ -21,10 +22,13 @@ export function noting(overrides: Partial<Handlers> = {}): Noting {
   const calls: string[] = [];
   const noted = ([name, method]: [string, unknown]): [string, unknown] => {
     if (typeof method !== 'function') return [name, method];
-    return [name, (request: Record<string, unknown>) => {
-      calls.push([name, request.physicalResourceId].filter(Boolean).join(' '));
-      return Reflect.apply(method, undefined, [request]);
-    }];
+    return [
+      name,
+      (request: Record<string, unknown>) => {
+        calls.push([name, request.physicalResourceId].filter(Boolean).join(' '));
+        return Reflect.apply(method, undefined, [request]);
+      },
+    ];
   };
   const complete = {
     create: () => undefined,
@@ -40,7 +44,9 @@ export function noting(overrides: Partial<Handlers> = {}): Noting {
 }
 
 export function fails(message: string): () => never {
-  return () => { throw new Error(message); };
+  return () => {
+    throw new Error(message);
+  };
 }
 
 export interface Requests {
@@ -58,7 +64,9 @@ export function useRequests(): Requests {
     if (server === undefined) throw new Error('the response server has not started');
     return server;
   };
-  beforeAll(async () => { server = await startResponseServer(); });
+  beforeAll(async () => {
+    server = await startResponseServer();
+  });
   afterAll(async () => server?.close());
   beforeEach(() => server?.clear());
   return {

@@ -13,14 +13,19 @@ const PROGRAM = 'node_modules/@electric-sql/pglite-socket/dist/scripts/server.js
 export class Postgres {
   static async start(): Promise<Postgres> {
     const port = await freePort();
-    const server = spawn(process.execPath, [PROGRAM, `--port=${port}`, '--max-connections=8'], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const server = spawn(process.execPath, [PROGRAM, `--port=${port}`, '--max-connections=8'], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     for await (const line of createInterface({ input: server.stdout })) {
       if (line.includes('listening')) return new Postgres(port, server);
     }
     throw new Error('PostgreSQL did not start');
   }
 
-  private constructor(readonly port: number, private readonly server: ChildProcess) {}
+  private constructor(
+    readonly port: number,
+    private readonly server: ChildProcess,
+  ) {}
 
   /** The users that were made in it, with their limit of connections. */
   async users(): Promise<readonly string[]> {

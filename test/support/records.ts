@@ -1,12 +1,7 @@
 /** Records that Lambda sends to a destination. */
 import { SERVICE_TOKEN } from './requests';
 
-export function aFailure(
-  event: unknown,
-  errorType: string,
-  errorMessage: string,
-  more: object = {},
-): unknown {
+export function aFailure(event: unknown, errorType: string, errorMessage: string, more: object = {}): unknown {
   return {
     version: '1.0',
     timestamp: '2026-11-30T12:00:00.000Z',
@@ -26,7 +21,12 @@ export function anAgedEvent(event: unknown): unknown {
   return {
     version: '1.0',
     timestamp: '2026-11-30T12:00:00.000Z',
-    requestContext: { requestId: 'inv-1', functionArn: `${SERVICE_TOKEN}:$LATEST`, condition: 'EventAgeExceeded', approximateInvokeCount: 0 },
+    requestContext: {
+      requestId: 'inv-1',
+      functionArn: `${SERVICE_TOKEN}:$LATEST`,
+      condition: 'EventAgeExceeded',
+      approximateInvokeCount: 0,
+    },
     requestPayload: event,
   };
 }
@@ -35,7 +35,12 @@ export function aSuccess(event: unknown, result: unknown): unknown {
   return {
     version: '1.0',
     timestamp: '2026-11-30T12:00:00.000Z',
-    requestContext: { requestId: 'inv-1', functionArn: `${SERVICE_TOKEN}:$LATEST`, condition: 'Success', approximateInvokeCount: 1 },
+    requestContext: {
+      requestId: 'inv-1',
+      functionArn: `${SERVICE_TOKEN}:$LATEST`,
+      condition: 'Success',
+      approximateInvokeCount: 1,
+    },
     requestPayload: event,
     responseContext: { statusCode: 200, executedVersion: '$LATEST' },
     responsePayload: result,

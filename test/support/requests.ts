@@ -32,8 +32,10 @@ let signedUrls = 0;
 export function aSignedUrl(origin: string, at = Date.now()): string {
   signedUrls += 1;
   const key = encodeURIComponent(`${STACK_ID}|${LOGICAL_ID}|${signedUrls}`);
-  return `${origin}/${key}?X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Date=${amzDate(at)}&X-Amz-SignedHeaders=host&X-Amz-Expires=7199`
-    + `&X-Amz-Credential=AKIAEXAMPLE%2F20261130%2Feu-west-1%2Fs3%2Faws4_request&X-Amz-Signature=${SIGNATURE}`;
+  return (
+    `${origin}/${key}?X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Date=${amzDate(at)}&X-Amz-SignedHeaders=host&X-Amz-Expires=7199` +
+    `&X-Amz-Credential=AKIAEXAMPLE%2F20261130%2Feu-west-1%2Fs3%2Faws4_request&X-Amz-Signature=${SIGNATURE}`
+  );
 }
 
 /** A URL signed in the older form: `Expires` is 7,200 s after the request. */

@@ -3,6 +3,12 @@ const { transformSync } = require('esbuild');
 
 module.exports = {
   process(source, file) {
-    return transformSync(source, { sourcefile: file, sourcemap: 'external', loader: 'ts', format: 'cjs', target: 'node20' });
+    return transformSync(source, {
+      sourcefile: file,
+      sourcemap: 'external',
+      loader: 'ts',
+      format: 'cjs',
+      target: 'node20',
+    });
   },
 };

@@ -30,7 +30,11 @@ function aCheckout(name: string): string {
 function synthesize(checkout: string, cwd: string, environment: Record<string, string> = {}): string {
   const out = path.join(checkout, 'cdk.out');
   const tsx = path.join(ROOT, 'node_modules', '.bin', 'tsx');
-  execFileSync(tsx, [path.join(checkout, 'test', 'synth', 'apps.ts'), out], { cwd, env: { ...process.env, ...environment }, stdio: 'pipe' });
+  execFileSync(tsx, [path.join(checkout, 'test', 'synth', 'apps.ts'), out], {
+    cwd,
+    env: { ...process.env, ...environment },
+    stdio: 'pipe',
+  });
   return out;
 }
 
@@ -40,20 +44,41 @@ function synthesize(checkout: string, cwd: string, environment: Record<string, s
  * Without `*.metadata.json`: the CDK notes there where constructs were made, for its command line alone.
  */
 function filesOf(folder: string): Map<string, string> {
-  const names = fs.readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const names = fs
+    .readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => fs.statSync(path.join(folder, name)).isFile() && !name.endsWith('.metadata.json'));
   return new Map(names.sort().map((name) => [name, fs.readFileSync(path.join(folder, name), 'latin1')]));
 }
 
-test('two syntheses from different folders, working directories, users and times are equal, byte by byte', () => {
-  const [first, second] = [aCheckout('a'), aCheckout('some where/else')];
+test(
+  'two syntheses from different folders, working directories, users and times are equal, byte by byte',
+  () => {
+    const [first, second] = [aCheckout('a'), aCheckout('some where/else')];
 
-  const one = filesOf(synthesize(first, first));
-  const other = filesOf(synthesize(second, os.tmpdir(), { HOME: '/nowhere', TZ: 'Asia/Tokyo', LANG: 'C' }));
+    const one = filesOf(synthesize(first, first));
+    const other = filesOf(synthesize(second, os.tmpdir(), { HOME: '/nowhere', TZ: 'Asia/Tokyo', LANG: 'C' }));
 
-  const templates = [...one.keys()].filter((name) => name.endsWith('.template.json'));
-  const names = ['AwsCalls', 'BucketEmptiers', 'BucketFolders', 'BucketObjects', 'Defaults', 'Everything', 'InVpc', 'ManyPolling', 'OneKey', 'Polling', 'Relay', 'RelayInVpc', 'Sns', 'SnsInVpc', 'SnsShared'];
-  expect(templates).toEqual(names.map((name) => `${name}.template.json`));
-  expect([...other.keys()]).toEqual([...one.keys()]);
-  expect([...one.keys()].filter((name) => one.get(name) !== other.get(name))).toEqual([]);
-}, PATIENCE);
+    const templates = [...one.keys()].filter((name) => name.endsWith('.template.json'));
+    const names = [
+      'AwsCalls',
+      'BucketEmptiers',
+      'BucketFolders',
+      'BucketObjects',
+      'Defaults',
+      'Everything',
+      'InVpc',
+      'ManyPolling',
+      'OneKey',
+      'Polling',
+      'Relay',
+      'RelayInVpc',
+      'Sns',
+      'SnsInVpc',
+      'SnsShared',
+    ];
+    expect(templates).toEqual(names.map((name) => `${name}.template.json`));
+    expect([...other.keys()]).toEqual([...one.keys()]);
+    expect([...one.keys()].filter((name) => one.get(name) !== other.get(name))).toEqual([]);
+  },
+  PATIENCE,
+);

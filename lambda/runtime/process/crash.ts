@@ -23,7 +23,9 @@ export interface CrashWatch {
 export function watchForCrash(onRejection: (error: unknown) => void): CrashWatch {
   let hasCrashed = false;
   let reject: (error: unknown) => void = () => {};
-  const crashed = new Promise<never>((_resolve, rejectCrashed) => { reject = rejectCrashed; });
+  const crashed = new Promise<never>((_resolve, rejectCrashed) => {
+    reject = rejectCrashed;
+  });
   // The request may be answered already, so that nobody waits for this promise.
   crashed.catch(() => {});
   const listener = (error: unknown): void => {

@@ -51,11 +51,13 @@ export async function withPromisesWatched(
   };
   const settled = (promise: Promise<unknown>): void => void pending.delete(promise);
   const stop = process.getBuiltinModule('v8').promiseHooks.createHook({ init, settled });
-  const timer = timers.setTimeout(() => {
-    // The timer of the runtime's deadline is always there.
-    const isIdle = process.getActiveResourcesInfo().length <= pipesOfTheLog + 1;
-    warnOfLongWait([...pending.values()], isIdle, warn);
-  }, LONG_WAIT_SECONDS * 1000).unref();
+  const timer = timers
+    .setTimeout(() => {
+      // The timer of the runtime's deadline is always there.
+      const isIdle = process.getActiveResourcesInfo().length <= pipesOfTheLog + 1;
+      warnOfLongWait([...pending.values()], isIdle, warn);
+    }, LONG_WAIT_SECONDS * 1000)
+    .unref();
   const end = (): void => {
     stop();
     scope.disable();

@@ -44,7 +44,7 @@ export async function send(response: Response, destination: Destination, service
   const isReturned = isPoll || process.env[DELIVERY_VARIABLE] === DELIVERY_RETURN;
   const until = Math.min(now() + PUT_BUDGET_MS, answerDueAt - RETURN_MS);
   const putOnce = async (timeoutMs: number): Promise<number> => put(url, { body, timeoutMs });
-  if (!isReturned && await deliver({ put: putOnce, until, now, sleep, log })) {
+  if (!isReturned && (await deliver({ put: putOnce, until, now, sleep, log }))) {
     log.info('answered', summary);
     return { answered: true };
   }

@@ -55,8 +55,7 @@ export function identityOf(
   const values = withTexts(Object.fromEntries(names.map((name) => [name, saidBy(properties, name)])));
   const defaultId = defaultIdOf({ stackId: StackId, logicalId: LogicalResourceId }, values);
   const isRefused = properties.issues.length > 0;
-  const texts = (from: object): readonly string[] =>
-    Object.values(from).filter((value) => typeof value === 'string');
+  const texts = (from: object): readonly string[] => Object.values(from).filter((value) => typeof value === 'string');
   return {
     defaultId,
     fingerprint: fingerprintIn(defaultId),
@@ -104,8 +103,7 @@ export function differencesOf(
       before: saidBy(before, name),
       isGiven: Object.hasOwn(now.given, name),
       wasGiven: Object.hasOwn(before.given, name),
-      isRenamed: isRenamed(name, now.given, before.given, names)
-        || isRenamed(name, before.given, now.given, names),
+      isRenamed: isRenamed(name, now.given, before.given, names) || isRenamed(name, before.given, now.given, names),
     }));
 }
 

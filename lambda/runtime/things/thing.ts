@@ -83,7 +83,10 @@ export function findEarlier(thing: Thing | undefined, identity: Identity): Thing
  */
 export function containsValue({ id }: Thing, { texts }: Identity): boolean {
   const split = (text: string): readonly string[] =>
-    text.toLowerCase().replace(/^\w+:[/][/]/, '').match(/[\p{L}\p{N}]+/gu) ?? [];
+    text
+      .toLowerCase()
+      .replace(/^\w+:[/][/]/, '')
+      .match(/[\p{L}\p{N}]+/gu) ?? [];
   const words = split(id);
   return texts.map(split).some((value) => value.length > 0 && value.every((word) => words.includes(word)));
 }
@@ -124,7 +127,5 @@ export function physicalIdFor({ id, identity, replaced, goneId, oldIdentity }: N
   const whole = [remembered, oldIdentity.sentDigest, replaced.physicalId].join(ID_SEPARATOR);
   if (Buffer.byteLength(whole) <= MAX_PHYSICAL_ID_BYTES) return whole;
   // After many replacements, only the last one is remembered.
-  return [remembered, oldIdentity.sentDigest, SHORTENED + replaced.id, oldIdentity.fingerprint].join(
-    ID_SEPARATOR,
-  );
+  return [remembered, oldIdentity.sentDigest, SHORTENED + replaced.id, oldIdentity.fingerprint].join(ID_SEPARATOR);
 }

@@ -54,8 +54,11 @@ export class Update {
       case 'recreate':
         return this.#recreate(step.allowsNewId, failure);
       case 'skip':
-        log.warn(`"${this.current?.id}" seems to be gone, so there is nothing to roll back. `
-          + 'The resource has no outputs until its next Update.', { ...failure });
+        log.warn(
+          `"${this.current?.id}" seems to be gone, so there is nothing to roll back. ` +
+            'The resource has no outputs until its next Update.',
+          { ...failure },
+        );
         return this.outcome.doneWithoutOutputs();
       case 'fail':
         if (step.reason === undefined) throw failure?.error;
@@ -64,7 +67,13 @@ export class Update {
   }
 
   #collectFacts(failure: Failure | undefined): Facts {
-    const { wanted, before, differences, validationError, methodRequest: { properties } } = this.subject;
+    const {
+      wanted,
+      before,
+      differences,
+      validationError,
+      methodRequest: { properties },
+    } = this.subject;
     const { read, recreateIfMissing = false } = this.task.kind.handlers;
     return {
       current: this.current,
@@ -117,13 +126,24 @@ export class Update {
 
   /** Calls `update` for the current thing, or for one that is reused. */
   async #change(thing: Thing): Promise<Response> {
-    const { current, subject, outcome, task: { kind: { handlers }, log, signal } } = this;
+    const {
+      current,
+      subject,
+      outcome,
+      task: {
+        kind: { handlers },
+        log,
+        signal,
+      },
+    } = this;
     const { methodRequest, differences, before, validationError } = subject;
     const isCurrent = thing.physicalId === current?.physicalId;
     // The old properties are those of a replacement that never took the current thing's place.
     const abandonedPhysicalResourceId = isCurrent && differences.length > 0 ? before.defaultId : undefined;
     let announcedId: string | undefined;
-    const setPhysicalResourceId = (id: string): void => { announcedId = id; };
+    const setPhysicalResourceId = (id: string): void => {
+      announcedId = id;
+    };
     const ids = { physicalResourceId: thing.id, abandonedPhysicalResourceId, setPhysicalResourceId };
     const request = { ...methodRequest, ...ids };
     if (validationError !== undefined) log.warn(validationError);
@@ -164,8 +184,10 @@ export class Update {
     const { changed, oldProperties } = this.subject.methodRequest;
     const name = changed.find((changedName) => oldProperties[changedName] === id);
     if (name === undefined) return;
-    this.task.log.warn(`${name} has changed, but the physical ID keeps its old value. If it names the thing, `
-      + 'change it back and deploy, add it to replaceOn and deploy, then change it again.');
+    this.task.log.warn(
+      `${name} has changed, but the physical ID keeps its old value. If it names the thing, ` +
+        'change it back and deploy, add it to replaceOn and deploy, then change it again.',
+    );
   }
 
   async #replace(goneId: string | undefined): Promise<Response> {
@@ -174,8 +196,8 @@ export class Update {
       if (current?.id !== id) return outcome.note(id, subject, { replaced: current, goneId });
       // Another library's ID, such as `app-7`, may not depend on the properties. Then `create` has changed
       // the thing in place.
-      const dependsOnProperties = current.fingerprint !== undefined
-        || isMadeOf(current, subject.before) || isNamedBy(current, subject.before);
+      const dependsOnProperties =
+        current.fingerprint !== undefined || isMadeOf(current, subject.before) || isNamedBy(current, subject.before);
       if (!dependsOnProperties) return current.physicalId;
       refuse(`create returned "${id}", the ID of the thing to be replaced. A new thing needs another ID.`);
     };
@@ -213,7 +235,7 @@ export class Update {
     // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.
     const physicalResourceId = thingOf(response.PhysicalResourceId).id;
     const isDone = response.Status === 'SUCCESS';
-    if (isDone && !await this.#read({ ...subject.methodRequest, physicalResourceId })) throw failure?.error;
+    if (isDone && !(await this.#read({ ...subject.methodRequest, physicalResourceId }))) throw failure?.error;
     this.#note.record('updated');
     task.log.warn(`"${current?.id}" was gone, and has been created again.`, { ...failure });
     return response;
@@ -226,7 +248,14 @@ export class Update {
    * A `deleteUnknown` function is not called: a search by ownership mark would find the current thing.
    */
   async #cleanUpAbandoned(physicalResourceId: string): Promise<void> {
-    const { current, subject: { methodRequest }, task: { kind: { handlers }, log } } = this;
+    const {
+      current,
+      subject: { methodRequest },
+      task: {
+        kind: { handlers },
+        log,
+      },
+    } = this;
     const orphaned = 'If this rolls back an interrupted replacement, the new thing may be orphaned.';
     // The planner calls `create` for a default ID only if no thing has it, so this is no retained thing.
     const isNew = this.#note.reverses === 'creating' && isDefaultId(current?.physicalId ?? '');
@@ -234,7 +263,7 @@ export class Update {
     const request = { ...methodRequest, properties: methodRequest.oldProperties, physicalResourceId };
     try {
       await this.#observe('unusedId');
-      if (this.#observed.unusedId?.exists || !await this.#read(request)) return log.warn(orphaned);
+      if (this.#observed.unusedId?.exists || !(await this.#read(request))) return log.warn(orphaned);
       const returned = await handlers.delete({ ...request, defaultPhysicalResourceId: physicalResourceId });
       if (isPending(returned)) log.warn(`"${physicalResourceId}" is still being deleted.`);
     } catch (error) {

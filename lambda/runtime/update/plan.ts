@@ -170,13 +170,11 @@ export const AFTER_FAILED_UPDATE: Table<Step> = {
     {
       // The failed Update did not change the thing, so there is nothing to roll back.
       name: 'missing-in-rollback',
-      decide: ({ reverses }) =>
-        reverses === 'untouched' || reverses === 'creating' ? { action: 'skip' } : undefined,
+      decide: ({ reverses }) => (reverses === 'untouched' || reverses === 'creating' ? { action: 'skip' } : undefined),
     },
     {
       name: 'recreate-on-request',
-      decide: ({ handler }) =>
-        handler.recreateIfMissing ? { action: 'recreate', allowsNewId: true } : undefined,
+      decide: ({ handler }) => (handler.recreateIfMissing ? { action: 'recreate', allowsNewId: true } : undefined),
     },
     {
       // `create` will return the same ID, so CloudFormation sends no Delete.

@@ -7,8 +7,10 @@ const START_OVER = 'remove the resource from the stack, deploy, and add it again
 const IN_A_ROLLBACK = 'If this is a rollback, continue it and skip the resource.';
 
 export function describeMissingThing(thing: Thing | undefined): string {
-  return `"${thing?.id}" seems to be gone, because read did not find it. If it exists, fix read. If it was `
-    + `deleted, set recreateIfMissing in the handler, or ${START_OVER}. ${IN_A_ROLLBACK}`;
+  return (
+    `"${thing?.id}" seems to be gone, because read did not find it. If it exists, fix read. If it was ` +
+    `deleted, set recreateIfMissing in the handler, or ${START_OVER}. ${IN_A_ROLLBACK}`
+  );
 }
 
 export function describeUnknownValues({ current, differences, observed }: Facts): string {

@@ -23,8 +23,9 @@ export const AMBIGUOUS_RETURN: Rule<Step> = {
     const original = current?.digestBeforeReplacement === wanted.sentDigest ? current.replaced : undefined;
     if (!current || !original || isMadeOf(current, wanted)) return undefined;
     if (isMadeOf(current, before) && !before.isRefused && !original.isShortened) return undefined;
-    const reason = `These were the properties of "${original.id}", which still exists, but the runtime `
-      + `cannot safely return to it. ${IN_A_ROLLBACK} Otherwise, also change any other property.`;
+    const reason =
+      `These were the properties of "${original.id}", which still exists, but the runtime ` +
+      `cannot safely return to it. ${IN_A_ROLLBACK} Otherwise, also change any other property.`;
     return ifFoundById(facts, 'previous', fail(reason));
   },
 };
@@ -37,8 +38,9 @@ export const AMBIGUOUS_DEFAULT_ID: Rule<Step> = {
   decide: (facts) => {
     const { current, wanted, before } = facts;
     if (!before.isRefused || !isDefaultId(current?.physicalId ?? '')) return undefined;
-    const reason = `"${wanted.defaultId}" already exists, and the contract rejects the old properties. `
-      + `${IN_A_ROLLBACK} Otherwise, deploy the change of the contract first.`;
+    const reason =
+      `"${wanted.defaultId}" already exists, and the contract rejects the old properties. ` +
+      `${IN_A_ROLLBACK} Otherwise, deploy the change of the contract first.`;
     return ifFoundById(facts, 'defaultId', fail(reason));
   },
 };

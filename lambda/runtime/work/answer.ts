@@ -65,7 +65,12 @@ export async function answerTo(received: Received, service: Service): Promise<An
 }
 
 async function workOn(request: CustomResourceRequest, received: Received, service: Service): Promise<Answer> {
-  const { timetable: { deadline, answerDueAt, waitingTime }, lambdaContext, secrets, log } = received;
+  const {
+    timetable: { deadline, answerDueAt, waitingTime },
+    lambdaContext,
+    secrets,
+    log,
+  } = received;
   const { lastUpdates, isInTest, isLocal, now, sleep } = service;
   const kind = service.kindOf(request.ResourceType);
   secrets.addNames(kind.contract?.secretOutputs ?? []);

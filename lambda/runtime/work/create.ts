@@ -24,7 +24,9 @@ export async function callCreate(
     if (isText(physicalResourceId)) return created;
     refuse(`checkpoint: expected the id of what was made, got ${typeName(physicalResourceId)}`);
   };
-  const setPhysicalResourceId = (id: string): void => { announcedId = id; };
+  const setPhysicalResourceId = (id: string): void => {
+    announcedId = id;
+  };
   signal.throwIfAborted();
   let returned: unknown;
   try {
@@ -32,8 +34,8 @@ export async function callCreate(
   } catch (error) {
     // Without a checkpoint, nothing is deleted: the error may be "already exists", about another's thing.
     const what = announcedId === undefined ? 'anything' : `"${announcedId}"`;
-    const warning = `create threw. If it had already created ${what}, that is orphaned. Use checkpoint to `
-      + 'have it deleted.';
+    const warning =
+      `create threw. If it had already created ${what}, that is orphaned. Use checkpoint to ` + 'have it deleted.';
     if (checkpointId === undefined) log.warn(warning);
     throw error;
   }

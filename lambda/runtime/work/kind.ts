@@ -6,9 +6,7 @@ import { flatten, plainOutputs, type Data } from '../../shared/protocol/flatten'
 import { refuse } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import type { ReplaceOn } from '../things/identity';
-import type {
-  CreateRequest, PhysicalResourceRequest, PollRequest, Properties, ResourceRequest,
-} from '../types';
+import type { CreateRequest, PhysicalResourceRequest, PollRequest, Properties, ResourceRequest } from '../types';
 
 /** The author's methods. They may return anything, because nobody checks types in JavaScript. */
 export interface Methods {
@@ -27,7 +25,7 @@ export interface Kind {
 }
 
 export function replaceOnOf({ handlers, contract }: Kind): ReplaceOn {
-  return handlers.update === 'replace' ? 'all' : contract?.replaceOn ?? handlers.replaceOn ?? [];
+  return handlers.update === 'replace' ? 'all' : (contract?.replaceOn ?? handlers.replaceOn ?? []);
 }
 
 /**

@@ -15,8 +15,8 @@ import { refuse } from '../../shared/reason';
 import { thingOf, type Thing } from '../things/thing';
 import { Update } from '../update/apply';
 
-const OF_ANOTHER_CONTRACT = 'if another version of the contract has made the thing, it has another id, '
-  + 'and is left behind';
+const OF_ANOTHER_CONTRACT =
+  'if another version of the contract has made the thing, it has another id, ' + 'and is left behind';
 
 export class Operation {
   readonly #task: Task;
@@ -77,7 +77,10 @@ export class Operation {
   }
 
   async #delete({ methodRequest }: Subject): Promise<Response> {
-    const { kind: { handlers }, log } = this.#task;
+    const {
+      kind: { handlers },
+      log,
+    } = this.#task;
     const { id, physicalId } = this.#own ?? thingOf(methodRequest.defaultPhysicalResourceId);
     if (!this.#own) {
       // A failed Create has left something, and nobody knows its id. The author has declared `deleteUnknown`,
@@ -118,7 +121,11 @@ export class Operation {
   }
 
   #isNothingToDelete(): boolean {
-    const { request: { PhysicalResourceId }, kind: { handlers }, log } = this.#task;
+    const {
+      request: { PhysicalResourceId },
+      kind: { handlers },
+      log,
+    } = this.#task;
     if (this.#fate === NOTHING_MADE) {
       log.info('delete not called: nothing was made', { PhysicalResourceId });
       return true;
@@ -132,7 +139,10 @@ export class Operation {
   }
 
   #expectOwnType(): void {
-    const { request: { ResourceType }, kind: { contract } } = this.#task;
+    const {
+      request: { ResourceType },
+      kind: { contract },
+    } = this.#task;
     if (contract === undefined || contract.resourceType === ResourceType) return;
     const fix = 'is the ServiceToken that of another provider?';
     refuse(`ResourceType: expected ${contract.resourceType}, got ${ResourceType}; ${fix}`);
@@ -143,6 +153,8 @@ export class Operation {
 function expectSameId(returned: unknown, id: string): void {
   const returnedId = idIn(returned);
   if (returnedId === undefined || returnedId === id) return;
-  refuse(`poll returned the physicalResourceId "${returnedId}" for "${id}". Only create and update can `
-    + 'choose an ID, so return it from the method that begins the work.');
+  refuse(
+    `poll returned the physicalResourceId "${returnedId}" for "${id}". Only create and update can ` +
+      'choose an ID, so return it from the method that begins the work.',
+  );
 }

@@ -4,9 +4,7 @@
 import { dataOf, replaceOnOf } from './kind';
 import { isPending, resultOf } from './result';
 import type { Subject, Task } from './task';
-import {
-  type Fate, fateOf, ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, NOTHING_MADE, UNKNOWN,
-} from '../../../src/wire';
+import { type Fate, fateOf, ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, NOTHING_MADE, UNKNOWN } from '../../../src/wire';
 import { expectTimeToPoll, type Begun } from '../../shared/protocol/poll';
 import { failed, pending, placeOf, succeeded, type Response } from '../../shared/protocol/response';
 import { messageOf, refuse } from '../../shared/reason';
@@ -59,9 +57,12 @@ export class Outcome {
 
   /** The physical ID for the handler's ID of a new thing. @throws for one that CloudFormation cannot use */
   buildPhysicalId(id: string, { wanted, before }: Subject, history?: History): string {
-    const { request: { StackId, LogicalResourceId }, kind } = this.#task;
+    const {
+      request: { StackId, LogicalResourceId },
+      kind,
+    } = this.#task;
     if (fateOf(id, StackId, LogicalResourceId) !== undefined || id.includes(ID_SEPARATOR)) {
-      const expected = 'expected none that looks like one of this package\'s or CloudFormation\'s own';
+      const expected = "expected none that looks like one of this package's or CloudFormation's own";
       refuse(`physicalResourceId: ${expected}, got "${id}"`);
     }
     const isBare = !canReplace(replaceOnOf(kind));
@@ -108,7 +109,11 @@ export class Outcome {
    * CloudFormation fails the stack, and tells their names alone.
    */
   #warnOfMissingOutputs(returned: readonly string[]): void {
-    const { request: { ResourceProperties }, kind, log } = this.#task;
+    const {
+      request: { ResourceProperties },
+      kind,
+      log,
+    } = this.#task;
     const { OutputNames } = membersOf(ResourceProperties);
     // A contract has said already what is missing.
     if (kind.contract || !isText(OutputNames)) return;

@@ -90,8 +90,8 @@ export async function subjectOf(task: Task): Promise<Subject> {
 }
 
 /** A provider of another stack keeps its new code when that stack is rolled back. */
-const FIX_OF_A_ROLLBACK = 'If this is a rollback, deploy the provider with a contract that takes them, '
-  + 'and continue it';
+const FIX_OF_A_ROLLBACK =
+  'If this is a rollback, deploy the provider with a contract that takes them, ' + 'and continue it';
 
 function describeIssues(request: CustomResourceRequest, issues: readonly Issue[]): string | undefined {
   if (issues.length === 0) return undefined;

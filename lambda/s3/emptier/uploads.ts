@@ -1,6 +1,8 @@
 /** Unfinished uploads: their parts are kept, and any of them could still become an object. */
 import {
-  AbortMultipartUploadCommand, ListMultipartUploadsCommand, type ListMultipartUploadsCommandOutput,
+  AbortMultipartUploadCommand,
+  ListMultipartUploadsCommand,
+  type ListMultipartUploadsCommandOutput,
   type MultipartUpload,
 } from '@aws-sdk/client-s3';
 import { isMissing } from '../shared/errors';

@@ -1,7 +1,12 @@
 /** Versions of objects and delete markers: of a bucket that keeps none, the objects themselves. */
 import {
-  DeleteObjectCommand, DeleteObjectsCommand, ListObjectVersionsCommand, S3ServiceException,
-  type _Error as VersionError, type ListObjectVersionsCommandOutput, type ObjectIdentifier,
+  DeleteObjectCommand,
+  DeleteObjectsCommand,
+  ListObjectVersionsCommand,
+  S3ServiceException,
+  type _Error as VersionError,
+  type ListObjectVersionsCommandOutput,
+  type ObjectIdentifier,
 } from '@aws-sdk/client-s3';
 import { isBusy } from '../shared/errors';
 import { ENCODED, isForXml, keyIn } from '../shared/keys';
@@ -21,7 +26,7 @@ export async function* pagesOfVersions(place: Place): AsyncGenerator<ObjectIdent
     const page: ListObjectVersionsCommandOutput = await patiently('list versions of', place, async () =>
       s3.send(command, { abortSignal: signal }),
     );
-    const listed = [...page.Versions ?? [], ...page.DeleteMarkers ?? []];
+    const listed = [...(page.Versions ?? []), ...(page.DeleteMarkers ?? [])];
     const found = listed.map(({ Key, VersionId }) => ({ Key: keyIn(page, Key), VersionId }));
     if (found.length > 0) yield found;
     const next = { KeyMarker: keyIn(page, page.NextKeyMarker), VersionIdMarker: page.NextVersionIdMarker };

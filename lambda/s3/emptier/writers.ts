@@ -2,9 +2,7 @@
  * Keeps others from writing into a bucket while it is emptied: a statement in the bucket's policy, beside
  * those that are there.
  */
-import {
-  DeleteBucketPolicyCommand, GetBucketPolicyCommand, PutBucketPolicyCommand,
-} from '@aws-sdk/client-s3';
+import { DeleteBucketPolicyCommand, GetBucketPolicyCommand, PutBucketPolicyCommand } from '@aws-sdk/client-s3';
 import { isRecord, membersOf } from '../../shared/values';
 import { isMissing } from '../shared/errors';
 import type { Place } from '../shared/place';
@@ -42,9 +40,7 @@ async function changeStatements(
   try {
     const policy = await policyOf(place);
     const statements = [policy.Statement ?? []].flat();
-    const Statement = change(
-      statements.filter((statement) => !isRecord(statement) || statement.Sid !== STATEMENT_ID),
-    );
+    const Statement = change(statements.filter((statement) => !isRecord(statement) || statement.Sid !== STATEMENT_ID));
     if (Statement.length === statements.length) return;
     if (Statement.length === 0) {
       await s3.send(new DeleteBucketPolicyCommand({ Bucket: bucket }), { abortSignal: signal });

@@ -42,8 +42,7 @@ export async function listArchive(place: ObjectPlace): Promise<readonly Archived
   return parseDirectory(bytes, directory.start).map((entry) => ({ ...entry, archive }));
 }
 
-export const isSmall = ({ size, packedSize }: ZipEntry): boolean => (
-  Math.max(size, packedSize) <= MAX_SMALL_BYTES);
+export const isSmall = ({ size, packedSize }: ZipEntry): boolean => Math.max(size, packedSize) <= MAX_SMALL_BYTES;
 
 /** Groups items whose files are read with one request: small neighbors, or one large file. */
 export function groupByRange<T extends { readonly file: ArchivedFile }>(items: readonly T[]): [T, ...T[]][] {
@@ -58,8 +57,14 @@ export function groupByRange<T extends { readonly file: ArchivedFile }>(items: r
 }
 
 function fitsInRange(first: ArchivedFile, last: ArchivedFile, next: ArchivedFile): boolean {
-  return isSmall(last) && isSmall(next) && next.archive === last.archive && next.start > last.start
-    && next.start - last.end <= MAX_GAP_BYTES && next.end - first.start <= MAX_RANGE_BYTES;
+  return (
+    isSmall(last) &&
+    isSmall(next) &&
+    next.archive === last.archive &&
+    next.start > last.start &&
+    next.start - last.end <= MAX_GAP_BYTES &&
+    next.end - first.start <= MAX_RANGE_BYTES
+  );
 }
 
 /** Downloads a group of small files. @returns a function that finds the compressed data of one of them */
@@ -85,8 +90,8 @@ export function* withReaders<T extends { readonly file: ArchivedFile }>(
 ): Generator<readonly [T, ReadContent]> {
   for (const group of groupByRange(items)) {
     let download: ReturnType<typeof readGroup> | undefined;
-    const read = async (file: ArchivedFile): Promise<Buffer | Readable> => (
-      isSmall(file) ? unpack(file, (await (download ??= readGroup(group)))(file)) : streamFile(file));
+    const read = async (file: ArchivedFile): Promise<Buffer | Readable> =>
+      isSmall(file) ? unpack(file, (await (download ??= readGroup(group)))(file)) : streamFile(file);
     for (const item of group) yield [item, async () => read(item.file)];
   }
 }
@@ -118,19 +123,18 @@ async function* extractData(range: AsyncIterable<Buffer>, { packedSize }: ZipEnt
 }
 
 /** The lengths in a local header may differ from those in the directory. */
-const findData = (header: Buffer): number => (
-  LOCAL_HEADER_BYTES + header.readUInt16LE(26) + header.readUInt16LE(28));
+const findData = (header: Buffer): number => LOCAL_HEADER_BYTES + header.readUInt16LE(26) + header.readUInt16LE(28);
 
 async function openArchive(place: ObjectPlace): Promise<Archive | undefined> {
   const { s3, bucket, key, signal } = place;
   const command = new GetObjectCommand({ Bucket: bucket, Key: key, Range: `bytes=-${TAIL_BYTES}` });
   const get = async (): Promise<Archive> => {
     const { Body, ContentRange = '' } = await s3.send(command, { abortSignal: signal });
-    const tail = Buffer.from(await Body?.transformToByteArray() ?? []);
+    const tail = Buffer.from((await Body?.transformToByteArray()) ?? []);
     return { ...place, tail, tailStart: Number(ContentRange.split('/')[1] ?? tail.length) - tail.length };
   };
   // S3 also denies access if the object does not exist, and in the first seconds of a new policy.
-  return retried(place, async () => get().catch(async () => (await find(place) ? get() : undefined)));
+  return retried(place, async () => get().catch(async () => ((await find(place)) ? get() : undefined)));
 }
 
 async function readRange(archive: Archive, start: number, end: number): Promise<Buffer> {

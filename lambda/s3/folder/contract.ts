@@ -16,9 +16,17 @@ const properties: v.GenericSchema<FolderProperties> = v.object({
   objectNames: strings,
   keepPrevious: v.optional(v.boolean()),
   prune: v.optional(v.boolean()),
-  headers: v.optional(v.array(v.object({
-    files: v.string(), contentType: text, cacheControl: text, contentDisposition: text, contentEncoding: text,
-  }))),
+  headers: v.optional(
+    v.array(
+      v.object({
+        files: v.string(),
+        contentType: text,
+        cacheControl: text,
+        contentDisposition: text,
+        contentEncoding: text,
+      }),
+    ),
+  ),
   overwrite: v.optional(v.boolean()),
   distributionId: text,
   distributionPaths: strings,

@@ -15,7 +15,9 @@ export function headersBy(rules: readonly FileHeaders[] = []): HeadersOf {
   const matchers = rules.map(({ files, ...headers }) => ({ pattern: patternOf(files), headers }));
   return (name) => {
     const ordered: Omit<FileHeaders, 'files'> = Object.assign(
-      {}, ...matchers.filter(({ pattern }) => pattern.test(name)).map(({ headers }) => headers));
+      {},
+      ...matchers.filter(({ pattern }) => pattern.test(name)).map(({ headers }) => headers),
+    );
     const guessed = guess(name);
     return {
       ContentType: ordered.contentType ?? guessed.ContentType,
@@ -34,8 +36,10 @@ const ENCODINGS: Readonly<Record<string, string>> = { br: 'br', gz: 'gzip', zst:
  * Files that pages load. Other compressed files, such as `backup.tar.gz`, are archives, and stay compressed.
  */
 const PART_OF_PAGES = [
-  /^text\/(?:html|css|javascript|plain|xml)$/, /^application\/(?:javascript|json|manifest\+json|wasm|xml)$/,
-  /^image\/svg\+xml$/, /^font\//,
+  /^text\/(?:html|css|javascript|plain|xml)$/,
+  /^application\/(?:javascript|json|manifest\+json|wasm|xml)$/,
+  /^image\/svg\+xml$/,
+  /^font\//,
 ];
 
 function guess(name: string): Headers {

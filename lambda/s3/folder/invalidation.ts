@@ -13,9 +13,7 @@ import type { IsRollback } from '../shared/stack-status';
 
 /** Loads Lambda's own SDK on first use, because not every folder has a distribution. */
 export function connectToCloudFront(): CloudFront {
-  const sdk: typeof import('@aws-sdk/client-cloudfront') = createRequire(__filename)(
-    '@aws-sdk/client-cloudfront',
-  );
+  const sdk: typeof import('@aws-sdk/client-cloudfront') = createRequire(__filename)('@aws-sdk/client-cloudfront');
   return new sdk.CloudFront({ requestHandler: { connectionTimeout: 5_000 } });
 }
 
@@ -46,9 +44,15 @@ const MAX_REQUEST_MS = 55 * 60_000;
  * @throws if the invalidation failed, unless the request is a rollback or a Delete
  */
 export async function invalidate(
-  request: ResourceRequest<Partial<FolderProperties>>, state: InvalidationState, context: Context,
+  request: ResourceRequest<Partial<FolderProperties>>,
+  state: InvalidationState,
+  context: Context,
 ): Promise<InvalidationState | undefined> {
-  const { properties: { distributionId }, sentAt, log } = request;
+  const {
+    properties: { distributionId },
+    sentAt,
+    log,
+  } = request;
   const { isDelete, isRollback, now } = context;
   const hasTime = now() < sentAt.getTime() + MAX_REQUEST_MS;
   try {
@@ -63,7 +67,7 @@ export async function invalidate(
     const retry = { invalidation: state.invalidation, failures };
     log.warn('could not invalidate the caches', { distributionId, failures, error });
     if (hasTime && cause !== 'permanent' && failures < PATIENT_FAILURES) return retry;
-    if (isDelete || await isRollback() === true) return undefined;
+    if (isDelete || (await isRollback()) === true) return undefined;
     if (hasTime && cause === 'transient') return retry;
     throw new Error(`could not invalidate the caches of distribution ${distributionId}`, { cause: error });
   }
@@ -71,7 +75,8 @@ export async function invalidate(
 
 async function send(
   { properties, idempotencyToken, signal }: ResourceRequest<Partial<FolderProperties>>,
-  { invalidation }: InvalidationState, { cloudFront }: Context,
+  { invalidation }: InvalidationState,
+  { cloudFront }: Context,
 ): Promise<{ readonly Id?: string; readonly Status?: string }> {
   const { distributionId: DistributionId, distributionPaths, bucketName = '', prefix = '' } = properties;
   const options = { abortSignal: signal };
@@ -79,10 +84,11 @@ async function send(
     const found = await cloudFront.getInvalidation({ DistributionId, Id: invalidation }, options);
     return found.Invalidation ?? {};
   }
-  const config = distributionPaths === undefined && prefix !== ''
-    ? (await cloudFront.getDistributionConfig({ Id: DistributionId }, options)).DistributionConfig
-    : undefined;
-  const Items = [...distributionPaths ?? choosePaths(bucketName, prefix, config)];
+  const config =
+    distributionPaths === undefined && prefix !== ''
+      ? (await cloudFront.getDistributionConfig({ Id: DistributionId }, options)).DistributionConfig
+      : undefined;
+  const Items = [...(distributionPaths ?? choosePaths(bucketName, prefix, config))];
   // With the same reference, a retry returns the first invalidation and is not billed again.
   const InvalidationBatch = { CallerReference: idempotencyToken, Paths: { Quantity: Items.length, Items } };
   const created = await cloudFront.createInvalidation({ DistributionId, InvalidationBatch }, options);
@@ -100,9 +106,11 @@ function classify(error: unknown): 'transient' | 'denied' | 'permanent' {
 
 /** The wildcards that cover the URLs of a folder. */
 export function choosePaths(
-  bucket: string, prefix: string, config: Partial<DistributionConfig> = {},
+  bucket: string,
+  prefix: string,
+  config: Partial<DistributionConfig> = {},
 ): readonly string[] {
-  const behaviors = [config.DefaultCacheBehavior ?? {}, ...config.CacheBehaviors?.Items ?? []];
+  const behaviors = [config.DefaultCacheBehavior ?? {}, ...(config.CacheBehaviors?.Items ?? [])];
   if (behaviors.some(mayRewriteUrls)) return ['/*'];
   // An origin's path is part of the key, but not of the URL.
   const roots = (config.Origins?.Items ?? [])
@@ -116,6 +124,7 @@ export function choosePaths(
 
 function mayRewriteUrls(behavior: Partial<CacheBehavior>): boolean {
   const { FunctionAssociations, LambdaFunctionAssociations } = behavior;
-  return [...FunctionAssociations?.Items ?? [], ...LambdaFunctionAssociations?.Items ?? []]
-    .some(({ EventType }) => EventType?.endsWith('-request'));
+  return [...(FunctionAssociations?.Items ?? []), ...(LambdaFunctionAssociations?.Items ?? [])].some(({ EventType }) =>
+    EventType?.endsWith('-request'),
+  );
 }

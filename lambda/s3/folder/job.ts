@@ -24,23 +24,29 @@ export interface Deployment extends Job {
 
 /** @param old the properties of the previous release; undefined for a new folder */
 export async function planDeployment(
-  request: FolderRequest, old: Partial<FolderProperties> | undefined, context: Context,
+  request: FolderRequest,
+  old: Partial<FolderProperties> | undefined,
+  context: Context,
 ): Promise<Deployment> {
   const { properties, stackId } = request;
   const { prefix = '', overwrite = false, prune = true, keepPrevious = true } = properties;
   const { place, releases, id, turn, isRollback } = context;
   const release = await releases.load(properties);
   if (release.files.size === 0) {
-    throw new Error('The assets contain no files, so the deployment would delete the whole folder. '
-      + 'Build the site before you synthesize, and check exclude.');
+    throw new Error(
+      'The assets contain no files, so the deployment would delete the whole folder. ' +
+        'Build the site before you synthesize, and check exclude.',
+    );
   }
   const versions = await releases.hash(release);
-  const previous = old && await tolerate(context, async () => {
-    const loaded = await releases.load(old);
-    return { ...loaded, versions: await releases.hash(loaded) };
-  });
-  const isSame = (pick: (from: Partial<FolderProperties>) => unknown): boolean => (
-    old !== undefined && canonicalJson(pick(old)) === canonicalJson(pick(properties)));
+  const previous =
+    old &&
+    (await tolerate(context, async () => {
+      const loaded = await releases.load(old);
+      return { ...loaded, versions: await releases.hash(loaded) };
+    }));
+  const isSame = (pick: (from: Partial<FolderProperties>) => unknown): boolean =>
+    old !== undefined && canonicalJson(pick(old)) === canonicalJson(pick(properties));
   const hasSameAssets = isSame(listAssets);
   const isSameRelease = hasSameAssets && isSame(({ headers }) => headers);
   return {
@@ -50,24 +56,23 @@ export async function planDeployment(
     writer: { id, stackId, turn, overwrite, previousRevision: previous?.revision, isSameRelease, isRollback },
     isNewRevision: previous?.revision !== release.revision,
     groups: planFiles(versions, previous?.versions ?? new Map<string, Version>()),
-    outdated: [...previous?.files.keys() ?? []].filter((name) => !release.files.has(name)),
-    mayHaveLeftovers: old !== undefined
-      && ((prune && !(keepPrevious && hasSameAssets)) || !isSame(({ exclude }) => exclude)),
-    decide: async (name, { addedAfter }) => planRemoval({
-      // Deploying the earlier release on purpose looks the same, so CloudFormation has to confirm it.
-      isRolledBack: addedAfter === release.revision && (await isRollback() ?? prune),
-      isExcluded: release.isExcluded(name),
-      isPrevious: hasSameAssets || previous === undefined || previous.files.has(name),
-      prune,
-      keepPrevious,
-    }),
+    outdated: [...(previous?.files.keys() ?? [])].filter((name) => !release.files.has(name)),
+    mayHaveLeftovers:
+      old !== undefined && ((prune && !(keepPrevious && hasSameAssets)) || !isSame(({ exclude }) => exclude)),
+    decide: async (name, { addedAfter }) =>
+      planRemoval({
+        // Deploying the earlier release on purpose looks the same, so CloudFormation has to confirm it.
+        isRolledBack: addedAfter === release.revision && ((await isRollback()) ?? prune),
+        isExcluded: release.isExcluded(name),
+        isPrevious: hasSameAssets || previous === undefined || previous.files.has(name),
+        prune,
+        keepPrevious,
+      }),
   };
 }
 
 /** @param keptUntil objects up to this turn stay */
-export async function planDeletion(
-  request: FolderRequest, context: Context, keptUntil?: string,
-): Promise<Job> {
+export async function planDeletion(request: FolderRequest, context: Context, keptUntil?: string): Promise<Job> {
   const { properties, stackId, requestType } = request;
   const { place, releases, id, turn, isRollback } = context;
   const release = await tolerate(context, async () => releases.load(properties));
@@ -76,13 +81,13 @@ export async function planDeletion(
     prefix: properties.prefix ?? '',
     writer: { id, stackId, turn, overwrite: false, isSameRelease: false, isRollback },
     groups: [],
-    outdated: [...release?.files.keys() ?? []],
+    outdated: [...(release?.files.keys() ?? [])],
     mayHaveLeftovers: true,
     decide: async (_name, found): Promise<Removal> => {
       if (keptUntil !== undefined && found.turn <= keptUntil) return 'keep';
       if (found.takeover === undefined) return 'delete';
       // In an Update, the runtime cleans up after a failed replacement. If in doubt, the file may be live.
-      return requestType !== 'Delete' || await isRollback() !== false ? 'undo' : 'delete';
+      return requestType !== 'Delete' || (await isRollback()) !== false ? 'undo' : 'delete';
     },
   };
 }

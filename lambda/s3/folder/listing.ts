@@ -35,19 +35,23 @@ export interface ListOptions {
 /** A directory without any of the named files is listed only if its first object is the folder's. */
 export async function listFolder(place: Place, { prefix, names, isOwn }: ListOptions): Promise<Listing> {
   const [known, used] = [new Set(names), new Set(names.flatMap(listDirectories))];
-  const findUnused = (name: string): string | undefined => (
-    listDirectories(name).find((directory) => !used.has(directory)));
+  const findUnused = (name: string): string | undefined =>
+    listDirectories(name).find((directory) => !used.has(directory));
   const [probed, skipped] = [new Set<string>(), new Set<string | undefined>()];
   const eTags = new Map<string, string>();
   let unknown = 0;
-  for (let after: string | undefined; unknown + skipped.size < MAX_UNKNOWN_KEYS;) {
+  for (let after: string | undefined; unknown + skipped.size < MAX_UNKNOWN_KEYS; ) {
     const { objects, last } = await listPage(place, prefix, after);
-    await inParallel([...objects.keys()].filter((name) => !known.has(name)), WORKERS, async (name) => {
-      const directory = findUnused(name);
-      if (directory === undefined || probed.has(directory)) return;
-      probed.add(directory);
-      if (!await isOwn(name)) skipped.add(directory);
-    });
+    await inParallel(
+      [...objects.keys()].filter((name) => !known.has(name)),
+      WORKERS,
+      async (name) => {
+        const directory = findUnused(name);
+        if (directory === undefined || probed.has(directory)) return;
+        probed.add(directory);
+        if (!(await isOwn(name))) skipped.add(directory);
+      },
+    );
     for (const [name, eTag] of objects) {
       if (!known.has(name) && skipped.has(findUnused(name))) continue;
       if (!known.has(name)) unknown += 1;
@@ -78,14 +82,18 @@ interface Page {
 async function listPage(place: Place, prefix: string, after: string | undefined): Promise<Page> {
   const { s3, bucket, signal } = place;
   const command = new ListObjectsV2Command({ Bucket: bucket, Prefix: prefix, StartAfter: after, ...ENCODED });
-  const list = await retried(place, async () => patiently('list', place, async () => (
-    s3.send(command, { abortSignal: signal }).catch((error: unknown) => {
-      // The bucket is gone, and the files with it.
-      if (isMissing(error)) return undefined;
-      throw error;
-    }))));
-  const objects = (list?.Contents ?? []).map(({ Key, ETag = '' }) => (
-    [keyIn(list ?? {}, Key)?.slice(prefix.length) ?? '', ETag] as const));
+  const list = await retried(place, async () =>
+    patiently('list', place, async () =>
+      s3.send(command, { abortSignal: signal }).catch((error: unknown) => {
+        // The bucket is gone, and the files with it.
+        if (isMissing(error)) return undefined;
+        throw error;
+      }),
+    ),
+  );
+  const objects = (list?.Contents ?? []).map(
+    ({ Key, ETag = '' }) => [keyIn(list ?? {}, Key)?.slice(prefix.length) ?? '', ETag] as const,
+  );
   // The S3 console stores an empty object for each directory that it creates.
   const files = objects.filter(([name]) => name !== '' && !name.endsWith('/'));
   return { objects: new Map(files), last: list?.IsTruncated === true ? objects.at(-1)?.[0] : undefined };

@@ -49,7 +49,7 @@ export function createMethods(deps: FolderDeps): MethodsFor<typeof bucketFolder,
       const { defaultPhysicalResourceId: id, checkpoint } = request;
       // After a checkpoint, the runtime deletes the files of a failed Create. Before the first write, any
       // files with this ID are those that the stack has retained.
-      const onFirstWrite = async (): Promise<void> => void await checkpoint(id, (created) => created);
+      const onFirstWrite = async (): Promise<void> => void (await checkpoint(id, (created) => created));
       const result = await run(request, { id, progress: begin('create', request, deps), onFirstWrite }, deps);
       return { physicalResourceId: id, ...result };
     },
@@ -61,12 +61,11 @@ export function createMethods(deps: FolderDeps): MethodsFor<typeof bucketFolder,
       const found = await findOwnFile(request, deps);
       return found && { outputs: found.outputs };
     },
-    delete: async (request) => (
-      run(request, { id: request.physicalResourceId, progress: begin('delete', request, deps) }, deps)),
+    delete: async (request) =>
+      run(request, { id: request.physicalResourceId, progress: begin('delete', request, deps) }, deps),
     // Only objects with the folder's ID are deleted, so it is safe to look for them.
     deleteUnknown: 'delete',
-    poll: async (request) => (
-      run(request, { id: request.physicalResourceId, progress: request.pending }, deps)),
+    poll: async (request) => run(request, { id: request.physicalResourceId, progress: request.pending }, deps),
   };
 }
 
@@ -95,14 +94,17 @@ async function run(request: FolderRequest, options: Run, deps: FolderDeps): Prom
 
 /** Works until the bucket is done, or the time of this invocation is up. */
 async function syncBucket(
-  request: FolderRequest, { progress, onFirstWrite, keptUntil }: Run, context: Context,
+  request: FolderRequest,
+  { progress, onFirstWrite, keptUntil }: Run,
+  context: Context,
 ): Promise<Progress> {
   let sync: Sync | undefined;
   try {
-    const deployment = progress.task === 'delete'
-      ? undefined
-      : await planDeployment(request, findPreviousProperties(request, progress), context);
-    const job = deployment ?? await planDeletion(request, context, keptUntil);
+    const deployment =
+      progress.task === 'delete'
+        ? undefined
+        : await planDeployment(request, findPreviousProperties(request, progress), context);
+    const job = deployment ?? (await planDeletion(request, context, keptUntil));
     sync = new Sync({ ...job, onFirstWrite }, progress, context.signal);
     await sync.run();
     // After a failed invalidation, the bucket may be up to date while the caches are not.
@@ -117,7 +119,8 @@ async function syncBucket(
 }
 
 function findPreviousProperties(
-  { properties, oldProperties }: FolderRequest, { task }: Progress,
+  { properties, oldProperties }: FolderRequest,
+  { task }: Progress,
 ): Partial<FolderProperties> | undefined {
   // This includes `create`, which the runtime calls if `update` has failed and `read` finds no file.
   if (oldProperties.bucketName === properties.bucketName && oldProperties.prefix === properties.prefix) {
@@ -128,7 +131,10 @@ function findPreviousProperties(
 }
 
 async function finish(
-  request: FolderRequest, progress: Progress, { isRollback }: Context, deps: FolderDeps,
+  request: FolderRequest,
+  progress: Progress,
+  { isRollback }: Context,
+  deps: FolderDeps,
 ): Promise<Result> {
   const { synced, hasChanged, task } = progress;
   if (synced === undefined) return { pending: progress };
@@ -159,7 +165,8 @@ async function deleteAbandonedFiles(request: OwnRequest, deps: FolderDeps): Prom
 }
 
 async function findOwnFile(
-  request: OwnRequest, deps: FolderDeps,
+  request: OwnRequest,
+  deps: FolderDeps,
 ): Promise<{ readonly turn: string; readonly outputs: Outputs } | undefined> {
   const { properties, physicalResourceId: id } = request;
   return withContext(request, { id, turn: '' }, deps, async ({ place, releases }) => {
@@ -174,10 +181,16 @@ async function findOwnFile(
 }
 
 async function withContext<T>(
-  request: FolderRequest, writer: Pick<Context, 'id' | 'turn'>, deps: FolderDeps,
+  request: FolderRequest,
+  writer: Pick<Context, 'id' | 'turn'>,
+  deps: FolderDeps,
   use: (context: Context) => Promise<T>,
 ): Promise<T> {
-  const { properties: { bucketName: bucket = '', region }, log, deadline } = request;
+  const {
+    properties: { bucketName: bucket = '', region },
+    log,
+    deadline,
+  } = request;
   const common = { log, deadline, now: deps.now, sleep: deps.sleep };
   // `read` has no turn, and cannot continue in another invocation.
   const reserve = writer.turn === '' ? 0 : RETURN_TIME;

@@ -54,7 +54,10 @@ export async function look(place: ObjectPlace): Promise<Found | undefined> {
  * @throws if someone else's object or a newer request is in the way
  */
 export async function writeFile(
-  place: ObjectPlace, writer: Writer, step: FileStep, read: ReadContent,
+  place: ObjectPlace,
+  writer: Writer,
+  step: FileStep,
+  read: ReadContent,
 ): Promise<boolean> {
   return retried(place, async (attempt) => {
     // The key of a new file is usually free, and S3 rejects the upload if it is not.
@@ -70,7 +73,7 @@ export async function writeFile(
       ...formatOwnership({ owner: writer.id, takeover }),
       [TURN_METADATA]: writer.turn,
       [DIGEST_METADATA]: step.digest(),
-      ...addedAfter !== undefined && { [ADDED_AFTER_METADATA]: addedAfter },
+      ...(addedAfter !== undefined && { [ADDED_AFTER_METADATA]: addedAfter }),
     };
     // The size rules out most other content. A wrong guess only costs a multipart upload.
     const hasSameContent = found?.size === step.file.size;
@@ -88,18 +91,20 @@ interface Write {
 
 /** @returns undefined if the object stays as it is */
 async function prepareWrite(
-  place: ObjectPlace, writer: Writer, step: FileStep, found: Found | undefined,
+  place: ObjectPlace,
+  writer: Writer,
+  step: FileStep,
+  found: Found | undefined,
 ): Promise<Write | undefined> {
   const { id, overwrite, stackId, isSameRelease } = writer;
   const [{ change }, digest] = [step, step.digest()];
   const addedAfter = change === 'added' ? writer.previousRevision : undefined;
   if (found === undefined) return { addedAfter };
-  const isEqual = async (): Promise<boolean> => (
-    found.digest === digest || matchesOldObject(place, found, step));
+  const isEqual = async (): Promise<boolean> => found.digest === digest || matchesOldObject(place, found, step);
   if (found.owner === id) {
     const isCurrent = found.digest === digest;
     // A new release rewrites an object with an old digest, so that it need not be downloaded every time.
-    if (change === 'unchanged' && (isCurrent || (isSameRelease && await isEqual()))) return undefined;
+    if (change === 'unchanged' && (isCurrent || (isSameRelease && (await isEqual())))) return undefined;
     if (change !== 'added') return {};
     // An earlier attempt wrote the object, or it was kept from an earlier release.
     return { takeover: found.takeover, addedAfter: isCurrent ? found.addedAfter : addedAfter };
@@ -108,12 +113,12 @@ async function prepareWrite(
   const action = planForeignObject(found, { id, overwrite, change, isOwnerInStack });
   if (action === 'write') return {};
   if (action === 'take over') {
-    const hasBackup = isOwnerInStack && !await isEqual();
+    const hasBackup = isOwnerInStack && !(await isEqual());
     if (hasBackup) await backUp(place, found.eTag);
     return { takeover: { from: found.owner, isForced: overwrite, hasBackup }, addedAfter };
   }
   // In a rollback, the object was there before the failed deployment, and a failure would block the stack.
-  if (action === 'conflict' && await writer.isRollback() !== true) {
+  if (action === 'conflict' && (await writer.isRollback()) !== true) {
     throw new Error(takenText(place, found.owner, 'exclude that file, choose another prefix'));
   }
   place.log.warn('left alone: someone else has written the object', { key: place.key, owner: found.owner });
@@ -126,7 +131,9 @@ async function prepareWrite(
  * @returns `kept` also for an object that another resource took over from the folder
  */
 export async function removeObject(
-  place: ObjectPlace, { id, turn }: Writer, decide: (found: Found) => Promise<Removal>,
+  place: ObjectPlace,
+  { id, turn }: Writer,
+  decide: (found: Found) => Promise<Removal>,
 ): Promise<'not found' | 'superseded' | 'kept' | 'removed'> {
   const { s3, bucket, key, signal } = place;
   return retried(place, async () => {
@@ -154,7 +161,7 @@ export async function removeObject(
 
 async function giveBack(place: ObjectPlace, found: Found, { from, hasBackup }: Takeover): Promise<void> {
   const { eTag, turn, digest } = found;
-  if (hasBackup && await restoreBackup(place, eTag)) return;
+  if (hasBackup && (await restoreBackup(place, eTag))) return;
   const metadata = { ...formatOwnership({ owner: from }), [TURN_METADATA]: turn, [DIGEST_METADATA]: digest };
   await transfer(place, place, { sourceETag: eTag, targetETag: eTag, metadata });
   if (from === NOBODY) place.log.warn('kept: the content that it overwrote is lost', { key: place.key });

@@ -31,7 +31,8 @@ export interface FileStep extends Version {
  * the two groups, files that differ come first.
  */
 export function planFiles(
-  wanted: ReadonlyMap<string, Version>, previous: ReadonlyMap<string, Version>,
+  wanted: ReadonlyMap<string, Version>,
+  previous: ReadonlyMap<string, Version>,
 ): readonly (readonly FileStep[])[] {
   const steps = [...wanted]
     .map(([name, version]): FileStep => ({ name, change: compare(previous.get(name), version), ...version }))
@@ -45,8 +46,8 @@ function compare(before: Version | undefined, { sha256, headers }: Version): Cha
   return isSame ? 'unchanged' : 'changed';
 }
 
-const isPage = ({ headers }: Version): boolean => (
-  /^(?:text\/html|application\/xhtml\+xml)\b/i.test(headers.ContentType ?? ''));
+const isPage = ({ headers }: Version): boolean =>
+  /^(?:text\/html|application\/xhtml\+xml)\b/i.test(headers.ContentType ?? '');
 
 export interface WriteFacts {
   /** The folder's physical ID. */
@@ -70,7 +71,8 @@ export interface WriteFacts {
  * | changed or unchanged    | any other                                     | leave     |
  */
 export function planForeignObject(
-  { owner, takeover }: Ownership, { id, overwrite, change, isOwnerInStack }: WriteFacts,
+  { owner, takeover }: Ownership,
+  { id, overwrite, change, isOwnerInStack }: WriteFacts,
 ): 'take over' | 'conflict' | 'write' | 'leave' {
   if (change === 'added') return overwrite || isOwnerInStack ? 'take over' : 'conflict';
   if (takeover?.from === id && !takeover.isForced) return 'write';

@@ -1,6 +1,9 @@
 /** Uploads a file, unless the object has changed since the function looked at it. */
 import {
-  AbortMultipartUploadCommand, CompleteMultipartUploadCommand, CreateMultipartUploadCommand, PutObjectCommand,
+  AbortMultipartUploadCommand,
+  CompleteMultipartUploadCommand,
+  CreateMultipartUploadCommand,
+  PutObjectCommand,
   UploadPartCommand,
 } from '@aws-sdk/client-s3';
 import type { ReadContent } from './archive';
@@ -37,8 +40,7 @@ interface Condition {
  */
 export async function put(place: ObjectPlace, upload: Upload, replaced: Replaced | undefined): Promise<void> {
   const condition = replaced === undefined ? { IfNoneMatch: '*' } : { IfMatch: replaced.eTag };
-  const isMultipart = replaced?.hasSameContent === true
-    && (replaced.isTakeover || !/-\d+"?$/.test(replaced.eTag));
+  const isMultipart = replaced?.hasSameContent === true && (replaced.isTakeover || !/-\d+"?$/.test(replaced.eTag));
   await patiently('write', place, async () => (isMultipart ? putAsPart : putWhole)(place, upload, condition));
 }
 
@@ -46,16 +48,28 @@ async function putWhole(place: ObjectPlace, upload: Upload, condition: Condition
   const { s3, bucket: Bucket, key: Key, signal } = place;
   const body = await readBody(upload);
   const command = new PutObjectCommand({
-    Bucket, Key, ...upload.headers, Metadata: upload.metadata, ...body, ...condition,
+    Bucket,
+    Key,
+    ...upload.headers,
+    Metadata: upload.metadata,
+    ...body,
+    ...condition,
   });
   await sendBody(body.Body, signal, async (abortSignal) => s3.send(command, { abortSignal }));
 }
 
 async function putAsPart(place: ObjectPlace, upload: Upload, condition: Condition): Promise<void> {
   const { s3, bucket: Bucket, key: Key, signal } = place;
-  const { UploadId } = await s3.send(new CreateMultipartUploadCommand({
-    Bucket, Key, ...upload.headers, Metadata: upload.metadata, ChecksumAlgorithm: 'SHA256',
-  }), { abortSignal: signal });
+  const { UploadId } = await s3.send(
+    new CreateMultipartUploadCommand({
+      Bucket,
+      Key,
+      ...upload.headers,
+      Metadata: upload.metadata,
+      ChecksumAlgorithm: 'SHA256',
+    }),
+    { abortSignal: signal },
+  );
   try {
     const body = await readBody(upload);
     const part = new UploadPartCommand({ Bucket, Key, UploadId, PartNumber: 1, ...body });

@@ -2,9 +2,7 @@
 import { createHash, hash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { Minimatch } from 'minimatch';
-import {
-  groupByRange, isSmall, listArchive, readGroup, streamFile, unpack, type ArchivedFile,
-} from './archive';
+import { groupByRange, isSmall, listArchive, readGroup, streamFile, unpack, type ArchivedFile } from './archive';
 import { headersBy, type Headers } from './headers';
 import { createExcludeTest } from '../../../src/s3/file-pattern';
 import { describeProblem } from '../../../src/s3/zip-directory';
@@ -41,8 +39,10 @@ export interface Version extends Omit<Hashes, 'crc32'> {
 /** Ranges that are downloaded and hashed at once. */
 const WORKERS = 8;
 
-export const listAssets = ({ asset = '', moreAssets = [] }: Partial<FolderProperties>): readonly string[] => (
-  [asset, ...moreAssets]);
+export const listAssets = ({ asset = '', moreAssets = [] }: Partial<FolderProperties>): readonly string[] => [
+  asset,
+  ...moreAssets,
+];
 
 /** Reads each archive of a request once. */
 export class Releases {
@@ -86,15 +86,17 @@ export class Releases {
       const findData = await readGroup(group);
       for (const { file } of group) this.hashes.set(file, this.hashSmallFile(file, findData(file)));
     });
-    return new Map([...files].map(([name, file]) => {
-      const [hashes, headers] = [this.hashes.get(file), headersOf(name)];
-      if (hashes?.crc32 !== file.crc32) {
-        throw new Error(`The file "${name}" in ${nameOf(file.archive)} is damaged. Pack it again.`);
-      }
-      const { sha256, eTag } = hashes;
-      const digest = (): string => hash('sha256', JSON.stringify([sha256, headers]));
-      return [name, { file, headers, sha256, eTag, digest }];
-    }));
+    return new Map(
+      [...files].map(([name, file]) => {
+        const [hashes, headers] = [this.hashes.get(file), headersOf(name)];
+        if (hashes?.crc32 !== file.crc32) {
+          throw new Error(`The file "${name}" in ${nameOf(file.archive)} is damaged. Pack it again.`);
+        }
+        const { sha256, eTag } = hashes;
+        const digest = (): string => hash('sha256', JSON.stringify([sha256, headers]));
+        return [name, { file, headers, sha256, eTag, digest }];
+      }),
+    );
   }
 
   private hashSmallFile(file: ArchivedFile, data: Buffer): Hashes {

@@ -65,7 +65,11 @@ export class Sync {
   private readonly kept = new Set<string>();
 
   /** @param signal aborted when this invocation has to stop, and leave the rest to the next one */
-  constructor(private readonly job: Job, from: Position, private readonly signal: AbortSignal) {
+  constructor(
+    private readonly job: Job,
+    from: Position,
+    private readonly signal: AbortSignal,
+  ) {
     this.files = job.groups.flat();
     this.steps = [...this.files.map(({ name }) => name), ...job.outdated];
     this.done = new Set(this.steps.slice(0, from.next));
@@ -106,12 +110,12 @@ export class Sync {
   }
 
   private async write(steps: readonly FileStep[]): Promise<void> {
-    const write = async (some: readonly FileStep[]): Promise<void> => (
+    const write = async (some: readonly FileStep[]): Promise<void> =>
       inParallel(withReaders(some), WORKERS, async ([step, read]) => {
         if (step.change === 'added') this.added.push(step.name);
         if (await writeFile(this.locate(step.name), this.job.writer, step, read)) await this.noteWrite(step);
         this.done.add(step.name);
-      }));
+      });
     for (const step of steps) {
       if (this.first !== undefined || step.change === 'unchanged') break;
       await write([step]);
@@ -128,11 +132,11 @@ export class Sync {
 
   private async removeOutdated(): Promise<void> {
     const { outdated, place } = this.job;
-    const remove = async (names: readonly string[]): Promise<void> => (
+    const remove = async (names: readonly string[]): Promise<void> =>
       inParallel(names, WORKERS, async (name) => {
         await this.remove(name);
         this.done.add(name);
-      }));
+      });
     const remaining = outdated.filter((name) => !this.done.has(name));
     await remove(remaining);
     if (remaining.length === 0 || this.kept.size > 0 || this.hasChanged) return;
@@ -149,7 +153,7 @@ export class Sync {
     let listing = firstListing;
     for (let isNeeded = this.job.mayHaveLeftovers || this.hasRemoved; isNeeded; isNeeded = this.hasRemoved) {
       this.hasRemoved = false;
-      const { eTags, isComplete } = listing ?? await this.list();
+      const { eTags, isComplete } = listing ?? (await this.list());
       listing = undefined;
       const names = [...eTags.keys()].filter((name) => !wanted.has(name) && !this.kept.has(name));
       await inParallel(names, WORKERS, async (name) => this.remove(name));
@@ -184,21 +188,29 @@ export class Sync {
   /** Rule 3. A manual edit or a takeover of the file says nothing about a rollback. */
   private async checkFirstFile(): Promise<void> {
     if (this.first === undefined) return;
-    const { place: { signal }, writer: { id, turn } } = this.job;
+    const {
+      place: { signal },
+      writer: { id, turn },
+    } = this.job;
     const found = await this.look(this.first, signal);
-    const isIntact = found?.owner === id
-      ? found.turn <= turn
-      : found?.takeover?.from === id || (found?.owner === NOBODY && found.turn === '');
+    const isIntact =
+      found?.owner === id
+        ? found.turn <= turn
+        : found?.takeover?.from === id || (found?.owner === NOBODY && found.turn === '');
     if (isIntact) return;
     await this.withdraw();
     throw new SupersededError();
   }
 
   private async withdraw(): Promise<void> {
-    const { place: { signal }, writer } = this.job;
+    const {
+      place: { signal },
+      writer,
+    } = this.job;
     await inParallel(this.added, WORKERS, async (name) => {
-      await removeObject(this.locate(name, signal), writer, async ({ turn, addedAfter }) => (
-        turn === writer.turn && addedAfter === writer.previousRevision ? 'undo' : 'keep'));
+      await removeObject(this.locate(name, signal), writer, async ({ turn, addedAfter }) =>
+        turn === writer.turn && addedAfter === writer.previousRevision ? 'undo' : 'keep',
+      );
     });
   }
 

@@ -9,9 +9,7 @@ import { DIGEST_METADATA } from '../../../src/wire/s3';
 import { formatOwnership, type Takeover } from '../shared/ownership';
 
 /** Bytes to put, or an object to copy. */
-export type Content =
-  | { readonly bytes: Buffer; readonly checksumSha256: string }
-  | { readonly copySource: string };
+export type Content = { readonly bytes: Buffer; readonly checksumSha256: string } | { readonly copySource: string };
 
 /** The part of the request that puts and copies have in common. */
 export type Headers = Pick<
@@ -67,13 +65,7 @@ export interface Wanted {
 }
 
 export function headersOf({ properties, id, takeover }: Wanted): Headers {
-  const {
-    key,
-    contentType,
-    defaultContentType = 'application/octet-stream',
-    encryptionKeyArn,
-    tags = {},
-  } = properties;
+  const { key, contentType, defaultContentType = 'application/octet-stream', encryptionKeyArn, tags = {} } = properties;
   const tagging = Object.entries(tags)
     .map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`)
     .join('&');
@@ -89,9 +81,7 @@ export function headersOf({ properties, id, takeover }: Wanted): Headers {
     },
     StorageClass: storageClassOf(properties.storageClass),
     ...(tagging === '' ? {} : { Tagging: tagging }),
-    ...(encryptionKeyArn === undefined
-      ? {}
-      : { ServerSideEncryption: 'aws:kms', SSEKMSKeyId: encryptionKeyArn }),
+    ...(encryptionKeyArn === undefined ? {} : { ServerSideEncryption: 'aws:kms', SSEKMSKeyId: encryptionKeyArn }),
   };
 }
 

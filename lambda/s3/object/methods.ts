@@ -24,7 +24,9 @@ export function createMethods(deps: ObjectDeps): Methods {
       const id = request.defaultPhysicalResourceId;
       // After a checkpoint, a Create that fails has its object deleted. So the checkpoint comes after
       // the write. If the write fails, the key may still hold an object that the stack has retained.
-      const onWritten = async (): Promise<void> => { await request.checkpoint(id, (made) => made); };
+      const onWritten = async (): Promise<void> => {
+        await request.checkpoint(id, (made) => made);
+      };
       return at(request, deps, async (place) => {
         const { properties, stackId } = request;
         const outputs = await writeNew(place, { properties, id }, { stackId, onWritten });
@@ -33,31 +35,34 @@ export function createMethods(deps: ObjectDeps): Methods {
     },
 
     // The key belongs to the resource: an Update overwrites what somebody else made of the object.
-    update: async (request) => at(request, deps, async (place) => {
-      const wanted = { properties: request.properties, id: request.physicalResourceId };
-      return { outputs: await rewrite(place, wanted) };
-    }),
+    update: async (request) =>
+      at(request, deps, async (place) => {
+        const wanted = { properties: request.properties, id: request.physicalResourceId };
+        return { outputs: await rewrite(place, wanted) };
+      }),
 
-    read: async (request) => at(request, deps, async (place) => {
-      const outputs = await current(place, {
-        properties: request.properties,
-        id: request.physicalResourceId,
-      });
-      return outputs && { outputs };
-    }),
+    read: async (request) =>
+      at(request, deps, async (place) => {
+        const outputs = await current(place, {
+          properties: request.properties,
+          id: request.physicalResourceId,
+        });
+        return outputs && { outputs };
+      }),
 
     delete: async (request) => {
-      const { physicalResourceId: id, properties: { bucketName, key, ...others } } = request;
+      const {
+        physicalResourceId: id,
+        properties: { bucketName, key, ...others },
+      } = request;
       if (bucketName === undefined || key === undefined) {
         return request.log.warn('nothing to delete: the request names no object');
       }
       const properties = { ...others, bucketName, key };
       const isRollback = createRollbackCheck(request, deps.stackStatus);
       // In an Update, the runtime cleans up after a failed replacement. If in doubt, the object may be live.
-      const isUndo = async (): Promise<boolean> => (
-        request.requestType !== 'Delete' || await isRollback() !== false);
-      return at({ ...request, properties }, deps, async (place) => (
-        release(place, { properties, id }, isUndo)));
+      const isUndo = async (): Promise<boolean> => request.requestType !== 'Delete' || (await isRollback()) !== false;
+      return at({ ...request, properties }, deps, async (place) => release(place, { properties, id }, isUndo));
     },
 
     // Only an object that carries the id is deleted: it is safe to look for one.
@@ -66,17 +71,15 @@ export function createMethods(deps: ObjectDeps): Methods {
 }
 
 /** Deletes the object, or gives it back to its former owner if the request undoes a takeover. */
-async function release(
-  place: ObjectPlace, { properties, id }: Wanted, isUndo: () => Promise<boolean>,
-): Promise<void> {
+async function release(place: ObjectPlace, { properties, id }: Wanted, isUndo: () => Promise<boolean>): Promise<void> {
   const { bucket, key, log } = place;
   const found = await find(place);
   const { owner, takeover } = parseOwnership(found?.Metadata);
   // If the resource has dropped `overwrite` since, its creation was not rolled back.
   const mayBeNew = takeover !== undefined && takeover.isForced === (properties.overwrite === true);
-  if (owner === id && mayBeNew && await isUndo()) {
+  if (owner === id && mayBeNew && (await isUndo())) {
     const eTag = found?.ETag ?? '';
-    if (takeover.hasBackup && await retried(place, async () => restoreBackup(place, eTag))) return;
+    if (takeover.hasBackup && (await retried(place, async () => restoreBackup(place, eTag)))) return;
     await tryToWrite(place, { properties, id: takeover.from }, { condition: { IfMatch: eTag } });
     return log.warn('given back, with the content of this resource', { bucket, key, owner: takeover.from });
   }
@@ -84,8 +87,9 @@ async function release(
   if (takeover?.hasBackup !== true || (owner !== id && takeover.from !== id)) return;
   await discardBackup(place);
   if (properties.deleteVersions !== true || takeover.from !== id) return;
-  await removeVersions(locateBackup(place), id)
-    .catch((error: unknown) => log.warn('could not delete the versions of a backup', { bucket, key, error }));
+  await removeVersions(locateBackup(place), id).catch((error: unknown) =>
+    log.warn('could not delete the versions of a backup', { bucket, key, error }),
+  );
 }
 
 /** Works on the object of a request, with a connection of its own. */
@@ -124,7 +128,7 @@ async function at<T>(
 function refuseWildcards({ bucketName: bucket, key, keyIsEscaped }: ObjectProperties): void {
   if (keyIsEscaped === true || !/[*?]|\$\{/.test(key)) return;
   throw new Error(
-    'key: expected no "*", "?" or "${" in a key that is known at deployment only, '
-    + `got ${nameOf({ bucket, key })}; write the key without a token, or choose another one`,
+    'key: expected no "*", "?" or "${" in a key that is known at deployment only, ' +
+      `got ${nameOf({ bucket, key })}; write the key without a token, or choose another one`,
   );
 }

@@ -3,8 +3,7 @@ import type { ObjectPlace } from '../shared/place';
 
 /** Where S3 serves an object over HTTPS: by the rules that the client itself follows, in every partition. */
 export async function objectUrl({ s3, bucket, key }: ObjectPlace): Promise<string> {
-  const { endpointProvider, endpoint, region, forcePathStyle, useFipsEndpoint, useDualstackEndpoint } =
-    s3.config;
+  const { endpointProvider, endpoint, region, forcePathStyle, useFipsEndpoint, useDualstackEndpoint } = s3.config;
   const custom = await endpoint?.();
   const { url } = endpointProvider({
     Bucket: bucket,
@@ -13,8 +12,8 @@ export async function objectUrl({ s3, bucket, key }: ObjectPlace): Promise<strin
     UseDualStack: await useDualstackEndpoint(),
     ForcePathStyle: forcePathStyle,
     Endpoint:
-      custom
-      && `${custom.protocol}//${custom.hostname}${custom.port === undefined ? '' : `:${custom.port}`}${custom.path}`,
+      custom &&
+      `${custom.protocol}//${custom.hostname}${custom.port === undefined ? '' : `:${custom.port}`}${custom.path}`,
   });
   return `${url.href.replace(/\/$/, '')}/${encodedKey(key)}`;
 }

@@ -1,6 +1,9 @@
 /** Deletes what the resource wrote, and nothing else. */
 import {
-  DeleteObjectCommand, ListObjectVersionsCommand, type DeleteMarkerEntry, type HeadObjectCommandOutput,
+  DeleteObjectCommand,
+  ListObjectVersionsCommand,
+  type DeleteMarkerEntry,
+  type HeadObjectCommandOutput,
   type ObjectVersion,
 } from '@aws-sdk/client-s3';
 import { isConflict, isLocked, isMissing } from '../shared/errors';
@@ -12,7 +15,9 @@ import { nameOf, type ObjectPlace } from '../shared/place';
 
 /** Deletes the object if it carries this id. "Not found" is deleted. */
 export async function remove(
-  place: ObjectPlace, id: string, found: HeadObjectCommandOutput | undefined,
+  place: ObjectPlace,
+  id: string,
+  found: HeadObjectCommandOutput | undefined,
 ): Promise<void> {
   const { s3, bucket, key, log, signal } = place;
   if (found === undefined) return log.info('nothing to delete: there is no such object', { bucket, key });
@@ -46,7 +51,7 @@ export async function removeVersions(place: ObjectPlace, id: string): Promise<vo
     const found = await find(place, { VersionId });
     if (found === undefined) continue;
     if (parseOwnership(found.Metadata).owner !== id) others += 1;
-    else if (!await removeVersion(place, VersionId)) locked.push(found);
+    else if (!(await removeVersion(place, VersionId))) locked.push(found);
   }
   if (locked.length > 0) throw new Error(lockedText(place, locked));
   if (others > 0) {
@@ -81,16 +86,14 @@ function lockedText(place: ObjectPlace, locked: readonly HeadObjectCommandOutput
     .sort();
   const until = ends.length === 0 ? '' : ` until ${ends.at(-1)}`;
   return (
-    `Object Lock protects ${locked.length} versions of ${nameOf(place)}${until}: wait until then or remove `
-    + 'legal holds, '
-    + 'or keep the object with removalPolicy RETAIN or without deleteVersions'
+    `Object Lock protects ${locked.length} versions of ${nameOf(place)}${until}: wait until then or remove ` +
+    'legal holds, ' +
+    'or keep the object with removalPolicy RETAIN or without deleteVersions'
   );
 }
 
 /** All versions of exactly this key, and its delete markers. */
-async function versionsOf(
-  place: ObjectPlace,
-): Promise<{ versions: ObjectVersion[]; markers: DeleteMarkerEntry[] }> {
+async function versionsOf(place: ObjectPlace): Promise<{ versions: ObjectVersion[]; markers: DeleteMarkerEntry[] }> {
   const { s3, bucket, key, signal } = place;
   const versions: ObjectVersion[] = [];
   const markers: DeleteMarkerEntry[] = [];

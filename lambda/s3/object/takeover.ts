@@ -15,7 +15,10 @@ import { retried } from '../shared/retried';
  * @returns undefined if the object changed in the meantime
  */
 export async function takeOver(
-  place: ObjectPlace, { properties }: Wanted, found: HeadObjectCommandOutput, isOwnerInStack: boolean,
+  place: ObjectPlace,
+  { properties }: Wanted,
+  found: HeadObjectCommandOutput,
+  isOwnerInStack: boolean,
 ): Promise<Takeover | undefined> {
   const { owner, takeover: earlier } = parseOwnership(found.Metadata);
   const isForced = properties.overwrite === true;

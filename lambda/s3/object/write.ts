@@ -43,11 +43,7 @@ export async function write(
   if ('bytes' in content) {
     const { bytes, checksumSha256 } = content;
     const put = new PutObjectCommand({ ...target, Body: bytes, ChecksumSHA256: checksumSha256 });
-    const { ETag, VersionId } = await sent(
-      place,
-      async () => s3.send(put, { abortSignal: signal }),
-      onWritten,
-    );
+    const { ETag, VersionId } = await sent(place, async () => s3.send(put, { abortSignal: signal }), onWritten);
     return outputsOf(place, { ETag, VersionId, ChecksumSHA256: checksumSha256, ContentLength: bytes.length });
   }
   // REPLACE keeps the asset's metadata and tags out of the object.
@@ -66,11 +62,7 @@ export async function write(
   return written;
 }
 
-async function sent<T>(
-  place: ObjectPlace,
-  work: () => Promise<T>,
-  onWritten?: () => Promise<void>,
-): Promise<T> {
+async function sent<T>(place: ObjectPlace, work: () => Promise<T>, onWritten?: () => Promise<void>): Promise<T> {
   const answer = await patiently('write', place, work);
   await onWritten?.();
   return answer;
@@ -97,15 +89,14 @@ export interface Creation {
  *
  * @throws if the key holds an object that the resource may not take over
  */
-export async function writeNew(
-  place: ObjectPlace, wanted: Wanted, creation: Creation,
-): Promise<ObjectOutputs> {
+export async function writeNew(place: ObjectPlace, wanted: Wanted, creation: Creation): Promise<ObjectOutputs> {
   const { properties } = wanted;
   // S3 itself rejects a put where an object is. Not every implementation of S3 does so for a copy, so a copy
   // begins with a look.
-  let written = properties.overwrite === true || 'copySource' in contentOf(properties)
-    ? undefined
-    : await tryToWrite(place, wanted, { condition: { IfNoneMatch: '*' }, onWritten: creation.onWritten });
+  let written =
+    properties.overwrite === true || 'copySource' in contentOf(properties)
+      ? undefined
+      : await tryToWrite(place, wanted, { condition: { IfNoneMatch: '*' }, onWritten: creation.onWritten });
   for (let looks = 0; written === undefined && looks < MOST_LOOKS; looks += 1) {
     written = await lookAndWrite(place, wanted, creation);
   }
@@ -117,7 +108,9 @@ export async function writeNew(
 
 /** @returns undefined if the object changed in the meantime */
 async function lookAndWrite(
-  place: ObjectPlace, wanted: Wanted, { stackId, onWritten }: Creation,
+  place: ObjectPlace,
+  wanted: Wanted,
+  { stackId, onWritten }: Creation,
 ): Promise<ObjectOutputs | undefined> {
   const found = await find(place);
   if (found === undefined) return tryToWrite(place, wanted, { condition: { IfNoneMatch: '*' }, onWritten });
@@ -125,8 +118,7 @@ async function lookAndWrite(
   const { owner, takeover } = parseOwnership(found.Metadata);
   if (owner === wanted.id) {
     // An earlier attempt may have written the object, and its response was lost.
-    return await describeIfCurrent(place, wanted, found)
-      ?? tryToWrite(place, { ...wanted, takeover }, writing);
+    return (await describeIfCurrent(place, wanted, found)) ?? tryToWrite(place, { ...wanted, takeover }, writing);
   }
   const ownerInStack = findOwnerInStack(owner, stackId, place);
   if (wanted.properties.overwrite !== true && ownerInStack !== 'BucketFolder') {
@@ -139,7 +131,9 @@ async function lookAndWrite(
 
 /** Writes under a condition. @returns undefined when it is not met */
 export async function tryToWrite(
-  place: ObjectPlace, wanted: Wanted, writing: Writing,
+  place: ObjectPlace,
+  wanted: Wanted,
+  writing: Writing,
 ): Promise<ObjectOutputs | undefined> {
   try {
     return await write(place, wanted, writing);
@@ -159,12 +153,14 @@ export async function current(place: ObjectPlace, wanted: Wanted): Promise<Objec
 }
 
 async function describeIfCurrent(
-  place: ObjectPlace, { properties, id }: Wanted, found: HeadObjectCommandOutput | undefined,
+  place: ObjectPlace,
+  { properties, id }: Wanted,
+  found: HeadObjectCommandOutput | undefined,
 ): Promise<ObjectOutputs | undefined> {
   if (
-    found === undefined
-    || parseOwnership(found.Metadata).owner !== id
-    || found.Metadata?.[DIGEST_METADATA] !== digestOf(properties)
+    found === undefined ||
+    parseOwnership(found.Metadata).owner !== id ||
+    found.Metadata?.[DIGEST_METADATA] !== digestOf(properties)
   ) {
     return undefined;
   }

@@ -8,9 +8,7 @@
  * retained, the new owner discards the backup when it next writes or deletes the object.
  */
 import { Readable } from 'node:stream';
-import {
-  DeleteObjectCommand, GetObjectCommand, GetObjectTaggingCommand, PutObjectCommand,
-} from '@aws-sdk/client-s3';
+import { DeleteObjectCommand, GetObjectCommand, GetObjectTaggingCommand, PutObjectCommand } from '@aws-sdk/client-s3';
 import { find } from './find';
 import type { Metadata } from './ownership';
 import { patiently } from './patience';
@@ -18,8 +16,7 @@ import type { ObjectPlace } from './place';
 import { sendBody } from './send-body';
 import { BACKUP_SUFFIX } from '../../../src/wire/s3';
 
-export const locateBackup = (place: ObjectPlace): ObjectPlace => (
-  { ...place, key: `${place.key}${BACKUP_SUFFIX}` });
+export const locateBackup = (place: ObjectPlace): ObjectPlace => ({ ...place, key: `${place.key}${BACKUP_SUFFIX}` });
 
 /** @param eTag of the object to back up */
 export async function backUp(place: ObjectPlace, eTag: string): Promise<void> {
@@ -32,7 +29,7 @@ export async function backUp(place: ObjectPlace, eTag: string): Promise<void> {
  */
 export async function restoreBackup(place: ObjectPlace, eTag: string): Promise<boolean> {
   const backup = locateBackup(place);
-  if (await find(backup) === undefined) return false;
+  if ((await find(backup)) === undefined) return false;
   await transfer(backup, place, { targetETag: eTag });
   await discardBackup(place);
   return true;
@@ -41,7 +38,8 @@ export async function restoreBackup(place: ObjectPlace, eTag: string): Promise<b
 /** Never fails, because the permission for the backup may have gone with the takeover's `overwrite`. */
 export async function discardBackup(place: ObjectPlace): Promise<void> {
   const { s3, bucket, key, signal, log } = locateBackup(place);
-  await s3.send(new DeleteObjectCommand({ Bucket: bucket, Key: key }), { abortSignal: signal })
+  await s3
+    .send(new DeleteObjectCommand({ Bucket: bucket, Key: key }), { abortSignal: signal })
     .catch((error: unknown) => log.warn('could not delete a backup', { bucket, key, error }));
 }
 
@@ -67,14 +65,17 @@ export async function transfer(source: ObjectPlace, target: ObjectPlace, options
       const { StorageClass, SSEKMSKeyId, ServerSideEncryption, ChecksumSHA256, ChecksumCRC32 } = object;
       // The checksum of a multipart upload ends in the number of parts, and is not that of the content.
       const isMultipart = (ChecksumSHA256 ?? ChecksumCRC32)?.includes('-') === true;
-      await s3.send(new PutObjectCommand({
-        ...{ Bucket, Key: target.key, IfMatch: options.targetETag, Body, ContentLength, StorageClass },
-        ...{ ContentType, CacheControl, ContentDisposition, ContentEncoding },
-        ...SSEKMSKeyId !== undefined && { SSEKMSKeyId, ServerSideEncryption },
-        ...!isMultipart && { ChecksumSHA256, ChecksumCRC32 },
-        Metadata: options.metadata ?? object.Metadata,
-        Tagging: TagCount === 0 ? undefined : await readTags(source),
-      }), { abortSignal });
+      await s3.send(
+        new PutObjectCommand({
+          ...{ Bucket, Key: target.key, IfMatch: options.targetETag, Body, ContentLength, StorageClass },
+          ...{ ContentType, CacheControl, ContentDisposition, ContentEncoding },
+          ...(SSEKMSKeyId !== undefined && { SSEKMSKeyId, ServerSideEncryption }),
+          ...(!isMultipart && { ChecksumSHA256, ChecksumCRC32 }),
+          Metadata: options.metadata ?? object.Metadata,
+          Tagging: TagCount === 0 ? undefined : await readTags(source),
+        }),
+        { abortSignal },
+      );
     });
   });
 }

@@ -15,9 +15,7 @@ export const defaultProvider = (): AwsCredentialIdentityProvider => async () => 
     AWS_SESSION_TOKEN: sessionToken,
   } = process.env;
   if (!accessKeyId || !secretAccessKey) {
-    throw new Error(
-      'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY must be in the environment, as Lambda sets them',
-    );
+    throw new Error('AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY must be in the environment, as Lambda sets them');
   }
   return { accessKeyId, secretAccessKey, sessionToken };
 };

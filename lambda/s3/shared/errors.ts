@@ -13,8 +13,7 @@ const LOCKED = /object lock|WORM/i;
 
 export const isMissing = (error: unknown): boolean => statusOf(error) === 404;
 
-export const isDenied = (error: unknown): boolean =>
-  statusOf(error) === 403 && DENIED.includes(nameOfError(error));
+export const isDenied = (error: unknown): boolean => statusOf(error) === 403 && DENIED.includes(nameOfError(error));
 
 /** S3 asks to slow down, or could not do it just now: it may the next time. */
 export const isBusy = (error: unknown): boolean => statusOf(error) >= 500;
@@ -61,12 +60,13 @@ function explanation(error: unknown, action: string, place: Place): string {
     return `bucket "${bucket}" does not exist: create it before the object, or correct its name`;
   }
   if (isElsewhere(error)) {
-    return `bucket "${bucket}" is in ${regionIn(error) ?? 'another region'}: import it with its region `
-      + '(Bucket.fromBucketAttributes)';
+    return (
+      `bucket "${bucket}" is in ${regionIn(error) ?? 'another region'}: import it with its region ` +
+      '(Bucket.fromBucketAttributes)'
+    );
   }
   if (isNoSuchKey(error)) {
-    return `the asset for ${nameOf(place)} is not in its bucket: deploy the app again, so that the CDK `
-      + 'uploads it';
+    return `the asset for ${nameOf(place)} is not in its bucket: deploy the app again, so that the CDK ` + 'uploads it';
   }
   if (isLocked(error)) {
     return `Object Lock protects ${nameOf(place)}: wait until its retention ends, or remove its legal hold`;
@@ -75,12 +75,16 @@ function explanation(error: unknown, action: string, place: Place): string {
     return `the KMS key for ${nameOf(place)} cannot be used: enable it, or pass another encryptionKey`;
   }
   if (isDenied(error) && message.includes('kms:')) {
-    return `the KMS key for ${nameOf(place)} is denied: pass it as encryptionKey, and allow the provider's `
-      + "role kms:GenerateDataKey and kms:Decrypt in the key's policy";
+    return (
+      `the KMS key for ${nameOf(place)} is denied: pass it as encryptionKey, and allow the provider's ` +
+      "role kms:GenerateDataKey and kms:Decrypt in the key's policy"
+    );
   }
   if (isDenied(error)) {
-    return `denied to ${action} ${nameOf(place)}: allow the provider's role in the bucket's policy, and look `
-      + 'for denials in the policies of the organization and of endpoints';
+    return (
+      `denied to ${action} ${nameOf(place)}: allow the provider's role in the bucket's policy, and look ` +
+      'for denials in the policies of the organization and of endpoints'
+    );
   }
   return `could not ${action} ${nameOf(place)}`;
 }
@@ -88,9 +92,9 @@ function explanation(error: unknown, action: string, place: Place): string {
 /** S3 tells where the bucket is, one way or another. */
 function isElsewhere(error: unknown): boolean {
   return (
-    statusOf(error) === 301
-    || ['AuthorizationHeaderMalformed', 'IllegalLocationConstraintException'].includes(nameOfError(error))
-    || (statusOf(error) === 400 && regionIn(error) !== undefined)
+    statusOf(error) === 301 ||
+    ['AuthorizationHeaderMalformed', 'IllegalLocationConstraintException'].includes(nameOfError(error)) ||
+    (statusOf(error) === 400 && regionIn(error) !== undefined)
   );
 }
 
@@ -101,7 +105,7 @@ function regionIn(error: unknown): string | undefined {
 }
 
 function statusOf(error: unknown): number {
-  return error instanceof S3ServiceException ? error.$metadata.httpStatusCode ?? 0 : 0;
+  return error instanceof S3ServiceException ? (error.$metadata.httpStatusCode ?? 0) : 0;
 }
 
 function nameOfError(error: unknown): string {

@@ -10,7 +10,9 @@ export async function inParallel<T>(
   workers: number,
   work: (item: T) => Promise<void>,
 ): Promise<void> {
-  const queue = (async function* () { yield* items; })();
+  const queue = (async function* () {
+    yield* items;
+  })();
   const worker = async (): Promise<void> => {
     // Whoever fails ends the generator for all others.
     for await (const item of queue) await work(item);

@@ -12,10 +12,7 @@ export const ENCODED = { EncodingType: 'url' } as const;
  * A key or marker of a list, as it is. What plays S3 may not encode, and says so by leaving out
  * `EncodingType`.
  */
-export function keyIn(
-  list: { readonly EncodingType?: EncodingType },
-  encoded: string | undefined,
-): string | undefined {
+export function keyIn(list: { readonly EncodingType?: EncodingType }, encoded: string | undefined): string | undefined {
   return list.EncodingType === 'url' ? encoded && decodeURIComponent(encoded.replaceAll('+', ' ')) : encoded;
 }
 

@@ -11,9 +11,7 @@
  * deletes every object with the new resource's mark, which would empty the site of a renamed folder.
  */
 import { defaultIdOf } from '../../../src/wire/default-id';
-import {
-  BACKUP_METADATA, FORMER_ID_METADATA, ID_METADATA, NOBODY, SUCCESSOR_ID_METADATA,
-} from '../../../src/wire/s3';
+import { BACKUP_METADATA, FORMER_ID_METADATA, ID_METADATA, NOBODY, SUCCESSOR_ID_METADATA } from '../../../src/wire/s3';
 
 export type Metadata = Readonly<Record<string, string>>;
 
@@ -46,10 +44,10 @@ export function formatOwnership({ owner, takeover }: Ownership): Metadata {
   if (takeover === undefined) return { [ID_METADATA]: owner };
   const { from, isForced, hasBackup } = takeover;
   return {
-    ...isForced
+    ...(isForced
       ? { [ID_METADATA]: owner, [FORMER_ID_METADATA]: from }
-      : { [ID_METADATA]: from, [SUCCESSOR_ID_METADATA]: owner },
-    ...hasBackup && { [BACKUP_METADATA]: 'true' },
+      : { [ID_METADATA]: from, [SUCCESSOR_ID_METADATA]: owner }),
+    ...(hasBackup && { [BACKUP_METADATA]: 'true' }),
   };
 }
 
@@ -60,7 +58,9 @@ export function formatOwnership({ owner, takeover }: Ownership): Metadata {
  * @returns undefined for any other owner
  */
 export function findOwnerInStack(
-  owner: string, stackId: string, { bucket: bucketName, key }: { bucket: string; key: string },
+  owner: string,
+  stackId: string,
+  { bucket: bucketName, key }: { bucket: string; key: string },
 ): 'BucketFolder' | 'BucketObject' | undefined {
   const resource = { stackId, logicalId: owner.slice(0, owner.lastIndexOf('-')) };
   if (owner === defaultIdOf(resource, { bucketName, key })) return 'BucketObject';

@@ -5,7 +5,9 @@ import { Readable } from 'node:stream';
  * does not listen for that error: the process would crash, or the request would wait forever.
  */
 export async function sendBody<T>(
-  body: Buffer | Readable, signal: AbortSignal, send: (abortSignal: AbortSignal) => Promise<T>,
+  body: Buffer | Readable,
+  signal: AbortSignal,
+  send: (abortSignal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   if (!(body instanceof Readable)) return send(signal);
   const broken = new AbortController();

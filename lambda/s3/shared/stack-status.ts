@@ -24,7 +24,8 @@ export type IsRollback = () => Promise<boolean | undefined>;
 
 /** Returns a function that asks CloudFormation once, however often it is called. */
 export function createRollbackCheck(
-  { stackId, log }: Pick<ResourceRequest, 'stackId' | 'log'>, getStatus: typeof stackStatus,
+  { stackId, log }: Pick<ResourceRequest, 'stackId' | 'log'>,
+  getStatus: typeof stackStatus,
 ): IsRollback {
   const ask = async (): Promise<boolean | undefined> => {
     try {
@@ -35,5 +36,5 @@ export function createRollbackCheck(
     }
   };
   let result: Promise<boolean | undefined> | undefined;
-  return async () => result ??= ask();
+  return async () => (result ??= ask());
 }

@@ -45,8 +45,8 @@ function addMembers({ data, members, path, around }: Level): void {
   }
 }
 
-const FIX = 'return strings (JSON for anything else, base64 for binary), numbers, booleans, lists of these '
-  + 'or plain objects';
+const FIX =
+  'return strings (JSON for anything else, base64 for binary), numbers, booleans, lists of these ' + 'or plain objects';
 
 /** Numbers and booleans become strings. Other values would arrive changed, so they are refused. */
 function scalar(value: unknown, key: string): string {

@@ -17,18 +17,24 @@ export const put: Put = async (url, { body, timeoutMs, headers }) => {
   // https://nodejs.org/api/http.html#built-in-proxy-support
   const connections: object = { proxyEnv: process.env };
   return new Promise((resolve, reject) => {
-    request(url, {
-      method: 'PUT',
-      // Cut out of the text, because a parsed URL has some characters rewritten, and the signature covers
-      // them.
-      path: url.replace(/^\w+:\/\/[^/?#]*\/?([^#]*).*/, '/$1'),
-      agent: new Agent(connections),
-      signal: AbortSignal.timeout(timeoutMs),
-      // The signature is for an empty content type. S3 refuses chunked transfer.
-      headers: { ...headers, 'content-type': '', 'content-length': Buffer.byteLength(body) },
-    }, (response) => {
-      resolve(response.statusCode ?? 0);
-      response.destroy();
-    }).on('error', reject).end(body);
+    request(
+      url,
+      {
+        method: 'PUT',
+        // Cut out of the text, because a parsed URL has some characters rewritten, and the signature covers
+        // them.
+        path: url.replace(/^\w+:\/\/[^/?#]*\/?([^#]*).*/, '/$1'),
+        agent: new Agent(connections),
+        signal: AbortSignal.timeout(timeoutMs),
+        // The signature is for an empty content type. S3 refuses chunked transfer.
+        headers: { ...headers, 'content-type': '', 'content-length': Buffer.byteLength(body) },
+      },
+      (response) => {
+        resolve(response.statusCode ?? 0);
+        response.destroy();
+      },
+    )
+      .on('error', reject)
+      .end(body);
   });
 };

@@ -11,7 +11,10 @@ function refuse(option: string, why: string, got?: string): never {
 
 /** `NAME=VALUE`, any number of times; the value may be empty and may hold "=". */
 export function pairs(
-  option: string, texts: readonly string[], name: RegExp, wanted: string,
+  option: string,
+  texts: readonly string[],
+  name: RegExp,
+  wanted: string,
 ): Readonly<Record<string, string>> {
   const found = new Map<string, string>();
   for (const text of texts) {

@@ -15,7 +15,9 @@ export type ListCommand = ReturnType<typeof listing>;
 export type InvokeCommand = ReturnType<typeof invocation>;
 
 export type CommandLine =
-  | OperationCommand | ListCommand | InvokeCommand
+  | OperationCommand
+  | ListCommand
+  | InvokeCommand
   | { readonly command: 'help'; readonly of?: CommandName }
   | { readonly command: 'version' };
 
@@ -24,18 +26,27 @@ export function parseCommandLine([name, ...words]: readonly string[]): CommandLi
   if (name === '--help' || name === '-h' || name === 'help') return { command: 'help' };
   if (name === '--version') return { command: 'version' };
   if (name === undefined || !isCommandName(name)) {
-    throw new UsageError(`expected a command of ${Object.keys(COMMANDS).join(', ')}, got ${name === undefined ? 'nothing' : JSON.stringify(name)}`);
+    throw new UsageError(
+      `expected a command of ${Object.keys(COMMANDS).join(', ')}, got ${name === undefined ? 'nothing' : JSON.stringify(name)}`,
+    );
   }
   const options = readOptions(name, words);
   if (options.has('help')) return { command: 'help', of: name };
   switch (name) {
-    case 'deploy': return deployment(options);
-    case 'destroy': return destruction(options);
-    case 'rollback': return rollingBack(options);
-    case 'continue-update-rollback': return continuation(options);
-    case 'list': return listing(options);
-    case 'invoke': return invocation(options);
-    default: return unreachable(name);
+    case 'deploy':
+      return deployment(options);
+    case 'destroy':
+      return destruction(options);
+    case 'rollback':
+      return rollingBack(options);
+    case 'continue-update-rollback':
+      return continuation(options);
+    case 'list':
+      return listing(options);
+    case 'invoke':
+      return invocation(options);
+    default:
+      return unreachable(name);
   }
 }
 
@@ -81,7 +92,8 @@ function rollingBack(options: ReadOptions) {
 
 function continuation(options: ReadOptions) {
   const command = 'continue-update-rollback' as const;
-  if (!options.has('state')) throw new UsageError('--state: missing; give the file of the update whose rollback failed', command);
+  if (!options.has('state'))
+    throw new UsageError('--state: missing; give the file of the update whose rollback failed', command);
   const resourcesToSkip = check.logicalIds('resources-to-skip', options.texts('resources-to-skip'));
   return { command, ...operation(options), resourcesToSkip };
 }
@@ -97,7 +109,10 @@ function invocation(options: ReadOptions) {
   const command = 'invoke' as const;
   const event = options.text('event');
   if (event === undefined) {
-    throw new UsageError('--event: missing; give a file that holds the event as JSON, or - for the standard input', command);
+    throw new UsageError(
+      '--event: missing; give a file that holds the event as JSON, or - for the standard input',
+      command,
+    );
   }
   if (options.has('state') && options.has('parameters')) {
     throw new UsageError('--parameters: the stack in --state has its own, give one of the two options', command);

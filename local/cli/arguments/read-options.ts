@@ -15,8 +15,12 @@ export interface ReadOptions {
 type OptionToken = Extract<NonNullable<ReturnType<typeof parseArgs>['tokens']>[number], { kind: 'option' }>;
 
 const TYPES = {
-  ...Object.fromEntries(Object.entries(OPTIONS).map(([name, definition]) => (
-    [name, { type: 'value' in definition ? 'string' : 'boolean' } as const]))),
+  ...Object.fromEntries(
+    Object.entries(OPTIONS).map(([name, definition]) => [
+      name,
+      { type: 'value' in definition ? 'string' : 'boolean' } as const,
+    ]),
+  ),
   help: { type: 'boolean', short: 'h' } as const,
 };
 
@@ -30,7 +34,7 @@ export function readOptions(command: CommandName, words: readonly string[]): Rea
   for (const token of tokens) {
     if (token.kind === 'positional') {
       if (list === undefined) positionals.push(token.value);
-      else values.set(list, [...values.get(list) ?? [], token.value]);
+      else values.set(list, [...(values.get(list) ?? []), token.value]);
       continue;
     }
     list = undefined;
@@ -79,7 +83,10 @@ function checkPositionals(command: CommandName, given: readonly string[]): void 
   const { usage } = COMMANDS[command];
   const least = usage.split('<').length - 1;
   const most = usage.split(/[<[]/).length - 1;
-  const excess = given.slice(most).map((word) => JSON.stringify(word)).join(', ');
+  const excess = given
+    .slice(most)
+    .map((word) => JSON.stringify(word))
+    .join(', ');
   if (excess !== '') throw new UsageError(`expected ${usage}, got one too many: ${excess}`, command);
   const got = given.length === 0 ? 'no arguments' : given.join(' ');
   if (given.length < least) throw new UsageError(`expected ${usage}, got ${got}`, command);

@@ -26,7 +26,9 @@ async function invokeIn(command: InvokeCommand, event: unknown, screen: Screen):
   const { settings, json } = command;
   const reporter = json ? new JsonReporter(screen) : new TextReporter(screen);
   const cloudFormation = await openCloudFormation(command, {
-    ...settings, standInsOnly: true, lambda: { ...settings.lambda, log: (line) => reporter.log(line) },
+    ...settings,
+    standInsOnly: true,
+    lambda: { ...settings.lambda, log: (line) => reporter.log(line) },
   });
   try {
     const functionArn = await findFunction(cloudFormation, command);
@@ -39,7 +41,10 @@ async function invokeIn(command: InvokeCommand, event: unknown, screen: Screen):
 }
 
 /** Without a state the stack is set up for this one invocation: its functions read what they need of it, and nothing of it runs. */
-async function findFunction(cloudFormation: LocalCloudFormation, { state, stack: stackName, parameters, logicalId }: InvokeCommand): Promise<string> {
+async function findFunction(
+  cloudFormation: LocalCloudFormation,
+  { state, stack: stackName, parameters, logicalId }: InvokeCommand,
+): Promise<string> {
   if (state === undefined) {
     const { failed, reason = '' } = await cloudFormation.deploy(stackName, { parameters });
     if (failed) throw new UsageError(`${stackName}: the function cannot be set up: ${reason}`, 'invoke');
@@ -47,15 +52,21 @@ async function findFunction(cloudFormation: LocalCloudFormation, { state, stack:
   const functions = new Map(Object.entries((await cloudFormation.stack(stackName)).functions));
   const functionArn = functions.get(logicalId);
   if (functionArn !== undefined) return functionArn;
-  throw new UsageError(`logical id: expected a function that ${stackName} holds, one of [${[...functions.keys()].join(', ')}], got "${logicalId}"`, 'invoke');
+  throw new UsageError(
+    `logical id: expected a function that ${stackName} holds, one of [${[...functions.keys()].join(', ')}], got "${logicalId}"`,
+    'invoke',
+  );
 }
 
 /** @param file `-` is the standard input */
 async function readEvent(file: string, io: Io): Promise<unknown> {
-  const text = file === '-' ? await io.readStdin() : await readFile(file, 'utf8').catch((cause: unknown) => {
-    const fix = 'give a file that holds the event as JSON, or - for the standard input';
-    throw new UsageError(`--event: "${file}" cannot be read; ${fix}`, 'invoke', { cause });
-  });
+  const text =
+    file === '-'
+      ? await io.readStdin()
+      : await readFile(file, 'utf8').catch((cause: unknown) => {
+          const fix = 'give a file that holds the event as JSON, or - for the standard input';
+          throw new UsageError(`--event: "${file}" cannot be read; ${fix}`, 'invoke', { cause });
+        });
   try {
     return JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch (cause) {
@@ -86,7 +97,9 @@ function answeredRecord(record: unknown, url: string): unknown {
 
 /** Every field that CloudFormation sends, by the type of the request. */
 const EVENTS = new Map<unknown, () => object>([
-  ['Create', createEvent], ['Update', updateEvent], ['Delete', deleteEvent],
+  ['Create', createEvent],
+  ['Update', updateEvent],
+  ['Delete', deleteEvent],
 ]);
 
 function isRequest(event: unknown): event is Readonly<Record<string, unknown>> {
@@ -102,7 +115,10 @@ export interface InvocationReport {
   readonly refused: readonly string[];
 }
 
-export function invocationReport({ payload, functionError }: InvocationResult, { puts, refused }: PendingResponse): InvocationReport {
+export function invocationReport(
+  { payload, functionError }: InvocationResult,
+  { puts, refused }: PendingResponse,
+): InvocationReport {
   const body = puts.at(-1)?.body;
   return {
     payload,
@@ -115,7 +131,9 @@ export function invocationReport({ payload, functionError }: InvocationResult, {
 export function exitCodeOf({ payload, functionError, response, refused }: InvocationReport): ExitCode {
   const unsent = response === undefined && refused.length > 0;
   // A function that does not send its answer returns it, as such or for a responder.
-  const failed = [response, payload, isRecord(payload) ? payload.answer : undefined].some((answer) => isRecord(answer) && answer.Status === 'FAILED');
+  const failed = [response, payload, isRecord(payload) ? payload.answer : undefined].some(
+    (answer) => isRecord(answer) && answer.Status === 'FAILED',
+  );
   return functionError !== undefined || unsent || failed ? ExitCode.FAILED : ExitCode.COMPLETE;
 }
 

@@ -8,9 +8,7 @@ import { isRecord, jsonOrText, messageOf } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { OperationCommand } from '../arguments/command-line';
-import {
-  checkStateExists, heldStacks, openCloudFormation, stackOf, stacksOf, usable,
-} from '../open-cloudformation';
+import { checkStateExists, heldStacks, openCloudFormation, stackOf, stacksOf, usable } from '../open-cloudformation';
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
 import { renderReport } from '../report/render-report';
@@ -51,7 +49,7 @@ async function tellWhatStays(state: string, io: Io): Promise<void> {
 
 async function runAlone(operation: OperationCommand, io: Io, work: Work): Promise<ExitCode> {
   const app = operation.command === 'deploy' && operation.watch ? new WatchedApp(operation, io) : undefined;
-  if (app !== undefined && !await app.synthesize()) await app.nextSynthesis();
+  if (app !== undefined && !(await app.synthesize())) await app.nextSynthesis();
   // Before anything is started.
   await chosenStacks(operation);
   const screen = new Screen(io.stdout);
@@ -93,7 +91,9 @@ async function runAlone(operation: OperationCommand, io: Io, work: Work): Promis
       // Each time, since a change of the app may add stacks.
       for (const { stackName } of await chosenStacks(operation)) {
         isWorking = true;
-        const result = await work(cloudFormation, stackName).finally(() => { isWorking = false; });
+        const result = await work(cloudFormation, stackName).finally(() => {
+          isWorking = false;
+        });
         // Failed or not: a rollback that failed is a state, too.
         if (state !== undefined) await cloudFormation.save(state);
         reporter.result(result);
@@ -129,7 +129,7 @@ async function chosenStacks(operation: OperationCommand): Promise<readonly Named
   if (named.length > 0) return named;
   // Resources can be left behind in one stack only.
   const isForAll = command === 'destroy' && operation.retainResources.length === 0;
-  return isForAll ? [...await stacksOf(assembly, stack)].reverse() : [await stackOf(assembly, stack)];
+  return isForAll ? [...(await stacksOf(assembly, stack))].reverse() : [await stackOf(assembly, stack)];
 }
 
 /** What a handler warns of, or the runtime around it, as of a thing left behind: shown in any case. */

@@ -6,11 +6,12 @@ export { withoutSignedUrls as mask };
 
 /** The value as one line of JSON, without the signed URLs in its texts. */
 export function maskedJson(value: unknown): string | undefined {
-  return JSON.stringify(value, (_, member: unknown) => (
-    typeof member === 'string' ? withoutSignedUrls(member) : member));
+  return JSON.stringify(value, (_, member: unknown) =>
+    typeof member === 'string' ? withoutSignedUrls(member) : member,
+  );
 }
 
 /** Text as it may stand in contents and attributes of HTML; its secrets are masked. */
 export function escape(text: string): string {
-  return escapeXml(withoutSignedUrls(text)).replaceAll('"', '&quot;').replaceAll('\'', '&#39;');
+  return escapeXml(withoutSignedUrls(text)).replaceAll('"', '&quot;').replaceAll("'", '&#39;');
 }

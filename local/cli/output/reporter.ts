@@ -27,7 +27,10 @@ export class TextReporter implements Reporter {
   private readonly printer: StackEventPrinter;
   public readonly progress = new Progress();
 
-  constructor(private readonly screen: Screen, private readonly options: TextOptions = {}) {
+  constructor(
+    private readonly screen: Screen,
+    private readonly options: TextOptions = {},
+  ) {
     this.printer = new StackEventPrinter(screen, options);
   }
 
@@ -43,7 +46,12 @@ export class TextReporter implements Reporter {
     const { error, ...entry } = membersOf(jsonOrText(line.message));
     const hasTrace = typeof error === 'string' && error.includes('\n');
     const message = hasTrace ? `${JSON.stringify(entry)}\n${error}` : line.message;
-    this.screen.write(message.split('\n').map((text) => `${head}${text}\n`).join(''));
+    this.screen.write(
+      message
+        .split('\n')
+        .map((text) => `${head}${text}\n`)
+        .join(''),
+    );
   }
 
   result(result: StackResult): void {
@@ -54,7 +62,8 @@ export class TextReporter implements Reporter {
     const hint = hintFor(result, this.options);
     if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
-    if (entries.length > 0 && !failed) this.screen.write(`\nOutputs:\n${entries.map(([name, value]) => `${stackName}.${name} = ${value}\n`).join('')}`);
+    if (entries.length > 0 && !failed)
+      this.screen.write(`\nOutputs:\n${entries.map(([name, value]) => `${stackName}.${name} = ${value}\n`).join('')}`);
     const why = reason === undefined ? '' : `: ${ownWords(reason)}`;
     const end = failed ? `failed${why}` : events.length === 0 ? 'nothing to do' : 'complete';
     this.screen.write(`\n${stackName}: ${status}, ${end}\n`);
@@ -95,14 +104,19 @@ function hintFor(result: StackResult, { logs, watch, state }: TextOptions): stri
 
 /** A renamed construct is a new resource. If it has the old one's id, the old one's Delete may delete it. */
 function hintOfRename(events: readonly StackEvent[]): string | undefined {
-  const things = events.filter(({ type }) => isCustomResource(type))
+  const things = events
+    .filter(({ type }) => isCustomResource(type))
     .map((event) => ({ ...event, id: handlersId(event.physicalId ?? '') }));
   for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {
-    const heir = things.find((made) => made.status === 'CREATE_COMPLETE' && made.type === type
-      && made.id === id && made.logicalId !== logicalId);
+    const heir = things.find(
+      (made) =>
+        made.status === 'CREATE_COMPLETE' && made.type === type && made.id === id && made.logicalId !== logicalId,
+    );
     if (heir === undefined) continue;
-    return `${logicalId} was deleted, and ${heir.logicalId} has the same physical ID "${id}". Unless delete `
-      + 'checks the ownership mark, that thing is gone: keep the logical ID when you rename a construct';
+    return (
+      `${logicalId} was deleted, and ${heir.logicalId} has the same physical ID "${id}". Unless delete ` +
+      'checks the ownership mark, that thing is gone: keep the logical ID when you rename a construct'
+    );
   }
   return undefined;
 }

@@ -34,7 +34,9 @@ export class Screen implements EventOutput {
     const { columns = 0 } = this.stream;
     const width = (columns > 0 ? columns : DEFAULT_COLUMNS) - 1;
     // A line that wraps could not be cleared.
-    const line = mask(text).replaceAll(/[^\x20-\x7e]/g, '?').slice(0, width);
+    const line = mask(text)
+      .replaceAll(/[^\x20-\x7e]/g, '?')
+      .slice(0, width);
     this.stream.write(`${CLEAR_LINE}${line}`);
     this.status = text;
   }

@@ -19,7 +19,9 @@ export function renderReport(events: readonly StackEvent[]): string {
   const comesFirst = ({ type }: Row): boolean => type === STACK_TYPE || isCustomResource(type);
   const others = rows.filter((row) => !comesFirst(row));
   const failures = failuresOf(events);
-  return renderPage(`${stack.stackName}: ${stack.status}`, `
+  return renderPage(
+    `${stack.stackName}: ${stack.status}`,
+    `
 <h1>${escape(stack.stackName)} <mark class="${outcomeOf(stack.status)}">${stack.status}</mark></h1>
 <small>${start.toISOString().slice(0, 19).replace('T', ' ')} UTC, took ${seconds(durationMs)}</small>
 ${failures.length === 0 ? '' : '<h2>What failed</h2>'}
@@ -35,7 +37,8 @@ ${events.map((event) => renderEvent(event, start)).join('\n')}
 </tbody>
 </table>
 </details>
-`);
+`,
+  );
 }
 
 function renderPage(title: string, contents: string): string {
@@ -80,13 +83,20 @@ function renderId(id: string): string {
 
 function renderBar({ from, to, status, outcome }: Bar, durationMs: number): string {
   const place = `--from:${percent(from, durationMs)};--took:${percent(to - from, durationMs)}`;
-  return `<td class="${outcome}">${breakable(status)}${outcome === 'cancelled' ? ' <small>cancelled</small>' : ''}</td><td>${seconds(to - from)}</td>`
-    + `<td class="time"><i class="${outcome}" style="${place}" role="img" title="from ${seconds(from)} to ${seconds(to)}"></i></td>`;
+  return (
+    `<td class="${outcome}">${breakable(status)}${outcome === 'cancelled' ? ' <small>cancelled</small>' : ''}</td><td>${seconds(to - from)}</td>` +
+    `<td class="time"><i class="${outcome}" style="${place}" role="img" title="from ${seconds(from)} to ${seconds(to)}"></i></td>`
+  );
 }
 
-function renderEvent({ timestamp, status, type, logicalId, physicalId = '', reason = '' }: StackEvent, start: Date): string {
-  return `<tr><th scope="row">${escape(logicalId)}<small>${escape(type)}</small></th><td class="${outcomeOf(status)}">${breakable(status)}</td>`
-    + `<td title="${timestamp.toISOString()}">${since(start, timestamp)}</td><td class="reason">${escape(`${physicalId}\n${reason}`.trim())}</td></tr>`;
+function renderEvent(
+  { timestamp, status, type, logicalId, physicalId = '', reason = '' }: StackEvent,
+  start: Date,
+): string {
+  return (
+    `<tr><th scope="row">${escape(logicalId)}<small>${escape(type)}</small></th><td class="${outcomeOf(status)}">${breakable(status)}</td>` +
+    `<td title="${timestamp.toISOString()}">${since(start, timestamp)}</td><td class="reason">${escape(`${physicalId}\n${reason}`.trim())}</td></tr>`
+  );
 }
 
 /** Statuses such as `UPDATE_COMPLETE_CLEANUP_IN_PROGRESS` are longer than their column. */

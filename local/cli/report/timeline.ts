@@ -26,7 +26,7 @@ export function timelineOf(events: readonly StackEvent[]) {
   const start = events[0]?.timestamp ?? new Date(0);
   const durationMs = (events.at(-1)?.timestamp ?? start).getTime() - start.getTime();
   const things = new Map<string, StackEvent[]>();
-  for (const event of events) things.set(keyOf(event), [...things.get(keyOf(event)) ?? [], event]);
+  for (const event of events) things.set(keyOf(event), [...(things.get(keyOf(event)) ?? []), event]);
   const rows = [...things.values()].map((own): Row => {
     const { logicalId = '', type = '' } = own[0] ?? {};
     return { logicalId, type, bars: barsOf(own, start, durationMs) };
@@ -36,7 +36,9 @@ export function timelineOf(events: readonly StackEvent[]) {
 
 /** The events that tell why something failed. */
 export function failuresOf(events: readonly StackEvent[]): readonly StackEvent[] {
-  const failures = events.filter((event) => ['failed', 'rolled-back'].includes(outcomeOf(event.status)) && tellsWhy(event));
+  const failures = events.filter(
+    (event) => ['failed', 'rolled-back'].includes(outcomeOf(event.status)) && tellsWhy(event),
+  );
   // A deletion is tried several times: its last failure stands for all.
   return [...new Map(failures.map((event) => [`${keyOf(event)}|${event.status}`, event])).values()];
 }
@@ -65,7 +67,12 @@ function barsOf(events: readonly StackEvent[], start: Date, durationMs: number):
       if (open !== undefined) bars.push({ ...open, to: now, outcome: turned(open.status, status) });
       open = { from: now, status };
     } else {
-      bars.push({ from: open?.from ?? now, to: now, status, outcome: isCancellation(reason) ? 'cancelled' : outcomeOf(status) });
+      bars.push({
+        from: open?.from ?? now,
+        to: now,
+        status,
+        outcome: isCancellation(reason) ? 'cancelled' : outcomeOf(status),
+      });
       open = undefined;
     }
   }
@@ -81,15 +88,21 @@ function turned(status: StackEvent['status'], next: StackEvent['status']): Outco
 }
 
 /** Steps that people count in, in seconds. */
-const STEPS_SECONDS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200] as const;
+const STEPS_SECONDS = [
+  0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200,
+] as const;
 /** A phone has room for so many labels. */
 const MOST_TICKS = 5;
 const MS_PER_SECOND = 1000;
 
 /** @returns how long a step is, and what stands at the end of each */
 export function axisOf(durationMs: number) {
-  const stepMs = STEPS_SECONDS.map((step) => step * MS_PER_SECOND).find((step) => durationMs / step <= MOST_TICKS) ?? durationMs;
-  const labels = Array.from({ length: Math.floor(durationMs / stepMs) }, (_, index) => `${((index + 1) * stepMs) / MS_PER_SECOND} s`);
+  const stepMs =
+    STEPS_SECONDS.map((step) => step * MS_PER_SECOND).find((step) => durationMs / step <= MOST_TICKS) ?? durationMs;
+  const labels = Array.from(
+    { length: Math.floor(durationMs / stepMs) },
+    (_, index) => `${((index + 1) * stepMs) / MS_PER_SECOND} s`,
+  );
   return { stepMs, labels };
 }
 

@@ -37,8 +37,12 @@ export interface AssemblyStack {
 export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
   const { directory } = new AssemblyFolder(assembly);
   const artifacts = artifactsOf(directory);
-  const dependencies = new Map([...artifacts].map(([id, { dependencies: given }]) => (
-    [id, new Set(Array.isArray(given) ? given.filter((other) => artifacts.has(other)) : [])])));
+  const dependencies = new Map(
+    [...artifacts].map(([id, { dependencies: given }]) => [
+      id,
+      new Set(Array.isArray(given) ? given.filter((other) => artifacts.has(other)) : []),
+    ]),
+  );
   return creationOrder(dependencies).flatMap((id) => {
     const artifact = artifacts.get(id) ?? {};
     if (artifact.type === 'aws:cloudformation:stack') return [stackOf(id, artifact, directory)];
@@ -72,7 +76,9 @@ export function readTemplate({ directory, templateFile }: Pick<AssemblyStack, 'd
   const transforms = isRecord(template) && template.Transform !== undefined ? [template.Transform].flat() : [];
   const [unknown] = transforms.filter((name) => typeof name !== 'string' || !HARMLESS_TRANSFORM.test(name));
   if (unknown === undefined) return template;
-  throw new Error(`${templateFile}: the transform ${typeof unknown === 'string' ? unknown : JSON.stringify(unknown)} does not run here`);
+  throw new Error(
+    `${templateFile}: the transform ${typeof unknown === 'string' ? unknown : JSON.stringify(unknown)} does not run here`,
+  );
 }
 
 function readJson(file: string): unknown {
@@ -84,7 +90,8 @@ type Artifact = Readonly<Record<string, unknown>>;
 /** Everything that the assembly's manifest lists, by id. */
 function artifactsOf(directory: string): ReadonlyMap<string, Artifact> {
   const file = join(directory, 'manifest.json');
-  if (!existsSync(file)) throw new Error(`assembly: "${directory}" holds no manifest.json; give the folder that cdk synth writes`);
+  if (!existsSync(file))
+    throw new Error(`assembly: "${directory}" holds no manifest.json; give the folder that cdk synth writes`);
   const { artifacts } = membersOf(readJson(file));
   return new Map(Object.entries(membersOf(artifacts)).map(([id, artifact]) => [id, membersOf(artifact)]));
 }
@@ -122,10 +129,15 @@ export function publishedFiles(directory: string): readonly PublishedFile[] {
     .filter(({ type }) => type === 'cdk:asset-manifest')
     .flatMap(({ properties }) => text(membersOf(properties).file) ?? [])
     .map((file) => membersOf(readJson(join(directory, file))));
-  return manifests.flatMap(({ files }) => entriesIn(files)).flatMap(({ source, destinations }) => {
-    const { path } = membersOf(source);
-    if (typeof path !== 'string') return [];
-    return entriesIn(destinations).map(({ bucketName, objectKey }) => (
-      { bucketName: String(bucketName), objectKey: String(objectKey), path }));
-  });
+  return manifests
+    .flatMap(({ files }) => entriesIn(files))
+    .flatMap(({ source, destinations }) => {
+      const { path } = membersOf(source);
+      if (typeof path !== 'string') return [];
+      return entriesIn(destinations).map(({ bucketName, objectKey }) => ({
+        bucketName: String(bucketName),
+        objectKey: String(objectKey),
+        path,
+      }));
+    });
 }

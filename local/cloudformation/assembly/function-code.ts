@@ -4,7 +4,14 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-properties-lambda-function-code.html
  */
 import {
-  copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, sep } from 'node:path';
@@ -61,7 +68,10 @@ export class FunctionCode {
       unzip(asset, folder);
       return folder;
     } catch (cause) {
-      throw new Error(`Code: asset "${basename(asset)}" cannot be unpacked; give the CDK a zip file, or the folder itself`, { cause });
+      throw new Error(
+        `Code: asset "${basename(asset)}" cannot be unpacked; give the CDK a zip file, or the folder itself`,
+        { cause },
+      );
     }
   }
 

@@ -25,23 +25,28 @@ export async function publishAssets(stack: AssemblyStack, destination: Destinati
   for (const file of new Set(files)) {
     const rejection = await publish(file, stack.directory, destination);
     if (rejection === undefined) continue;
-    process.emitWarning(`The emulator rejected the asset ${file.objectKey} with ${rejection}. Upload it `
-      + 'yourself, or use an emulator that has S3 and accepts any credentials.');
+    process.emitWarning(
+      `The emulator rejected the asset ${file.objectKey} with ${rejection}. Upload it ` +
+        'yourself, or use an emulator that has S3 and accepts any credentials.',
+    );
   }
 }
 
 /** The files whose keys appear in a template, or in those of its nested stacks. */
 function findUsedFiles(directory: string, file: string, all: readonly PublishedFile[]): PublishedFile[] {
   const { Resources } = membersOf(JSON.parse(readFileSync(join(directory, file), 'utf8')));
-  return Object.values(membersOf(Resources)).map(membersOf).flatMap(({ Type, Properties }) => {
-    // A function's environment may name an asset that the function reads.
-    const isCode = RUN_FROM_ASSEMBLY.test(String(Type));
-    const json = JSON.stringify((isCode ? membersOf(Properties).Environment : Properties) ?? {});
-    const used = all.filter(({ objectKey }) => json.includes(objectKey));
-    if (Type !== 'AWS::CloudFormation::Stack') return used;
-    return used.flatMap((each) => (
-      each.path.endsWith('.template.json') ? findUsedFiles(directory, each.path, all) : [each]));
-  });
+  return Object.values(membersOf(Resources))
+    .map(membersOf)
+    .flatMap(({ Type, Properties }) => {
+      // A function's environment may name an asset that the function reads.
+      const isCode = RUN_FROM_ASSEMBLY.test(String(Type));
+      const json = JSON.stringify((isCode ? membersOf(Properties).Environment : Properties) ?? {});
+      const used = all.filter(({ objectKey }) => json.includes(objectKey));
+      if (Type !== 'AWS::CloudFormation::Stack') return used;
+      return used.flatMap((each) =>
+        each.path.endsWith('.template.json') ? findUsedFiles(directory, each.path, all) : [each],
+      );
+    });
 }
 
 /** @returns the status of a rejected upload */
@@ -52,15 +57,16 @@ async function publish(file: PublishedFile, directory: string, to: Destination):
     // Emulators read the service and the region here, and check no signature.
     const Authorization = `AWS4-HMAC-SHA256 Credential=${scope}, SignedHeaders=host, Signature=0`;
     const url = `${emulator.replace(/\/$/, '')}/${path}`;
-    const response = await fetch(url, { method, headers: { Authorization }, body, signal })
-      .catch((cause: unknown) => {
-        throw new Error(`No emulator responds at ${emulator}. Start it, or omit --endpoint.`, { cause });
-      });
+    const response = await fetch(url, { method, headers: { Authorization }, body, signal }).catch((cause: unknown) => {
+      throw new Error(`No emulator responds at ${emulator}. Start it, or omit --endpoint.`, { cause });
+    });
     await response.arrayBuffer();
     return response;
   };
-  const bucket = file.bucketName.replaceAll('${AWS::AccountId}', to.accountId)
-    .replaceAll('${AWS::Region}', region).replaceAll('${AWS::Partition}', partition(region));
+  const bucket = file.bucketName
+    .replaceAll('${AWS::AccountId}', to.accountId)
+    .replaceAll('${AWS::Region}', region)
+    .replaceAll('${AWS::Partition}', partition(region));
   const object = `${bucket}/${file.objectKey.split('/').map(encodeURIComponent).join('/')}`;
   // The key is a hash of the content.
   if ((await send('HEAD', object)).ok) return undefined;
@@ -74,6 +80,8 @@ async function publish(file: PublishedFile, directory: string, to: Destination):
 
 /** @see https://docs.aws.amazon.com/AmazonS3/latest/API/API_CreateBucket.html */
 function describeLocation(region: string): string {
-  return '<CreateBucketConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/">'
-    + `<LocationConstraint>${region}</LocationConstraint></CreateBucketConfiguration>`;
+  return (
+    '<CreateBucketConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/">' +
+    `<LocationConstraint>${region}</LocationConstraint></CreateBucketConfiguration>`
+  );
 }

@@ -28,14 +28,22 @@ export function zipFolder(folder: string): Buffer {
     ]);
     const header = Buffer.concat([encode(4, 0x04034b50), fields, nameBytes]);
     files.push(header, content);
-    directory.push(Buffer.concat([
-      encode(4, 0x02014b50), encode(2, MADE_ON_UNIX), fields, encode(2, 0, 0, 0, 0, 0o100644), encode(4, at),
-      nameBytes,
-    ]));
+    directory.push(
+      Buffer.concat([
+        encode(4, 0x02014b50),
+        encode(2, MADE_ON_UNIX),
+        fields,
+        encode(2, 0, 0, 0, 0, 0o100644),
+        encode(4, at),
+        nameBytes,
+      ]),
+    );
     at += header.length + content.length;
     if (directory.length > MAX_FILES || at > MAX_BYTES) {
-      throw new Error(`The asset "${folder}" is too large for a local deployment, which takes up to `
-        + `${MAX_FILES} files and 2 GB. Deploy a smaller folder.`);
+      throw new Error(
+        `The asset "${folder}" is too large for a local deployment, which takes up to ` +
+          `${MAX_FILES} files and 2 GB. Deploy a smaller folder.`,
+      );
     }
   }
   const entries = Buffer.concat(directory);
@@ -48,11 +56,13 @@ export function zipFolder(folder: string): Buffer {
 function listFiles(folder: string, ancestors: readonly string[] = []): string[] {
   const real = realpathSync(folder);
   if (ancestors.includes(real)) return [];
-  return readdirSync(folder).sort().flatMap((name) => {
-    const found = statSync(join(folder, name), { throwIfNoEntry: false });
-    if (found?.isDirectory() !== true) return found === undefined ? [] : [name];
-    return listFiles(join(folder, name), [...ancestors, real]).map((inner) => `${name}/${inner}`);
-  });
+  return readdirSync(folder)
+    .sort()
+    .flatMap((name) => {
+      const found = statSync(join(folder, name), { throwIfNoEntry: false });
+      if (found?.isDirectory() !== true) return found === undefined ? [] : [name];
+      return listFiles(join(folder, name), [...ancestors, real]).map((inner) => `${name}/${inner}`);
+    });
 }
 
 function encode(size: 2 | 4, ...numbers: readonly number[]): Buffer {

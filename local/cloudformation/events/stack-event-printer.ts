@@ -5,7 +5,12 @@ import { ownWords } from '../protocol/texts';
 /** ANSI's foreground colours; Node's own `styleText` looks at the standard output instead of where events go. */
 const [RED, GREEN, YELLOW, BLUE] = [31, 32, 33, 34];
 const COLOURS: Readonly<Record<Outcome, number>> = {
-  'complete': GREEN, 'deleted': GREEN, 'failed': RED, 'rolled-back': YELLOW, 'kept': YELLOW, 'unfinished': BLUE,
+  complete: GREEN,
+  deleted: GREEN,
+  failed: RED,
+  'rolled-back': YELLOW,
+  kept: YELLOW,
+  unfinished: BLUE,
 };
 
 /** Where lines go: `process.stdout`, or anything with a `write`. */
@@ -45,7 +50,10 @@ export class StackEventPrinter {
   /** When the operation that is under way on each resource began. */
   private readonly begun = new Map<string, Date>();
 
-  constructor(private readonly output: EventOutput, private readonly options: StackEventPrinterOptions = {}) {
+  constructor(
+    private readonly output: EventOutput,
+    private readonly options: StackEventPrinterOptions = {},
+  ) {
     this.color = options.color ?? (output.isTTY === true && process.env.NO_COLOR === undefined);
   }
 
@@ -60,7 +68,10 @@ export class StackEventPrinter {
     const head = `${time} | ${status} | ${event.type.padEnd(TYPE_WIDTH)} | ${event.logicalId}${this.duration(event)}`;
     if (event.reason === undefined) return head;
     const reason = this.options.verbose === true ? event.reason : ownWords(event.reason);
-    return `${head}\n${reason.split('\n').map((line) => INDENT + this.paint(event.status, line)).join('\n')}`;
+    return `${head}\n${reason
+      .split('\n')
+      .map((line) => INDENT + this.paint(event.status, line))
+      .join('\n')}`;
   }
 
   /** Time since the resource's own `…_IN_PROGRESS`, in seconds. */

@@ -40,7 +40,9 @@ export interface Exchanged {
 type WaitLimits = Pick<ResourceRequest, 'cancelled' | 'tell'> & { readonly timeoutSeconds: number };
 
 export async function exchange(
-  unsent: UnsentRequest, { timeoutSeconds, cancelled, tell }: WaitLimits, settings: ExchangeSettings,
+  unsent: UnsentRequest,
+  { timeoutSeconds, cancelled, tell }: WaitLimits,
+  settings: ExchangeSettings,
 ): Promise<Exchanged> {
   const requestId = settings.ids.uuid();
   const pending = await settings.openResponse();
@@ -74,7 +76,11 @@ export async function exchange(
     return { request, outcome: await Promise.race([answer(), timeIsUp()]) };
   } catch (error) {
     // Nobody reads the answer any longer, should there be one.
-    if (nobodyWaits.aborted) return { request, outcome: { ok: false, reason: request.RequestType === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED } };
+    if (nobodyWaits.aborted)
+      return {
+        request,
+        outcome: { ok: false, reason: request.RequestType === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED },
+      };
     const cause: unknown = givenUp.signal.aborted ? givenUp.signal.reason : error;
     return { request, outcome: { ok: false, reason: messageOf(cause) } };
   } finally {

@@ -49,7 +49,9 @@ export type UnsentRequest =
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-customresource.html
  */
-export function serviceTimeoutSeconds({ ServiceTimeout: given = MAX_SERVICE_TIMEOUT_SECONDS }: ValueObject): number | undefined {
+export function serviceTimeoutSeconds({
+  ServiceTimeout: given = MAX_SERVICE_TIMEOUT_SECONDS,
+}: ValueObject): number | undefined {
   const seconds = Number(given);
   return Number.isInteger(seconds) && seconds >= 1 && seconds <= MAX_SERVICE_TIMEOUT_SECONDS ? seconds : undefined;
 }
@@ -78,7 +80,8 @@ export function readResponse(body: string, request: CustomResourceRequest): Outc
   }
   const { Data: data = {}, NoEcho: noEcho = false } = response;
   // Wording seen in public for a list or a text.
-  if (!isRecord(data)) return refused('Value of property Data must be an object with String (or simple type) properties');
+  if (!isRecord(data))
+    return refused('Value of property Data must be an object with String (or simple type) properties');
   if (typeof noEcho !== 'boolean') return refused('Invalid NoEcho: must be a boolean');
   return { ok: true, physicalId, attributes: toValueObject(withoutNulls(data)), noEcho };
 }
@@ -91,7 +94,9 @@ function refused(reason: string): Outcome {
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.filter((member) => member !== null).map(withoutNulls);
   if (!isRecord(value)) return value;
-  return Object.fromEntries(Object.entries(value)
-    .filter(([, member]) => member !== null)
-    .map(([key, member]) => [key, withoutNulls(member)]));
+  return Object.fromEntries(
+    Object.entries(value)
+      .filter(([, member]) => member !== null)
+      .map(([key, member]) => [key, withoutNulls(member)]),
+  );
 }

@@ -11,13 +11,20 @@ export function failedText(reason: string, requestId: string): string {
 
 /** https://github.com/aws-samples/cloudformation-studio-domain/issues/5 */
 export function timedOutText(requestId: string): string {
-  return `CloudFormation did not receive a response from your Custom Resource. Please check your logs for requestId [${requestId}]. `
-    + 'If you are using the Python cfn-response module, you may need to update your Lambda function code '
-    + 'so that CloudFormation can attach the updated version.';
+  return (
+    `CloudFormation did not receive a response from your Custom Resource. Please check your logs for requestId [${requestId}]. ` +
+    'If you are using the Python cfn-response module, you may need to update your Lambda function code ' +
+    'so that CloudFormation can attach the updated version.'
+  );
 }
 
 /** https://github.com/aws/aws-cdk/issues/29949 */
-export function missingAttributeText({ name, stackId, logicalId, requestId }: Record<'name' | 'stackId' | 'logicalId' | 'requestId', string>): string {
+export function missingAttributeText({
+  name,
+  stackId,
+  logicalId,
+  requestId,
+}: Record<'name' | 'stackId' | 'logicalId' | 'requestId', string>): string {
   return `CustomResource attribute error: Vendor response doesn't contain ${name} attribute in object ${stackId}|${logicalId}|${requestId}`;
 }
 
@@ -43,8 +50,7 @@ export const UPDATE_CANCELLED = 'Resource update cancelled';
  * https://github.com/aws/aws-cdk-cli/issues/1931. Reports name only AWS's own types, whose replacement
  * CloudFormation knows in advance. None shows it for a custom resource that returns another physical ID.
  */
-export const REPLACEMENT_WITHOUT_ROLLBACK
-  = 'Replacement type updates not supported on stack with disable-rollback.';
+export const REPLACEMENT_WITHOUT_ROLLBACK = 'Replacement type updates not supported on stack with disable-rollback.';
 
 /** https://github.com/convox/rack/issues/2142 */
 export function failedToText(verb: 'create' | 'update' | 'delete', logicalIds: readonly string[]): string {
@@ -52,11 +58,14 @@ export function failedToText(verb: 'create' | 'update' | 'delete', logicalIds: r
 }
 
 /** What CloudFormation and the runtime put around a handler's own words, and its advice on time-outs. */
-export const AROUND_THE_MESSAGE = new RegExp([
-  '^Received response status .*? Message returned: ',
-  ' \\((?:log group|RequestId:) [^)]*\\)',
-  ' Please check your logs for requestId .* attach the updated version[.]',
-].join('|'), 'g');
+export const AROUND_THE_MESSAGE = new RegExp(
+  [
+    '^Received response status .*? Message returned: ',
+    ' \\((?:log group|RequestId:) [^)]*\\)',
+    ' Please check your logs for requestId .* attach the updated version[.]',
+  ].join('|'),
+  'g',
+);
 
 /** A reason without that: events tell it whole. */
 export function ownWords(reason: string): string {

@@ -76,8 +76,7 @@ export function selectVariants(options: Partial<Variants>): Variants {
     rollbackPhysicalId: options.rollbackPhysicalId ?? DEFAULT_VARIANTS.rollbackPhysicalId,
     requestsInFlight: options.requestsInFlight ?? DEFAULT_VARIANTS.requestsInFlight,
     failedUpdatePhysicalId: options.failedUpdatePhysicalId ?? DEFAULT_VARIANTS.failedUpdatePhysicalId,
-    failedUpdateWithoutRollback:
-      options.failedUpdateWithoutRollback ?? DEFAULT_VARIANTS.failedUpdateWithoutRollback,
+    failedUpdateWithoutRollback: options.failedUpdateWithoutRollback ?? DEFAULT_VARIANTS.failedUpdateWithoutRollback,
     retriedCreate: options.retriedCreate ?? DEFAULT_VARIANTS.retriedCreate,
   };
 }

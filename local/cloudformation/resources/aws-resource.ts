@@ -10,7 +10,14 @@
 import { Emulator, EmulatorRefusal } from './emulator';
 import { arn, generatedName, givenName, refOf } from './names';
 import {
-  Outcome, Phase, refused, ResourceDeletion, ResourceProvider, ResourceRequest, ResourceUpdate, Success,
+  Outcome,
+  Phase,
+  refused,
+  ResourceDeletion,
+  ResourceProvider,
+  ResourceRequest,
+  ResourceUpdate,
+  Success,
 } from './resource-provider';
 import { messageOf } from '../../json';
 import { Settings } from '../protocol/ports';
@@ -102,14 +109,23 @@ export class AwsResourceProvider implements ResourceProvider {
     if (name.endsWith('Arn')) return arn(type, physicalId, stack);
     const kind = type.split('::').at(-1) ?? type;
     const isName = name === kind || name === `${kind}Name`;
-    return isName ? physicalId.split(/[:/]/).at(-1) ?? physicalId : `${physicalId}-${name}`;
+    return isName ? (physicalId.split(/[:/]/).at(-1) ?? physicalId) : `${physicalId}-${name}`;
   }
 
   /** The rule is asked first; what it throws fails the resource, too. */
   private async guarded(
-    operation: ResourceOperation['operation'], request: ResourceRequest, work: () => Promise<Outcome>,
+    operation: ResourceOperation['operation'],
+    request: ResourceRequest,
+    work: () => Promise<Outcome>,
   ): Promise<Outcome> {
-    const { phase, stack: { stackName }, logicalId, type, properties, cancelled } = request;
+    const {
+      phase,
+      stack: { stackName },
+      logicalId,
+      type,
+      properties,
+      cancelled,
+    } = request;
     const { failures, strict = false } = this.settings;
     const cancellation = new Promise<string>((resolve) => {
       const text = operation === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED;
@@ -132,7 +148,7 @@ export class AwsResourceProvider implements ResourceProvider {
     const attributes = 'attributes' in request ? request.attributes : {};
     const result = await local.result?.(request);
     const asStandIn = (error: unknown): Partial<Success> => ({ standIn: refusalText(error) });
-    const real = emulator && await emulate(request, emulator).catch(asStandIn);
+    const real = emulator && (await emulate(request, emulator).catch(asStandIn));
     const made: Success = { ok: true, physicalId: standInId, attributes, noEcho: false, ...result, ...real };
     local.put?.({ ...request, physicalId: made.physicalId });
     return made;

@@ -4,7 +4,13 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/template-custom-resources.html
  */
 import {
-  Outcome, Phase, refused, ResourceDeletion, ResourceProvider, ResourceRequest, ResourceUpdate,
+  Outcome,
+  Phase,
+  refused,
+  ResourceDeletion,
+  ResourceProvider,
+  ResourceRequest,
+  ResourceUpdate,
 } from './resource-provider';
 import { RELAY_ALIAS_PREFIX } from '../../../src/wire';
 import { restoredProperties } from '../../../src/wire/property-types';
@@ -61,14 +67,23 @@ export class CustomResourceProvider implements ResourceProvider {
       await this.settings.waitWhileBusy?.(String(properties.ServiceToken), LONGEST_PAUSE_BEFORE_ROLLBACK_MS);
     }
     const outcome = await this.send(request, {
-      ...common(request), RequestType: 'Update', PhysicalResourceId: physicalId, OldResourceProperties: stringifyObject(oldProperties),
+      ...common(request),
+      RequestType: 'Update',
+      PhysicalResourceId: physicalId,
+      OldResourceProperties: stringifyObject(oldProperties),
     });
-    return outcome.ok || this.settings.variants.failedUpdatePhysicalId === 'answered' ? outcome : { ...outcome, physicalId };
+    return outcome.ok || this.settings.variants.failedUpdatePhysicalId === 'answered'
+      ? outcome
+      : { ...outcome, physicalId };
   }
 
   async delete(request: ResourceDeletion): Promise<Outcome> {
     const { physicalId } = request;
-    const outcome = await this.send(request, { ...common(request), RequestType: 'Delete', PhysicalResourceId: physicalId });
+    const outcome = await this.send(request, {
+      ...common(request),
+      RequestType: 'Delete',
+      PhysicalResourceId: physicalId,
+    });
     return { ...outcome, physicalId };
   }
 
@@ -88,14 +103,21 @@ export class CustomResourceProvider implements ResourceProvider {
       request.tell?.(`the function gets ${name} as the string "false", which counts as true in a plain if`);
     }
     const cancelled = this.settings.variants.requestsInFlight === 'cancel' ? request.cancelled : undefined;
-    const { request: sent, outcome: answered } = await exchange(unsent, { timeoutSeconds, cancelled, tell: request.tell }, this.settings);
+    const { request: sent, outcome: answered } = await exchange(
+      unsent,
+      { timeoutSeconds, cancelled, tell: request.tell },
+      this.settings,
+    );
     this.lastRequests.set(`${stack.stackId}|${logicalId}`, sent.RequestId);
     this.responded[answered.physicalId === undefined ? 'delete' : 'add'](`${stack.stackId}|${logicalId}`);
     const outcome = { ...answered, physicalId: answered.physicalId ?? this.knownId(sent, stack) };
     this.settings.onSettled?.({ request: sent, phase, outcome });
-    const lacksLayer = this.settings.layered?.has(sent.ServiceToken) === true && !outcome.ok && IN_A_LAYER.test(outcome.reason);
+    const lacksLayer =
+      this.settings.layered?.has(sent.ServiceToken) === true && !outcome.ok && IN_A_LAYER.test(outcome.reason);
     if (!lacksLayer || this.settings.strict === true) return outcome;
-    const attributes = Object.fromEntries(request.attributesRead.map((name) => [name, `${outcome.physicalId}-${name}`]));
+    const attributes = Object.fromEntries(
+      request.attributesRead.map((name) => [name, `${outcome.physicalId}-${name}`]),
+    );
     const standIn = `its function needs a layer, and functions have none here: ${ownWords(outcome.reason)}`;
     return { ok: true, physicalId: outcome.physicalId, attributes, noEcho: false, standIn };
   }
@@ -107,7 +129,9 @@ export class CustomResourceProvider implements ResourceProvider {
    * https://github.com/aws-samples/serverless-webapp-mono-repo-ci-cd-java/issues/166
    */
   private knownId(request: CustomResourceRequest, { stackName }: StackIdentity): string {
-    return request.RequestType === 'Create' ? `${stackName}-${request.LogicalResourceId}-${this.settings.ids.suffix()}` : request.PhysicalResourceId;
+    return request.RequestType === 'Create'
+      ? `${stackName}-${request.LogicalResourceId}-${this.settings.ids.suffix()}`
+      : request.PhysicalResourceId;
   }
 }
 
@@ -118,7 +142,12 @@ function relayedAsFalse({ RequestType, ServiceToken, ResourceProperties }: Unsen
   return Object.keys(properties).filter((name) => properties[name] === false);
 }
 
-function common({ stack, logicalId, type, properties }: ResourceRequest): Omit<UnsentRequest, 'RequestType'> & { ResourceProperties: ValueObject } {
+function common({
+  stack,
+  logicalId,
+  type,
+  properties,
+}: ResourceRequest): Omit<UnsentRequest, 'RequestType'> & { ResourceProperties: ValueObject } {
   return {
     ServiceToken: typeof properties.ServiceToken === 'string' ? properties.ServiceToken : '',
     StackId: stack.stackId,

@@ -24,23 +24,27 @@ export class EmulatorRefusal extends Error {}
 
 export class Emulator {
   /** @param closing ends every wait */
-  constructor(private readonly url: string, private readonly closing: AbortSignal) {}
+  constructor(
+    private readonly url: string,
+    private readonly closing: AbortSignal,
+  ) {}
 
   /** Makes or changes the resource. @returns what the emulator knows of it @throws EmulatorRefusal */
   async put(resource: ResourceRequest): Promise<Pick<Success, 'physicalId' | 'attributes'>> {
-    const read = async (values: readonly Value[]) => this.make(resource, values).catch((error: unknown) => {
-      if (error instanceof EmulatorRefusal) return undefined;
-      throw error;
-    });
+    const read = async (values: readonly Value[]) =>
+      this.make(resource, values).catch((error: unknown) => {
+        if (error instanceof EmulatorRefusal) return undefined;
+        throw error;
+      });
     // An attribute that is a list, or unknown to the emulator, fails all: then each is asked for alone.
     const alone = async (value: Value) => (await read([value]))?.outputs[0];
     const attributeOf = (name: string) => ({ name, value: { 'Fn::GetAtt': ['Resource', name] } });
     const wanted = resource.attributesRead.map(attributeOf);
     const whole = wanted.length === 0 ? undefined : await read(wanted.map(({ value }) => value));
-    const { physicalId } = whole ?? await this.make(resource, []);
+    const { physicalId } = whole ?? (await this.make(resource, []));
     const attributes: Record<string, Value> = {};
     for (const [index, { name, value }] of wanted.entries()) {
-      const text = whole === undefined ? await alone(value) : whole.outputs[index] ?? '';
+      const text = whole === undefined ? await alone(value) : (whole.outputs[index] ?? '');
       const found = text ?? (await alone({ 'Fn::Join': [SEPARATOR, value] }))?.split(SEPARATOR);
       if (found !== undefined) attributes[name] = found;
     }
@@ -48,9 +52,14 @@ export class Emulator {
   }
 
   private async make(
-    request: ResourceRequest, values: readonly Value[],
+    request: ResourceRequest,
+    values: readonly Value[],
   ): Promise<{ readonly physicalId: string; readonly outputs: readonly (string | undefined)[] }> {
-    const { stack: { region }, type, properties } = request;
+    const {
+      stack: { region },
+      type,
+      properties,
+    } = request;
     const stackName = stackNameOf(request);
     const outputs = values.map((value, index) => [`Attribute${index}`, { Value: value }]);
     const template = {
@@ -58,19 +67,30 @@ export class Emulator {
       Outputs: { Ref: { Value: { Ref: 'Resource' } }, ...Object.fromEntries(outputs) },
     };
     const parameters = {
-      'StackName': stackName, 'TemplateBody': JSON.stringify(template), 'Capabilities.member.1': 'CAPABILITY_NAMED_IAM',
+      StackName: stackName,
+      TemplateBody: JSON.stringify(template),
+      'Capabilities.member.1': 'CAPABILITY_NAMED_IAM',
     };
     const created = await this.call('CreateStack', region, parameters);
-    const changed = created.includes('AlreadyExistsException') ? await this.call('UpdateStack', region, parameters) : created;
+    const changed = created.includes('AlreadyExistsException')
+      ? await this.call('UpdateStack', region, parameters)
+      : created;
     if (!changed.includes('No updates are to be performed')) throwIfRefused(changed);
-    if (!/<(Create|Update)StackResponse|No updates/.test(changed)) throw new EmulatorRefusal('it plays no CloudFormation');
+    if (!/<(Create|Update)StackResponse|No updates/.test(changed))
+      throw new EmulatorRefusal('it plays no CloudFormation');
     const found = outputsOf(await this.settled(stackName, region));
-    return { physicalId: found.get('Ref') ?? stackName, outputs: values.map((_, index) => found.get(`Attribute${index}`)) };
+    return {
+      physicalId: found.get('Ref') ?? stackName,
+      outputs: values.map((_, index) => found.get(`Attribute${index}`)),
+    };
   }
 
   /** Does nothing for a thing that was replaced: it is gone. @throws with the emulator's reason */
   async remove(thing: ResourceDeletion): Promise<void> {
-    const { stack: { region }, physicalId } = thing;
+    const {
+      stack: { region },
+      physicalId,
+    } = thing;
     const stackName = stackNameOf(thing);
     const current = outputsOf(await this.call('DescribeStacks', region, { StackName: stackName })).get('Ref');
     if (current !== physicalId) return;
@@ -135,8 +155,16 @@ export class Emulator {
     return this.post({ service: 'cloudformation', region, body });
   }
 
-  private async post({ service, region, headers, body }: {
-    readonly service: string; readonly region: string; readonly headers?: Readonly<Record<string, string>>; readonly body: string | URLSearchParams;
+  private async post({
+    service,
+    region,
+    headers,
+    body,
+  }: {
+    readonly service: string;
+    readonly region: string;
+    readonly headers?: Readonly<Record<string, string>>;
+    readonly body: string | URLSearchParams;
   }): Promise<string> {
     const scope = `test/20260101/${region}/${service}/aws4_request`;
     const response = await fetch(this.url, {
@@ -163,15 +191,26 @@ function throwIfRefused(answer: string): void {
 }
 
 function outputsOf(description: string): ReadonlyMap<string, string> {
-  return new Map(description.split('<member>').flatMap((member): [string, string][] => {
-    const [name, value] = [textOf(member, 'OutputKey'), textOf(member, 'OutputValue')];
-    return name === undefined || value === undefined ? [] : [[name, value]];
-  }));
+  return new Map(
+    description.split('<member>').flatMap((member): [string, string][] => {
+      const [name, value] = [textOf(member, 'OutputKey'), textOf(member, 'OutputValue')];
+      return name === undefined || value === undefined ? [] : [[name, value]];
+    }),
+  );
 }
 
-const ENTITIES: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&apos;': '\'', '&#x27;': '\'', '&amp;': '&' };
+const ENTITIES: Readonly<Record<string, string>> = {
+  '&lt;': '<',
+  '&gt;': '>',
+  '&quot;': '"',
+  '&apos;': "'",
+  '&#x27;': "'",
+  '&amp;': '&',
+};
 
 /** The text of the first element of that name. */
 function textOf(xml: string, element: string): string | undefined {
-  return new RegExp(`<${element}>([^<]*)</${element}>`).exec(xml)?.[1]?.replace(/&[^;]+;/g, (entity) => ENTITIES[entity] ?? entity);
+  return new RegExp(`<${element}>([^<]*)</${element}>`)
+    .exec(xml)?.[1]
+    ?.replace(/&[^;]+;/g, (entity) => ENTITIES[entity] ?? entity);
 }

@@ -26,39 +26,51 @@ export function localTypes(settings: LocalTypeSettings): ReadonlyMap<string, Loc
     // `Ref` is the qualified ARN. Every qualifier runs the function's newest code.
     ['AWS::Lambda::Alias', { identity: aliasArn, newId: aliasArn }],
     ['AWS::Lambda::Version', version()],
-    ['AWS::Lambda::EventSourceMapping', {
-      result: async () => ({ standIn: 'event source mappings do not run here: nothing calls its function' }),
-    }],
+    [
+      'AWS::Lambda::EventSourceMapping',
+      {
+        result: async () => ({ standIn: 'event source mappings do not run here: nothing calls its function' }),
+      },
+    ],
     // Other protocols than that of functions receive nothing.
-    ['AWS::SNS::Topic', {
-      put: ({ physicalId, properties: { Subscription: own = [] } }) => {
-        const functionArns = isList(own) ? own.flatMap((entry) => subscriber(membersOf(entry)) ?? []) : [];
-        topics.put(physicalId, functionArns);
+    [
+      'AWS::SNS::Topic',
+      {
+        put: ({ physicalId, properties: { Subscription: own = [] } }) => {
+          const functionArns = isList(own) ? own.flatMap((entry) => subscriber(membersOf(entry)) ?? []) : [];
+          topics.put(physicalId, functionArns);
+        },
+        remove: ({ physicalId }) => topics.delete(physicalId),
       },
-      remove: ({ physicalId }) => topics.delete(physicalId),
-    }],
-    ['AWS::SNS::Subscription', {
-      identity: ({ properties: { TopicArn: topic, Endpoint: endpoint, Protocol: protocol } }) => (
-        [topic, endpoint, protocol].map(String)),
-      newId: ({ properties }) => {
-        const { TopicArn: topic, Protocol: protocol } = properties;
-        if (typeof topic !== 'string') throw new Error('TopicArn: expected the ARN of a topic');
-        const endpoint = subscriber(properties);
-        return endpoint === undefined ? `${topic}:${String(protocol)}` : topics.subscribe(topic, endpoint);
+    ],
+    [
+      'AWS::SNS::Subscription',
+      {
+        identity: ({ properties: { TopicArn: topic, Endpoint: endpoint, Protocol: protocol } }) =>
+          [topic, endpoint, protocol].map(String),
+        newId: ({ properties }) => {
+          const { TopicArn: topic, Protocol: protocol } = properties;
+          if (typeof topic !== 'string') throw new Error('TopicArn: expected the ARN of a topic');
+          const endpoint = subscriber(properties);
+          return endpoint === undefined ? `${topic}:${String(protocol)}` : topics.subscribe(topic, endpoint);
+        },
+        put: ({ physicalId, properties }) => {
+          const subscribed = subscriber(properties);
+          if (subscribed !== undefined) topics.subscribe(String(properties.TopicArn), subscribed, physicalId);
+        },
+        remove: ({ physicalId }) => topics.unsubscribe(physicalId),
       },
-      put: ({ physicalId, properties }) => {
-        const subscribed = subscriber(properties);
-        if (subscribed !== undefined) topics.subscribe(String(properties.TopicArn), subscribed, physicalId);
+    ],
+    [
+      'AWS::StepFunctions::StateMachine',
+      {
+        // Definitions that lie elsewhere belong to state machines that nobody starts here.
+        put: ({ physicalId, properties: { DefinitionString: definition } }) => {
+          if (typeof definition === 'string') stateMachines.put(physicalId, definition);
+        },
+        remove: ({ physicalId }) => stateMachines.remove(physicalId),
       },
-      remove: ({ physicalId }) => topics.unsubscribe(physicalId),
-    }],
-    ['AWS::StepFunctions::StateMachine', {
-      // Definitions that lie elsewhere belong to state machines that nobody starts here.
-      put: ({ physicalId, properties: { DefinitionString: definition } }) => {
-        if (typeof definition === 'string') stateMachines.put(physicalId, definition);
-      },
-      remove: ({ physicalId }) => stateMachines.remove(physicalId),
-    }],
+    ],
   ]);
 }
 

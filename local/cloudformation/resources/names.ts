@@ -64,6 +64,6 @@ export function arn(type: string, name: string, { region, accountId }: StackIden
  * @param name any that Lambda takes: https://docs.aws.amazon.com/lambda/latest/api/API_GetFunction.html
  */
 export function functionArn(name: string, stack: StackIdentity): string {
-  const unqualified = name.startsWith('arn:') ? name : name.split(':function:').at(-1) ?? name;
+  const unqualified = name.startsWith('arn:') ? name : (name.split(':function:').at(-1) ?? name);
   return arn('AWS::Lambda::Function', unqualified, stack);
 }

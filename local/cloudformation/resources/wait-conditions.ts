@@ -19,9 +19,12 @@ export interface WaitSettings extends Settings {
   openHandle(): Pick<PendingResponse, 'url' | 'puts'>;
 }
 
-export function waitConditions(
-  { openHandle, longestWaitSeconds = Infinity, closing, standInsOnly }: WaitSettings,
-): Readonly<Record<'handle' | 'condition', LocalType>> {
+export function waitConditions({
+  openHandle,
+  longestWaitSeconds = Infinity,
+  closing,
+  standInsOnly,
+}: WaitSettings): Readonly<Record<'handle' | 'condition', LocalType>> {
   /** What was sent to each handle, by URL. */
   const sent = new Map<string, readonly StoredPut[]>();
   const newId = (): string => {
@@ -35,15 +38,17 @@ export function waitConditions(
     if (handle === undefined || standInsOnly) return { standIn: 'nobody signals here' };
     const seconds = Math.min(Number(timeout), longestWaitSeconds);
     tell?.(`only functions can signal here; signals needed within ${seconds} s: ${Number(count)}`);
-    const signal = AbortSignal.any([closing, ...cancelled === undefined ? [] : [cancelled]]);
-    for (const end = Date.now() + seconds * MS_PER_SECOND; ;) {
+    const signal = AbortSignal.any([closing, ...(cancelled === undefined ? [] : [cancelled])]);
+    for (const end = Date.now() + seconds * MS_PER_SECOND; ; ) {
       const signals = signalsIn(sent.get(String(handle)) ?? []);
       const { size } = signals;
       if (size >= Number(count)) return { attributes: { Data: JSON.stringify(Object.fromEntries(signals)) } };
       // https://github.com/aws-samples/immersive-media-refarch/issues/7
       const text = `WaitCondition timed out. Received ${size} conditions when expecting ${Number(count)}`;
       if (Date.now() >= end) throw new Error(text);
-      await delay(LOOK_MS, undefined, { signal }).catch(() => { throw new Error(CREATION_CANCELLED); });
+      await delay(LOOK_MS, undefined, { signal }).catch(() => {
+        throw new Error(CREATION_CANCELLED);
+      });
     }
   };
   return { handle: { newId }, condition: { result } };
@@ -51,12 +56,14 @@ export function waitConditions(
 
 /** @returns the signals' data by id: one that comes again counts once @throws for one that tells a failure */
 function signalsIn(puts: readonly StoredPut[]): ReadonlyMap<string, unknown> {
-  return new Map(puts.map(({ body }) => {
-    const signal = jsonOrText(body);
-    const { Status, UniqueId, Data, Reason } = isRecord(signal) ? signal : {};
-    // https://github.com/aws-samples/vpn-gateway-strongswan/issues/28
-    const id = String(UniqueId);
-    if (Status === 'SUCCESS') return [id, Data];
-    throw new Error(`WaitCondition received failed message: '${String(Reason)}' for uniqueId: ${id}`);
-  }));
+  return new Map(
+    puts.map(({ body }) => {
+      const signal = jsonOrText(body);
+      const { Status, UniqueId, Data, Reason } = isRecord(signal) ? signal : {};
+      // https://github.com/aws-samples/vpn-gateway-strongswan/issues/28
+      const id = String(UniqueId);
+      if (Status === 'SUCCESS') return [id, Data];
+      throw new Error(`WaitCondition received failed message: '${String(Reason)}' for uniqueId: ${id}`);
+    }),
+  );
 }

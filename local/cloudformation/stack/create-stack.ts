@@ -24,9 +24,7 @@ export async function createStack(operation: StackOperation): Promise<string | u
  * @param reason what the stack's own event says
  * @returns why it failed
  */
-export async function rollBackCreation(
-  operation: StackOperation, reason: string,
-): Promise<string | undefined> {
+export async function rollBackCreation(operation: StackOperation, reason: string): Promise<string | undefined> {
   operation.stackStatus('ROLLBACK_IN_PROGRESS', reason);
   // `RetainExceptOnCreate` keeps nothing that the creation made.
   const failed = await deleteHeld(operation, { phase: 'rollback', retains: (policy) => policy === 'Retain' });
@@ -40,7 +38,10 @@ export async function rollBackCreation(
  *
  * @param cancelled the user or the parent gave up
  */
-export async function createResources(operation: StackOperation, cancelled?: AbortSignal): Promise<StackFailure | undefined> {
+export async function createResources(
+  operation: StackOperation,
+  cancelled?: AbortSignal,
+): Promise<StackFailure | undefined> {
   operation.stackStatus('CREATE_IN_PROGRESS', 'User Initiated');
   const { plan } = operation.stack;
   const failure = await goForward(operation, plan, async (step) => operation.create(step), cancelled);
@@ -56,7 +57,9 @@ export async function createResources(operation: StackOperation, cancelled?: Abo
  * @returns why it did not come to its end
  */
 export async function goForward(
-  operation: StackOperation, plan: Plan, work: (step: Step) => Promise<string | undefined>,
+  operation: StackOperation,
+  plan: Plan,
+  work: (step: Step) => Promise<string | undefined>,
   cancelled?: AbortSignal,
 ): Promise<StackFailure | undefined> {
   let firstReason: string | undefined;
@@ -67,7 +70,7 @@ export async function goForward(
     cancelled,
     work: async (id, signal) => {
       const resource = plan.resources.get(id);
-      const reason = resource && await work({ plan, resource, cancelled: signal });
+      const reason = resource && (await work({ plan, resource, cancelled: signal }));
       firstReason ??= reason;
       return reason === undefined;
     },

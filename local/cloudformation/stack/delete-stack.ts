@@ -14,14 +14,16 @@ import { DeletionPolicy } from '../template/template';
 
 /** @returns why it failed; undefined = it is gone */
 export async function deleteStack(
-  operation: StackOperation, { phase = 'forward', retains = retainsByPolicy }: Partial<Deletion> = {},
+  operation: StackOperation,
+  { phase = 'forward', retains = retainsByPolicy }: Partial<Deletion> = {},
 ): Promise<string | undefined> {
   const { stack } = operation;
   operation.stackStatus('DELETE_IN_PROGRESS', 'User Initiated');
   const failed = await deleteHeld(operation, { phase, retains });
   if (failed.length > 0) {
     operation.stackStatus('DELETE_FAILED', failedToText('delete', failed));
-    return operation.events.find(({ status, stackId }) => status === 'DELETE_FAILED' && stackId === stack.stackId)?.reason;
+    return operation.events.find(({ status, stackId }) => status === 'DELETE_FAILED' && stackId === stack.stackId)
+      ?.reason;
   }
   stack.outputs = new Map();
   operation.stackStatus('DELETE_COMPLETE');
@@ -49,14 +51,21 @@ export interface Deletion {
  */
 export async function deleteHeld(operation: StackOperation, { phase, retains }: Deletion): Promise<readonly string[]> {
   await abandonUpdate(operation);
-  const { resources, plan: { order } } = operation.stack;
+  const {
+    resources,
+    plan: { order },
+  } = operation.stack;
   // Sorted, so that the order does not tell of how long each creation took.
   const things = new Map([...resources].sort(([a], [b]) => order.indexOf(a) - order.indexOf(b)));
-  const dependencies = new Map([...things].map(([id, { dependsOn }]) => [id, new Set([...dependsOn].filter((other) => things.has(other)))]));
-  const due = creationOrder(dependencies).flatMap((id) => things.get(id) ?? []).reverse();
+  const dependencies = new Map(
+    [...things].map(([id, { dependsOn }]) => [id, new Set([...dependsOn].filter((other) => things.has(other)))]),
+  );
+  const due = creationOrder(dependencies)
+    .flatMap((id) => things.get(id) ?? [])
+    .reverse();
   const failed = await dependentsFirst(due, async (thing) => {
     if (retains(thing.deletionPolicy, thing.logicalId)) operation.skipDelete(thing);
-    else if (await operation.delete(thing, phase) !== undefined) return false;
+    else if ((await operation.delete(thing, phase)) !== undefined) return false;
     resources.delete(thing.logicalId);
     return true;
   });
@@ -68,23 +77,32 @@ async function abandonUpdate(operation: StackOperation): Promise<void> {
   const { stack } = operation;
   if (stack.update === undefined) return;
   const { plan, before, surplus } = stack.update;
-  const replaced = notHeld(stack, [...before.values(), ...surplus])
-    .filter(({ type }) => isCustomResource(type));
-  await cleanUp(operation, plan, withoutRetained(operation, replaced, ({ createFailed, ...thing }) => (
-    (createFailed ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain')));
+  const replaced = notHeld(stack, [...before.values(), ...surplus]).filter(({ type }) => isCustomResource(type));
+  await cleanUp(
+    operation,
+    plan,
+    withoutRetained(
+      operation,
+      replaced,
+      ({ createFailed, ...thing }) => (createFailed ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain',
+    ),
+  );
   stack.update = undefined;
 }
 
 /** The things that the stack does not hold. Of several with one physical ID, the last one counts. */
 export function notHeld(stack: StackState, things: readonly ResourceState[]): readonly ResourceState[] {
   const byId = new Map(things.map((thing) => [`${thing.logicalId}/${thing.physicalId}`, thing]));
-  return [...byId.values()].filter(({ logicalId, physicalId }) => (
-    stack.resources.get(logicalId)?.physicalId !== physicalId));
+  return [...byId.values()].filter(
+    ({ logicalId, physicalId }) => stack.resources.get(logicalId)?.physicalId !== physicalId,
+  );
 }
 
 /** Reports the retained things as skipped. @returns the others */
 export function withoutRetained(
-  operation: StackOperation, things: readonly ResourceState[], isRetained: (thing: ResourceState) => boolean,
+  operation: StackOperation,
+  things: readonly ResourceState[],
+  isRetained: (thing: ResourceState) => boolean,
 ): readonly ResourceState[] {
   for (const thing of things.filter(isRetained)) operation.skipDelete(thing);
   return things.filter((thing) => !isRetained(thing));
@@ -99,14 +117,18 @@ export function withoutRetained(
  * @param plan the one that the things came from
  * @returns whether any was given up
  */
-export async function cleanUp(operation: StackOperation, plan: Plan, things: readonly ResourceState[]): Promise<boolean> {
+export async function cleanUp(
+  operation: StackOperation,
+  plan: Plan,
+  things: readonly ResourceState[],
+): Promise<boolean> {
   const nested = [...operation.stack.resources.values()]
     .filter((thing) => operation.awaitsCleanUp(thing))
     .map((thing) => ({ ...thing, dependsOn: plan.dependencies.get(thing.logicalId) ?? new Set<string>() }));
   const due = inDeletionOrder([...things, ...nested], plan);
   let givenUp = false;
   await dependentsFirst(due, async (thing) => {
-    if (!await tryToDelete(operation, thing)) givenUp = true;
+    if (!(await tryToDelete(operation, thing))) givenUp = true;
     // What could not be deleted is given up, so nothing waits for it.
     return true;
   });
@@ -124,14 +146,15 @@ async function tryToDelete(operation: StackOperation, thing: ResourceState): Pro
     return true;
   }
   for (let attempt = 1; attempt <= CLEANUP_ATTEMPTS; attempt += 1) {
-    if (await operation.delete(thing, 'cleanup') === undefined) return true;
+    if ((await operation.delete(thing, 'cleanup')) === undefined) return true;
   }
   return false;
 }
 
 /** Works on each thing after those that depend on it. One logical id may stand for several things. */
 async function dependentsFirst<T extends ResourceState>(
-  things: readonly T[], work: (thing: T) => Promise<boolean>,
+  things: readonly T[],
+  work: (thing: T) => Promise<boolean>,
 ): Promise<readonly T[]> {
   const dependentsOf = ({ logicalId }: T) => things.filter(({ dependsOn }) => dependsOn.has(logicalId));
   const waitsFor = new Map(things.map((thing) => [thing, dependentsOf(thing)]));

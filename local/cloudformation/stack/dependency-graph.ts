@@ -18,8 +18,12 @@ export function creationOrder(dependencies: Dependencies): readonly string[] {
   const done = new Set<string>();
   while (done.size < dependencies.size) {
     const waiting = [...dependencies.keys()].filter((id) => !done.has(id));
-    const ready = waiting.find((id) => [...dependencies.get(id) ?? []].every((other) => done.has(other)));
-    if (ready === undefined) throw new TemplateError('', `Circular dependency between resources: [${cycle(dependencies, waiting).join(', ')}]`);
+    const ready = waiting.find((id) => [...(dependencies.get(id) ?? [])].every((other) => done.has(other)));
+    if (ready === undefined)
+      throw new TemplateError(
+        '',
+        `Circular dependency between resources: [${cycle(dependencies, waiting).join(', ')}]`,
+      );
     done.add(ready);
   }
   return [...done];
@@ -52,9 +56,13 @@ type Result = 'done' | 'failed' | 'not started';
  * @returns the ids that failed, in the given order
  * @throws what `work` threw first, when nothing runs any more
  */
-export async function inParallel<Id>(
-  { order, waitsFor, onFailure, cancelled, work }: ParallelWork<Id>,
-): Promise<readonly Id[]> {
+export async function inParallel<Id>({
+  order,
+  waitsFor,
+  onFailure,
+  cancelled,
+  work,
+}: ParallelWork<Id>): Promise<readonly Id[]> {
   const failure = new AbortController();
   const signal = cancelled === undefined ? failure.signal : AbortSignal.any([failure.signal, cancelled]);
   // Everything that runs listens: Node.js warns of more than ten.
@@ -62,7 +70,7 @@ export async function inParallel<Id>(
   const results = new Map<Id, Promise<Result>>();
 
   const run = async (id: Id): Promise<Result> => {
-    const others = [...waitsFor.get(id) ?? []];
+    const others = [...(waitsFor.get(id) ?? [])];
     const before = await Promise.all(others.flatMap((other) => results.get(other) ?? []));
     if (signal.aborted || before.some((result) => result !== 'done')) return 'not started';
     try {

@@ -52,28 +52,40 @@ export function describe(stack: StackState): StackDescription {
     status: stack.status,
     reason: stack.statusReason,
     resources: Object.fromEntries([...stack.resources].map(([id, resource]) => [id, describeResource(resource)])),
-    functions: Object.fromEntries([...stack.resources.values()]
-      .filter(({ type }) => type === 'AWS::Lambda::Function')
-      .map(({ logicalId, physicalId }) => [logicalId, functionArn(physicalId, stack)])),
+    functions: Object.fromEntries(
+      [...stack.resources.values()]
+        .filter(({ type }) => type === 'AWS::Lambda::Function')
+        .map(({ logicalId, physicalId }) => [logicalId, functionArn(physicalId, stack)]),
+    ),
     outputs: outputsOf(stack),
   };
 }
 
 export function resultOf(stack: StackState, events: readonly StackEvent[], failure: string | undefined): StackResult {
-  return { stackName: stack.stackName, status: stack.status, failed: failure !== undefined, reason: failure, events, outputs: outputsOf(stack) };
+  return {
+    stackName: stack.stackName,
+    status: stack.status,
+    failed: failure !== undefined,
+    reason: failure,
+    events,
+    outputs: outputsOf(stack),
+  };
 }
 
 /** @throws if the stack's status allows no deployment */
 export function checkUpdate(stack: StackState, disableRollback: boolean): void {
   // CloudFormation's first sentence: https://github.com/aws/aws-cdk-cli/issues/1973
   if (isPaused(stack) && !disableRollback) {
-    throw new Error(`${stack.stackName}: This stack is currently in a non-terminal [${stack.status}] state. `
-      + 'Deploy it without rollback again (--no-rollback, or rollback: false), or roll it back first.');
+    throw new Error(
+      `${stack.stackName}: This stack is currently in a non-terminal [${stack.status}] state. ` +
+        'Deploy it without rollback again (--no-rollback, or rollback: false), or roll it back first.',
+    );
   }
   if (stack.status === 'UPDATE_ROLLBACK_FAILED' || stack.status === 'DELETE_FAILED') {
-    const fix = stack.status === 'DELETE_FAILED'
-      ? 'Delete it again, and retain the resources that fail.'
-      : 'Continue its rollback, or delete it.';
+    const fix =
+      stack.status === 'DELETE_FAILED'
+        ? 'Delete it again, and retain the resources that fail.'
+        : 'Continue its rollback, or delete it.';
     throw new Error(`Stack:${stack.stackId} is in ${stack.status} state and can not be updated. ${fix}`);
   }
 }

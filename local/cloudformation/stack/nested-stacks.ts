@@ -21,7 +21,12 @@ import { messageOf } from '../../json';
 import { AssemblyFolder, publishedFiles, readTemplate } from '../assembly/cloud-assembly';
 import { Ids } from '../protocol/ports';
 import {
-  Outcome, refused, ResourceDeletion, ResourceProvider, ResourceRequest, ResourceUpdate,
+  Outcome,
+  refused,
+  ResourceDeletion,
+  ResourceProvider,
+  ResourceRequest,
+  ResourceUpdate,
 } from '../resources/resource-provider';
 import { scalarText } from '../template/stringify';
 import { isObject, isScalar, UnavailableValueError, ValueObject } from '../template/value';
@@ -58,7 +63,11 @@ export class NestedStackProvider implements ResourceProvider {
     if (failure === undefined) return done(child);
     operation.stackStatus('CREATE_FAILED', failure.stackReason);
     // https://github.com/aws-quickstart/quickstart-hashicorp-consul/issues/69
-    return { ok: false, reason: `Embedded stack ${child.stackId} was not successfully created: ${failure.stackReason}`, physicalId: child.stackId };
+    return {
+      ok: false,
+      reason: `Embedded stack ${child.stackId} was not successfully created: ${failure.stackReason}`,
+      physicalId: child.stackId,
+    };
   }
 
   async update(request: ResourceUpdate): Promise<Outcome> {
@@ -82,15 +91,20 @@ export class NestedStackProvider implements ResourceProvider {
     const gone: Outcome = { ok: true, physicalId, attributes: {}, noEcho: false };
     if (child === undefined) return gone;
     const refusal = refusedOutputs(child, this.settings.stacks.values());
-    const isNew = phase === 'rollback' || this.uncreated.has(stack.stackId)
-      || this.existing(stack.stackId)?.update?.created.has(logicalId) === true;
+    const isNew =
+      phase === 'rollback' ||
+      this.uncreated.has(stack.stackId) ||
+      this.existing(stack.stackId)?.update?.created.has(logicalId) === true;
     if (isNew) this.uncreated.add(physicalId);
     // `RetainExceptOnCreate` keeps nothing that was created since the last stable state.
     const retains: Retains = isNew ? (policy) => policy === 'Retain' : retainsByPolicy;
-    const failure = refusal ?? await deleteStack(this.settings.operation(child), { phase, retains });
+    const failure = refusal ?? (await deleteStack(this.settings.operation(child), { phase, retains }));
     if (failure === undefined) return gone;
     // https://github.com/aws-ia/taskcat/issues/414
-    return { ok: false, reason: `Embedded stack ${physicalId} was not successfully deleted: ${refusal ?? child.statusReason ?? failure}` };
+    return {
+      ok: false,
+      reason: `Embedded stack ${physicalId} was not successfully deleted: ${refusal ?? child.statusReason ?? failure}`,
+    };
   }
 
   missingAttribute({ physicalId }: ResourceState, name: string): never {
@@ -132,11 +146,18 @@ export class NestedStackProvider implements ResourceProvider {
     const { ids } = this.settings;
     const suffix = ids.suffix();
     const stackName = `${`${parentName}-${logicalId}`.slice(0, MAX_STACK_NAME_LENGTH - suffix.length - 1)}-${suffix}`;
-    return { region, accountId, stackName, stackId: `${parentId.slice(0, parentId.indexOf(':stack/'))}:stack/${stackName}/${ids.uuid()}` };
+    return {
+      region,
+      accountId,
+      stackName,
+      stackId: `${parentId.slice(0, parentId.indexOf(':stack/'))}:stack/${stackName}/${ids.uuid()}`,
+    };
   }
 
   private existing(stackId: string): StackState | undefined {
-    return [...this.settings.stacks.values()].find((stack) => stack.stackId === stackId && stack.status !== 'DELETE_COMPLETE');
+    return [...this.settings.stacks.values()].find(
+      (stack) => stack.stackId === stackId && stack.status !== 'DELETE_COMPLETE',
+    );
   }
 }
 
@@ -147,7 +168,11 @@ function done({ stackId, outputs }: StackState): Outcome {
 }
 
 function notUpdated({ stackId, status, statusReason = '' }: StackState): Outcome {
-  return { ok: false, reason: `Embedded stack ${stackId} was not successfully updated. Currently in ${status} with reason: ${statusReason}`, physicalId: stackId };
+  return {
+    ok: false,
+    reason: `Embedded stack ${stackId} was not successfully updated. Currently in ${status} with reason: ${statusReason}`,
+    physicalId: stackId,
+  };
 }
 
 /**
@@ -157,13 +182,19 @@ function notUpdated({ stackId, status, statusReason = '' }: StackState): Outcome
  * @param folder of the parent
  * @throws for properties that CloudFormation would refuse
  */
-export function nestedSource({ TemplateURL: url, Parameters: given = {} }: ValueObject, folder: AssemblyFolder): PlanSource {
+export function nestedSource(
+  { TemplateURL: url, Parameters: given = {} }: ValueObject,
+  folder: AssemblyFolder,
+): PlanSource {
   if (typeof url !== 'string') throw new Error('TemplateURL: expected a string');
   if (!isObject(given)) throw new Error('Parameters: expected an object of strings');
-  const parameters = Object.fromEntries(Object.entries(given).map(([name, value]) => {
-    if (!isScalar(value)) throw new Error(`Parameters.${name}: expected a string; join the members of a list with commas`);
-    return [name, scalarText(value)];
-  }));
+  const parameters = Object.fromEntries(
+    Object.entries(given).map(([name, value]) => {
+      if (!isScalar(value))
+        throw new Error(`Parameters.${name}: expected a string; join the members of a list with commas`);
+      return [name, scalarText(value)];
+    }),
+  );
   return { template: publishedTemplate(url, folder), folder, parameters };
 }
 
@@ -171,6 +202,8 @@ export function nestedSource({ TemplateURL: url, Parameters: given = {} }: Value
 function publishedTemplate(url: string, { directory }: AssemblyFolder): unknown {
   const published = publishedFiles(directory).find(({ objectKey }) => url.endsWith(`/${objectKey}`));
   if (published !== undefined) return readTemplate({ directory, templateFile: published.path });
-  throw new Error(`TemplateURL: no asset manifest in "${directory}" has a file asset that is published as "${url}"; `
-    + 'only templates of the assembly itself run locally');
+  throw new Error(
+    `TemplateURL: no asset manifest in "${directory}" has a file asset that is published as "${url}"; ` +
+      'only templates of the assembly itself run locally',
+  );
 }

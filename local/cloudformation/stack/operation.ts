@@ -11,9 +11,7 @@ import { stackScope } from './scope';
 import { madeUpIn, SsmSource, withSsm } from './ssm-parameters';
 import { ResourceState, StackState } from './stack-state';
 import { messageOf } from '../../json';
-import {
-  HERE, isCustomResource, ResourceStatus, STACK_TYPE, StackEvent, StackStatus,
-} from '../events/stack-event';
+import { HERE, isCustomResource, ResourceStatus, STACK_TYPE, StackEvent, StackStatus } from '../events/stack-event';
 import { Settings } from '../protocol/ports';
 import { Registry } from '../resources/registry';
 import { Outcome, Phase, Success } from '../resources/resource-provider';
@@ -64,15 +62,19 @@ export interface UpdateResult {
   readonly reason?: string;
 }
 
-type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted'>
-  & Partial<Pick<ResourceState, 'attributes' | 'noEcho'>>;
+type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted'> &
+  Partial<Pick<ResourceState, 'attributes' | 'noEcho'>>;
 
 /** How a resource's statuses begin: `UPDATE_ROLLBACK` where it is rolled back on its own, without its stack. */
 export type UpdateKind = 'UPDATE' | 'UPDATE_ROLLBACK';
 
 export class StackOperation {
   /** @param events where the operation's events go; a nested stack's go to those of its root */
-  constructor(public readonly stack: StackState, public readonly settings: OperationSettings, public readonly events: StackEvent[] = []) {}
+  constructor(
+    public readonly stack: StackState,
+    public readonly settings: OperationSettings,
+    public readonly events: StackEvent[] = [],
+  ) {}
 
   stackStatus(status: StackStatus, reason?: string): void {
     const { stack } = this;
@@ -131,15 +133,14 @@ export class StackOperation {
       return { reason: outcome.reason, touched };
     }
     this.hold(wanted, outcome);
-    if (physicalId !== oldId) this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId, reason: this.replacementReason(resource) });
+    if (physicalId !== oldId)
+      this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId, reason: this.replacementReason(resource) });
     this.resourceStatus(resource, 'UPDATE_COMPLETE', { physicalId, reason: standInText(outcome) });
     return { touched: true };
   }
 
   /** Takes a resource back from what it is now to what it was before the update. @returns why it failed */
-  async updateBack(
-    current: ResourceState, original: ResourceState, kind: UpdateKind,
-  ): Promise<string | undefined> {
+  async updateBack(current: ResourceState, original: ResourceState, kind: UpdateKind): Promise<string | undefined> {
     const { physicalId, properties: oldProperties } = current;
     this.resourceStatus(original, `${kind}_IN_PROGRESS`, { physicalId });
     const provider = this.settings.registry(original.type);
@@ -227,7 +228,8 @@ export class StackOperation {
   }
 
   private resourceStatus(
-    { logicalId, type }: PlannedResource, status: ResourceStatus,
+    { logicalId, type }: PlannedResource,
+    status: ResourceStatus,
     { physicalId, reason }: Partial<StackEvent> = {},
   ): void {
     this.emit({ logicalId, type, status, physicalId, reason });

@@ -16,10 +16,15 @@ export function evaluateOutputs(operation: StackOperation, plan: Plan): Readonly
     throw new TemplateError(path, 'Template format error: Output values must be strings');
   };
   try {
-    const outputs = new Map(plan.outputs.map(({ name, value, exportName }): [string, StackOutput] => [name, {
-      value: text(value, `/Outputs/${name}/Value`),
-      exportName: exportName === undefined ? undefined : text(exportName, `/Outputs/${name}/Export/Name`),
-    }]));
+    const outputs = new Map(
+      plan.outputs.map(({ name, value, exportName }): [string, StackOutput] => [
+        name,
+        {
+          value: text(value, `/Outputs/${name}/Value`),
+          exportName: exportName === undefined ? undefined : text(exportName, `/Outputs/${name}/Export/Name`),
+        },
+      ]),
+    );
     return refusedOutputs(operation.stack, operation.settings.stacks.values(), outputs) ?? outputs;
   } catch (error) {
     if (error instanceof UnavailableValueError || error instanceof TemplateError) return error.message;
@@ -36,13 +41,18 @@ export function evaluateOutputs(operation: StackOperation, plan: Plan): Readonly
  * @returns why the stack may not have these outputs; undefined = it may
  */
 export function refusedOutputs(
-  stack: StackState, others: Iterable<StackState>, outputs: ReadonlyMap<string, StackOutput> = new Map(),
+  stack: StackState,
+  others: Iterable<StackState>,
+  outputs: ReadonlyMap<string, StackOutput> = new Map(),
 ): string | undefined {
   const now = exportsOf(outputs);
-  const neighbours = [...others].filter((other) => other !== stack && other.region === stack.region && other.accountId === stack.accountId);
+  const neighbours = [...others].filter(
+    (other) => other !== stack && other.region === stack.region && other.accountId === stack.accountId,
+  );
   for (const name of now.keys()) {
     const owner = neighbours.find((other) => exportsOf(other.outputs).has(name));
-    if (owner !== undefined) return `Export with name ${name} is already exported by stack ${owner.stackName}. Rename it or remove it from that stack.`;
+    if (owner !== undefined)
+      return `Export with name ${name} is already exported by stack ${owner.stackName}. Rename it or remove it from that stack.`;
   }
   for (const [name, value] of exportsOf(stack.outputs)) {
     const importers = neighbours.filter((other) => holdsResources(other) && other.plan.imports.has(name));
@@ -63,6 +73,8 @@ function holdsResources({ status }: StackState): boolean {
 }
 
 function exportsOf(outputs: ReadonlyMap<string, StackOutput>): ReadonlyMap<string, string> {
-  const named = [...outputs.values()].flatMap(({ exportName, value }): [string, string][] => (exportName === undefined ? [] : [[exportName, value]]));
+  const named = [...outputs.values()].flatMap(({ exportName, value }): [string, string][] =>
+    exportName === undefined ? [] : [[exportName, value]],
+  );
   return new Map(named);
 }

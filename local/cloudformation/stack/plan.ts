@@ -67,35 +67,61 @@ export function makePlan(stack: StackIdentity, source: PlanSource, before?: Plan
   const known = templateScope(template, parameters, stack);
   const conditions = evaluateConditions(template.conditions, known);
   const scope: Scope = { ...known, condition: (name, path) => conditionOf(conditions, name, path) };
-  const holds = (condition: string | undefined, path: string): boolean => condition === undefined || scope.condition(condition, path);
-  const definitions = new Map([...template.resources].filter(([id, { condition }]) => holds(condition, `/Resources/${id}`)));
+  const holds = (condition: string | undefined, path: string): boolean =>
+    condition === undefined || scope.condition(condition, path);
+  const definitions = new Map(
+    [...template.resources].filter(([id, { condition }]) => holds(condition, `/Resources/${id}`)),
+  );
   const outputs = [...template.outputs.values()].filter(({ name, condition }) => holds(condition, `/Outputs/${name}`));
 
   const names: Names = { template, resources: definitions };
   const asks = (value: Value, path: string): readonly FunctionCall[] => callsIn(value, scope.condition, path);
   const inOutputs = outputs.flatMap(({ name, value }) => asks(value, `/Outputs/${name}/Value`));
   checkReferences(inOutputs.flatMap(referencesOf), names, 'Outputs');
-  const inResources = new Map([...definitions].map(([id, { properties }]) => (
-    [id, asks(properties, `/Resources/${id}/Properties`)])));
+  const inResources = new Map(
+    [...definitions].map(([id, { properties }]) => [id, asks(properties, `/Resources/${id}/Properties`)]),
+  );
   const calls = [...inOutputs, ...[...inResources.values()].flat()];
   const asked = calls.flatMap(referencesOf);
-  const resources = new Map([...definitions].map(([id, definition]): [string, PlannedResource] => [id, {
-    ...definition,
-    folder,
-    dependsOn: dependenciesOf(definition, inResources.get(id)?.flatMap(referencesOf) ?? [], names),
-    attributesRead: [...new Set(asked.flatMap(({ name, attribute = [] }) => (name === id ? attribute : [])))],
-  }]));
+  const resources = new Map(
+    [...definitions].map(([id, definition]): [string, PlannedResource] => [
+      id,
+      {
+        ...definition,
+        folder,
+        dependsOn: dependenciesOf(definition, inResources.get(id)?.flatMap(referencesOf) ?? [], names),
+        attributesRead: [...new Set(asked.flatMap(({ name, attribute = [] }) => (name === id ? attribute : [])))],
+      },
+    ]),
+  );
   const dependencies = new Map([...resources].map(([id, { dependsOn }]) => [id, dependsOn]));
   // They cannot depend on resources.
-  const imports = new Set(calls.filter(({ name }) => name === 'Fn::ImportValue')
-    .map(({ argument, path }) => evaluate(argument, scope, path))
-    .filter((name) => typeof name === 'string'));
-  return { template, givenParameters, parameters, conditions, resources, outputs, dependencies, imports, order: creationOrder(dependencies) };
+  const imports = new Set(
+    calls
+      .filter(({ name }) => name === 'Fn::ImportValue')
+      .map(({ argument, path }) => evaluate(argument, scope, path))
+      .filter((name) => typeof name === 'string'),
+  );
+  return {
+    template,
+    givenParameters,
+    parameters,
+    conditions,
+    resources,
+    outputs,
+    dependencies,
+    imports,
+    order: creationOrder(dependencies),
+  };
 }
 
 type Names = Pick<Plan, 'template'> & Pick<Template, 'resources'>;
 
-function dependenciesOf({ logicalId, dependsOn }: ResourceDefinition, implicit: readonly Reference[], names: Names): ReadonlySet<string> {
+function dependenciesOf(
+  { logicalId, dependsOn }: ResourceDefinition,
+  implicit: readonly Reference[],
+  names: Names,
+): ReadonlySet<string> {
   checkReferences(implicit, names, 'Resources');
   const undefinedOnes = dependsOn.filter((id) => !names.template.resources.has(id));
   if (undefinedOnes.length > 0) unresolved(undefinedOnes.join(', '), `/Resources/${logicalId}/DependsOn`);
@@ -103,10 +129,15 @@ function dependenciesOf({ logicalId, dependsOn }: ResourceDefinition, implicit: 
   return new Set([...dependsOn, ...implicit.map(({ name }) => name)].filter((id) => names.resources.has(id)));
 }
 
-function checkReferences(asked: readonly Reference[], { template, resources }: Names, block: 'Resources' | 'Outputs'): void {
+function checkReferences(
+  asked: readonly Reference[],
+  { template, resources }: Names,
+  block: 'Resources' | 'Outputs',
+): void {
   for (const { name, kind, path } of asked) {
     if (resources.has(name)) continue;
-    if (kind === 'Fn::GetAtt') throw new TemplateError(path, `Template error: instance of Fn::GetAtt references undefined resource ${name}`);
+    if (kind === 'Fn::GetAtt')
+      throw new TemplateError(path, `Template error: instance of Fn::GetAtt references undefined resource ${name}`);
     if (!template.parameters.has(name) && !PSEUDO_PARAMETERS.has(name)) unresolved(name, path, block);
   }
 }
@@ -145,7 +176,9 @@ export function checkChangedTypes(held: Plan['resources'], plan: Plan): void {
     .filter(({ logicalId, type }) => (held.get(logicalId)?.type ?? type) !== type)
     .map(({ logicalId }) => logicalId);
   if (changed.length > 0) {
-    throw new Error('Update of resource type is not permitted. '
-      + `The new template modifies resource type of the following resources: [${changed.join(', ')}]`);
+    throw new Error(
+      'Update of resource type is not permitted. ' +
+        `The new template modifies resource type of the following resources: [${changed.join(', ')}]`,
+    );
   }
 }

@@ -19,7 +19,10 @@ import { failedToText } from '../protocol/texts';
  * @returns why it failed: the reason of the first resource that did
  */
 export async function rollBackUpdate(
-  operation: StackOperation, update: UnfinishedUpdate, reason: string, skipped: readonly string[] = [],
+  operation: StackOperation,
+  update: UnfinishedUpdate,
+  reason: string,
+  skipped: readonly string[] = [],
 ): Promise<string | undefined> {
   if (update.retriesCreation) return rollBackCreation(operation, reason);
   operation.stackStatus('UPDATE_ROLLBACK_IN_PROGRESS', reason);
@@ -29,7 +32,11 @@ export async function rollBackUpdate(
 }
 
 /** The same without the status that begins it and the clean-up, as for a nested stack, whose clean-up waits for its root's. */
-export async function restoreResources(operation: StackOperation, update: UnfinishedUpdate, skipped: readonly string[]): Promise<string | undefined> {
+export async function restoreResources(
+  operation: StackOperation,
+  update: UnfinishedUpdate,
+  skipped: readonly string[],
+): Promise<string | undefined> {
   const { stack } = operation;
   const { oldPlan, restored } = update;
   stack.plan = oldPlan;
@@ -53,14 +60,20 @@ export async function restoreResources(operation: StackOperation, update: Unfini
 }
 
 /** Deletes what the update made, in the nested stacks too. */
-export async function cleanUpRollback(operation: StackOperation, { plan, created, surplus }: UnfinishedUpdate): Promise<void> {
+export async function cleanUpRollback(
+  operation: StackOperation,
+  { plan, created, surplus }: UnfinishedUpdate,
+): Promise<void> {
   const { stack } = operation;
   const made = [...created].flatMap((id) => stack.resources.get(id) ?? []);
   for (const { logicalId } of made) stack.resources.delete(logicalId);
   const things = inDeletionOrder(notHeld(stack, [...surplus, ...made]), plan);
   // `RetainExceptOnCreate` keeps nothing that this very update made.
-  const due = withoutRetained(operation, things, (thing) => (
-    (created.has(thing.logicalId) ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain'));
+  const due = withoutRetained(
+    operation,
+    things,
+    (thing) => (created.has(thing.logicalId) ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain',
+  );
   await cleanUp(operation, plan, due);
   stack.update = undefined;
   operation.stackStatus('UPDATE_ROLLBACK_COMPLETE');
@@ -75,9 +88,7 @@ function skip(operation: StackOperation, { before, restored }: UnfinishedUpdate,
 }
 
 /** @returns why it failed */
-async function restore(
-  operation: StackOperation, update: UnfinishedUpdate, id: string,
-): Promise<string | undefined> {
+async function restore(operation: StackOperation, update: UnfinishedUpdate, id: string): Promise<string | undefined> {
   const { resources } = operation.stack;
   const original = update.before.get(id);
   const held = resources.get(id);
@@ -87,8 +98,12 @@ async function restore(
     return undefined;
   }
   // Attempts without rollback may have changed the original in place before they replaced it.
-  const changedOriginal = [...update.surplus].reverse().find(({ logicalId, physicalId }) => (
-    logicalId === id && physicalId === original.physicalId && physicalId !== held.physicalId));
+  const changedOriginal = [...update.surplus]
+    .reverse()
+    .find(
+      ({ logicalId, physicalId }) =>
+        logicalId === id && physicalId === original.physicalId && physicalId !== held.physicalId,
+    );
   if (changedOriginal !== undefined) update.surplus.push(held);
   const last = changedOriginal ?? held;
   const current = { ...last, properties: last.attempted ?? last.properties };
@@ -124,14 +139,22 @@ export async function undoUpdate(
  * @param skipped logical ids, and `NestedStackName.LogicalId` for what is in a nested stack
  * @throws for a resource whose rollback did not fail, and for a nested stack as a whole
  */
-export function checkSkipped(root: StackState, skipped: readonly string[], stacks: ReadonlyMap<string, StackState>): void {
+export function checkSkipped(
+  root: StackState,
+  skipped: readonly string[],
+  stacks: ReadonlyMap<string, StackState>,
+): void {
   const unfit = skipped.filter((name) => {
     const dot = name.indexOf('.');
     const { update } = (dot < 0 ? root : stacks.get(name.slice(0, dot))) ?? {};
     const logicalId = name.slice(dot + 1);
     return !update?.changed.has(logicalId) || update.restored.has(logicalId);
   });
-  if (unfit.length > 0) throw new Error(`resourcesToSkip: only resources whose rollback failed can be skipped, got [${unfit.join(', ')}]`);
+  if (unfit.length > 0)
+    throw new Error(`resourcesToSkip: only resources whose rollback failed can be skipped, got [${unfit.join(', ')}]`);
   const nested = skipped.filter((id) => root.resources.get(id)?.type === STACK_TYPE);
-  if (nested.length > 0) throw new Error(`resourcesToSkip: name what failed in the nested stack, as NestedStackName.LogicalId, got [${nested.join(', ')}]`);
+  if (nested.length > 0)
+    throw new Error(
+      `resourcesToSkip: name what failed in the nested stack, as NestedStackName.LogicalId, got [${nested.join(', ')}]`,
+    );
 }

@@ -18,11 +18,13 @@ import { UnavailableValueError } from '../template/value';
 
 /** @param stacks by name: they and the providers are asked for what the stack does not know itself */
 export function stackScope(
-  { template, parameters, conditions, resources }: Plan, stack: StackState,
+  { template, parameters, conditions, resources }: Plan,
+  stack: StackState,
   { stacks, registry }: { readonly stacks: ReadonlyMap<string, StackState>; readonly registry: Registry },
 ): Scope {
   const known = templateScope(template, parameters, stack);
-  const held = (logicalId: string, path: string): ResourceState => stack.resources.get(logicalId) ?? unresolved(logicalId, path);
+  const held = (logicalId: string, path: string): ResourceState =>
+    stack.resources.get(logicalId) ?? unresolved(logicalId, path);
   const condition: Scope['condition'] = (name, path) => conditionOf(conditions, name, path);
   const attribute: Scope['attribute'] = (logicalId, name, path) => {
     const resource = held(logicalId, path);
@@ -34,8 +36,14 @@ export function stackScope(
     condition,
     attribute,
     standIn: (value, path) => {
-      const read = callsIn(value, condition, path).flatMap(referencesOf).find(({ name, attribute: of }) => (
-        of !== undefined && !isCustomResource(held(name, path).type) && held(name, path).attributes[of] === undefined));
+      const read = callsIn(value, condition, path)
+        .flatMap(referencesOf)
+        .find(
+          ({ name, attribute: of }) =>
+            of !== undefined &&
+            !isCustomResource(held(name, path).type) &&
+            held(name, path).attributes[of] === undefined,
+        );
       return read?.attribute && attribute(read.name, read.attribute, path);
     },
     ref: (name, path) => (resources.has(name) ? held(name, path).physicalId : known.ref(name, path)),
@@ -47,7 +55,8 @@ export function stackScope(
     stackOutput: ({ stackName, outputName, region }) => {
       const other = stacks.get(stackName);
       const output = other?.region === region ? other.outputs.get(outputName) : undefined;
-      if (output === undefined) throw new UnavailableValueError(`Stack ${stackName} of ${region} has no output named ${outputName}.`);
+      if (output === undefined)
+        throw new UnavailableValueError(`Stack ${stackName} of ${region} has no output named ${outputName}.`);
       return output.value;
     },
   };

@@ -17,18 +17,14 @@ export interface SsmSource {
 }
 
 /** The plan, with the values that the parameters have now. */
-export async function planNow(
-  stack: StackIdentity, source: PlanSource, ssm: SsmSource, before?: Plan,
-): Promise<Plan> {
+export async function planNow(stack: StackIdentity, source: PlanSource, ssm: SsmSource, before?: Plan): Promise<Plan> {
   const plan = makePlan(stack, source, before);
   const { values } = await valuesIn(Object.fromEntries(plan.parameters), stack, ssm);
   return values.size === 0 ? plan : makePlan(stack, { ...source, ssm: values }, before);
 }
 
 /** @param properties evaluated @returns them with values in the place of dynamic references */
-export async function withSsm(
-  properties: ValueObject, stack: StackIdentity, ssm: SsmSource,
-): Promise<ValueObject> {
+export async function withSsm(properties: ValueObject, stack: StackIdentity, ssm: SsmSource): Promise<ValueObject> {
   const { text, values } = await valuesIn(properties, stack, ssm);
   const valueOf = (name: string): string => values.get(name) ?? STAND_IN + name;
   const resolved = text.replace(REFERENCE, (_, name: string) => JSON.stringify(valueOf(name)).slice(1, -1));
@@ -50,7 +46,7 @@ async function valuesIn(value: Value, { region }: StackIdentity, { stacks, ssmPa
   const values = new Map<string, string>();
   for (const name of names) {
     const declared = things.find(({ type, physicalId: id }) => id === name && type === 'AWS::SSM::Parameter');
-    const found = await ssmParameter?.(name, region) ?? declared?.properties.Value;
+    const found = (await ssmParameter?.(name, region)) ?? declared?.properties.Value;
     if (found !== undefined) values.set(name, String(found));
   }
   return { text, values };

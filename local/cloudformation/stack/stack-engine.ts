@@ -49,7 +49,8 @@ export class StackEngine {
   /** Creates or updates a stack. @throws for what CloudFormation would refuse before it touches the stack */
   async deploy(source: StackSource): Promise<StackResult> {
     const stack = this.existing(source.stackName);
-    if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED') return this.create(source, stack);
+    if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED')
+      return this.create(source, stack);
     const disableRollback = source.rollback === false;
     checkUpdate(stack, disableRollback);
     const lastPlan = stack.update?.plan ?? stack.plan;
@@ -73,16 +74,19 @@ export class StackEngine {
     if (!isPaused(stack) && status !== 'UPDATE_ROLLBACK_FAILED') {
       throw new Error(`${stackName} is in ${status} state, so there is nothing to roll back.`);
     }
-    return this.run(stack, async (operation) => (update === undefined
-      ? rollBackCreation(operation, 'User Initiated')
-      : rollBackUpdate(operation, update, 'User Initiated')));
+    return this.run(stack, async (operation) =>
+      update === undefined
+        ? rollBackCreation(operation, 'User Initiated')
+        : rollBackUpdate(operation, update, 'User Initiated'),
+    );
   }
 
   /** @param skipped logical ids, and `NestedStackName.LogicalId` for what is in a nested stack */
   async continueUpdateRollback(stackName: string, skipped: readonly string[]): Promise<StackResult> {
     const stack = this.known(stackName);
     const { update, parentId } = stack;
-    if (parentId !== undefined) throw new Error(`stackName: ${stackName} is nested; continue the rollback of its root stack`);
+    if (parentId !== undefined)
+      throw new Error(`stackName: ${stackName} is nested; continue the rollback of its root stack`);
     if (stack.status !== 'UPDATE_ROLLBACK_FAILED' || update === undefined) {
       throw new Error(`Stack:${stack.stackId} is in ${stack.status} state and can not continue its rollback.`);
     }
@@ -101,11 +105,15 @@ export class StackEngine {
     const stack = this.existing(stackName);
     if (stack === undefined) return { stackName, status: 'DELETE_COMPLETE', failed: false, events: [], outputs: {} };
     if (retained.length > 0 && stack.status !== 'DELETE_FAILED') {
-      throw new Error(`retainResources: only a stack in DELETE_FAILED state can leave resources behind, ${stackName} is in ${stack.status}`);
+      throw new Error(
+        `retainResources: only a stack in DELETE_FAILED state can leave resources behind, ${stackName} is in ${stack.status}`,
+      );
     }
     const strangers = retained.filter((id) => !stack.resources.has(id) && !stack.plan.resources.has(id));
     if (strangers.length > 0) {
-      throw new Error(`retainResources: expected logical ids of ${stackName}, got [${strangers.join(', ')}]; it holds [${[...stack.resources.keys()].join(', ')}]`);
+      throw new Error(
+        `retainResources: expected logical ids of ${stackName}, got [${strangers.join(', ')}]; it holds [${[...stack.resources.keys()].join(', ')}]`,
+      );
     }
     const refusal = refusedOutputs(stack, this.stacks.values());
     if (refusal !== undefined) throw new Error(refusal);
@@ -152,17 +160,22 @@ export class StackEngine {
   private async create(source: StackSource, failed?: StackState): Promise<StackResult> {
     const identity = this.newIdentity(source);
     const stack = newStack(identity, await planNow(identity, source, this.settings));
-    const deletion = failed && await this.destroy(failed.stackName);
+    const deletion = failed && (await this.destroy(failed.stackName));
     if (deletion?.failed === true) return deletion;
     this.stacks.set(stack.stackName, stack);
     const creation = await this.run(stack, createStack, { disableRollback: source.rollback === false });
-    return { ...creation, events: [...deletion?.events ?? [], ...creation.events] };
+    return { ...creation, events: [...(deletion?.events ?? []), ...creation.events] };
   }
 
   private newIdentity(source: StackSource): StackIdentity {
     const { stackName } = source;
     const { region, accountId } = this.chooseEnvironment(source);
-    return { stackName, region, accountId, stackId: `arn:${partition(region)}:cloudformation:${region}:${accountId}:stack/${stackName}/${this.settings.ids.uuid()}` };
+    return {
+      stackName,
+      region,
+      accountId,
+      stackId: `arn:${partition(region)}:cloudformation:${region}:${accountId}:stack/${stackName}/${this.settings.ids.uuid()}`,
+    };
   }
 
   private known(stackName: string): StackState {

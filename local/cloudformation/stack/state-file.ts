@@ -3,8 +3,17 @@
  * (`.code`), and the lock of the command that works on it (`.lock`).
  */
 import {
-  constants, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync,
-  statSync, writeFileSync,
+  constants,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
 } from 'node:fs';
 import { hostname } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -55,8 +64,9 @@ export function asInterrupted(stacks: readonly StackState[]): readonly StackStat
     const parent = stacks.find(({ stackId }) => stackId === parentId);
     return parent === undefined ? status in AFTER_AN_INTERRUPTION : isUnderWay(parent);
   };
-  return stacks.map((stack) => (
-    isUnderWay(stack) ? { ...stack, status: AFTER_AN_INTERRUPTION[stack.status] ?? stack.status } : stack));
+  return stacks.map((stack) =>
+    isUnderWay(stack) ? { ...stack, status: AFTER_AN_INTERRUPTION[stack.status] ?? stack.status } : stack,
+  );
 }
 
 /** Whatever ends the process meanwhile, the file is the old one or the new one, and its code is there. */
@@ -78,9 +88,16 @@ export function writeStateFile(file: string, state: SavedState): void {
  */
 function keepCode(stacks: readonly StackState[], folder: string): ReadonlySet<string> {
   const kept = new Set<string>();
-  const things = stacks.flatMap(({ resources, update }) => (
-    [...resources.values(), ...update?.before.values() ?? [], ...update?.surplus ?? []]));
-  for (const { type, properties: { Code: code }, folder: { directory } } of things) {
+  const things = stacks.flatMap(({ resources, update }) => [
+    ...resources.values(),
+    ...(update?.before.values() ?? []),
+    ...(update?.surplus ?? []),
+  ]);
+  for (const {
+    type,
+    properties: { Code: code },
+    folder: { directory },
+  } of things) {
     const { S3Key: key } = membersOf(code);
     if (type !== 'AWS::Lambda::Function' || typeof key !== 'string') continue;
     const asset = findAsset(key, [directory, folder]);

@@ -54,8 +54,8 @@ export function readStateVersion2({ assembly, state }: StateVersion2, place: str
   const noPlan: OldPlan = { template: { Resources: {} }, directory: assembly };
   const stacks = state.stacks.map(({ plan: oldPlan = noPlan, givenParameters, ...saved }): StackState => {
     const { resources, outputs, rollback, ...stack } = saved;
-    const planOf = ({ template, directory }: OldPlan): Plan => (
-      makePlan(stack, { template, folder: folderAt(directory), parameters: givenParameters }));
+    const planOf = ({ template, directory }: OldPlan): Plan =>
+      makePlan(stack, { template, folder: folderAt(directory), parameters: givenParameters });
     const plan = planOf(oldPlan);
     return {
       ...stack,
@@ -69,7 +69,9 @@ export function readStateVersion2({ assembly, state }: StateVersion2, place: str
 }
 
 function unfinishedUpdate(
-  rollback: OldRollback, planOf: (plan: OldPlan) => Plan, folder: AssemblyFolder,
+  rollback: OldRollback,
+  planOf: (plan: OldPlan) => Plan,
+  folder: AssemblyFolder,
 ): UnfinishedUpdate {
   const oldPlan = planOf(rollback.oldPlan);
   return {

@@ -20,8 +20,7 @@ export interface StackIdentity {
 export function templateScope({ mappings }: Template, parameters: ParameterValues, stack: StackIdentity): Scope {
   return {
     region: stack.region,
-    ref: (name, path) => (
-      parameters.get(name) ?? PSEUDO_PARAMETERS.get(name)?.(stack) ?? unresolved(name, path)),
+    ref: (name, path) => parameters.get(name) ?? PSEUDO_PARAMETERS.get(name)?.(stack) ?? unresolved(name, path),
     attribute: (logicalId, _, path) => unresolved(logicalId, path),
     condition: (_, path) => unresolved('Fn::If', path),
     mapping: (map, top, second) => membersOf(membersOf(mappings[map])[top])[second],
@@ -31,8 +30,10 @@ export function templateScope({ mappings }: Template, parameters: ParameterValue
 }
 
 export function unresolved(name: string, path: string, block: 'Resources' | 'Outputs' = 'Resources'): never {
-  throw new TemplateError(path, `Template format error: Unresolved resource dependencies [${name}] in the `
-    + `${block} block of the template`);
+  throw new TemplateError(
+    path,
+    `Template format error: Unresolved resource dependencies [${name}] in the ` + `${block} block of the template`,
+  );
 }
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/pseudo-parameter-reference.html */

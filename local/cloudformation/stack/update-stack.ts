@@ -28,7 +28,9 @@ export async function updateStack(operation: StackOperation, plan: Plan): Promis
  * @returns the update, and why it is to be rolled back
  */
 export async function updateResources(
-  operation: StackOperation, plan: Plan, cancelled?: AbortSignal,
+  operation: StackOperation,
+  plan: Plan,
+  cancelled?: AbortSignal,
 ): Promise<{ readonly update: UnfinishedUpdate; readonly failure?: StackFailure }> {
   const { stack } = operation;
   const update = beginUpdate(stack, plan);
@@ -49,19 +51,30 @@ export async function cleanUpUpdate(operation: StackOperation, update: Unfinishe
   const removed = [...stack.resources.values()].filter(({ logicalId }) => !plan.resources.has(logicalId));
   for (const { logicalId } of removed) stack.resources.delete(logicalId);
   const things = inDeletionOrder(notHeld(stack, [...before.values(), ...surplus, ...removed]), oldPlan);
-  const old = withoutRetained(operation, things, ({ logicalId, deletionPolicy, createFailed }) => (
+  const old = withoutRetained(operation, things, ({ logicalId, deletionPolicy, createFailed }) =>
     createFailed
       ? deletionPolicy === 'Retain'
-      : retainsByPolicy(plan.resources.get(logicalId)?.updateReplacePolicy ?? deletionPolicy, logicalId)));
+      : retainsByPolicy(plan.resources.get(logicalId)?.updateReplacePolicy ?? deletionPolicy, logicalId),
+  );
   const givenUp = await cleanUp(operation, oldPlan, old);
   stack.update = undefined;
-  operation.stackStatus('UPDATE_COMPLETE', givenUp ? 'Update successful. One or more resources could not be deleted.' : undefined);
+  operation.stackStatus(
+    'UPDATE_COMPLETE',
+    givenUp ? 'Update successful. One or more resources could not be deleted.' : undefined,
+  );
 }
 
 /** @returns why it failed */
-async function createOrUpdate(operation: StackOperation, update: UnfinishedUpdate, step: Step): Promise<string | undefined> {
+async function createOrUpdate(
+  operation: StackOperation,
+  update: UnfinishedUpdate,
+  step: Step,
+): Promise<string | undefined> {
   const { logicalId, type } = step.resource;
-  const { stack: { resources }, settings: { disableRollback } } = operation;
+  const {
+    stack: { resources },
+    settings: { disableRollback },
+  } = operation;
   const before = resources.get(logicalId);
   update.failed.delete(logicalId);
   if (before === undefined) {
@@ -77,8 +90,11 @@ async function createOrUpdate(operation: StackOperation, update: UnfinishedUpdat
   if (!touched) return reason;
   const wasChanged = update.changed.has(logicalId);
   update.changed.add(logicalId);
-  const isReverted = reason !== undefined && disableRollback === true && !isNested
-    && await revertFailedUpdate(operation, update, before);
+  const isReverted =
+    reason !== undefined &&
+    disableRollback === true &&
+    !isNested &&
+    (await revertFailedUpdate(operation, update, before));
   if (isReverted && !wasChanged) update.changed.delete(logicalId);
   // The cleanup knows the things of the last stable state, but not what earlier attempts made of them.
   const isReplaced = resources.get(logicalId)?.physicalId !== before.physicalId;

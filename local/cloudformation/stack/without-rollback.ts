@@ -41,14 +41,17 @@ export function beginUpdate(stack: StackState, plan: Plan): UnfinishedUpdate {
  * @returns why it failed
  */
 export async function createAgain(
-  operation: StackOperation, { surplus }: UnfinishedUpdate, step: Step, failed: ResourceState,
+  operation: StackOperation,
+  { surplus }: UnfinishedUpdate,
+  step: Step,
+  failed: ResourceState,
 ): Promise<string | undefined> {
   if (operation.settings.variants.retriedCreate !== 'delete-first') {
     surplus.push(failed);
     return operation.create(step);
   }
   const [due] = withoutRetained(operation, [failed], ({ deletionPolicy }) => deletionPolicy === 'Retain');
-  const reason = due && await operation.delete(due, 'cleanup');
+  const reason = due && (await operation.delete(due, 'cleanup'));
   if (reason !== undefined) return reason;
   operation.stack.resources.delete(failed.logicalId);
   return operation.create(step);
@@ -61,14 +64,20 @@ export async function createAgain(
  * @returns whether it is the same thing with the same properties again
  */
 export async function revertFailedUpdate(
-  operation: StackOperation, update: UnfinishedUpdate, before: ResourceState,
+  operation: StackOperation,
+  update: UnfinishedUpdate,
+  before: ResourceState,
 ): Promise<boolean> {
-  const { stack: { resources }, settings: { variants } } = operation;
+  const {
+    stack: { resources },
+    settings: { variants },
+  } = operation;
   const { logicalId } = before;
   const failed = resources.get(logicalId) ?? before;
   const states = { current: failed, original: before };
-  const isReverted = variants.failedUpdateWithoutRollback !== 'kept'
-    && await undoUpdate(operation, update, states, 'UPDATE_ROLLBACK') === undefined;
+  const isReverted =
+    variants.failedUpdateWithoutRollback !== 'kept' &&
+    (await undoUpdate(operation, update, states, 'UPDATE_ROLLBACK')) === undefined;
   if (isReverted) return resources.get(logicalId)?.physicalId === before.physicalId;
   // The old properties stay, so that the same template sends the Update again.
   resources.set(logicalId, { ...before, physicalId: failed.physicalId, attempted: failed.properties });

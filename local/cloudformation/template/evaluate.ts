@@ -19,8 +19,11 @@ const CONDITION_FUNCTIONS = ['Fn::Equals', 'Fn::And', 'Fn::Or', 'Fn::Not'];
 export const SUPPORTED_FUNCTIONS: readonly string[] = [...FUNCTIONS.keys(), ...CONDITION_FUNCTIONS];
 
 export function unsupported(name: string, path: string): never {
-  throw new TemplateError(path, `Template error: Encountered unsupported function: ${name} `
-    + `Supported functions are: [${SUPPORTED_FUNCTIONS.join(', ')}]`);
+  throw new TemplateError(
+    path,
+    `Template error: Encountered unsupported function: ${name} ` +
+      `Supported functions are: [${SUPPORTED_FUNCTIONS.join(', ')}]`,
+  );
 }
 
 /**
@@ -32,7 +35,9 @@ export function unsupported(name: string, path: string): never {
  */
 export function evaluate(value: Value, scope: Scope, path: string): Value | NoValue {
   if (isList(value)) {
-    return value.map((member, index) => evaluate(member, scope, `${path}/${index}`)).filter((member) => member !== NO_VALUE);
+    return value
+      .map((member, index) => evaluate(member, scope, `${path}/${index}`))
+      .filter((member) => member !== NO_VALUE);
   }
   if (!isObject(value)) return value;
   const call = intrinsicCall(value, path);
@@ -40,7 +45,11 @@ export function evaluate(value: Value, scope: Scope, path: string): Value | NoVa
   const intrinsic = FUNCTIONS.get(call.name) ?? unsupported(call.name, path);
   const inside = `${path}/${call.name}`;
   try {
-    return intrinsic(call.argument, { scope, path: inside, evaluate: (nested, below = '') => evaluate(nested, scope, inside + below) });
+    return intrinsic(call.argument, {
+      scope,
+      path: inside,
+      evaluate: (nested, below = '') => evaluate(nested, scope, inside + below),
+    });
   } catch (error) {
     // A stand-in's attribute is a text, where the template may expect a list or a text of a certain form: the text stands for the result, too.
     const madeUp = error instanceof TemplateError && scope.standIn?.(call.argument, inside);
@@ -51,8 +60,10 @@ export function evaluate(value: Value, scope: Scope, path: string): Value | NoVa
 
 /** The same for an object that is no function itself, such as a resource's `Properties`. */
 export function evaluateMembers(value: ValueObject, scope: Scope, path: string): ValueObject {
-  return Object.fromEntries(Object.entries(value).flatMap(([key, member]) => {
-    const result = evaluate(member, scope, `${path}/${key}`);
-    return result === NO_VALUE ? [] : [[key, result]];
-  }));
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([key, member]) => {
+      const result = evaluate(member, scope, `${path}/${key}`);
+      return result === NO_VALUE ? [] : [[key, result]];
+    }),
+  );
 }

@@ -25,15 +25,21 @@ export function resolveParameters(
   ssm: ReadonlyMap<string, string> = new Map(),
 ): ParameterValues {
   const unknown = Object.keys(given).filter((name) => !definitions.has(name));
-  if (unknown.length > 0) throw new TemplateError('', `Parameters: [${unknown.join(', ')}] do not exist in the template`);
-  const missing = [...definitions.values()].filter(({ name, default: value }) => given[name] === undefined && value === undefined);
-  if (missing.length > 0) throw new TemplateError('', `Parameters: [${missing.map(({ name }) => name).join(', ')}] must have values`);
-  return new Map([...definitions].map(([name, definition]) => {
-    const text = resolve(definition, given[name]);
-    const inner = SSM_TYPE.exec(definition.type)?.groups?.inner;
-    if (inner === undefined) return [name, typed(definition.type, text)];
-    return [name, typed(inner, ssm.get(text) ?? `{{resolve:ssm:${text}}}`)];
-  }));
+  if (unknown.length > 0)
+    throw new TemplateError('', `Parameters: [${unknown.join(', ')}] do not exist in the template`);
+  const missing = [...definitions.values()].filter(
+    ({ name, default: value }) => given[name] === undefined && value === undefined,
+  );
+  if (missing.length > 0)
+    throw new TemplateError('', `Parameters: [${missing.map(({ name }) => name).join(', ')}] must have values`);
+  return new Map(
+    [...definitions].map(([name, definition]) => {
+      const text = resolve(definition, given[name]);
+      const inner = SSM_TYPE.exec(definition.type)?.groups?.inner;
+      if (inner === undefined) return [name, typed(definition.type, text)];
+      return [name, typed(inner, ssm.get(text) ?? `{{resolve:ssm:${text}}}`)];
+    }),
+  );
 }
 
 function resolve(definition: ParameterDefinition, given: string | undefined): string {
@@ -48,5 +54,10 @@ function resolve(definition: ParameterDefinition, given: string | undefined): st
 
 function typed(type: string, text: string): Value {
   const isListType = type === 'CommaDelimitedList' || type.startsWith('List<');
-  return isListType ? text.split(',').map((member) => member.trim()).filter((member) => member !== '') : text;
+  return isListType
+    ? text
+        .split(',')
+        .map((member) => member.trim())
+        .filter((member) => member !== '')
+    : text;
 }

@@ -47,7 +47,8 @@ export interface Template {
 export function parseTemplate(json: unknown): Template {
   const source = toValueObject(json);
   const resources = section(source, 'Resources', parseResource);
-  if (resources.size === 0) throw new TemplateError('', 'Template format error: At least one Resources member must be defined.');
+  if (resources.size === 0)
+    throw new TemplateError('', 'Template format error: At least one Resources member must be defined.');
   return {
     source,
     parameters: section(source, 'Parameters', parseParameter),
@@ -58,17 +59,24 @@ export function parseTemplate(json: unknown): Template {
   };
 }
 
-function section<T>(template: ValueObject, name: string, parse: (name: string, definition: ValueObject, path: string) => T): ReadonlyMap<string, T> {
-  return new Map(Object.entries(objectAt(template, name, '')).map(([key, definition]) => {
-    const path = `/${name}/${key}`;
-    if (!isObject(definition)) throw new TemplateError(path, 'Template format error: expected an object');
-    return [key, parse(key, definition, path)];
-  }));
+function section<T>(
+  template: ValueObject,
+  name: string,
+  parse: (name: string, definition: ValueObject, path: string) => T,
+): ReadonlyMap<string, T> {
+  return new Map(
+    Object.entries(objectAt(template, name, '')).map(([key, definition]) => {
+      const path = `/${name}/${key}`;
+      if (!isObject(definition)) throw new TemplateError(path, 'Template format error: expected an object');
+      return [key, parse(key, definition, path)];
+    }),
+  );
 }
 
 function parseResource(logicalId: string, definition: ValueObject, path: string): ResourceDefinition {
   const type = stringAt(definition, 'Type', path);
-  if (type === undefined) throw new TemplateError(path, 'Template format error: Every Resources object must contain a Type member.');
+  if (type === undefined)
+    throw new TemplateError(path, 'Template format error: Every Resources object must contain a Type member.');
   if (type.startsWith('Custom::') && !RESOURCE_TYPE.test(type)) {
     throw new TemplateError(`${path}/Type`, `Template format error: Unrecognized resource types: [${type}]`);
   }
@@ -85,15 +93,27 @@ function parseResource(logicalId: string, definition: ValueObject, path: string)
 
 function parseParameter(name: string, definition: ValueObject, path: string): ParameterDefinition {
   const type = stringAt(definition, 'Type', path);
-  if (type === undefined) throw new TemplateError(path, 'Template format error: Every Parameters object must contain a Type member.');
+  if (type === undefined)
+    throw new TemplateError(path, 'Template format error: Every Parameters object must contain a Type member.');
   const allowed = definition.AllowedValues;
-  return { name, type, default: definition.Default, allowedValues: allowed !== undefined && isList(allowed) ? allowed : undefined };
+  return {
+    name,
+    type,
+    default: definition.Default,
+    allowedValues: allowed !== undefined && isList(allowed) ? allowed : undefined,
+  };
 }
 
 function parseOutput(name: string, definition: ValueObject, path: string): OutputDefinition {
   const value = definition.Value;
-  if (value === undefined) throw new TemplateError(path, 'Template format error: Every Outputs member must contain a Value object');
-  return { name, value, condition: stringAt(definition, 'Condition', path), exportName: objectAt(definition, 'Export', path).Name };
+  if (value === undefined)
+    throw new TemplateError(path, 'Template format error: Every Outputs member must contain a Value object');
+  return {
+    name,
+    value,
+    condition: stringAt(definition, 'Condition', path),
+    exportName: objectAt(definition, 'Export', path).Name,
+  };
 }
 
 function dependsOn({ DependsOn: given = [] }: ValueObject, path: string): readonly string[] {
@@ -103,17 +123,27 @@ function dependsOn({ DependsOn: given = [] }: ValueObject, path: string): readon
   throw new TemplateError(`${path}/DependsOn`, words);
 }
 
-function policyAt(definition: ValueObject, key: 'DeletionPolicy' | 'UpdateReplacePolicy', path: string): DeletionPolicy {
+function policyAt(
+  definition: ValueObject,
+  key: 'DeletionPolicy' | 'UpdateReplacePolicy',
+  path: string,
+): DeletionPolicy {
   const value = stringAt(definition, key, path) ?? 'Delete';
   switch (value) {
-    case 'Delete': case 'Retain': case 'RetainExceptOnCreate': case 'Snapshot': return value;
-    default: throw new TemplateError(`${path}/${key}`, `Template format error: Unrecognized ${key} ${value}`);
+    case 'Delete':
+    case 'Retain':
+    case 'RetainExceptOnCreate':
+    case 'Snapshot':
+      return value;
+    default:
+      throw new TemplateError(`${path}/${key}`, `Template format error: Unrecognized ${key} ${value}`);
   }
 }
 
 function stringAt(definition: ValueObject, key: string, path: string): string | undefined {
   const value = definition[key];
-  if (value !== undefined && typeof value !== 'string') throw new TemplateError(`${path}/${key}`, `Template format error: ${key} must be a string`);
+  if (value !== undefined && typeof value !== 'string')
+    throw new TemplateError(`${path}/${key}`, `Template format error: ${key} must be a string`);
   return value;
 }
 

@@ -8,7 +8,9 @@ import { isRecord } from '../../json';
 
 export type Scalar = string | number | boolean;
 export type Value = Scalar | readonly Value[] | ValueObject;
-export interface ValueObject { readonly [key: string]: Value }
+export interface ValueObject {
+  readonly [key: string]: Value;
+}
 
 /** What `AWS::NoValue` evaluates to: the key or the list member that holds it is left out. */
 export const NO_VALUE = Symbol('AWS::NoValue');
@@ -53,7 +55,8 @@ export function toValue(value: unknown, path = ''): Value {
 export function toValueObject(value: unknown, path = ''): ValueObject {
   if (value === undefined) return {};
   if (value === null) throw new TemplateError(path, NULL_REFUSED);
-  if (!isRecord(value)) throw new TemplateError(path, `expected an object, got ${Array.isArray(value) ? 'a list' : typeof value}`);
+  if (!isRecord(value))
+    throw new TemplateError(path, `expected an object, got ${Array.isArray(value) ? 'a list' : typeof value}`);
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, toValue(member, `${path}/${key}`)]));
 }
 
@@ -71,7 +74,10 @@ export class TemplateError extends Error {
   public override readonly name = 'TemplateError';
 
   /** @param path where in the template, for instance `/Resources/Thing/Properties/Name`; empty = the whole template */
-  constructor(public readonly path: string, words: string) {
+  constructor(
+    public readonly path: string,
+    words: string,
+  ) {
     super(path === '' ? words : `[${path}] ${words}`);
   }
 }

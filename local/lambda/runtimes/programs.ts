@@ -15,7 +15,10 @@ export class Programs {
   private readonly foreignNodes = new Set<string>();
 
   /** @param say told once for each runtime that another Node.js stands for */
-  public constructor(private readonly options: LambdaHostOptions, private readonly say: (message: string) => void) {}
+  public constructor(
+    private readonly options: LambdaHostOptions,
+    private readonly say: (message: string) => void,
+  ) {}
 
   /** @throws when functions of this runtime cannot run on this machine */
   public of(definition: FunctionDefinition): Program {

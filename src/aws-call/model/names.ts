@@ -2,24 +2,26 @@
 import names from './names.json';
 
 /** Names in version 2 of the AWS SDK for JavaScript that differ from today's by more than hyphens. */
-const VERSION_2_NAMES = new Map(Object.entries({
-  augmentedairuntime: 'sagemaker-a2i-runtime',
-  cognitoidentityserviceprovider: 'cognito-identity-provider',
-  cur: 'cost-and-usage-report-service',
-  discovery: 'application-discovery-service',
-  dms: 'database-migration-service',
-  elb: 'elastic-load-balancing',
-  elbv2: 'elastic-load-balancing-v2',
-  es: 'elasticsearch-service',
-  forecastqueryservice: 'forecastquery',
-  forecastservice: 'forecast',
-  iotdata: 'iot-data-plane',
-  kinesisvideosignalingchannels: 'kinesis-video-signaling',
-  lexruntime: 'lex-runtime-service',
-  rdsdataservice: 'rds-data',
-  stepfunctions: 'sfn',
-  transcribeservice: 'transcribe',
-}));
+const VERSION_2_NAMES = new Map(
+  Object.entries({
+    augmentedairuntime: 'sagemaker-a2i-runtime',
+    cognitoidentityserviceprovider: 'cognito-identity-provider',
+    cur: 'cost-and-usage-report-service',
+    discovery: 'application-discovery-service',
+    dms: 'database-migration-service',
+    elb: 'elastic-load-balancing',
+    elbv2: 'elastic-load-balancing-v2',
+    es: 'elasticsearch-service',
+    forecastqueryservice: 'forecastquery',
+    forecastservice: 'forecast',
+    iotdata: 'iot-data-plane',
+    kinesisvideosignalingchannels: 'kinesis-video-signaling',
+    lexruntime: 'lex-runtime-service',
+    rdsdataservice: 'rds-data',
+    stepfunctions: 'sfn',
+    transcribeservice: 'transcribe',
+  }),
+);
 
 /** Returns the name of a service's client package, without `@aws-sdk/client-`. */
 export function normalizeService(given: string): string {

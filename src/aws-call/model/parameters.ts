@@ -26,13 +26,15 @@ export function convertValue(schema: unknown, value: unknown, where: string, how
     case 'map':
     case 'structure':
       if (typeof value !== 'object' || Array.isArray(value)) return reject('an object');
-      return Object.fromEntries(Object.entries(value).map(([name, member]) => {
-        if (shape.type === 'structure' && !shape.members.has(name) && member !== undefined) {
-          how.report(`${where} has no member "${name}".${suggest(name, [...shape.members.keys()])}`);
-        }
-        const ofMember = shape.type === 'structure' ? shape.members.get(name) : shape.element;
-        return [name, convertValue(ofMember, member, `${where}.${name}`, how)];
-      }));
+      return Object.fromEntries(
+        Object.entries(value).map(([name, member]) => {
+          if (shape.type === 'structure' && !shape.members.has(name) && member !== undefined) {
+            how.report(`${where} has no member "${name}".${suggest(name, [...shape.members.keys()])}`);
+          }
+          const ofMember = shape.type === 'structure' ? shape.members.get(name) : shape.element;
+          return [name, convertValue(ofMember, member, `${where}.${name}`, how)];
+        }),
+      );
     default:
       return SCALARS[shape.type].convert(value) ?? reject(SCALARS[shape.type].expected);
   }
@@ -64,9 +66,10 @@ const SCALARS = {
     expected: 'a timestamp, such as 2030-01-02T03:04:05Z',
     convert: (value: unknown) => {
       const epoch = toNumber(value);
-      const time = epoch === undefined
-        ? Date.parse(toText(value) ?? '')
-        : epoch * (Math.abs(epoch) < FIRST_MILLISECONDS ? 1000 : 1);
+      const time =
+        epoch === undefined
+          ? Date.parse(toText(value) ?? '')
+          : epoch * (Math.abs(epoch) < FIRST_MILLISECONDS ? 1000 : 1);
       return Number.isNaN(time) ? undefined : new Date(time);
     },
   },

@@ -8,7 +8,10 @@ export class ServicePackage {
   private readonly exported: ReadonlyMap<string, unknown>;
 
   /** @param name as in `@aws-sdk/client-<name>` */
-  constructor(public readonly name: string, exported: object) {
+  constructor(
+    public readonly name: string,
+    exported: object,
+  ) {
     this.exported = new Map(Object.entries(exported));
   }
 
@@ -44,7 +47,10 @@ export class ServicePackage {
     const problems: string[] = [];
     convertValue(input, parameters, 'parameters', { isUnresolved, report: (one) => problems.push(one) });
     const paths = [
-      call.path, call.reasonPath, call.physicalResourceIdPath, ...call.outputPaths ?? [],
+      call.path,
+      call.reasonPath,
+      call.physicalResourceIdPath,
+      ...(call.outputPaths ?? []),
       ...(call.expect ?? []).flatMap(({ path, reasonPath }) => [path, reasonPath]),
     ];
     for (const path of paths) {
@@ -69,7 +75,10 @@ export class ServicePackage {
   }
 
   private suggest(given: string, pattern: RegExp): string {
-    return suggest(given, [...this.exported.keys()].flatMap((name) => pattern.exec(name)?.[1] ?? []));
+    return suggest(
+      given,
+      [...this.exported.keys()].flatMap((name) => pattern.exec(name)?.[1] ?? []),
+    );
   }
 }
 

@@ -16,9 +16,7 @@ type AnyCall = AwsStateCall & AwsChangeCall;
  * @throws for the first problem
  */
 export function renderCall(scope: Construct, where: string, call: AnyCall): SentLook & SentCreate {
-  const {
-    physicalResourceId, waitFor, iamActions, resources, outputPaths, logging, apiVersion, ...others
-  } = call;
+  const { physicalResourceId, waitFor, iamActions, resources, outputPaths, logging, apiVersion, ...others } = call;
   const service = normalizeService(call.service);
   const sent = {
     ...others,

@@ -17,9 +17,12 @@ export function grantCalls(scope: Grantee, props: AwsCallProps): void {
   const { grantPrincipal } = scope;
   const unmet = listCalls(props).flatMap(([where, call]) => grantCall(scope, where, call, props) ?? []);
   // The function asks whether the stack is rolling back before it rejects an update or replaces a thing.
-  grantPrincipal.addToPrincipalPolicy(new iam.PolicyStatement({
-    actions: ['cloudformation:DescribeStacks'], resources: [Stack.of(scope).stackId],
-  }));
+  grantPrincipal.addToPrincipalPolicy(
+    new iam.PolicyStatement({
+      actions: ['cloudformation:DescribeStacks'],
+      resources: [Stack.of(scope).stackId],
+    }),
+  );
   const countGrants = (): number => (grantPrincipal instanceof ProviderPrincipal ? grantPrincipal.grants : 0);
   const derived = countGrants();
   for (const statement of props.policy?.statements ?? []) grantPrincipal.addToPrincipalPolicy(statement);
@@ -32,8 +35,9 @@ function listCalls(props: AwsCallProps): [string, AwsApiCall][] {
     { where: spelled(name), call: props[name] },
     { where: `${spelled(name)}.${spelled('waitFor')}`, call: props[name]?.waitFor },
   ]);
-  return [...calls, { where: spelled('onRead'), call: props.onRead }]
-    .flatMap(({ where, call }): [string, AwsApiCall][] => (call === undefined ? [] : [[where, call]]));
+  return [...calls, { where: spelled('onRead'), call: props.onRead }].flatMap(
+    ({ where, call }): [string, AwsApiCall][] => (call === undefined ? [] : [[where, call]]),
+  );
 }
 
 /** @returns the error message if the call's IAM actions are unknown */
@@ -55,17 +59,24 @@ function grantCall(scope: Grantee, where: string, call: AwsApiCall, props: AwsCa
   const resources = call.resources ?? props.resources ?? props.policy?.resources;
   if (resources === undefined) {
     if (call.iamActions === undefined && (props.policy ?? props.role) !== undefined) return undefined;
-    throw misuse(scope, `${where} requires resources. Pass the ARNs that ${service}:${action} acts on, or `
-      + '"*" if it has no resource-level permissions.');
+    throw misuse(
+      scope,
+      `${where} requires resources. Pass the ARNs that ${service}:${action} acts on, or ` +
+        '"*" if it has no resource-level permissions.',
+    );
   }
   const actions = call.iamActions ?? findIamActions(service, action);
   if (actions.length === 0) {
-    return `${where} requires ${spelled('iamActions')}, because the IAM actions of ${service}:${action} are `
-      + `unknown. Look them up in the AWS Service Authorization Reference.${suggestion}`;
+    return (
+      `${where} requires ${spelled('iamActions')}, because the IAM actions of ${service}:${action} are ` +
+      `unknown. Look them up in the AWS Service Authorization Reference.${suggestion}`
+    );
   }
   const reasons = { 'AwsSolutions-IAM5[Resource::*]': `the app gives ${service}:${action} all resources` };
-  scope.grantPrincipal.addToPrincipalPolicy(resources.includes('*')
-    ? explained({ actions, resources }, reasons)
-    : new iam.PolicyStatement({ actions, resources }));
+  scope.grantPrincipal.addToPrincipalPolicy(
+    resources.includes('*')
+      ? explained({ actions, resources }, reasons)
+      : new iam.PolicyStatement({ actions, resources }),
+  );
   return undefined;
 }

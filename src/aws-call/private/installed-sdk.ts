@@ -31,7 +31,9 @@ function checkWaiter(service: ServicePackage, { action, waiter = '' }: SentRead)
     return {};
   };
   const options = { client: { send }, maxWaitTime: 3600, abortSignal: AbortSignal.abort() };
-  service.findWaiter(waiter)?.(options, {}).catch(() => {});
+  service
+    .findWaiter(waiter)?.(options, {})
+    .catch(() => {});
   const [polled] = commands;
   if (typeof polled !== 'function' || polled === service.findCommand(action)) return [];
   return [`action must be ${polled.name.replace(/Command$/, '')}, which the waiter ${waiter} polls.`];

@@ -71,9 +71,12 @@ function checkSameSettings(provider: ResourceProvider, singleton: lambda.Functio
   for (const name of ['functionName', 'vpc'] as const) {
     if (theirs?.[name] === undefined || isDeepStrictEqual(theirs[name], ours?.[name])) continue;
     const props = name === 'vpc' ? `vpc and ${spelled('vpcSubnets')}` : spelled(name);
-    throw misuse(provider, `A remaining AwsCustomResource sets ${spelled(name)} for the function that it now `
-      + `shares with the migrated AwsCalls. Pass the same ${props} to the first migrated AwsCall. If the `
-      + 'deployed function does not have that setting, remove it from the AwsCustomResource instead.');
+    throw misuse(
+      provider,
+      `A remaining AwsCustomResource sets ${spelled(name)} for the function that it now ` +
+        `shares with the migrated AwsCalls. Pass the same ${props} to the first migrated AwsCall. If the ` +
+        'deployed function does not have that setting, remove it from the AwsCustomResource instead.',
+    );
   }
 }
 
@@ -86,8 +89,11 @@ function replaceRole(provider: ResourceProvider, singleton: lambda.Function): vo
   const role = singleton.node.tryFindChild('ServiceRole');
   const [theirs, ours] = [role, provider.node.tryFindChild('Role')].map(findResource);
   if (role === undefined || theirs === undefined || ours === undefined) {
-    throw misuse(provider, 'The migrated AwsCalls and the remaining AwsCustomResources share a function, but '
-      + 'have different roles. Pass the same role to both, or to neither.');
+    throw misuse(
+      provider,
+      'The migrated AwsCalls and the remaining AwsCustomResources share a function, but ' +
+        'have different roles. Pass the same role to both, or to neither.',
+    );
   }
   theirs.overrideLogicalId(ours.stack.resolve(ours.logicalId));
   role.node.tryRemoveChild('Resource');

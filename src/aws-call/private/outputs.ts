@@ -32,7 +32,10 @@ export class CallOutputs {
   /** The resource that the stack reads each output from. */
   private readonly sources = new Map<string, TypedCustomResource>();
 
-  constructor(private readonly scope: Construct, private readonly call: CallResource) {
+  constructor(
+    private readonly scope: Construct,
+    private readonly call: CallResource,
+  ) {
     const validate = (): string[] => call.secretOutputs.flatMap((path) => this.checkSecret(path));
     scope.node.addValidation({ validate });
   }
@@ -75,23 +78,33 @@ export class CallOutputs {
   private keep(path: string, type: OutputType): TypedCustomResource {
     const { provider, cfnResource } = this.call;
     if (SECRET_NAME.test(path)) {
-      const message = `The output "${path}" becomes a resource property, which the stack's events show. `
-        + `If it is secret, list it in ${spelled('secretOutputs')}.`;
+      const message =
+        `The output "${path}" becomes a resource property, which the stack's events show. ` +
+        `If it is secret, list it in ${spelled('secretOutputs')}.`;
       Annotations.of(this.scope).addWarningV2('cdk-custom-resource-kit:unmaskedOutput', message);
     }
     const properties: SentKeptOutput = {
-      keptOutput: path, value: cfnResource.getAtt(path), source: cfnResource.ref,
+      keptOutput: path,
+      value: cfnResource.getAtt(path),
+      source: cfnResource.ref,
     };
     const id = `Output${createHash('sha256').update(path).digest('hex').slice(0, 8)}`;
     const keeper = new TypedCustomResource(this.scope, id, {
-      provider, resourceType: KEPT_OUTPUT_TYPE, properties: { ...properties }, outputs: { [path]: type },
+      provider,
+      resourceType: KEPT_OUTPUT_TYPE,
+      properties: { ...properties },
+      outputs: { [path]: type },
     });
     const own = ownResource(keeper);
     // So the value survives if the app renames the construct and overrides the logical ID of its resource.
-    own.overrideLogicalId(Lazy.uncachedString({
-      produce: () => String(own.stack.resolve(cfnResource.logicalId)).slice(0, LOGICAL_ID_PREFIX) + id,
-    }));
-    whenComplete(keeper, () => { own.cfnOptions.condition ??= cfnResource.cfnOptions.condition; });
+    own.overrideLogicalId(
+      Lazy.uncachedString({
+        produce: () => String(own.stack.resolve(cfnResource.logicalId)).slice(0, LOGICAL_ID_PREFIX) + id,
+      }),
+    );
+    whenComplete(keeper, () => {
+      own.cfnOptions.condition ??= cfnResource.cfnOptions.condition;
+    });
     return keeper;
   }
 

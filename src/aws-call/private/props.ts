@@ -12,21 +12,26 @@ export function checkProps(scope: Construct, props: AwsCallProps): void {
   const warn = (id: string, message: string): void =>
     Annotations.of(scope).addWarningV2(`cdk-custom-resource-kit:${id}`, spellNames(message));
   if (props.installLatestAwsSdk) {
-    warn('installLatestAwsSdk', 'AwsCall uses the SDK that Lambda provides, and fails for a parameter that '
-      + 'this SDK lacks. Remove installLatestAwsSdk.');
+    warn(
+      'installLatestAwsSdk',
+      'AwsCall uses the SDK that Lambda provides, and fails for a parameter that ' +
+        'this SDK lacks. Remove installLatestAwsSdk.',
+    );
   }
   if (pollsSecrets(props)) warn('secretInExecution', STORED_SECRET);
   // `AwsCustomResource` calls nothing in an Update without `onUpdate`, so such an ID has no effect there.
   if (props.onUpdate !== undefined || !containsCurrentTime(props.onCreate?.physicalResourceId?.id)) return;
-  const message = 'The physicalResourceId of onCreate contains the current time, so onCreate runs in every '
-    + 'deployment. To run it only once, remove physicalResourceId.';
+  const message =
+    'The physicalResourceId of onCreate contains the current time, so onCreate runs in every ' +
+    'deployment. To run it only once, remove physicalResourceId.';
   if (props.migratedFromAwsCustomResource) throw misuse(scope, spellNames(message));
   warn('changingPhysicalResourceId', message);
 }
 
-const STORED_SECRET = 'With waitFor in onCreate or onUpdate, Step Functions stores the secretOutputs in its '
-  + 'execution history. Move either the wait or the secret outputs to a second AwsCall that depends on '
-  + 'this one.';
+const STORED_SECRET =
+  'With waitFor in onCreate or onUpdate, Step Functions stores the secretOutputs in its ' +
+  'execution history. Move either the wait or the secret outputs to a second AwsCall that depends on ' +
+  'this one.';
 
 /** After a wait, the response to CloudFormation passes through the state machine. */
 function pollsSecrets({ secretOutputs = [], onCreate, onUpdate }: AwsCallProps): boolean {
@@ -62,8 +67,10 @@ function findProblem(props: AwsCallProps): string | undefined {
   // Two tokens may turn out to be the same.
   const hasTwoIds = onCreate && ids[1] !== undefined && ids[0] !== ids[1] && !ids.every(Token.isUnresolved);
   if (hasTwoIds && JSON.stringify(onDelete?.parameters ?? {}).includes(ID_REFERENCE)) {
-    return 'onUpdate has a different physicalResourceId than onCreate, and onDelete deletes by that ID. An '
-      + 'update would delete the thing. Remove physicalResourceId from onUpdate.';
+    return (
+      'onUpdate has a different physicalResourceId than onCreate, and onDelete deletes by that ID. An ' +
+      'update would delete the thing. Remove physicalResourceId from onUpdate.'
+    );
   }
   return undefined;
 }

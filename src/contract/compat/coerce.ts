@@ -51,17 +51,20 @@ function apply(schema: unknown, value: unknown, context: Context): Coerced {
   const choices = [anyOf, oneOf, branches].filter(Array.isArray);
   return applyInTurn(value, [
     (given) => applyOwnKeywords(schema, given, context),
-    ...typeof $ref === 'string' ? [(given: unknown) => follow($ref, given, context)] : [],
+    ...(typeof $ref === 'string' ? [(given: unknown) => follow($ref, given, context)] : []),
     ...toList(allOf).map((part) => (given: unknown) => apply(part, given, context)),
     ...choices.map((alternatives) => (given: unknown) => choose(alternatives, given, context)),
   ]);
 }
 
 function applyInTurn(value: unknown, steps: readonly ((value: unknown) => Coerced)[]): Coerced {
-  return steps.reduce<Coerced>((before, step) => {
-    const after = step(before.value);
-    return { value: after.value, fit: Math.min(before.fit, after.fit) };
-  }, { value, fit: FULLY });
+  return steps.reduce<Coerced>(
+    (before, step) => {
+      const after = step(before.value);
+      return { value: after.value, fit: Math.min(before.fit, after.fit) };
+    },
+    { value, fit: FULLY },
+  );
 }
 
 function follow(reference: string, value: unknown, context: Context): Coerced {
@@ -121,7 +124,9 @@ function applyToObject(schema: Schema, object: Schema, context: Context): Coerce
     return { name, ...applyToChild([named, ...parts], named === undefined ? '*' : name, member, context) };
   };
   const sent = Object.entries(object).filter(([, member]) => member !== undefined);
-  const missing = toList(schema.required).map(String).filter((name) => getMember(object, name) === undefined);
+  const missing = toList(schema.required)
+    .map(String)
+    .filter((name) => getMember(object, name) === undefined);
   const allows = (name: string, member: unknown): boolean => applyToMember(name, member).fit === FULLY;
   // A member that takes any value, even a symbol, was missing rather than null.
   const nulls = missing.filter((name) => allows(name, null) && !allows(name, Symbol()));
@@ -162,11 +167,12 @@ function listLiterals(schema: Schema): readonly unknown[] | undefined {
 /** Whether CloudFormation sends a value of the schema in this form. */
 function isSentAs(literal: unknown, sent: unknown): boolean {
   if (typeof literal !== 'object' || literal === null) {
-    return literal === sent || literal === (typeof sent === 'string' ? parseScalar(sent) : sent ?? null);
+    return literal === sent || literal === (typeof sent === 'string' ? parseScalar(sent) : (sent ?? null));
   }
   if (Array.isArray(literal) ? !Array.isArray(sent) : !isPlain(sent)) return false;
-  return Object.keys({ ...literal, ...Object(sent) }).every((key) => (
-    isSentAs(getMember(literal, key) ?? null, getMember(sent, key))));
+  return Object.keys({ ...literal, ...Object(sent) }).every((key) =>
+    isSentAs(getMember(literal, key) ?? null, getMember(sent, key)),
+  );
 }
 
 /**

@@ -27,5 +27,4 @@ export type OutputMap = OutputTable;
 
 /** @deprecated only deprecated methods return it */
 export type Validated<Value> =
-  | { readonly valid: true; readonly value: Value }
-  | { readonly valid: false; readonly issues: readonly Issue[] };
+  { readonly valid: true; readonly value: Value } | { readonly valid: false; readonly issues: readonly Issue[] };

@@ -13,11 +13,9 @@
  * work for a primitive, because `string & void` is `never`. Only `any` absorbs its `undefined`.
  */
 export type Omittable<Members> = {
-  [Name in keyof Partial<Members>]: Members[Name] extends object
-    ? Members[Name] | (Members[Name] & void)
-    : any;
+  [Name in keyof Partial<Members>]: Members[Name] extends object ? Members[Name] | (Members[Name] & void) : any;
 };
 
 /** A request in which the omittable members that `Supplied` names are required, with their exact types. */
-export type Received<Request, Supplied> =
-  Omit<Request, keyof Supplied> & Pick<Supplied, keyof Request & keyof Supplied>;
+export type Received<Request, Supplied> = Omit<Request, keyof Supplied> &
+  Pick<Supplied, keyof Request & keyof Supplied>;

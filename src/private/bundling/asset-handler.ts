@@ -20,16 +20,13 @@ const SOURCE = /\.(?:[cm]?[jt]sx?|py|rb)$/;
 export function assetCode(scope: IConstruct, source: AssetSource, runtime?: lambda.Runtime): lambda.Code {
   const asset = path.resolve(source.path);
   if (!fs.existsSync(asset)) {
-    throw misuse(
-      scope,
-      `handler asset must be a folder or an archive, got nothing at ${asset}; build it first`,
-    );
+    throw misuse(scope, `handler asset must be a folder or an archive, got nothing at ${asset}; build it first`);
   }
   if (fs.statSync(asset).isFile() && SOURCE.test(asset)) {
     throw misuse(
       scope,
-      `handler asset must be a folder or an archive, got the file ${asset}; use `
-      + `ProviderHandler.${spelled('fromEntry')} for it, or name its folder`,
+      `handler asset must be a folder or an archive, got the file ${asset}; use ` +
+        `ProviderHandler.${spelled('fromEntry')} for it, or name its folder`,
     );
   }
   if (Token.isUnresolved(source.handler)) return lambda.Code.fromAsset(asset);
@@ -37,8 +34,8 @@ export function assetCode(scope: IConstruct, source: AssetSource, runtime?: lamb
   if (foreign !== undefined) {
     throw misuse(
       scope,
-      `runtime must be given for a handler that is not in Node.js, got none for ${foreign}; `
-      + `${USE_A_RELAY}, or pass the runtime if it answers CloudFormation by itself`,
+      `runtime must be given for a handler that is not in Node.js, got none for ${foreign}; ` +
+        `${USE_A_RELAY}, or pass the runtime if it answers CloudFormation by itself`,
     );
   }
   const extensions = extensionsOf(runtime === undefined ? lambda.RuntimeFamily.NODEJS : runtime.family);
@@ -55,10 +52,14 @@ export function assetCode(scope: IConstruct, source: AssetSource, runtime?: lamb
  */
 function extensionsOf(family?: lambda.RuntimeFamily): string[] | undefined {
   switch (family) {
-    case lambda.RuntimeFamily.NODEJS: return ['.js', '.mjs', '.cjs'];
-    case lambda.RuntimeFamily.PYTHON: return ['.py'];
-    case lambda.RuntimeFamily.RUBY: return ['.rb'];
-    default: return undefined;
+    case lambda.RuntimeFamily.NODEJS:
+      return ['.js', '.mjs', '.cjs'];
+    case lambda.RuntimeFamily.PYTHON:
+      return ['.py'];
+    case lambda.RuntimeFamily.RUBY:
+      return ['.rb'];
+    default:
+      return undefined;
   }
 }
 
@@ -81,8 +82,10 @@ function faultOfAsset(folder: string, handler: string, extensions: readonly stri
   }
   const candidates = extensions.map((extension) => file + extension);
   if (candidates.some((candidate) => fs.existsSync(path.join(folder, candidate)))) return undefined;
-  return `handler asset must hold ${candidates.join(' or ')} for handler ${JSON.stringify(handler)}, `
-    + `got ${contentsOf(folder)} in ${folder}; build it first, or name the file that is there`;
+  return (
+    `handler asset must hold ${candidates.join(' or ')} for handler ${JSON.stringify(handler)}, ` +
+    `got ${contentsOf(folder)} in ${folder}; build it first, or name the file that is there`
+  );
 }
 
 /** The first names in a folder, for an error. */

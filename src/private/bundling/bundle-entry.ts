@@ -60,10 +60,7 @@ export function bundleEntry(scope: IConstruct, source: EntrySource, target: Entr
     }
   }
   for (const warning of result.warnings) {
-    Annotations.of(scope).addWarningV2(
-      'cdk-custom-resource-kit:bundlingWarning',
-      `esbuild: ${renderMessage(warning)}`,
-    );
+    Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:bundlingWarning', `esbuild: ${renderMessage(warning)}`);
   }
   const folder = path.dirname(found.entry);
   if (source.sourceMap === true) return stagedCode(folder, result, result);
@@ -130,10 +127,12 @@ function targetOf(runtime: lambda.Runtime): string {
 
 function ownSubpathsFrom(entry: string): Record<string, string> {
   const missing = OWN_SUBPATHS.filter((subpath) => tryResolve(entry, subpath) === undefined);
-  return Object.fromEntries(missing.flatMap((subpath) => {
-    const own = tryResolve(__filename, subpath);
-    return own === undefined ? [] : [[subpath, own]];
-  }));
+  return Object.fromEntries(
+    missing.flatMap((subpath) => {
+      const own = tryResolve(__filename, subpath);
+      return own === undefined ? [] : [[subpath, own]];
+    }),
+  );
 }
 
 /** Completes the error "the entry must …". */
@@ -158,21 +157,17 @@ function checkNoCdk(scope: IConstruct, metafile: Metafile, entry: string): void 
   if (chain === undefined) return;
   throw misuse(
     scope,
-    `handler must not import the CDK, got ${chain.join(' → ')}; keep constructs out of the files that the `
-    + 'handler imports, '
-    + `and import of this package only ${OWN_SUBPATHS.join(' and ')}`,
+    `handler must not import the CDK, got ${chain.join(' → ')}; keep constructs out of the files that the ` +
+      'handler imports, ' +
+      `and import of this package only ${OWN_SUBPATHS.join(' and ')}`,
   );
 }
 
-function checkExternalModules(
-  scope: IConstruct,
-  metafile: Metafile,
-  externalModules: readonly string[] = [],
-): void {
+function checkExternalModules(scope: IConstruct, metafile: Metafile, externalModules: readonly string[] = []): void {
   for (const [name, isCertain] of missingInRuntime(metafile, externalModules)) {
     const message =
-      `external module ${JSON.stringify(name)} must be in the runtime or in a layer, got neither; `
-      + 'bundle it (leave it out of externalModules) or pass the layer';
+      `external module ${JSON.stringify(name)} must be in the runtime or in a layer, got neither; ` +
+      'bundle it (leave it out of externalModules) or pass the layer';
     if (isCertain) throw misuse(scope, message);
     Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:externalModuleNotInRuntime', message);
   }

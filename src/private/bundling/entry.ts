@@ -26,7 +26,6 @@ export function resolveEntry(scope: IConstruct, entry: string): string {
   if (found !== undefined) return fs.realpathSync(found);
   throw misuse(
     scope,
-    `handler entry must be a file, got ${base}, and none with ${EXTENSIONS.join(', ')} either; correct the `
-    + 'path',
+    `handler entry must be a file, got ${base}, and none with ${EXTENSIONS.join(', ')} either; correct the ` + 'path',
   );
 }

@@ -44,8 +44,8 @@ export function findEsbuild(scope: IConstruct, entry: string): Esbuild {
   }
   throw misuse(
     scope,
-    `esbuild must be installed to bundle ${entry}, got none from there or from ${process.cwd()}; run: npm `
-    + 'install --save-dev esbuild',
+    `esbuild must be installed to bundle ${entry}, got none from there or from ${process.cwd()}; run: npm ` +
+      'install --save-dev esbuild',
   );
 }
 

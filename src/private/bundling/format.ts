@@ -8,13 +8,13 @@ import { BuildResult, Esbuild, isBuildFailure } from './esbuild';
 /** Stands for `import.meta` in CommonJS. */
 const META = '__import_meta';
 
-const META_BANNER = 'var '
-  + `${META}={url:require("url").pathToFileURL(__filename).href,filename:__filename,dirname:__dirname};`;
+const META_BANNER =
+  'var ' + `${META}={url:require("url").pathToFileURL(__filename).href,filename:__filename,dirname:__dirname};`;
 
 /** Global, because a module may declare the same names for itself. */
 const COMMON_JS_BANNER =
-  'Object.assign(globalThis,{require:process.getBuiltinModule("module").createRequire(import.meta.url),'
-  + '__filename:import.meta.filename,__dirname:import.meta.dirname});';
+  'Object.assign(globalThis,{require:process.getBuiltinModule("module").createRequire(import.meta.url),' +
+  '__filename:import.meta.filename,__dirname:import.meta.dirname});';
 
 /** @param options esbuild's, without the format */
 export function buildInFormat(esbuild: Esbuild, options: Readonly<Record<string, unknown>>): BuildResult {

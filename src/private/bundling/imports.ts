@@ -14,9 +14,7 @@ const IN_RUNTIME = ['@aws-sdk/*', '@smithy/*'];
 
 /** The imports of a file, except for those of types and of unused names, which esbuild has removed. */
 function importsOf(metafile: Metafile, file: string): ImportRecord[] {
-  const kept = Object.values(metafile.outputs).flatMap((output) =>
-    output.imports.map((record) => record.path),
-  );
+  const kept = Object.values(metafile.outputs).flatMap((output) => output.imports.map((record) => record.path));
   return (metafile.inputs[file]?.imports ?? []).filter(
     (record) => record.external !== true || kept.includes(record.path),
   );
@@ -47,14 +45,9 @@ function packageOrFile(file: string): string {
  *
  * @returns by name, whether the bundle certainly fails to load, because the import is static
  */
-export function missingInRuntime(
-  metafile: Metafile,
-  externalModules: readonly string[],
-): Map<string, boolean> {
+export function missingInRuntime(metafile: Metafile, externalModules: readonly string[]): Map<string, boolean> {
   const missing = new Map<string, boolean>();
-  for (const { path, kind, external } of Object.keys(metafile.inputs).flatMap((file) =>
-    importsOf(metafile, file),
-  )) {
+  for (const { path, kind, external } of Object.keys(metafile.inputs).flatMap((file) => importsOf(metafile, file))) {
     if (external !== true || !isAmong(externalModules, path) || isInRuntime(path)) continue;
     missing.set(path, kind === 'import-statement' || missing.get(path) === true);
   }
@@ -73,8 +66,6 @@ function isInRuntime(path: string): boolean {
 function isAmong(names: readonly string[], path: string): boolean {
   return names.some((name) => {
     const [beginning = '', end] = name.split('*');
-    return end === undefined
-      ? `${path}/`.startsWith(`${name}/`)
-      : path.startsWith(beginning) && path.endsWith(end);
+    return end === undefined ? `${path}/`.startsWith(`${name}/`) : path.startsWith(beginning) && path.endsWith(end);
   });
 }

@@ -45,9 +45,10 @@ function describeHandler(kind: unknown): DefinedHandler {
 }
 
 /** A stand-in with some members that are real. */
-const standInWith = (members: object): object => new Proxy(members, {
-  get: (target, name) => Reflect.get(target, name) ?? standIn,
-});
+const standInWith = (members: object): object =>
+  new Proxy(members, {
+    get: (target, name) => Reflect.get(target, name) ?? standIn,
+  });
 
 /**
  * What is wrong, to complete "the entry must …"; empty if nothing is. Other errors do not count, because the

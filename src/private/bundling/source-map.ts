@@ -17,8 +17,8 @@ const RUNTIME = path.join(__dirname, '..', '..', '..', 'assets', path.sep);
 export function ownSourceMap(text: string, folder: string, root: string): string {
   const { sources, mappings }: { sources: string[]; mappings: string } = JSON.parse(text);
   const fileOf = (source: string): string => path.resolve(folder, decodeURI(source));
-  const isOwn = (source: string): boolean => (
-    !/^%3C|(^|[/])node_modules[/]/.test(source) && !fileOf(source).startsWith(RUNTIME));
+  const isOwn = (source: string): boolean =>
+    !/^%3C|(^|[/])node_modules[/]/.test(source) && !fileOf(source).startsWith(RUNTIME);
   const own = sources.filter(isOwn);
   const places = sources.map((source) => own.indexOf(source));
   // A segment tells its numbers as differences to those before: in the old map, and in the new one.
@@ -28,21 +28,29 @@ export function ownSourceMap(text: string, folder: string, root: string): string
     given[0] = 0;
     written[0] = 0;
     let isInOwn = false;
-    return line.split(',').filter((segment) => segment !== '').flatMap((segment) => {
-      decoded(segment).forEach((difference, index) => { given[index] = (given[index] ?? 0) + difference; });
-      const [column = 0, source = 0, originalLine = 0, originalColumn = 0] = given;
-      const wasInOwn = isInOwn;
-      const place = places[source] ?? -1;
-      isInOwn = place >= 0;
-      if (!isInOwn && !wasInOwn) return [];
-      // A column alone ends what is the author's.
-      const numbers = isInOwn ? [column, place, originalLine, originalColumn] : [column];
-      return numbers.map((number, index) => {
-        const difference = number - (written[index] ?? 0);
-        written[index] = number;
-        return encoded(difference);
-      }).join('');
-    }).join(',');
+    return line
+      .split(',')
+      .filter((segment) => segment !== '')
+      .flatMap((segment) => {
+        decoded(segment).forEach((difference, index) => {
+          given[index] = (given[index] ?? 0) + difference;
+        });
+        const [column = 0, source = 0, originalLine = 0, originalColumn = 0] = given;
+        const wasInOwn = isInOwn;
+        const place = places[source] ?? -1;
+        isInOwn = place >= 0;
+        if (!isInOwn && !wasInOwn) return [];
+        // A column alone ends what is the author's.
+        const numbers = isInOwn ? [column, place, originalLine, originalColumn] : [column];
+        return numbers
+          .map((number, index) => {
+            const difference = number - (written[index] ?? 0);
+            written[index] = number;
+            return encoded(difference);
+          })
+          .join('');
+      })
+      .join(',');
   });
   const files = own.map((source) => path.relative(root, fileOf(source)));
   const map = { version: 3, sources: files.map((file) => file.split(path.sep).join('/')), names: [] };

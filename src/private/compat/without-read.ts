@@ -19,8 +19,8 @@ export function noteHandlersWithoutRead(provider: IConstruct, handlers: readonly
   if (handlers.every(({ hasContract }) => hasContract)) return;
   Annotations.of(provider).addWarningV2(
     'cdk-custom-resource-kit:propertiesAreStrings',
-    "The handler has update: 'replace' and no read, so it receives numbers and booleans as strings, and "
-    + '"false" is truthy. Add read or a contract to receive them with their types.',
+    "The handler has update: 'replace' and no read, so it receives numbers and booleans as strings, and " +
+      '"false" is truthy. Add read or a contract to receive them with their types.',
   );
 }
 

@@ -36,12 +36,12 @@ export function attachPolicy(
   }
   const fault =
     role === undefined
-      ? 'handler must have a role that takes policies, got an imported function whose role is not known; '
-        + 'import it with its role '
-        + '(Function.fromFunctionAttributes), or add this policy to its role and set roleHasPermissions: true'
-      : 'role must take policies, got one that cannot be modified; pass one that can be (fromRoleArn with '
-        + 'mutable: true), '
-        + 'or add this policy to it and set roleHasPermissions: true';
+      ? 'handler must have a role that takes policies, got an imported function whose role is not known; ' +
+        'import it with its role ' +
+        '(Function.fromFunctionAttributes), or add this policy to its role and set roleHasPermissions: true'
+      : 'role must take policies, got one that cannot be modified; pass one that can be (fromRoleArn with ' +
+        'mutable: true), ' +
+        'or add this policy to it and set roleHasPermissions: true';
   throw misuse(provider, `${fault}\n${document}`);
 }
 

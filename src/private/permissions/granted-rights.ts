@@ -42,9 +42,10 @@ interface Grant {
 
 type Policy = iam.ManagedPolicy | iam.Policy;
 
-const TOO_MANY_GRANTS = 'The permissions of these resources do not fit into the policies of one role. Grant '
-  + 'what many resources need once, for example with a common prefix in the ARN. Or move some resources to a '
-  + 'second provider, which for a ready-made resource means setting functionId.';
+const TOO_MANY_GRANTS =
+  'The permissions of these resources do not fit into the policies of one role. Grant ' +
+  'what many resources need once, for example with a common prefix in the ARN. Or move some resources to a ' +
+  'second provider, which for a ready-made resource means setting functionId.';
 
 /** A policy that is about to be created. */
 interface PlannedPolicy {
@@ -66,7 +67,10 @@ export class GrantedRights {
   private managedPolicies = 0;
   private inlineCharacters = 0;
 
-  constructor(private readonly provider: Construct, private readonly role: GivenRole) {
+  constructor(
+    private readonly provider: Construct,
+    private readonly role: GivenRole,
+  ) {
     this.awaitAspects(provider);
   }
 
@@ -97,9 +101,7 @@ export class GrantedRights {
         Stack.of(holder.scope).node.path,
         // Grants that refer to other custom resources get policies of their own. Otherwise a resource could
         // wait for a policy that waits for that resource.
-        [...customResources.beforeValue(statement.toStatementJson(), holder.scope)]
-          .map(({ node }) => node.path)
-          .sort(),
+        [...customResources.beforeValue(statement.toStatementJson(), holder.scope)].map(({ node }) => node.path).sort(),
         // The grants of a conditional resource may refer to resources that exist only under its condition.
         findCondition(holder)?.node.path,
         // The reasons for statements of this package must not hide findings of cdk-nag in the author's.
@@ -113,7 +115,10 @@ export class GrantedRights {
       const key = `${plan.scope.node.path}/${plan.hash}`;
       const policy = this.policies.get(key) ?? this.createPolicy(plan);
       this.policies.set(key, policy);
-      acknowledge(policy, plan.grants.map(({ statement }) => statement));
+      acknowledge(
+        policy,
+        plan.grants.map(({ statement }) => statement),
+      );
       for (const { policiesToCome } of new Set(plan.grants.map(({ holder }) => holder))) {
         policiesToCome.add(policy);
       }
@@ -126,7 +131,10 @@ export class GrantedRights {
     const stack = Stack.of(holder.scope);
     const scope = stack === Stack.of(this.provider) ? this.provider : holder.scope;
     const condition = findCondition(holder);
-    return packed(scope, grants.map(({ statement }) => statement)).map((statements) => {
+    return packed(
+      scope,
+      grants.map(({ statement }) => statement),
+    ).map((statements) => {
       const document = new iam.PolicyDocument({ statements, minimize: true });
       const resolved: unknown = stack.resolve(document);
       checkCharacters(scope, resolved);
@@ -154,7 +162,11 @@ export class GrantedRights {
   }
 }
 
-function findCondition({ scope: { node: { defaultChild: resource } } }: Holder): CfnCondition | undefined {
+function findCondition({
+  scope: {
+    node: { defaultChild: resource },
+  },
+}: Holder): CfnCondition | undefined {
   return CfnResource.isCfnResource(resource) ? resource.cfnOptions.condition : undefined;
 }
 
@@ -184,8 +196,7 @@ function checkCharacters(scope: Construct, document: unknown): void {
   if (character === undefined) return;
   throw misuse(
     scope,
-    `a policy must hold characters up to U+00FF only, got ${JSON.stringify(character)}; write "*" in its `
-    + 'place',
+    `a policy must hold characters up to U+00FF only, got ${JSON.stringify(character)}; write "*" in its ` + 'place',
   );
 }
 

@@ -42,10 +42,7 @@ interface StatementShape extends Pick<DividedStatement, 'withValues'> {
 }
 
 /** The statements of each policy. The order in which the app grants them makes no difference. */
-export function packed(
-  scope: IConstruct,
-  statements: readonly iam.PolicyStatement[],
-): iam.PolicyStatement[][] {
+export function packed(scope: IConstruct, statements: readonly iam.PolicyStatement[]): iam.PolicyStatement[][] {
   let draft = new PolicyDraft();
   const drafts = [draft];
   for (const shape of shapesOf(scope, statements)) {
@@ -57,8 +54,8 @@ export function packed(
       const characters = shape.characters + value.characters;
       throw misuse(
         scope,
-        `a statement of a policy must be at most ${MAX_MANAGED_POLICY_CHARACTERS} characters, got `
-        + `${characters}; split its actions`,
+        `a statement of a policy must be at most ${MAX_MANAGED_POLICY_CHARACTERS} characters, got ` +
+          `${characters}; split its actions`,
       );
     }
   }
@@ -129,8 +126,7 @@ function divided(statement: iam.PolicyStatement): DividedStatement {
   });
   return {
     values,
-    withValues: (chosen) =>
-      statement.copy({ conditions: conditionsWith(chosen.length === 1 ? chosen[0] : chosen) }),
+    withValues: (chosen) => statement.copy({ conditions: conditionsWith(chosen.length === 1 ? chosen[0] : chosen) }),
   };
 }
 

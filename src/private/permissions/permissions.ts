@@ -48,8 +48,8 @@ export function decrypt(key: kms.IKey): iam.PolicyStatement {
  */
 export function manageNetworkInterfaces(): iam.PolicyStatement {
   return forAllResources(
-    'Lambda manages the network interfaces of a function in a VPC with the role of the function, and their '
-    + 'ids are not known before',
+    'Lambda manages the network interfaces of a function in a VPC with the role of the function, and their ' +
+      'ids are not known before',
     {
       actions: [
         'ec2:AssignPrivateIpAddresses',
@@ -76,7 +76,7 @@ const explanations = new WeakMap<iam.PolicyStatement, Readonly<Record<string, st
 /** A resolved ARN as cdk-nag writes it in findings, with references in angle brackets. */
 export function inFindings(arn: unknown): string {
   if (typeof arn === 'string') return arn;
-  const { 'Ref': name, 'Fn::GetAtt': attribute, 'Fn::Join': join } = Object(arn);
+  const { Ref: name, 'Fn::GetAtt': attribute, 'Fn::Join': join } = Object(arn);
   if (Array.isArray(join)) return join[1].map(inFindings).join(join[0]);
   return `<${name ?? [attribute].flat().join('.')}>`;
 }

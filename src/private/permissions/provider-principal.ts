@@ -11,11 +11,7 @@ import { GrantedRights, Holder } from './granted-rights';
 
 export class ProviderPrincipal implements iam.IPrincipal {
   /** The principal of a provider. All resources of the provider must depend on `policiesToCome`. */
-  public static ofProvider(
-    provider: Construct,
-    role: GivenRole,
-    policiesToCome: DependencyGroup,
-  ): iam.IPrincipal {
+  public static ofProvider(provider: Construct, role: GivenRole, policiesToCome: DependencyGroup): iam.IPrincipal {
     const principal = role.role ?? new iam.UnknownPrincipal({ resource: provider });
     return new ProviderPrincipal(principal, new GrantedRights(provider, role), {
       scope: provider,

@@ -1,7 +1,15 @@
 /** Finds the resources and parameters to which a value refers, in any stack of the app. */
 import {
-  CfnCondition, CfnElement, CfnResource, DefaultTokenResolver, IPostProcessor, IResolvable, IResolveContext,
-  Reference, StringConcat, Tokenization,
+  CfnCondition,
+  CfnElement,
+  CfnResource,
+  DefaultTokenResolver,
+  IPostProcessor,
+  IResolvable,
+  IResolveContext,
+  Reference,
+  StringConcat,
+  Tokenization,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 
@@ -12,9 +20,7 @@ export interface Found {
 }
 
 /** @param conditions if the value depends on one of these, the references of the condition count, too */
-export function referencesIn(
-  value: unknown, scope: IConstruct, conditions: readonly CfnCondition[] = [],
-): Found[] {
+export function referencesIn(value: unknown, scope: IConstruct, conditions: readonly CfnCondition[] = []): Found[] {
   const resolver = new ReferenceCollector(conditions);
   Tokenization.resolve(value, { scope, resolver, preparing: true });
   return resolver.found;
@@ -33,11 +39,7 @@ class ReferenceCollector extends DefaultTokenResolver {
     super(new StringConcat());
   }
 
-  public override resolveToken(
-    token: IResolvable,
-    context: IResolveContext,
-    postProcessor: IPostProcessor,
-  ): unknown {
+  public override resolveToken(token: IResolvable, context: IResolveContext, postProcessor: IPostProcessor): unknown {
     if (Reference.isReference(token) && CfnElement.isCfnElement(token.target)) {
       this.found.push({ path: context.documentPath, element: token.target });
     }

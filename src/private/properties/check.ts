@@ -19,8 +19,8 @@ export function checkProperties({ scope, path }: Site, properties: Record<string
     if (properties[name] !== undefined) {
       throw misuse(
         path,
-        `properties must not hold ${name}, which is not the author's to set; rename it, or use the prop of `
-        + 'that name',
+        `properties must not hold ${name}, which is not the author's to set; rename it, or use the prop of ` +
+          'that name',
       );
     }
   }

@@ -1,6 +1,12 @@
 /** Checks values that tokens produce during synthesis, because aws-cdk-lib does not check them. */
 import {
-  DefaultTokenResolver, IPostProcessor, IResolvable, IResolveContext, Stack, StringConcat, Tokenization,
+  DefaultTokenResolver,
+  IPostProcessor,
+  IResolvable,
+  IResolveContext,
+  Stack,
+  StringConcat,
+  Tokenization,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { faultsOf } from './transportable';
@@ -23,11 +29,7 @@ class ProducedValues extends DefaultTokenResolver {
     super(new StringConcat());
   }
 
-  public override resolveToken(
-    token: IResolvable,
-    context: IResolveContext,
-    postProcessor: IPostProcessor,
-  ): unknown {
+  public override resolveToken(token: IResolvable, context: IResolveContext, postProcessor: IPostProcessor): unknown {
     const isInner = this.isInsideToken;
     this.isInsideToken = true;
     const produced = token.resolve(context);
@@ -35,9 +37,7 @@ class ProducedValues extends DefaultTokenResolver {
 
     // A value inside another token may reach the template in another form. For example, JSON text may hold
     // null.
-    const faults = isInner
-      ? []
-      : faultsOf(produced, { scope: context.scope, path: pathOf(context), isProduced: true });
+    const faults = isInner ? [] : faultsOf(produced, { scope: context.scope, path: pathOf(context), isProduced: true });
     this.faults.push(...faults);
     // Resolving a wrong value may throw.
     return faults.length > 0 ? undefined : postProcessor.postProcess(context.resolve(produced), context);

@@ -1,6 +1,13 @@
 /** Finds secrets in properties, because CloudFormation would store and show them. */
 import {
-  Annotations, CfnDynamicReference, CfnParameter, CfnStack, SecretValue, Stack, Token, Tokenization,
+  Annotations,
+  CfnDynamicReference,
+  CfnParameter,
+  CfnStack,
+  SecretValue,
+  Stack,
+  Token,
+  Tokenization,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 
@@ -18,8 +25,8 @@ const FIX = 'pass the name or ARN of the secret and read it in the handler';
 
 /** The error about a secret, after the path of the property. */
 export const SECRET_MESSAGE =
-  "must not be a secret, since CloudFormation shows properties in the stack's events, got a reference to "
-  + `one; ${FIX}`;
+  "must not be a secret, since CloudFormation shows properties in the stack's events, got a reference to " +
+  `one; ${FIX}`;
 
 /** Whether `value` refers to a secret, as far as that is known before synthesis. */
 export function isSecret(scope: IConstruct, value: unknown): boolean {
@@ -28,10 +35,7 @@ export function isSecret(scope: IConstruct, value: unknown): boolean {
   if (typeof value !== 'string') return false;
   if (!Token.isUnresolved(value)) return holdsSecret(value);
   const { tokens } = Tokenization.reverseString(value);
-  return (
-    holdsSecret(value)
-    || tokens.some((token) => token instanceof CfnDynamicReference && isSecret(scope, token))
-  );
+  return holdsSecret(value) || tokens.some((token) => token instanceof CfnDynamicReference && isSecret(scope, token));
 }
 
 /**

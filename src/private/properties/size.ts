@@ -17,10 +17,12 @@ const EVENT: Carrier = { name: 'an event of Lambda', bytes: MAX_EVENT_BYTES };
 const MESSAGE: Carrier = { name: 'a message of SNS', bytes: MAX_MESSAGE_BYTES };
 /** The responder gets the answers that it delivers in such records. */
 const RECORD: Carrier = {
-  name: 'a record of Lambda, by which the answer comes back,', bytes: MAX_RECORD_BYTES - BESIDE_REQUEST_BYTES,
+  name: 'a record of Lambda, by which the answer comes back,',
+  bytes: MAX_RECORD_BYTES - BESIDE_REQUEST_BYTES,
 };
 const STATE: Carrier = {
-  name: 'an execution of Step Functions', bytes: MAX_STATE_BYTES - BESIDE_REQUEST_BYTES,
+  name: 'an execution of Step Functions',
+  bytes: MAX_STATE_BYTES - BESIDE_REQUEST_BYTES,
 };
 
 /** Bytes of a request besides the properties: URL, ids and names. */
@@ -43,7 +45,10 @@ export function setWays(provider: IConstruct, { isPublished, isReturned, isPolle
   if (isPublished === true) used.push(MESSAGE);
   if (isReturned === true) used.push(RECORD);
   if (isPolled === true) used.push(STATE);
-  carriers.set(provider, used.reduce((narrowest, one) => (one.bytes < narrowest.bytes ? one : narrowest)));
+  carriers.set(
+    provider,
+    used.reduce((narrowest, one) => (one.bytes < narrowest.bytes ? one : narrowest)),
+  );
 }
 
 /**
@@ -56,8 +61,8 @@ export function faultsOfSize(properties: unknown, provider: IConstruct): string[
   const [most, got] = [(bytes - FIELDS_BYTES) / 2, bytesSent(properties)];
   if (got <= most) return [];
   return [
-    `properties must be at most ${most} bytes, since ${name} holds them twice in an Update, got ${got}; `
-    + 'put large values into an asset and pass where it is',
+    `properties must be at most ${most} bytes, since ${name} holds them twice in an Update, got ${got}; ` +
+      'put large values into an asset and pass where it is',
   ];
 }
 
@@ -71,10 +76,12 @@ export function checkSize(where: Where, properties: unknown, provider: IConstruc
  * only CloudFormation knows do not count.
  */
 export function bytesSent(value: unknown): number {
-  return Buffer.byteLength(JSON.stringify(value, (_key, part: unknown) => {
-    if (typeof part === 'number' || typeof part === 'boolean') return String(part);
-    return isIntrinsic(part) ? literalIn(part) : part;
-  }) ?? '');
+  return Buffer.byteLength(
+    JSON.stringify(value, (_key, part: unknown) => {
+      if (typeof part === 'number' || typeof part === 'boolean') return String(part);
+      return isIntrinsic(part) ? literalIn(part) : part;
+    }) ?? '',
+  );
 }
 
 /** The text of a `Fn::Join` between the values that only CloudFormation knows. */

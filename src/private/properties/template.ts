@@ -3,7 +3,14 @@
  * types.
  */
 import {
-  Fn, IResolvable, IResolveContext, Lazy, Reference, ResolutionTypeHint, Token, Tokenization,
+  Fn,
+  IResolvable,
+  IResolveContext,
+  Lazy,
+  Reference,
+  ResolutionTypeHint,
+  Token,
+  Tokenization,
 } from 'aws-cdk-lib';
 import { isLate } from './transportable';
 import { isPlain } from '../../contract/values';

@@ -38,9 +38,7 @@ export function faultsOf(value: unknown, place: Place): string[] {
 
   const inside = { ...place, around: [...around, value] };
   if (Array.isArray(value)) {
-    return Array.from(value).flatMap((element, index) =>
-      faultsOf(element, { ...inside, path: `${path}[${index}]` }),
-    );
+    return Array.from(value).flatMap((element, index) => faultsOf(element, { ...inside, path: `${path}[${index}]` }));
   }
   // The template would not have the key that the handler expects.
   if (Object.keys(value).some((key) => Token.isUnresolved(key))) {
@@ -53,10 +51,8 @@ export function faultsOf(value: unknown, place: Place): string[] {
 /** Whether a value, or one in it, passes a test. */
 export function holds(value: unknown, test: (value: unknown) => boolean): boolean {
   return (
-    test(value)
-    || (typeof value === 'object'
-      && value !== null
-      && Object.values(value).some((member) => holds(member, test)))
+    test(value) ||
+    (typeof value === 'object' && value !== null && Object.values(value).some((member) => holds(member, test)))
   );
 }
 
@@ -81,8 +77,7 @@ function refusal(got: string, fix: string): string {
 function nameOf(value: unknown): string {
   if (typeof value === 'number' && Number.isInteger(value)) return `${value}, which has lost digits`;
   const type = typeName(value);
-  const hasNoArticle =
-    value === undefined || value === null || typeof value === 'number' || type.startsWith('a ');
+  const hasNoArticle = value === undefined || value === null || typeof value === 'number' || type.startsWith('a ');
   return hasNoArticle ? type : `a ${type}`;
 }
 

@@ -3,14 +3,19 @@ import { Annotations, Duration, Size, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { ResourceProviderProps } from '../../resource-provider-props';
-import {
-  checkDuration, checkIs, checkPattern, checkWholeNumber, Expected, misuse, nameOf, spelled,
-} from '../checks';
+import { checkDuration, checkIs, checkPattern, checkWholeNumber, Expected, misuse, nameOf, spelled } from '../checks';
 import { isSecret } from '../properties/secrets';
 import { bytesSent } from '../properties/size';
 import {
-  MAX_ENVIRONMENT_BYTES, MAX_EPHEMERAL_STORAGE, MAX_FUNCTION_DESCRIPTION, MAX_FUNCTION_NAME,
-  MAX_FUNCTION_TIMEOUT_SECONDS, MAX_LAYERS, MAX_MEMORY, MIN_EPHEMERAL_STORAGE, MIN_MEMORY,
+  MAX_ENVIRONMENT_BYTES,
+  MAX_EPHEMERAL_STORAGE,
+  MAX_FUNCTION_DESCRIPTION,
+  MAX_FUNCTION_NAME,
+  MAX_FUNCTION_TIMEOUT_SECONDS,
+  MAX_LAYERS,
+  MAX_MEMORY,
+  MIN_EPHEMERAL_STORAGE,
+  MIN_MEMORY,
 } from '../quotas';
 import { checkFunctionOptions } from './function-options';
 
@@ -72,7 +77,10 @@ function checkLimits(scope: IConstruct, props: ResourceProviderProps): void {
     fix: 'Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout',
   });
   checkWholeNumber(scope, props.memorySize, {
-    name: 'memorySize', min: MIN_MEMORY, max: MAX_MEMORY, fix: 'the unit is MB',
+    name: 'memorySize',
+    min: MIN_MEMORY,
+    max: MAX_MEMORY,
+    fix: 'the unit is MB',
   });
   checkWholeNumber(scope, mebibytesIn(props.ephemeralStorageSize), {
     name: 'ephemeralStorageSize',
@@ -146,8 +154,8 @@ export function checkEnvironmentSize(handlerFunction: lambda.Function): void {
 function warnOfSecret(scope: IConstruct, name: string): void {
   Annotations.of(scope).addWarningV2(
     'cdk-custom-resource-kit:secretInEnvironment',
-    `environment variable ${name} holds a secret, which everybody sees who may look at the function; `
-    + 'pass its name, and read it in the handler',
+    `environment variable ${name} holds a secret, which everybody sees who may look at the function; ` +
+      'pass its name, and read it in the handler',
   );
 }
 
@@ -175,5 +183,7 @@ function checkLogs(
 }
 
 function namesOfGiven(props: object): string[] {
-  return Object.entries(props).filter(([, value]) => value !== undefined).map(([name]) => name);
+  return Object.entries(props)
+    .filter(([, value]) => value !== undefined)
+    .map(([name]) => name);
 }

@@ -22,24 +22,36 @@ const DECIDED: Readonly<Record<string, string>> = {
 
 /** Options that are props of the provider, with checks and defaults. */
 const PROPS = [
-  'applicationLogLevel', 'architecture', 'allowAllOutbound', 'description', 'environment',
-  'environmentEncryption', 'ephemeralStorageSize', 'functionName', 'initialPolicy', 'layers', 'logGroup',
-  'logRemovalPolicy', 'logRetention', 'maxEventAge', 'memorySize', 'reservedConcurrentExecutions', 'role',
-  'securityGroups', 'timeout', 'tracing', 'vpc', 'vpcSubnets',
+  'applicationLogLevel',
+  'architecture',
+  'allowAllOutbound',
+  'description',
+  'environment',
+  'environmentEncryption',
+  'ephemeralStorageSize',
+  'functionName',
+  'initialPolicy',
+  'layers',
+  'logGroup',
+  'logRemovalPolicy',
+  'logRetention',
+  'maxEventAge',
+  'memorySize',
+  'reservedConcurrentExecutions',
+  'role',
+  'securityGroups',
+  'timeout',
+  'tracing',
+  'vpc',
+  'vpcSubnets',
 ];
 
 /** Throws for options that would have no effect, or that would break what this package promises. */
-export function checkFunctionOptions(
-  scope: IConstruct,
-  { functionOptions = {} }: ResourceProviderProps,
-): void {
+export function checkFunctionOptions(scope: IConstruct, { functionOptions = {} }: ResourceProviderProps): void {
   for (const [name, value] of Object.entries(functionOptions)) {
     if (value === undefined) continue;
     if (PROPS.includes(name)) {
-      throw misuse(
-        scope,
-        `functionOptions must not hold ${name}, which is a prop of the provider; set it there`,
-      );
+      throw misuse(scope, `functionOptions must not hold ${name}, which is a prop of the provider; set it there`);
     }
     const reason = DECIDED[name];
     if (reason === undefined) continue;

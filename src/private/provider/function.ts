@@ -70,16 +70,16 @@ export function providerFunction(
  * https://github.com/aws/aws-cdk/issues/34400
  */
 export function waitForPolicies(
-  handlerFunction: lambda.Function, policies: iam.Policy[], { securityGroups = [] }: ResourceProviderProps,
+  handlerFunction: lambda.Function,
+  policies: iam.Policy[],
+  { securityGroups = [] }: ResourceProviderProps,
 ): void {
   const own = securityGroups.filter((group) => Stack.of(group) === Stack.of(handlerFunction));
   for (const dependent of [handlerFunction, ...own]) dependent.node.addDependency(...policies);
 }
 
 /** Sets the log format to JSON as well, because Lambda filters lines by level in no other one. */
-function logLevel(
-  props: ResourceProviderProps,
-): Pick<lambda.FunctionProps, 'applicationLogLevelV2' | 'loggingFormat'> {
+function logLevel(props: ResourceProviderProps): Pick<lambda.FunctionProps, 'applicationLogLevelV2' | 'loggingFormat'> {
   if (props.applicationLogLevel === undefined) return {};
   return { applicationLogLevelV2: props.applicationLogLevel, loggingFormat: lambda.LoggingFormat.JSON };
 }
@@ -101,7 +101,9 @@ export const SETTINGS_ID = 'EventInvokeConfig';
  * @see https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-retain-records.html
  */
 export function configureDestinations(
-  handlerFunction: lambda.IFunction, responder: lambda.IFunction, maxEventAge: Duration,
+  handlerFunction: lambda.IFunction,
+  responder: lambda.IFunction,
+  maxEventAge: Duration,
 ): IConstruct {
   // The destinations of aws-cdk-lib would add a policy for a right that the role has already.
   const destination: lambda.IDestination = { bind: () => ({ destination: responder.functionArn }) };

@@ -24,8 +24,7 @@ export class ImportedProvider extends Construct implements IResourceProvider {
 
   public attachInlinePolicy(policy: iam.Policy): void {
     const document = JSON.stringify(Stack.of(policy).resolve(policy.document), undefined, 2);
-    const fault =
-      'the role must be known to attach a policy, got a provider that is imported by its serviceToken';
+    const fault = 'the role must be known to attach a policy, got a provider that is imported by its serviceToken';
     throw misuse(this, `${fault}; add this policy to the role of its function\n${document}`);
   }
 }

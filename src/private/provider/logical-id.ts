@@ -20,17 +20,14 @@ export function takePlace(provider: Construct, named: IConstruct | undefined, lo
   if (!LOGICAL_ID.test(logicalId)) {
     throw misuse(
       provider,
-      `serviceTokenLogicalId must be letters and digits, got ${JSON.stringify(logicalId)}; `
-      + "copy the logical id that the resources' ServiceToken names in the deployed template",
+      `serviceTokenLogicalId must be letters and digits, got ${JSON.stringify(logicalId)}; ` +
+        "copy the logical id that the resources' ServiceToken names in the deployed template",
     );
   }
   const resource = named?.node.defaultChild;
   if (!CfnResource.isCfnResource(resource)) {
     const fix = 'leave it out, and the topic stays the ServiceToken';
-    throw misuse(
-      provider,
-      `serviceTokenLogicalId must not come with a topic, which has its own, got both; ${fix}`,
-    );
+    throw misuse(provider, `serviceTokenLogicalId must not come with a topic, which has its own, got both; ${fix}`);
   }
   resource.overrideLogicalId(logicalId);
   provider.node.addValidation({ validate: () => othersAt(logicalId, resource) });
@@ -43,10 +40,7 @@ function othersAt(logicalId: string, own: CfnResource): string[] {
     .findAll()
     .filter((other) => CfnElement.isCfnElement(other) && other !== own && other.stack === stack)
     .filter((other) => CfnElement.isCfnElement(other) && stack.resolve(other.logicalId) === logicalId)
-    .map(
-      ({ node }) =>
-        `${fault}, got ${JSON.stringify(logicalId)}, which is ${node.path}; remove that construct`,
-    );
+    .map(({ node }) => `${fault}, got ${JSON.stringify(logicalId)}, which is ${node.path}; remove that construct`);
 }
 
 /** Parts that must stay the same as long as the function does. */

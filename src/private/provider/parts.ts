@@ -30,11 +30,7 @@ export class ProviderParts extends DependencyGroup {
    * @param settings the function's asynchronous settings, which refer to the function with its role and log
    * group
    */
-  public addFunction(
-    handlerFunction: lambda.IFunction,
-    settings: IConstruct,
-    others: readonly IDependable[],
-  ): void {
+  public addFunction(handlerFunction: lambda.IFunction, settings: IConstruct, others: readonly IDependable[]): void {
     this.handlerFunction = handlerFunction;
     this.settings = settings;
     this.add(settings, ...others);

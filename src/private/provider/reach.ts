@@ -38,10 +38,7 @@ export function findReach(handlerFunction: lambda.IFunction, settings: IConstruc
       const text = textOf(resource._toCloudFormation());
       return names.some((name) => text.includes(name));
     })
-    .filter(
-      (resource) =>
-        ![...customResources.beforeResource(resource)].some((custom) => isServed(custom, settings)),
-    );
+    .filter((resource) => ![...customResources.beforeResource(resource)].some((custom) => isServed(custom, settings)));
 }
 
 /** Whether a resource belongs to the provider with these settings. */

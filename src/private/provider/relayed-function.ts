@@ -13,7 +13,7 @@ const QUALIFIED = /^arn:[^:]+:lambda:[^:]+:[^:]+:function:[^:]+:.+$/;
 
 /** How long the function may run; undefined for an imported function. */
 export function timeoutOf(handler: lambda.IFunction): Duration | undefined {
-  return handler instanceof lambda.Function ? handler.timeout ?? LAMBDAS_TIMEOUT : undefined;
+  return handler instanceof lambda.Function ? (handler.timeout ?? LAMBDAS_TIMEOUT) : undefined;
 }
 
 /** Throws if the function has asynchronous settings already. */
@@ -21,8 +21,8 @@ export function checkOwnSettings(scope: IConstruct, handler: lambda.IFunction): 
   if (handler.node.tryFindChild(SETTINGS_ID) === undefined) return;
   throw misuse(
     scope,
-    `withoutAlias must come with a function that has no asynchronous settings, got ${handler.node.path}; `
-    + 'leave out its onSuccess, onFailure, retryAttempts and maxEventAge, and make one provider of it',
+    `withoutAlias must come with a function that has no asynchronous settings, got ${handler.node.path}; ` +
+      'leave out its onSuccess, onFailure, retryAttempts and maxEventAge, and make one provider of it',
   );
 }
 
@@ -37,10 +37,7 @@ export function checkRelayedFunction(scope: IConstruct, handler: lambda.IFunctio
   const arn = Token.isUnresolved(handler.functionArn) ? undefined : handler.functionArn;
   if (handler instanceof lambda.QualifiedFunctionBase || (arn !== undefined && QUALIFIED.test(arn))) {
     const got = `the version or alias ${arn ?? handler.node.path}`;
-    throw misuse(
-      scope,
-      `handler must be a function, of which an alias is made, got ${got}; pass the function itself`,
-    );
+    throw misuse(scope, `handler must be a function, of which an alias is made, got ${got}; pass the function itself`);
   }
   const stack = Stack.of(scope);
   for (const place of ['region', 'account'] as const) {
@@ -48,9 +45,9 @@ export function checkRelayedFunction(scope: IConstruct, handler: lambda.IFunctio
     if (!areKnownToDiffer(own, got)) continue;
     throw misuse(
       scope,
-      `handler must be in the stack's own ${place} ${own}, got a function of ${got}; make the provider in a `
-      + `stack of ${got}, `
-      + 'and name its serviceToken where stacks may use it',
+      `handler must be in the stack's own ${place} ${own}, got a function of ${got}; make the provider in a ` +
+        `stack of ${got}, ` +
+        'and name its serviceToken where stacks may use it',
     );
   }
 }

@@ -7,7 +7,13 @@ import { ResourceProviderProps } from '../../resource-provider-props';
 import { attachPolicy } from '../permissions/attach-policy';
 import { waitsFor } from '../permissions/custom-resources-before';
 import {
-  acknowledge, decrypt, functionRoleProps, invoke, manageNetworkInterfaces, sendTraces, writeLogs,
+  acknowledge,
+  decrypt,
+  functionRoleProps,
+  invoke,
+  manageNetworkInterfaces,
+  sendTraces,
+  writeLogs,
 } from '../permissions/permissions';
 import { whenComplete } from '../when-complete';
 
@@ -92,8 +98,12 @@ class OwnRole extends iam.Role {
   private separateCircular(): void {
     const resource = this.node.defaultChild;
     if (!(resource instanceof iam.CfnRole)) return;
-    const isAfterRole = (...some: iam.PolicyStatement[]): boolean => (
-      waitsFor(resource, some.map((statement) => statement.toStatementJson()), this));
+    const isAfterRole = (...some: iam.PolicyStatement[]): boolean =>
+      waitsFor(
+        resource,
+        some.map((statement) => statement.toStatementJson()),
+        this,
+      );
     // Usually there is no such statement. Then one look at all of them is enough.
     if (!isAfterRole(...this.statements)) return;
     const circular = this.statements.filter((statement) => isAfterRole(statement));

@@ -5,9 +5,7 @@ import { Construct } from 'constructs';
 /** The names of the members in which `a` and `b` differ. */
 export function differences(a: object, b: object, ignored: readonly string[]): string[] {
   const names = new Set([...Object.keys(a), ...Object.keys(b)]);
-  return [...names].filter(
-    (name) => !ignored.includes(name) && !same(Reflect.get(a, name), Reflect.get(b, name)),
-  );
+  return [...names].filter((name) => !ignored.includes(name) && !same(Reflect.get(a, name), Reflect.get(b, name)));
 }
 
 function same(a: unknown, b: unknown): boolean {

@@ -2,7 +2,15 @@
  * Checks the ARN that resources name as their `ServiceToken`. It must never change, and must outlive them.
  */
 import {
-  Annotations, Aws, CfnParameter, CfnResource, IResolvable, Reference, Stack, Token, Tokenization,
+  Annotations,
+  Aws,
+  CfnParameter,
+  CfnResource,
+  IResolvable,
+  Reference,
+  Stack,
+  Token,
+  Tokenization,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { areKnownToDiffer, misuse, spelled } from '../checks';
@@ -11,8 +19,7 @@ import { areKnownToDiffer, misuse, spelled } from '../checks';
  * `arn:<partition>:lambda:<region>:<account>:function:<name>[:<qualifier>]` or
  * `arn:<partition>:sns:<region>:<account>:<topic>`
  */
-const SERVICE_TOKEN =
-  /^arn:[^:]+:(?:lambda:([^:]+):[^:]+:function:[^:]+(?::[^:]+)?|sns:([^:]+):[^:]+:[^:]+)$/;
+const SERVICE_TOKEN = /^arn:[^:]+:(?:lambda:([^:]+):[^:]+:function:[^:]+(?::[^:]+)?|sns:([^:]+):[^:]+:[^:]+)$/;
 
 /** Throws for an ARN that CloudFormation would refuse. Warns of a token whose value may change. */
 export function checkServiceToken(scope: IConstruct, serviceToken: string): void {
@@ -37,8 +44,8 @@ export function checkServiceToken(scope: IConstruct, serviceToken: string): void
   if (!areKnownToDiffer(region, ofStack)) return;
   throw misuse(
     scope,
-    `${name} must be in the stack's own region ${ofStack}, got ${serviceToken}; `
-    + `CloudFormation calls no provider elsewhere, so deploy one in ${ofStack}`,
+    `${name} must be in the stack's own region ${ofStack}, got ${serviceToken}; ` +
+      `CloudFormation calls no provider elsewhere, so deploy one in ${ofStack}`,
   );
 }
 
@@ -70,8 +77,8 @@ function mayChange(token: IResolvable): boolean {
 function warn(scope: IConstruct): void {
   Annotations.of(scope).addWarningV2(
     'cdk-custom-resource-kit:serviceTokenMayChange',
-    'serviceToken is only known at deployment: when its value changes, CloudFormation refuses to update '
-    + 'every resource that uses it '
-    + '("Modifying service token is not allowed"); pass a literal ARN',
+    'serviceToken is only known at deployment: when its value changes, CloudFormation refuses to update ' +
+      'every resource that uses it ' +
+      '("Modifying service token is not allowed"); pass a literal ARN',
   );
 }

@@ -16,8 +16,19 @@ export interface SharedFunction extends ResourceProviderProps {
 type FunctionProps = SharedFunctionProps & Pick<ResourceProviderProps, 'serviceTokenLogicalId'>;
 
 const OPTIONS = [
-  'environmentEncryption', 'functionName', 'logGroup', 'logKey', 'logRemovalPolicy', 'logRetention',
-  'memorySize', 'role', 'roleHasPermissions', 'securityGroups', 'serviceTokenLogicalId', 'vpc', 'vpcSubnets',
+  'environmentEncryption',
+  'functionName',
+  'logGroup',
+  'logKey',
+  'logRemovalPolicy',
+  'logRetention',
+  'memorySize',
+  'role',
+  'roleHasPermissions',
+  'securityGroups',
+  'serviceTokenLogicalId',
+  'vpc',
+  'vpcSubnets',
 ] as const satisfies readonly (keyof FunctionProps)[];
 
 interface Configuration {
@@ -35,10 +46,15 @@ const configurations = new WeakMap<Stack, Map<string, Configuration>>();
  * @throws if the resource asks for options that the existing function does not have
  */
 export function getSharedProvider(
-  resource: Construct, { name, ...fixed }: SharedFunction, props: FunctionProps,
+  resource: Construct,
+  { name, ...fixed }: SharedFunction,
+  props: FunctionProps,
 ): ResourceProvider {
   checkPattern(resource, props.functionId, {
-    name: 'functionId', pattern: /^[A-Za-z0-9]+$/, allowed: 'letters and digits', fix: 'choose another one',
+    name: 'functionId',
+    pattern: /^[A-Za-z0-9]+$/,
+    allowed: 'letters and digits',
+    fix: 'choose another one',
   });
   const id = props.functionId === undefined ? name : `${name}-${props.functionId}`;
   const requested = Object.fromEntries(
@@ -56,8 +72,8 @@ export function getSharedProvider(
   if (conflicts.length === 0) return ResourceProvider.getOrCreate(resource, id, configuration.props);
   throw misuse(
     resource,
-    `This resource shares its function with ${configuration.first.node.path}, which configured a different `
-    + `${conflicts.map(spelled).join(' and ')}. Pass the same value to both, or set ${spelled('functionId')} `
-    + 'to give this resource a separate function.',
+    `This resource shares its function with ${configuration.first.node.path}, which configured a different ` +
+      `${conflicts.map(spelled).join(' and ')}. Pass the same value to both, or set ${spelled('functionId')} ` +
+      'to give this resource a separate function.',
   );
 }

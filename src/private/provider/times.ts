@@ -75,8 +75,8 @@ export function checkServiceTimeout(scope: IConstruct, props: Timeouts, function
   if (time.toSeconds() >= Math.min(functionTimeout.toSeconds(), MAX_SERVICE_TIMEOUT_SECONDS)) return;
   throw misuse(
     scope,
-    `${name} must be at least the provider's timeout (${functionTimeout.toHumanString()}), got `
-    + `${time.toHumanString()}; `
-    + 'raise it, or lower the timeout of the provider',
+    `${name} must be at least the provider's timeout (${functionTimeout.toHumanString()}), got ` +
+      `${time.toHumanString()}; ` +
+      'raise it, or lower the timeout of the provider',
   );
 }

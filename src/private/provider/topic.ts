@@ -73,11 +73,7 @@ function ownTopic(scope: Construct, encryptionKey?: kms.IKey): sns.Topic {
   return topic;
 }
 
-function checkOptions(
-  scope: Construct,
-  { topic, encryptionKey }: SnsTopicOptions,
-  publishers: string[],
-): void {
+function checkOptions(scope: Construct, { topic, encryptionKey }: SnsTopicOptions, publishers: string[]): void {
   for (const publisher of publishers) {
     checkPattern(scope, publisher, {
       name: 'publishers',
@@ -88,13 +84,13 @@ function checkOptions(
   }
   const { region } = Stack.of(scope);
   const misplaced = (option: string, resource: IResource, arn: string): string =>
-    `${option} must be in the stack's own region ${region}, got ${nameOf(resource, arn)} of `
-    + `${resource.env.region}`;
+    `${option} must be in the stack's own region ${region}, got ${nameOf(resource, arn)} of ` +
+    `${resource.env.region}`;
   if (encryptionKey !== undefined && areKnownToDiffer(encryptionKey.env.region, region)) {
     throw misuse(
       scope,
-      `${misplaced('encryptionKey', encryptionKey, encryptionKey.keyArn)}; SNS uses no key of another `
-      + `region, so pass a key of ${region}`,
+      `${misplaced('encryptionKey', encryptionKey, encryptionKey.keyArn)}; SNS uses no key of another ` +
+        `region, so pass a key of ${region}`,
     );
   }
   if (topic === undefined) return;
@@ -104,15 +100,15 @@ function checkOptions(
   if (topic.fifo) {
     throw misuse(
       scope,
-      `topic must be a standard topic, got the FIFO topic ${nameOf(topic, topic.topicArn)}; CloudFormation `
-      + 'publishes to none, so pass a standard one',
+      `topic must be a standard topic, got the FIFO topic ${nameOf(topic, topic.topicArn)}; CloudFormation ` +
+        'publishes to none, so pass a standard one',
     );
   }
   if (areKnownToDiffer(topic.env.region, region)) {
     throw misuse(
       scope,
-      `${misplaced('topic', topic, topic.topicArn)}; CloudFormation calls no provider elsewhere, so pass a `
-      + `topic of ${region}`,
+      `${misplaced('topic', topic, topic.topicArn)}; CloudFormation calls no provider elsewhere, so pass a ` +
+        `topic of ${region}`,
     );
   }
 }
@@ -134,9 +130,9 @@ function checkSharedKey(scope: Construct, topic: sns.ITopic, key?: kms.IKey): vo
   if (!JSON.stringify(ids).includes('alias/aws/')) return;
   throw misuse(
     scope,
-    'publishers must come with a key that other accounts can use, got the AWS managed key '
-    + `${AWS_MANAGED_KEY}; `
-    + 'pass encryptionKey (new kms.Key), or encrypt the given topic with such a key',
+    'publishers must come with a key that other accounts can use, got the AWS managed key ' +
+      `${AWS_MANAGED_KEY}; ` +
+      'pass encryptionKey (new kms.Key), or encrypt the given topic with such a key',
   );
 }
 
@@ -151,9 +147,7 @@ function letPublish(
 ): void {
   for (const publisher of publishers) {
     const principals = [
-      publisher.startsWith('o-')
-        ? new iam.OrganizationPrincipal(publisher)
-        : new iam.AccountPrincipal(publisher),
+      publisher.startsWith('o-') ? new iam.OrganizationPrincipal(publisher) : new iam.AccountPrincipal(publisher),
     ];
     const publish = new iam.PolicyStatement({
       principals,
@@ -185,16 +179,16 @@ function warnOfOther(scope: Construct, topic: sns.ITopic): void {
   }
   Annotations.of(scope).addWarningV2(
     'cdk-custom-resource-kit:topicHasOtherProvider',
-    `every request to the topic reaches the provider ${other.node.path}, too, and both handlers work on it; `
-    + 'give each provider a topic of its own',
+    `every request to the topic reaches the provider ${other.node.path}, too, and both handlers work on it; ` +
+      'give each provider a topic of its own',
   );
 }
 
 function warnOfMissing(scope: Construct, what: 'topic' | 'key', statement: iam.PolicyStatement): void {
   Annotations.of(scope).addWarningV2(
     `cdk-custom-resource-kit:${what}PolicyNotChanged`,
-    `the policy of the ${what} cannot be changed from here, make sure that it has this statement:\n`
-    + JSON.stringify(Stack.of(scope).resolve(statement.toStatementJson()), undefined, 2),
+    `the policy of the ${what} cannot be changed from here, make sure that it has this statement:\n` +
+      JSON.stringify(Stack.of(scope).resolve(statement.toStatementJson()), undefined, 2),
   );
 }
 

@@ -14,16 +14,15 @@ import { Found, referencesIn } from '../permissions/referred-to';
  *
  * @param settings the function's asynchronous settings, on which all resources of the provider depend
  */
-export function tellOfUnheardChanges(
-  provider: IConstruct, handler: lambda.IFunction, settings: IConstruct,
-): void {
+export function tellOfUnheardChanges(provider: IConstruct, handler: lambda.IFunction, settings: IConstruct): void {
   const resource = handler.node.defaultChild;
   if (!(resource instanceof lambda.CfnFunction)) return;
   const inStack = Stack.of(resource).node.findAll();
   const conditions = inStack.filter((construct) => construct instanceof CfnCondition);
   const used = referencesIn(resource.environment, resource, conditions);
   if (used.length === 0) return;
-  const served = provider.node.root.node.findAll()
+  const served = provider.node.root.node
+    .findAll()
     .filter((construct) => CfnResource.isCfnResource(construct))
     .filter((construct) => isServed(construct, settings));
   if (served.length === 0) return;
@@ -35,17 +34,17 @@ export function tellOfUnheardChanges(
   if (ofParameters.length > 0) {
     Annotations.of(provider).addWarningV2(
       'cdk-custom-resource-kit:parameterOnlyInEnvironment',
-      "no handler is called when these parameters change, since only the function's environment holds them: "
-      + `${namesOf(ofParameters)}; pass them as properties, too, or, in the place of a secret, `
-      + 'a version number that changes with it',
+      "no handler is called when these parameters change, since only the function's environment holds them: " +
+        `${namesOf(ofParameters)}; pass them as properties, too, or, in the place of a secret, ` +
+        'a version number that changes with it',
     );
   }
   const ofResources = unheard.filter(({ element }) => CfnResource.isCfnResource(element));
   if (ofResources.length > 0) {
     Annotations.of(provider).addInfoV2(
       'cdk-custom-resource-kit:onlyInEnvironment',
-      "no handler is called when these values change, since only the function's environment holds them: "
-      + `${namesOf(ofResources)}; if things are made in or of what they name, pass them as properties, too`,
+      "no handler is called when these values change, since only the function's environment holds them: " +
+        `${namesOf(ofResources)}; if things are made in or of what they name, pass them as properties, too`,
     );
   }
 }

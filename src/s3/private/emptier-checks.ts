@@ -34,8 +34,7 @@ export function ownBucket(
   if (importedBucketName === undefined) return resource;
   throw misuse(
     scope,
-    'importedBucketName must be left out for a bucket of the stack, got '
-    + `${JSON.stringify(importedBucketName)}`,
+    'importedBucketName must be left out for a bucket of the stack, got ' + `${JSON.stringify(importedBucketName)}`,
   );
 }
 
@@ -43,23 +42,22 @@ function checkImported(scope: Construct, bucketName: string, again: string | und
   if (again === undefined) {
     throw misuse(
       scope,
-      'importedBucketName must be the name of the imported bucket, got none; pass it to say that nobody else '
-      + 'needs what the bucket holds',
+      'importedBucketName must be the name of the imported bucket, got none; pass it to say that nobody else ' +
+        'needs what the bucket holds',
     );
   }
   if (again !== bucketName && !Token.isUnresolved(again) && !Token.isUnresolved(bucketName)) {
     throw misuse(
       scope,
-      `importedBucketName must be the name of the bucket, ${JSON.stringify(bucketName)}, got `
-      + `${JSON.stringify(again)}; correct one of them`,
+      `importedBucketName must be the name of the bucket, ${JSON.stringify(bucketName)}, got ` +
+        `${JSON.stringify(again)}; correct one of them`,
     );
   }
   // CloudFormation deletes a nested stack that is renamed or removed, but others may go on using the bucket.
   if (Stack.of(scope).nestedStackParent === undefined) return;
   throw misuse(
     scope,
-    "bucket must be one of the nested stack's own, got an imported one; "
-    + 'make the emptier in the top-level stack',
+    "bucket must be one of the nested stack's own, got an imported one; " + 'make the emptier in the top-level stack',
   );
 }
 

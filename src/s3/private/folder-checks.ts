@@ -33,8 +33,10 @@ export function checkFolderProps(scope: Construct, props: BucketFolderProps): vo
   assets.forEach((asset) => checkAsset(scope, asset));
   checkDistributionPaths(scope, props);
   if (props.prune === false && props.keepPrevious === false) {
-    throw misuse(scope, `prune: false keeps old files, but ${spelled('keepPrevious')}: false deletes them. `
-      + 'Remove one of the two.');
+    throw misuse(
+      scope,
+      `prune: false keeps old files, but ${spelled('keepPrevious')}: false deletes them. ` + 'Remove one of the two.',
+    );
   }
   checkPrefix(scope, prefix);
   headers.forEach((rule, index) => checkRule(scope, rule, `headers[${index}]`));
@@ -43,8 +45,11 @@ export function checkFolderProps(scope: Construct, props: BucketFolderProps): vo
 function checkAsset(scope: Construct, asset: Asset): void {
   checkIs(scope, asset, ASSET);
   if (asset.isZipArchive) return;
-  throw misuse(scope, `The asset ${asset.node.path} is a single file. Pass a folder or a zip archive, `
-    + 'or deploy the file with a BucketObject.');
+  throw misuse(
+    scope,
+    `The asset ${asset.node.path} is a single file. Pass a folder or a zip archive, ` +
+      'or deploy the file with a BucketObject.',
+  );
 }
 
 /** @see https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/invalidation-specifying-objects.html */
@@ -59,8 +64,11 @@ function checkDistributionPaths(scope: Construct, props: BucketFolderProps): voi
   }
   const invalid = distributionPaths.find((path) => !Token.isUnresolved(path) && !/^[/#][!-}]*$/.test(path));
   if (invalid === undefined) return;
-  throw misuse(scope, `CloudFront would reject ${JSON.stringify(invalid)} in ${name}. Begin the path with a `
-    + 'slash, URL-encode spaces and non-ASCII characters, and end it with "*" before any "~".');
+  throw misuse(
+    scope,
+    `CloudFront would reject ${JSON.stringify(invalid)} in ${name}. Begin the path with a ` +
+      'slash, URL-encode spaces and non-ASCII characters, and end it with "*" before any "~".',
+  );
 }
 
 function checkPath(scope: Construct, folder: string | undefined): void {
@@ -72,8 +80,7 @@ function checkPath(scope: Construct, folder: string | undefined): void {
     // The deployment would delete the whole site.
     throw misuse(
       scope,
-      `path must hold files, got the empty folder ${JSON.stringify(folder)}; build the site before you `
-      + 'synthesize',
+      `path must hold files, got the empty folder ${JSON.stringify(folder)}; build the site before you ` + 'synthesize',
     );
   }
   if (found?.isDirectory() === true || (found !== undefined && /\.zip$/i.test(folder))) return;

@@ -21,34 +21,34 @@ export function createAssets(scope: Construct, props: BucketFolderProps): readon
 }
 
 /** @returns the names of the files that will be deployed */
-export function checkFiles(
-  scope: Construct, props: BucketFolderProps, assets: readonly Asset[],
-): ReadonlySet<string> {
+export function checkFiles(scope: Construct, props: BucketFolderProps, assets: readonly Asset[]): ReadonlySet<string> {
   const { path: source, exclude = [], headers = [] } = props;
   // If the CDK skips bundling because the stack is not selected, an asset is the input of its build.
   if (props.assets !== undefined && !Stack.of(scope).bundlingRequired) return new Set();
   const isExcluded = createExcludeTest(exclude, compileGlob);
-  const staged = assets.map((asset) => {
-    const label = source !== undefined && asset === assets[0] ? JSON.stringify(source) : asset.node.path;
-    const location = path.resolve(Stage.of(asset)?.outdir ?? '', asset.assetPath);
-    const all = fs.statSync(location).isDirectory()
-      ? [...filesIn(location)]
-      : listArchive(scope, location, label, isExcluded);
-    if (!all.every(isExcluded)) return all;
-    // The deployment would delete the whole site.
-    const got = `got none in ${label}, or excluded ones only`;
-    const prop = label === asset.node.path ? 'assets' : 'path';
-    throw misuse(scope, `${prop} must hold files, ${got}; build the site before you synthesize`);
-  }).flat();
+  const staged = assets
+    .map((asset) => {
+      const label = source !== undefined && asset === assets[0] ? JSON.stringify(source) : asset.node.path;
+      const location = path.resolve(Stage.of(asset)?.outdir ?? '', asset.assetPath);
+      const all = fs.statSync(location).isDirectory()
+        ? [...filesIn(location)]
+        : listArchive(scope, location, label, isExcluded);
+      if (!all.every(isExcluded)) return all;
+      // The deployment would delete the whole site.
+      const got = `got none in ${label}, or excluded ones only`;
+      const prop = label === asset.node.path ? 'assets' : 'path';
+      throw misuse(scope, `${prop} must hold files, ${got}; build the site before you synthesize`);
+    })
+    .flat();
   const files = staged.filter((name) => !isExcluded(name));
   const fitsNone = (pattern: RegExp): boolean => !files.some((name) => pattern.test(name));
   const unused = headers.map((rule) => rule.files).filter((pattern) => fitsNone(patternOf(pattern)));
   warnOfPatterns(scope, 'headers', unused, files);
   if (exclude.length > 0) {
     const isFolder = source !== undefined && fs.statSync(source).isDirectory();
-    const all = [...new Set([...staged, ...isFolder ? filesIn(source) : []])];
-    const matchesNone = (pattern: string): boolean => (
-      !all.some(createExcludeTest([pattern.replace(/^!/, '')], compileGlob)));
+    const all = [...new Set([...staged, ...(isFolder ? filesIn(source) : [])])];
+    const matchesNone = (pattern: string): boolean =>
+      !all.some(createExcludeTest([pattern.replace(/^!/, '')], compileGlob));
     warnOfPatterns(scope, 'exclude', exclude.filter(matchesNone), all);
   }
   return new Set(files);
@@ -62,7 +62,10 @@ function compileGlob(glob: string): (name: string) => boolean {
 }
 
 function listArchive(
-  scope: Construct, file: string, label: string, isExcluded: (name: string) => boolean,
+  scope: Construct,
+  file: string,
+  label: string,
+  isExcluded: (name: string) => boolean,
 ): readonly string[] {
   const entries = readDirectory(file);
   if (entries === undefined) {
@@ -104,12 +107,12 @@ function* filesIn(folder: string, above: readonly string[] = []): Generator<stri
 }
 
 /** @param patterns patterns that match no file */
-function warnOfPatterns(
-  scope: Construct, prop: string, patterns: readonly string[], files: readonly string[],
-): void {
+function warnOfPatterns(scope: Construct, prop: string, patterns: readonly string[], files: readonly string[]): void {
   for (const pattern of new Set(patterns)) {
     const what = `${prop}: the pattern ${JSON.stringify(pattern)} fits no file of the folder`;
-    const near = nearest(pattern, files).map((name) => JSON.stringify(name)).join(', ');
+    const near = nearest(pattern, files)
+      .map((name) => JSON.stringify(name))
+      .join(', ');
     const message = `${what}; the nearest are ${near}: correct it, or leave it out`;
     Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:patternFitsNoFile', message);
   }
@@ -137,9 +140,11 @@ function editsToFit(pattern: string, name: string): number {
     const next = [(row[0] ?? 0) + (isStar ? 0 : 1)];
     for (let column = 1; column <= name.length; column += 1) {
       const [above = 0, before = 0, diagonal = 0] = [row[column], next[column - 1], row[column - 1]];
-      next.push(isStar
-        ? Math.min(above, before)
-        : Math.min(above + 1, before + 1, diagonal + (character === name[column - 1] ? 0 : 1)));
+      next.push(
+        isStar
+          ? Math.min(above, before)
+          : Math.min(above + 1, before + 1, diagonal + (character === name[column - 1] ? 0 : 1)),
+      );
     }
     row = next;
   }

@@ -15,7 +15,9 @@ import type { TypedCustomResource } from '../../typed-custom-resource';
 import type { BucketFolderProps } from '../bucket-folder-props';
 
 export function grantFolder(
-  resource: TypedCustomResource, props: BucketFolderProps, sources: readonly assets.Asset[],
+  resource: TypedCustomResource,
+  props: BucketFolderProps,
+  sources: readonly assets.Asset[],
 ): void {
   const { bucket, distribution } = props;
   const archives = sources.flatMap((source) => readArchives(resource, source));
@@ -28,9 +30,13 @@ export function grantFolder(
 function useFiles({ bucket, prefix = '' }: BucketFolderProps): iam.PolicyStatement[] {
   const patterns = patternsOf(prefix).map((pattern) => `${pattern}*`);
   const actions = [
-    's3:PutObject', 's3:GetObject', 's3:DeleteObject', 's3:AbortMultipartUpload',
+    's3:PutObject',
+    's3:GetObject',
+    's3:DeleteObject',
+    's3:AbortMultipartUpload',
     // The backup of a `BucketObject` that the folder takes over keeps its tags.
-    's3:GetObjectTagging', 's3:PutObjectTagging',
+    's3:GetObjectTagging',
+    's3:PutObjectTagging',
   ];
   const resources = patterns.map((pattern) => bucket.arnForObjects(pattern));
   const why = 'the files of a folder are known at deployment only';
@@ -52,9 +58,7 @@ function readArchives(scope: IConstruct, { bucket, isFile, assetPath }: assets.A
 function invalidate(scope: IConstruct, distributionId: string): iam.PolicyStatement {
   const arn = { service: 'cloudfront', region: '', resource: 'distribution', resourceName: distributionId };
   return new iam.PolicyStatement({
-    actions: ['GetDistributionConfig', 'CreateInvalidation', 'GetInvalidation'].map(
-      (name) => `cloudfront:${name}`,
-    ),
+    actions: ['GetDistributionConfig', 'CreateInvalidation', 'GetInvalidation'].map((name) => `cloudfront:${name}`),
     resources: [Stack.of(scope).formatArn(arn)],
   });
 }
@@ -72,8 +76,5 @@ function listObjects(bucketArn: string, patterns: string[]): iam.PolicyStatement
 /** Adds the reason for cdk-nag. */
 function withWildcards(scope: IConstruct, why: string, props: iam.PolicyStatementProps): iam.PolicyStatement {
   const found = (props.resources ?? []).map((resource) => inFindings(Stack.of(scope).resolve(resource)));
-  return explained(
-    props,
-    Object.fromEntries(found.map((arn) => [`AwsSolutions-IAM5[Resource::${arn}]`, why])),
-  );
+  return explained(props, Object.fromEntries(found.map((arn) => [`AwsSolutions-IAM5[Resource::${arn}]`, why])));
 }

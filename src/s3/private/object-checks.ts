@@ -3,8 +3,14 @@ import { Token } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkIs, Expected, misuse, Range } from '../../private/checks';
 import {
-  MAX_HEADER_BYTES, MAX_KEY_BYTES, MAX_LOGICAL_ID, MAX_METADATA_BYTES, MAX_SYSTEM_METADATA_BYTES, MAX_TAG_KEY,
-  MAX_TAG_VALUE, MAX_TAGS,
+  MAX_HEADER_BYTES,
+  MAX_KEY_BYTES,
+  MAX_LOGICAL_ID,
+  MAX_METADATA_BYTES,
+  MAX_SYSTEM_METADATA_BYTES,
+  MAX_TAG_KEY,
+  MAX_TAG_VALUE,
+  MAX_TAGS,
 } from '../../private/quotas';
 import { DIGEST_METADATA, ID_METADATA } from '../../wire/s3';
 import type { BucketObjectProps } from '../bucket-object-props';
@@ -58,10 +64,7 @@ function checkKey(scope: Construct, key = ''): void {
     throw misuse(scope, `key must be 1 to ${MAX_KEY_BYTES} bytes, got ${bytes}; choose another one`);
   }
   if (/\p{Surrogate}/u.test(key)) {
-    throw misuse(
-      scope,
-      'key must be text that UTF-8 can hold, got half of a surrogate pair; choose another one',
-    );
+    throw misuse(scope, 'key must be text that UTF-8 can hold, got half of a surrogate pair; choose another one');
   }
 }
 
@@ -69,8 +72,8 @@ export function checkHeader(scope: Construct, name: string, value: unknown): voi
   if (Token.isUnresolved(value) || (typeof value === 'string' && PRINTABLE_ASCII.test(value))) return;
   throw misuse(
     scope,
-    `${name} must be printable US-ASCII, got ${JSON.stringify(value)}; encode other characters, for example `
-    + 'as in RFC 8187',
+    `${name} must be printable US-ASCII, got ${JSON.stringify(value)}; encode other characters, for example ` +
+      'as in RFC 8187',
   );
 }
 
@@ -81,8 +84,7 @@ function checkMetadata(scope: Construct, metadata: { readonly [name: string]: st
     if (!/^[A-Za-z0-9._-]+$/.test(name)) {
       throw misuse(
         scope,
-        `metadata must have names of letters, digits, "-", "_" and ".", got ${JSON.stringify(name)}; rename `
-        + 'it',
+        `metadata must have names of letters, digits, "-", "_" and ".", got ${JSON.stringify(name)}; rename ` + 'it',
       );
     }
     const lower = name.toLowerCase();
@@ -100,8 +102,8 @@ function checkMetadata(scope: Construct, metadata: { readonly [name: string]: st
   if (bytes > MAX_METADATA_BYTES) {
     throw misuse(
       scope,
-      `metadata must be at most ${MAX_METADATA_BYTES - OWN_METADATA_BYTES} bytes, names and values together, `
-      + `got ${bytes - OWN_METADATA_BYTES}; put it into the content`,
+      `metadata must be at most ${MAX_METADATA_BYTES - OWN_METADATA_BYTES} bytes, names and values together, ` +
+        `got ${bytes - OWN_METADATA_BYTES}; put it into the content`,
     );
   }
 }

@@ -10,8 +10,8 @@ import { BACKUP_SUFFIX } from '../../wire/s3';
 import type { BucketObjectProps } from '../bucket-object-props';
 
 const KMS_REASON =
-  "the key that may encrypt the bucket of the CDK's assets is not known before; it may be used through S3 "
-  + 'alone, and for that bucket alone';
+  "the key that may encrypt the bucket of the CDK's assets is not known before; it may be used through S3 " +
+  'alone, and for that bucket alone';
 
 /** Grants what the object needs. */
 export function grantObject(resource: TypedCustomResource, props: BucketObjectProps): void {
@@ -35,8 +35,10 @@ export function grantTakeover(resource: TypedCustomResource, props: BucketObject
 }
 
 function grantKey(
-  { grantPrincipal: principal }: TypedCustomResource, { bucket, deleteVersions = false }: BucketObjectProps,
-  key: string, moreActions: readonly string[],
+  { grantPrincipal: principal }: TypedCustomResource,
+  { bucket, deleteVersions = false }: BucketObjectProps,
+  key: string,
+  moreActions: readonly string[],
 ): void {
   const actions = ['s3:PutObject', 's3:GetObject', 's3:DeleteObject', ...moreActions];
   // The error about a protected version tells how long it is protected.
@@ -45,11 +47,13 @@ function grantKey(
   principal.addToPrincipalPolicy(new iam.PolicyStatement({ actions, resources }));
   // Without the permission to list, S3 denies access to an object that does not exist:
   // https://docs.aws.amazon.com/AmazonS3/latest/API/API_HeadObject.html
-  principal.addToPrincipalPolicy(new iam.PolicyStatement({
-    actions: deleteVersions ? ['s3:ListBucket', 's3:ListBucketVersions'] : ['s3:ListBucket'],
-    resources: [bucket.bucketArn],
-    conditions: equalsKey('s3:prefix', key),
-  }));
+  principal.addToPrincipalPolicy(
+    new iam.PolicyStatement({
+      actions: deleteVersions ? ['s3:ListBucket', 's3:ListBucketVersions'] : ['s3:ListBucket'],
+      resources: [bucket.bucketArn],
+      conditions: equalsKey('s3:prefix', key),
+    }),
+  );
 }
 
 /** The stack's status shows whether a request is part of a rollback. */
@@ -70,9 +74,7 @@ export function grantAsset(resource: TypedCustomResource, asset: assets.Asset): 
   resource.grantPrincipal.addToPrincipalPolicy(
     new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: [objectArn] }),
   );
-  resource.grantPrincipal.addToPrincipalPolicy(
-    decryptAssets(resource, { StringEquals: [objectArn, bucketArn] }),
-  );
+  resource.grantPrincipal.addToPrincipalPolicy(decryptAssets(resource, { StringEquals: [objectArn, bucketArn] }));
 }
 
 /**

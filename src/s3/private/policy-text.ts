@@ -18,11 +18,7 @@ const SPECIAL = /\*|\?|\$(?=\{)/g;
  * How many "?" stand for one character. No page of AWS tells whether IAM counts characters, UTF-16 units or
  * bytes of UTF-8.
  */
-const COUNTS = [
-  () => 1,
-  (character: string) => character.length,
-  (character: string) => Buffer.byteLength(character),
-];
+const COUNTS = [() => 1, (character: string) => character.length, (character: string) => Buffer.byteLength(character)];
 
 /** Whether IAM would read a wildcard or a variable in this key. */
 export function hasSpecials(key: string): boolean {
@@ -41,9 +37,7 @@ export function hasSpecials(key: string): boolean {
 export function patternsOf(key: string): string[] {
   const escaped = Token.isUnresolved(key) ? key : key.replace(SPECIAL, '${$&}');
   return [
-    ...new Set(
-      COUNTS.map((count) => escaped.replace(NOT_IN_POLICIES, (character) => '?'.repeat(count(character)))),
-    ),
+    ...new Set(COUNTS.map((count) => escaped.replace(NOT_IN_POLICIES, (character) => '?'.repeat(count(character))))),
   ];
 }
 

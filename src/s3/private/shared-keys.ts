@@ -72,8 +72,8 @@ function yieldToObjects(folder: DeclaredFolder, objects: readonly DeclaredObject
       const result = wins ? 'The object wins.' : 'They cannot both own it.';
       Annotations.of(folder.construct).addWarningV2(
         'cdk-custom-resource-kit:sameKey',
-        `${object.construct.node.path} also writes the key ${JSON.stringify(key)}. ${result} `
-        + `Add exclude: [${JSON.stringify(pattern)}] to the folder, or choose another key.`,
+        `${object.construct.node.path} also writes the key ${JSON.stringify(key)}. ${result} ` +
+          `Add exclude: [${JSON.stringify(pattern)}] to the folder, or choose another key.`,
       );
     }
     return wins ? [name] : [];
@@ -84,18 +84,21 @@ function yieldToObjects(folder: DeclaredFolder, objects: readonly DeclaredObject
 function rejectOverlap(folder: DeclaredFolder, other: DeclaredFolder): void {
   const isIntended = [folder, other].some((each) => each.props.overwrite === true || isConditional(each));
   if (isIntended || !isSameStack(folder, other)) return;
-  const key = [...other.files].map((name) => `${other.props.prefix ?? ''}${name}`)
+  const key = [...other.files]
+    .map((name) => `${other.props.prefix ?? ''}${name}`)
     .find((each) => folder.files.has(findName(folder, other.props, each) ?? ''));
   if (key === undefined) return;
   Annotations.of(folder.construct).addError(
-    `${other.construct.node.path} also writes the key ${JSON.stringify(key)}. Exclude the file from one `
-    + 'of the two folders, or merge them into one with assets.',
+    `${other.construct.node.path} also writes the key ${JSON.stringify(key)}. Exclude the file from one ` +
+      'of the two folders, or merge them into one with assets.',
   );
 }
 
 /** The name that a key has in the folder; undefined if it lies elsewhere. */
 function findName(
-  { props: { bucket, prefix = '' } }: DeclaredFolder, other: Pick<BucketObjectProps, 'bucket'>, key: string,
+  { props: { bucket, prefix = '' } }: DeclaredFolder,
+  other: Pick<BucketObjectProps, 'bucket'>,
+  key: string,
 ): string | undefined {
   const isInside = other.bucket.bucketName === bucket.bucketName && key.startsWith(prefix);
   return isInside ? key.slice(prefix.length) : undefined;

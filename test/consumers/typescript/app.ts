@@ -18,5 +18,9 @@ const handlerFolder = `${app.node.getContext('handlers')}/database-user`;
 const relay: RelayContext = app.node.getContext('relay');
 new UsersStack(app, 'Users', { handlerFolder });
 new TopicStack(app, 'Topic', { handlerFolder });
-new RelayStack(app, 'Relay', { code: lambda.Code.fromAsset(relay.code), handler: relay.handler, runtime: new lambda.Runtime(relay.runtime) });
+new RelayStack(app, 'Relay', {
+  code: lambda.Code.fromAsset(relay.code),
+  handler: relay.handler,
+  runtime: new lambda.Runtime(relay.runtime),
+});
 new ObjectsStack(app, 'Objects');

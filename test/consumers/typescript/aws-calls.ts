@@ -74,7 +74,9 @@ class CallsStack extends Stack {
           resources: ['*'],
         },
       },
-      resources: [`arn:aws:autoscaling:${this.region}:${this.account}:autoScalingGroup:*:autoScalingGroupName/${group}`],
+      resources: [
+        `arn:aws:autoscaling:${this.region}:${this.account}:autoScalingGroup:*:autoScalingGroupName/${group}`,
+      ],
     });
     const launch = new PolicyStatement({ actions: ['ec2:RunInstances', 'ec2:CreateTags'], resources: ['*'] });
     refresh.grantPrincipal.addToPrincipalPolicy(launch);
@@ -125,12 +127,19 @@ class CallsStack extends Stack {
     const alias = { AccountAlias: name };
     const account = new AwsCall(this, 'Alias', {
       onUpdate: { service: 'IAM', action: 'createAccountAlias', parameters: alias },
-      onDelete: { service: 'IAM', action: 'deleteAccountAlias', parameters: alias, ignoreErrorCodesMatching: 'NoSuchEntity' },
+      onDelete: {
+        service: 'IAM',
+        action: 'deleteAccountAlias',
+        parameters: alias,
+        ignoreErrorCodesMatching: 'NoSuchEntity',
+      },
       onRead: { service: 'IAM', action: 'listAccountAliases', path: 'AccountAliases', values: [name] },
       outputs: { 'AccountAliases.0': OutputType.STRING },
       resources: ['*'],
     });
-    new CfnOutput(this, 'SignIn', { value: `https://${account.getAttString('AccountAliases.0')}.signin.aws.amazon.com/console` });
+    new CfnOutput(this, 'SignIn', {
+      value: `https://${account.getAttString('AccountAliases.0')}.signin.aws.amazon.com/console`,
+    });
     return account;
   }
 }

@@ -4,7 +4,16 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as ssm from 'aws-cdk-lib/aws-ssm';
 import type { Construct } from 'constructs';
-import { BucketObject, ObjectSource, OutputType, ProviderHandler, ProviderTransport, RelayProvider, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
+import {
+  BucketObject,
+  ObjectSource,
+  OutputType,
+  ProviderHandler,
+  ProviderTransport,
+  RelayProvider,
+  ResourceProvider,
+  TypedCustomResource,
+} from 'cdk-custom-resource-kit';
 
 export interface UsersStackProps extends StackProps {
   /** The folder with the prebuilt handler. */
@@ -28,9 +37,9 @@ export class UsersStack extends Stack {
       resourceType: 'Custom::DatabaseUser',
       properties: { name: 'owner', connections: 5, schemas: ['app', 'audit'], options: { tls: true } },
       outputs: {
-        'arn': OutputType.STRING,
-        'connections': OutputType.NUMBER,
-        'grants': OutputType.STRING_LIST,
+        arn: OutputType.STRING,
+        connections: OutputType.NUMBER,
+        grants: OutputType.STRING_LIST,
         'endpoint.host': OutputType.STRING,
         'endpoint.tls': OutputType.BOOLEAN,
       },

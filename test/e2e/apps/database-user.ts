@@ -18,7 +18,8 @@ class TestedStack extends DatabaseUserStack {
       connections: Number(scope.node.getContext('connections')),
     });
     const provider = this.node.findChild('Provider');
-    if (!(provider instanceof ResourceProvider)) throw new Error(`${provider.node.path}: expected the example's provider`);
+    if (!(provider instanceof ResourceProvider))
+      throw new Error(`${provider.node.path}: expected the example's provider`);
     for (const name of FOR_THE_FUNCTION) provider.handlerFunction.addEnvironment(name, process.env[name] ?? '');
 
     const sibling: unknown = this.node.tryGetContext('sibling');
@@ -30,7 +31,11 @@ class TestedStack extends DatabaseUserStack {
       handler: ProviderHandler.fromEntry(path.join(__dirname, '../../../demo/database-user/drill.handler')),
       timeout: Duration.seconds(4),
     });
-    const sibling = new TypedCustomResource(this, 'Sibling', { provider, resourceType: 'Custom::Drill', properties: { mode } });
+    const sibling = new TypedCustomResource(this, 'Sibling', {
+      provider,
+      resourceType: 'Custom::Drill',
+      properties: { mode },
+    });
     sibling.node.addDependency(this.user);
   }
 }

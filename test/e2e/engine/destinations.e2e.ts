@@ -18,29 +18,44 @@ const DESTINATION = `exports.handler = async (record) => {
 
 beforeAll(async () => {
   await createStore();
-  await cloudFormation.send(new CreateStackCommand({
-    StackName: 'destinations',
-    TemplateBody: JSON.stringify({
-      Resources: {
-        Source: aFunction('source', SOURCE),
-        Destination: aFunction('destination', DESTINATION),
-        Config: {
-          Type: 'AWS::Lambda::EventInvokeConfig',
-          Properties: {
-            FunctionName: { Ref: 'Source' },
-            Qualifier: '$LATEST',
-            MaximumRetryAttempts: 0,
-            DestinationConfig: { OnSuccess: { Destination: arnOf('Destination') }, OnFailure: { Destination: arnOf('Destination') } },
+  await cloudFormation.send(
+    new CreateStackCommand({
+      StackName: 'destinations',
+      TemplateBody: JSON.stringify({
+        Resources: {
+          Source: aFunction('source', SOURCE),
+          Destination: aFunction('destination', DESTINATION),
+          Config: {
+            Type: 'AWS::Lambda::EventInvokeConfig',
+            Properties: {
+              FunctionName: { Ref: 'Source' },
+              Qualifier: '$LATEST',
+              MaximumRetryAttempts: 0,
+              DestinationConfig: {
+                OnSuccess: { Destination: arnOf('Destination') },
+                OnFailure: { Destination: arnOf('Destination') },
+              },
+            },
           },
         },
-      },
+      }),
     }),
-  }));
+  );
   expect(await settled('destinations')).toBe('CREATE_COMPLETE');
 });
 
 function aFunction(name: string, code: string) {
-  return { Type: 'AWS::Lambda::Function', Properties: { FunctionName: name, Runtime: 'nodejs22.x', Handler: 'index.handler', Role: ROLE, Timeout: 10, Code: { ZipFile: code } } };
+  return {
+    Type: 'AWS::Lambda::Function',
+    Properties: {
+      FunctionName: name,
+      Runtime: 'nodejs22.x',
+      Handler: 'index.handler',
+      Role: ROLE,
+      Timeout: 10,
+      Code: { ZipFile: code },
+    },
+  };
 }
 
 function arnOf(logicalId: string) {
@@ -48,7 +63,9 @@ function arnOf(logicalId: string) {
 }
 
 async function send(payload: unknown): Promise<void> {
-  await lambda.send(new InvokeCommand({ FunctionName: 'source', InvocationType: 'Event', Payload: JSON.stringify(payload) }));
+  await lambda.send(
+    new InvokeCommand({ FunctionName: 'source', InvocationType: 'Event', Payload: JSON.stringify(payload) }),
+  );
 }
 
 test('the record of a failure has no version, timestamp, request id, qualifier or trace, the type of the error is lost and the count is three', async () => {
@@ -57,7 +74,11 @@ test('the record of a failure has no version, timestamp, request id, qualifier o
   await send(payload);
 
   expect(await eventually(async () => answer('failure'))).toEqual({
-    requestContext: { functionArn: 'arn:aws:lambda:us-east-1:000000000000:function:source', condition: 'RetriesExhausted', approximateInvokeCount: 3 },
+    requestContext: {
+      functionArn: 'arn:aws:lambda:us-east-1:000000000000:function:source',
+      condition: 'RetriesExhausted',
+      approximateInvokeCount: 3,
+    },
     requestPayload: payload,
     responseContext: { statusCode: 200, functionError: 'Unhandled' },
     responsePayload: { errorType: 'Runtime.HandlerError', errorMessage: 'as told' },

@@ -31,14 +31,23 @@ test('scalars become text as Python prints them: doubles are not in the format o
 
   const { ServiceToken, ...rest } = JSON.parse((await outputs(name)).properties ?? '');
   expect(ServiceToken).toMatch(/^arn:aws:lambda:/);
-  expect(rest).toEqual({ ServiceTimeout: '1', whole: '14', yes: 'true', nested: [{ no: 'false' }], big: '500000000.5', small: '1e-05' });
+  expect(rest).toEqual({
+    ServiceTimeout: '1',
+    whole: '14',
+    yes: 'true',
+    nested: [{ no: 'false' }],
+    big: '500000000.5',
+    small: '1e-05',
+  });
 });
 
 test('a function that throws leaves the resource waiting, from then on, until its ServiceTimeout', async () => {
   const { status, events: all } = await probe({ work: "throw new Error('no answer');" });
 
   expect(status).toBe('ROLLBACK_COMPLETE');
-  expect(reasons(all, 'Probe')).toEqual(["Custom resource 'Probe' timed out after 1s waiting for ResponseURL callback"]);
+  expect(reasons(all, 'Probe')).toEqual([
+    "Custom resource 'Probe' timed out after 1s waiting for ResponseURL callback",
+  ]);
 });
 
 test('the time a handler takes does not count towards ServiceTimeout', async () => {
@@ -48,7 +57,9 @@ test('the time a handler takes does not count towards ServiceTimeout', async () 
 });
 
 test('the reason of a failure is given without a preface, and a failed Create is not followed by its Delete', async () => {
-  const { status, events: all } = await probe({ work: "answer({ Status: 'FAILED', Reason: 'refused', PhysicalResourceId: 'half-made' });" });
+  const { status, events: all } = await probe({
+    work: "answer({ Status: 'FAILED', Reason: 'refused', PhysicalResourceId: 'half-made' });",
+  });
 
   expect(status).toBe('ROLLBACK_COMPLETE');
   expect(reasons(all, 'Probe')).toEqual(['refused']);
@@ -65,12 +76,17 @@ test('an answer without a physical id is accepted: the request id stands in', as
   const { status, events: all } = await probe({ work: 'answer({ PhysicalResourceId: undefined });' });
 
   expect(status).toBe('CREATE_COMPLETE');
-  expect(all.find(({ LogicalResourceId, ResourceStatus }) => LogicalResourceId === 'Probe' && ResourceStatus === 'CREATE_COMPLETE')?.PhysicalResourceId)
-    .toMatch(/^[0-9a-f-]{36}$/);
+  expect(
+    all.find(
+      ({ LogicalResourceId, ResourceStatus }) => LogicalResourceId === 'Probe' && ResourceStatus === 'CREATE_COMPLETE',
+    )?.PhysicalResourceId,
+  ).toMatch(/^[0-9a-f-]{36}$/);
 });
 
 test("another request's identity in the answer is not noticed", async () => {
-  const { status } = await probe({ work: "answer({ RequestId: 'another', StackId: 'another', LogicalResourceId: 'Another' });" });
+  const { status } = await probe({
+    work: "answer({ RequestId: 'another', StackId: 'another', LogicalResourceId: 'Another' });",
+  });
 
   expect(status).toBe('CREATE_COMPLETE');
 });
@@ -88,19 +104,24 @@ test('the function runs in the Node of this machine, whatever its runtime says',
 });
 
 test('a topic is no ServiceToken', async () => {
-  await cloudFormation.send(new CreateStackCommand({
-    StackName: 'topic',
-    TemplateBody: JSON.stringify({
-      Resources: {
-        Topic: { Type: 'AWS::SNS::Topic' },
-        Probe: { Type: 'Custom::Probe', Properties: { ServiceToken: { Ref: 'Topic' } } },
-      },
+  await cloudFormation.send(
+    new CreateStackCommand({
+      StackName: 'topic',
+      TemplateBody: JSON.stringify({
+        Resources: {
+          Topic: { Type: 'AWS::SNS::Topic' },
+          Probe: { Type: 'Custom::Probe', Properties: { ServiceToken: { Ref: 'Topic' } } },
+        },
+      }),
     }),
-  }));
+  );
 
   expect(await settled('topic')).toBe('ROLLBACK_COMPLETE');
-  expect(reasons(await events('topic'), 'Probe'))
-    .toEqual([expect.stringMatching(/^Custom resource ServiceToken 'arn:aws:sns:.*' not found\. Ensure the Lambda function is provisioned/)]);
+  expect(reasons(await events('topic'), 'Probe')).toEqual([
+    expect.stringMatching(
+      /^Custom resource ServiceToken 'arn:aws:sns:.*' not found\. Ensure the Lambda function is provisioned/,
+    ),
+  ]);
 });
 
 test('Delete is sent when the stack goes', async () => {
@@ -110,7 +131,12 @@ test('Delete is sent when the stack goes', async () => {
   await cloudFormation.send(new DeleteStackCommand({ StackName: name }));
 
   expect(await settled(StackId)).toBe('DELETE_COMPLETE');
-  expect(statuses(await events(StackId), 'Probe')).toEqual(['CREATE_IN_PROGRESS', 'CREATE_COMPLETE', 'DELETE_IN_PROGRESS', 'DELETE_COMPLETE']);
+  expect(statuses(await events(StackId), 'Probe')).toEqual([
+    'CREATE_IN_PROGRESS',
+    'CREATE_COMPLETE',
+    'DELETE_IN_PROGRESS',
+    'DELETE_COMPLETE',
+  ]);
 });
 
 test('an update tells of unchanged resources, too', async () => {
@@ -118,7 +144,12 @@ test('an update tells of unchanged resources, too', async () => {
 
   expect(await updateProbe(name, { work: 'answer({});', properties: { size: 2 } })).toBe('UPDATE_COMPLETE');
 
-  expect(statuses(await events(name), 'Function')).toEqual(['CREATE_IN_PROGRESS', 'CREATE_COMPLETE', 'UPDATE_IN_PROGRESS', 'UPDATE_COMPLETE']);
+  expect(statuses(await events(name), 'Function')).toEqual([
+    'CREATE_IN_PROGRESS',
+    'CREATE_COMPLETE',
+    'UPDATE_IN_PROGRESS',
+    'UPDATE_COMPLETE',
+  ]);
 });
 
 test('a replaced resource gets its Delete, but no event tells of it, and the stack shows no clean-up', async () => {
@@ -128,13 +159,21 @@ test('a replaced resource gets its Delete, but no event tells of it, and the sta
   expect(await updateProbe(name, { work: byName, properties: { name: 'new' } })).toBe('UPDATE_COMPLETE');
 
   const all = await events(name);
-  expect(statuses(all, 'Probe')).toEqual(['CREATE_IN_PROGRESS', 'CREATE_COMPLETE', 'UPDATE_IN_PROGRESS', 'UPDATE_COMPLETE']);
+  expect(statuses(all, 'Probe')).toEqual([
+    'CREATE_IN_PROGRESS',
+    'CREATE_COMPLETE',
+    'UPDATE_IN_PROGRESS',
+    'UPDATE_COMPLETE',
+  ]);
   expect(statuses(all, name)).not.toContain('UPDATE_COMPLETE_CLEANUP_IN_PROGRESS');
 });
 
 test('a clean-up Delete that fails is tried once', async () => {
   const byName = 'answer({ PhysicalResourceId: event.ResourceProperties.name });';
-  const { name } = await probe({ work: byName, properties: { name: 'old', onDelete: { Status: 'FAILED', Reason: 'stays' } } });
+  const { name } = await probe({
+    work: byName,
+    properties: { name: 'old', onDelete: { Status: 'FAILED', Reason: 'stays' } },
+  });
 
   expect(await updateProbe(name, { work: byName, properties: { name: 'new' } })).toBe('UPDATE_COMPLETE');
 

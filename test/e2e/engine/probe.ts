@@ -47,7 +47,13 @@ function template({ work, properties, outputs = [] }: Probe) {
     Resources: {
       Function: {
         Type: 'AWS::Lambda::Function',
-        Properties: { Runtime: 'nodejs22.x', Handler: 'index.handler', Role: ROLE, Timeout: 30, Code: { ZipFile: `${HEAD}${work}\n});\n` } },
+        Properties: {
+          Runtime: 'nodejs22.x',
+          Handler: 'index.handler',
+          Role: ROLE,
+          Timeout: 30,
+          Code: { ZipFile: `${HEAD}${work}\n});\n` },
+        },
       },
       Probe: {
         Type: 'Custom::Probe',

@@ -28,7 +28,7 @@ export async function answer(key: string): Promise<Readonly<Record<string, unkno
 export async function answerBody(key: string): Promise<string | undefined> {
   try {
     const { Body } = await s3.send(new GetObjectCommand({ Bucket: BUCKET, Key: key }));
-    return await Body?.transformToString() ?? '';
+    return (await Body?.transformToString()) ?? '';
   } catch (error) {
     if (error instanceof NoSuchKey) return undefined;
     throw error;

@@ -28,7 +28,10 @@ export class AuthorizingEngine {
     return engine;
   }
 
-  private constructor(private readonly child: ChildProcess, readonly endpoint: string) {}
+  private constructor(
+    private readonly child: ChildProcess,
+    readonly endpoint: string,
+  ) {}
 
   async stop(): Promise<void> {
     if (this.child.exitCode !== null) return;

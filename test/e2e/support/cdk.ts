@@ -20,17 +20,12 @@ export async function cdk(
 ): Promise<void> {
   await new Promise<void>((resolve, reject) => {
     const env = { ...process.env, NO_COLOR: '1', CI: 'true', NODE_EXTRA_CA_CERTS: '', ...environment };
-    execFile(
-      process.execPath,
-      [CDK, ...args, '--no-notices'],
-      { cwd: ROOT, env },
-      (error, stdout, stderr) => {
-        const got = error === null ? 0 : (error.code ?? error.signal);
-        if (got === exitStatus) return resolve();
-        const fault = `expected exit status ${exitStatus}, got ${got}`;
-        reject(new Error(`cdk ${args.join(' ')}: ${fault}\n${stdout}${stderr}`));
-      },
-    );
+    execFile(process.execPath, [CDK, ...args, '--no-notices'], { cwd: ROOT, env }, (error, stdout, stderr) => {
+      const got = error === null ? 0 : (error.code ?? error.signal);
+      if (got === exitStatus) return resolve();
+      const fault = `expected exit status ${exitStatus}, got ${got}`;
+      reject(new Error(`cdk ${args.join(' ')}: ${fault}\n${stdout}${stderr}`));
+    });
   });
 }
 

@@ -2,7 +2,13 @@
  * The engine that `run.sh` started, as AWS's own clients see it: endpoint, region and credentials come from
  * the environment.
  */
-import { CloudFormationClient, DescribeStackEventsCommand, DescribeStacksCommand, type Stack, type StackEvent } from '@aws-sdk/client-cloudformation';
+import {
+  CloudFormationClient,
+  DescribeStackEventsCommand,
+  DescribeStacksCommand,
+  type Stack,
+  type StackEvent,
+} from '@aws-sdk/client-cloudformation';
 import { LambdaClient } from '@aws-sdk/client-lambda';
 import { S3Client } from '@aws-sdk/client-s3';
 
@@ -61,7 +67,7 @@ export async function outputs(stack: string): Promise<Readonly<Record<string, st
 /** The stack's events, oldest first. */
 export async function events(stack: string): Promise<readonly StackEvent[]> {
   const { StackEvents } = await cloudFormation.send(new DescribeStackEventsCommand({ StackName: stack }));
-  return [...StackEvents ?? []].reverse();
+  return [...(StackEvents ?? [])].reverse();
 }
 
 /** The status of each event of one resource or stack, oldest first. */

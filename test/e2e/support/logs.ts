@@ -21,7 +21,8 @@ async function ask(operation: string, input: object, retries = 5): Promise<unkno
     headers: {
       'content-type': 'application/x-amz-json-1.1',
       'x-amz-target': `Logs_20140328.${operation}`,
-      'authorization': 'AWS4-HMAC-SHA256 Credential=test/20000101/us-east-1/logs/aws4_request, SignedHeaders=host, Signature=unchecked',
+      authorization:
+        'AWS4-HMAC-SHA256 Credential=test/20000101/us-east-1/logs/aws4_request, SignedHeaders=host, Signature=unchecked',
     },
     body: JSON.stringify(input),
   });
@@ -33,10 +34,6 @@ function isLog(value: unknown): value is { readonly events: readonly { readonly 
   return typeof value === 'object' && value !== null && 'events' in value && Array.isArray(value.events);
 }
 
-function hasGroups(
-  value: unknown,
-): value is { readonly logGroups: readonly { readonly logGroupName: string }[] } {
-  return (
-    typeof value === 'object' && value !== null && 'logGroups' in value && Array.isArray(value.logGroups)
-  );
+function hasGroups(value: unknown): value is { readonly logGroups: readonly { readonly logGroupName: string }[] } {
+  return typeof value === 'object' && value !== null && 'logGroups' in value && Array.isArray(value.logGroups);
 }

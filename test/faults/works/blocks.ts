@@ -1,5 +1,7 @@
 import type { Work } from '../scenario';
 
 export const work: Work = () => {
-  for (;;) { /* no timer of this process runs from here on */ }
+  for (;;) {
+    /* no timer of this process runs from here on */
+  }
 };

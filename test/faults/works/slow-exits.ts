@@ -1,3 +1,4 @@
 import type { Work } from '../scenario';
 
-export const work: Work = ({ pending }) => (pending === undefined ? { physicalResourceId: 'thing-1', pending: 1 } : process.exit(3));
+export const work: Work = ({ pending }) =>
+  pending === undefined ? { physicalResourceId: 'thing-1', pending: 1 } : process.exit(3);

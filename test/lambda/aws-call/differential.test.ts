@@ -26,8 +26,11 @@ beforeEach(() => {
   aws.answer = () => ({ raw: '' });
   jest.spyOn(console, 'log').mockImplementation(() => {});
   // Their handler responds to CloudFormation on port 443 only.
-  jest.spyOn(https, 'request').mockImplementation((_options: unknown, done: any): any =>
-    Object.assign(new EventEmitter(), { write: () => {}, end: done }));
+  jest
+    .spyOn(https, 'request')
+    .mockImplementation((_options: unknown, done: any): any =>
+      Object.assign(new EventEmitter(), { write: () => {}, end: done }),
+    );
 });
 afterEach(() => jest.restoreAllMocks());
 
@@ -59,17 +62,34 @@ function takeRequests() {
 }
 
 async function sendThroughBoth([service, action, parameters]: Call) {
-  const onCreate = { service, action, parameters, region: 'us-west-2', physicalResourceId: PhysicalResourceId.of('the-id') };
+  const onCreate = {
+    service,
+    action,
+    parameters,
+    region: 'us-west-2',
+    physicalResourceId: PhysicalResourceId.of('the-id'),
+  };
   const id = String(stack.node.children.length);
   // `AwsCustomResource` accepts a reference to the physical ID only in later calls.
-  const { Update, ...theirProperties } = render(new AwsCustomResource(stack, `Theirs${id}`, {
-    onCreate: { ...onCreate, parameters: {} }, onUpdate: onCreate, policy, installLatestAwsSdk: false,
-  }));
-  const event = { RequestType: 'Create', ResponseURL: 'https://localhost/', ResourceProperties: { ...theirProperties, Create: Update } };
+  const { Update, ...theirProperties } = render(
+    new AwsCustomResource(stack, `Theirs${id}`, {
+      onCreate: { ...onCreate, parameters: {} },
+      onUpdate: onCreate,
+      policy,
+      installLatestAwsSdk: false,
+    }),
+  );
+  const event = {
+    RequestType: 'Create',
+    ResponseURL: 'https://localhost/',
+    ResourceProperties: { ...theirProperties, Create: Update },
+  };
   await jest.requireActual(THEIR_HANDLER).handler(event, {});
   const theirs = takeRequests();
 
-  const { status, reason } = await aResource().create(restoredProperties(render(new AwsCall(stack, `Ours${id}`, { onCreate, policy }))));
+  const { status, reason } = await aResource().create(
+    restoredProperties(render(new AwsCall(stack, `Ours${id}`, { onCreate, policy }))),
+  );
   expect({ status, reason }).toEqual({ status: 'SUCCESS' });
   return { theirs, ours: takeRequests() };
 }

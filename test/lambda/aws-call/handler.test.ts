@@ -8,12 +8,21 @@ const aws = useSimulatedAws();
 
 const alias = (name: string) => ({
   update: { service: 'iam', action: 'CreateAccountAlias', parameters: { AccountAlias: name } },
-  delete: { service: 'iam', action: 'DeleteAccountAlias', parameters: { AccountAlias: name }, ignoreErrorCodesMatching: 'NoSuchEntity' },
+  delete: {
+    service: 'iam',
+    action: 'DeleteAccountAlias',
+    parameters: { AccountAlias: name },
+    ignoreErrorCodesMatching: 'NoSuchEntity',
+  },
 });
 const rotation = {
   create: {
     ...secret('RotateSecret', { SecretId: 'db', ClientRequestToken: 'IDEMPOTENCY:TOKEN:', RotateImmediately: true }),
-    waitFor: { ...secret('DescribeSecret'), path: 'VersionIdsToStages.RESPONSE:FIELD:VersionId:', values: ['AWSCURRENT'] },
+    waitFor: {
+      ...secret('DescribeSecret'),
+      path: 'VersionIdsToStages.RESPONSE:FIELD:VersionId:',
+      values: ['AWSCURRENT'],
+    },
   },
 };
 
@@ -26,7 +35,9 @@ test('a thing is created, changed, and deleted; an error that counts as done is 
   expect(await resource.delete()).toMatchObject({ status: 'SUCCESS' });
 
   expect(aws.calls.map(({ action, parameters }) => [action, parameters.AccountAlias])).toEqual([
-    ['CreateAccountAlias', 'acme'], ['CreateAccountAlias', 'acme-test'], ['DeleteAccountAlias', 'acme-test'],
+    ['CreateAccountAlias', 'acme'],
+    ['CreateAccountAlias', 'acme-test'],
+    ['DeleteAccountAlias', 'acme-test'],
   ]);
 });
 
@@ -35,13 +46,18 @@ test('it waits until a field has the value, at a path that the answer before has
   aws.answer = ({ action }) => {
     if (action === 'RotateSecret') return { VersionId: 'v2' };
     looks += 1;
-    return { VersionIdsToStages: { v1: ['AWSPREVIOUS'], v2: looks < 3 ? ['AWSPENDING'] : ['AWSPENDING', 'AWSCURRENT'] } };
+    return {
+      VersionIdsToStages: { v1: ['AWSPREVIOUS'], v2: looks < 3 ? ['AWSPENDING'] : ['AWSPENDING', 'AWSCURRENT'] },
+    };
   };
 
   succeeded(await aResource().create(rotation));
 
   expect(aws.actions).toEqual(['RotateSecret', 'DescribeSecret', 'DescribeSecret', 'DescribeSecret']);
-  expect(aws.calls[0]?.parameters).toMatchObject({ RotateImmediately: true, ClientRequestToken: expect.stringMatching(/^[0-9a-f]{32}$/) });
+  expect(aws.calls[0]?.parameters).toMatchObject({
+    RotateImmediately: true,
+    ClientRequestToken: expect.stringMatching(/^[0-9a-f]{32}$/),
+  });
 });
 
 test('a state that means failure fails the resource, and names the call', async () => {
@@ -63,7 +79,7 @@ test('a state that is never reached ends with a reason that names the call, and 
   expect(reason).toContain('"state":"in-progress"');
 });
 
-test('one of AWS\'s own waiters looks once in each poll', async () => {
+test("one of AWS's own waiters looks once in each poll", async () => {
   const states = ['Pending', 'Pending', 'Active'];
   aws.answer = ({ action }) => (/GET .*configuration/.test(action) ? { State: states.shift() } : {});
   const parameters = { FunctionName: 'worker' };
@@ -76,14 +92,17 @@ test('one of AWS\'s own waiters looks once in each poll', async () => {
 
 describe('a call is sent again', () => {
   /** Answers an error so many times. */
-  const failing = (times: number, error: string, message?: string) => () => (
-    (times -= 1) >= 0 ? { error, message } : {});
+  const failing = (times: number, error: string, message?: string) => () =>
+    (times -= 1) >= 0 ? { error, message } : {};
 
-  test.each(['ThrottlingException', 'CallRateLimitExceededException', 'TooManyRequestException'])('after %s', async (name) => {
-    aws.answer = failing(4, name);
-    succeeded(await aResource().create({ create: secret('RotateSecret') }));
-    expect(aws.calls).toHaveLength(5);
-  });
+  test.each(['ThrottlingException', 'CallRateLimitExceededException', 'TooManyRequestException'])(
+    'after %s',
+    async (name) => {
+      aws.answer = failing(4, name);
+      succeeded(await aResource().create({ create: secret('RotateSecret') }));
+      expect(aws.calls).toHaveLength(5);
+    },
+  );
 
   test.each([
     ['a denial', 403, 's3', 'HeadObject', { Bucket: 'b', Key: 'k' }, ''],
@@ -103,14 +122,19 @@ describe('a call is sent again', () => {
 
   test('after errors that the app names', async () => {
     aws.answer = failing(5, 'InvalidRequestException');
-    succeeded(await aResource().create({ create: { ...secret('RotateSecret'), retryErrorCodesMatching: 'InvalidRequest' } }));
+    succeeded(
+      await aResource().create({ create: { ...secret('RotateSecret'), retryErrorCodesMatching: 'InvalidRequest' } }),
+    );
     expect(aws.calls).toHaveLength(6);
   });
 
   test('an update or a deletion for up to an hour, when the service is not ready for it: a rollback may come while the change before is under way', async () => {
     const resource = aResource();
     const props = (Name: string) => ({
-      update: { ...secret('RotateSecret', { SecretId: 'db', ClientRequestToken: Name }), retryErrorCodesMatching: 'InvalidRequest' },
+      update: {
+        ...secret('RotateSecret', { SecretId: 'db', ClientRequestToken: Name }),
+        retryErrorCodesMatching: 'InvalidRequest',
+      },
     });
     succeeded(await resource.create(props('one')));
     aws.answer = failing(30, 'InvalidRequestException');
@@ -133,16 +157,27 @@ describe('a call is sent again', () => {
 });
 
 test('outputs are the declared fields of what finds the thing, after an update as well; an answer may have a megabyte', async () => {
-  const read = { ...secret('DescribeSecret'), outputPaths: ['ARN', 'RotationRules.AutomaticallyAfterDays', 'Tags.0.Value'] };
-  aws.answer = ({ action }) => (action !== 'DescribeSecret' ? {} : {
-    ARN: 'arn:db', Description: 'x'.repeat(1_000_000), RotationRules: { AutomaticallyAfterDays: 30 }, Tags: [{ Key: 'team', Value: 'web' }],
-  });
+  const read = {
+    ...secret('DescribeSecret'),
+    outputPaths: ['ARN', 'RotationRules.AutomaticallyAfterDays', 'Tags.0.Value'],
+  };
+  aws.answer = ({ action }) =>
+    action !== 'DescribeSecret'
+      ? {}
+      : {
+          ARN: 'arn:db',
+          Description: 'x'.repeat(1_000_000),
+          RotationRules: { AutomaticallyAfterDays: 30 },
+          Tags: [{ Key: 'team', Value: 'web' }],
+        };
   const resource = aResource();
 
   const created = succeeded(await resource.create({ create: secret('RotateSecret'), read }));
-  const updated = succeeded(await resource.update({ create: secret('RotateSecret', { SecretId: 'db', RotateImmediately: true }), read }));
+  const updated = succeeded(
+    await resource.update({ create: secret('RotateSecret', { SecretId: 'db', RotateImmediately: true }), read }),
+  );
 
-  expect(created.data).toEqual({ 'ARN': 'arn:db', 'RotationRules.AutomaticallyAfterDays': '30', 'Tags.0.Value': 'web' });
+  expect(created.data).toEqual({ ARN: 'arn:db', 'RotationRules.AutomaticallyAfterDays': '30', 'Tags.0.Value': 'web' });
   expect(updated.data).toEqual(created.data);
 });
 
@@ -161,7 +196,10 @@ test('the id of an answer is used by later calls, also within a text', async () 
   const resource = aResource();
   const calls = (name: string) => ({
     create: { ...secret('CreateSecret', { Name: 'db' }), physicalResourceIdPath: 'ARN' },
-    update: secret('UpdateSecret', { SecretId: 'PHYSICAL:RESOURCEID:', Description: `${name} of PHYSICAL:RESOURCEID:` }),
+    update: secret('UpdateSecret', {
+      SecretId: 'PHYSICAL:RESOURCEID:',
+      Description: `${name} of PHYSICAL:RESOURCEID:`,
+    }),
     delete: secret('DeleteSecret', { SecretId: 'PHYSICAL:RESOURCEID:' }),
   });
 
@@ -170,7 +208,8 @@ test('the id of an answer is used by later calls, also within a text', async () 
   succeeded(await resource.delete());
 
   expect(aws.calls.slice(1).map(({ parameters }) => parameters)).toEqual([
-    { ClientRequestToken: expect.anything(), SecretId: 'arn:db', Description: 'key of arn:db' }, { SecretId: 'arn:db' },
+    { ClientRequestToken: expect.anything(), SecretId: 'arn:db', Description: 'key of arn:db' },
+    { SecretId: 'arn:db' },
   ]);
 });
 
@@ -202,19 +241,34 @@ test('a thing that fails to get ready is deleted', async () => {
   aws.answer = ({ action }) => (action === 'DescribeSecret' ? { error: 'ResourceNotFoundException' } : {});
   const waitFor = { ...secret('DescribeSecret'), path: 'ARN' };
 
-  const created = await aResource().create({ create: { ...secret('CreateSecret', { Name: 'db' }), waitFor }, delete: secret('DeleteSecret') });
+  const created = await aResource().create({
+    create: { ...secret('CreateSecret', { Name: 'db' }), waitFor },
+    delete: secret('DeleteSecret'),
+  });
 
   expect(created).toMatchObject({ status: 'FAILED', rollback: { status: 'SUCCESS' } });
   expect(aws.actions).toEqual(['CreateSecret', 'DescribeSecret', 'DeleteSecret']);
 });
 
-test('a role is assumed in the function\'s own region, and then signs the call', async () => {
-  aws.answer = ({ action }) => (action === 'AssumeRole' ? { Credentials: { AccessKeyId: 'THEIRS', SecretAccessKey: 'secret', SessionToken: 'token' } } : {});
+test("a role is assumed in the function's own region, and then signs the call", async () => {
+  aws.answer = ({ action }) =>
+    action === 'AssumeRole'
+      ? { Credentials: { AccessKeyId: 'THEIRS', SecretAccessKey: 'secret', SessionToken: 'token' } }
+      : {};
 
-  succeeded(await aResource().create({ create: { ...secret('RotateSecret'), region: 'af-south-1', assumedRoleArn: 'arn:aws:iam::210987654321:role/rotate' } }));
+  succeeded(
+    await aResource().create({
+      create: {
+        ...secret('RotateSecret'),
+        region: 'af-south-1',
+        assumedRoleArn: 'arn:aws:iam::210987654321:role/rotate',
+      },
+    }),
+  );
 
   expect(aws.calls.map(({ action, accessKeyId, region }) => [action, accessKeyId, region])).toEqual([
-    ['AssumeRole', 'OWN', 'eu-west-1'], ['RotateSecret', 'THEIRS', 'af-south-1'],
+    ['AssumeRole', 'OWN', 'eu-west-1'],
+    ['RotateSecret', 'THEIRS', 'af-south-1'],
   ]);
 });
 
@@ -222,15 +276,46 @@ describe('nothing is sent', () => {
   const create = secret('CreateSecret', { Name: 'db' });
 
   test.each<[string, object, string]>([
-    ['for a parameter that the SDK would drop', { create: secret('CreateSecret', { KmsKeyID: 'k' }) }, 'parameters has no member "KmsKeyID". Did you mean KmsKeyId?'],
-    ['for a value of the wrong type', { create: secret('DeleteSecret', { RecoveryWindowInDays: 'week' }) }, 'RecoveryWindowInDays must be a number'],
-    ['for a mistake in onDelete', { create, delete: secret('DeleteSecret', { SecretID: 'db' }) }, 'no member "SecretID"'],
-    ['for a mistake in waitFor', { create: { ...create, waitFor: { ...secret('DescribeSecret'), path: 'Tags.Key' } } }, '"Key" follows a list'],
-    ['for an output that the call never returns', { create, outputPaths: ['Arn'] }, 'never returns "Arn": there is no field "Arn". Did you mean ARN?'],
-    ['for an ID that the call never returns', { create: { ...create, physicalResourceIdPath: 'Id' } }, 'never returns "Id"'],
-    ['for a service that the SDK lacks', { create: { service: 'tomorrow', action: 'Start' } }, 'There is no package @aws-sdk/client-tomorrow'],
+    [
+      'for a parameter that the SDK would drop',
+      { create: secret('CreateSecret', { KmsKeyID: 'k' }) },
+      'parameters has no member "KmsKeyID". Did you mean KmsKeyId?',
+    ],
+    [
+      'for a value of the wrong type',
+      { create: secret('DeleteSecret', { RecoveryWindowInDays: 'week' }) },
+      'RecoveryWindowInDays must be a number',
+    ],
+    [
+      'for a mistake in onDelete',
+      { create, delete: secret('DeleteSecret', { SecretID: 'db' }) },
+      'no member "SecretID"',
+    ],
+    [
+      'for a mistake in waitFor',
+      { create: { ...create, waitFor: { ...secret('DescribeSecret'), path: 'Tags.Key' } } },
+      '"Key" follows a list',
+    ],
+    [
+      'for an output that the call never returns',
+      { create, outputPaths: ['Arn'] },
+      'never returns "Arn": there is no field "Arn". Did you mean ARN?',
+    ],
+    [
+      'for an ID that the call never returns',
+      { create: { ...create, physicalResourceIdPath: 'Id' } },
+      'never returns "Id"',
+    ],
+    [
+      'for a service that the SDK lacks',
+      { create: { service: 'tomorrow', action: 'Start' } },
+      'There is no package @aws-sdk/client-tomorrow',
+    ],
   ])('%s', async (_name, properties, reason) => {
-    expect(await aResource().create(properties)).toMatchObject({ status: 'FAILED', reason: expect.stringContaining(reason) });
+    expect(await aResource().create(properties)).toMatchObject({
+      status: 'FAILED',
+      reason: expect.stringContaining(reason),
+    });
     expect(aws.calls).toEqual([]);
   });
 });
@@ -255,7 +340,8 @@ test.each([
 });
 
 test('a failed onUpdate does not repeat onCreate because onRead misses the new value', async () => {
-  aws.answer = ({ parameters }) => (parameters.Description === 'bad' ? { error: 'InvalidParameterException' } : { Description: 'good' });
+  aws.answer = ({ parameters }) =>
+    parameters.Description === 'bad' ? { error: 'InvalidParameterException' } : { Description: 'good' };
   const describing = (Description: string) => ({
     create: secret('CreateSecret', { Name: 'db', Description }),
     update: secret('UpdateSecret', { SecretId: 'db', Description }),
@@ -270,7 +356,11 @@ test('a failed onUpdate does not repeat onCreate because onRead misses the new v
 
 test('ignoreErrorCodesMatching also covers a role that can no longer be assumed', async () => {
   aws.answer = () => ({ error: 'AccessDenied' });
-  const remove = { ...secret('DeleteSecret'), assumedRoleArn: 'arn:aws:iam::111111111111:role/gone', ignoreErrorCodesMatching: '.*' };
+  const remove = {
+    ...secret('DeleteSecret'),
+    assumedRoleArn: 'arn:aws:iam::111111111111:role/gone',
+    ignoreErrorCodesMatching: '.*',
+  };
 
   succeeded(await deleteExisting(remove));
 

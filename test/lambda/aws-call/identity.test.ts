@@ -1,7 +1,10 @@
 /** Which Updates replace a thing, judged by the things that exist afterwards. */
 import { App, CfnResource, Stack } from 'aws-cdk-lib';
 import {
-  AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId, PhysicalResourceIdReference,
+  AwsCustomResource,
+  AwsCustomResourcePolicy,
+  PhysicalResourceId,
+  PhysicalResourceIdReference,
 } from 'aws-cdk-lib/custom-resources';
 import { useSimulatedAws } from './support';
 import { createHandler } from '../../../lambda/aws-call/handler';
@@ -26,12 +29,16 @@ beforeEach(() => {
     if (action === 'DescribeSecret' && !things.has(key)) return { error: 'ResourceNotFoundException' };
     if (action === 'DeleteSecret') things.delete(key);
     else things.add(key);
-    return { Name: Name ?? SecretId, VersionId: `v${versions += 1}` };
+    return { Name: Name ?? SecretId, VersionId: `v${(versions += 1)}` };
   };
 });
 
-const call = (action: string, parameters: object, more: Partial<AwsChangeCall> = {}): AwsChangeCall =>
-  ({ service: 'SecretsManager', action, parameters, ...more });
+const call = (action: string, parameters: object, more: Partial<AwsChangeCall> = {}): AwsChangeCall => ({
+  service: 'SecretsManager',
+  action,
+  parameters,
+  ...more,
+});
 
 /** The properties of the construct's resource. */
 function render(declare: AwsCallProps | ((stack: Stack) => void)): object {
@@ -60,36 +67,65 @@ async function deployed(first: Parameters<typeof render>[0]) {
     requests = aws.calls.length = 0;
     const { status, rollback, reason, physicalResourceId } = await resource.update(render(next));
     const changes = aws.actions.filter((action) => !/^(?:Describe|Assume)/.test(action));
-    return { status: rollback ? `rollback ${rollback.status}` : status, things: [...things], changes, reason, physicalResourceId };
+    return {
+      status: rollback ? `rollback ${rollback.status}` : status,
+      things: [...things],
+      changes,
+      reason,
+      physicalResourceId,
+    };
   };
 }
 
 const own = (name: string) => `OWN/eu-west-1/${name}`;
 
 describe.each<[string, (Name: string) => AwsCallProps]>([
-  ['a default ID', (Name) => ({ onCreate: call('createSecret', { Name }), onDelete: call('deleteSecret', { SecretId: Name }) })],
-  ['a default ID and onRead', (Name) => ({
-    onCreate: call('createSecret', { Name }),
-    onDelete: call('deleteSecret', { SecretId: Name }),
-    onRead: call('describeSecret', { SecretId: Name }),
-  })],
-  ['only onUpdate', (Name) => ({ onUpdate: call('createSecret', { Name }), onDelete: call('deleteSecret', { SecretId: Name }) })],
-  ['a fixed ID that never changes', (Name) => ({
-    onCreate: call('createSecret', { Name }, { physicalResourceId: PhysicalResourceId.of('secret') }),
-    onDelete: call('deleteSecret', { SecretId: Name }),
-  })],
-  ['an ID from the response', (Name) => ({
-    onCreate: call('createSecret', { Name }, { physicalResourceId: PhysicalResourceId.fromResponse('Name') }),
-    onDelete: call('deleteSecret', { SecretId: new PhysicalResourceIdReference() }),
-  })],
+  [
+    'a default ID',
+    (Name) => ({ onCreate: call('createSecret', { Name }), onDelete: call('deleteSecret', { SecretId: Name }) }),
+  ],
+  [
+    'a default ID and onRead',
+    (Name) => ({
+      onCreate: call('createSecret', { Name }),
+      onDelete: call('deleteSecret', { SecretId: Name }),
+      onRead: call('describeSecret', { SecretId: Name }),
+    }),
+  ],
+  [
+    'only onUpdate',
+    (Name) => ({ onUpdate: call('createSecret', { Name }), onDelete: call('deleteSecret', { SecretId: Name }) }),
+  ],
+  [
+    'a fixed ID that never changes',
+    (Name) => ({
+      onCreate: call('createSecret', { Name }, { physicalResourceId: PhysicalResourceId.of('secret') }),
+      onDelete: call('deleteSecret', { SecretId: Name }),
+    }),
+  ],
+  [
+    'an ID from the response',
+    (Name) => ({
+      onCreate: call('createSecret', { Name }, { physicalResourceId: PhysicalResourceId.fromResponse('Name') }),
+      onDelete: call('deleteSecret', { SecretId: new PhysicalResourceIdReference() }),
+    }),
+  ],
 ])('with %s', (_name, calls) => {
   const named = (name: string): AwsCallProps => ({ ...calls(name), replaceOn: ['Name'] });
 
   async function expectReplacements(update: Awaited<ReturnType<typeof deployed>>): Promise<void> {
     things.add(own('theirs'));
-    expect(await update(named('theirs'))).toMatchObject({ status: 'rollback SUCCESS', things: [own('one'), own('theirs')], changes: ['CreateSecret'] });
+    expect(await update(named('theirs'))).toMatchObject({
+      status: 'rollback SUCCESS',
+      things: [own('one'), own('theirs')],
+      changes: ['CreateSecret'],
+    });
     for (const name of ['two', 'one', 'three']) {
-      expect(await update(named(name))).toMatchObject({ status: 'SUCCESS', things: [own('theirs'), own(name)], changes: ['CreateSecret', 'DeleteSecret'] });
+      expect(await update(named(name))).toMatchObject({
+        status: 'SUCCESS',
+        things: [own('theirs'), own(name)],
+        changes: ['CreateSecret', 'DeleteSecret'],
+      });
     }
   }
 
@@ -118,16 +154,22 @@ describe('a thing in another place', () => {
   });
   const role = (account: string, name = 'deploy') => ({ assumedRoleArn: `arn:aws:iam::${account}:role/${name}` });
 
-  test.each([PhysicalResourceId.of('db'), PhysicalResourceId.fromResponse('Name')])('replaces the old one (%#)', async (id) => {
-    const update = await deployed(at({}, 'db', id));
-    things.add('OWN/sa-east-1/db');
+  test.each([PhysicalResourceId.of('db'), PhysicalResourceId.fromResponse('Name')])(
+    'replaces the old one (%#)',
+    async (id) => {
+      const update = await deployed(at({}, 'db', id));
+      things.add('OWN/sa-east-1/db');
 
-    expect(await update(at({ region: 'sa-east-1' }, 'db', id))).toMatchObject({ status: 'rollback SUCCESS', changes: ['CreateSecret'] });
-    things.delete('OWN/sa-east-1/db');
-    expect((await update(at({ region: 'sa-east-1' }, 'db', id))).things).toEqual(['OWN/sa-east-1/db']);
-    expect((await update(at(role('222222222222'), 'db', id))).things).toEqual(['222222222222/eu-west-1/db']);
-    expect((await update(at({}, 'db', id))).things).toEqual([own('db')]);
-  });
+      expect(await update(at({ region: 'sa-east-1' }, 'db', id))).toMatchObject({
+        status: 'rollback SUCCESS',
+        changes: ['CreateSecret'],
+      });
+      things.delete('OWN/sa-east-1/db');
+      expect((await update(at({ region: 'sa-east-1' }, 'db', id))).things).toEqual(['OWN/sa-east-1/db']);
+      expect((await update(at(role('222222222222'), 'db', id))).things).toEqual(['222222222222/eu-west-1/db']);
+      expect((await update(at({}, 'db', id))).things).toEqual([own('db')]);
+    },
+  );
 
   test('is the same thing for another role of the account', async () => {
     const update = await deployed(at(role('222222222222')));
@@ -139,7 +181,11 @@ describe('a thing in another place', () => {
     const update = await deployed(at({}, arn));
 
     expect(await update(at(role('222222222222'), arn))).toMatchObject({
-      status: 'rollback SUCCESS', changes: [], reason: expect.stringContaining('Cannot replace the thing, because onDelete for the old one may also delete the new one'),
+      status: 'rollback SUCCESS',
+      changes: [],
+      reason: expect.stringContaining(
+        'Cannot replace the thing, because onDelete for the old one may also delete the new one',
+      ),
     });
   });
 
@@ -161,11 +207,21 @@ describe('an unchanged onDelete would delete the new thing, so there is no repla
   test.each<[string, (value: string) => AwsCallProps]>([
     ['a new replaceOn value', (value) => ({ onUpdate: put(value), onDelete, replaceOn: ['SecretString'] })],
     ['a new fixed ID', (value) => ({ onUpdate: put('same', PhysicalResourceId.of(value)), onDelete })],
-    ['a new fixed ID of onUpdate alone', (value) => ({ onCreate: put('same'), onUpdate: put('same', PhysicalResourceId.of(value)), onDelete })],
-    ['a new ID from the response', (value) => ({ onUpdate: put(value, PhysicalResourceId.fromResponse('VersionId')), onDelete })],
+    [
+      'a new fixed ID of onUpdate alone',
+      (value) => ({ onCreate: put('same'), onUpdate: put('same', PhysicalResourceId.of(value)), onDelete }),
+    ],
+    [
+      'a new ID from the response',
+      (value) => ({ onUpdate: put(value, PhysicalResourceId.fromResponse('VersionId')), onDelete }),
+    ],
   ])('for %s', async (_name, props) => {
     const update = await deployed(props('a'));
-    expect(await update(props('b'))).toMatchObject({ status: 'SUCCESS', things: [own('db')], changes: ['PutSecretValue'] });
+    expect(await update(props('b'))).toMatchObject({
+      status: 'SUCCESS',
+      things: [own('db')],
+      changes: ['PutSecretValue'],
+    });
   });
 });
 
@@ -173,18 +229,28 @@ test.each([
   ['edited', call('deleteSecret', { SecretId: 'db', RecoveryWindowInDays: 7 })],
   ['removed', undefined],
 ])('an onDelete that is %s together with a new ID does not delete the live thing', async (_name, onDelete) => {
-  const put = (id: string) => call('putSecretValue', { SecretId: 'db', SecretString: id }, { physicalResourceId: PhysicalResourceId.of(id) });
+  const put = (id: string) =>
+    call('putSecretValue', { SecretId: 'db', SecretString: id }, { physicalResourceId: PhysicalResourceId.of(id) });
   const update = await deployed({ onUpdate: put('a'), onDelete: call('deleteSecret', { SecretId: 'db' }) });
 
-  expect(await update({ onUpdate: put('b'), onDelete })).toMatchObject({ status: 'SUCCESS', things: [own('db')], changes: ['PutSecretValue'] });
+  expect(await update({ onUpdate: put('b'), onDelete })).toMatchObject({
+    status: 'SUCCESS',
+    things: [own('db')],
+    changes: ['PutSecretValue'],
+  });
 });
 
 test('a rename without onUpdate or replaceOn fails, because onDelete would then hit the thing of another owner', async () => {
-  const named = (Name: string) => ({ onCreate: call('createSecret', { Name }), onDelete: call('deleteSecret', { SecretId: Name }) });
+  const named = (Name: string) => ({
+    onCreate: call('createSecret', { Name }),
+    onDelete: call('deleteSecret', { SecretId: Name }),
+  });
   const update = await deployed(named('one'));
 
   expect(await update(named('theirs'))).toMatchObject({
-    status: 'rollback SUCCESS', changes: [], reason: expect.stringContaining("set replaceOn: ['Name']"),
+    status: 'rollback SUCCESS',
+    changes: [],
+    reason: expect.stringContaining("set replaceOn: ['Name']"),
   });
 });
 
@@ -196,8 +262,14 @@ test('a list in replaceOn is not replaced by one that overlaps it', async () => 
   });
   const update = await deployed(tag(['subnet-0000000a']));
 
-  expect(await update(tag(['subnet-0000000a', 'subnet-0000000b']))).toMatchObject({ status: 'rollback SUCCESS', changes: [] });
-  expect(await update(tag(['subnet-0000000b']))).toMatchObject({ status: 'SUCCESS', changes: ['CreateTags', 'DeleteTags'] });
+  expect(await update(tag(['subnet-0000000a', 'subnet-0000000b']))).toMatchObject({
+    status: 'rollback SUCCESS',
+    changes: [],
+  });
+  expect(await update(tag(['subnet-0000000b']))).toMatchObject({
+    status: 'SUCCESS',
+    changes: ['CreateTags', 'DeleteTags'],
+  });
 });
 
 test('an ID in the response of onUpdate replaces the thing', async () => {
@@ -207,15 +279,22 @@ test('an ID in the response of onUpdate replaces the thing', async () => {
   });
   const update = await deployed(props('one'));
 
-  expect(await update(props('two'))).toMatchObject({ status: 'SUCCESS', things: [own('two')], physicalResourceId: 'two' });
+  expect(await update(props('two'))).toMatchObject({
+    status: 'SUCCESS',
+    things: [own('two')],
+    physicalResourceId: 'two',
+  });
 });
 
 test('a migration does not repeat an unchanged onUpdate, however the call is spelled', async () => {
   const parameters = { Name: 'db', ForceOverwriteReplicaSecret: true };
-  const update = await deployed((stack) => new AwsCustomResource(stack, 'Call', {
-    onUpdate: call('createSecret', parameters, { physicalResourceId: PhysicalResourceId.of('db') }),
-    policy: AwsCustomResourcePolicy.fromSdkCalls({ resources: ['*'] }),
-  }));
+  const update = await deployed(
+    (stack) =>
+      new AwsCustomResource(stack, 'Call', {
+        onUpdate: call('createSecret', parameters, { physicalResourceId: PhysicalResourceId.of('db') }),
+        policy: AwsCustomResourcePolicy.fromSdkCalls({ resources: ['*'] }),
+      }),
+  );
 
   const onUpdate = { service: 'secrets-manager', action: 'CreateSecretCommand', parameters };
   expect(await update({ onUpdate })).toMatchObject({ status: 'SUCCESS', changes: [], physicalResourceId: 'db' });

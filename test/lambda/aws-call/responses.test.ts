@@ -9,18 +9,31 @@ const table = (action: string) => ({ service: 'dynamodb', action, parameters: { 
 
 describe('a successful response fails the resource', () => {
   test('if an invoked function has thrown, unless that is ignored', async () => {
-    aws.answer = () => ({ headers: { 'x-amz-function-error': 'Unhandled' }, raw: '{"errorMessage":"access denied to table 7"}' });
+    aws.answer = () => ({
+      headers: { 'x-amz-function-error': 'Unhandled' },
+      raw: '{"errorMessage":"access denied to table 7"}',
+    });
 
-    expect((await aResource().create({ create: invoke })).reason).toContain('The function failed: access denied to table 7');
+    expect((await aResource().create({ create: invoke })).reason).toContain(
+      'The function failed: access denied to table 7',
+    );
     expect(aws.calls).toHaveLength(1);
     succeeded(await aResource().create({ create: { ...invoke, ignoreErrorCodesMatching: 'FunctionError' } }));
   });
 
   test.each<[object, string, string | undefined]>([
-    [{ path: 'Payload.statusCode', values: ['200'], reasonPath: 'Payload.body' }, '{"statusCode":500,"body":"no table"}', 'Payload.statusCode is 500, expected 200. no table'],
+    [
+      { path: 'Payload.statusCode', values: ['200'], reasonPath: 'Payload.body' },
+      '{"statusCode":500,"body":"no table"}',
+      'Payload.statusCode is 500, expected 200. no table',
+    ],
     [{ path: 'Payload.statusCode', values: ['200'] }, '{}', 'Payload.statusCode is missing, expected 200.'],
     [{ path: 'Payload.statusCode', values: ['200'] }, '{"statusCode":200}', undefined],
-    [{ path: 'Payload.failed', empty: true }, '{"failed":[{"id":1}]}', 'Payload.failed is [{"id":1}], expected nothing.'],
+    [
+      { path: 'Payload.failed', empty: true },
+      '{"failed":[{"id":1}]}',
+      'Payload.failed is [{"id":1}], expected nothing.',
+    ],
     [{ path: 'Payload.failed', empty: true }, '{"failed":[]}', undefined],
     [{ path: 'Payload.*.error', empty: true }, '[{},{"error":"full"}]', 'Payload.*.error is "full"'],
     [{ path: 'Payload.*.id' }, '[{"id":1},{}]', 'Payload.*.id is missing, expected a value.'],
@@ -29,38 +42,74 @@ describe('a successful response fails the resource', () => {
 
     const result = await aResource().create({ create: { ...invoke, expect: [check] } });
 
-    expect(result).toMatchObject(reason === undefined ? { status: 'SUCCESS' } : { reason: expect.stringContaining(reason) });
+    expect(result).toMatchObject(
+      reason === undefined ? { status: 'SUCCESS' } : { reason: expect.stringContaining(reason) },
+    );
   });
 });
 
 describe('a wait', () => {
   const status = (TableStatus: string) => ({ Table: { TableStatus } });
-  const replicas = (...states: (string | undefined)[]) => (
-    { Table: { Replicas: states.map((ReplicaStatus) => ({ ReplicaStatus })) } });
+  const replicas = (...states: (string | undefined)[]) => ({
+    Table: { Replicas: states.map((ReplicaStatus) => ({ ReplicaStatus })) },
+  });
   const [notFound, outage] = [{ error: 'ResourceNotFoundException' }, { status: 503, raw: '' }];
   const active = { path: 'Table.TableStatus', values: ['ACTIVE'] };
 
   test.each<[string, object, object[], string]>([
-    ['waits for an element that lacks the field', { path: 'Table.Replicas.*.ReplicaStatus', values: ['ACTIVE'] }, [replicas('ACTIVE', undefined), replicas('ACTIVE', 'ACTIVE')], 'SUCCESS'],
-    ['fails for a value that is not pending', { ...active, pendingValues: ['UPDATING'] }, [{}, status('UPDATING'), status('ARCHIVED')], 'FAILED'],
+    [
+      'waits for an element that lacks the field',
+      { path: 'Table.Replicas.*.ReplicaStatus', values: ['ACTIVE'] },
+      [replicas('ACTIVE', undefined), replicas('ACTIVE', 'ACTIVE')],
+      'SUCCESS',
+    ],
+    [
+      'fails for a value that is not pending',
+      { ...active, pendingValues: ['UPDATING'] },
+      [{}, status('UPDATING'), status('ARCHIVED')],
+      'FAILED',
+    ],
     ['ends when the thing is not found', { untilGone: true }, [status('DELETING'), notFound], 'SUCCESS'],
-    ['ends when the list is empty', { untilGone: true, path: 'Table.Replicas' }, [replicas('DELETING'), replicas()], 'SUCCESS'],
-    ['ends at a final state of a thing that stays visible', { untilGone: true, path: 'Table.TableStatus', values: ['ARCHIVED'] }, [status('ARCHIVING'), status('ARCHIVED')], 'SUCCESS'],
+    [
+      'ends when the list is empty',
+      { untilGone: true, path: 'Table.Replicas' },
+      [replicas('DELETING'), replicas()],
+      'SUCCESS',
+    ],
+    [
+      'ends at a final state of a thing that stays visible',
+      { untilGone: true, path: 'Table.TableStatus', values: ['ARCHIVED'] },
+      [status('ARCHIVING'), status('ARCHIVED')],
+      'SUCCESS',
+    ],
     ['goes on through an outage', active, [outage, outage, outage, status('ACTIVE')], 'SUCCESS'],
     ['ends at a permanent error', active, [{ error: 'ValidationException' }], 'FAILED'],
-    ['with a waiter ends at a permanent error', { waiter: 'TableExists' }, [{ error: 'ValidationException' }], 'FAILED'],
-    ['with a waiter goes on while the thing is not visible', { waiter: 'TableExists' }, [notFound, status('ACTIVE')], 'SUCCESS'],
+    [
+      'with a waiter ends at a permanent error',
+      { waiter: 'TableExists' },
+      [{ error: 'ValidationException' }],
+      'FAILED',
+    ],
+    [
+      'with a waiter goes on while the thing is not visible',
+      { waiter: 'TableExists' },
+      [notFound, status('ACTIVE')],
+      'SUCCESS',
+    ],
     ['with a waiter may wait for an error', { waiter: 'TableNotExists' }, [status('DELETING'), notFound], 'SUCCESS'],
   ])('%s', async (_name, condition, responses, result) => {
     aws.answer = () => responses[aws.calls.length - 2] ?? {};
 
-    const created = await aResource().create({ create: { ...table('UpdateTable'), waitFor: { ...table('DescribeTable'), ...condition } } });
+    const created = await aResource().create({
+      create: { ...table('UpdateTable'), waitFor: { ...table('DescribeTable'), ...condition } },
+    });
 
     expect([created.status, aws.calls.length - 1]).toEqual([result, responses.length]);
   });
 
   test('keeps the outputs of the main call', async () => {
-    aws.answer = ({ action }) => (action === 'UpdateTable' ? { TableDescription: { TableId: 'id' } } : status('ACTIVE'));
+    aws.answer = ({ action }) =>
+      action === 'UpdateTable' ? { TableDescription: { TableId: 'id' } } : status('ACTIVE');
     const create = { ...table('UpdateTable'), waitFor: { ...table('DescribeTable'), ...active } };
 
     const { data } = succeeded(await aResource().create({ create, outputPaths: ['TableDescription.TableId'] }));
@@ -96,8 +145,12 @@ test.each<[string, string | Uint8Array, string]>([
 test('a large body fails only the outputs that need it', async () => {
   aws.answer = () => ({ raw: Buffer.alloc(7_000_000), headers: { etag: 'tag' } });
 
-  expect(succeeded(await aResource().create({ read: { ...getObject, outputPaths: ['ETag'] } })).data).toEqual({ ETag: 'tag' });
-  expect((await aResource().create({ read: { ...getObject, outputPaths: ['Body'] } })).reason).toContain('more than 6 MB');
+  expect(succeeded(await aResource().create({ read: { ...getObject, outputPaths: ['ETag'] } })).data).toEqual({
+    ETag: 'tag',
+  });
+  expect((await aResource().create({ read: { ...getObject, outputPaths: ['Body'] } })).reason).toContain(
+    'more than 6 MB',
+  );
 });
 
 test.each([
@@ -116,7 +169,9 @@ test('a lookup runs again in every update, and so its outputs are current', asyn
   const resource = aResource();
   succeeded(await resource.create(properties));
 
-  expect(succeeded(await resource.update({ ...properties, deleteUnknown: true })).data).toEqual({ Description: 'call 2' });
+  expect(succeeded(await resource.update({ ...properties, deleteUnknown: true })).data).toEqual({
+    Description: 'call 2',
+  });
 });
 
 test('onUpdate runs again only for an output that is new', async () => {
@@ -127,5 +182,8 @@ test('onUpdate runs again only for an output that is new', async () => {
 
   succeeded(await resource.update({ update, outputPaths: ['ARN'], deleteUnknown: true }));
   expect(aws.calls).toHaveLength(1);
-  expect(succeeded(await resource.update({ update, outputPaths: ['ARN', 'Name'] })).data).toEqual({ ARN: 'arn', Name: 'db' });
+  expect(succeeded(await resource.update({ update, outputPaths: ['ARN', 'Name'] })).data).toEqual({
+    ARN: 'arn',
+    Name: 'db',
+  });
 });

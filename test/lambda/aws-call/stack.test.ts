@@ -1,7 +1,12 @@
 /** The bundle that ships, through the lives of whole stacks. */
 import { setTimeout } from 'node:timers/promises';
 import { App, CfnOutput, CfnResource, Duration, Stack } from 'aws-cdk-lib';
-import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
+import {
+  AwsCustomResource,
+  AwsCustomResourcePolicy,
+  PhysicalResourceId,
+  PhysicalResourceIdReference,
+} from 'aws-cdk-lib/custom-resources';
 import { Construct } from 'constructs';
 import { LocalCloudFormation, succeeded } from '../../../local';
 import type { CloudAssembly } from '../../../local/cloudformation/assembly/cloud-assembly';
@@ -10,11 +15,20 @@ import { AwsCall, OutputType, type AwsCallProps } from '../../../src';
 import { SimulatedAws, type SimulatedCall } from '../../fakes/simulated-aws';
 
 let aws: SimulatedAws;
-beforeAll(async () => { aws = await SimulatedAws.start(); });
+beforeAll(async () => {
+  aws = await SimulatedAws.start();
+});
 afterAll(async () => aws.close());
-beforeEach(() => { aws.calls.length = 0; });
+beforeEach(() => {
+  aws.calls.length = 0;
+});
 
-const secret = (action: string, parameters: object = { SecretId: 'db' }) => ({ service: 'SecretsManager', action, parameters, resources: ['arn:db'] });
+const secret = (action: string, parameters: object = { SecretId: 'db' }) => ({
+  service: 'SecretsManager',
+  action,
+  parameters,
+  resources: ['arn:db'],
+});
 
 /** @param siblingFails while the call is waited for, or once it is done */
 function assembly(props: AwsCallProps, siblingFails?: 'meanwhile' | 'afterwards') {
@@ -45,7 +59,8 @@ function aCloudFormation(first: CloudAssembly, variants: Partial<Variants> = {})
 
 test('a thing is made, waited for, changed, and deleted; its outputs are read', async () => {
   let looks = 0;
-  aws.answer = ({ action }) => (action === 'DescribeSecret' ? { ARN: 'arn:db', RotationEnabled: (looks += 1) > 2 } : {});
+  aws.answer = ({ action }) =>
+    action === 'DescribeSecret' ? { ARN: 'arn:db', RotationEnabled: (looks += 1) > 2 } : {};
   const props = (days: number): AwsCallProps => ({
     onUpdate: {
       ...secret('rotateSecret', { SecretId: 'db', RotationRules: { AutomaticallyAfterDays: days } }),
@@ -67,17 +82,28 @@ test('a thing is made, waited for, changed, and deleted; its outputs are read', 
   const changes = aws.calls.filter(({ action }) => action !== 'DescribeSecret');
   const daysOf = ({ parameters }: SimulatedCall) => parameters.RotationRules?.AutomaticallyAfterDays;
   expect(changes.map((call) => [call.action, daysOf(call)])).toEqual([
-    ['RotateSecret', 30], ['RotateSecret', 7], ['CancelRotateSecret', undefined],
+    ['RotateSecret', 30],
+    ['RotateSecret', 7],
+    ['CancelRotateSecret', undefined],
   ]);
 });
 
-test.each([[true, ['CreateSecret', 'DeleteSecret']], [undefined, ['CreateSecret']]])(
+test.each([
+  [true, ['CreateSecret', 'DeleteSecret']],
+  [undefined, ['CreateSecret']],
+])(
   'when a sibling fails while the thing is waited for, it is deleted only if nobody else can have its name: %s',
   async (deleteUnknown, changes) => {
     aws.answer = () => ({ RotationEnabled: false });
     const waitFor = { ...secret('describeSecret'), path: 'RotationEnabled', values: ['true'] };
-    const onCreate = { ...secret('createSecret', { Name: 'db' }), waitFor, physicalResourceId: PhysicalResourceId.of('db') };
-    const cloudFormation = aCloudFormation(assembly({ onCreate, onDelete: secret('deleteSecret'), deleteUnknown }, 'meanwhile'));
+    const onCreate = {
+      ...secret('createSecret', { Name: 'db' }),
+      waitFor,
+      physicalResourceId: PhysicalResourceId.of('db'),
+    };
+    const cloudFormation = aCloudFormation(
+      assembly({ onCreate, onDelete: secret('deleteSecret'), deleteUnknown }, 'meanwhile'),
+    );
     try {
       const { status } = await cloudFormation.deploy();
       expect(status).toBe('ROLLBACK_COMPLETE');
@@ -104,16 +130,17 @@ test('the outputs of a creation survive updates and rollbacks, and the creation 
     if (parameters.Name === 'taken') return { error: 'ResourceExistsException' };
     return action === 'CreateSecret' ? { VersionId: `version of ${parameters.Name}` } : {};
   };
-  const release = (Name: string, minutes: number, isFailing = false) => synthesize((stack) => {
-    const call = new AwsCall(stack, 'Call', {
-      onCreate: secret('createSecret', { Name }),
-      onDelete: secret('deleteSecret', { SecretId: Name }),
-      replaceOn: ['Name'],
-      timeout: Duration.minutes(minutes),
-    });
-    new CfnOutput(stack, 'Version', { value: call.getResponseField('VersionId') });
-    return call;
-  }, isFailing);
+  const release = (Name: string, minutes: number, isFailing = false) =>
+    synthesize((stack) => {
+      const call = new AwsCall(stack, 'Call', {
+        onCreate: secret('createSecret', { Name }),
+        onDelete: secret('deleteSecret', { SecretId: Name }),
+        replaceOn: ['Name'],
+        timeout: Duration.minutes(minutes),
+      });
+      new CfnOutput(stack, 'Version', { value: call.getResponseField('VersionId') });
+      return call;
+    }, isFailing);
   const cloudFormation = aCloudFormation(release('one', 5));
   const deploy = async (next?: CloudAssembly) => {
     const { status, outputs } = await cloudFormation.deploy('Shop', { assembly: next });
@@ -139,43 +166,58 @@ test('the outputs of a creation survive updates and rollbacks, and the creation 
     await cloudFormation.close();
   }
   expect(listCalls()).toEqual([
-    'CreateSecret one', 'CreateSecret taken', 'CreateSecret two', 'DeleteSecret two', 'CreateSecret three', 'DeleteSecret one',
+    'CreateSecret one',
+    'CreateSecret taken',
+    'CreateSecret two',
+    'DeleteSecret two',
+    'CreateSecret three',
+    'DeleteSecret one',
   ]);
 });
 
-test.each(['none', 'new'] as const)('a replacement that is rolled back loses nothing (rollbackPhysicalId: %s)', async (rollbackPhysicalId) => {
-  const things = new Set<string>();
-  aws.answer = ({ action, parameters: { SecretId } }) => {
-    things[action === 'DeleteSecret' ? 'delete' : 'add'](SecretId);
-    return { Name: SecretId };
-  };
-  const ids: Record<string, (name: string) => PhysicalResourceId | undefined> = {
-    default: () => undefined,
-    name: (name) => PhysicalResourceId.of(name),
-    constant: () => PhysicalResourceId.of('constant'),
-    response: () => PhysicalResourceId.fromResponse('Name'),
-  };
-  const release = (number: number) => synthesize((stack) => {
-    const all = new Construct(stack, 'All');
-    for (const [kind, toId] of Object.entries(ids)) {
-      const SecretId = `${kind}-${number}`;
-      const onCreate = { ...secret('putSecretValue', { SecretId }), physicalResourceId: toId(SecretId) };
-      new AwsCall(all, kind, { onCreate, onDelete: secret('deleteSecret', { SecretId }), replaceOn: ['SecretId'] });
+test.each(['none', 'new'] as const)(
+  'a replacement that is rolled back loses nothing (rollbackPhysicalId: %s)',
+  async (rollbackPhysicalId) => {
+    const things = new Set<string>();
+    aws.answer = ({ action, parameters: { SecretId } }) => {
+      things[action === 'DeleteSecret' ? 'delete' : 'add'](SecretId);
+      return { Name: SecretId };
+    };
+    const ids: Record<string, (name: string) => PhysicalResourceId | undefined> = {
+      default: () => undefined,
+      name: (name) => PhysicalResourceId.of(name),
+      constant: () => PhysicalResourceId.of('constant'),
+      response: () => PhysicalResourceId.fromResponse('Name'),
+    };
+    const release = (number: number) =>
+      synthesize((stack) => {
+        const all = new Construct(stack, 'All');
+        for (const [kind, toId] of Object.entries(ids)) {
+          const SecretId = `${kind}-${number}`;
+          const onCreate = { ...secret('putSecretValue', { SecretId }), physicalResourceId: toId(SecretId) };
+          new AwsCall(all, kind, { onCreate, onDelete: secret('deleteSecret', { SecretId }), replaceOn: ['SecretId'] });
+        }
+        return all;
+      }, number === 2);
+    const cloudFormation = aCloudFormation(release(1), { rollbackPhysicalId });
+    try {
+      succeeded(await cloudFormation.deploy());
+      const { status } = await cloudFormation.deploy('Shop', { assembly: release(2) });
+
+      expect([status, [...things].sort()]).toEqual([
+        'UPDATE_ROLLBACK_COMPLETE',
+        Object.keys(ids)
+          .map((kind) => `${kind}-1`)
+          .sort(),
+      ]);
+    } finally {
+      await cloudFormation.close();
     }
-    return all;
-  }, number === 2);
-  const cloudFormation = aCloudFormation(release(1), { rollbackPhysicalId });
-  try {
-    succeeded(await cloudFormation.deploy());
-    const { status } = await cloudFormation.deploy('Shop', { assembly: release(2) });
+  },
+);
 
-    expect([status, [...things].sort()]).toEqual(['UPDATE_ROLLBACK_COMPLETE', Object.keys(ids).map((kind) => `${kind}-1`).sort()]);
-  } finally {
-    await cloudFormation.close();
-  }
-});
-
-const listCalls = (): string[] => aws.calls.map(({ action, parameters }) => `${action} ${parameters.Name ?? parameters.SecretId}`);
+const listCalls = (): string[] =>
+  aws.calls.map(({ action, parameters }) => `${action} ${parameters.Name ?? parameters.SecretId}`);
 
 test('a migration repeats no call, deletes what it removes, and keeps serving the AwsCustomResources that remain', async () => {
   aws.answer = ({ parameters: { Name, SecretId } }) => ({ Name, SecretString: `value of ${SecretId}` });
@@ -191,16 +233,19 @@ test('a migration repeats no call, deletes what it removes, and keeps serving th
     const lookup = new AwsCustomResource(stack, 'Remaining', { onUpdate, policy, installLatestAwsSdk: false });
     return new CfnOutput(stack, 'Value', { value: lookup.getResponseField('SecretString') });
   };
-  const migrated = (Name: string, isFailing = false) => synthesize((stack) => {
-    declareLookup(stack, Name);
-    return new AwsCall(stack, 'Moved', { ...named(Name), replaceOn: ['Name'], migratedFromAwsCustomResource: true });
-  }, isFailing);
+  const migrated = (Name: string, isFailing = false) =>
+    synthesize((stack) => {
+      declareLookup(stack, Name);
+      return new AwsCall(stack, 'Moved', { ...named(Name), replaceOn: ['Name'], migratedFromAwsCustomResource: true });
+    }, isFailing);
 
-  const cloudFormation = aCloudFormation(synthesize((stack) => {
-    new AwsCustomResource(stack, 'Moved', named('one'));
-    new AwsCustomResource(stack, 'Removed', named('removed'));
-    return declareLookup(stack, 'one');
-  }));
+  const cloudFormation = aCloudFormation(
+    synthesize((stack) => {
+      new AwsCustomResource(stack, 'Moved', named('one'));
+      new AwsCustomResource(stack, 'Removed', named('removed'));
+      return declareLookup(stack, 'one');
+    }),
+  );
   const deploy = async (next: CloudAssembly) => {
     aws.calls.length = 1;
     const { status, outputs } = await cloudFormation.deploy('Shop', { assembly: next });
@@ -211,23 +256,38 @@ test('a migration repeats no call, deletes what it removes, and keeps serving th
     expect(await deploy(migrated('one', true))).toEqual(['UPDATE_ROLLBACK_COMPLETE', 'value of one']);
     expect(await deploy(migrated('one'))).toEqual(['UPDATE_COMPLETE', 'value of one', 'DeleteSecret removed']);
     expect(await deploy(migrated('two'))).toEqual([
-      'UPDATE_COMPLETE', 'value of two', 'CreateSecret two', 'DeleteSecret one', 'GetSecretValue two',
+      'UPDATE_COMPLETE',
+      'value of two',
+      'CreateSecret two',
+      'DeleteSecret one',
+      'GetSecretValue two',
     ]);
   } finally {
     await cloudFormation.close();
   }
 });
 
-test('the last migrated AwsCall gets its onDelete, although aws-cdk-lib\'s function returns', async () => {
+test("the last migrated AwsCall gets its onDelete, although aws-cdk-lib's function returns", async () => {
   aws.answer = () => ({});
   const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] });
   const physicalResourceId = PhysicalResourceId.of('db');
-  const props = { onCreate: { ...secret('rotateSecret'), physicalResourceId }, onDelete: secret('deleteSecret'), policy };
-  const release = (declare?: (stack: Stack) => unknown) => synthesize((stack) => {
-    declare?.(stack);
-    return new AwsCustomResource(stack, 'Remaining', { onCreate: props.onCreate, policy, installLatestAwsSdk: false });
-  });
-  const cloudFormation = aCloudFormation(release((stack) => new AwsCall(stack, 'Moved', { ...props, migratedFromAwsCustomResource: true })));
+  const props = {
+    onCreate: { ...secret('rotateSecret'), physicalResourceId },
+    onDelete: secret('deleteSecret'),
+    policy,
+  };
+  const release = (declare?: (stack: Stack) => unknown) =>
+    synthesize((stack) => {
+      declare?.(stack);
+      return new AwsCustomResource(stack, 'Remaining', {
+        onCreate: props.onCreate,
+        policy,
+        installLatestAwsSdk: false,
+      });
+    });
+  const cloudFormation = aCloudFormation(
+    release((stack) => new AwsCall(stack, 'Moved', { ...props, migratedFromAwsCustomResource: true })),
+  );
   try {
     succeeded(await cloudFormation.deploy());
     succeeded(await cloudFormation.deploy('Shop', { assembly: release() }));

@@ -38,7 +38,8 @@ export function aResource(options: LocalResourceOptions = {}): LocalResource {
 export async function deleteExisting(onDelete: object): ReturnType<LocalResource['delete']> {
   const handler = createHandler({ now: Date.now, sleep: async () => {} });
   const resource = new LocalResource(async (event: { RequestType: string }, context: unknown) =>
-    handler(event.RequestType === 'Delete' ? { ...event, ResourceProperties: { delete: onDelete } } : event, context));
+    handler(event.RequestType === 'Delete' ? { ...event, ResourceProperties: { delete: onDelete } } : event, context),
+  );
   await resource.create({});
   return resource.delete();
 }

@@ -48,7 +48,12 @@ const miniContract = defineResource({
 
 const arktypeContract = defineResource({
   ...COMMON,
-  properties: type({ 'name': 'string', 'connections': 'number.integer = 5', 'admin?': 'boolean', 'rules?': type({ port: 'number' }).array() }),
+  properties: type({
+    name: 'string',
+    connections: 'number.integer = 5',
+    'admin?': 'boolean',
+    'rules?': type({ port: 'number' }).array(),
+  }),
 });
 
 const valibotContract = defineResource({

@@ -11,4 +11,5 @@ export function served(handler: LambdaHandler): TestRuntime {
 }
 
 /** The end of every reason: where the log is. */
-export const PLACE = ' (log group /aws/lambda/provider, log stream 2026/11/30/[$LATEST]abcdef, request c6af9ac6-7b61-11e6-9a41-93e8deadbeef)';
+export const PLACE =
+  ' (log group /aws/lambda/provider, log stream 2026/11/30/[$LATEST]abcdef, request c6af9ac6-7b61-11e6-9a41-93e8deadbeef)';

@@ -21,20 +21,26 @@ function aroundCollection(before: string, after: string): string {
 }
 
 test('an open request is noticed after a garbage collection', () => {
-  const printed = aroundCollection('watchRequests().end()', `
+  const printed = aroundCollection(
+    'watchRequests().end()',
+    `
     const watch = watchRequests();
     await pause(20);
     channel('undici:request:create').publish({ request: { origin: 'https://api.example.com' } });
-    console.log(watch.end().join())`);
+    console.log(watch.end().join())`,
+  );
 
   expect(printed).toBe('api.example.com');
 });
 
 test('a test gets what a method threw after a garbage collection', () => {
-  const printed = aroundCollection('publishError({ error: "first" })', `
+  const printed = aroundCollection(
+    'publishError({ error: "first" })',
+    `
     channel(ERRORS).subscribe(({ error }) => console.log(error));
     await pause(20);
-    publishError({ error: 'second' })`);
+    publishError({ error: 'second' })`,
+  );
 
   expect(printed).toBe('second');
 });

@@ -13,7 +13,12 @@ describe('the answer', () => {
   test('holds the id and the outputs that create returned', async () => {
     await noting({ create: () => ({ physicalResourceId: 'bob', outputs: { arn: 'arn:bob' } }) }).handle(create());
 
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob', NoEcho: false, Data: { arn: 'arn:bob' } });
+    expect(requests.server.response).toMatchObject({
+      Status: 'SUCCESS',
+      PhysicalResourceId: 'bob',
+      NoEcho: false,
+      Data: { arn: 'arn:bob' },
+    });
   });
 
   test('without an id names the default one, whatever the log stream', async () => {
@@ -29,14 +34,26 @@ describe('the answer', () => {
   test('to what throws says that nothing was made', async () => {
     await noting({ create: fails('AlreadyExists: alias is taken') }).handle(create());
 
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: NOTHING_MADE, Reason: `AlreadyExists: alias is taken${PLACE}` });
+    expect(requests.server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: NOTHING_MADE,
+      Reason: `AlreadyExists: alias is taken${PLACE}`,
+    });
   });
 
   test.each<[string, unknown, string]>([
     ['a text', 'bob', 'expected { physicalResourceId, outputs, noEcho }, got string'],
     ['a list', ['bob'], 'expected { physicalResourceId, outputs, noEcho }, got a list'],
-    ['another member', { output: {} }, 'expected { physicalResourceId, outputs, noEcho }, got output; put what the stack reads into outputs'],
-    ['the answer of a function without this package', { Status: 'FAILED' }, 'expected { physicalResourceId, outputs, noEcho }, got Status; throw an error to fail'],
+    [
+      'another member',
+      { output: {} },
+      'expected { physicalResourceId, outputs, noEcho }, got output; put what the stack reads into outputs',
+    ],
+    [
+      'the answer of a function without this package',
+      { Status: 'FAILED' },
+      'expected { physicalResourceId, outputs, noEcho }, got Status; throw an error to fail',
+    ],
     ['noEcho as a text', { noEcho: 'true' }, 'noEcho: expected a boolean, got string'],
     ['outputs as a list', { outputs: [1, 2] }, 'outputs must be a plain object, got a list; return { name: value }'],
     ['an id that is missing', { physicalResourceId: undefined }, 'physicalResourceId: expected a text, got undefined'],
@@ -44,16 +61,29 @@ describe('the answer', () => {
   ])('to %s fails with the id of what was made, for CloudFormation to delete', async (_case, result, reason) => {
     await noting({ create: () => result }).handle(create());
 
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: defaultId({}), Reason: reason + PLACE });
+    expect(requests.server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: defaultId({}),
+      Reason: reason + PLACE,
+    });
   });
 
   test.each<[string, unknown, string, string]>([
-    ['in the shape of aws-cdk-lib', { PhysicalResourceId: 'bob', Data: {} }, 'bob', 'expected { physicalResourceId, outputs, noEcho }, got PhysicalResourceId, Data; did you mean physicalResourceId, outputs?'],
+    [
+      'in the shape of aws-cdk-lib',
+      { PhysicalResourceId: 'bob', Data: {} },
+      'bob',
+      'expected { physicalResourceId, outputs, noEcho }, got PhysicalResourceId, Data; did you mean physicalResourceId, outputs?',
+    ],
     ['as a number', { physicalResourceId: 42 }, '42', 'physicalResourceId: expected a text, got number'],
   ])('to an id %s fails, and names the thing by it', async (_case, result, id, reason) => {
     await noting({ create: () => result }).handle(create());
 
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: id, Reason: reason + PLACE });
+    expect(requests.server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: id,
+      Reason: reason + PLACE,
+    });
   });
 });
 
@@ -63,21 +93,24 @@ test('an output that the stack declares, and create forgets, is named in the log
   await handle(create({ OutputNames: 'id,port' }));
 
   expect(requests.server.response).toMatchObject({ Status: 'SUCCESS' });
-  expect(runtime.log).toContainEqual(expect.objectContaining({
-    level: 'warn', message: 'outputs: the stack declares port, but the handler returned only id, PORT',
-  }));
-});
-
-test.each([
-  '/var/task/schema.sql',
-  '/home/bob/app/cdk.out/asset.0a1b2c/schema.sql',
-])('a file that lay beside the source, and is not in the bundle, is told with the fix: %s', async (file) => {
-  await noting({ create: fails(`ENOENT: no such file or directory, open '${file}'`) }).handle(create());
-
-  expect(requests.server.response.Reason).toContain(
-    "schema.sql': `fromEntry` deploys code alone; import the file, and give its extension a `loader`, such as { '.sql': 'text' }",
+  expect(runtime.log).toContainEqual(
+    expect.objectContaining({
+      level: 'warn',
+      message: 'outputs: the stack declares port, but the handler returned only id, PORT',
+    }),
   );
 });
+
+test.each(['/var/task/schema.sql', '/home/bob/app/cdk.out/asset.0a1b2c/schema.sql'])(
+  'a file that lay beside the source, and is not in the bundle, is told with the fix: %s',
+  async (file) => {
+    await noting({ create: fails(`ENOENT: no such file or directory, open '${file}'`) }).handle(create());
+
+    expect(requests.server.response.Reason).toContain(
+      "schema.sql': `fromEntry` deploys code alone; import the file, and give its extension a `loader`, such as { '.sql': 'text' }",
+    );
+  },
+);
 
 describe('a checkpoint', () => {
   test('without the id of what was made fails, and names it by the default one', async () => {
@@ -86,20 +119,27 @@ describe('a checkpoint', () => {
     await handle(create());
 
     expect(requests.server.response).toMatchObject({
-      Status: 'FAILED', PhysicalResourceId: defaultId({}), Reason: `checkpoint: expected the id of what was made, got undefined${PLACE}`,
+      Status: 'FAILED',
+      PhysicalResourceId: defaultId({}),
+      Reason: `checkpoint: expected the id of what was made, got undefined${PLACE}`,
     });
   });
 
   const making = async (request: CreateRequest) => request.checkpoint(Promise.resolve({ id: 'bob' }), ({ id }) => id);
 
   test('is the id when create returns none', async () => {
-    await noting({ create: async (request) => void await making(request) }).handle(create());
+    await noting({ create: async (request) => void (await making(request)) }).handle(create());
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob' });
   });
 
   test('is what a later failure answers, for CloudFormation to delete', async () => {
-    const { handle, calls } = noting({ create: async (request) => { await making(request); throw new Error('boom'); } });
+    const { handle, calls } = noting({
+      create: async (request) => {
+        await making(request);
+        throw new Error('boom');
+      },
+    });
 
     await handle(create());
 
@@ -122,19 +162,30 @@ describe('a checkpoint', () => {
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
   });
 
-  test('of what could not be made is none: somebody else\'s thing of that name is not deleted', async () => {
-    await noting({ create: async ({ checkpoint }) => checkpoint(Promise.reject(new Error('"bob" exists')), () => 'bob') }).handle(create());
+  test("of what could not be made is none: somebody else's thing of that name is not deleted", async () => {
+    await noting({
+      create: async ({ checkpoint }) => checkpoint(Promise.reject(new Error('"bob" exists')), () => 'bob'),
+    }).handle(create());
 
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: NOTHING_MADE, Reason: `"bob" exists${PLACE}` });
+    expect(requests.server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: NOTHING_MADE,
+      Reason: `"bob" exists${PLACE}`,
+    });
   });
 });
 
 describe('an id that cannot be told: what it names is deleted at once', () => {
   const LONG = 'x'.repeat(1025);
-  const looksLikeOurs = (id: string) => `physicalResourceId: expected none that looks like one of this package's or CloudFormation's own, got "${id}"`;
+  const looksLikeOurs = (id: string) =>
+    `physicalResourceId: expected none that looks like one of this package's or CloudFormation's own, got "${id}"`;
   test.each<[string, string, string]>([
     ['over 1,024 bytes', LONG, 'physicalResourceId: expected at most 1024 bytes, got 1025'],
-    ['over 1,024 bytes once it is escaped', '\u0001'.repeat(200), 'physicalResourceId: expected at most 1024 bytes, got 1200'],
+    [
+      'over 1,024 bytes once it is escaped',
+      '\u0001'.repeat(200),
+      'physicalResourceId: expected at most 1024 bytes, got 1200',
+    ],
     ['one that CloudFormation could have invented', INVENTED, looksLikeOurs(INVENTED)],
     ['that of a failed Create', UNKNOWN, looksLikeOurs(UNKNOWN)],
     ['one of several parts', 'a~~b', looksLikeOurs('a~~b')],
@@ -144,14 +195,20 @@ describe('an id that cannot be told: what it names is deleted at once', () => {
     await handle(create());
 
     expect(calls).toEqual(['create', `delete ${id}`]);
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: NOTHING_MADE, Reason: reason + PLACE });
+    expect(requests.server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: NOTHING_MADE,
+      Reason: reason + PLACE,
+    });
   });
 
   test('or, if that fails, both reasons are told, and the id says that something may be there', async () => {
     await noting({ create: () => ({ physicalResourceId: INVENTED }), delete: fails('locked') }).handle(create());
 
     expect(requests.server.response).toMatchObject({
-      Status: 'FAILED', PhysicalResourceId: UNKNOWN, Reason: `${looksLikeOurs(INVENTED)}; "${INVENTED}" was made and not deleted: locked${PLACE}`,
+      Status: 'FAILED',
+      PhysicalResourceId: UNKNOWN,
+      Reason: `${looksLikeOurs(INVENTED)}; "${INVENTED}" was made and not deleted: locked${PLACE}`,
     });
   });
 });
@@ -163,7 +220,11 @@ describe('an id that CloudFormation keeps', () => {
   test.each<[string, string, string]>([
     ['that is the value of the property that the thing is named by stays as it is', 'bob', 'bob'],
     ['that is the default one stays as it is', defaultId({ name: 'bob' }), defaultId({ name: 'bob' })],
-    ['that says nothing of what the thing was made of is remembered with that', 'db-1', `db-1~~${fingerprint({ name: 'bob' })}`],
+    [
+      'that says nothing of what the thing was made of is remembered with that',
+      'db-1',
+      `db-1~~${fingerprint({ name: 'bob' })}`,
+    ],
   ])('%s', async (_case, physicalResourceId, expected) => {
     await noting({ replaceOn, read, create: () => ({ physicalResourceId }) }).handle(create({ name: 'bob' }));
 
@@ -185,7 +246,7 @@ describe('the request object', () => {
     return request;
   }
 
-  test('holds what was sent, without what is not the author\'s', async () => {
+  test("holds what was sent, without what is not the author's", async () => {
     const event = create({ name: 'bob', ServiceTimeout: '60' });
     const context = { awsRequestId: 'r' };
 
@@ -213,11 +274,17 @@ describe('the request object', () => {
     const earlier = owner.replace(/[^/]+(?=[/][^/]+$)/, '11111111-2222-3333-4444-555555555555');
 
     expect([owner, earlier].map(owns)).toEqual([true, true]);
-    expect([`${owner}2`, owner.replace('shop', 'shop2'), owner.replace('eu-west-1', 'eu-west-2'), '', undefined, null].map(owns)).toEqual(Array(6).fill(false));
+    expect(
+      [`${owner}2`, owner.replace('shop', 'shop2'), owner.replace('eu-west-1', 'eu-west-2'), '', undefined, null].map(
+        owns,
+      ),
+    ).toEqual(Array(6).fill(false));
   });
 
   test('has numbers, booleans and null where the stack has them', async () => {
-    const { properties } = await seen(create({ count: '5', on: 'false', note: 'null', PropertyTypes: '{"count":0,"on":false,"note":null}' }));
+    const { properties } = await seen(
+      create({ count: '5', on: 'false', note: 'null', PropertyTypes: '{"count":0,"on":false,"note":null}' }),
+    );
 
     expect(properties).toEqual({ count: 5, on: false, note: null });
   });
@@ -228,7 +295,9 @@ describe('the request object', () => {
 
     expect(idempotencyToken).toMatch(/^[0-9a-f]{32}$/);
     expect((await seen(event)).idempotencyToken).toBe(idempotencyToken);
-    expect((await seen({ ...event, ResponseURL: `${requests.server.url}0` })).idempotencyToken).not.toBe(idempotencyToken);
+    expect((await seen({ ...event, ResponseURL: `${requests.server.url}0` })).idempotencyToken).not.toBe(
+      idempotencyToken,
+    );
   });
 });
 
@@ -244,7 +313,11 @@ test('eight requests at once keep their answers apart', async () => {
 
   await Promise.all([...'01234567'].map(async (name) => handle(create({ name }))));
 
-  expect(requests.server.responses.map(({ PhysicalResourceId, Reason }) => `${PhysicalResourceId} ${Reason?.split(' (')[0]}`).sort()).toEqual([
+  expect(
+    requests.server.responses
+      .map(({ PhysicalResourceId, Reason }) => `${PhysicalResourceId} ${Reason?.split(' (')[0]}`)
+      .sort(),
+  ).toEqual([
     ...['1', '3', '5', '7'].map((name) => `${NOTHING_MADE} early ${name}`),
     ...['0', '2', '4', '6'].map((name) => `id-${name} late ${name}`),
   ]);
@@ -270,5 +343,7 @@ test('a create that throws after setPhysicalResourceId deletes nothing, and the 
   await handle(create());
 
   expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: NOTHING_MADE });
-  expect(runtime.log).toContainEqual(expect.objectContaining({ level: 'warn', message: expect.stringContaining('"d-1"') }));
+  expect(runtime.log).toContainEqual(
+    expect.objectContaining({ level: 'warn', message: expect.stringContaining('"d-1"') }),
+  );
 });

@@ -4,7 +4,10 @@ import { LOGICAL_ID, STACK_ID } from '../../support/requests';
 
 /** @param identity with its keys in alphabetical order, at every depth */
 export function defaultId(identity: object): string {
-  return `${LOGICAL_ID}-${createHash('sha256').update(`${STACK_ID}|${LOGICAL_ID}|${JSON.stringify(identity)}`).digest('hex').slice(0, 16)}`;
+  return `${LOGICAL_ID}-${createHash('sha256')
+    .update(`${STACK_ID}|${LOGICAL_ID}|${JSON.stringify(identity)}`)
+    .digest('hex')
+    .slice(0, 16)}`;
 }
 
 /**

@@ -79,9 +79,7 @@ test.each<[string, () => unknown]>([
   ['http', () => void get(url, (response) => response.resume()).on('error', () => undefined)],
 ])('a call by %s that was not awaited is told, with the method', async (_client, remove) => {
   expect(await warningsOf(remove)).toContainEqual(
-    expect.stringMatching(
-      /^delete returned before 127\.0\.0\.1(:\d+)? had responded: await all that it begins$/,
-    ),
+    expect.stringMatching(/^delete returned before 127\.0\.0\.1(:\d+)? had responded: await all that it begins$/),
   );
 });
 
@@ -131,7 +129,13 @@ test('with a longer timeout, a unit test is told where a method waits', async ()
   const toldByNode = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
   // The runtime as users get it, because its source files would count as the author's.
   const built: { defineHandler: typeof defineHandler } = createRequire(__filename)('../../../assets/runtime');
-  const handler = built.defineHandler({ async create() { await sleep(5_200); }, update() {}, delete() {} });
+  const handler = built.defineHandler({
+    async create() {
+      await sleep(5_200);
+    },
+    update() {},
+    delete() {},
+  });
 
   const { logs } = await new LocalResource(handler, { timeout: 10 }).create();
 
@@ -167,7 +171,9 @@ test('a method that was cut off is no longer watched', async () => {
 
 test('a connection to a database is told unless it was awaited', async () => {
   let working: Promise<unknown> | undefined;
-  const warnings = await warningsOf(() => { working = connectAsToADatabase(); });
+  const warnings = await warningsOf(() => {
+    working = connectAsToADatabase();
+  });
   await working;
 
   expect(warnings).toContain('delete returned before a server had responded: await all that it begins');
@@ -181,7 +187,10 @@ test.each<[string, () => unknown]>([
   ['refused', () => fetch(closed).catch(() => undefined)],
   ['refused, by http', () => new Promise((resolve) => void get(closed).on('error', resolve))],
   ['given up', () => fetch(url, { signal: abortedOnArrival() }).catch(() => undefined)],
-  ['given up, by http', () => new Promise((resolve) => void get(url, { signal: abortedOnArrival() }).on('error', resolve))],
+  [
+    'given up, by http',
+    () => new Promise((resolve) => void get(url, { signal: abortedOnArrival() }).on('error', resolve)),
+  ],
 ])('a call that was %s is no mistake', async (_case, remove) => {
   expect(await warningsOf(remove)).toEqual([]);
 });

@@ -4,7 +4,9 @@ import { aContext, aCreate, aDelete, anSnsEvent, anUpdate, aSignedUrl, SIGNATURE
 import { aRuntime } from '../../support/runtime';
 
 let server: ResponseServer;
-beforeAll(async () => { server = await startResponseServer(); });
+beforeAll(async () => {
+  server = await startResponseServer();
+});
 afterAll(async () => server.close());
 beforeEach(() => server.clear());
 
@@ -24,14 +26,26 @@ test.each([
 
 describe('requests that break the protocol', () => {
   test.each<[string, object, string]>([
-    ['an unknown RequestType', { RequestType: 'Frobnicate', PhysicalResourceId: undefined }, 'RequestType: expected Create, Update or Delete, got string; PhysicalResourceId: expected a text, got undefined'],
+    [
+      'an unknown RequestType',
+      { RequestType: 'Frobnicate', PhysicalResourceId: undefined },
+      'RequestType: expected Create, Update or Delete, got string; PhysicalResourceId: expected a text, got undefined',
+    ],
     ['no StackId', { StackId: undefined }, 'StackId: expected a text, got undefined'],
     ['an empty RequestId', { RequestId: '' }, 'RequestId: expected a text, got an empty text'],
-    ['a LogicalResourceId that is a number', { LogicalResourceId: 7 }, 'LogicalResourceId: expected a text, got number'],
+    [
+      'a LogicalResourceId that is a number',
+      { LogicalResourceId: 7 },
+      'LogicalResourceId: expected a text, got number',
+    ],
     ['no ResourceType', { ResourceType: undefined }, 'ResourceType: expected a text, got undefined'],
     ['properties that are a list', { ResourceProperties: [] }, 'ResourceProperties: expected an object, got a list'],
     ['a StackId that is null', { StackId: null }, 'StackId: expected a text, got null'],
-    ['old properties that are a text', { OldResourceProperties: 'x' }, 'OldResourceProperties: expected an object, got string'],
+    [
+      'old properties that are a text',
+      { OldResourceProperties: 'x' },
+      'OldResourceProperties: expected an object, got string',
+    ],
   ])('%s: answered FAILED, the handler is not called', async (_case, overrides, reason) => {
     const create = jest.fn();
     const { handle } = aRuntime({ create });
@@ -39,7 +53,11 @@ describe('requests that break the protocol', () => {
     await handle({ ...aCreate({ ResponseURL: server.url }), ...overrides });
 
     expect(create).not.toHaveBeenCalled();
-    expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: NOTHING_MADE, Reason: expect.stringContaining(`not a request of CloudFormation: ${reason} (log group`) });
+    expect(server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: NOTHING_MADE,
+      Reason: expect.stringContaining(`not a request of CloudFormation: ${reason} (log group`),
+    });
   });
 
   test('an Update or Delete with a defect echoes the id', async () => {
@@ -55,16 +73,21 @@ describe('requests that break the protocol', () => {
     ['not a URL', `http://?X-Amz-Signature=${SIGNATURE}`],
     ['without a port that exists', `http://host:99999/?X-Amz-Signature=${SIGNATURE}`],
     ['with a space', `http://host/a b?X-Amz-Signature=${SIGNATURE}`],
-  ])('a ResponseURL that is %s: thrown and logged without secrets, the handler is not called', async (_case, ResponseURL) => {
-    const create = jest.fn();
-    const runtime = aRuntime({ create });
+  ])(
+    'a ResponseURL that is %s: thrown and logged without secrets, the handler is not called',
+    async (_case, ResponseURL) => {
+      const create = jest.fn();
+      const runtime = aRuntime({ create });
 
-    await expect(runtime.handle({ ...aCreate({ ResponseURL: '' }), ResponseURL })).rejects.toThrow(`not a request of CloudFormation: ResponseURL: expected an http(s) URL, got ${typeof ResponseURL}`);
+      await expect(runtime.handle({ ...aCreate({ ResponseURL: '' }), ResponseURL })).rejects.toThrow(
+        `not a request of CloudFormation: ResponseURL: expected an http(s) URL, got ${typeof ResponseURL}`,
+      );
 
-    expect(create).not.toHaveBeenCalled();
-    expect(server.puts).toEqual([]);
-    expect(runtime.text).not.toContain(SIGNATURE);
-  });
+      expect(create).not.toHaveBeenCalled();
+      expect(server.puts).toEqual([]);
+      expect(runtime.text).not.toContain(SIGNATURE);
+    },
+  );
 
   test.each(['ResourceProperties', 'OldResourceProperties'])('%s: null is nothing', async (field) => {
     await aRuntime().handle({ ...anUpdate({ ResponseURL: server.url }), [field]: null });
@@ -72,29 +95,48 @@ describe('requests that break the protocol', () => {
     expect(server.response.Status).toBe('SUCCESS');
   });
 
-  test.each([[null], [[]], ['text'], [7]])('properties that are %p never keep a thing from being deleted', async (ResourceProperties) => {
-    let properties: unknown;
-    const { handle } = aRuntime({ delete: (request) => void ({ properties } = request) });
+  test.each([[null], [[]], ['text'], [7]])(
+    'properties that are %p never keep a thing from being deleted',
+    async (ResourceProperties) => {
+      let properties: unknown;
+      const { handle } = aRuntime({ delete: (request) => void ({ properties } = request) });
 
-    await handle({
-      ...aDelete({ ResponseURL: server.url }),
-      ResourceProperties,
-      OldResourceProperties: ResourceProperties,
-    });
+      await handle({
+        ...aDelete({ ResponseURL: server.url }),
+        ResourceProperties,
+        OldResourceProperties: ResourceProperties,
+      });
 
-    expect(server.response.Status).toBe('SUCCESS');
-    expect(properties).toEqual({});
-  });
+      expect(server.response.Status).toBe('SUCCESS');
+      expect(properties).toEqual({});
+    },
+  );
 
-  test.each([[null], [undefined], ['text'], [7], [[]], [{}], [{ Records: [] }], [{ Records: [null, {}, { Sns: null }, { body: '' }] }]])('the event %p ends in an error or in nothing, never in a PUT', async (event) => {
-    await aRuntime().handle(event).catch(() => {});
+  test.each([
+    [null],
+    [undefined],
+    ['text'],
+    [7],
+    [[]],
+    [{}],
+    [{ Records: [] }],
+    [{ Records: [null, {}, { Sns: null }, { body: '' }] }],
+  ])('the event %p ends in an error or in nothing, never in a PUT', async (event) => {
+    await aRuntime()
+      .handle(event)
+      .catch(() => {});
 
     expect(server.puts).toEqual([]);
   });
 
   test('properties nested deeper than the stack are answered, not a crash', async () => {
     const nested = '['.repeat(60_000) + ']'.repeat(60_000);
-    const event = JSON.parse(JSON.stringify(anUpdate({ ResponseURL: server.url })).replace('"ResourceProperties":{', `"ResourceProperties":{"deep":${nested},`));
+    const event = JSON.parse(
+      JSON.stringify(anUpdate({ ResponseURL: server.url })).replace(
+        '"ResourceProperties":{',
+        `"ResourceProperties":{"deep":${nested},`,
+      ),
+    );
 
     await aRuntime().handle(event);
 
@@ -107,7 +149,12 @@ describe('deadline', () => {
     const create = jest.fn();
     const runtime = aRuntime({ create });
 
-    await runtime.handle(aCreate({ ResponseURL: aSignedUrl(server.origin, Date.now() - 61_000), ResourceProperties: { ServiceTimeout: '60' } }));
+    await runtime.handle(
+      aCreate({
+        ResponseURL: aSignedUrl(server.origin, Date.now() - 61_000),
+        ResourceProperties: { ServiceTimeout: '60' },
+      }),
+    );
 
     expect(create).not.toHaveBeenCalled();
     expect(server.puts).toEqual([]);
@@ -123,9 +170,14 @@ describe('deadline', () => {
     expect(create).not.toHaveBeenCalled();
   });
 
-  test('near the end of Lambda\'s time the watchdog aborts the signal and answers, naming time-out and elapsed time', async () => {
+  test("near the end of Lambda's time the watchdog aborts the signal and answers, naming time-out and elapsed time", async () => {
     let signal: AbortSignal | undefined;
-    const { handle } = aRuntime({ create: async (request) => { signal = request.signal; await never(); } });
+    const { handle } = aRuntime({
+      create: async (request) => {
+        signal = request.signal;
+        await never();
+      },
+    });
 
     await handle(aCreate({ ResponseURL: server.url }), aContext(600));
 
@@ -139,7 +191,12 @@ describe('deadline', () => {
   test('near the end of ServiceTimeout it names that', async () => {
     const { handle } = aRuntime({ create: never });
 
-    await handle(aCreate({ ResponseURL: aSignedUrl(server.origin, Date.now() - 59_000), ResourceProperties: { ServiceTimeout: '60' } }));
+    await handle(
+      aCreate({
+        ResponseURL: aSignedUrl(server.origin, Date.now() - 59_000),
+        ResourceProperties: { ServiceTimeout: '60' },
+      }),
+    );
 
     expect(server.response.Reason).toMatch(
       /^Create timed out after \d\.\d s: raise serviceTimeout of the resource \(timeout of an AwsCall\) \(log group /,
@@ -147,7 +204,12 @@ describe('deadline', () => {
   });
 
   test('a cut-off Create answers its checkpoint', async () => {
-    const { handle } = aRuntime({ create: async ({ checkpoint }) => { await checkpoint(undefined, () => 'bob'); await never(); } });
+    const { handle } = aRuntime({
+      create: async ({ checkpoint }) => {
+        await checkpoint(undefined, () => 'bob');
+        await never();
+      },
+    });
 
     await handle(aCreate({ ResponseURL: server.url }), aContext(600));
 
@@ -155,17 +217,28 @@ describe('deadline', () => {
   });
 
   test('a replacement that is cut off keeps the own id, and names what may be left behind', async () => {
-    const { handle } = aRuntime({ replaceOn: ['name'], create: async ({ checkpoint }) => { await checkpoint(undefined, () => 'alice'); await never(); } });
+    const { handle } = aRuntime({
+      replaceOn: ['name'],
+      create: async ({ checkpoint }) => {
+        await checkpoint(undefined, () => 'alice');
+        await never();
+      },
+    });
 
     await handle(anUpdate({ ResponseURL: server.url, ResourceProperties: { name: 'alice' } }), aContext(600));
 
-    expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob', Reason: expect.stringContaining('; "alice" may be left behind (log group') });
+    expect(server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: 'bob',
+      Reason: expect.stringContaining('; "alice" may be left behind (log group'),
+    });
   });
 
   test('what a method makes after its request was answered is deleted', async () => {
     const remove = jest.fn();
     const { handle, ends } = aRuntime({
-      create: async ({ signal }) => new Promise((resolve) => signal.addEventListener('abort', () => resolve({ physicalResourceId: 'late' }))),
+      create: async ({ signal }) =>
+        new Promise((resolve) => signal.addEventListener('abort', () => resolve({ physicalResourceId: 'late' }))),
       delete: ({ physicalResourceId }) => remove(physicalResourceId),
     });
 
@@ -181,7 +254,11 @@ describe('deadline', () => {
 
     await handle(aCreate({ ResponseURL: server.url }), aContext(600));
 
-    expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: UNKNOWN, Reason: expect.stringMatching(/^physicalResourceId: expected .* got "a~~b"; Create timed out/) });
+    expect(server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: UNKNOWN,
+      Reason: expect.stringMatching(/^physicalResourceId: expected .* got "a~~b"; Create timed out/),
+    });
   });
 
   test('a method that goes on after the answer ends the process, so that it does not wake up in the next request', async () => {
@@ -192,7 +269,7 @@ describe('deadline', () => {
     expect(ends).toEqual([{ answered: true }]);
   });
 
-  test('a context that does not tell the remaining time means Lambda\'s longest', async () => {
+  test("a context that does not tell the remaining time means Lambda's longest", async () => {
     let deadline: Date | undefined;
     const { handle } = aRuntime({ create: (request) => void (deadline = request.deadline) });
 
@@ -203,7 +280,15 @@ describe('deadline', () => {
 });
 
 describe('a request that comes again', () => {
-  test.each([['success', () => undefined], ['failure', () => { throw new Error('boom'); }]])('to the letter is answered alike, without calling the handler: %s', async (_case, create) => {
+  test.each([
+    ['success', () => undefined],
+    [
+      'failure',
+      () => {
+        throw new Error('boom');
+      },
+    ],
+  ])('to the letter is answered alike, without calling the handler: %s', async (_case, create) => {
     const { handle, text } = aRuntime({ create });
     const event = aCreate({ ResponseURL: server.url });
 
@@ -236,10 +321,7 @@ describe('a request that comes again', () => {
     };
     const event = aCreate({ ResponseURL: server.url });
 
-    await Promise.all([
-      aRuntime({ create }, { sleep }).handle(event),
-      aRuntime({ create }, { sleep }).handle(event),
-    ]);
+    await Promise.all([aRuntime({ create }, { sleep }).handle(event), aRuntime({ create }, { sleep }).handle(event)]);
 
     expect(server.responses.map(({ Status }) => Status)).toEqual(['SUCCESS', 'FAILED']);
   });
@@ -247,7 +329,9 @@ describe('a request that comes again', () => {
 
 test('in a unit test, which has no second process, a failure is answered without a pause', async () => {
   const pause = jest.fn(sleep);
-  const create = (): never => { throw new Error('boom'); };
+  const create = (): never => {
+    throw new Error('boom');
+  };
 
   await aRuntime({ create }, { sleep: pause, isInTest: true }).handle(aCreate({ ResponseURL: server.url }));
 
@@ -257,13 +341,21 @@ test('in a unit test, which has no second process, a failure is answered without
 
 describe('requests of foreign senders', () => {
   const SENDERS = 'CUSTOM_RESOURCE_KIT_SENDERS';
-  beforeEach(() => { process.env[SENDERS] = 'foreign'; });
-  afterEach(() => { delete process.env[SENDERS]; });
+  beforeEach(() => {
+    process.env[SENDERS] = 'foreign';
+  });
+  afterEach(() => {
+    delete process.env[SENDERS];
+  });
 
-  test('that name another host than CloudFormation\'s are neither handled nor answered', async () => {
+  test("that name another host than CloudFormation's are neither handled nor answered", async () => {
     const create = jest.fn();
     const put = jest.fn(async () => 200);
-    const own = aCreate({ RequestId: 'own', ResponseURL: 'https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com/a?X-Amz-Signature=1' });
+    const own = aCreate({
+      RequestId: 'own',
+      ResponseURL:
+        'https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com/a?X-Amz-Signature=1',
+    });
     const runtime = aRuntime({ create }, { put });
 
     await runtime.handle(anSnsEvent([aCreate({ ResponseURL: server.url })]));
@@ -271,21 +363,30 @@ describe('requests of foreign senders', () => {
 
     expect(server.puts).toEqual([]);
     expect(create).toHaveBeenCalledTimes(1);
-    expect(put).toHaveBeenCalledWith(own.ResponseURL, expect.objectContaining({ body: expect.stringContaining('"RequestId":"own"') }));
-    expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'not handled: ResponseURL is not CloudFormation\'s', level: 'warn' }));
+    expect(put).toHaveBeenCalledWith(
+      own.ResponseURL,
+      expect.objectContaining({ body: expect.stringContaining('"RequestId":"own"') }),
+    );
+    expect(runtime.log).toContainEqual(
+      expect.objectContaining({ message: "not handled: ResponseURL is not CloudFormation's", level: 'warn' }),
+    );
     expect(runtime.text).not.toContain(SIGNATURE);
   });
 });
 
 describe('an answer that cannot be delivered', () => {
   const RETURNING = 'CUSTOM_RESOURCE_KIT_DELIVERY';
-  afterEach(() => { delete process.env[RETURNING]; });
+  afterEach(() => {
+    delete process.env[RETURNING];
+  });
 
   test('is returned, still a SUCCESS', async () => {
     server.reply(403);
     const event = aCreate({ ResponseURL: server.url });
 
-    const result = await aRuntime({ create: () => ({ physicalResourceId: 'bob', outputs: { arn: 'a' } }) }).handle(event);
+    const result = await aRuntime({ create: () => ({ physicalResourceId: 'bob', outputs: { arn: 'a' } }) }).handle(
+      event,
+    );
 
     expect(server.puts).toHaveLength(1);
     expect(result).toEqual({
@@ -324,18 +425,35 @@ describe('what is logged', () => {
 
     await runtime.handle(aCreate({ ResponseURL: `${server.origin}/key` }));
 
-    expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'cut off', error: expect.stringContaining('Error: PUT http://*** failed') }));
+    expect(runtime.log).toContainEqual(
+      expect.objectContaining({ message: 'cut off', error: expect.stringContaining('Error: PUT http://*** failed') }),
+    );
   });
 
   test('sizes and keys, never data; never the URL', async () => {
-    const runtime = aRuntime({ create: () => ({ physicalResourceId: 'bob', outputs: { password: 'hunter2', user: 'u' }, noEcho: true }) });
+    const runtime = aRuntime({
+      create: () => ({ physicalResourceId: 'bob', outputs: { password: 'hunter2', user: 'u' }, noEcho: true }),
+    });
 
     await runtime.handle(aCreate({ ResponseURL: server.url, ResourceProperties: { secret: 'input' } }));
 
     expect(server.response).toMatchObject({ NoEcho: true, Data: { password: 'hunter2' } });
     expect(runtime.log).toEqual([
-      expect.objectContaining({ message: 'received', level: 'info', RequestType: 'Create', RequestId: server.response.RequestId }),
-      expect.objectContaining({ message: 'answered', level: 'info', Status: 'SUCCESS', PhysicalResourceId: 'bob', wire: 1, keys: ['password', 'user'], bytes: server.puts[0]?.bytes }),
+      expect.objectContaining({
+        message: 'received',
+        level: 'info',
+        RequestType: 'Create',
+        RequestId: server.response.RequestId,
+      }),
+      expect.objectContaining({
+        message: 'answered',
+        level: 'info',
+        Status: 'SUCCESS',
+        PhysicalResourceId: 'bob',
+        wire: 1,
+        keys: ['password', 'user'],
+        bytes: server.puts[0]?.bytes,
+      }),
     ]);
     expect(runtime.text).not.toMatch(/hunter2|input|X-Amz/);
   });
@@ -347,19 +465,31 @@ describe('what is logged', () => {
         setTimeout(() => log.info('made hunter2'), 0);
         return { physicalResourceId: 'b', outputs: { password: 'hunter2', big: 'x'.repeat(5000) }, noEcho: true };
       },
-      delete: async ({ log }) => { await sleep(20); log.info('deleting hunter2'); throw new Error('cannot drop hunter2'); },
+      delete: async ({ log }) => {
+        await sleep(20);
+        log.info('deleting hunter2');
+        throw new Error('cannot drop hunter2');
+      },
     });
 
     await runtime.handle(anUpdate({ ResponseURL: server.url, ResourceProperties: { a: '1' } }));
 
-    expect(server.response).toMatchObject({ Status: 'FAILED', Reason: expect.stringContaining('; "b" was made and not deleted: cannot drop *** (log group') });
+    expect(server.response).toMatchObject({
+      Status: 'FAILED',
+      Reason: expect.stringContaining('; "b" was made and not deleted: cannot drop *** (log group'),
+    });
     expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'made ***' }));
     expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'deleting ***' }));
   });
 
-  test('a signed URL in the author\'s error or log is masked', async () => {
+  test("a signed URL in the author's error or log is masked", async () => {
     const url = server.url;
-    const runtime = aRuntime({ create: ({ log }) => { log.info('got', { url }); throw new Error(`PUT ${url} failed`); } });
+    const runtime = aRuntime({
+      create: ({ log }) => {
+        log.info('got', { url });
+        throw new Error(`PUT ${url} failed`);
+      },
+    });
 
     await runtime.handle(aCreate({ ResponseURL: url }));
 
@@ -378,7 +508,7 @@ describe('size', () => {
   };
 
   test('4,096 bytes pass', async () => {
-    const length = 4096 - await overhead();
+    const length = 4096 - (await overhead());
 
     await aRuntime({ create: () => filled(length) }).handle(aCreate({ ResponseURL: server.url }));
 
@@ -387,19 +517,27 @@ describe('size', () => {
   });
 
   test('4,097 bytes fail with the size of each output, largest first, and the real id', async () => {
-    const length = 4097 - await overhead() - '"small":"é",'.length - 1;
+    const length = 4097 - (await overhead()) - '"small":"é",'.length - 1;
 
-    await aRuntime({ create: () => ({ outputs: { small: 'é', ...filled(length).outputs } }) }).handle(aCreate({ ResponseURL: server.url }));
+    await aRuntime({ create: () => ({ outputs: { small: 'é', ...filled(length).outputs } }) }).handle(
+      aCreate({ ResponseURL: server.url }),
+    );
 
     expect(server.response).toMatchObject({
       Status: 'FAILED',
-      Reason: expect.stringContaining(`response of 4097 bytes, at most 4096 allowed; by output: big ${length + 2},small 4 (log group`),
+      Reason: expect.stringContaining(
+        `response of 4097 bytes, at most 4096 allowed; by output: big ${length + 2},small 4 (log group`,
+      ),
     });
     expect(server.response.PhysicalResourceId).toMatch(/^User-[0-9a-f]{16}$/);
   });
 
   test('a reason of any length fits: its beginning, its end and the place of the log are kept', async () => {
-    await aRuntime({ create: () => { throw new Error(`first${'é😀'.repeat(10_000)}last`); } }).handle(aCreate({ ResponseURL: server.url }));
+    await aRuntime({
+      create: () => {
+        throw new Error(`first${'é😀'.repeat(10_000)}last`);
+      },
+    }).handle(aCreate({ ResponseURL: server.url }));
 
     expect(server.puts[0]?.bytes).toBeLessThanOrEqual(4096);
     expect(server.puts[0]?.bytes).toBeGreaterThan(4096 - 8);

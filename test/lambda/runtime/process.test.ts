@@ -16,7 +16,14 @@ let folder: string;
 beforeAll(async () => {
   server = await startResponseServer();
   folder = mkdtempSync(path.join(tmpdir(), 'runtime-'));
-  buildSync({ entryPoints: [path.join(__dirname, '../../../lambda/runtime/index.ts')], bundle: true, minify: true, platform: 'node', target: 'node20', outfile: path.join(folder, 'runtime.js') });
+  buildSync({
+    entryPoints: [path.join(__dirname, '../../../lambda/runtime/index.ts')],
+    bundle: true,
+    minify: true,
+    platform: 'node',
+    target: 'node20',
+    outfile: path.join(folder, 'runtime.js'),
+  });
 });
 afterAll(async () => {
   rmSync(folder, { recursive: true });
@@ -39,10 +46,18 @@ async function invoke(create: string, remaining = 20_000, client = '') {
     );
   `,
   );
-  const child = spawn(process.execPath, ['host.js'], { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, AWS_LAMBDA_RUNTIME_API: '127.0.0.1:1' } });
+  const child = spawn(process.execPath, ['host.js'], {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...process.env, AWS_LAMBDA_RUNTIME_API: '127.0.0.1:1' },
+  });
   let log = '';
-  child.stdout.on('data', (chunk) => { log += chunk; });
-  child.stderr.on('data', (chunk) => { log += chunk; });
+  child.stdout.on('data', (chunk) => {
+    log += chunk;
+  });
+  child.stderr.on('data', (chunk) => {
+    log += chunk;
+  });
   const status = await new Promise<number | null>((resolve) => child.on('close', resolve));
   return { status, log };
 }
@@ -56,8 +71,14 @@ test('an answered request leaves the process running, and says that it is answer
 });
 
 test.each<[string, string, RegExp?]>([
-  ['throws in a timer', 'async () => { setTimeout(() => { throw new Error("boom") }, 10); await new Promise(() => {}) }'],
-  ['leaves a rejection unhandled', 'async () => { Promise.reject(new Error("boom")); await new Promise((r) => setTimeout(r, 5000)) }'],
+  [
+    'throws in a timer',
+    'async () => { setTimeout(() => { throw new Error("boom") }, 10); await new Promise(() => {}) }',
+  ],
+  [
+    'leaves a rejection unhandled',
+    'async () => { Promise.reject(new Error("boom")); await new Promise((r) => setTimeout(r, 5000)) }',
+  ],
   ['ends the process', 'async () => process.exit(3)', /^the process ended before it answered, with exit status 3: /],
   ['has an emitter that fails', 'async () => { new (require("events"))().emit("error", new Error("boom")); }'],
 ])('a handler that %s is answered at once', async (_case, create, reason = /^boom/) => {
@@ -67,7 +88,7 @@ test.each<[string, string, RegExp?]>([
   expect(log).not.toContain(SIGNATURE);
 });
 
-test('a promise that fails during the answer is named, and Lambda\'s report of it is no mistake', async () => {
+test("a promise that fails during the answer is named, and Lambda's report of it is no mistake", async () => {
   const client = `
     const api = require('http').createServer(() => {}).listen(0, '127.0.0.1');
     process.on('unhandledRejection', () => require('http').get({
@@ -82,14 +103,18 @@ test('a promise that fails during the answer is named, and Lambda\'s report of i
 });
 
 test('a crash without a checkpoint: it is unknown whether anything was made; the process ends', async () => {
-  const { status } = await invoke('async () => { setTimeout(() => { throw new Error("boom") }, 10); await new Promise(() => {}) }');
+  const { status } = await invoke(
+    'async () => { setTimeout(() => { throw new Error("boom") }, 10); await new Promise(() => {}) }',
+  );
 
   expect(server.response.PhysicalResourceId).toBe(UNKNOWN);
   expect(status).toBe(1);
 });
 
 test('a crash after a checkpoint answers the checkpoint', async () => {
-  await invoke('async (r) => { await r.checkpoint(null, () => "bob"); setTimeout(() => { throw new Error("boom") }, 10); await new Promise(() => {}) }');
+  await invoke(
+    'async (r) => { await r.checkpoint(null, () => "bob"); setTimeout(() => { throw new Error("boom") }, 10); await new Promise(() => {}) }',
+  );
 
   expect(server.response.PhysicalResourceId).toBe('bob');
 });
@@ -104,7 +129,10 @@ test('a handler that ignores its signal ends with the process, after the answer 
 });
 
 test('a handler that stops on its signal leaves the process running', async () => {
-  const { status } = await invoke('async ({ signal }) => new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)))', 800);
+  const { status } = await invoke(
+    'async ({ signal }) => new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)))',
+    800,
+  );
 
   expect(server.response.Reason).toMatch(/^Create timed out/);
   expect(status).toBe(0);
@@ -114,5 +142,7 @@ test('every log line is JSON', async () => {
   const { log } = await invoke('async ({ log }) => { log.warn("careful", { n: 1 }) }');
 
   const lines = log.split('\n').filter((line) => line && !line.startsWith('RESULT'));
-  expect(lines.map((line) => Object.keys(JSON.parse(line)).slice(0, 2))).toEqual([1, 2, 3].map(() => ['message', 'level']));
+  expect(lines.map((line) => Object.keys(JSON.parse(line)).slice(0, 2))).toEqual(
+    [1, 2, 3].map(() => ['message', 'level']),
+  );
 });

@@ -15,16 +15,23 @@ describe('in place', () => {
   test('gets new and old properties apart, and the names that changed', async () => {
     let seen: ResourceRequest | undefined;
 
-    await noting({ update: (request) => void (seen = request) }).handle(update({ s: '1', gone: 'x', same: ['1'] }, { s: '2', same: ['1'], added: {} }));
+    await noting({ update: (request) => void (seen = request) }).handle(
+      update({ s: '1', gone: 'x', same: ['1'] }, { s: '2', same: ['1'], added: {} }),
+    );
 
-    expect(seen).toMatchObject({ properties: { s: '2', same: ['1'], added: {} }, oldProperties: { s: '1', gone: 'x', same: ['1'] } });
+    expect(seen).toMatchObject({
+      properties: { s: '2', same: ['1'], added: {} },
+      oldProperties: { s: '1', gone: 'x', same: ['1'] },
+    });
     expect(seen?.changed).toEqual(['s', 'added', 'gone']);
   });
 
   test('what was a text before has not changed by having its type told', async () => {
     let seen: ResourceRequest | undefined;
 
-    await noting({ update: (request) => void (seen = request) }).handle(update({ n: '5', l: [{ b: 'true' }] }, { n: 5, l: [{ b: true }] }));
+    await noting({ update: (request) => void (seen = request) }).handle(
+      update({ n: '5', l: [{ b: 'true' }] }, { n: 5, l: [{ b: true }] }),
+    );
 
     expect(seen).toMatchObject({ properties: { n: 5, l: [{ b: true }] }, changed: [] });
   });
@@ -32,7 +39,9 @@ describe('in place', () => {
   test('keeps the id, and calls update even if nothing has changed', async () => {
     const { handle, calls } = noting();
 
-    await handle(update({ a: { b: '1', c: '2' }, ServiceTimeout: '60' }, { a: { c: '2', b: '1' }, ServiceTimeout: '90' }));
+    await handle(
+      update({ a: { b: '1', c: '2' }, ServiceTimeout: '60' }, { a: { c: '2', b: '1' }, ServiceTimeout: '90' }),
+    );
 
     expect(calls).toEqual(['update bob']);
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob' });
@@ -64,7 +73,11 @@ describe('in place', () => {
     await handle(update({ a: '1' }, { a: '2' }));
 
     expect(calls).toEqual(['update bob']);
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob', Reason: reason + PLACE });
+    expect(requests.server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: 'bob',
+      Reason: reason + PLACE,
+    });
   });
 });
 
@@ -87,24 +100,29 @@ describe('whose update returns another ID', () => {
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
   });
 
-  test('keeps a long physical ID if it returns the handler\'s part of that', async () => {
+  test("keeps a long physical ID if it returns the handler's part of that", async () => {
     const PhysicalResourceId = 'db-1~~51ab33cd';
 
-    await noting({ update: () => ({ physicalResourceId: 'db-1' }) }).handle(update({}, { a: '1' }, { PhysicalResourceId }));
+    await noting({ update: () => ({ physicalResourceId: 'db-1' }) }).handle(
+      update({}, { a: '1' }, { PhysicalResourceId }),
+    );
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId });
   });
 });
 
 describe('of a resource whose Create has failed', () => {
-  test.each([NOTHING_MADE, UNKNOWN, INVENTED, 'AWSCDK::CustomResourceProviderFramework::CREATE_FAILED'])('%s: creates the thing', async (id) => {
-    const { handle, calls } = noting();
+  test.each([NOTHING_MADE, UNKNOWN, INVENTED, 'AWSCDK::CustomResourceProviderFramework::CREATE_FAILED'])(
+    '%s: creates the thing',
+    async (id) => {
+      const { handle, calls } = noting();
 
-    await handle(update({ a: '1' }, { a: '1' }, { PhysicalResourceId: id }));
+      await handle(update({ a: '1' }, { a: '1' }, { PhysicalResourceId: id }));
 
-    expect(calls).toEqual(['create']);
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: defaultId({}) });
-  });
+      expect(calls).toEqual(['create']);
+      expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: defaultId({}) });
+    },
+  );
 
   test('and fails again: keeps that id', async () => {
     await noting({ create: fails('boom') }).handle(update({}, {}, { PhysicalResourceId: UNKNOWN }));
@@ -121,9 +139,10 @@ const madeOf = (id: string, identity: object) => `${id}~~${fingerprint(identity)
 const inPlaceOf = (replaced: string, id: string) => `${madeOf(id, B)}~~${wayBack(A)}~~${replaced}`;
 const replaceOn = ['name'];
 /** A `read` that finds these. */
-const finds = (...ids: string[]) => ({ physicalResourceId }: PhysicalResourceRequest) => (
-  ids.includes(physicalResourceId) ? { outputs: {} } : undefined
-);
+const finds =
+  (...ids: string[]) =>
+  ({ physicalResourceId }: PhysicalResourceRequest) =>
+    ids.includes(physicalResourceId) ? { outputs: {} } : undefined;
 
 describe('that replaces', () => {
   test('a number that was given as a text before names the same thing', async () => {
@@ -148,13 +167,17 @@ describe('that replaces', () => {
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expected });
   });
 
-  test('a taken name fails, though read finds what has it: that is somebody else\'s', async () => {
+  test("a taken name fails, though read finds what has it: that is somebody else's", async () => {
     const { handle, calls } = noting({ replaceOn, read: finds('a', 'b'), create: fails('"b" exists') });
 
     await handle(update(A, B, { PhysicalResourceId: 'a' }));
 
     expect(calls).toEqual(['create']);
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'a', Reason: `"b" exists${PLACE}` });
+    expect(requests.server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: 'a',
+      Reason: `"b" exists${PLACE}`,
+    });
   });
 
   test.each<[string, Methods['read']]>([
@@ -171,7 +194,13 @@ describe('that replaces', () => {
   });
 
   test.each<[string, Methods['create']]>([
-    ['create fails half-way', async ({ checkpoint }) => { await checkpoint(undefined, () => 'b'); throw new Error('boom'); }],
+    [
+      'create fails half-way',
+      async ({ checkpoint }) => {
+        await checkpoint(undefined, () => 'b');
+        throw new Error('boom');
+      },
+    ],
     ['its outputs cannot be sent', () => ({ physicalResourceId: 'b', outputs: { big: 'x'.repeat(5000) } })],
   ])('and fails: what was made is deleted, once, and the old id stays: %s', async (_case, create) => {
     let deleted: ResourceRequest | undefined;
@@ -189,14 +218,16 @@ describe('that replaces', () => {
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'a' });
   });
 
-  test('and returns the old thing\'s id fails: the deletion of the old thing would take it, too', async () => {
+  test("and returns the old thing's id fails: the deletion of the old thing would take it, too", async () => {
     const { handle, calls } = noting({ replaceOn, read: finds(), create: () => ({ physicalResourceId: 'db-1' }) });
 
     await handle(update(A, B, { PhysicalResourceId: madeOf('db-1', A) }));
 
     expect(calls).toEqual(['create']);
     expect(requests.server.response).toMatchObject({
-      Status: 'FAILED', PhysicalResourceId: madeOf('db-1', A), Reason: `create returned "db-1", the ID of the thing to be replaced. A new thing needs another ID.${PLACE}`,
+      Status: 'FAILED',
+      PhysicalResourceId: madeOf('db-1', A),
+      Reason: `create returned "db-1", the ID of the thing to be replaced. A new thing needs another ID.${PLACE}`,
     });
   });
 });
@@ -211,28 +242,34 @@ describe('that goes back', () => {
     expect(calls).toEqual([`update ${name}`]);
   });
 
-  test.each([madeOf('db-1', A), 'a', defaultId(A)])('from a replacement that was refused: update is called for what is there, never create: %s', async (own) => {
-    const { handle, calls } = noting({ replaceOn, read: finds() });
+  test.each([madeOf('db-1', A), 'a', defaultId(A)])(
+    'from a replacement that was refused: update is called for what is there, never create: %s',
+    async (own) => {
+      const { handle, calls } = noting({ replaceOn, read: finds() });
 
-    await handle(update(B, A, { PhysicalResourceId: own }));
+      await handle(update(B, A, { PhysicalResourceId: own }));
 
-    expect(calls).toEqual([`update ${own.split('~~')[0]}`]);
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: own });
-  });
+      expect(calls).toEqual([`update ${own.split('~~')[0]}`]);
+      expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: own });
+    },
+  );
 
   test.each<[string, string]>([
     [inPlaceOf(madeOf('db-1', A), 'db-2'), madeOf('db-1', A)],
     [inPlaceOf('a', 'b'), 'a'],
     [defaultId(B), defaultId(A)],
-  ])('from a replacement that was finished: the old thing is there, and its id is answered to the letter: %s', async (own, old) => {
-    const id = String(old.split('~~')[0]);
-    const { handle, calls } = noting({ replaceOn, read: finds(id) });
+  ])(
+    'from a replacement that was finished: the old thing is there, and its id is answered to the letter: %s',
+    async (own, old) => {
+      const id = String(old.split('~~')[0]);
+      const { handle, calls } = noting({ replaceOn, read: finds(id) });
 
-    await handle(update(B, A, { PhysicalResourceId: own }));
+      await handle(update(B, A, { PhysicalResourceId: own }));
 
-    expect(calls).toEqual([`read ${id}`, `read ${UNUSED}`, `update ${id}`]);
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: old });
-  });
+      expect(calls).toEqual([`read ${id}`, `read ${UNUSED}`, `update ${id}`]);
+      expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: old });
+    },
+  );
 
   test('to a thing that still exists, with something else changed, too: it is reused', async () => {
     const { handle, calls } = noting({ replaceOn, read: finds('a', 'b') });
@@ -243,14 +280,17 @@ describe('that goes back', () => {
     expect(requests.server.response.PhysicalResourceId).toBe('a');
   });
 
-  test.each(['a', 'arn:aws:iam::1:user/A'])('to a name that another owner may have taken calls create: %s', async (id) => {
-    const read = (request: PhysicalResourceRequest) => finds(id)(request) && { properties: A };
-    const { handle, calls } = noting({ replaceOn, read, create: fails('exists') });
+  test.each(['a', 'arn:aws:iam::1:user/A'])(
+    'to a name that another owner may have taken calls create: %s',
+    async (id) => {
+      const read = (request: PhysicalResourceRequest) => finds(id)(request) && { properties: A };
+      const { handle, calls } = noting({ replaceOn, read, create: fails('exists') });
 
-    await handle(update(B, A, { PhysicalResourceId: inPlaceOf(madeOf(id, A), 'b') }));
+      await handle(update(B, A, { PhysicalResourceId: inPlaceOf(madeOf(id, A), 'b') }));
 
-    expect(calls.at(-1)).toBe('create');
-  });
+      expect(calls.at(-1)).toBe('create');
+    },
+  );
 
   test('over two replacements gives the thing its first physical ID, which CloudFormation may still hold', async () => {
     const { handle } = noting({ replaceOn, create: () => ({ physicalResourceId: 'a' }) });
@@ -286,7 +326,9 @@ describe('that goes back', () => {
 
     expect(calls).toEqual(['read a']);
     expect(requests.server.response).toMatchObject({
-      Status: 'FAILED', PhysicalResourceId: inPlaceOf('a', 'b'), Reason: `read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.${PLACE}`,
+      Status: 'FAILED',
+      PhysicalResourceId: inPlaceOf('a', 'b'),
+      Reason: `read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.${PLACE}`,
     });
   });
 
@@ -298,7 +340,7 @@ describe('that goes back', () => {
     expect(calls).toEqual(['read a', 'create']);
   });
 
-  test('to a thing of which CloudFormation\'s id became too long to be remembered fails, and makes nothing; once it is gone, it is made again', async () => {
+  test("to a thing of which CloudFormation's id became too long to be remembered fails, and makes nothing; once it is gone, it is made again", async () => {
     const long = (letter: string) => letter.repeat(300);
     const things = new Set<string>();
     const create = ({ properties }: ResourceRequest) => {
@@ -328,16 +370,19 @@ describe('that goes back', () => {
     expect(later.calls.filter((call) => call === 'create')).toHaveLength(1);
   });
 
-  test.each(['delete' as const, () => undefined])('deletes nothing of a replacement that this environment has not seen, but update gets its ID: %s', async (deleteUnknown) => {
-    let abandoned: string | undefined;
-    const undo = (request: PhysicalResourceRequest) => void (abandoned = request.abandonedPhysicalResourceId);
-    const { handle, calls } = noting({ replaceOn, read: finds(), update: undo, deleteUnknown });
+  test.each(['delete' as const, () => undefined])(
+    'deletes nothing of a replacement that this environment has not seen, but update gets its ID: %s',
+    async (deleteUnknown) => {
+      let abandoned: string | undefined;
+      const undo = (request: PhysicalResourceRequest) => void (abandoned = request.abandonedPhysicalResourceId);
+      const { handle, calls } = noting({ replaceOn, read: finds(), update: undo, deleteUnknown });
 
-    await handle(update(B, A, { PhysicalResourceId: 'a' }));
+      await handle(update(B, A, { PhysicalResourceId: 'a' }));
 
-    expect(calls).toEqual(['update a']);
-    expect(abandoned).toBe(defaultId({ name: 'b' }));
-  });
+      expect(calls).toEqual(['update a']);
+      expect(abandoned).toBe(defaultId({ name: 'b' }));
+    },
+  );
 
   describe('after create was interrupted', () => {
     const PhysicalResourceId = defaultId(A);
@@ -347,14 +392,20 @@ describe('that goes back', () => {
       let exists = false;
       const { handle, calls } = noting({
         replaceOn,
-        create: async () => { exists = true; await new Promise(() => {}); },
+        create: async () => {
+          exists = true;
+          await new Promise(() => {});
+        },
         read: (request) => exists && finds(defaultId(B))(request),
         deleteUnknown: 'delete',
         ...methods,
       });
       await handle(update(A, B, { PhysicalResourceId }), aContext(1_500));
       await handle(update(B, A, { PhysicalResourceId }));
-      expect(requests.server.responses).toMatchObject([{ Status: 'FAILED' }, { Status: 'SUCCESS', PhysicalResourceId }]);
+      expect(requests.server.responses).toMatchObject([
+        { Status: 'FAILED' },
+        { Status: 'SUCCESS', PhysicalResourceId },
+      ]);
       return calls.filter((call) => call.startsWith('delete'));
     }
 
@@ -387,7 +438,10 @@ describe('of a thing that somebody has deleted by hand', () => {
     ['a', 'a', 'a', false],
     [defaultId(A), defaultId(A), defaultId(A), false],
   ])('creates it again if its ID stays, or on request: %s', async (id, own, expected, recreateIfMissing) => {
-    const create = () => { made.add(id); return { physicalResourceId: id }; };
+    const create = () => {
+      made.add(id);
+      return { physicalResourceId: id };
+    };
     const { handle, calls } = noting({ replaceOn, read, create, recreateIfMissing, update: fails('not found') });
 
     await handle(update({ ...A, size: '1' }, { ...A, size: '2' }, { PhysicalResourceId: own }));
@@ -409,9 +463,10 @@ describe('of a thing that somebody has deleted by hand', () => {
       {
         Status: 'FAILED',
         PhysicalResourceId,
-        Reason: 'not found. "db-1" seems to be gone, because read did not find it. If it exists, fix read. If it was '
-          + 'deleted, set recreateIfMissing in the handler, or remove the resource from the stack, deploy, and add it again. '
-          + `If this is a rollback, continue it and skip the resource.${PLACE}`,
+        Reason:
+          'not found. "db-1" seems to be gone, because read did not find it. If it exists, fix read. If it was ' +
+          'deleted, set recreateIfMissing in the handler, or remove the resource from the stack, deploy, and add it again. ' +
+          `If this is a rollback, continue it and skip the resource.${PLACE}`,
       },
       { Status: 'SUCCESS', PhysicalResourceId },
     ]);
@@ -434,11 +489,18 @@ describe('of a thing that somebody has deleted by hand', () => {
     await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: madeOf('db-1', A) }));
 
     expect(calls).toEqual(['update db-1', 'read db-1', 'create', 'read db-2', 'delete db-2']);
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: madeOf('db-1', A), Reason: `denied${PLACE}` });
+    expect(requests.server.response).toMatchObject({
+      Status: 'FAILED',
+      PhysicalResourceId: madeOf('db-1', A),
+      Reason: `denied${PLACE}`,
+    });
   });
 
   test('a create that fails after its checkpoint deletes nothing, and the reason warns of the half-created thing', async () => {
-    const create: Methods['create'] = async ({ checkpoint }) => { await checkpoint('a', String); throw new Error('boom'); };
+    const create: Methods['create'] = async ({ checkpoint }) => {
+      await checkpoint('a', String);
+      throw new Error('boom');
+    };
     const { handle, calls } = noting({ replaceOn, read, create, update: fails('not found') });
 
     await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: 'a' }));
@@ -456,12 +518,14 @@ describe('of a thing that somebody has deleted by hand', () => {
 
 describe('of a thing whose id does not tell what it was made of', () => {
   const tells = (properties: object) => () => ({ outputs: {}, properties });
-  const byName = (...names: unknown[]) => ({ properties: { name } }: ResourceRequest) =>
-    names.includes(name) && { properties: { name } };
+  const byName =
+    (...names: unknown[]) =>
+    ({ properties: { name } }: ResourceRequest) =>
+      names.includes(name) && { properties: { name } };
   const compares =
     (has: string) =>
-      ({ physicalResourceId, properties: { name } }: PhysicalResourceRequest) =>
-        physicalResourceId === 'srv-1' && name === has ? { outputs: {} } : undefined;
+    ({ physicalResourceId, properties: { name } }: PhysicalResourceRequest) =>
+      physicalResourceId === 'srv-1' && name === has ? { outputs: {} } : undefined;
 
   test.each<[string, Methods['read'], string]>([
     ['read tells the new properties: it is the one', tells(B), 'update srv-1'],
@@ -477,7 +541,10 @@ describe('of a thing whose id does not tell what it was made of', () => {
     await handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
 
     expect(calls.at(-1)).toBe(expected);
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expected === 'create' ? inPlaceOf('srv-1', defaultId(B)) : 'srv-1' });
+    expect(requests.server.response).toMatchObject({
+      Status: 'SUCCESS',
+      PhysicalResourceId: expected === 'create' ? inPlaceOf('srv-1', defaultId(B)) : 'srv-1',
+    });
   });
 
   test.each<[string, object, object, Methods['read'], string]>([
@@ -525,9 +592,9 @@ describe('of a thing whose id does not tell what it was made of', () => {
     await noting({ replaceOn, read: finds('srv-1') }).handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
 
     expect(requests.server.response.Reason).toBe(
-      'Cannot determine whether "srv-1" already has the new name. Nothing was changed. Make read look it up by '
-      + 'physicalResourceId and return { properties: { name } }. To get a new thing instead, remove the resource '
-      + `from the stack, deploy, and add it again. If this is a rollback, continue it and skip the resource.${PLACE}`,
+      'Cannot determine whether "srv-1" already has the new name. Nothing was changed. Make read look it up by ' +
+        'physicalResourceId and return { properties: { name } }. To get a new thing instead, remove the resource ' +
+        `from the stack, deploy, and add it again. If this is a rollback, continue it and skip the resource.${PLACE}`,
     );
   });
 
@@ -553,7 +620,7 @@ describe('of a thing whose id does not tell what it was made of', () => {
 
   test.each<[string, Methods['create']]>([
     ['return its id', () => ({ physicalResourceId: 'srv-1' })],
-    ['note its id', async ({ checkpoint }) => void await checkpoint(undefined, () => 'srv-1')],
+    ['note its id', async ({ checkpoint }) => void (await checkpoint(undefined, () => 'srv-1'))],
   ])('a create that brings it in line may %s', async (_case, create) => {
     await noting({ replaceOn, read: tells(A), create }).handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
 
@@ -585,13 +652,21 @@ describe("where update is 'replace'", () => {
     await handle(update({ ...A, port: '5432' }, { ...A, port: 5432 }));
 
     expect(calls).toEqual(['read bob']);
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob', Data: { arn: 'a' } });
+    expect(requests.server.response).toMatchObject({
+      Status: 'SUCCESS',
+      PhysicalResourceId: 'bob',
+      Data: { arn: 'a' },
+    });
   });
 
   test('what read tells of the thing is no output', async () => {
     await noting({ update: 'replace', read: () => ({ outputs: { arn: 'a' }, properties: A }) }).handle(update(A, A));
 
-    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob', Data: { arn: 'a' } });
+    expect(requests.server.response).toMatchObject({
+      Status: 'SUCCESS',
+      PhysicalResourceId: 'bob',
+      Data: { arn: 'a' },
+    });
   });
 
   test('a thing that read never finds fails', async () => {

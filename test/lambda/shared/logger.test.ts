@@ -31,7 +31,11 @@ test('signed URLs and secrets are masked, in messages, fields and errors', () =>
 
   log.warn(`at ${url}`, { deep: { url, password: 'hunter2' }, error: new Error(`at ${url}`) });
 
-  expect(JSON.parse(lines[0] ?? '')).toMatchObject({ message: 'at [signed URL]', deep: { url: '[signed URL]', password: '***' }, error: expect.stringMatching(/^Error: at \[signed URL\]\n/) });
+  expect(JSON.parse(lines[0] ?? '')).toMatchObject({
+    message: 'at [signed URL]',
+    deep: { url: '[signed URL]', password: '***' },
+    error: expect.stringMatching(/^Error: at \[signed URL\]\n/),
+  });
 });
 
 test('what is logged under the name of a secret output is masked, before the output is returned', () => {
@@ -51,7 +55,11 @@ test('what JSON cannot hold never fails a request', () => {
 
   log.info('big', { n: 1n });
   log.info('circular', { id: 'bob', circular, none: [null, null] });
-  log.info('trap', { get id() { throw new Error('trap'); } });
+  log.info('trap', {
+    get id() {
+      throw new Error('trap');
+    },
+  });
 
   expect(lines).toEqual([
     '{"message":"big","level":"info","requestId":"inv-1","n":"1"}',
@@ -65,5 +73,8 @@ test('an Error in the place of the fields is logged, with its cause', () => {
 
   log.error('failed', new Error('a', { cause: new TypeError('b') }) as unknown as Record<string, unknown>);
 
-  expect(JSON.parse(lines[0] ?? '')).toMatchObject({ message: 'failed', error: expect.stringMatching(/^Error: a\n[^]*\ncaused by: b \(TypeError\)$/) });
+  expect(JSON.parse(lines[0] ?? '')).toMatchObject({
+    message: 'failed',
+    error: expect.stringMatching(/^Error: a\n[^]*\ncaused by: b \(TypeError\)$/),
+  });
 });

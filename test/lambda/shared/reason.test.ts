@@ -11,10 +11,22 @@ describe('messageOf', () => {
   test.each<[string, unknown, string]>([
     ['an Error', new Error('boom'), 'boom'],
     ['an error of another name', new ConflictException('taken'), 'taken (ConflictException)'],
-    ['an error with causes', new Error('a', { cause: new TypeError('b', { cause: 'c' }) }), 'a; caused by: b (TypeError); caused by: c'],
-    ['an AggregateError', new AggregateError([new Error('a'), 'b'], 'both'), 'both (AggregateError); caused by: a; caused by: b'],
+    [
+      'an error with causes',
+      new Error('a', { cause: new TypeError('b', { cause: 'c' }) }),
+      'a; caused by: b (TypeError); caused by: c',
+    ],
+    [
+      'an AggregateError',
+      new AggregateError([new Error('a'), 'b'], 'both'),
+      'both (AggregateError); caused by: a; caused by: b',
+    ],
     ['an error without a message', new Error(), 'no message'],
-    ['an error that says all by its code, as those of Node.js', Object.assign(new AggregateError([]), { code: 'ECONNREFUSED' }), 'ECONNREFUSED (AggregateError)'],
+    [
+      'an error that says all by its code, as those of Node.js',
+      Object.assign(new AggregateError([]), { code: 'ECONNREFUSED' }),
+      'ECONNREFUSED (AggregateError)',
+    ],
     ['a string', 'boom', 'boom'],
     ['an empty string', '', '"" was thrown'],
     ['null', null, 'null was thrown'],
@@ -24,12 +36,43 @@ describe('messageOf', () => {
     ['an object with a message', { message: 'boom', code: 1 }, 'boom'],
     ['another object', { code: 1 }, '{"code":1}'],
     ['a circular object', circular, '{"self":"[circular]"}'],
-    ['an object with members that JSON cannot hold', { code: 1n, twice: [null, null], self: circular }, '{"code":"1","twice":[null,null],"self":{"self":"[circular]"}}'],
+    [
+      'an object with members that JSON cannot hold',
+      { code: 1n, twice: [null, null], self: circular },
+      '{"code":"1","twice":[null,null],"self":{"self":"[circular]"}}',
+    ],
     ['an error of nothing but colours', new ConflictException('\u001b[31m\u001b[0m'), 'no message (ConflictException)'],
     ['a string of nothing but colours', '\u001b[31m', '"" was thrown'],
-    ['a throwing getter', { get message() { throw new Error('trap'); } }, 'an unreadable value was thrown'],
-    ['a proxy that throws', new Proxy({}, { get() { throw new Error('trap'); } }), 'an unreadable value was thrown'],
-    ['a revoked proxy', (() => { const { proxy, revoke } = Proxy.revocable({}, {}); revoke(); return proxy; })(), 'an unreadable value was thrown'],
+    [
+      'a throwing getter',
+      {
+        get message() {
+          throw new Error('trap');
+        },
+      },
+      'an unreadable value was thrown',
+    ],
+    [
+      'a proxy that throws',
+      new Proxy(
+        {},
+        {
+          get() {
+            throw new Error('trap');
+          },
+        },
+      ),
+      'an unreadable value was thrown',
+    ],
+    [
+      'a revoked proxy',
+      (() => {
+        const { proxy, revoke } = Proxy.revocable({}, {});
+        revoke();
+        return proxy;
+      })(),
+      'an unreadable value was thrown',
+    ],
   ])('%s', (_case, thrown, message) => {
     expect(messageOf(thrown)).toBe(message);
   });
@@ -43,7 +86,10 @@ describe('messageOf', () => {
 });
 
 test('of many causes, 20 messages are enough', () => {
-  const error = new AggregateError(Array.from({ length: 1_000 }, () => new Error('a')), 'all');
+  const error = new AggregateError(
+    Array.from({ length: 1_000 }, () => new Error('a')),
+    'all',
+  );
 
   expect(messageOf(error).split('; caused by: ')).toHaveLength(20);
 });

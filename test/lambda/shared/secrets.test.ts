@@ -39,7 +39,9 @@ test('a URL that shows no signature is masked in every shape when it is known', 
   const secrets = new Secrets();
   secrets.addUrl(url);
 
-  expect(secrets.hide(`${url} localhost:3000/answer/1 ${encodeURIComponent(url)}`)).toBe('http://*** *** http%3A%2F%2F***');
+  expect(secrets.hide(`${url} localhost:3000/answer/1 ${encodeURIComponent(url)}`)).toBe(
+    'http://*** *** http%3A%2F%2F***',
+  );
 });
 
 test('a text of megabytes is cut, so that no pattern exhausts the stack', () => {

@@ -38,14 +38,23 @@ function inline(
 }
 
 function customResource(stack: Stack, id: string, serviceToken: string, version: number): void {
-  new CustomResource(stack, id, { serviceToken, resourceType: 'Custom::Thing', serviceTimeout: Duration.seconds(30), properties: { version } });
+  new CustomResource(stack, id, {
+    serviceToken,
+    resourceType: 'Custom::Thing',
+    serviceTimeout: Duration.seconds(30),
+    properties: { version },
+  });
 }
 
 export const OWN_CODE: readonly Case[] = [
   {
     name: '`Provider` with `onEventHandler`',
     add: (stack, version) => {
-      const onEventHandler = inline(stack, 'OnEvent', 'exports.handler = async () => ({ PhysicalResourceId: "thing" });');
+      const onEventHandler = inline(
+        stack,
+        'OnEvent',
+        'exports.handler = async () => ({ PhysicalResourceId: "thing" });',
+      );
       customResource(stack, 'Provided', new Provider(stack, 'Provider', { onEventHandler }).serviceToken, version);
     },
   },
@@ -53,22 +62,36 @@ export const OWN_CODE: readonly Case[] = [
     name: '`Provider` with `isCompleteHandler`',
     add: (stack, version) => {
       const onEventHandler = inline(stack, 'Begin', 'exports.handler = async () => ({ PhysicalResourceId: "thing" });');
-      const isCompleteHandler = inline(stack, 'IsComplete', 'let asked = 0; exports.handler = async () => ({ IsComplete: (asked += 1) % 2 === 0 });');
-      const provider = new Provider(stack, 'Waiting', { onEventHandler, isCompleteHandler, queryInterval: Duration.seconds(1) });
+      const isCompleteHandler = inline(
+        stack,
+        'IsComplete',
+        'let asked = 0; exports.handler = async () => ({ IsComplete: (asked += 1) % 2 === 0 });',
+      );
+      const provider = new Provider(stack, 'Waiting', {
+        onEventHandler,
+        isCompleteHandler,
+        queryInterval: Duration.seconds(1),
+      });
       customResource(stack, 'Awaited', provider.serviceToken, version);
     },
   },
   {
     name: '`Trigger`',
     add: (stack, version) => {
-      new Trigger(stack, 'Trigger', { handler: inline(stack, 'Triggered', `exports.handler = async () => ${version};`) });
+      new Trigger(stack, 'Trigger', {
+        handler: inline(stack, 'Triggered', `exports.handler = async () => ${version};`),
+      });
     },
   },
   {
     name: 'inline code with `cfn-response`',
     add: (stack, version) => {
-      const handler = inline(stack, 'Inline', `const response = require('cfn-response');
-        exports.handler = (event, context) => { response.send(event, context, response.SUCCESS, {}, 'thing'); };`);
+      const handler = inline(
+        stack,
+        'Inline',
+        `const response = require('cfn-response');
+        exports.handler = (event, context) => { response.send(event, context, response.SUCCESS, {}, 'thing'); };`,
+      );
       customResource(stack, 'Answered', handler.functionArn, version);
     },
   },
@@ -126,16 +149,24 @@ export const IN_PYTHON: readonly Case[] = [
   {
     name: 'inline code with `cfnresponse`, in Python',
     add: (stack, version) => {
-      const handler = inline(stack, 'Inline', `import cfnresponse
+      const handler = inline(
+        stack,
+        'Inline',
+        `import cfnresponse
 def handler(event, context):
-    cfnresponse.send(event, context, cfnresponse.SUCCESS, {}, "thing")`, PYTHON);
+    cfnresponse.send(event, context, cfnresponse.SUCCESS, {}, "thing")`,
+        PYTHON,
+      );
       customResource(stack, 'Answered', handler.functionArn, version);
     },
   },
   {
     name: '`crhelper`, in Python',
     add: (stack, version) => {
-      const handler = inline(stack, 'Helped', `from crhelper import CfnResource
+      const handler = inline(
+        stack,
+        'Helped',
+        `from crhelper import CfnResource
 helper = CfnResource()
 @helper.create
 @helper.update
@@ -143,14 +174,19 @@ helper = CfnResource()
 def work(event, context):
     return "thing"
 def handler(event, context):
-    helper(event, context)`, PYTHON);
+    helper(event, context)`,
+        PYTHON,
+      );
       customResource(stack, 'Answered', handler.functionArn, version);
     },
   },
   {
     name: '`BucketDeployment`',
     add: (stack, version) => {
-      new BucketDeployment(stack, 'Deployment', { sources: [Source.data('a.txt', String(version))], destinationBucket: new Bucket(stack, 'Target') });
+      new BucketDeployment(stack, 'Deployment', {
+        sources: [Source.data('a.txt', String(version))],
+        destinationBucket: new Bucket(stack, 'Target'),
+      });
     },
     standIn: 'it needs the AWS CLI layer, and layers are not supported locally',
   },

@@ -5,7 +5,10 @@ import { AWS_CALLS, Case, OWN_CODE, table } from './cases';
 import { lifeOf } from './life';
 
 test.each(OWN_CODE)('$name is created, updated and destroyed', async ({ add }) => {
-  expect(await lifeOf(add)).toEqual({ statuses: ['CREATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE'], reason: undefined });
+  expect(await lifeOf(add)).toEqual({
+    statuses: ['CREATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE'],
+    reason: undefined,
+  });
 });
 
 describe('in a project without the AWS SDK', () => {

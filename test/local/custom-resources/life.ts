@@ -8,7 +8,10 @@ import { anApp } from '../../src/support';
  *
  * @returns how each operation ended, as far as it came, and why it came no further
  */
-export async function lifeOf(add: Case['add'], options: LocalCloudFormationOptions = {}): Promise<{ readonly statuses: readonly string[]; readonly reason?: string }> {
+export async function lifeOf(
+  add: Case['add'],
+  options: LocalCloudFormationOptions = {},
+): Promise<{ readonly statuses: readonly string[]; readonly reason?: string }> {
   const statuses: string[] = [];
   const cloudFormation = new LocalCloudFormation(assembly(add, 1), options);
   try {

@@ -16,7 +16,9 @@ test('calls that overlap keep their lines apart', async () => {
   const names = ['a', 'b', 'c'];
   const results = await Promise.all(names.map(async (name) => new LocalResource(talking(name)).create()));
 
-  expect(results.map(({ logs }) => logs)).toEqual(names.map((name) => [1, 2, 3].map((line) => ({ message: `${name} ${line}` }))));
+  expect(results.map(({ logs }) => logs)).toEqual(
+    names.map((name) => [1, 2, 3].map((line) => ({ message: `${name} ${line}` }))),
+  );
 });
 
 test('structured lines are parsed, and lines are whole however they were written', async () => {
@@ -28,17 +30,23 @@ test('structured lines are parsed, and lines are whole however they were written
     await put(event, bodyFor(event));
   };
 
-  expect((await new LocalResource(handler).create()).logs).toEqual([{ message: 'grün', size: 1 }, { message: '[1]' }, { message: 'last' }]);
+  expect((await new LocalResource(handler).create()).logs).toEqual([
+    { message: 'grün', size: 1 },
+    { message: '[1]' },
+    { message: 'last' },
+  ]);
 });
 
-test('onLog is told of each line, and what it writes is nobody\'s line', async () => {
+test("onLog is told of each line, and what it writes is nobody's line", async () => {
   const written: string[] = [];
   const write = jest.spyOn(process.stdout, 'write').mockImplementation((chunk) => {
     written.push(String(chunk));
     return true;
   });
   try {
-    const { logs } = await new LocalResource(talking('a'), { onLog: ({ message }) => void process.stdout.write(`told ${String(message)}\n`) }).create();
+    const { logs } = await new LocalResource(talking('a'), {
+      onLog: ({ message }) => void process.stdout.write(`told ${String(message)}\n`),
+    }).create();
 
     expect(logs).toHaveLength(3);
     expect(written).toEqual(['told a 1\n', 'told a 2\n', 'told a 3\n']);
@@ -55,7 +63,7 @@ test('stdout is as it was when the call is over', async () => {
 
 test('process.exit of somebody else goes where it went', async () => {
   const exit = jest.spyOn(process, 'exit').mockImplementation(() => {
-    throw new Error('the test runner\'s own exit');
+    throw new Error("the test runner's own exit");
   });
   try {
     let inside: unknown;
@@ -63,11 +71,13 @@ test('process.exit of somebody else goes where it went', async () => {
       await pause();
       await put(event, bodyFor(event));
       process.exit(7);
-    }).create().then((result) => {
-      inside = result;
-    });
+    })
+      .create()
+      .then((result) => {
+        inside = result;
+      });
 
-    expect(() => process.exit(1)).toThrow('the test runner\'s own exit');
+    expect(() => process.exit(1)).toThrow("the test runner's own exit");
     await running;
     expect(exit.mock.calls).toEqual([[1]]);
     expect(inside).toMatchObject({ exitStatus: 7 });
@@ -84,7 +94,10 @@ test('a handler that was given up does not end the process later', async () => {
   };
   const result = await new LocalResource(handler, { timeout: 0.02 }).create();
 
-  expect(result).toMatchObject({ status: 'FAILED', reason: 'The function ended without an answer: the handler was still running after 0.02 s, its timeout' });
+  expect(result).toMatchObject({
+    status: 'FAILED',
+    reason: 'The function ended without an answer: the handler was still running after 0.02 s, its timeout',
+  });
   await expect(late).rejects.toThrow('the process would have ended with exit status 9');
 });
 

@@ -12,11 +12,7 @@ export interface Event {
   readonly OldResourceProperties?: Readonly<Record<string, unknown>>;
 }
 
-export async function put(
-  event: Event,
-  body: string,
-  headers: Readonly<Record<string, string>> = {},
-): Promise<number> {
+export async function put(event: Event, body: string, headers: Readonly<Record<string, string>> = {}): Promise<number> {
   return new Promise((resolve, reject) => {
     const sent = request(
       event.ResponseURL,

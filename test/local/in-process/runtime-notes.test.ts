@@ -4,7 +4,7 @@ import { defineHandler } from '../../../lambda/runtime';
 import { LocalResource } from '../../../local/local-resource';
 import { sha256 } from '../../../src/wire/hash';
 
-test('the runtime\'s notes reach the rollback, and nothing stays in the temporary folder', async () => {
+test("the runtime's notes reach the rollback, and nothing stays in the temporary folder", async () => {
   const handler = defineHandler({
     replaceOn: ['name'],
     create: ({ properties: { name } }) => ({ physicalResourceId: String(name) }),

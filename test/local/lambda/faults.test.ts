@@ -7,11 +7,7 @@ const ECHO = 'exports.handler = async (event) => event;';
 const DESTINATION = 'exports.handler = async (event) => { console.log("RECORD " + JSON.stringify(event)); };';
 const FAIL = 'exports.handler = async () => { throw new Error("no"); };';
 
-function withDestination(
-  code: string,
-  faults: LambdaFaults = {},
-  overrides: Parameters<typeof aFunction>[1] = {},
-) {
+function withDestination(code: string, faults: LambdaFaults = {}, overrides: Parameters<typeof aFunction>[1] = {}) {
   const made = aHost({ faults, retryDelaysMs: [0] });
   const definition = aFunction(code, overrides);
   const destination = aFunction(DESTINATION);
@@ -50,14 +46,19 @@ test('an event that is throttled for longer than its age is given up without hav
   await host.idle();
 
   expect(seen.filter(({ functionName }) => functionName === definition.functionName)).toEqual([]);
-  expect(records()).toEqual([{
-    version: '1.0',
-    timestamp: expect.any(String),
-    requestContext: {
-      requestId: expect.any(String), functionArn: `${definition.functionArn}:$LATEST`, condition: 'EventAgeExceeded', approximateInvokeCount: 0,
+  expect(records()).toEqual([
+    {
+      version: '1.0',
+      timestamp: expect.any(String),
+      requestContext: {
+        requestId: expect.any(String),
+        functionArn: `${definition.functionArn}:$LATEST`,
+        condition: 'EventAgeExceeded',
+        approximateInvokeCount: 0,
+      },
+      requestPayload: { wait: true },
     },
-    requestPayload: { wait: true },
-  }]);
+  ]);
 });
 
 test('an event that is throttled for less runs after it', async () => {
@@ -75,9 +76,14 @@ test('a reserved concurrency of 0 throttles for good', async () => {
   host.invokeAsync(definition.functionArn, {});
   await host.idle();
 
-  expect(records()).toEqual([expect.objectContaining({ requestContext: expect.objectContaining({ condition: 'EventAgeExceeded' }) })]);
+  expect(records()).toEqual([
+    expect.objectContaining({ requestContext: expect.objectContaining({ condition: 'EventAgeExceeded' }) }),
+  ]);
   await expect(host.invoke(definition.functionArn, {})).rejects.toThrow(
-    new Error(`TooManyRequestsException: function ${definition.functionName} is throttled: its reserved concurrency is 0`));
+    new Error(
+      `TooManyRequestsException: function ${definition.functionName} is throttled: its reserved concurrency is 0`,
+    ),
+  );
 });
 
 test('a destination that may not be called loses its record', async () => {
@@ -89,7 +95,11 @@ test('a destination that may not be called loses its record', async () => {
   host.invokeAsync(definition.functionArn, {});
   await host.idle();
   expect(records()).toEqual([]);
-  expect(said.at(-1)).toMatch(new RegExp(`^record of event \\S+ for ${definition.functionName} dropped: ${destination.functionArn} may not be called$`));
+  expect(said.at(-1)).toMatch(
+    new RegExp(
+      `^record of event \\S+ for ${definition.functionName} dropped: ${destination.functionArn} may not be called$`,
+    ),
+  );
 
   host.invokeAsync(definition.functionArn, {});
   await host.idle();
@@ -102,7 +112,8 @@ test('an inactive function refuses synchronous invocations until an event has ma
 
   host.deactivate(definition.functionName, 20);
   await expect(host.invoke(definition.functionArn, {})).rejects.toThrow(
-    new Error(`ResourceNotReadyException: function ${definition.functionName} is inactive, it was idle for too long`));
+    new Error(`ResourceNotReadyException: function ${definition.functionName} is inactive, it was idle for too long`),
+  );
   host.invokeAsync(definition.functionArn, {});
   await host.idle();
 
@@ -113,14 +124,20 @@ test('an inactive function refuses synchronous invocations until an event has ma
 describe('processes', () => {
   test('killing a function ends what it runs as a crash does', async () => {
     const { host, seen } = aHost();
-    const definition = aFunction('exports.handler = async () => { console.log("up"); await new Promise((resolve) => setTimeout(resolve, 8000)); };');
+    const definition = aFunction(
+      'exports.handler = async () => { console.log("up"); await new Promise((resolve) => setTimeout(resolve, 8000)); };',
+    );
     host.putFunction(definition);
 
     const running = host.invoke(definition.functionArn, {});
-    while (!host.logs(definition.functionName).some(({ message }) => message.includes('up'))) await new Promise((resolve) => setTimeout(resolve, 10));
+    while (!host.logs(definition.functionName).some(({ message }) => message.includes('up')))
+      await new Promise((resolve) => setTimeout(resolve, 10));
     expect(host.kill(definition.functionName)).toBe(1);
 
-    expect((await running).payload).toMatchObject({ errorType: 'Runtime.ExitError', errorMessage: expect.stringContaining('signal: killed') });
+    expect((await running).payload).toMatchObject({
+      errorType: 'Runtime.ExitError',
+      errorMessage: expect.stringContaining('signal: killed'),
+    });
     expect(seen.map(({ outcome }) => outcome)).toEqual(['crash']);
     expect(host.kill(definition.functionName)).toBe(0);
     expect(host.kill('unknown')).toBe(0);
@@ -150,8 +167,16 @@ describe('processes', () => {
     host.putFunction(free);
 
     try {
-      expect((await host.invoke(isolated.functionArn, { patienceMs: 300 })).payload).toEqual(['no answer', `connect ECONNREFUSED 127.0.0.2:${port}`, 'TimeoutError']);
-      expect((await host.invoke(free.functionArn, { patienceMs: 5000 })).payload).toEqual([200, `connect ECONNREFUSED 127.0.0.2:${port}`, 200]);
+      expect((await host.invoke(isolated.functionArn, { patienceMs: 300 })).payload).toEqual([
+        'no answer',
+        `connect ECONNREFUSED 127.0.0.2:${port}`,
+        'TimeoutError',
+      ]);
+      expect((await host.invoke(free.functionArn, { patienceMs: 5000 })).payload).toEqual([
+        200,
+        `connect ECONNREFUSED 127.0.0.2:${port}`,
+        200,
+      ]);
     } finally {
       server.close();
       server.closeAllConnections();

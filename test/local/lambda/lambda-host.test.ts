@@ -70,9 +70,14 @@ describe('environments', () => {
   test('a function sees what Lambda sets and what it declares, nothing of this process', async () => {
     process.env.SECRET_OF_THE_PARENT = 'leak';
     const { host } = aHost({ environment: { AWS_ENDPOINT_URL: 'http://127.0.0.1:1', PGHOST: 'local' } });
-    const definition = aFunction('exports.handler = async () => ({ ...process.env, cwd: process.cwd(), zone: new Date(0).getTimezoneOffset() });', {
-      functionName: 'env', environment: { TABLE: 'users', PGHOST: 'declared', AWS_REGION: 'reserved' }, runtime: 'nodejs22.x',
-    });
+    const definition = aFunction(
+      'exports.handler = async () => ({ ...process.env, cwd: process.cwd(), zone: new Date(0).getTimezoneOffset() });',
+      {
+        functionName: 'env',
+        environment: { TABLE: 'users', PGHOST: 'declared', AWS_REGION: 'reserved' },
+        runtime: 'nodejs22.x',
+      },
+    );
     host.putFunction(definition);
     const { payload } = await host.invoke(definition.functionArn, {});
     delete process.env.SECRET_OF_THE_PARENT;
@@ -94,7 +99,8 @@ describe('environments', () => {
       PGHOST: 'local',
       AWS_ENDPOINT_URL: 'http://127.0.0.1:1',
     });
-    for (const name of ['SECRET_OF_THE_PARENT', 'NODE_OPTIONS', 'NODE_ENV', 'JEST_WORKER_ID', 'HOME']) expect(payload).not.toHaveProperty(name);
+    for (const name of ['SECRET_OF_THE_PARENT', 'NODE_OPTIONS', 'NODE_ENV', 'JEST_WORKER_ID', 'HOME'])
+      expect(payload).not.toHaveProperty(name);
   });
 });
 
@@ -104,10 +110,12 @@ describe('asynchronous invocation', () => {
   host.putFunction(destination);
 
   /** The records that the destination got, oldest first. */
-  const records = (): unknown[] => host.logs(destination.functionName)
-    .map(({ message }) => message.split('RECORD ')[1])
-    .filter((json) => json !== undefined)
-    .map((json) => JSON.parse(json));
+  const records = (): unknown[] =>
+    host
+      .logs(destination.functionName)
+      .map(({ message }) => message.split('RECORD ')[1])
+      .filter((json) => json !== undefined)
+      .map((json) => JSON.parse(json));
 
   test('a failed event is tried twice more under one request id, then recorded', async () => {
     const definition = aFunction(FAIL);
@@ -121,9 +129,7 @@ describe('asynchronous invocation', () => {
     await host.idle();
 
     const attempts = seen.filter(({ functionName }) => functionName === definition.functionName);
-    expect(
-      attempts.map(({ attempt, invocationType, outcome }) => ({ attempt, invocationType, outcome })),
-    ).toEqual([
+    expect(attempts.map(({ attempt, invocationType, outcome }) => ({ attempt, invocationType, outcome }))).toEqual([
       { attempt: 1, invocationType: 'Event', outcome: 'error' },
       { attempt: 2, invocationType: 'Event', outcome: 'error' },
       { attempt: 3, invocationType: 'Event', outcome: 'error' },
@@ -145,7 +151,9 @@ describe('asynchronous invocation', () => {
   });
 
   test('a time-out and a crash are recorded in the words of Lambda', async () => {
-    const definition = aFunction('exports.handler = async ({ exit }) => { if (exit) process.exit(86); for (;;); };', { timeoutSeconds: 1 });
+    const definition = aFunction('exports.handler = async ({ exit }) => { if (exit) process.exit(86); for (;;); };', {
+      timeoutSeconds: 1,
+    });
     host.putFunction(definition);
     host.putAsyncConfiguration(definition.functionArn, {
       maximumRetryAttempts: 0,
@@ -158,8 +166,15 @@ describe('asynchronous invocation', () => {
     await host.idle();
 
     expect(records().slice(-2)).toEqual([
-      expect.objectContaining({ responsePayload: { errorType: 'Runtime.ExitError', errorMessage: expect.stringMatching(/exit status 86$/) } }),
-      expect.objectContaining({ responsePayload: { errorType: 'Sandbox.Timedout', errorMessage: expect.stringMatching(/Task timed out after 1\.00 seconds$/) } }),
+      expect.objectContaining({
+        responsePayload: { errorType: 'Runtime.ExitError', errorMessage: expect.stringMatching(/exit status 86$/) },
+      }),
+      expect.objectContaining({
+        responsePayload: {
+          errorType: 'Sandbox.Timedout',
+          errorMessage: expect.stringMatching(/Task timed out after 1\.00 seconds$/),
+        },
+      }),
     ]);
   });
 
@@ -186,7 +201,11 @@ describe('asynchronous invocation', () => {
   test('a configuration holds for the alias that it was made for, and only for it', async () => {
     const definition = aFunction(FAIL);
     host.putFunction(definition);
-    host.putAsyncConfiguration(`${definition.functionArn}:relay`, { maximumRetryAttempts: 0, maximumEventAgeSeconds: 60, onFailure: destination.functionArn });
+    host.putAsyncConfiguration(`${definition.functionArn}:relay`, {
+      maximumRetryAttempts: 0,
+      maximumEventAgeSeconds: 60,
+      onFailure: destination.functionArn,
+    });
     const before = records().length;
     host.invokeAsync(`${definition.functionArn}:relay`, {});
     host.invokeAsync(definition.functionArn, {});
@@ -198,7 +217,9 @@ describe('asynchronous invocation', () => {
     expect(attempts.filter((arn) => arn === `${definition.functionArn}:relay`)).toHaveLength(1);
     expect(attempts.filter((arn) => arn === `${definition.functionArn}:$LATEST`)).toHaveLength(3);
     expect(records().slice(before)).toEqual([
-      expect.objectContaining({ requestContext: expect.objectContaining({ functionArn: `${definition.functionArn}:relay` }) }),
+      expect.objectContaining({
+        requestContext: expect.objectContaining({ functionArn: `${definition.functionArn}:relay` }),
+      }),
     ]);
   });
 
@@ -208,17 +229,27 @@ describe('asynchronous invocation', () => {
     const recorder = aFunction(DESTINATION);
     late.host.putFunction(definition);
     late.host.putFunction(recorder);
-    late.host.putAsyncConfiguration(definition.functionArn, { maximumRetryAttempts: 2, maximumEventAgeSeconds: 60, onFailure: `${recorder.functionArn}:$LATEST` });
+    late.host.putAsyncConfiguration(definition.functionArn, {
+      maximumRetryAttempts: 2,
+      maximumEventAgeSeconds: 60,
+      onFailure: `${recorder.functionArn}:$LATEST`,
+    });
     late.host.invokeAsync(definition.functionArn, {});
     await late.host.idle();
 
-    expect(late.host.logs(recorder.functionName)[0]?.message).toContain('"condition":"EventAgeExceeded","approximateInvokeCount":1');
+    expect(late.host.logs(recorder.functionName)[0]?.message).toContain(
+      '"condition":"EventAgeExceeded","approximateInvokeCount":1',
+    );
   });
 
   test('who waits for an event is told when its destination fails for good, too', async () => {
     const [definition, broken] = [aFunction(FAIL), aFunction("throw new Error('does not load');")];
     for (const one of [definition, broken]) host.putFunction(one);
-    host.putAsyncConfiguration(definition.functionArn, { maximumRetryAttempts: 0, maximumEventAgeSeconds: 60, onFailure: `${broken.functionArn}:$LATEST` });
+    host.putAsyncConfiguration(definition.functionArn, {
+      maximumRetryAttempts: 0,
+      maximumEventAgeSeconds: 60,
+      onFailure: `${broken.functionArn}:$LATEST`,
+    });
     const reasons: string[] = [];
 
     host.invokeAsync(definition.functionArn, {}, (reason) => reasons.push(reason));
@@ -246,7 +277,11 @@ describe('asynchronous invocation', () => {
   test('a destination that the host does not have is told, without the payload', async () => {
     const definition = aFunction(ECHO);
     host.putFunction(definition);
-    host.putAsyncConfiguration(definition.functionArn, { maximumRetryAttempts: 0, maximumEventAgeSeconds: 60, onSuccess: 'arn:aws:sqs:eu-west-1:111122223333:queue' });
+    host.putAsyncConfiguration(definition.functionArn, {
+      maximumRetryAttempts: 0,
+      maximumEventAgeSeconds: 60,
+      onSuccess: 'arn:aws:sqs:eu-west-1:111122223333:queue',
+    });
     host.invokeAsync(definition.functionArn, { secret: 'hush' });
     await host.idle();
 
@@ -265,9 +300,7 @@ describe('asynchronous invocation', () => {
     removing.host.invokeAsync(definition.functionArn, {});
     await removing.host.idle();
 
-    expect(removing.said.at(-1)).toMatch(
-      /^event [0-9a-f-]{36} dropped: its function arn:aws:.*:\$LATEST was removed$/,
-    );
+    expect(removing.said.at(-1)).toMatch(/^event [0-9a-f-]{36} dropped: its function arn:aws:.*:\$LATEST was removed$/);
   });
 });
 
@@ -275,7 +308,10 @@ describe('definitions', () => {
   const { host } = aHost();
 
   test('a replaced function runs the new code, and its old environment ends after what it runs', async () => {
-    const old = aFunction('exports.handler = async () => { await new Promise((resolve) => setTimeout(resolve, 200)); return "old"; };', { functionName: 'replaced' });
+    const old = aFunction(
+      'exports.handler = async () => { await new Promise((resolve) => setTimeout(resolve, 200)); return "old"; };',
+      { functionName: 'replaced' },
+    );
     const replacement = aFunction('exports.handler = async () => "new";', { functionName: 'replaced' });
     host.putFunction(old);
     await host.invoke(old.functionArn, {});
@@ -290,11 +326,11 @@ describe('definitions', () => {
 
   test('more events than environments wait for their turn', async () => {
     const narrow = aHost({ maximumConcurrency: 1 });
-    const definition = aFunction('let running = 0; exports.handler = async () => { running += 1; await null; return running--; };');
-    narrow.host.putFunction(definition);
-    const results = await Promise.all(
-      [1, 2, 3].map(async () => narrow.host.invoke(definition.functionArn, {})),
+    const definition = aFunction(
+      'let running = 0; exports.handler = async () => { running += 1; await null; return running--; };',
     );
+    narrow.host.putFunction(definition);
+    const results = await Promise.all([1, 2, 3].map(async () => narrow.host.invoke(definition.functionArn, {})));
 
     expect(results.map(({ payload }) => payload)).toEqual([1, 1, 1]);
     expect(new Set(narrow.seen.map(({ logStreamName }) => logStreamName)).size).toBe(1);
@@ -304,17 +340,34 @@ describe('definitions', () => {
     [{ timeoutSeconds: 1801 }, 'function bad: timeoutSeconds must be a whole number from 1 to 1800, got 1801'],
     [{ memorySizeMb: 64 }, 'function bad: memorySizeMb must be a whole number from 128 to 10240, got 64'],
     [{ codePath: '/no/such/folder' }, 'function bad: codePath must be a folder that exists, got "/no/such/folder"'],
-    [{ functionArn: 'arn:aws:lambda:eu-west-1:111122223333:function:bad:alias' }, 'function bad: functionArn must end in the function\'s name, without a version or alias, got "arn:aws:lambda:eu-west-1:111122223333:function:bad:alias"'],
-    [{ functionArn: 'bad' }, 'functionArn: expected arn:aws:lambda:REGION:ACCOUNT:function:NAME, with or without a version or alias, got "bad"'],
+    [
+      { functionArn: 'arn:aws:lambda:eu-west-1:111122223333:function:bad:alias' },
+      'function bad: functionArn must end in the function\'s name, without a version or alias, got "arn:aws:lambda:eu-west-1:111122223333:function:bad:alias"',
+    ],
+    [
+      { functionArn: 'bad' },
+      'functionArn: expected arn:aws:lambda:REGION:ACCOUNT:function:NAME, with or without a version or alias, got "bad"',
+    ],
   ])('a definition with %j is refused', (overrides, message) => {
-    expect(() => host.putFunction({ ...aFunction(ECHO), functionName: 'bad', functionArn: 'arn:aws:lambda:eu-west-1:111122223333:function:bad', ...overrides })).toThrow(new Error(message));
+    expect(() =>
+      host.putFunction({
+        ...aFunction(ECHO),
+        functionName: 'bad',
+        functionArn: 'arn:aws:lambda:eu-west-1:111122223333:function:bad',
+        ...overrides,
+      }),
+    ).toThrow(new Error(message));
   });
 
   test('a configuration out of range is refused', () => {
     const arn = 'arn:aws:lambda:eu-west-1:111122223333:function:f';
 
-    expect(() => host.putAsyncConfiguration(arn, { maximumRetryAttempts: 3, maximumEventAgeSeconds: 60 })).toThrow(new Error(`${arn}: maximumRetryAttempts must be a whole number from 0 to 2, got 3`));
-    expect(() => host.putAsyncConfiguration(arn, { maximumRetryAttempts: 0, maximumEventAgeSeconds: 59 })).toThrow(new Error(`${arn}: maximumEventAgeSeconds must be a whole number from 60 to 21600, got 59`));
+    expect(() => host.putAsyncConfiguration(arn, { maximumRetryAttempts: 3, maximumEventAgeSeconds: 60 })).toThrow(
+      new Error(`${arn}: maximumRetryAttempts must be a whole number from 0 to 2, got 3`),
+    );
+    expect(() => host.putAsyncConfiguration(arn, { maximumRetryAttempts: 0, maximumEventAgeSeconds: 59 })).toThrow(
+      new Error(`${arn}: maximumEventAgeSeconds must be a whole number from 60 to 21600, got 59`),
+    );
   });
 
   test('an unknown function is an error at once', async () => {
@@ -330,7 +383,9 @@ describe('definitions', () => {
     const definition = aFunction(ECHO);
     host.putFunction(definition);
 
-    expect(() => host.invokeAsync(definition.functionArn, undefined)).toThrow(new Error('payload: expected a value that JSON can hold, got undefined'));
+    expect(() => host.invokeAsync(definition.functionArn, undefined)).toThrow(
+      new Error('payload: expected a value that JSON can hold, got undefined'),
+    );
   });
 
   test('an executable that is not there fails the invocation', async () => {
@@ -339,7 +394,10 @@ describe('definitions', () => {
     broken.host.putFunction(definition);
     const { payload } = await broken.host.invoke(definition.functionArn, {});
 
-    expect(payload).toMatchObject({ errorType: 'Runtime.InvalidEntrypoint', errorMessage: expect.stringMatching(/Error: spawn \/no\/such\/node ENOENT$/) });
+    expect(payload).toMatchObject({
+      errorType: 'Runtime.InvalidEntrypoint',
+      errorMessage: expect.stringMatching(/Error: spawn \/no\/such\/node ENOENT$/),
+    });
   });
 });
 
@@ -349,7 +407,8 @@ describe('the end', () => {
     const path = `/proc/${pid}/stat`;
     return existsSync(path) && !/\) Z /.test(readFileSync(path, 'utf8'));
   };
-  const PID = 'exports.handler = async ({ block }) => { if (block) { console.log("PID " + process.pid); for (;;); } return process.pid; };';
+  const PID =
+    'exports.handler = async ({ block }) => { if (block) { console.log("PID " + process.pid); for (;;); } return process.pid; };';
 
   test('close kills what is frozen and what runs, drops what waits, and may be called again', async () => {
     const { host, seen } = aHost({ retryDelaysMs: [60_000] });
@@ -379,7 +438,9 @@ describe('the end', () => {
       const host = new LambdaHost({ runtimeClient: 'bootstrap' });
       host.putFunction(${JSON.stringify(definition)});
       host.invoke(${JSON.stringify(definition.functionArn)}, {}).then(({ payload }) => { console.log(payload); setInterval(() => {}, 1000); });`;
-    const parent = spawn(process.execPath, ['--require', require.resolve('tsx/cjs'), '-e', script], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const parent = spawn(process.execPath, ['--require', require.resolve('tsx/cjs'), '-e', script], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     const [line] = await once(parent.stdout.setEncoding('utf8'), 'data');
     const child = Number(line);
 
@@ -395,7 +456,9 @@ describe('the end', () => {
       const host = new LambdaHost({ runtimeClient: 'bootstrap' });
       host.putFunction(${JSON.stringify(definition)});
       host.invoke(${JSON.stringify(definition.functionArn)}, {}).then(({ payload }) => console.log(payload));`;
-    const parent = spawn(process.execPath, ['--require', require.resolve('tsx/cjs'), '-e', script], { stdio: ['ignore', 'pipe', 'inherit'] });
+    const parent = spawn(process.execPath, ['--require', require.resolve('tsx/cjs'), '-e', script], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
     const [line] = await once(parent.stdout.setEncoding('utf8'), 'data');
     const [status] = await once(parent, 'exit');
 

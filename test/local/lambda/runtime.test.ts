@@ -22,7 +22,12 @@ describe('functions', () => {
 
     expect(result.payload).toEqual({ hello: 'Zoë' });
     expect(result.functionError).toBeUndefined();
-    expect(seen.at(-1)).toMatchObject({ outcome: 'success', attempt: 1, invocationType: 'RequestResponse', coldStart: true });
+    expect(seen.at(-1)).toMatchObject({
+      outcome: 'success',
+      attempt: 1,
+      invocationType: 'RequestResponse',
+      coldStart: true,
+    });
   });
 
   test('a returned undefined is null', async () => {
@@ -30,12 +35,16 @@ describe('functions', () => {
   });
 
   test('an ES module with top-level await runs, and finds the AWS SDK', async () => {
-    const definition = aFunction('', { handler: 'lib/main.handler' }, {
-      'lib/main.mjs': `
+    const definition = aFunction(
+      '',
+      { handler: 'lib/main.handler' },
+      {
+        'lib/main.mjs': `
         import { S3 } from '@aws-sdk/client-s3';
         const word = await Promise.resolve("esm");
         export const handler = async () => [word, typeof S3];`,
-    });
+      },
+    );
 
     expect(await run(definition)).toMatchObject({ payload: ['esm', 'function'] });
   });
@@ -45,7 +54,11 @@ describe('functions', () => {
     const result = await run(definition);
     await host.invoke(definition.functionArn, {});
 
-    expect(result.payload).toMatchObject({ errorType: 'RangeError', errorMessage: 'too far', trace: expect.arrayContaining(['RangeError: too far']) });
+    expect(result.payload).toMatchObject({
+      errorType: 'RangeError',
+      errorMessage: 'too far',
+      trace: expect.arrayContaining(['RangeError: too far']),
+    });
     expect(result.functionError).toBe('Unhandled');
     expect(seen.at(-1)).toMatchObject({ outcome: 'error', errorType: 'RangeError', coldStart: false });
   });
@@ -59,7 +72,10 @@ describe('functions', () => {
   test('a value that JSON cannot hold is a function error', async () => {
     const result = await run(aFunction('exports.handler = async () => ({ big: 1n });'));
 
-    expect(result.payload).toMatchObject({ errorType: 'Runtime.JSONStringifyError', errorMessage: 'Unable to stringify response body' });
+    expect(result.payload).toMatchObject({
+      errorType: 'Runtime.JSONStringifyError',
+      errorMessage: 'Unable to stringify response body',
+    });
   });
 
   test('an answer over the limit of 6 MB is a function error', async () => {
@@ -72,11 +88,16 @@ describe('functions', () => {
   });
 
   test('process.exit ends the invocation with the exit status, and the next one has a new environment', async () => {
-    const definition = aFunction('exports.handler = async ({ status }) => { if (status !== undefined) process.exit(status); return "well"; };');
+    const definition = aFunction(
+      'exports.handler = async ({ status }) => { if (status !== undefined) process.exit(status); return "well"; };',
+    );
     const { payload, requestId } = await run(definition, { status: 3 });
     const next = await host.invoke(definition.functionArn, {});
 
-    expect(payload).toEqual({ errorType: 'Runtime.ExitError', errorMessage: `RequestId: ${requestId} Error: Runtime exited with error: exit status 3` });
+    expect(payload).toEqual({
+      errorType: 'Runtime.ExitError',
+      errorMessage: `RequestId: ${requestId} Error: Runtime exited with error: exit status 3`,
+    });
     expect(next.payload).toBe('well');
     expect(seen.at(-1)).toMatchObject({ outcome: 'success', coldStart: true });
   });
@@ -84,19 +105,32 @@ describe('functions', () => {
   test('process.exit(0) is an exit without a reason', async () => {
     const { payload, requestId } = await run(aFunction('exports.handler = async () => process.exit(0);'));
 
-    expect(payload).toEqual({ errorType: 'Runtime.ExitError', errorMessage: `RequestId: ${requestId} Error: Runtime exited without providing a reason` });
+    expect(payload).toEqual({
+      errorType: 'Runtime.ExitError',
+      errorMessage: `RequestId: ${requestId} Error: Runtime exited without providing a reason`,
+    });
   });
 
   test('an event loop that runs empty before the answer is an exit without a reason', async () => {
     const { payload, requestId } = await run(aFunction('exports.handler = () => new Promise(() => {});'));
 
-    expect(payload).toEqual({ errorType: 'Runtime.ExitError', errorMessage: `RequestId: ${requestId} Error: Runtime exited without providing a reason` });
+    expect(payload).toEqual({
+      errorType: 'Runtime.ExitError',
+      errorMessage: `RequestId: ${requestId} Error: Runtime exited without providing a reason`,
+    });
   });
 
   test('a process that is killed is reported by its signal', async () => {
-    const { payload, requestId } = await run(aFunction('exports.handler = async () => { process.kill(process.pid, "SIGKILL"); await new Promise(() => setInterval(() => {}, 9)); };'));
+    const { payload, requestId } = await run(
+      aFunction(
+        'exports.handler = async () => { process.kill(process.pid, "SIGKILL"); await new Promise(() => setInterval(() => {}, 9)); };',
+      ),
+    );
 
-    expect(payload).toEqual({ errorType: 'Runtime.ExitError', errorMessage: `RequestId: ${requestId} Error: Runtime exited with error: signal: killed` });
+    expect(payload).toEqual({
+      errorType: 'Runtime.ExitError',
+      errorMessage: `RequestId: ${requestId} Error: Runtime exited with error: signal: killed`,
+    });
     expect(seen.at(-1)).toMatchObject({ outcome: 'crash' });
   });
 
@@ -106,7 +140,10 @@ describe('functions', () => {
   ])('a function that fills its memory with %s is killed', async (_, loop) => {
     const { payload } = await run(aFunction(`exports.handler = async () => { ${loop} };`, { memorySizeMb: 128 }));
 
-    expect(payload).toMatchObject({ errorType: 'Runtime.OutOfMemory', errorMessage: expect.stringMatching(/^RequestId: .* Error: Runtime exited with error: signal: (killed|aborted)$/) });
+    expect(payload).toMatchObject({
+      errorType: 'Runtime.OutOfMemory',
+      errorMessage: expect.stringMatching(/^RequestId: .* Error: Runtime exited with error: signal: (killed|aborted)$/),
+    });
     expect(seen.at(-1)).toMatchObject({ outcome: 'out-of-memory' });
   });
 
@@ -114,29 +151,43 @@ describe('functions', () => {
     ['waits', 'await new Promise((resolve) => setTimeout(resolve, 60000));'],
     ['blocks its event loop', 'for (;;);'],
   ])('a function that %s is killed at its time-out', async (_, code) => {
-    const { payload, requestId } = await run(aFunction(`exports.handler = async () => { ${code} };`, { timeoutSeconds: 1 }));
+    const { payload, requestId } = await run(
+      aFunction(`exports.handler = async () => { ${code} };`, { timeoutSeconds: 1 }),
+    );
 
-    expect(payload).toEqual({ errorType: 'Sandbox.Timedout', errorMessage: `RequestId: ${requestId} Error: Task timed out after 1.00 seconds` });
+    expect(payload).toEqual({
+      errorType: 'Sandbox.Timedout',
+      errorMessage: `RequestId: ${requestId} Error: Task timed out after 1.00 seconds`,
+    });
     expect(seen.at(-1)).toMatchObject({ outcome: 'timeout', errorType: 'Sandbox.Timedout' });
   });
 
   test('a module that is missing fails the Init phase', async () => {
     const { payload } = await run(aFunction('require("no-such-module"); exports.handler = async () => 1;'));
 
-    expect(payload).toMatchObject({ errorType: 'Runtime.ImportModuleError', errorMessage: expect.stringContaining("Cannot find module 'no-such-module'") });
+    expect(payload).toMatchObject({
+      errorType: 'Runtime.ImportModuleError',
+      errorMessage: expect.stringContaining("Cannot find module 'no-such-module'"),
+    });
     expect(seen.at(-1)).toMatchObject({ outcome: 'init-error' });
   });
 
   test('a handler that is missing fails the Init phase', async () => {
     const { payload } = await run(aFunction('exports.other = async () => 1;'));
 
-    expect(payload).toMatchObject({ errorType: 'Runtime.HandlerNotFound', errorMessage: 'index.handler is undefined or not exported' });
+    expect(payload).toMatchObject({
+      errorType: 'Runtime.HandlerNotFound',
+      errorMessage: 'index.handler is undefined or not exported',
+    });
   });
 
   test('a syntax error fails the Init phase', async () => {
     const { payload } = await run(aFunction('exports.handler = async () => {'));
 
-    expect(payload).toMatchObject({ errorType: 'Runtime.UserCodeSyntaxError', errorMessage: 'SyntaxError: Unexpected end of input' });
+    expect(payload).toMatchObject({
+      errorType: 'Runtime.UserCodeSyntaxError',
+      errorMessage: 'SyntaxError: Unexpected end of input',
+    });
   });
 
   test('a handler with a callback is refused by nodejs24.x', async () => {
@@ -154,13 +205,21 @@ describe('functions', () => {
   test('a process that exits while it loads is an exit error', async () => {
     const { payload, requestId } = await run(aFunction('process.exit(7);'));
 
-    expect(payload).toEqual({ errorType: 'Runtime.ExitError', errorMessage: `RequestId: ${requestId} Error: Runtime exited with error: exit status 7` });
+    expect(payload).toEqual({
+      errorType: 'Runtime.ExitError',
+      errorMessage: `RequestId: ${requestId} Error: Runtime exited with error: exit status 7`,
+    });
   });
 
   test('a function that loads too slowly is loaded again within the invocation, for as long as its time-out', async () => {
-    const { payload, requestId } = await run(aFunction('Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60000);', { timeoutSeconds: 1 }));
+    const { payload, requestId } = await run(
+      aFunction('Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60000);', { timeoutSeconds: 1 }),
+    );
 
-    expect(payload).toEqual({ errorType: 'Sandbox.Timedout', errorMessage: `RequestId: ${requestId} Error: Task timed out after 1.00 seconds` });
+    expect(payload).toEqual({
+      errorType: 'Sandbox.Timedout',
+      errorMessage: `RequestId: ${requestId} Error: Task timed out after 1.00 seconds`,
+    });
   });
 
   test('a failed Init phase is tried a second time within the invocation', async () => {
@@ -174,8 +233,13 @@ describe('functions', () => {
   });
 
   test('the context says what Lambda says', async () => {
-    const { payload, requestId } = await run(aFunction(`exports.handler = async (event, context) => ({
-      ...context, remaining: context.getRemainingTimeInMillis(), trace: process.env._X_AMZN_TRACE_ID });`, { functionName: 'context' }));
+    const { payload, requestId } = await run(
+      aFunction(
+        `exports.handler = async (event, context) => ({
+      ...context, remaining: context.getRemainingTimeInMillis(), trace: process.env._X_AMZN_TRACE_ID });`,
+        { functionName: 'context' },
+      ),
+    );
 
     expect(payload).toMatchObject({
       awsRequestId: requestId,
@@ -191,19 +255,29 @@ describe('functions', () => {
   });
 
   test('what a function writes is kept by invocation, message by message', async () => {
-    const definition = aFunction('console.log("loaded"); exports.handler = async ({ text }) => { console.log(text); process.stderr.write("raw"); };');
+    const definition = aFunction(
+      'console.log("loaded"); exports.handler = async ({ text }) => { console.log(text); process.stderr.write("raw"); };',
+    );
     const first = await run(definition, { text: 'one\nmore' });
     const second = await host.invoke(definition.functionArn, { text: 'two' });
 
-    expect(first.logs.map(({ stream, message }) => [stream, message.split('\t').at(-1)])).toEqual([['stdout', 'one\nmore'], ['stderr', 'raw']]);
+    expect(first.logs.map(({ stream, message }) => [stream, message.split('\t').at(-1)])).toEqual([
+      ['stdout', 'one\nmore'],
+      ['stderr', 'raw'],
+    ]);
     expect(second.logs.map(({ message }) => message.split('\t').at(-1))).toEqual(['two', 'raw']);
-    expect(host.logs(definition.functionName)[0]).toMatchObject({ requestId: undefined, message: expect.stringContaining('loaded') });
+    expect(host.logs(definition.functionName)[0]).toMatchObject({
+      requestId: undefined,
+      message: expect.stringContaining('loaded'),
+    });
   });
 });
 
 test('an unhandled rejection is reported as such by the bootstrap', async () => {
   const { host, seen } = aHost({ runtimeClient: 'bootstrap' });
-  const definition = aFunction('exports.handler = async () => { Promise.reject(new Error("lost")); await new Promise((resolve) => setTimeout(resolve, 5000)); };');
+  const definition = aFunction(
+    'exports.handler = async () => { Promise.reject(new Error("lost")); await new Promise((resolve) => setTimeout(resolve, 5000)); };',
+  );
   host.putFunction(definition);
   const { payload } = await host.invoke(definition.functionArn, {});
 

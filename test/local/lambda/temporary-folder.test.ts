@@ -21,8 +21,8 @@ function deployed(overrides: Partial<FunctionDefinition> = {}) {
   const { host } = aHost();
   const definition = aFunction(CODE, overrides);
   host.putFunction(definition);
-  const invoke = async (event: object): Promise<{ folder: string; files: string[] }> => (
-    Object((await host.invoke(definition.functionArn, event)).payload));
+  const invoke = async (event: object): Promise<{ folder: string; files: string[] }> =>
+    Object((await host.invoke(definition.functionArn, event)).payload);
   return { host, definition, invoke };
 }
 
@@ -67,7 +67,7 @@ test('nothing stays after close', async () => {
   expect(existsSync(dirname(folder))).toBe(false);
 });
 
-test('nothing stays after the host\'s own process is killed', async () => {
+test("nothing stays after the host's own process is killed", async () => {
   const script = `
     const { LambdaHost } = require(${JSON.stringify(require.resolve('../../../local/lambda/lambda-host'))});
     const definition = ${JSON.stringify(aFunction(CODE))};

@@ -48,10 +48,7 @@ export async function liveAndDie(deployments: number, random: Random, bundles: B
       stacks: { Doomed: { template: randomTemplate(random, folder) } },
       assets: { ...bundles },
     });
-  const cloudFormation = new LocalCloudFormation(
-    template(),
-    VARIANTS[Math.floor(random() * VARIANTS.length)],
-  );
+  const cloudFormation = new LocalCloudFormation(template(), VARIANTS[Math.floor(random() * VARIANTS.length)]);
   const results: StackResult[] = [];
   let kills = 0;
   try {
@@ -62,7 +59,7 @@ export async function liveAndDie(deployments: number, random: Random, bundles: B
           ? await cloudFormation.destroy()
           : await cloudFormation.deploy(undefined, { assembly: template() });
       kills += fire.cease();
-      results.push(result, ...await repair(cloudFormation, result));
+      results.push(result, ...(await repair(cloudFormation, result)));
     }
     results.push(await cloudFormation.destroy());
     await cloudFormation.lambda.idle();
@@ -73,10 +70,7 @@ export async function liveAndDie(deployments: number, random: Random, bundles: B
 }
 
 /** Tries again in peace, as the stack's owner would. */
-async function repair(
-  cloudFormation: LocalCloudFormation,
-  { status }: StackResult,
-): Promise<readonly StackResult[]> {
+async function repair(cloudFormation: LocalCloudFormation, { status }: StackResult): Promise<readonly StackResult[]> {
   switch (status) {
     case 'UPDATE_ROLLBACK_FAILED':
       return [await cloudFormation.continueUpdateRollback()];
@@ -92,11 +86,12 @@ class Fire {
   private readonly timers: NodeJS.Timeout[];
   private kills = 0;
 
-  constructor(private readonly cloudFormation: LocalCloudFormation, random: Random) {
+  constructor(
+    private readonly cloudFormation: LocalCloudFormation,
+    random: Random,
+  ) {
     const shots = Math.ceil(random() * MOST_SHOTS);
-    this.timers = Array.from({ length: shots }, () =>
-      setTimeout(() => this.shoot(), random() * LATEST_KILL_MS),
-    );
+    this.timers = Array.from({ length: shots }, () => setTimeout(() => this.shoot(), random() * LATEST_KILL_MS));
   }
 
   /** @returns how many processes were killed */
@@ -112,30 +107,44 @@ class Fire {
 
 function randomTemplate(random: Random, folder: string): unknown {
   const code = (key: string): unknown => ({ S3Bucket: 'assets', S3Key: `${key}.zip` });
-  const aFunction = { Type: 'AWS::Lambda::Function', Properties: { Handler: 'index.handler', Runtime: 'nodejs22.x', Timeout: 10, MemorySize: 256 } };
+  const aFunction = {
+    Type: 'AWS::Lambda::Function',
+    Properties: { Handler: 'index.handler', Runtime: 'nodejs22.x', Timeout: 10, MemorySize: 256 },
+  };
   const destination = { Destination: { 'Fn::GetAtt': ['Responder', 'Arn'] } };
-  const things = THINGS.map((logicalId) => [logicalId, {
-    Type: 'Custom::Thing',
-    DependsOn: ['Config'],
-    Properties: {
-      ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] },
-      ServiceTimeout: 60,
-      name: random() < 0.5 ? 'one' : 'two',
-      size: Math.floor(random() * SIZES),
-      checkpoint: random() < 0.5,
+  const things = THINGS.map((logicalId) => [
+    logicalId,
+    {
+      Type: 'Custom::Thing',
+      DependsOn: ['Config'],
+      Properties: {
+        ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] },
+        ServiceTimeout: 60,
+        name: random() < 0.5 ? 'one' : 'two',
+        size: Math.floor(random() * SIZES),
+        checkpoint: random() < 0.5,
+      },
     },
-  }]);
+  ]);
   return {
     Resources: {
       Provider: {
         ...aFunction,
-        Properties: { ...aFunction.Properties, FunctionName: 'provider', Code: code('provider'), Environment: { Variables: { THINGS: folder } } },
+        Properties: {
+          ...aFunction.Properties,
+          FunctionName: 'provider',
+          Code: code('provider'),
+          Environment: { Variables: { THINGS: folder } },
+        },
       },
       Responder: { ...aFunction, Properties: { ...aFunction.Properties, Timeout: 60, Code: code('responder') } },
       Config: {
         Type: 'AWS::Lambda::EventInvokeConfig',
         Properties: {
-          FunctionName: { Ref: 'Provider' }, Qualifier: '$LATEST', MaximumRetryAttempts: 0, DestinationConfig: { OnFailure: destination, OnSuccess: destination },
+          FunctionName: { Ref: 'Provider' },
+          Qualifier: '$LATEST',
+          MaximumRetryAttempts: 0,
+          DestinationConfig: { OnFailure: destination, OnSuccess: destination },
         },
       },
       ...Object.fromEntries(things),

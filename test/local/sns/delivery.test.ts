@@ -12,9 +12,15 @@ const DELIVERY: TopicDelivery = {
 async function delivered(options: Partial<DeliveryDependencies>): Promise<readonly string[]> {
   const done: string[] = [];
   await deliver(DELIVERY, {
-    invoke: ({ messageId }) => { done.push(`invoke ${messageId.at(-1)}`); },
-    sleep: async (ms) => { done.push(`sleep ${ms}`); },
-    onGivenUp: (_delivery, reason) => { done.push(reason); },
+    invoke: ({ messageId }) => {
+      done.push(`invoke ${messageId.at(-1)}`);
+    },
+    sleep: async (ms) => {
+      done.push(`sleep ${ms}`);
+    },
+    onGivenUp: (_delivery, reason) => {
+      done.push(reason);
+    },
     ...options,
   });
   return done;
@@ -27,7 +33,15 @@ test('a message is handed over once', async () => {
 test('a server error is tried again, in the time of the policy', async () => {
   const failure = (_delivery: TopicDelivery, attempt: number) => (attempt <= 6 ? 'server-error' : undefined);
 
-  expect(await delivered({ faults: { failure } })).toEqual(['sleep 0', 'sleep 0', 'sleep 0', 'sleep 1000', 'sleep 1000', 'sleep 1000', 'invoke 1']);
+  expect(await delivered({ faults: { failure } })).toEqual([
+    'sleep 0',
+    'sleep 0',
+    'sleep 0',
+    'sleep 1000',
+    'sleep 1000',
+    'sleep 1000',
+    'invoke 1',
+  ]);
 });
 
 test('the policy is that of SNS for Lambda: 100,015 times over 23 days', () => {
@@ -42,7 +56,11 @@ test('the policy is that of SNS for Lambda: 100,015 times over 23 days', () => {
 });
 
 test('server errors without an end are given up when the policy is used up', async () => {
-  expect(await delivered({ retryDelaysMs: [1, 2], faults: { failure: () => 'server-error' } })).toEqual(['sleep 1', 'sleep 2', 'server-error 3 times']);
+  expect(await delivered({ retryDelaysMs: [1, 2], faults: { failure: () => 'server-error' } })).toEqual([
+    'sleep 1',
+    'sleep 2',
+    'server-error 3 times',
+  ]);
 });
 
 test('a client error is not tried again', async () => {
@@ -50,7 +68,9 @@ test('a client error is not tried again', async () => {
 });
 
 test('a function that is gone is a client error', async () => {
-  const invoke = () => { throw new Error('function not found'); };
+  const invoke = () => {
+    throw new Error('function not found');
+  };
 
   expect(await delivered({ invoke })).toEqual(['client-error: function not found']);
 });
@@ -70,7 +90,10 @@ test('a message that comes again is the same message, each time after its delay'
 
 test('every delivery has attempts of its own', async () => {
   const attempts: number[] = [];
-  const failure = (_delivery: TopicDelivery, attempt: number) => { attempts.push(attempt); return attempt === 1 ? 'server-error' : undefined; };
+  const failure = (_delivery: TopicDelivery, attempt: number) => {
+    attempts.push(attempt);
+    return attempt === 1 ? 'server-error' : undefined;
+  };
 
   await delivered({ faults: { redeliveries: () => [0], failure } });
 

@@ -35,7 +35,11 @@ test('every function that is subscribed gets the message, under one message id',
   expect(invocations.map(({ event }) => event.Records[0]?.EventSubscriptionArn)).toEqual(subscriptions);
   expect(invocations.map(({ event }) => event.Records[0]?.Sns.MessageId)).toEqual(['uuid-3', 'uuid-3']);
   expect(invocations[0]?.event.Records).toHaveLength(1);
-  expect(invocations[0]?.event.Records[0]?.Sns).toMatchObject({ Message: '{"a":"é"}', Subject: 'subject', Timestamp: '2026-11-30T00:00:01.000Z' });
+  expect(invocations[0]?.event.Records[0]?.Sns).toMatchObject({
+    Message: '{"a":"é"}',
+    Subject: 'subject',
+    Timestamp: '2026-11-30T00:00:01.000Z',
+  });
 });
 
 test('a message that comes again has the id and the time of the first delivery', async () => {
@@ -86,7 +90,9 @@ test('262,144 bytes are a message, one more is too long', () => {
   topics.publish(TOPIC, 'subject', 'é'.repeat(131_072));
 
   expect(invocations).toHaveLength(1);
-  expect(() => topics.publish(TOPIC, 'subject', `${'é'.repeat(131_072)}x`)).toThrow(new Error('InvalidParameter: Invalid parameter: Message too long'));
+  expect(() => topics.publish(TOPIC, 'subject', `${'é'.repeat(131_072)}x`)).toThrow(
+    new Error('InvalidParameter: Invalid parameter: Message too long'),
+  );
 });
 
 test('in China, the URLs of the envelope are of its partition', () => {
@@ -102,10 +108,17 @@ test('in China, the URLs of the envelope are of its partition', () => {
 
 test('a message that is given up is told of, with where it was to go', () => {
   const told: [TopicDelivery, string][] = [];
-  const { topics } = someTopics({ faults: { failure: () => 'client-error' }, onGivenUp: (delivery, reason) => { told.push([delivery, reason]); } });
+  const { topics } = someTopics({
+    faults: { failure: () => 'client-error' },
+    onGivenUp: (delivery, reason) => {
+      told.push([delivery, reason]);
+    },
+  });
   const subscriptionArn = topics.subscribe(TOPIC, FUNCTION);
 
   topics.publish(TOPIC, 'subject', '{}');
 
-  expect(told).toEqual([[{ topicArn: TOPIC, subscriptionArn, functionArn: FUNCTION, messageId: 'uuid-2', message: '{}' }, 'client-error']]);
+  expect(told).toEqual([
+    [{ topicArn: TOPIC, subscriptionArn, functionArn: FUNCTION, messageId: 'uuid-2', message: '{}' }, 'client-error'],
+  ]);
 });

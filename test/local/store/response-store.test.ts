@@ -7,19 +7,33 @@ import { ResponseStore } from '../../../local/store/response-store';
 let now = Date.parse('2026-01-31T10:00:00Z');
 let store: ResponseStore;
 
-beforeAll(async () => { store = await ResponseStore.start({ now: () => now }); });
+beforeAll(async () => {
+  store = await ResponseStore.start({ now: () => now });
+});
 beforeEach(() => {
   now = Date.parse('2026-01-31T10:00:00Z');
   store.fault = undefined;
 });
 afterAll(() => store.close());
 
-async function put(url: string, body: string, headers: Record<string, string> = {}, method = 'PUT'): Promise<{ status: number; body: string }> {
+async function put(
+  url: string,
+  body: string,
+  headers: Record<string, string> = {},
+  method = 'PUT',
+): Promise<{ status: number; body: string }> {
   return new Promise((resolve, reject) => {
-    const request = httpRequest(url, { method, headers: { 'content-type': '', 'content-length': Buffer.byteLength(body), ...headers } }, (response) => {
-      let text = '';
-      response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk)).on('end', () => resolve({ status: response.statusCode ?? 0, body: text }));
-    });
+    const request = httpRequest(
+      url,
+      { method, headers: { 'content-type': '', 'content-length': Buffer.byteLength(body), ...headers } },
+      (response) => {
+        let text = '';
+        response
+          .setEncoding('utf8')
+          .on('data', (chunk: string) => (text += chunk))
+          .on('end', () => resolve({ status: response.statusCode ?? 0, body: text }));
+      },
+    );
     request.on('error', reject).end(body);
   });
 }
@@ -29,14 +43,23 @@ async function raw(url: string, head: readonly string[], body: string): Promise<
   const { hostname, port, pathname, search } = new URL(url);
   return new Promise((resolve, reject) => {
     const socket = connect(Number(port), hostname, () => {
-      socket.write([`PUT ${pathname}${search} HTTP/1.1`, `Host: ${hostname}:${port}`, 'Connection: close', ...head, '', body].join('\r\n'));
+      socket.write(
+        [`PUT ${pathname}${search} HTTP/1.1`, `Host: ${hostname}:${port}`, 'Connection: close', ...head, '', body].join(
+          '\r\n',
+        ),
+      );
     });
     let text = '';
-    socket.setEncoding('utf8').on('data', (chunk: string) => (text += chunk)).on('end', () => resolve(text)).on('error', reject);
+    socket
+      .setEncoding('utf8')
+      .on('data', (chunk: string) => (text += chunk))
+      .on('end', () => resolve(text))
+      .on('error', reject);
   });
 }
 
-const refusals = (response: PendingResponse) => response.refused.map(({ method, status, why }) => `${method} ${status} ${why}`);
+const refusals = (response: PendingResponse) =>
+  response.refused.map(({ method, status, why }) => `${method} ${status} ${why}`);
 
 describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
   test('takes a PUT, and tells who waits', async () => {
@@ -74,7 +97,9 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
     const answer = await put(response.url, '{}', { 'content-type': 'application/json' });
 
     expect(answer.status).toBe(403);
-    expect(answer.body).toContain('<Error><Code>SignatureDoesNotMatch</Code><Message>The request signature we calculated does not match the signature you provided. Check your key and signing method.</Message>');
+    expect(answer.body).toContain(
+      '<Error><Code>SignatureDoesNotMatch</Code><Message>The request signature we calculated does not match the signature you provided. Check your key and signing method.</Message>',
+    );
     expect(refusals(response)).toEqual(['PUT 403 SignatureDoesNotMatch']);
     expect(response.puts).toEqual([]);
   });
@@ -89,7 +114,10 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
   test('does not know PATCH', async () => {
     const response = store.open({ signature });
 
-    expect(await put(response.url, '', {}, 'PATCH')).toMatchObject({ status: 405, body: expect.stringContaining('<Code>MethodNotAllowed</Code>') });
+    expect(await put(response.url, '', {}, 'PATCH')).toMatchObject({
+      status: 405,
+      body: expect.stringContaining('<Code>MethodNotAllowed</Code>'),
+    });
   });
 
   test.each([
@@ -114,7 +142,9 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
 
     expect(last.status).toBe(200);
     expect(late.status).toBe(403);
-    expect(late.body).toContain('<Code>AccessDenied</Code><Message>Request has expired</Message><Expires>2026-01-31T12:00:00.000Z</Expires><ServerTime>2026-01-31T12:00:01.000Z</ServerTime>');
+    expect(late.body).toContain(
+      '<Code>AccessDenied</Code><Message>Request has expired</Message><Expires>2026-01-31T12:00:00.000Z</Expires><ServerTime>2026-01-31T12:00:01.000Z</ServerTime>',
+    );
   });
 
   test('counts the two hours from the given time', async () => {
@@ -128,7 +158,9 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
     const answer = await raw(response.url, ['Transfer-Encoding: chunked'], '2\r\n{}\r\n0\r\n\r\n');
 
     expect(answer).toContain('HTTP/1.1 501 Not Implemented');
-    expect(answer).toContain('<Code>NotImplemented</Code><Message>A header you provided implies functionality that is not implemented</Message><Header>Transfer-Encoding</Header>');
+    expect(answer).toContain(
+      '<Code>NotImplemented</Code><Message>A header you provided implies functionality that is not implemented</Message><Header>Transfer-Encoding</Header>',
+    );
     expect(refusals(response)).toEqual(['PUT 501 NotImplemented']);
   });
 
@@ -182,11 +214,16 @@ test('If-None-Match writes once under signature v4', async () => {
 
   expect(first.status).toBe(200);
   expect(second.status).toBe(412);
-  expect(second.body).toContain('<Code>PreconditionFailed</Code><Message>At least one of the pre-conditions you specified did not hold</Message><Condition>If-None-Match</Condition>');
+  expect(second.body).toContain(
+    '<Code>PreconditionFailed</Code><Message>At least one of the pre-conditions you specified did not hold</Message><Condition>If-None-Match</Condition>',
+  );
   expect(response.puts.map(({ body }) => body)).toEqual(['one']);
 });
 
-test.each([['v2', '*'], ['v4', '"etag"']] as const)('If-None-Match under signature %s with %s is not implemented', async (signature, value) => {
+test.each([
+  ['v2', '*'],
+  ['v4', '"etag"'],
+] as const)('If-None-Match under signature %s with %s is not implemented', async (signature, value) => {
   const response = store.open({ signature });
   const answer = await put(response.url, '{}', { 'if-none-match': value });
 
@@ -198,7 +235,10 @@ test('a fault answers in the place of S3, then the proper answer comes', async (
   const response = store.open();
   store.fault = ({ attempt, body }) => (attempt === 1 && body === 'one' ? { status: 503 } : undefined);
 
-  expect(await put(response.url, 'one')).toMatchObject({ status: 503, body: expect.stringContaining('<Code>SlowDown</Code>') });
+  expect(await put(response.url, 'one')).toMatchObject({
+    status: 503,
+    body: expect.stringContaining('<Code>SlowDown</Code>'),
+  });
   expect((await put(response.url, 'one')).status).toBe(200);
   expect(refusals(response)).toEqual(['PUT 503 SlowDown']);
 });

@@ -21,29 +21,48 @@ export interface MiniAssembly {
 }
 
 /** @returns the folder */
-export function writeAssembly({ stacks, assets = {}, nested = {} }: MiniAssembly, directory = mkdtempSync(join(tmpdir(), 'assembly-'))): string {
+export function writeAssembly(
+  { stacks, assets = {}, nested = {} }: MiniAssembly,
+  directory = mkdtempSync(join(tmpdir(), 'assembly-')),
+): string {
   mkdirSync(directory, { recursive: true });
   const artifacts: Record<string, unknown> = {
     'Assets.assets': { type: 'cdk:asset-manifest', properties: { file: 'Assets.assets.json' } },
   };
-  for (const [name, { template, environment = 'aws://unknown-account/unknown-region', displayName, dependencies }] of Object.entries(stacks)) {
+  for (const [
+    name,
+    { template, environment = 'aws://unknown-account/unknown-region', displayName, dependencies },
+  ] of Object.entries(stacks)) {
     const properties = { templateFile: `${name}.template.json` };
     artifacts[name] = { type: 'aws:cloudformation:stack', environment, displayName, dependencies, properties };
     writeFileSync(join(directory, `${name}.template.json`), JSON.stringify(template));
   }
-  const folders = Object.fromEntries(Object.entries(assets).map(([hash, folder]) => [hash, {
-    source: { path: relative(directory, folder), packaging: 'zip' },
-    destinations: { 'current_account-current_region': { bucketName: 'assets', objectKey: `${hash}.zip` } },
-  }]));
-  const templates = Object.fromEntries(Object.entries(nested).map(([hash, template], index) => {
-    const path = `Nested${index}.nested.template.json`;
-    writeFileSync(join(directory, path), JSON.stringify(template));
-    return [hash, {
-      source: { path, packaging: 'file' },
-      destinations: { 'current_account-current_region': { bucketName: 'assets', objectKey: `${hash}.json` } },
-    }];
-  }));
-  writeFileSync(join(directory, 'Assets.assets.json'), JSON.stringify({ version: '36.0.0', files: { ...folders, ...templates } }));
+  const folders = Object.fromEntries(
+    Object.entries(assets).map(([hash, folder]) => [
+      hash,
+      {
+        source: { path: relative(directory, folder), packaging: 'zip' },
+        destinations: { 'current_account-current_region': { bucketName: 'assets', objectKey: `${hash}.zip` } },
+      },
+    ]),
+  );
+  const templates = Object.fromEntries(
+    Object.entries(nested).map(([hash, template], index) => {
+      const path = `Nested${index}.nested.template.json`;
+      writeFileSync(join(directory, path), JSON.stringify(template));
+      return [
+        hash,
+        {
+          source: { path, packaging: 'file' },
+          destinations: { 'current_account-current_region': { bucketName: 'assets', objectKey: `${hash}.json` } },
+        },
+      ];
+    }),
+  );
+  writeFileSync(
+    join(directory, 'Assets.assets.json'),
+    JSON.stringify({ version: '36.0.0', files: { ...folders, ...templates } }),
+  );
   writeFileSync(join(directory, 'manifest.json'), JSON.stringify({ version: '36.0.0', artifacts }));
   return directory;
 }

@@ -16,7 +16,10 @@ export function synthesized(add: Add, version: string) {
   const app = anApp();
   const stack = new Stack(app, 'Demo', { env: { region: 'eu-west-1', account: '111122223333' } });
   add(stack);
-  const last = new CfnResource(stack, 'Last', { type: 'AWS::SSM::Parameter', properties: { Type: 'String', Value: version } });
+  const last = new CfnResource(stack, 'Last', {
+    type: 'AWS::SSM::Parameter',
+    properties: { Type: 'String', Value: version },
+  });
   last.node.addDependency(...stack.node.findAll().filter((child) => child instanceof CustomResource));
   return app.synth();
 }
@@ -26,7 +29,10 @@ type Assembly = ReturnType<typeof synthesized>;
 /** The logical ids that the `ServiceToken`s name, by the resources' own, as one reads them in a template. */
 export function functionsBehind(assembly: Assembly): Record<string, string> {
   const resources: Record<string, any> = assembly.getStackByName('Demo').template.Resources;
-  const tokens = Object.entries(resources).map(([id, { Properties }]) => [id, Properties?.ServiceToken?.['Fn::GetAtt']?.[0]]);
+  const tokens = Object.entries(resources).map(([id, { Properties }]) => [
+    id,
+    Properties?.ServiceToken?.['Fn::GetAtt']?.[0],
+  ]);
   return Object.fromEntries(tokens.filter(([, logicalId]) => logicalId !== undefined));
 }
 
@@ -44,10 +50,7 @@ export async function move(
       isRefused && `${phase} ${operation} ${logicalId}` === 'forward Update Last' ? 'refused' : undefined,
   });
   try {
-    const results = [
-      await cloudFormation.deploy(),
-      await cloudFormation.deploy(undefined, { assembly: after }),
-    ];
+    const results = [await cloudFormation.deploy(), await cloudFormation.deploy(undefined, { assembly: after })];
     isRefused = false;
     for (const assembly of [after, ...later]) {
       results.push(await cloudFormation.deploy(undefined, { assembly }));

@@ -12,9 +12,21 @@ const SERVICE_TIMEOUT_SECONDS = 20;
 export function oneResource(code: string, properties: Readonly<Record<string, unknown>> = {}): string {
   const handler = {
     Type: 'AWS::Lambda::Function',
-    Properties: { Code: { ZipFile: code }, Handler: 'index.handler', Runtime: 'nodejs22.x', Timeout: SERVICE_TIMEOUT_SECONDS, ...properties },
+    Properties: {
+      Code: { ZipFile: code },
+      Handler: 'index.handler',
+      Runtime: 'nodejs22.x',
+      Timeout: SERVICE_TIMEOUT_SECONDS,
+      ...properties,
+    },
   };
-  const thing = { Type: 'Custom::Thing', Properties: { ServiceToken: { 'Fn::GetAtt': ['Handler', 'Arn'] }, ServiceTimeout: SERVICE_TIMEOUT_SECONDS } };
-  const template = { Resources: { Handler: handler, Thing: thing }, Outputs: { Sent: { Value: { 'Fn::GetAtt': ['Thing', 'Sent'] } } } };
+  const thing = {
+    Type: 'Custom::Thing',
+    Properties: { ServiceToken: { 'Fn::GetAtt': ['Handler', 'Arn'] }, ServiceTimeout: SERVICE_TIMEOUT_SECONDS },
+  };
+  const template = {
+    Resources: { Handler: handler, Thing: thing },
+    Outputs: { Sent: { Value: { 'Fn::GetAtt': ['Thing', 'Sent'] } } },
+  };
   return writeAssembly({ stacks: { Demo: { template } } });
 }

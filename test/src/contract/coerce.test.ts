@@ -3,10 +3,12 @@ import * as z from 'zod';
 import { coerce } from '../../../src/contract';
 
 const number = { type: 'number' };
-const shape = z.toJSONSchema(z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('circle'), size: z.number(), filled: z.boolean().optional() }),
-  z.object({ kind: z.literal('label'), size: z.string() }),
-]));
+const shape = z.toJSONSchema(
+  z.discriminatedUnion('kind', [
+    z.object({ kind: z.literal('circle'), size: z.number(), filled: z.boolean().optional() }),
+    z.object({ kind: z.literal('label'), size: z.string() }),
+  ]),
+);
 const tree = { properties: { size: number, children: { items: { $ref: '#' } } } };
 
 test.each<[string, unknown, unknown, unknown]>([
@@ -25,13 +27,16 @@ test.each<[string, unknown, unknown, unknown]>([
   ['a tree', tree, { size: '1', children: [{ size: '2' }] }, { size: 1, children: [{ size: 2 }] }],
   ['by the discriminator', shape, { kind: 'circle', size: '1' }, { kind: 'circle', size: 1 }],
   [
-    'the other members beside a wrong one', shape,
-    { kind: 'circle', size: '1', filled: 'yes' }, { kind: 'circle', size: 1, filled: 'yes' },
+    'the other members beside a wrong one',
+    shape,
+    { kind: 'circle', size: '1', filled: 'yes' },
+    { kind: 'circle', size: 1, filled: 'yes' },
   ],
   [
     'the members of all alternatives that fit',
     { anyOf: [{ properties: { a: number } }, { properties: { b: number } }] },
-    { a: '1', b: '2' }, { a: 1, b: 2 },
+    { a: '1', b: '2' },
+    { a: 1, b: 2 },
   ],
   ['a missing null', z.toJSONSchema(z.object({ a: z.string().nullable(), b: z.any() })), {}, { a: null }],
 ])('converts %s, once', (_, schema, sent, expected) => {
@@ -42,7 +47,8 @@ test.each<[string, unknown, unknown]>([
   ['a string where one is allowed', { anyOf: [number, { type: 'string' }] }, '5'],
   [
     'a member that one alternative takes as a string',
-    { anyOf: [{ properties: { a: number } }, { properties: { a: { type: 'string' } } }] }, { a: '5' },
+    { anyOf: [{ properties: { a: number } }, { properties: { a: { type: 'string' } } }] },
+    { a: '5' },
   ],
   ['a string of the chosen alternative', shape, { kind: 'label', size: '1' }],
   ['an object with an unknown discriminator', shape, { kind: 'square', size: '1' }],

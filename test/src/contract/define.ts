@@ -6,6 +6,10 @@ const untyped: (definition: never) => AnyContract = defineResource;
 
 /** A contract of `Custom::Thing` with these parts of its definition. */
 export function define(overrides: object = {}): AnyContract {
-  const definition: unknown = { resourceType: 'Custom::Thing', properties: z.object({ name: z.string(), count: z.int() }), ...overrides };
+  const definition: unknown = {
+    resourceType: 'Custom::Thing',
+    properties: z.object({ name: z.string(), count: z.int() }),
+    ...overrides,
+  };
   return untyped(definition as never);
 }

@@ -18,8 +18,9 @@ test('coerceProperties converts by PropertyTypes if the schema is asynchronous',
   const properties = z.object({ size: z.int() }).refine(async () => true);
   const sent = { size: '7', PropertyTypes: '{"size":0}' };
 
-  expect(defineResource({ resourceType: 'Custom::User', properties }).coerceProperties(sent))
-    .toStrictEqual({ size: 7 });
+  expect(defineResource({ resourceType: 'Custom::User', properties }).coerceProperties(sent)).toStrictEqual({
+    size: 7,
+  });
 });
 
 test('validateProperties applies defaults, or returns the issues', async () => {
@@ -32,8 +33,10 @@ test('validateProperties applies defaults, or returns the issues', async () => {
 
 test('validateOutputs reports missing and undeclared outputs', async () => {
   expect(await contract.validateOutputs({ port: 1 })).toEqual({ valid: true, value: { port: 1 } });
-  expect(await contract.validateOutputs({ host: 'a' }))
-    .toMatchObject({ valid: false, issues: [{ path: 'port' }, { path: 'host' }] });
+  expect(await contract.validateOutputs({ host: 'a' })).toMatchObject({
+    valid: false,
+    issues: [{ path: 'port' }, { path: 'host' }],
+  });
 });
 
 test('propertiesSchema is the JSON Schema of what the stack gives', () => {

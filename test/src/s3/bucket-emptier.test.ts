@@ -1,5 +1,13 @@
 import {
-  Aws, CfnCondition, CfnResource, Fn, NestedStack, RemovalPolicies, RemovalPolicy, Stack, Stage,
+  Aws,
+  CfnCondition,
+  CfnResource,
+  Fn,
+  NestedStack,
+  RemovalPolicies,
+  RemovalPolicy,
+  Stack,
+  Stage,
 } from 'aws-cdk-lib';
 import { Match, Template } from 'aws-cdk-lib/assertions';
 import * as iam from 'aws-cdk-lib/aws-iam';
@@ -7,13 +15,15 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { BucketEmptier } from '../../../src';
 import { aStack, dependenciesOf, messageOf, resourcesOf, theOne } from '../support';
 
-const aBucket = (stack: Stack, props: s3.BucketProps = {}) => new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY, ...props });
+const aBucket = (stack: Stack, props: s3.BucketProps = {}) =>
+  new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY, ...props });
 const override = (stack: Stack, policy: string) => {
-  for (const resource of stack.node.findAll().filter((construct) => construct instanceof s3.CfnBucket)) resource.addOverride(policy, 'Retain');
+  for (const resource of stack.node.findAll().filter((construct) => construct instanceof s3.CfnBucket))
+    resource.addOverride(policy, 'Retain');
 };
 const imported = (stack: Stack) => s3.Bucket.fromBucketName(stack, 'Exports', 'exports');
 
-describe('the bucket\'s tag names the emptier that may empty it', () => {
+describe("the bucket's tag names the emptier that may empty it", () => {
   const tagsWith = (change: (emptier: CfnResource, stack: Stack) => void): unknown => {
     const stack = aStack();
     const emptier = new BucketEmptier(stack, 'Emptier', { bucket: aBucket(stack) });
@@ -29,7 +39,9 @@ describe('the bucket\'s tag names the emptier that may empty it', () => {
 
   test('while its condition holds', () => {
     const tags = tagsWith((emptier, stack) => {
-      emptier.cfnOptions.condition = new CfnCondition(stack, 'IsTest', { expression: Fn.conditionEquals(Aws.REGION, 'eu-west-1') });
+      emptier.cfnOptions.condition = new CfnCondition(stack, 'IsTest', {
+        expression: Fn.conditionEquals(Aws.REGION, 'eu-west-1'),
+      });
     });
 
     expect(tags).toEqual([{ Key, Value: { 'Fn::If': ['IsTest', expect.stringMatching(/^Emptier/), 'nobody'] } }]);
@@ -41,10 +53,12 @@ test('cdk orphan finds the emptier among the resources of its bucket, and of no 
   new BucketEmptier(stack, 'Emptier', { bucket: aBucket(stack) });
   new s3.Bucket(stack, 'Other');
   const artifact = Stage.of(stack)?.synth().getStackArtifact(stack.artifactId);
-  const findBelow = (id: string) => artifact?.findMetadataByType('aws:cdk:logicalId')
-    .filter(({ path }) => path.startsWith(`/${artifact.hierarchicalId}/${id}/`))
-    .map(({ data }) => artifact.template.Resources[String(data)].Type)
-    .sort();
+  const findBelow = (id: string) =>
+    artifact
+      ?.findMetadataByType('aws:cdk:logicalId')
+      .filter(({ path }) => path.startsWith(`/${artifact.hierarchicalId}/${id}/`))
+      .map(({ data }) => artifact.template.Resources[String(data)].Type)
+      .sort();
 
   expect(findBelow('Bucket')).toEqual(['AWS::S3::Bucket', 'Custom::BucketEmptier']);
   expect(findBelow('Other')).toEqual(['AWS::S3::Bucket']);
@@ -53,18 +67,33 @@ test('cdk orphan finds the emptier among the resources of its bucket, and of no 
 test('the name of an imported bucket may hold tokens, and cdk-nag gets its reason all the same', () => {
   const stack = aStack();
   const name = `exports-${Aws.ACCOUNT_ID}`;
-  new BucketEmptier(stack, 'Emptier', { bucket: s3.Bucket.fromBucketName(stack, 'Exports', name), importedBucketName: name });
+  new BucketEmptier(stack, 'Emptier', {
+    bucket: s3.Bucket.fromBucketName(stack, 'Exports', name),
+    importedBucketName: name,
+  });
 
   Template.fromStack(stack).hasResource('AWS::IAM::ManagedPolicy', {
-    Metadata: { cdk_nag: { rules_to_suppress: [Match.objectLike({ applies_to: ['Resource::arn:<AWS::Partition>:s3:::exports-<AWS::AccountId>/*'] })] } },
+    Metadata: {
+      cdk_nag: {
+        rules_to_suppress: [
+          Match.objectLike({ applies_to: ['Resource::arn:<AWS::Partition>:s3:::exports-<AWS::AccountId>/*'] }),
+        ],
+      },
+    },
   });
 });
 
-test('the bucket\'s own policy is deleted before the bucket is emptied, even if it was added later', () => {
+test("the bucket's own policy is deleted before the bucket is emptied, even if it was added later", () => {
   const stack = aStack();
   const bucket = aBucket(stack);
   new BucketEmptier(stack, 'Emptier', { bucket });
-  bucket.addToResourcePolicy(new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: [bucket.arnForObjects('*')], principals: [new iam.AccountRootPrincipal()] }));
+  bucket.addToResourcePolicy(
+    new iam.PolicyStatement({
+      actions: ['s3:GetObject'],
+      resources: [bucket.arnForObjects('*')],
+      principals: [new iam.AccountRootPrincipal()],
+    }),
+  );
 
   const [policy] = theOne(stack, 'AWS::S3::BucketPolicy');
   expect(dependenciesOf(stack, policy)).toEqual([theOne(stack, 'Custom::BucketEmptier')[0]]);
@@ -84,13 +113,17 @@ describe('it is an error', () => {
     ],
     [
       'to empty an imported bucket from a nested stack',
-      (stack) => new BucketEmptier(new NestedStack(stack, 'Nested'), 'Emptier', { bucket: imported(stack), importedBucketName: 'exports' }),
-      'Stack/Nested/Emptier: bucket must be one of the nested stack\'s own, got an imported one; make the emptier in the top-level stack',
+      (stack) =>
+        new BucketEmptier(new NestedStack(stack, 'Nested'), 'Emptier', {
+          bucket: imported(stack),
+          importedBucketName: 'exports',
+        }),
+      "Stack/Nested/Emptier: bucket must be one of the nested stack's own, got an imported one; make the emptier in the top-level stack",
     ],
     [
       'to empty a bucket of another stack',
       (stack) => new BucketEmptier(new Stack(stack.node.root, 'Other'), 'Emptier', { bucket: aBucket(stack) }),
-      'Other/Emptier: bucket must be in the emptier\'s own stack, got one of Stack; make the emptier there',
+      "Other/Emptier: bucket must be in the emptier's own stack, got one of Stack; make the emptier there",
     ],
     [
       'to name a bucket of the stack twice',
@@ -110,6 +143,8 @@ describe('it is an error', () => {
     new BucketEmptier(stack, 'Emptier', { bucket: aBucket(stack) });
     retain(stack);
 
-    expect(messageOf(() => resourcesOf(stack))).toContain('[Stack/Emptier] bucket must have removalPolicy DESTROY to be emptied, got Retain; set it, or remove the emptier');
+    expect(messageOf(() => resourcesOf(stack))).toContain(
+      '[Stack/Emptier] bucket must have removalPolicy DESTROY to be emptied, got Retain; set it, or remove the emptier',
+    );
   });
 });

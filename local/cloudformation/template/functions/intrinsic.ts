@@ -24,10 +24,15 @@ export type Intrinsic = (argument: Value, call: Call) => Value | NoValue;
  */
 export function intrinsicCall(value: ValueObject, path: string): { name: string; argument: Value } | undefined {
   const keys = Object.keys(value);
-  const name = keys.find((key) => key.startsWith('Fn::')) ?? (keys.length === 1 && keys[0] === 'Ref' ? 'Ref' : undefined);
+  const name =
+    keys.find((key) => key.startsWith('Fn::')) ?? (keys.length === 1 && keys[0] === 'Ref' ? 'Ref' : undefined);
   const argument = name === undefined ? undefined : value[name];
   if (name === undefined || argument === undefined) return undefined;
-  if (keys.length > 1) throw new TemplateError(path, `Template format error: ${name} must be the only key of its object, got [${keys.join(', ')}]`);
+  if (keys.length > 1)
+    throw new TemplateError(
+      path,
+      `Template format error: ${name} must be the only key of its object, got [${keys.join(', ')}]`,
+    );
   return { name, argument };
 }
 
@@ -54,7 +59,9 @@ export function listArgument(value: Value | undefined, call: Call, { words, at =
 
 /** A function's own list of arguments, of one of the expected lengths. */
 export function argumentList(
-  argument: Value, call: Call, { words, lengths }: { readonly words: string; readonly lengths: readonly number[] },
+  argument: Value,
+  call: Call,
+  { words, lengths }: { readonly words: string; readonly lengths: readonly number[] },
 ): readonly Value[] {
   if (!isList(argument) || !lengths.includes(argument.length)) throw new TemplateError(call.path, words);
   return argument;

@@ -3,17 +3,20 @@ import { argumentList, Intrinsic, textArgument } from './intrinsic';
 import { isList, isObject, membersOf, NO_VALUE, TemplateError, Value } from '../value';
 
 const ref: Intrinsic = (argument, call) => {
-  if (typeof argument !== 'string') throw new TemplateError(call.path, 'Template format error: Every Ref must be a string');
+  if (typeof argument !== 'string')
+    throw new TemplateError(call.path, 'Template format error: Every Ref must be a string');
   return call.scope.ref(argument, call.path);
 };
 
 const getAtt: Intrinsic = (argument, call) => {
   const { logicalId, attribute } = getAttTarget(argument, call.path);
-  const name = typeof attribute === 'string' ? attribute : textArgument(attribute, call, { words: GET_ATT_WORDS, at: '/1' });
+  const name =
+    typeof attribute === 'string' ? attribute : textArgument(attribute, call, { words: GET_ATT_WORDS, at: '/1' });
   return call.scope.attribute(logicalId, name, call.path);
 };
 
-const GET_ATT_WORDS = 'Template error: every Fn::GetAtt object requires two non-empty parameters, the resource name and the resource attribute';
+const GET_ATT_WORDS =
+  'Template error: every Fn::GetAtt object requires two non-empty parameters, the resource name and the resource attribute';
 
 export const splitAtFirstDot = (text: string): readonly string[] => text.split(/\.(.*)/s, 2);
 
@@ -26,7 +29,8 @@ export function getAttTarget(argument: Value, path: string): { logicalId: string
 }
 
 const findInMap: Intrinsic = (argument, call) => {
-  const words = 'Template error: every Fn::FindInMap object requires three parameters, the map name, map key and the attribute for return value';
+  const words =
+    'Template error: every Fn::FindInMap object requires three parameters, the map name, map key and the attribute for return value';
   const list = argumentList(argument, call, { words, lengths: [3, 4] });
   const key = (index: number): string => textArgument(list[index], call, { words, at: `/${index}` });
   const [map, top, second] = [key(0), key(1), key(2)];
@@ -39,12 +43,15 @@ const findInMap: Intrinsic = (argument, call) => {
 };
 
 const importValue: Intrinsic = (argument, call) => {
-  const name = textArgument(argument, call, { words: 'Template error: the attribute in Fn::ImportValue must be a string or a function that returns a string' });
+  const name = textArgument(argument, call, {
+    words: 'Template error: the attribute in Fn::ImportValue must be a string or a function that returns a string',
+  });
   return call.scope.importedValue(name, call.path);
 };
 
 const getStackOutput: Intrinsic = (argument, call) => {
-  const words = 'Template error: every Fn::GetStackOutput object requires StackName and OutputName, each a string or a function that returns a string';
+  const words =
+    'Template error: every Fn::GetStackOutput object requires StackName and OutputName, each a string or a function that returns a string';
   if (!isObject(argument)) throw new TemplateError(call.path, words);
   const text = (key: string): string => textArgument(argument[key], call, { words, at: `/${key}` });
   const [stackName, outputName] = [text('StackName'), text('OutputName')];
@@ -66,6 +73,10 @@ export function ifArguments(argument: Value, path: string): [condition: string, 
 }
 
 export const lookupFunctions: readonly [string, Intrinsic][] = [
-  ['Ref', ref], ['Fn::GetAtt', getAtt], ['Fn::FindInMap', findInMap], ['Fn::ImportValue', importValue],
-  ['Fn::GetStackOutput', getStackOutput], ['Fn::If', ifElse],
+  ['Ref', ref],
+  ['Fn::GetAtt', getAtt],
+  ['Fn::FindInMap', findInMap],
+  ['Fn::ImportValue', importValue],
+  ['Fn::GetStackOutput', getStackOutput],
+  ['Fn::If', ifElse],
 ];

@@ -49,10 +49,12 @@ async function call(path: string, body?: string): Promise<Reply> {
 
 /** One line a message, so that one message is one log event. */
 function patchConsole(): void {
-  const write = (level: string) => (...message: unknown[]): void => {
-    const line = `${new Date().toISOString()}\t${currentRequestId ?? '-'}\t${level}\t${format(...message)}`;
-    process.stdout.write(`${line.replaceAll('\n', '\r')}\n`);
-  };
+  const write =
+    (level: string) =>
+    (...message: unknown[]): void => {
+      const line = `${new Date().toISOString()}\t${currentRequestId ?? '-'}\t${level}\t${format(...message)}`;
+      process.stdout.write(`${line.replaceAll('\n', '\r')}\n`);
+    };
   console.trace = write('TRACE');
   console.debug = write('DEBUG');
   console.info = console.log = write('INFO');
@@ -68,8 +70,9 @@ function describe(error: unknown): { errorType: string; errorMessage: string; tr
   } catch {
     return {
       errorType: 'handled',
-      errorMessage: 'callback called with Error argument, but there was a problem while retrieving one or '
-        + 'more of its message, name, and stack',
+      errorMessage:
+        'callback called with Error argument, but there was a problem while retrieving one or ' +
+        'more of its message, name, and stack',
       trace: [],
     };
   }
@@ -101,8 +104,12 @@ function isHandler(value: unknown): value is Handler {
 }
 
 function member(value: unknown, path: string): unknown {
-  return path.split('.').reduce<unknown>((found, key) => (
-    typeof found === 'object' && found !== null ? Reflect.get(found, key) : undefined), value);
+  return path
+    .split('.')
+    .reduce<unknown>(
+      (found, key) => (typeof found === 'object' && found !== null ? Reflect.get(found, key) : undefined),
+      value,
+    );
 }
 
 async function loadHandler(root: string, name: string): Promise<Handler> {
@@ -121,9 +128,9 @@ async function loadHandler(root: string, name: string): Promise<Handler> {
   if (handler.length > 2 && !HAS_CALLBACKS) {
     throw new RuntimeFault(
       'Runtime.CallbackHandlerDeprecated',
-      'ERROR: AWS Lambda has removed support for callback-based function handlers starting with Node.js 24. '
-      + 'You need to modify this function to use a supported handler signature to use Node.js 24 or later. '
-      + 'For more information see https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html.',
+      'ERROR: AWS Lambda has removed support for callback-based function handlers starting with Node.js 24. ' +
+        'You need to modify this function to use a supported handler signature to use Node.js 24 or later. ' +
+        'For more information see https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html.',
     );
   }
   return handler;

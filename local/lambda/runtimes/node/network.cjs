@@ -18,21 +18,36 @@ const { connect } = Socket.prototype;
 Socket.prototype.connect = function (...given) {
   // Node.js itself passes all arguments as one list.
   const [first, second] = given.flat();
-  const options = typeof first === 'object' ? first : { port: first, host: typeof second === 'string' ? second : undefined };
+  const options =
+    typeof first === 'object' ? first : { port: first, host: typeof second === 'string' ? second : undefined };
   const { host = 'localhost', port } = options;
   const route = routes[`${host}:${port}`];
   if (route === 'nowhere') {
-    return fail(this, CONNECT_TIMEOUT_MS, Object.assign(new Error(`connect ETIMEDOUT ${host}:${port}`), { code: 'ETIMEDOUT', syscall: 'connect', address: host, port }));
+    return fail(
+      this,
+      CONNECT_TIMEOUT_MS,
+      Object.assign(new Error(`connect ETIMEDOUT ${host}:${port}`), {
+        code: 'ETIMEDOUT',
+        syscall: 'connect',
+        address: host,
+        port,
+      }),
+    );
   }
   if (route !== undefined) {
     const [address, portThere] = route.split(':');
-    return connect.call(this, { ...options, host: address, port: Number(portThere) }, given.flat().find((argument) => typeof argument === 'function'));
+    return connect.call(
+      this,
+      { ...options, host: address, port: Number(portThere) },
+      given.flat().find((argument) => typeof argument === 'function'),
+    );
   }
   // With credentials of its user's, a function may call AWS itself.
   if (AWS_HOST.test(host) && process.env.AWS_ACCESS_KEY_ID === 'test') {
-    const message = process.env.AWS_ENDPOINT_URL === undefined
-      ? `${host} was called, and nothing plays AWS here: name an emulator by --endpoint URL (AWS_ENDPOINT_URL), or give credentials to call AWS itself`
-      : `${host} was called, and not the emulator: this client does not read AWS_ENDPOINT_URL, as version 3 of the AWS SDK does; give it the endpoint`;
+    const message =
+      process.env.AWS_ENDPOINT_URL === undefined
+        ? `${host} was called, and nothing plays AWS here: name an emulator by --endpoint URL (AWS_ENDPOINT_URL), or give credentials to call AWS itself`
+        : `${host} was called, and not the emulator: this client does not read AWS_ENDPOINT_URL, as version 3 of the AWS SDK does; give it the endpoint`;
     return fail(this, 0, Object.assign(new Error(message), { stack: `Error: ${message}` }));
   }
   return connect.apply(this, given);
@@ -47,5 +62,6 @@ function fail(socket, afterMs, error) {
 
 if (certificate !== undefined) {
   const { createSecureContext } = tls;
-  tls.createSecureContext = (options = {}) => createSecureContext(`${options.host}:${options.port}` in routes ? { ...options, ca: certificate } : options);
+  tls.createSecureContext = (options = {}) =>
+    createSecureContext(`${options.host}:${options.port}` in routes ? { ...options, ca: certificate } : options);
 }

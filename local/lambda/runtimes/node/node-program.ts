@@ -23,8 +23,10 @@ export type RuntimeClientName = 'aws-lambda-ric' | 'bootstrap';
 export function findRuntimeClient(wish?: RuntimeClientName): readonly string[] {
   const client = wish === 'bootstrap' ? undefined : tryAwsLambdaRic();
   if (client === undefined && wish === 'aws-lambda-ric') {
-    throw new Error('runtimeClient: aws-lambda-ric is not installed; '
-      + 'install it with npm install --save-dev aws-lambda-ric, or leave the choice to the host');
+    throw new Error(
+      'runtimeClient: aws-lambda-ric is not installed; ' +
+        'install it with npm install --save-dev aws-lambda-ric, or leave the choice to the host',
+    );
   }
   return client ?? bootstrap();
 }

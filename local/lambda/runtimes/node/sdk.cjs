@@ -44,7 +44,8 @@ function missing(name) {
 /** `AwsCustomResource` installs the newest SDK, and takes the one that is there if that fails. */
 const { execSync } = childProcess;
 childProcess.execSync = function (command, ...others) {
-  if (/npm install .*@aws-sdk[/]/.test(command)) throw new Error('on this machine, functions use the SDK of the project');
+  if (/npm install .*@aws-sdk[/]/.test(command))
+    throw new Error('on this machine, functions use the SDK of the project');
   return execSync.call(this, command, ...others);
 };
 

@@ -29,24 +29,26 @@ if sys.version_info >= (3, 8): print(sys.executable, importlib.util.find_spec("a
  * @param runtime Lambda's name of it, such as `python3.13`
  * @throws when there is none, or Amazon's client is asked for and it has none
  */
-export function findPython(
-  where: string, runtime: string, { python, runtimeClient }: LambdaHostOptions,
-): Python {
+export function findPython(where: string, runtime: string, { python, runtimeClient }: LambdaHostOptions): Python {
   const names = python === undefined ? [runtime, 'python3', 'python'] : [python];
   for (const name of names) {
     const { stdout } = spawnSync(name, ['-c', PROBE], { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
     const [, executable, hasClient] = /^(.+) (True|False)$/m.exec(stdout ?? '') ?? [];
     if (executable === undefined) continue;
     if (runtimeClient === 'aws-lambda-ric' && hasClient === 'False') {
-      throw new Error(`runtimeClient: awslambdaric is not installed for ${executable}; `
-        + `install it with ${executable} -m pip install awslambdaric, or leave the choice to the host`);
+      throw new Error(
+        `runtimeClient: awslambdaric is not installed for ${executable}; ` +
+          `install it with ${executable} -m pip install awslambdaric, or leave the choice to the host`,
+      );
     }
     const isOurs = hasClient === 'False' || runtimeClient === 'bootstrap';
     return { executable, client: isOurs ? 'bootstrap' : 'aws-lambda-ric' };
   }
-  throw new Error(`${where}: runtime ${JSON.stringify(runtime)} needs Python 3.8 or later `
-    + `on this machine, got none by the name of ${names.join(', ')}; `
-    + 'install it (apt-get install python3, brew install python3), or name it by the option python');
+  throw new Error(
+    `${where}: runtime ${JSON.stringify(runtime)} needs Python 3.8 or later ` +
+      `on this machine, got none by the name of ${names.join(', ')}; ` +
+      'install it (apt-get install python3, brew install python3), or name it by the option python',
+  );
 }
 
 /** Runs a script that lies next to this file. A string literal of JSON is valid in Python, too. */

@@ -39,12 +39,12 @@ function defineVersion(options: VersionOptions): Version {
 }
 
 export const VERSIONS = {
-  'first': defineVersion({}),
+  first: defineVersion({}),
   'nothing replaces': defineVersion({ replaceOn: [] }),
-  'renamed': defineVersion({ keyName: 'Name' }),
+  renamed: defineVersion({ keyName: 'Name' }),
   'zones in place': defineVersion({ hasZones: true }),
   'zones replace': defineVersion({ hasZones: true, replaceOn: ['Key', 'Zone'] }),
-  'stricter': defineVersion({ more: { Team: 'ours' } }),
+  stricter: defineVersion({ more: { Team: 'ours' } }),
 } as const;
 
 export type VersionName = keyof typeof VERSIONS;

@@ -35,8 +35,13 @@ export interface Held {
 
 /** After these faults, CloudFormation may not learn the ID of a new thing, or gives up deleting it. */
 const ORPHANING: readonly (Fault | undefined)[] = [
-  'create fails half-way', 'create is killed', 'create times out', 'poll is killed', 'parallel sibling fails',
-  'delete fails', 'update and read fail',
+  'create fails half-way',
+  'create is killed',
+  'create times out',
+  'poll is killed',
+  'parallel sibling fails',
+  'delete fails',
+  'update and read fail',
 ];
 
 export class Lifecycle {
@@ -75,9 +80,10 @@ export class Lifecycle {
     this.problems.push(...problems.flatMap((problem) => (problem ? `${this.endings.length}: ${problem}` : [])));
     const heldStep = deployed.hasFailed ? this.held?.step : step;
     if (cloud.describe().status.startsWith('ROLLBACK_')) await cloud.destroy();
-    this.held = heldStep && this.#stack.physicalId !== undefined
-      ? { step: heldStep, physicalId, thing: thing && { ...thing } }
-      : undefined;
+    this.held =
+      heldStep && this.#stack.physicalId !== undefined
+        ? { step: heldStep, physicalId, thing: thing && { ...thing } }
+        : undefined;
   }
 
   close(): void {
@@ -106,8 +112,8 @@ export class Lifecycle {
     // https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_ContinueUpdateRollback.html
     if (wasSkipped) return void (thing?.data === original.data && Object.assign(thing, original));
     if (thing?.data !== original.data) return 'the rollback does not return to the original thing';
-    const isRestored = thing.size === original.size
-      && (thing.isMoved || (thing.key === original.key && thing.zone === original.zone));
+    const isRestored =
+      thing.size === original.size && (thing.isMoved || (thing.key === original.key && thing.zone === original.zone));
     return isRestored ? undefined : `the rollback leaves ${JSON.stringify(thing)}`;
   }
 
@@ -125,11 +131,15 @@ export class Lifecycle {
     const original = this.held?.thing;
     // A contract that gains a property does not move existing things, nor does writing out its default.
     const keepsZone = !VERSIONS[version].hasZones || zone === (this.held?.step.zone ?? DEFAULT_ZONE);
-    const isAsDeclared = thing.size === size
-      && (thing.isMoved || (thing.key === key && (keepsZone || thing.zone === zone)));
+    const isAsDeclared =
+      thing.size === size && (thing.isMoved || (thing.key === key && (keepsZone || thing.zone === zone)));
     if (!isAsDeclared) return `a success leaves ${JSON.stringify(thing)}`;
-    const isSameThing = original && !original.isMoved && original.key === key && original.zone === thing.zone
-      && (step.attemptedKey ?? key) === key;
+    const isSameThing =
+      original &&
+      !original.isMoved &&
+      original.key === key &&
+      original.zone === thing.zone &&
+      (step.attemptedKey ?? key) === key;
     return isSameThing && original.data !== thing.data ? 'the thing was created again without need' : undefined;
   }
 
@@ -156,8 +166,9 @@ export class Lifecycle {
   }
 
   #isLetGo({ id }: Thing): boolean {
-    return this.#stack.cloud.events.some(({ physicalId = '', status }) =>
-      status === 'DELETE_SKIPPED' && handlersId(physicalId) === id);
+    return this.#stack.cloud.events.some(
+      ({ physicalId = '', status }) => status === 'DELETE_SKIPPED' && handlersId(physicalId) === id,
+    );
   }
 }
 

@@ -27,7 +27,7 @@ const aStep: fc.Arbitrary<Step> = fc.record({
   key: aKey,
   size: fc.constantFrom('1', '1', '1', '1', '2', '2', '2', '2', ''),
   zone: fc.constantFrom(undefined, 'east', 'west'),
-  version: rarely(fc.constantFrom(...Object.keys(VERSIONS) as VersionName[]), 3),
+  version: rarely(fc.constantFrom(...(Object.keys(VERSIONS) as VersionName[])), 3),
   fault: rarely(fc.constantFrom(...FAULTS, 'sibling fails', 'sibling fails'), 2),
   presence: rarely(fc.constantFrom('retained', 'retained', 'removed'), 3),
   attemptedKey: rarely(aKey, 5),
@@ -35,24 +35,26 @@ const aStep: fc.Arbitrary<Step> = fc.record({
   takenKey: rarely(aKey, 5),
 });
 
-const aScenario: fc.Arbitrary<Scenario> = fc.record({
-  naming: fc.constantFrom(...NAMINGS),
-  read: fc.constantFrom(...READS),
-  deletesByName: rarely(fc.constant(true), 3),
-  adopts: fc.boolean(),
-  deletesUnknown: fc.boolean(),
-  recreateIfMissing: fc.boolean(),
-  isSlow: rarely(fc.constant(true), 4),
-  isAdopted: rarely(fc.constant(true), 4),
-  isShared: rarely(fc.constant(true), 3),
-  isCold: fc.boolean(),
-  steps: fc.array(aStep, { minLength: 2, maxLength: 7 }),
-}).map((scenario) => ({
-  ...scenario,
-  // docs/handlers.md says when these two options are safe.
-  deletesUnknown: scenario.deletesUnknown && scenario.naming === 'default ID' && !scenario.deletesByName,
-  recreateIfMissing: scenario.recreateIfMissing && scenario.read === 'complete' && !scenario.deletesByName,
-}));
+const aScenario: fc.Arbitrary<Scenario> = fc
+  .record({
+    naming: fc.constantFrom(...NAMINGS),
+    read: fc.constantFrom(...READS),
+    deletesByName: rarely(fc.constant(true), 3),
+    adopts: fc.boolean(),
+    deletesUnknown: fc.boolean(),
+    recreateIfMissing: fc.boolean(),
+    isSlow: rarely(fc.constant(true), 4),
+    isAdopted: rarely(fc.constant(true), 4),
+    isShared: rarely(fc.constant(true), 3),
+    isCold: fc.boolean(),
+    steps: fc.array(aStep, { minLength: 2, maxLength: 7 }),
+  })
+  .map((scenario) => ({
+    ...scenario,
+    // docs/handlers.md says when these two options are safe.
+    deletesUnknown: scenario.deletesUnknown && scenario.naming === 'default ID' && !scenario.deletesByName,
+    recreateIfMissing: scenario.recreateIfMissing && scenario.read === 'complete' && !scenario.deletesByName,
+  }));
 
 /** Leaves out of a step what the service cannot do, or what the manual advises against. */
 function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
@@ -60,20 +62,25 @@ function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
   const { naming, read, deletesByName } = scenario;
   let { version = held?.step.version ?? 'first', key, zone, takenKey } = step;
   // A unique name cannot change in place, or exist in two zones.
-  const isImpossible = version === 'nothing replaces'
-    ? hasUniqueNames(scenario)
-    : version === 'zones replace' && hasUniqueNames(scenario) && (naming !== 'key' || read === 'by name' || deletesByName);
+  const isImpossible =
+    version === 'nothing replaces'
+      ? hasUniqueNames(scenario)
+      : version === 'zones replace' &&
+        hasUniqueNames(scenario) &&
+        (naming !== 'key' || read === 'by name' || deletesByName);
   if (isImpossible) version = 'first';
   const current = held && thingOf(held.physicalId);
   const editsContract = held !== undefined && version !== held.step.version;
-  const mustKeepValues = held !== undefined && [
-    // docs/handlers.md, "When the contract changes": no value changes together with the contract.
-    editsContract,
-    // docs/faults.md, "Limits": a value that changed in place has left a stale fingerprint in the ID.
-    held.thing?.isMoved && version !== 'nothing replaces',
-    // The same page: without `read`, a fingerprint or the note in /tmp, nothing shows a rollback.
-    read === 'none' && scenario.isCold && current?.fingerprint === undefined && current?.id !== held.step.key,
-  ].some(Boolean);
+  const mustKeepValues =
+    held !== undefined &&
+    [
+      // docs/handlers.md, "When the contract changes": no value changes together with the contract.
+      editsContract,
+      // docs/faults.md, "Limits": a value that changed in place has left a stale fingerprint in the ID.
+      held.thing?.isMoved && version !== 'nothing replaces',
+      // The same page: without `read`, a fingerprint or the note in /tmp, nothing shows a rollback.
+      read === 'none' && scenario.isCold && current?.fingerprint === undefined && current?.id !== held.step.key,
+    ].some(Boolean);
   if (mustKeepValues) ({ key, zone } = held.step);
   if (!VERSIONS[version].hasZones) zone = undefined;
   // docs/faults.md, "Limits": the environment that only saw the rollback would take the retry for one.
@@ -87,8 +94,11 @@ function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
   // docs/faults.md, "Limits": after the retry, the Delete for the interrupted Create calls `deleteUnknown`.
   let attemptedKey = scenario.deletesUnknown && !held ? undefined : step.attemptedKey;
   // The same page: some attempts without rollback have to be finished before the key changes again.
-  const mustFinish = step.isDeletedByHand || (held && !held.thing) || mayGoBack(scenario, lifecycle)
-    || (lifecycle.hasEditedContract && current?.fingerprint !== undefined);
+  const mustFinish =
+    step.isDeletedByHand ||
+    (held && !held.thing) ||
+    mayGoBack(scenario, lifecycle) ||
+    (lifecycle.hasEditedContract && current?.fingerprint !== undefined);
   if (attemptedKey !== undefined && (mustKeepValues || mustFinish)) attemptedKey = key;
   return { ...step, version, key, size, zone, takenKey, presence, attemptedKey };
 }
@@ -101,8 +111,9 @@ function isBeyondReverseUpdate(step: Step, scenario: Scenario, lifecycle: Lifecy
   if (key === held.step.key && zone === held.step.zone && attemptedKey === key) return false;
   const losesOriginal = scenario.naming === 'service' && (scenario.read === 'none' || scenario.read === 'finds any ID');
   // With the zone in `replaceOn`, `create` appends it to the key.
-  const isNamedAnew = scenario.naming === 'key'
-    && (held.step.version === 'zones replace') === (thingOf(held.physicalId).id === held.step.key);
+  const isNamedAnew =
+    scenario.naming === 'key' &&
+    (held.step.version === 'zones replace') === (thingOf(held.physicalId).id === held.step.key);
   return losesOriginal || isNamedAnew || attemptedKey !== key || mayGoBack(scenario, lifecycle);
 }
 
@@ -127,13 +138,18 @@ async function playRestricted(scenario: Scenario): Promise<void> {
   }
   lifecycle.close();
   const { problems, endings } = lifecycle;
-  if (problems.length > 0) throw new Error(`${problems.join('; ')} (${endings}) in ${JSON.stringify({ ...scenario, steps: played })}`);
+  if (problems.length > 0)
+    throw new Error(`${problems.join('; ')} (${endings}) in ${JSON.stringify({ ...scenario, steps: played })}`);
 }
 
 const others = VARIANTS.filter((variants) => !isDeepStrictEqual(selectVariants(variants), DEFAULT_VARIANTS));
 
-test.each([DEFAULT_VARIANTS, ...others])('under %j', async (variants) => {
-  const numRuns = variants === DEFAULT_VARIANTS ? LIVES : Math.ceil(LIVES / 2 / others.length);
-  const property = fc.asyncProperty(aScenario, async (one) => playRestricted({ ...one, ...variants }));
-  await fc.assert(property, { numRuns, seed: SEED + others.indexOf(variants) });
-}, TIMEOUT_MILLISECONDS);
+test.each([DEFAULT_VARIANTS, ...others])(
+  'under %j',
+  async (variants) => {
+    const numRuns = variants === DEFAULT_VARIANTS ? LIVES : Math.ceil(LIVES / 2 / others.length);
+    const property = fc.asyncProperty(aScenario, async (one) => playRestricted({ ...one, ...variants }));
+    await fc.assert(property, { numRuns, seed: SEED + others.indexOf(variants) });
+  },
+  TIMEOUT_MILLISECONDS,
+);

@@ -7,7 +7,10 @@ import { AFTER_FAILED_UPDATE, REUSE_OR_CREATE, UPDATE_OR_REPLACE } from '../../.
 const TABLES = [UPDATE_OR_REPLACE, REUSE_OR_CREATE, AFTER_FAILED_UPDATE];
 const RULES = TABLES.flatMap(({ rules }) => rules);
 
-const [a, b] = [{ key: 'a', size: '1' }, { key: 'b', size: '1' }];
+const [a, b] = [
+  { key: 'a', size: '1' },
+  { key: 'b', size: '1' },
+];
 const resized = { key: 'a', size: '2' };
 const gone = { ...resized, isDeletedByHand: true };
 const failedRename: Step = { ...b, fault: 'create fails' };
@@ -46,7 +49,10 @@ const SCENARIOS: Readonly<Record<string, [Partial<Scenario>, readonly Step[], la
   'no-read-no-fingerprint': [{ isAdopted: true, read: 'none' }, [a, b], 'deployed'],
   'ambiguous-default-id': [
     { naming: 'default ID', read: 'complete', rollbackPhysicalId: 'new' },
-    [{ ...a, version: 'stricter' }, { ...b, fault: 'sibling fails' }],
+    [
+      { ...a, version: 'stricter' },
+      { ...b, fault: 'sibling fails' },
+    ],
     'stuck',
   ],
   'previous-thing': [

@@ -48,9 +48,19 @@ export interface Author {
 }
 
 export const FAULTS = [
-  'create fails', 'create fails half-way', 'create is killed', 'create times out',
-  'update fails', 'update is killed', 'read fails', 'update and read fail', 'poll fails', 'poll is killed',
-  'delete fails', 'sibling fails', 'parallel sibling fails',
+  'create fails',
+  'create fails half-way',
+  'create is killed',
+  'create times out',
+  'update fails',
+  'update is killed',
+  'read fails',
+  'update and read fail',
+  'poll fails',
+  'poll is killed',
+  'delete fails',
+  'sibling fails',
+  'parallel sibling fails',
 ] as const;
 export type Fault = (typeof FAULTS)[number];
 
@@ -108,17 +118,21 @@ class Handler {
   ) {}
 
   async create(request: Parameters<Methods['create']>[0], nextId: () => string): Promise<unknown> {
-    const { service, author: { naming, adopts } } = this;
+    const {
+      service,
+      author: { naming, adopts },
+    } = this;
     const { owner, defaultPhysicalResourceId: defaultId } = request;
     this.#failAt('create fails');
     const wanted = parse(request.properties);
     const name = this.#replacesOn('Zone') ? `${wanted.key}-${wanted.zone}` : wanted.key;
-    const id = { 'service': nextId(), 'key': name, 'default ID': defaultId }[naming];
+    const id = { service: nextId(), key: name, 'default ID': defaultId }[naming];
     const mark = naming === 'key' ? owner : `${owner} ${defaultId}`;
     const marked = [...service.things.values()].find((thing) => thing.mark === mark);
-    const existing = service.things.get(id)
-      ?? (naming !== 'key' && hasUniqueNames(this.author) ? service.findByName(wanted.key) : undefined)
-      ?? (naming === 'service' && adopts ? marked : undefined);
+    const existing =
+      service.things.get(id) ??
+      (naming !== 'key' && hasUniqueNames(this.author) ? service.findByName(wanted.key) : undefined) ??
+      (naming === 'service' && adopts ? marked : undefined);
     if (existing && !(adopts && existing.mark === mark)) throw new Error(`"${wanted.key}" exists`);
     const thing = existing ? this.#apply(existing, request.properties) : service.add({ ...wanted, id, mark });
     this.#dieAt('create is killed');
@@ -149,7 +163,10 @@ class Handler {
   }
 
   read(request: PhysicalResourceRequest): unknown {
-    const { author: { read }, version: { keyName, hasZones } } = this;
+    const {
+      author: { read },
+      version: { keyName, hasZones },
+    } = this;
     const wanted = parse(request.properties);
     if (read === 'finds any ID') return { outputs: { size: wanted.size } };
     try {
@@ -160,8 +177,9 @@ class Handler {
     }
     const thing = this.#find(request, read === 'by name');
     if (!thing || (read === 'complete' && thing.mark === STRANGER)) return undefined;
-    const differs = (this.#replacesOn(keyName) && thing.key !== wanted.key)
-      || (this.#replacesOn('Zone') && thing.zone !== wanted.zone);
+    const differs =
+      (this.#replacesOn(keyName) && thing.key !== wanted.key) ||
+      (this.#replacesOn('Zone') && thing.zone !== wanted.zone);
     if (read === 'compares' && differs) return undefined;
     const properties = { [keyName]: thing.key, ...(hasZones && { Zone: thing.zone }) };
     return { outputs: { size: thing.size }, ...(read !== 'by ID' && read !== 'compares' && { properties }) };

@@ -78,12 +78,7 @@ export class Stack {
    * @param attempt is first deployed without rollback, and fails. Then `declared` follows in the same way,
    * without the fault. Only then is the stack rolled back
    */
-  async deploy(
-    version: Version,
-    declared: Declared,
-    presence: Presence,
-    attempt?: Declared,
-  ): Promise<Deployed> {
+  async deploy(version: Version, declared: Declared, presence: Presence, attempt?: Declared): Promise<Deployed> {
     const { cloud } = this;
     const isStuck = (): boolean => cloud.describe().status === 'UPDATE_ROLLBACK_FAILED';
     this.#version = version;
@@ -115,7 +110,7 @@ export class Stack {
   }
 
   #renderTemplate(declared: Declared, presence: Presence): object {
-    const sibling = { Type: 'AWS::SSM::Parameter', Properties: { Type: 'String', Value: `${this.#count += 1}` } };
+    const sibling = { Type: 'AWS::SSM::Parameter', Properties: { Type: 'String', Value: `${(this.#count += 1)}` } };
     if (presence === 'removed') return { Resources: { Sibling: sibling, Parallel: sibling } };
     const policies = presence === 'retained' ? { DeletionPolicy: 'Retain', UpdateReplacePolicy: 'Retain' } : {};
     const Thing = aThing({ ...renderProperties(this.#version, declared), ServiceTimeout: 60 }, policies);
@@ -132,7 +127,7 @@ export class Stack {
       this.cloud.answer(request, { ...rest, PhysicalResourceId: isAdopted ? handlersId(id) : id });
       return 200;
     };
-    await this.#invoke({ ...request, ResponseURL: `${ORIGIN}/key?X-Amz-Signature=${this.#count += 1}` }, put);
+    await this.#invoke({ ...request, ResponseURL: `${ORIGIN}/key?X-Amz-Signature=${(this.#count += 1)}` }, put);
   }
 
   /** The folder /tmp. Other code runs in another execution environment. */

@@ -20,10 +20,13 @@ async function exit(): Promise<unknown> {
     if (typeof written === 'function') written();
     return true;
   });
-  return new Promise((resolve) => void jest.spyOn(process, 'exit').mockImplementation((status) => {
-    resolve(status);
-    return undefined as never;
-  }));
+  return new Promise(
+    (resolve) =>
+      void jest.spyOn(process, 'exit').mockImplementation((status) => {
+        resolve(status);
+        return undefined as never;
+      }),
+  );
 }
 
 test('tells the result as an error of the invocation, and exits', async () => {
@@ -40,7 +43,11 @@ test('tells the result as an error of the invocation, and exits', async () => {
   expect(await status).toBe(1);
   const [method, path, body = ''] = requests[0] ?? [];
   expect([method, path]).toEqual(['POST', '/2018-06-01/runtime/invocation/inv-1/error']);
-  expect(JSON.parse(body)).toEqual({ errorType: ENDED_ERROR, errorMessage: 'the handler went on after its answer, or something crashed', answer: { Status: 'FAILED' } });
+  expect(JSON.parse(body)).toEqual({
+    errorType: ENDED_ERROR,
+    errorMessage: 'the handler went on after its answer, or something crashed',
+    answer: { Status: 'FAILED' },
+  });
   server.closeAllConnections();
   server.close();
 });

@@ -7,7 +7,12 @@ const SENT = NOW - 90_000;
 describe('CloudFormation waits since', () => {
   test.each<[string, string, string | undefined, number]>([
     ['the date of a SigV4 URL', aSignedUrl('https://s3', SENT), new Date(NOW).toISOString(), SENT],
-    ['the expiry of an older URL, less two hours', anOldSignedUrl('https://s3', SENT), new Date(NOW).toISOString(), SENT],
+    [
+      'the expiry of an older URL, less two hours',
+      anOldSignedUrl('https://s3', SENT),
+      new Date(NOW).toISOString(),
+      SENT,
+    ],
     ['the time of SNS', 'https://s3/key', new Date(SENT).toISOString(), SENT],
     ['now, when nothing tells', 'https://s3/key', undefined, NOW],
     ['now, when the date is none', 'https://s3/key?X-Amz-Date=yesterday', 'yesterday', NOW],
@@ -17,14 +22,27 @@ describe('CloudFormation waits since', () => {
   });
 });
 
-test.each<[unknown, number]>([['60', 60], ['3600', 3_600], [undefined, 3_600], ['9999', 3_600], ['0', 3_600], ['soon', 3_600], [true, 3_600]])(
-  'with a ServiceTimeout of %p it waits %d s', (ServiceTimeout, seconds) => {
-    const { sentAt, endsAt } = waitingTimeOf({ ResponseURL: '', ResourceProperties: { ServiceTimeout } }, NOW);
+test.each<[unknown, number]>([
+  ['60', 60],
+  ['3600', 3_600],
+  [undefined, 3_600],
+  ['9999', 3_600],
+  ['0', 3_600],
+  ['soon', 3_600],
+  [true, 3_600],
+])('with a ServiceTimeout of %p it waits %d s', (ServiceTimeout, seconds) => {
+  const { sentAt, endsAt } = waitingTimeOf({ ResponseURL: '', ResourceProperties: { ServiceTimeout } }, NOW);
 
-    expect(endsAt - sentAt).toBe(seconds * 1000);
-  },
-);
+  expect(endsAt - sentAt).toBe(seconds * 1000);
+});
 
-test.each([[900_000, 10_000], [50_000, 10_000], [20_000, 4_000], [3_000, 1_000], [1_000, 500], [0, 0]])('of %d ms, %d are kept for the answer', (available, expected) => {
+test.each([
+  [900_000, 10_000],
+  [50_000, 10_000],
+  [20_000, 4_000],
+  [3_000, 1_000],
+  [1_000, 500],
+  [0, 0],
+])('of %d ms, %d are kept for the answer', (available, expected) => {
   expect(timeForAnswer(available)).toBe(expected);
 });

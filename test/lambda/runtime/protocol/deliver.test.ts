@@ -5,7 +5,9 @@ import { Secrets } from '../../../../lambda/shared/secrets';
 import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
 
 let server: ResponseServer;
-beforeAll(async () => { server = await startResponseServer(); });
+beforeAll(async () => {
+  server = await startResponseServer();
+});
 afterAll(async () => server.close());
 beforeEach(() => server.clear());
 
@@ -14,7 +16,10 @@ async function delivery(budget: number, url = server.url) {
   const lines: string[] = [];
   const pauses: number[] = [];
   let clock = 0;
-  const sleep = async (ms: number) => { pauses.push(ms); clock += ms; };
+  const sleep = async (ms: number) => {
+    pauses.push(ms);
+    clock += ms;
+  };
   const isDelivered = await deliver({
     put: async (timeoutMs) => put(url, { body: '{}', timeoutMs: Math.min(timeoutMs, 200) }),
     until: budget,
@@ -45,14 +50,30 @@ test('six times 503 and then 200 is delivered', async () => {
   expect(server.puts).toHaveLength(7);
 });
 
-test.each([['reset' as const, 'socket hang up'], ['hang' as const, 'The operation was aborted (AbortError); caused by: The operation was aborted due to timeout (TimeoutError)']])('a connection that is cut or not answered (%s) is tried again, and its cause logged with the remedy', async (reply, cause) => {
-  server.reply(reply, 200);
+test.each([
+  ['reset' as const, 'socket hang up'],
+  [
+    'hang' as const,
+    'The operation was aborted (AbortError); caused by: The operation was aborted due to timeout (TimeoutError)',
+  ],
+])(
+  'a connection that is cut or not answered (%s) is tried again, and its cause logged with the remedy',
+  async (reply, cause) => {
+    server.reply(reply, 200);
 
-  const { isDelivered, log } = await delivery(30_000);
+    const { isDelivered, log } = await delivery(30_000);
 
-  expect(isDelivered).toBe(true);
-  expect(log).toEqual([expect.objectContaining({ message: 'answer not delivered', level: 'warn', cause: `${cause}: no route to S3? In a VPC: gateway endpoint, NAT, DNS, proxy; not IAM`, tries: 1 })]);
-});
+    expect(isDelivered).toBe(true);
+    expect(log).toEqual([
+      expect.objectContaining({
+        message: 'answer not delivered',
+        level: 'warn',
+        cause: `${cause}: no route to S3? In a VPC: gateway endpoint, NAT, DNS, proxy; not IAM`,
+        tries: 1,
+      }),
+    ]);
+  },
+);
 
 test.each([[301], [307], [400], [403], [404], [412]])('status %d is final', async (status) => {
   server.reply(status, 200);
@@ -61,13 +82,17 @@ test.each([[301], [307], [400], [403], [404], [412]])('status %d is final', asyn
 
   expect(isDelivered).toBe(false);
   expect(server.puts).toHaveLength(1);
-  expect(log).toEqual([expect.objectContaining({ level: 'error', cause: expect.stringContaining(`status ${status}`), tries: 1 })]);
+  expect(log).toEqual([
+    expect.objectContaining({ level: 'error', cause: expect.stringContaining(`status ${status}`), tries: 1 }),
+  ]);
 });
 
 test('403 is named: expired or denied', async () => {
   server.reply(403);
 
-  expect((await delivery(30_000)).log[0]).toMatchObject({ cause: 'status 403: the URL expired (2 h), or a policy or proxy denies it' });
+  expect((await delivery(30_000)).log[0]).toMatchObject({
+    cause: 'status 403: the URL expired (2 h), or a policy or proxy denies it',
+  });
 });
 
 test('a name that cannot be resolved is tried until the budget ends, and its error logged', async () => {

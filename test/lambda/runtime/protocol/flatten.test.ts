@@ -1,13 +1,19 @@
 import { flatten } from '../../../../lambda/shared/protocol/flatten';
 
-const FIX = 'return strings (JSON for anything else, base64 for binary), numbers, booleans, lists of these or plain objects';
+const FIX =
+  'return strings (JSON for anything else, base64 for binary), numbers, booleans, lists of these or plain objects';
 
 test('strings are sent as they are', () => {
   expect(flatten({ a: '', b: ' é\u0000\ud800 ' })).toEqual({ a: '', b: ' é\u0000\ud800 ' });
 });
 
 test('numbers and booleans are sent as strings', () => {
-  expect(flatten({ port: 5432, zero: -0, tls: false, big: 1e21 })).toEqual({ port: '5432', zero: '0', tls: 'false', big: '1e+21' });
+  expect(flatten({ port: 5432, zero: -0, tls: false, big: 1e21 })).toEqual({
+    port: '5432',
+    zero: '0',
+    tls: 'false',
+    big: '1e+21',
+  });
 });
 
 test('a list of scalars is one list of strings, under its own name only', () => {
@@ -15,14 +21,18 @@ test('a list of scalars is one list of strings, under its own name only', () => 
 });
 
 test('objects are flattened to dotted names', () => {
-  expect(flatten({ roleArns: { x: 'arn', deep: { er: 1 } }, hosts: { list: ['a'] }, empty: {} })).toEqual({ 'roleArns.x': 'arn', 'roleArns.deep.er': '1', 'hosts.list': ['a'] });
+  expect(flatten({ roleArns: { x: 'arn', deep: { er: 1 } }, hosts: { list: ['a'] }, empty: {} })).toEqual({
+    'roleArns.x': 'arn',
+    'roleArns.deep.er': '1',
+    'hosts.list': ['a'],
+  });
 });
 
 test('null and undefined members are left out, at every depth', () => {
   expect(flatten({ a: { b: null, c: undefined }, d: null, e: 'x' })).toEqual({ e: 'x' });
 });
 
-test('objects without a prototype and names of every object\'s members are data like others', () => {
+test("objects without a prototype and names of every object's members are data like others", () => {
   const outputs = Object.assign(Object.create(null), JSON.parse('{"__proto__":"p","constructor":{"name":"c"}}'));
 
   expect(JSON.stringify(flatten(outputs))).toBe('{"__proto__":"p","constructor.name":"c"}');
@@ -61,13 +71,31 @@ test('a circular object is an error that names where it closes', () => {
 });
 
 test('two ways to the same name are an error', () => {
-  expect(() => flatten({ 'a.b': 1, 'a': { b: 2 } })).toThrow(new Error('output "a.b" is there twice: dots join nested names'));
+  expect(() => flatten({ 'a.b': 1, a: { b: 2 } })).toThrow(
+    new Error('output "a.b" is there twice: dots join nested names'),
+  );
 });
 
-test.each([[[1, 2], 'a list'], ['ok', 'string'], [null, 'null'], [7, 'number'], [new Map(), 'Map'], [Promise.resolve(), 'a promise that was not awaited']])('outputs that are %p are an error', (outputs, got) => {
-  expect(() => flatten(outputs)).toThrow(new Error(`outputs must be a plain object, got ${got}; return { name: value }`));
+test.each([
+  [[1, 2], 'a list'],
+  ['ok', 'string'],
+  [null, 'null'],
+  [7, 'number'],
+  [new Map(), 'Map'],
+  [Promise.resolve(), 'a promise that was not awaited'],
+])('outputs that are %p are an error', (outputs, got) => {
+  expect(() => flatten(outputs)).toThrow(
+    new Error(`outputs must be a plain object, got ${got}; return { name: value }`),
+  );
 });
 
-test.each([[{ '': 1 }, ''], [{ 'a.': 1 }, 'a.'], [{ '.a': 1 }, '.a'], [{ 'a..b': 1 }, 'a..b'], [{ a: { '': 1 } }, 'a.'], [{ '': { a: 1 } }, '.a']])('%p: an empty name is an error', (outputs, key) => {
+test.each([
+  [{ '': 1 }, ''],
+  [{ 'a.': 1 }, 'a.'],
+  [{ '.a': 1 }, '.a'],
+  [{ 'a..b': 1 }, 'a..b'],
+  [{ a: { '': 1 } }, 'a.'],
+  [{ '': { a: 1 } }, '.a'],
+])('%p: an empty name is an error', (outputs, key) => {
   expect(() => flatten(outputs)).toThrow(new Error(`output "${key}" has an empty name`));
 });

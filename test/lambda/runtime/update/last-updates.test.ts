@@ -7,16 +7,20 @@ import { expectRequest, requestIn } from '../../../../lambda/shared/protocol/req
 import { anUpdate, aSignedUrl } from '../../../support/requests';
 
 let folder: string;
-beforeEach(() => { folder = mkdtempSync(join(tmpdir(), 'environment-')); });
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'environment-'));
+});
 
 /** Each request comes to a new process. */
 function begin(from: string, to: string, fields: object = {}): UpdateNote {
-  const request = requestIn(anUpdate({
-    ResponseURL: aSignedUrl('https://s3.example'),
-    OldResourceProperties: { name: from },
-    ResourceProperties: { name: to },
-    ...fields,
-  }));
+  const request = requestIn(
+    anUpdate({
+      ResponseURL: aSignedUrl('https://s3.example'),
+      OldResourceProperties: { name: from },
+      ResourceProperties: { name: to },
+      ...fields,
+    }),
+  );
   expectRequest(request);
   return new LastUpdates(folder).begin(request);
 }
@@ -47,7 +51,10 @@ test('a deployment that reverts a successful Update can be rolled back itself', 
   expect(begin('a', 'b').reverses).toBe('untouched');
 });
 
-test.each([['replacement', 'replaced'], ['bob', 'untouched']])('after a replacement, the ID %s means %s', (id, stage) => {
+test.each([
+  ['replacement', 'replaced'],
+  ['bob', 'untouched'],
+])('after a replacement, the ID %s means %s', (id, stage) => {
   begin('a', 'b', { PhysicalResourceId: 'bob' }).record('replaced', 'replacement');
 
   expect(begin('b', 'a', { PhysicalResourceId: id }).reverses).toBe(stage);

@@ -9,7 +9,13 @@ import { LocalResource, type LocalResourceOptions } from '../../../../local';
 import { nothingIsRefused, SimulatedBucket } from '../../../fakes/simulated-bucket';
 
 const TAG = 'cdk-custom-resource-kit:emptier';
-const THEIRS = { Sid: 'Theirs', Effect: 'Allow', Principal: '*', Action: 's3:GetObject', Resource: 'arn:aws:s3:::photos/*' };
+const THEIRS = {
+  Sid: 'Theirs',
+  Effect: 'Allow',
+  Principal: '*',
+  Action: 's3:GetObject',
+  Resource: 'arn:aws:s3:::photos/*',
+};
 const LOCKED = { code: 'AccessDenied', message: 'Access Denied because object protected by object lock.' };
 
 let s3: SimulatedBucket;
@@ -18,7 +24,12 @@ const environment = { ...process.env };
 
 beforeAll(async () => {
   s3 = await SimulatedBucket.start();
-  Object.assign(process.env, { AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test', AWS_ENDPOINT_URL: s3.endpoint });
+  Object.assign(process.env, {
+    AWS_REGION: 'eu-west-1',
+    AWS_ACCESS_KEY_ID: 'test',
+    AWS_SECRET_ACCESS_KEY: 'test',
+    AWS_ENDPOINT_URL: s3.endpoint,
+  });
 });
 afterAll(async () => {
   process.env = environment;
@@ -36,10 +47,7 @@ beforeEach(() => {
 });
 
 /** An emptier that is there already. */
-async function anEmptier(
-  properties: object = {},
-  options: LocalResourceOptions = {},
-): Promise<LocalResource> {
+async function anEmptier(properties: object = {}, options: LocalResourceOptions = {}): Promise<LocalResource> {
   const methods = createMethods({ ...realDeps, stackStatus: async () => status });
   const emptier = new LocalResource(defineHandler(bucketEmptier, methods), { timeout: 60, ...options });
   expect(await emptier.create({ bucketName: 'photos', ...properties })).toMatchObject({ status: 'SUCCESS' });
@@ -54,15 +62,31 @@ test('a bucket on its way out is emptied: writers are kept out, uploads aborted,
 
   expect(result.status).toBe('SUCCESS');
   expect([s3.size, s3.uploads.size]).toEqual([0, 0]);
-  expect(s3.operations.slice(0, 6)).toEqual(['GET tagging', 'GET policy', 'PUT policy', 'GET uploads', 'DELETE uploadId', 'GET versions']);
+  expect(s3.operations.slice(0, 6)).toEqual([
+    'GET tagging',
+    'GET policy',
+    'PUT policy',
+    'GET uploads',
+    'DELETE uploadId',
+    'GET versions',
+  ]);
   expect(s3.operations.at(-1)).toBe('GET versions');
   expect(JSON.parse(s3.policy)).toEqual({
     Version: '2012-10-17',
-    Statement: [THEIRS, {
-      Sid: 'CustomResourceKitEmptiesThisBucket', Effect: 'Deny', Principal: '*', Action: ['s3:PutObject', 's3:ReplicateObject'], Resource: 'arn:aws:s3:::photos/*',
-    }],
+    Statement: [
+      THEIRS,
+      {
+        Sid: 'CustomResourceKitEmptiesThisBucket',
+        Effect: 'Deny',
+        Principal: '*',
+        Action: ['s3:PutObject', 's3:ReplicateObject'],
+        Resource: 'arn:aws:s3:::photos/*',
+      },
+    ],
   });
-  expect(result.logs).toContainEqual(expect.objectContaining({ message: 'the bucket is empty', deletedVersions: 2500, abortedUploads: 2 }));
+  expect(result.logs).toContainEqual(
+    expect.objectContaining({ message: 'the bucket is empty', deletedVersions: 2500, abortedUploads: 2 }),
+  );
 });
 
 test.each([
@@ -116,23 +140,40 @@ test('an imported bucket is emptied when the whole stack is deleted, and at no o
 });
 
 test('an imported bucket stays when the status of the stack cannot be read, and the Delete succeeds: the next one would find the whole stack being deleted', async () => {
-  const stackStatus = async () => { throw new Error('AccessDenied'); };
-  const emptier = new LocalResource(
-    defineHandler(bucketEmptier, createMethods({ ...realDeps, stackStatus })),
-  );
+  const stackStatus = async () => {
+    throw new Error('AccessDenied');
+  };
+  const emptier = new LocalResource(defineHandler(bucketEmptier, createMethods({ ...realDeps, stackStatus })));
   await emptier.create({ bucketName: 'photos', importedBucketName: 'photos' });
 
   const { status: deleted, logs } = await emptier.delete();
 
   expect(deleted).toBe('SUCCESS');
-  expect(logs).toContainEqual(expect.objectContaining({
-    level: 'warn', message: 'left alone: an imported bucket is emptied when its whole stack is deleted, and this one is unknown: AccessDenied',
-  }));
+  expect(logs).toContainEqual(
+    expect.objectContaining({
+      level: 'warn',
+      message:
+        'left alone: an imported bucket is emptied when its whole stack is deleted, and this one is unknown: AccessDenied',
+    }),
+  );
   expect(s3.operations).toEqual([]);
 });
 
 test('keys that XML cannot hold, or changes, are deleted like others', async () => {
-  s3.strangers = new Set(['\n', '\r', ' ', ' a', 'a\u0001b', 'a+b', 'a b', 'a%20b', 'a\uffff', '100%', 'é<&>"\'', 'a/\t/b']);
+  s3.strangers = new Set([
+    '\n',
+    '\r',
+    ' ',
+    ' a',
+    'a\u0001b',
+    'a+b',
+    'a b',
+    'a%20b',
+    'a\uffff',
+    '100%',
+    'é<&>"\'',
+    'a/\t/b',
+  ]);
 
   expect(await (await anEmptier()).delete()).toMatchObject({ status: 'SUCCESS' });
 
@@ -150,7 +191,9 @@ test('versions that S3 is too busy for are deleted later, and no others again', 
   const asked = new Map<number, number>();
   s3.refusal = (index) => {
     asked.set(index, (asked.get(index) ?? 0) + 1);
-    return index % 100 === 0 && asked.get(index) === 1 ? { code: 'SlowDown', message: 'Please reduce your request rate.' } : undefined;
+    return index % 100 === 0 && asked.get(index) === 1
+      ? { code: 'SlowDown', message: 'Please reduce your request rate.' }
+      : undefined;
   };
 
   expect((await (await anEmptier()).delete()).reason).toBeUndefined();
@@ -166,20 +209,28 @@ test('what Object Lock protects fails the deletion with the way out, and others 
 
   expect(deleted).toBe('FAILED');
   expect(reason).toContain(
-    'Object Lock protects s3://photos: wait until its retention ends, or remove its legal hold. To delete the stack all the same, retain the bucket and Resource; '
-    + 'caused by: photos/2026/00000007.jpg (version v7): Access Denied because object protected by object lock.',
+    'Object Lock protects s3://photos: wait until its retention ends, or remove its legal hold. To delete the stack all the same, retain the bucket and Resource; ' +
+      'caused by: photos/2026/00000007.jpg (version v7): Access Denied because object protected by object lock.',
   );
   expect(s3.policy).toBeUndefined();
 });
 
 test('what takes longer than a run goes on in the next one, and tells how far it is', async () => {
   // Every version is refused until the second run has come.
-  s3.refusal = (index) => (index >= 1000 && s3.operations.filter((operation) => operation === 'GET tagging').length < 2 ? { code: 'SlowDown', message: '' } : undefined);
+  s3.refusal = (index) =>
+    index >= 1000 && s3.operations.filter((operation) => operation === 'GET tagging').length < 2
+      ? { code: 'SlowDown', message: '' }
+      : undefined;
 
   const result = await (await anEmptier(undefined, { timeout: 5 })).delete();
 
   expect(result.reason).toBeUndefined();
   expect(s3.size).toBe(0);
   // What was under way when the time was up is deleted, but not counted.
-  expect(result.logs).toContainEqual(expect.objectContaining({ message: 'pending', Pending: { deletedVersions: expect.any(Number), abortedUploads: expect.any(Number) } }));
+  expect(result.logs).toContainEqual(
+    expect.objectContaining({
+      message: 'pending',
+      Pending: { deletedVersions: expect.any(Number), abortedUploads: expect.any(Number) },
+    }),
+  );
 });

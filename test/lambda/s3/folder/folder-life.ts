@@ -38,7 +38,7 @@ export interface Step {
   /** Another one renames the construct. */
   readonly logicalId: string;
   readonly keepPrevious: boolean;
-  readonly fault: typeof FAULTS[number] | 'none';
+  readonly fault: (typeof FAULTS)[number] | 'none';
   /** When the fault comes, counted in requests to S3. */
   readonly moment: number;
 }
@@ -47,17 +47,21 @@ const NAMES = ['index.html', 'a.js', 'b.js', 'grüße/日本 %2B+#.css', 'docs/i
 
 const aContent = fc.constantFrom(undefined, undefined, 'one', 'two');
 
-export const aLife: fc.Arbitrary<readonly Step[]> = fc.array(fc.record({
-  // An app whose folder is empty cannot be synthesized.
-  files: fc.record(Object.fromEntries(NAMES.map((name) => [name, aContent])))
-    .filter((files) => Object.values(files).some((text) => text !== undefined)),
-  cacheControl: fc.constantFrom(undefined, undefined, 'no-cache'),
-  prefix: fc.constantFrom('web/', 'web/', 'web/', 'new/'),
-  logicalId: fc.constantFrom('Site', 'Site', 'Site', 'Renamed'),
-  keepPrevious: fc.constantFrom(true, true, false),
-  fault: fc.constantFrom('none' as const, 'none' as const, ...FAULTS),
-  moment: fc.integer({ min: 0, max: 15 }),
-}), { minLength: 2, maxLength: 4 });
+export const aLife: fc.Arbitrary<readonly Step[]> = fc.array(
+  fc.record({
+    // An app whose folder is empty cannot be synthesized.
+    files: fc
+      .record(Object.fromEntries(NAMES.map((name) => [name, aContent])))
+      .filter((files) => Object.values(files).some((text) => text !== undefined)),
+    cacheControl: fc.constantFrom(undefined, undefined, 'no-cache'),
+    prefix: fc.constantFrom('web/', 'web/', 'web/', 'new/'),
+    logicalId: fc.constantFrom('Site', 'Site', 'Site', 'Renamed'),
+    keepPrevious: fc.constantFrom(true, true, false),
+    fault: fc.constantFrom('none' as const, 'none' as const, ...FAULTS),
+    moment: fc.integer({ min: 0, max: 15 }),
+  }),
+  { minLength: 2, maxLength: 4 },
+);
 
 /** What others have in the same folder. */
 const THEIRS = { 'web/upload.png': 'theirs', 'web/uploads/a.png': 'theirs' };
@@ -79,11 +83,11 @@ const ANSWERS = 'https://cloudformation-custom-resource-response-useast1.s3.amaz
 /** Contents and cache headers by key. */
 type Objects = Readonly<Record<string, string>>;
 
-const listFiles = (files: Step['files']): (readonly [string, string])[] => (
-  Object.entries(files).flatMap(([name, text]) => (text === undefined ? [] : [[name, text] as const])));
+const listFiles = (files: Step['files']): (readonly [string, string])[] =>
+  Object.entries(files).flatMap(([name, text]) => (text === undefined ? [] : [[name, text] as const]));
 
-const listObjects = ({ files, prefix, cacheControl }: Step): Objects => (
-  Object.fromEntries(listFiles(files).map(([name, text]) => [`${prefix}${name}`, shown(text, cacheControl)])));
+const listObjects = ({ files, prefix, cacheControl }: Step): Objects =>
+  Object.fromEntries(listFiles(files).map(([name, text]) => [`${prefix}${name}`, shown(text, cacheControl)]));
 
 interface Process {
   isAlive: boolean;
@@ -109,13 +113,22 @@ export class Life {
 
   /** @param number tells its bucket from those of other lives */
   constructor(
-    private readonly s3: TinyS3, private readonly client: S3Client, number: number, variants: Variants,
+    private readonly s3: TinyS3,
+    private readonly client: S3Client,
+    number: number,
+    variants: Variants,
   ) {
     this.bucket = `site-${number}`;
     this.cloud = new ScriptedCloud(undefined, {
       ...variants,
       failures: async ({ logicalId, phase }) => {
-        if (phase !== 'forward' || (logicalId === 'Sibling' ? this.step?.fault !== 'sibling fails' : this.step?.fault !== 'parallel sibling fails')) return undefined;
+        if (
+          phase !== 'forward' ||
+          (logicalId === 'Sibling'
+            ? this.step?.fault !== 'sibling fails'
+            : this.step?.fault !== 'parallel sibling fails')
+        )
+          return undefined;
         if (logicalId === 'Parallel') await setTimeout((this.step?.moment ?? 0) ** 2);
         return 'ordered';
       },
@@ -163,7 +176,11 @@ export class Life {
     const content = Object.fromEntries(listFiles(files));
     const asset = `assets/${createHash('sha256').update(JSON.stringify(content)).digest('hex')}.zip`;
     this.s3.objects.set(asset, { text: JSON.stringify(content), bytes: aZip(content), headers: {} });
-    const sibling = (more: object) => ({ Type: 'AWS::SSM::Parameter', Properties: { Type: 'String', Value: String(index) }, ...more });
+    const sibling = (more: object) => ({
+      Type: 'AWS::SSM::Parameter',
+      Properties: { Type: 'String', Value: String(index) },
+      ...more,
+    });
     const headers = cacheControl === undefined ? undefined : [{ files: '**', cacheControl }];
     const common = { ServiceToken: TOKEN, ServiceTimeout: 3600, bucketName: this.bucket };
     const Properties = { ...common, prefix, asset, headers, keepPrevious };
@@ -178,9 +195,15 @@ export class Life {
 
   /** Contents and cache headers by key. */
   private found(): Objects {
-    const own = [...this.s3.objects].filter(([name]) => (
-      name.startsWith(`${this.bucket}/`) && !(this.mayHaveBackups && name.endsWith(BACKUP_SUFFIX))));
-    return Object.fromEntries(own.map(([name, { text, headers }]) => [name.slice(this.bucket.length + 1), shown(text, headers['cache-control'])]));
+    const own = [...this.s3.objects].filter(
+      ([name]) => name.startsWith(`${this.bucket}/`) && !(this.mayHaveBackups && name.endsWith(BACKUP_SUFFIX)),
+    );
+    return Object.fromEntries(
+      own.map(([name, { text, headers }]) => [
+        name.slice(this.bucket.length + 1),
+        shown(text, headers['cache-control']),
+      ]),
+    );
   }
 
   /** The files of the release, and what `keepPrevious` keeps of those that were there before. */
@@ -189,13 +212,13 @@ export class Life {
     const keeps = step.keepPrevious && held?.logicalId === step.logicalId && held.prefix === step.prefix;
     if (!keeps) return { ...THEIRS, ...listObjects(step) };
     const hasSameFiles = isDeepStrictEqual(listFiles(held.files), listFiles(step.files));
-    return { ...THEIRS, ...hasSameFiles ? before : listObjects(held), ...listObjects(step) };
+    return { ...THEIRS, ...(hasSameFiles ? before : listObjects(held)), ...listObjects(step) };
   }
 
   /** The release from before. Files that were kept from the one before that may be gone. */
   private wantedAfterRollback(before: Objects, found: Objects): Objects {
     const kept = Object.entries(before).filter(([key]) => key in found);
-    return { ...Object.fromEntries(kept), ...THEIRS, ...this.held && listObjects(this.held) };
+    return { ...Object.fromEntries(kept), ...THEIRS, ...(this.held && listObjects(this.held)) };
   }
 
   private told(index: number, step: Step, problem: string): string {
@@ -217,13 +240,18 @@ export class Life {
     const fault = isKilledOnce ? undefined : this.step?.fault;
     const process: Process = { isAlive: true, fault, left: this.step?.moment ?? 0 };
     const write = (line: string): void => void this.log.push(line);
-    const { kind }: KindHandler = defineHandler(bucketFolder, createMethods({
-      connect: () => asSeenBy(process, this.client),
-      now: Date.now,
-      sleep,
-      stackStatus: async () => this.cloud.describe().status,
-      connectToCloudFront: () => { throw new Error('no distribution'); },
-    }));
+    const { kind }: KindHandler = defineHandler(
+      bucketFolder,
+      createMethods({
+        connect: () => asSeenBy(process, this.client),
+        now: Date.now,
+        sleep,
+        stackStatus: async () => this.cloud.describe().status,
+        connectToCloudFront: () => {
+          throw new Error('no distribution');
+        },
+      }),
+    );
     const runtime = aRuntime(
       {},
       {
@@ -234,14 +262,18 @@ export class Life {
     );
     const context = aContext(fault === 'short runs' ? SHORTEST_RUN + 50 * this.runs : 60_000);
     const returned = await runtime.handle(event, context);
-    await respond(process.isAlive ? aSuccess(event, returned) : aFailure(event, 'Runtime.ExitError', 'killed'), aContext(), {
-      put,
-      sleep,
-      now: Date.now,
-      foreignSenders: false,
-      log: createLogger({ write, secrets: new Secrets() }),
-      pollLater: async (next) => this.begin(this.invoke(next.request, put)),
-    });
+    await respond(
+      process.isAlive ? aSuccess(event, returned) : aFailure(event, 'Runtime.ExitError', 'killed'),
+      aContext(),
+      {
+        put,
+        sleep,
+        now: Date.now,
+        foreignSenders: false,
+        log: createLogger({ write, secrets: new Secrets() }),
+        pollLater: async (next) => this.begin(this.invoke(next.request, put)),
+      },
+    );
   }
 }
 
@@ -253,15 +285,16 @@ async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
 }
 
 /** One client for all functions, since it takes time to make one. */
-export const connect = (s3: TinyS3): S3Client => new S3Client({
-  endpoint: s3.endpoint,
-  region: 'eu-west-1',
-  credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
-  forcePathStyle: true,
-  maxAttempts: 1,
-  logger: { debug() {}, info() {}, warn() {}, error() {} },
-  requestChecksumCalculation: 'WHEN_REQUIRED',
-});
+export const connect = (s3: TinyS3): S3Client =>
+  new S3Client({
+    endpoint: s3.endpoint,
+    region: 'eu-west-1',
+    credentials: { accessKeyId: 'test', secretAccessKey: 'test' },
+    forcePathStyle: true,
+    maxAttempts: 1,
+    logger: { debug() {}, info() {}, warn() {}, error() {} },
+    requestChecksumCalculation: 'WHEN_REQUIRED',
+  });
 
 /** S3 as one function finds it: slow, and with the fault of the deployment. */
 function asSeenBy(process: Process, s3: S3Client): S3Client {
@@ -279,4 +312,5 @@ function asSeenBy(process: Process, s3: S3Client): S3Client {
   return Object.assign(Object.create(s3), { send, destroy: () => undefined });
 }
 
-const shown = (text: string, cacheControl: string | undefined): string => (cacheControl === undefined ? text : `${text}, ${cacheControl}`);
+const shown = (text: string, cacheControl: string | undefined): string =>
+  cacheControl === undefined ? text : `${text}, ${cacheControl}`;

@@ -12,7 +12,8 @@ import { aContext, aCreate, aDelete, anUpdate, type RequestEvent } from '../../.
 
 type Handler = (event: unknown, context: unknown) => Promise<unknown>;
 const bundle: Record<'bucketFolder' | 'bucketObject', Handler> = createRequire(__filename)(
-  path.join(__dirname, '../../../../assets/s3/index.js'));
+  path.join(__dirname, '../../../../assets/s3/index.js'),
+);
 
 export const ROLLING_BACK = 'UPDATE_ROLLBACK_IN_PROGRESS';
 
@@ -25,7 +26,8 @@ let cloudFormation: ResponseServer;
 const stacks = createServer((_request, response) => {
   stack.calls += 1;
   const member = `<Stacks><member><StackStatus>${stack.status}</StackStatus></member></Stacks>`;
-  response.writeHead(stack.status === undefined ? 403 : 200, { 'content-type': 'text/xml' })
+  response
+    .writeHead(stack.status === undefined ? 403 : 200, { 'content-type': 'text/xml' })
     .end(`<DescribeStacksResponse><DescribeStacksResult>${member}</DescribeStacksResult></DescribeStacksResponse>`);
 });
 
@@ -67,7 +69,7 @@ let assets = 0;
 
 /** Uploads an archive, and returns the properties of a folder with it. */
 export function aRelease(files: Files, more: object = {}, options?: ZipOptions) {
-  const asset = `assets/${assets += 1}.zip`;
+  const asset = `assets/${(assets += 1)}.zip`;
   s3.objects.set(asset, { text: '', bytes: aZip(files, options), headers: {} });
   return { bucketName: 'site', prefix: 'web/', asset, ...more };
 }
@@ -81,7 +83,8 @@ export class Resource {
   private previous: object = {};
 
   constructor(
-    private readonly logicalId = 'Site', private readonly type: 'Folder' | 'Object' = 'Folder',
+    private readonly logicalId = 'Site',
+    private readonly type: 'Folder' | 'Object' = 'Folder',
     private readonly more: Partial<RequestEvent> = {},
   ) {}
 
@@ -101,8 +104,7 @@ export class Resource {
   }
 
   async delete(status = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS'): Promise<ResponseBody> {
-    return during(status, async () => (
-      this.send(aDelete({ ...this.describe(), PhysicalResourceId: this.id }))));
+    return during(status, async () => this.send(aDelete({ ...this.describe(), PhysicalResourceId: this.id })));
   }
 
   private describe() {
@@ -115,8 +117,9 @@ export class Resource {
     const handler = bundle[`bucket${this.type}`];
     cloudFormation.clear();
     s3.requests.length = 0;
-    let returned: { readonly answer?: Begun & ResponseBody } = (
-      Object(await handler(event, aContext(this.remainingTime))));
+    let returned: { readonly answer?: Begun & ResponseBody } = Object(
+      await handler(event, aContext(this.remainingTime)),
+    );
     for (let Attempt = 1; returned.answer?.Status === 'PENDING'; Attempt += 1) {
       const poll = { ...returned.answer, Since: new Date().toISOString(), Attempt, Lost: 0 };
       const Existed = event.RequestType !== 'Create';
@@ -131,7 +134,9 @@ export class Resource {
 async function during<T>(status: string, work: () => Promise<T>): Promise<T> {
   const before = stack.status;
   if (before !== undefined) stack.status = status;
-  return work().finally(() => { stack.status = before; });
+  return work().finally(() => {
+    stack.status = before;
+  });
 }
 
 /** A folder that is deployed. */
@@ -147,13 +152,17 @@ export function putManually(name: string, text: string): void {
 }
 
 /** The contents under a prefix, by name. */
-export const site = (prefix = 'web/'): Record<string, string> => Object.fromEntries([...s3.objects]
-  .filter(([name]) => name.startsWith(`site/${prefix}`))
-  .map(([name, { text }]) => [name.slice(`site/${prefix}`.length), text]));
+export const site = (prefix = 'web/'): Record<string, string> =>
+  Object.fromEntries(
+    [...s3.objects]
+      .filter(([name]) => name.startsWith(`site/${prefix}`))
+      .map(([name, { text }]) => [name.slice(`site/${prefix}`.length), text]),
+  );
 
 /** The writes and deletes of the last request. */
-export const changes = (): string[] => s3.requests
-  .filter((request) => /^(?:PUT|DELETE) site/.test(request))
-  .map((request) => request.replace('site/web/', ''));
+export const changes = (): string[] =>
+  s3.requests
+    .filter((request) => /^(?:PUT|DELETE) site/.test(request))
+    .map((request) => request.replace('site/web/', ''));
 
 export const SUCCESS = { Status: 'SUCCESS' };

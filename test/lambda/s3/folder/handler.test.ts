@@ -1,21 +1,25 @@
 import { randomBytes } from 'node:crypto';
 import { crc32 } from 'node:zlib';
-import {
-  aFolder, aRelease, changes, putManually, Resource, s3, site, stack, SUCCESS, useServers,
-} from './function';
+import { aFolder, aRelease, changes, putManually, Resource, s3, site, stack, SUCCESS, useServers } from './function';
 import type { ZipOptions } from '../../../fakes/zip';
 
 useServers();
 
 const FILES = {
-  'index.html': '<script src=a.js>', 'a.js': 'a', 'grüße/日本 %2B+#.css': 'body{}', 'empty.txt': '', 'LICENSE': 'free',
+  'index.html': '<script src=a.js>',
+  'a.js': 'a',
+  'grüße/日本 %2B+#.css': 'body{}',
+  'empty.txt': '',
+  LICENSE: 'free',
 };
 
 const failure = (reason: string) => ({ Status: 'FAILED', Reason: expect.stringContaining(reason) });
 
 describe('create', () => {
   test.each<[string, ZipOptions]>([
-    ['deflated', {}], ['stored', { stored: true }], ['followed by their sizes', { sizesBehind: true }],
+    ['deflated', {}],
+    ['stored', { stored: true }],
+    ['followed by their sizes', { sizesBehind: true }],
     ['in ZIP64 format', { zip64: true }],
   ])('writes files that are %s', async (_, options) => {
     const large = 'large '.repeat(200_000);
@@ -27,8 +31,11 @@ describe('create', () => {
   });
 
   test('writes pages last, and recognizes them by content type', async () => {
-    const files = { 'about': 'page', 'index.html.br': 'page', 'a.xhtml': 'page', 'raw.html': '', 'z.js': '' };
-    const headers = [{ files: 'about', contentType: 'text/html' }, { files: 'raw.html', contentType: 'text/plain' }];
+    const files = { about: 'page', 'index.html.br': 'page', 'a.xhtml': 'page', 'raw.html': '', 'z.js': '' };
+    const headers = [
+      { files: 'about', contentType: 'text/html' },
+      { files: 'raw.html', contentType: 'text/plain' },
+    ];
 
     await aFolder(files, { headers });
 
@@ -43,7 +50,10 @@ describe('create', () => {
     expect(site()).toEqual({ 'a.js': 'second', 'b.js': 'b', 'index.html': 'page' });
   });
 
-  test.each([['hashes', 1], ['uploads', 2]])('retries a download that breaks while it %s', async (_, broken) => {
+  test.each([
+    ['hashes', 1],
+    ['uploads', 2],
+  ])('retries a download that breaks while it %s', async (_, broken) => {
     const film = randomBytes(2_000_000);
     let downloads = 0;
     s3.breaks = (_request, bytes) => bytes > 1_500_000 && (downloads += 1) === broken;
@@ -80,8 +90,12 @@ describe('create', () => {
     const response = await folder.create(aRelease({ 'a.js': 'a', 'b.js': 'b' }));
     await folder.delete('ROLLBACK_IN_PROGRESS');
 
-    expect(response).toMatchObject(failure('s3://site/web/b.js holds an object that this resource did not write: '
-      + 'exclude that file, choose another prefix or delete that object; overwrite: true replaces it'));
+    expect(response).toMatchObject(
+      failure(
+        's3://site/web/b.js holds an object that this resource did not write: ' +
+          'exclude that file, choose another prefix or delete that object; overwrite: true replaces it',
+      ),
+    );
     expect(site()).toEqual({ 'b.js': 'theirs' });
   });
 

@@ -14,11 +14,16 @@ test.each([
 });
 
 test('an empty encoding means that the file is not encoded', () => {
-  expect(headersBy([{ files: '*.gz', contentEncoding: '', contentType: 'application/gzip' }])('app.js.gz')).toEqual({ ContentType: 'application/gzip' });
+  expect(headersBy([{ files: '*.gz', contentEncoding: '', contentType: 'application/gzip' }])('app.js.gz')).toEqual({
+    ContentType: 'application/gzip',
+  });
 });
 
 test('where several rules fit, later ones count, header by header', () => {
-  const headersOf = headersBy([{ files: '**', cacheControl: 'max-age=9', contentDisposition: 'inline' }, { files: '*.html', cacheControl: 'no-cache' }]);
+  const headersOf = headersBy([
+    { files: '**', cacheControl: 'max-age=9', contentDisposition: 'inline' },
+    { files: '*.html', cacheControl: 'no-cache' },
+  ]);
 
   expect(headersOf('docs/index.html')).toMatchObject({ CacheControl: 'no-cache', ContentDisposition: 'inline' });
   expect(headersOf('a.js')).toMatchObject({ CacheControl: 'max-age=9' });

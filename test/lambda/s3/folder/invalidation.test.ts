@@ -38,13 +38,15 @@ describe('paths', () => {
     expect(choosePaths('site', prefix, origins(...paths))).toEqual(expected);
   });
 
-  test.each([['viewer-request', '/*'], ['viewer-response', '/web/*']] as const)(
-    'behind a %s function are %s', (EventType, expected) => {
-      const FunctionAssociations = { Quantity: 1, Items: [{ FunctionARN: 'arn', EventType }] };
-      const behavior = { TargetOriginId: 'site', ViewerProtocolPolicy: 'allow-all', FunctionAssociations } as const;
+  test.each([
+    ['viewer-request', '/*'],
+    ['viewer-response', '/web/*'],
+  ] as const)('behind a %s function are %s', (EventType, expected) => {
+    const FunctionAssociations = { Quantity: 1, Items: [{ FunctionARN: 'arn', EventType }] };
+    const behavior = { TargetOriginId: 'site', ViewerProtocolPolicy: 'allow-all', FunctionAssociations } as const;
 
-      expect(choosePaths('site', 'web/', { DefaultCacheBehavior: behavior })).toEqual([expected]);
-    });
+    expect(choosePaths('site', 'web/', { DefaultCacheBehavior: behavior })).toEqual([expected]);
+  });
 });
 
 test('every change sends one wildcard, and a deployment without a change sends none', async () => {
@@ -67,7 +69,9 @@ test('distributionPaths replaces the wildcard', async () => {
 });
 
 test.each([
-  [503, 'ServiceUnavailable', 25], [400, 'Throttling', 3], [400, 'TooManyInvalidationsInProgress', 3],
+  [503, 'ServiceUnavailable', 25],
+  [400, 'Throttling', 3],
+  [400, 'TooManyInvalidationsInProgress', 3],
   [403, 'AccessDenied', 3],
 ])('%d %s is retried, without touching the bucket again', async (status, code, times) => {
   const folder = await aSite();
@@ -81,14 +85,16 @@ test.each([
   expect(cloudFront.invalidations).toHaveLength(1);
 });
 
-test.each([[403, 'AccessDenied'], [404, 'NoSuchDistribution']])(
-  'a lasting %d %s fails the Update, but neither its rollback nor a Delete', async (status, code) => {
-    const folder = await aSite();
-    cloudFront.failure = () => [status, code];
+test.each([
+  [403, 'AccessDenied'],
+  [404, 'NoSuchDistribution'],
+])('a lasting %d %s fails the Update, but neither its rollback nor a Delete', async (status, code) => {
+  const folder = await aSite();
+  cloudFront.failure = () => [status, code];
 
-    expect((await folder.update(next())).Reason).toContain('could not invalidate the caches of distribution E1');
-    expect([await folder.rollBack(), await folder.delete()]).toMatchObject([SUCCESS, SUCCESS]);
-  });
+  expect((await folder.update(next())).Reason).toContain('could not invalidate the caches of distribution E1');
+  expect([await folder.rollBack(), await folder.delete()]).toMatchObject([SUCCESS, SUCCESS]);
+});
 
 test('an outage does not keep a rollback waiting', async () => {
   const folder = await aSite();

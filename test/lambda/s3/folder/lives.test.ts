@@ -20,27 +20,28 @@ const listeners = process.getMaxListeners();
 beforeAll(() => void process.setMaxListeners(0));
 afterAll(() => void process.setMaxListeners(listeners));
 
-test('random lives of folders', async () => {
-  const s3 = await TinyS3.start();
-  const client = connect(s3);
-  const lives = [...fc.sample(aLife, { numRuns: LIVES, seed: SEED }).entries()];
-  const problems: string[] = [];
-  const worker = async (): Promise<void> => {
-    for (let next = lives.pop(); next !== undefined && problems.length === 0; next = lives.pop()) {
-      const [index, steps] = next;
-      const problem = await new Life(
-        s3,
-        client,
-        index,
-        VARIANTS[index % VARIANTS.length] ?? DEFAULT_VARIANTS,
-      ).play(steps);
-      if (problem !== undefined) problems.push(`life ${index}: ${problem}`);
+test(
+  'random lives of folders',
+  async () => {
+    const s3 = await TinyS3.start();
+    const client = connect(s3);
+    const lives = [...fc.sample(aLife, { numRuns: LIVES, seed: SEED }).entries()];
+    const problems: string[] = [];
+    const worker = async (): Promise<void> => {
+      for (let next = lives.pop(); next !== undefined && problems.length === 0; next = lives.pop()) {
+        const [index, steps] = next;
+        const problem = await new Life(s3, client, index, VARIANTS[index % VARIANTS.length] ?? DEFAULT_VARIANTS).play(
+          steps,
+        );
+        if (problem !== undefined) problems.push(`life ${index}: ${problem}`);
+      }
+    };
+    try {
+      await Promise.all(Array.from({ length: AT_ONCE }, worker));
+    } finally {
+      await s3.close();
     }
-  };
-  try {
-    await Promise.all(Array.from({ length: AT_ONCE }, worker));
-  } finally {
-    await s3.close();
-  }
-  expect(problems.join('\n\n')).toBe('');
-}, TIMEOUT_MILLISECONDS);
+    expect(problems.join('\n\n')).toBe('');
+  },
+  TIMEOUT_MILLISECONDS,
+);

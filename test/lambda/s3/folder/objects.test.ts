@@ -22,25 +22,34 @@ beforeAll(async () => {
 afterAll(async () => s3.close());
 beforeEach(() => s3.objects.clear());
 
-const aWriter = (turn: string): Writer => (
-  { id: 'Site-1', stackId: 'stack', turn, overwrite: false, isSameRelease: false, isRollback: async () => false });
+const aWriter = (turn: string): Writer => ({
+  id: 'Site-1',
+  stackId: 'stack',
+  turn,
+  overwrite: false,
+  isSameRelease: false,
+  isRollback: async () => false,
+});
 const [before, late, rollback] = [aWriter('1'), aWriter('2'), aWriter('3')];
 
 /**
  * @param meanwhile what happens after the request has looked at the object, and before S3 gets the new one
  */
-async function put(
-  writer: Writer, text: string, change: Change, meanwhile?: () => Promise<unknown>,
-): Promise<void> {
+async function put(writer: Writer, text: string, change: Change, meanwhile?: () => Promise<unknown>): Promise<void> {
   const bytes = Buffer.from(text);
   const archive = { ...place, tail: bytes, tailStart: 0 };
   const entry = { name: 'a.js', isDeflated: false, crc32: 0, packedSize: 0, size: bytes.length, start: 0, end: 0 };
   const hashes = { sha256: hash('sha256', bytes, 'base64'), eTag: '', digest: () => text };
   const interruptions = [meanwhile];
-  await writeFile(place, writer, { ...hashes, name: 'a.js', file: { ...entry, archive }, headers: {}, change }, async () => {
-    await interruptions.pop()?.();
-    return bytes;
-  });
+  await writeFile(
+    place,
+    writer,
+    { ...hashes, name: 'a.js', file: { ...entry, archive }, headers: {}, change },
+    async () => {
+      await interruptions.pop()?.();
+      return bytes;
+    },
+  );
 }
 
 const found = () => s3.objects.get('site/a.js')?.text;
@@ -48,7 +57,9 @@ const found = () => s3.objects.get('site/a.js')?.text;
 test('a late update does not write over what the rollback has written again, although it is the same', async () => {
   await put(before, 'old', 'added');
 
-  await expect(put(late, 'new', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(SupersededError);
+  await expect(put(late, 'new', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(
+    SupersededError,
+  );
 
   expect(found()).toBe('old');
 });
@@ -57,7 +68,9 @@ test('nor when it had written once, and the answer was lost', async () => {
   await put(before, 'old', 'added');
   await put(late, 'new', 'changed');
 
-  await expect(put(late, 'other', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(SupersededError);
+  await expect(put(late, 'other', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(
+    SupersededError,
+  );
 
   expect(found()).toBe('old');
 });

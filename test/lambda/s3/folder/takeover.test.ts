@@ -1,6 +1,15 @@
 /** Objects that change hands between folders and `BucketObject`s, and come back in a rollback. */
 import {
-  aFolder, aRelease, putManually, Resource, ROLLING_BACK, s3, site, stack, SUCCESS, useServers,
+  aFolder,
+  aRelease,
+  putManually,
+  Resource,
+  ROLLING_BACK,
+  s3,
+  site,
+  stack,
+  SUCCESS,
+  useServers,
 } from './function';
 
 useServers();
@@ -54,21 +63,23 @@ test('the backups of a retained folder go when its successor changes or deletes 
   expect(site()).toEqual({});
 });
 
-test.each([['giver', 'taker'], ['taker', 'giver']] as const)(
-  'a file that moves between folders comes back if the %s is rolled back first', async (...order) => {
-    const folders = {
-      giver: await aFolder({ 'a.js': 'a', 'docs/moved.js': 'old' }),
-      taker: await aFolder({ 'b.js': 'b' }, { prefix: 'web/docs/' }, 'Docs'),
-    };
-    const before = site();
-    await folders.taker.update(aRelease({ 'b.js': 'b', 'moved.js': 'new' }, { prefix: 'web/docs/' }));
-    await folders.giver.update(aRelease({ 'a.js': 'a' }));
-    expect(site()).toEqual({ ...before, 'docs/moved.js': 'new' });
+test.each([
+  ['giver', 'taker'],
+  ['taker', 'giver'],
+] as const)('a file that moves between folders comes back if the %s is rolled back first', async (...order) => {
+  const folders = {
+    giver: await aFolder({ 'a.js': 'a', 'docs/moved.js': 'old' }),
+    taker: await aFolder({ 'b.js': 'b' }, { prefix: 'web/docs/' }, 'Docs'),
+  };
+  const before = site();
+  await folders.taker.update(aRelease({ 'b.js': 'b', 'moved.js': 'new' }, { prefix: 'web/docs/' }));
+  await folders.giver.update(aRelease({ 'a.js': 'a' }));
+  expect(site()).toEqual({ ...before, 'docs/moved.js': 'new' });
 
-    for (const name of order) expect(await folders[name].rollBack()).toMatchObject(SUCCESS);
+  for (const name of order) expect(await folders[name].rollBack()).toMatchObject(SUCCESS);
 
-    expect(site()).toEqual(before);
-  });
+  expect(site()).toEqual(before);
+});
 
 test('a rollback leaves the keys filled that overwrite took from someone else', async () => {
   putManually('index.html', 'theirs');

@@ -12,7 +12,12 @@ const BUNDLE = path.join(__dirname, '../../../../assets/s3/index.js');
 const { bucketObject: handler }: { bucketObject(event: unknown, context: unknown): Promise<unknown> } =
   createRequire(__filename)(BUNDLE);
 
-const ENVIRONMENT = { AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test', AWS_SESSION_TOKEN: 'test' };
+const ENVIRONMENT = {
+  AWS_REGION: 'eu-west-1',
+  AWS_ACCESS_KEY_ID: 'test',
+  AWS_SECRET_ACCESS_KEY: 'test',
+  AWS_SESSION_TOKEN: 'test',
+};
 const OBJECT = { bucketName: 'site', key: 'hello.txt', text: 'hello', defaultContentType: 'text/plain' };
 const ABOUT = { ResourceType: 'Custom::BucketObject', LogicalResourceId: 'Hello' };
 
@@ -95,7 +100,10 @@ describe('create', () => {
   test('is one request to S3', async () => {
     const answer = await create();
 
-    expect(answer).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expect.stringMatching(/^Hello-[0-9a-f]{16}$/) });
+    expect(answer).toMatchObject({
+      Status: 'SUCCESS',
+      PhysicalResourceId: expect.stringMatching(/^Hello-[0-9a-f]{16}$/),
+    });
     expect(answer.Data).toEqual({
       bucketName: 'site',
       objectKey: 'hello.txt',
@@ -106,7 +114,9 @@ describe('create', () => {
       objectUrl: `${s3.endpoint}/site/hello.txt`,
     });
     expect(s3.requests).toEqual(['PUT site/hello.txt']);
-    expect(s3.objects.get('site/hello.txt')?.headers['x-amz-meta-physical-resource-id']).toBe(answer.PhysicalResourceId);
+    expect(s3.objects.get('site/hello.txt')?.headers['x-amz-meta-physical-resource-id']).toBe(
+      answer.PhysicalResourceId,
+    );
   });
 
   test('writes JSON with the types that the stack gave its values', async () => {
@@ -116,9 +126,18 @@ describe('create', () => {
   });
 
   test.each([
-    ['index.html', 'text/html'], ['a/app.js', 'text/javascript'], ['app.css', 'text/css'], ['config.JSON', 'application/json'], ['favicon.ico', 'image/vnd.microsoft.icon'],
-    ['sheet.xlsx', 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'], ['font.woff2', 'font/woff2'], ['image.svg', 'image/svg+xml'],
-    ['site.webmanifest', 'application/manifest+json'], ['README', 'text/plain'], ['a.html/b', 'text/plain'], ['x.unheard-of', 'text/plain'],
+    ['index.html', 'text/html'],
+    ['a/app.js', 'text/javascript'],
+    ['app.css', 'text/css'],
+    ['config.JSON', 'application/json'],
+    ['favicon.ico', 'image/vnd.microsoft.icon'],
+    ['sheet.xlsx', 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'],
+    ['font.woff2', 'font/woff2'],
+    ['image.svg', 'image/svg+xml'],
+    ['site.webmanifest', 'application/manifest+json'],
+    ['README', 'text/plain'],
+    ['a.html/b', 'text/plain'],
+    ['x.unheard-of', 'text/plain'],
   ])('the content type of %s is %s', async (key, type) => {
     await create({ key });
 
@@ -147,7 +166,9 @@ describe('create', () => {
   test('under a writer that is always faster gives up', async () => {
     refuse('PUT', { status: 412, code: 'PreconditionFailed' });
 
-    expect((await create()).Reason).toContain('s3://site/hello.txt is written by somebody else, again and again; choose another key');
+    expect((await create()).Reason).toContain(
+      's3://site/hello.txt is written by somebody else, again and again; choose another key',
+    );
   });
 
   test('without a content is an error', async () => {
@@ -155,19 +176,27 @@ describe('create', () => {
   });
 
   test('with a storage class that nobody knows is an error', async () => {
-    expect((await create({ storageClass: 'WARM' })).Reason).toMatch(/^storageClass: expected one of .*STANDARD_IA.*, got "WARM" \(/);
+    expect((await create({ storageClass: 'WARM' })).Reason).toMatch(
+      /^storageClass: expected one of .*STANDARD_IA.*, got "WARM" \(/,
+    );
   });
 
   test('without credentials is an error', async () => {
     delete process.env.AWS_ACCESS_KEY_ID;
 
-    expect((await create()).Reason).toContain('AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY must be in the environment, as Lambda sets them');
+    expect((await create()).Reason).toContain(
+      'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY must be in the environment, as Lambda sets them',
+    );
   });
 });
 
 describe('what S3 says no to is told with what to change', () => {
   test.each<[string, Refusal, string]>([
-    ['missing bucket', { status: 404, code: 'NoSuchBucket' }, 'bucket "site" does not exist: create it before the object, or correct its name'],
+    [
+      'missing bucket',
+      { status: 404, code: 'NoSuchBucket' },
+      'bucket "site" does not exist: create it before the object, or correct its name',
+    ],
     [
       'another region, by redirect',
       { status: 301, code: 'PermanentRedirect', headers: { 'x-amz-bucket-region': 'us-east-1' } },
@@ -175,31 +204,55 @@ describe('what S3 says no to is told with what to change', () => {
     ],
     [
       'another region, by signature',
-      { status: 400, code: 'AuthorizationHeaderMalformed', message: "The authorization header is malformed; the region 'eu-west-1' is wrong; expecting 'eu-central-1'" },
+      {
+        status: 400,
+        code: 'AuthorizationHeaderMalformed',
+        message: "The authorization header is malformed; the region 'eu-west-1' is wrong; expecting 'eu-central-1'",
+      },
       'bucket "site" is in eu-central-1: import it with its region (Bucket.fromBucketAttributes)',
     ],
     [
       'another region, unnamed',
-      { status: 400, code: 'IllegalLocationConstraintException', message: 'The unspecified location constraint is incompatible' },
+      {
+        status: 400,
+        code: 'IllegalLocationConstraintException',
+        message: 'The unspecified location constraint is incompatible',
+      },
       'bucket "site" is in another region: import it with its region (Bucket.fromBucketAttributes)',
     ],
     [
       'explicit denial',
-      { status: 403, code: 'AccessDenied', message: 'User: x is not authorized to perform: s3:PutObject with an explicit deny in a resource-based policy' },
-      'denied to write s3://site/hello.txt: allow the provider\'s role in the bucket\'s policy, and look for denials in the policies of the organization and of endpoints',
+      {
+        status: 403,
+        code: 'AccessDenied',
+        message: 'User: x is not authorized to perform: s3:PutObject with an explicit deny in a resource-based policy',
+      },
+      "denied to write s3://site/hello.txt: allow the provider's role in the bucket's policy, and look for denials in the policies of the organization and of endpoints",
     ],
     [
       'explicit denial of a KMS key',
-      { status: 403, code: 'AccessDenied', message: 'not authorized to perform: kms:GenerateDataKey with an explicit deny in a resource-based policy' },
-      'the KMS key for s3://site/hello.txt is denied: pass it as encryptionKey, and allow the provider\'s role kms:GenerateDataKey and kms:Decrypt in the key\'s policy',
+      {
+        status: 403,
+        code: 'AccessDenied',
+        message: 'not authorized to perform: kms:GenerateDataKey with an explicit deny in a resource-based policy',
+      },
+      "the KMS key for s3://site/hello.txt is denied: pass it as encryptionKey, and allow the provider's role kms:GenerateDataKey and kms:Decrypt in the key's policy",
     ],
-    ['disabled KMS key', { status: 400, code: 'KMS.DisabledException' }, 'the KMS key for s3://site/hello.txt cannot be used: enable it, or pass another encryptionKey'],
+    [
+      'disabled KMS key',
+      { status: 400, code: 'KMS.DisabledException' },
+      'the KMS key for s3://site/hello.txt cannot be used: enable it, or pass another encryptionKey',
+    ],
     [
       'Object Lock',
       { status: 403, code: 'AccessDenied', message: 'Access Denied because object protected by object lock.' },
       'Object Lock protects s3://site/hello.txt: wait until its retention ends, or remove its legal hold',
     ],
-    ['anything else', { status: 400, code: 'MetadataTooLarge', message: 'Your metadata headers exceed the maximum' }, 'could not write s3://site/hello.txt; caused by: Your metadata headers exceed'],
+    [
+      'anything else',
+      { status: 400, code: 'MetadataTooLarge', message: 'Your metadata headers exceed the maximum' },
+      'could not write s3://site/hello.txt; caused by: Your metadata headers exceed',
+    ],
   ])('%s', async (_name, refusal, message) => {
     refuse('PUT', refusal);
 
@@ -267,7 +320,9 @@ describe('denied access', () => {
     const { Status, Reason } = await create({}, 8_000);
 
     expect(Status).toBe('FAILED');
-    expect(Reason).toMatch(/^denied to write s3:\/\/site\/hello\.txt: allow the provider's role .*; caused by: Access Denied \(AccessDenied\)/);
+    expect(Reason).toMatch(
+      /^denied to write s3:\/\/site\/hello\.txt: allow the provider's role .*; caused by: Access Denied \(AccessDenied\)/,
+    );
     expect(s3.requests.length).toBeGreaterThan(1);
   });
 
@@ -283,7 +338,9 @@ describe('denied access', () => {
   test('to look and to list is denied access', async () => {
     s3.refusal = () => denied;
 
-    expect((await remove('Hello-0123456789abcdef', {}, 8_000)).Reason).toMatch(/^denied to read s3:\/\/site\/hello\.txt: /);
+    expect((await remove('Hello-0123456789abcdef', {}, 8_000)).Reason).toMatch(
+      /^denied to read s3:\/\/site\/hello\.txt: /,
+    );
   });
 });
 
@@ -299,7 +356,11 @@ describe('update', () => {
   });
 
   test.each<[string, Properties]>([
-    ['text', { text: 'new' }], ['header', { cacheControl: 'no-store' }], ['metadata', { metadata: { a: 'b' } }], ['tags', { tags: { a: 'b' } }], ['storage class', { storageClass: 'STANDARD_IA' }],
+    ['text', { text: 'new' }],
+    ['header', { cacheControl: 'no-store' }],
+    ['metadata', { metadata: { a: 'b' } }],
+    ['tags', { tags: { a: 'b' } }],
+    ['storage class', { storageClass: 'STANDARD_IA' }],
   ])('with another %s writes the object again, under its id', async (_name, properties) => {
     const { PhysicalResourceId } = await create();
     s3.requests.length = 0;
@@ -367,39 +428,44 @@ describe('an object that a new resource has overwritten', () => {
   });
 
   const request = () => ({
-    ...ABOUT, ...RENAMED, ResponseURL: cloudFormation.url, ResourceProperties: { ...OBJECT, ...overwriting },
+    ...ABOUT,
+    ...RENAMED,
+    ResponseURL: cloudFormation.url,
+    ResourceProperties: { ...OBJECT, ...overwriting },
   });
   const createRenamed = async () => answerTo(aCreate(request()));
   const removeRenamed = async (id: string) => answerTo(aDelete({ ...request(), PhysicalResourceId: id }));
   const owner = () => s3.objects.get('site/hello.txt')?.headers['x-amz-meta-physical-resource-id'];
 
-  test.each([
-    'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'ROLLBACK_IN_PROGRESS', undefined,
-  ])('is given back when the stack is %s', async (now) => {
-    const first = await create();
-    const renamed = await createRenamed();
-    status = now;
+  test.each(['UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'ROLLBACK_IN_PROGRESS', undefined])(
+    'is given back when the stack is %s',
+    async (now) => {
+      const first = await create();
+      const renamed = await createRenamed();
+      status = now;
 
-    const removed = await removeRenamed(renamed.PhysicalResourceId);
+      const removed = await removeRenamed(renamed.PhysicalResourceId);
 
-    expect([renamed.Status, removed.Status]).toEqual(['SUCCESS', 'SUCCESS']);
-    expect(owner()).toBe(first.PhysicalResourceId);
-    await remove(first.PhysicalResourceId);
-    expect(s3.objects.size).toBe(0);
-  });
+      expect([renamed.Status, removed.Status]).toEqual(['SUCCESS', 'SUCCESS']);
+      expect(owner()).toBe(first.PhysicalResourceId);
+      await remove(first.PhysicalResourceId);
+      expect(s3.objects.size).toBe(0);
+    },
+  );
 
-  test.each([
-    'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS', 'DELETE_IN_PROGRESS',
-  ])('goes with its new resource when the stack is %s', async (now) => {
-    const first = await create();
-    const { PhysicalResourceId } = await createRenamed();
-    status = now;
+  test.each(['UPDATE_COMPLETE_CLEANUP_IN_PROGRESS', 'DELETE_IN_PROGRESS'])(
+    'goes with its new resource when the stack is %s',
+    async (now) => {
+      const first = await create();
+      const { PhysicalResourceId } = await createRenamed();
+      status = now;
 
-    await remove(first.PhysicalResourceId);
-    expect(owner()).toBe(PhysicalResourceId);
-    await removeRenamed(PhysicalResourceId);
-    expect(s3.objects.size).toBe(0);
-  });
+      await remove(first.PhysicalResourceId);
+      expect(owner()).toBe(PhysicalResourceId);
+      await removeRenamed(PhysicalResourceId);
+      expect(s3.objects.size).toBe(0);
+    },
+  );
 
   test('is given back, too, when its Create was delivered twice, and when no resource wrote it', async () => {
     s3.objects.set('site/hello.txt', { text: 'theirs', headers: {} });

@@ -1,16 +1,17 @@
 import { S3Client } from '@aws-sdk/client-s3';
 import { objectUrl } from '../../../../lambda/s3/object/object-url';
 
-const urlOf = async (region: string, bucket = 'site', key = 'config.json', options = {}) => objectUrl({
-  s3: new S3Client({ region, ...options }),
-  bucket,
-  key,
-  now: Date.now,
-  sleep: async () => undefined,
-  log: console,
-  signal: new AbortController().signal,
-  deadline: new Date(),
-});
+const urlOf = async (region: string, bucket = 'site', key = 'config.json', options = {}) =>
+  objectUrl({
+    s3: new S3Client({ region, ...options }),
+    bucket,
+    key,
+    now: Date.now,
+    sleep: async () => undefined,
+    log: console,
+    signal: new AbortController().signal,
+    deadline: new Date(),
+  });
 
 test.each([
   ['us-east-1', 'https://site.s3.us-east-1.amazonaws.com/config.json'],
@@ -25,13 +26,19 @@ test.each([
 });
 
 test('a bucket with dots stands in the path, since no certificate covers its host', async () => {
-  expect(await urlOf('eu-west-1', 'www.example.com')).toBe('https://s3.eu-west-1.amazonaws.com/www.example.com/config.json');
+  expect(await urlOf('eu-west-1', 'www.example.com')).toBe(
+    'https://s3.eu-west-1.amazonaws.com/www.example.com/config.json',
+  );
 });
 
 test('keys are encoded, but for their slashes', async () => {
-  expect(await urlOf('eu-west-1', 'site', "a b/ü+&?#%'(*)!~.json")).toBe('https://site.s3.eu-west-1.amazonaws.com/a%20b/%C3%BC%2B%26%3F%23%25%27%28%2A%29%21~.json');
+  expect(await urlOf('eu-west-1', 'site', "a b/ü+&?#%'(*)!~.json")).toBe(
+    'https://site.s3.eu-west-1.amazonaws.com/a%20b/%C3%BC%2B%26%3F%23%25%27%28%2A%29%21~.json',
+  );
 });
 
 test('an endpoint of its own is kept, with its port', async () => {
-  expect(await urlOf('eu-west-1', 'site', 'k', { endpoint: 'http://127.0.0.1:4566', forcePathStyle: true })).toBe('http://127.0.0.1:4566/site/k');
+  expect(await urlOf('eu-west-1', 'site', 'k', { endpoint: 'http://127.0.0.1:4566', forcePathStyle: true })).toBe(
+    'http://127.0.0.1:4566/site/k',
+  );
 });

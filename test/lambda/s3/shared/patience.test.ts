@@ -2,7 +2,12 @@ import { S3ServiceException } from '@aws-sdk/client-s3';
 import { createClient } from '../../../../lambda/s3/shared/client';
 import { patiently } from '../../../../lambda/s3/shared/patience';
 
-const denied = new S3ServiceException({ name: 'AccessDenied', message: 'Access Denied', $fault: 'client', $metadata: { httpStatusCode: 403 } });
+const denied = new S3ServiceException({
+  name: 'AccessDenied',
+  message: 'Access Denied',
+  $fault: 'client',
+  $metadata: { httpStatusCode: 403 },
+});
 
 /** Time that passes only while somebody sleeps. */
 function aClock(deadline: number) {
@@ -31,12 +36,18 @@ function aClock(deadline: number) {
 test('denied access is tried again for 90 seconds at most', async () => {
   const { place, warnings, elapsed } = aClock(600_000);
 
-  await expect(patiently('write', place, async () => Promise.reject(denied))).rejects.toThrow("denied to write s3://b/k: allow the provider's role");
+  await expect(patiently('write', place, async () => Promise.reject(denied))).rejects.toThrow(
+    "denied to write s3://b/k: allow the provider's role",
+  );
 
   expect(elapsed()).toBeLessThanOrEqual(90_000);
   expect(elapsed()).toBeGreaterThan(80_000);
   expect(warnings[0]).toEqual({
-    message: 'denied to write: tried again, since a policy takes time to be in force', bucket: 'b', key: 'k', until: '1970-01-01T00:01:30.000Z', error: denied,
+    message: 'denied to write: tried again, since a policy takes time to be in force',
+    bucket: 'b',
+    key: 'k',
+    until: '1970-01-01T00:01:30.000Z',
+    error: denied,
   });
 });
 
@@ -52,7 +63,9 @@ test('nor when the time is up for another reason', async () => {
   const { place, elapsed } = aClock(600_000);
   const signal = AbortSignal.abort();
 
-  await expect(patiently('write', { ...place, signal }, async () => Promise.reject(denied))).rejects.toThrow('denied to write');
+  await expect(patiently('write', { ...place, signal }, async () => Promise.reject(denied))).rejects.toThrow(
+    'denied to write',
+  );
 
   expect(elapsed()).toBe(0);
 });

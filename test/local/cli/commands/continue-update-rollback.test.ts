@@ -12,7 +12,13 @@ function aStateFile(): string {
 async function stuck(): Promise<string> {
   const state = aStateFile();
   await runCli(['deploy', anApp({ Do: 'fail-Update' }), '--state', state]);
-  const { code, stdout } = await runCli(['deploy', anApp({ Do: 'fail-Update', More: 'x' }), '--state', state, '--json']);
+  const { code, stdout } = await runCli([
+    'deploy',
+    anApp({ Do: 'fail-Update', More: 'x' }),
+    '--state',
+    state,
+    '--json',
+  ]);
   expect(records(stdout).at(-1)).toMatchObject({ status: 'UPDATE_ROLLBACK_FAILED', failed: true });
   expect(code).toBe(1);
   return state;
@@ -22,12 +28,24 @@ test('a rollback that fails again ends the process with 1; with the resource ski
   const state = await stuck();
 
   const again = await runCli(['continue-update-rollback', anApp(), '--state', state]);
-  const skipped = await runCli(['continue-update-rollback', anApp(), '--state', state, '--resources-to-skip', 'Thing', '--json']);
+  const skipped = await runCli([
+    'continue-update-rollback',
+    anApp(),
+    '--state',
+    state,
+    '--resources-to-skip',
+    'Thing',
+    '--json',
+  ]);
 
   expect(again.code).toBe(1);
   expect(again.stdout).toContain('Demo: UPDATE_ROLLBACK_FAILED, failed: no <answer>');
   expect(skipped.code).toBe(0);
-  expect(records(skipped.stdout).at(-1)).toMatchObject({ record: 'result', status: 'UPDATE_ROLLBACK_COMPLETE', failed: false });
+  expect(records(skipped.stdout).at(-1)).toMatchObject({
+    record: 'result',
+    status: 'UPDATE_ROLLBACK_COMPLETE',
+    failed: false,
+  });
 });
 
 test('where nothing is to be gone on with the process ends with 2', async () => {
@@ -42,5 +60,8 @@ test('where nothing is to be gone on with the process ends with 2', async () => 
   expect(complete.stderr).toMatch(
     /^cdk-custom-resource-kit: Stack:arn:aws:cloudformation:\S+ is in CREATE_COMPLETE state and can not continue its rollback\.\n/,
   );
-  expect([missing.code, missing.stderr.split('\n')[0]]).toEqual([2, 'cdk-custom-resource-kit: --state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it']);
+  expect([missing.code, missing.stderr.split('\n')[0]]).toEqual([
+    2,
+    'cdk-custom-resource-kit: --state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it',
+  ]);
 });

@@ -8,18 +8,36 @@ const FOLDER = mkdtempSync(join(tmpdir(), 'deploy-'));
 const SECRET = /X-Amz-Signature=(?!\*\*\*)|cloudformation-custom-resource-response/;
 
 test('a stack that is created: exit code 0, events, outputs; parameters and environment reach the functions', async () => {
-  const { code, stdout, stderr } = await runProcess(['deploy', anApp(), '--parameters', 'Size=big', '--env', 'AWS_ENDPOINT_URL=http://localhost:4566']);
+  const { code, stdout, stderr } = await runProcess([
+    'deploy',
+    anApp(),
+    '--parameters',
+    'Size=big',
+    '--env',
+    'AWS_ENDPOINT_URL=http://localhost:4566',
+  ]);
 
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   expect(stdout).toMatch(/CREATE_COMPLETE +\| Custom::Thing +\| Thing \([\d.]+ s\)\n/);
-  expect(stdout.endsWith('\nOutputs:\nDemo.Arn = arn:thing-big\nDemo.Endpoint = http://localhost:4566\n\nDemo: CREATE_COMPLETE, complete\n')).toBe(true);
+  expect(
+    stdout.endsWith(
+      '\nOutputs:\nDemo.Arn = arn:thing-big\nDemo.Endpoint = http://localhost:4566\n\nDemo: CREATE_COMPLETE, complete\n',
+    ),
+  ).toBe(true);
   expect(stdout).not.toMatch(/INFO|\u001b/);
 });
 
 test('a stack that rolls back: exit code 1, its own words at the end, and a page that shows it', async () => {
   const report = join(FOLDER, 'report.html');
 
-  const { code, stdout, stderr } = await runCli(['deploy', anApp({ Do: 'fail' }), 'Demo', '--logs', '--report', report]);
+  const { code, stdout, stderr } = await runCli([
+    'deploy',
+    anApp({ Do: 'fail' }),
+    'Demo',
+    '--logs',
+    '--report',
+    report,
+  ]);
 
   expect({ code, stderr }).toEqual({ code: 1, stderr: '' });
   expect(stdout).toMatch(/\nDemo: ROLLBACK_COMPLETE, failed: no <answer> & \[signed URL\]\n$/);
@@ -34,9 +52,7 @@ test('--timeout ends the wait for an answer: exit code 1', async () => {
   const { code, stdout } = await runCli(['deploy', anApp({ Do: 'silent' }), '--timeout', '1']);
 
   expect(code).toBe(1);
-  expect(stdout).toMatch(
-    /\nDemo: \w+, failed: CloudFormation did not receive a response from your Custom Resource\./,
-  );
+  expect(stdout).toMatch(/\nDemo: \w+, failed: CloudFormation did not receive a response from your Custom Resource\./);
 });
 
 test('--logs prints what functions write, without the ResponseURL that this one logs', async () => {
@@ -51,16 +67,40 @@ test('--json prints events, logs and the result as JSON lines', async () => {
 
   const lines = records(stdout);
   expect(code).toBe(1);
-  expect(lines[0]).toMatchObject({ record: 'event', logicalId: 'Demo', status: 'CREATE_IN_PROGRESS', timestamp: expect.stringMatching(/^\d{4}-.*Z$/) });
-  expect(lines.some(({ record, functionName }) => record === 'log' && String(functionName).startsWith('Demo-Provider-'))).toBe(true);
+  expect(lines[0]).toMatchObject({
+    record: 'event',
+    logicalId: 'Demo',
+    status: 'CREATE_IN_PROGRESS',
+    timestamp: expect.stringMatching(/^\d{4}-.*Z$/),
+  });
+  expect(
+    lines.some(({ record, functionName }) => record === 'log' && String(functionName).startsWith('Demo-Provider-')),
+  ).toBe(true);
   expect(lines.at(-1)).toEqual({
-    record: 'result', stackName: 'Demo', status: 'ROLLBACK_COMPLETE', failed: true, reason: expect.stringContaining('no <answer>'), outputs: {},
+    record: 'result',
+    stackName: 'Demo',
+    status: 'ROLLBACK_COMPLETE',
+    failed: true,
+    reason: expect.stringContaining('no <answer>'),
+    outputs: {},
   });
   expect(stdout).not.toMatch(SECRET);
 });
 
 test('region, account and environment reach the functions, which the given Node.js runs', async () => {
-  const { stdout } = await runCli(['deploy', anApp(), '--node', process.execPath, '--region', 'eu-west-1', '--account', '111122223333', '--env', 'AWS_ENDPOINT_URL=http://a', '--json']);
+  const { stdout } = await runCli([
+    'deploy',
+    anApp(),
+    '--node',
+    process.execPath,
+    '--region',
+    'eu-west-1',
+    '--account',
+    '111122223333',
+    '--env',
+    'AWS_ENDPOINT_URL=http://a',
+    '--json',
+  ]);
 
   expect(records(stdout)[0]?.stackId).toMatch(/^arn:aws:cloudformation:eu-west-1:111122223333:stack\/Demo\//);
   expect(records(stdout).at(-1)).toMatchObject({ outputs: { Endpoint: 'http://a' } });

@@ -17,10 +17,13 @@ test('a stack that is deleted already is no failure, in text and in JSON', async
   await runCli(['destroy', ...words]);
 
   expect(await runCli(['destroy', ...words])).toMatchObject({
-    code: 0, stdout: '\nDemo: no deployment is known, nothing to do\n',
+    code: 0,
+    stdout: '\nDemo: no deployment is known, nothing to do\n',
   });
   const { stdout } = await runCli(['destroy', ...words, '--json']);
-  expect(records(stdout)).toEqual([{ record: 'result', stackName: 'Demo', status: 'DELETE_COMPLETE', failed: false, outputs: {} }]);
+  expect(records(stdout)).toEqual([
+    { record: 'result', stackName: 'Demo', status: 'DELETE_COMPLETE', failed: false, outputs: {} },
+  ]);
 });
 
 test('a resource whose Delete failed is left behind where --retain-resources names it', async () => {
@@ -33,10 +36,15 @@ test('a resource whose Delete failed is left behind where --retain-resources nam
   const retained = await runCli(['destroy', app, '--state', state, '--retain-resources', 'Thing', '--json']);
 
   expect([early.code, early.stderr.split('\n')[0]]).toEqual([
-    2, 'cdk-custom-resource-kit: retainResources: only a stack in DELETE_FAILED state can leave resources behind, Demo is in CREATE_COMPLETE',
+    2,
+    'cdk-custom-resource-kit: retainResources: only a stack in DELETE_FAILED state can leave resources behind, Demo is in CREATE_COMPLETE',
   ]);
   expect(failed.code).toBe(1);
   expect(retained.code).toBe(0);
-  expect(records(retained.stdout).filter(({ logicalId }) => logicalId === 'Thing').map(({ status }) => status)).toEqual(['DELETE_SKIPPED']);
+  expect(
+    records(retained.stdout)
+      .filter(({ logicalId }) => logicalId === 'Thing')
+      .map(({ status }) => status),
+  ).toEqual(['DELETE_SKIPPED']);
   expect(records(retained.stdout).at(-1)).toMatchObject({ status: 'DELETE_COMPLETE', failed: false });
 });

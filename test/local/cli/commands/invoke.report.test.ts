@@ -9,7 +9,11 @@ describe('exit code', () => {
   test.each<[number, string, InvocationReport]>([
     [0, 'a function that returned', aReport()],
     [0, 'a SUCCESS that was sent', aReport({ response: { Status: 'SUCCESS' } })],
-    [0, 'a SUCCESS that was sent again after a refusal', aReport({ response: { Status: 'SUCCESS' }, refused: ['503 SlowDown'] })],
+    [
+      0,
+      'a SUCCESS that was sent again after a refusal',
+      aReport({ response: { Status: 'SUCCESS' }, refused: ['503 SlowDown'] }),
+    ],
     [1, 'a function that failed', aReport({ functionError: 'Unhandled' })],
     [1, 'a FAILED that was sent', aReport({ response: { Status: 'FAILED' } })],
     [1, 'a FAILED that was returned', aReport({ payload: { Status: 'FAILED' } })],
@@ -30,8 +34,15 @@ test('the last accepted PUT and every refused one are told', async () => {
 
     const report = invocationReport({ payload: 3, logs: [] }, pending);
 
-    expect(report).toEqual({ payload: 3, functionError: undefined, response: 'no JSON', refused: ['501 NotImplemented'] });
-    expect(reportText(report)).toBe('\nReturned:\n3\n\nPUT to the ResponseURL was refused: 501 NotImplemented\n\nSent to the ResponseURL:\n"no JSON"\n');
+    expect(report).toEqual({
+      payload: 3,
+      functionError: undefined,
+      response: 'no JSON',
+      refused: ['501 NotImplemented'],
+    });
+    expect(reportText(report)).toBe(
+      '\nReturned:\n3\n\nPUT to the ResponseURL was refused: 501 NotImplemented\n\nSent to the ResponseURL:\n"no JSON"\n',
+    );
   } finally {
     await store.close();
   }

@@ -13,7 +13,9 @@ function aStateFile(): string {
 
 /** What a command tells of the custom resource. */
 function told(stdout: string): readonly unknown[] {
-  return records(stdout).filter(({ record, logicalId }) => record === 'event' && logicalId === 'Thing').map(({ status }) => status);
+  return records(stdout)
+    .filter(({ record, logicalId }) => record === 'event' && logicalId === 'Thing')
+    .map(({ status }) => status);
 }
 
 test('a stack is created, found unchanged, updated and destroyed by one command after the other', async () => {
@@ -29,7 +31,10 @@ test('a stack is created, found unchanged, updated and destroyed by one command 
   expect(told(created.stdout).at(-1)).toBe('CREATE_COMPLETE');
   expect(unchanged.stdout).toMatch(/\nDemo: CREATE_COMPLETE, nothing to do\n$/);
   expect(told(updated.stdout)).toEqual(['UPDATE_IN_PROGRESS', 'UPDATE_COMPLETE']);
-  expect(records(updated.stdout).at(-1)).toMatchObject({ status: 'UPDATE_COMPLETE', outputs: { Arn: 'arn:thing-small' } });
+  expect(records(updated.stdout).at(-1)).toMatchObject({
+    status: 'UPDATE_COMPLETE',
+    outputs: { Arn: 'arn:thing-small' },
+  });
   expect(told(destroyed.stdout)).toEqual(['DELETE_IN_PROGRESS', 'DELETE_COMPLETE']);
   expect((statSync(state).mode % 0o1000).toString(8)).toBe('600');
 });
@@ -49,7 +54,10 @@ test('a function is invoked as it was deployed', async () => {
   const app = anApp();
   await runCli(['deploy', app, '--state', state]);
 
-  const { code, stdout } = await runCli(['invoke', app, 'Demo', 'Provider', '--state', state, '--event', '-', '--json'], { stdin: '{}' });
+  const { code, stdout } = await runCli(
+    ['invoke', app, 'Demo', 'Provider', '--state', state, '--event', '-', '--json'],
+    { stdin: '{}' },
+  );
 
   expect(code).toBe(0);
   expect(records(stdout).at(-1)).toMatchObject({ payload: { echo: {}, table: 'things' } });
@@ -82,7 +90,9 @@ test('list shows what a state file holds', async () => {
 
   expect(deployed.stdout).toMatch(/^Demo: CREATE_COMPLETE\n/);
   expect(deployed.stdout).toMatch(/\n {2}Thing +Custom::Thing +thing-small\n/);
-  expect(records(asJson.stdout)).toEqual([expect.objectContaining({ record: 'stack', stackName: 'Demo', status: 'CREATE_COMPLETE' })]);
+  expect(records(asJson.stdout)).toEqual([
+    expect.objectContaining({ record: 'stack', stackName: 'Demo', status: 'CREATE_COMPLETE' }),
+  ]);
   expect(destroyed).toEqual({ code: 0, stdout: 'no stacks\n', stderr: '' });
   expect(existsSync(`${state}.code`)).toBe(false);
 });
@@ -121,19 +131,33 @@ test('Ctrl+C takes back an update that is under way', async () => {
   const ended = await runProcess(update, { interruptedAfter: 'Custom::Thing' });
 
   expect(ended.code).toBe(130);
-  expect(records(ended.stdout)).toContainEqual(expect.objectContaining({ logicalId: 'Thing', status: 'UPDATE_COMPLETE' }));
+  expect(records(ended.stdout)).toContainEqual(
+    expect.objectContaining({ logicalId: 'Thing', status: 'UPDATE_COMPLETE' }),
+  );
   expect((await runCli(['list', '--state', state])).stdout).toMatch(/^Demo: UPDATE_ROLLBACK_COMPLETE\n/);
 });
 
 test('Ctrl+C twice stops at once, and keeps what was made by then', async () => {
   const state = aStateFile();
-  const app = anApp({}, {
-    Hanging: { Type: 'Custom::Thing', DependsOn: 'Thing', Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Do: 'silent' } },
+  const app = anApp(
+    {},
+    {
+      Hanging: {
+        Type: 'Custom::Thing',
+        DependsOn: 'Thing',
+        Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Do: 'silent' },
+      },
+    },
+  );
+  const ended = runProcess(['deploy', app, '--state', state, '--verbose'], {
+    interruptedAfter: 'Hanging',
+    isImpatient: true,
   });
-  const ended = runProcess(['deploy', app, '--state', state, '--verbose'], { interruptedAfter: 'Hanging', isImpatient: true });
 
   expect((await ended).code).toBe(130);
-  expect((await runCli(['list', '--state', state])).stdout).toMatch(/^Demo: ROLLBACK_FAILED\n[^]* Thing +Custom::Thing +thing-small\n/);
+  expect((await runCli(['list', '--state', state])).stdout).toMatch(
+    /^Demo: ROLLBACK_FAILED\n[^]* Thing +Custom::Thing +thing-small\n/,
+  );
   expect(existsSync(`${state}.lock`)).toBe(false);
 });
 
@@ -153,7 +177,9 @@ describe('while another command works on the stacks', () => {
     const { code, stderr } = await runCli(['deploy', anApp(), '--state', state]);
 
     expect(code).toBe(2);
-    expect(stderr).toContain(`--state: "${state}" is in use by process ${holder.process} on ${holder.host}: wait until it has ended`);
+    expect(stderr).toContain(
+      `--state: "${state}" is in use by process ${holder.process} on ${holder.host}: wait until it has ended`,
+    );
     expect(existsSync(state)).toBe(false);
   });
 
@@ -169,13 +195,33 @@ describe('a state that cannot be used ends the process with 2', () => {
   const gone = join(mkdtempSync(join(tmpdir(), 'gone-')), 'no', 'state.json');
 
   test.each<[string, readonly string[], string]>([
-    ['in no folder', ['deploy', anApp(), '--state', gone], `--state: there is no folder "${join(gone, '..')}"; make it first`],
-    ['to destroy from', ['destroy', anApp(), '--state', '/tmp/no-such-state.json'], '--state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it'],
-    ['to invoke from', ['invoke', anApp(), 'Demo', 'Provider', '--event', '-', '--state', '/tmp/no-such-state.json'], '--state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it'],
-    ['with parameters', ['invoke', anApp(), 'Demo', 'Provider', '--event', '-', '--state', 'x.json', '--parameters', 'A=1'], '--parameters: the stack in --state has its own, give one of the two options'],
+    [
+      'in no folder',
+      ['deploy', anApp(), '--state', gone],
+      `--state: there is no folder "${join(gone, '..')}"; make it first`,
+    ],
+    [
+      'to destroy from',
+      ['destroy', anApp(), '--state', '/tmp/no-such-state.json'],
+      '--state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it',
+    ],
+    [
+      'to invoke from',
+      ['invoke', anApp(), 'Demo', 'Provider', '--event', '-', '--state', '/tmp/no-such-state.json'],
+      '--state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it',
+    ],
+    [
+      'with parameters',
+      ['invoke', anApp(), 'Demo', 'Provider', '--event', '-', '--state', 'x.json', '--parameters', 'A=1'],
+      '--parameters: the stack in --state has its own, give one of the two options',
+    ],
   ])('%s', async (_, words, message) => {
     const { code, stdout, stderr } = await runCli(words, { stdin: '{}' });
-    expect({ code, stdout, first: stderr.split('\n')[0] }).toEqual({ code: 2, stdout: '', first: `cdk-custom-resource-kit: ${message}` });
+    expect({ code, stdout, first: stderr.split('\n')[0] }).toEqual({
+      code: 2,
+      stdout: '',
+      first: `cdk-custom-resource-kit: ${message}`,
+    });
   });
 
   test('that is none', async () => {
@@ -185,6 +231,8 @@ describe('a state that cannot be used ends the process with 2', () => {
     const { code, stderr } = await runCli(['deploy', anApp(), '--state', state]);
 
     expect(code).toBe(2);
-    expect(stderr).toContain(`--state: "${state}" holds no stacks, or those of a newer version of this package; give the file that deploy has written`);
+    expect(stderr).toContain(
+      `--state: "${state}" holds no stacks, or those of a newer version of this package; give the file that deploy has written`,
+    );
   });
 });

@@ -32,7 +32,10 @@ async function printedOnce(text: string): Promise<void> {
 function startWatching(): void {
   printed = '';
   cli = spawn(process.execPath, ['--require', TSX, MAIN, 'deploy', 'cdk.out', '--watch'], { cwd: project });
-  for (const stream of [cli.stdout, cli.stderr]) stream?.on('data', (data) => { printed += String(data); });
+  for (const stream of [cli.stdout, cli.stderr])
+    stream?.on('data', (data) => {
+      printed += String(data);
+    });
 }
 
 function replaceInHandler(before: string, after: string): void {

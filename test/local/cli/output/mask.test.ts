@@ -6,12 +6,19 @@ const NOW = new Date('2026-01-02T03:04:05Z');
 const V4 = `http://127.0.0.1:4567${presignedPath('v4', NOW)}`;
 const V2 = `https://bucket.s3.amazonaws.com${presignedPath('v2', NOW)}`;
 
-describe.each([['Signature Version 4', V4], ['the older form', V2]])('a pre-signed URL of %s', (_, url) => {
+describe.each([
+  ['Signature Version 4', V4],
+  ['the older form', V2],
+])('a pre-signed URL of %s', (_, url) => {
   test.each<[string, string, string]>([
     ['in a sentence', `PUT ${url} failed`, 'PUT [signed URL] failed'],
     ['as Node.js prints an object', `{ ResponseURL: '${url}' }`, "{ ResponseURL: '[signed URL]' }"],
     ['as JSON', JSON.stringify({ url, more: 1 }), '{"url":"[signed URL]","more":1}'],
-    ['as JSON within JSON', JSON.stringify({ nested: JSON.stringify({ url, more: 1 }) }), '{"nested":"{\\"url\\":\\"[signed URL]\\",\\"more\\":1}"}'],
+    [
+      'as JSON within JSON',
+      JSON.stringify({ nested: JSON.stringify({ url, more: 1 }) }),
+      '{"nested":"{\\"url\\":\\"[signed URL]\\",\\"more\\":1}"}',
+    ],
     ['encoded for a query', `next=${encodeURIComponent(url)} ok`, 'next=[signed URL] ok'],
     ['with its & escaped', `{"url":"${url.replaceAll('&', '\\u0026')}"}`, '{"url":"[signed URL]"}'],
   ])('is taken out: %s', (__, text, expected) => {
@@ -29,9 +36,11 @@ describe.each([['Signature Version 4', V4], ['the older form', V2]])('a pre-sign
   });
 
   test('is taken out wherever it stands', () => {
-    fc.assert(fc.property(fc.string(), fc.string(), (before, after) => {
-      expect(mask(`${before} ${url} ${after}`)).not.toContain(url.slice(-30));
-    }));
+    fc.assert(
+      fc.property(fc.string(), fc.string(), (before, after) => {
+        expect(mask(`${before} ${url} ${after}`)).not.toContain(url.slice(-30));
+      }),
+    );
   });
 });
 
@@ -41,5 +50,7 @@ test('other URLs stay', () => {
 });
 
 test('a line of JSON stays JSON, whatever its texts hold', () => {
-  expect(maskedJson({ message: `{"url":"${V4}"}`, list: [V2, 3] })).toBe('{"message":"{\\"url\\":\\"[signed URL]\\"}","list":["[signed URL]",3]}');
+  expect(maskedJson({ message: `{"url":"${V4}"}`, list: [V2, 3] })).toBe(
+    '{"message":"{\\"url\\":\\"[signed URL]\\"}","list":["[signed URL]",3]}',
+  );
 });

@@ -35,15 +35,21 @@ test('what a function told as pending is shown until the operation ends', () => 
 });
 
 test('"Resource creation Initiated" does not start the count again', () => {
-  expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0), anEvent('Thing', 'CREATE_IN_PROGRESS', 4000)], 5000)).toBe('Thing CREATE_IN_PROGRESS for 5 s');
+  expect(
+    progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0), anEvent('Thing', 'CREATE_IN_PROGRESS', 4000)], 5000),
+  ).toBe('Thing CREATE_IN_PROGRESS for 5 s');
 });
 
 test('another operation on the same resource counts from its own start', () => {
-  expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0), anEvent('Thing', 'DELETE_IN_PROGRESS', 4000)], 7000)).toBe('Thing DELETE_IN_PROGRESS for 3 s');
+  expect(
+    progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0), anEvent('Thing', 'DELETE_IN_PROGRESS', 4000)], 7000),
+  ).toBe('Thing DELETE_IN_PROGRESS for 3 s');
 });
 
 test('a long wait without news tells what to do', () => {
-  expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 15_000)).toBe('Thing CREATE_IN_PROGRESS for 15 s; stuck? Ctrl+C, then use --logs --timeout 20');
+  expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 15_000)).toBe(
+    'Thing CREATE_IN_PROGRESS for 15 s; stuck? Ctrl+C, then use --logs --timeout 20',
+  );
 });
 
 test('the advice follows the number of other resources', () => {
@@ -77,7 +83,11 @@ test('where a line stays there is one after five seconds without an event, then 
 
 test.each<[string, readonly StackEvent[], number]>([
   ['nothing runs', [], 10_000],
-  ['everything has ended', [anEvent('Thing', 'CREATE_IN_PROGRESS', 0), anEvent('Thing', 'CREATE_FAILED', 5000)], 10_000],
+  [
+    'everything has ended',
+    [anEvent('Thing', 'CREATE_IN_PROGRESS', 0), anEvent('Thing', 'CREATE_FAILED', 5000)],
+    10_000,
+  ],
   ['what runs began just now', [anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 1999],
 ])('there is none while %s', (_, events, afterMs) => {
   expect(progress(events, afterMs)).toBe('');

@@ -4,7 +4,12 @@ import { Screen } from '../../../../local/cli/output/screen';
 
 const START = Date.parse('2026-01-02T03:04:05Z');
 const EVENT: StackEvent = {
-  timestamp: new Date(START), stackName: 'Demo', stackId: 'arn:demo', logicalId: 'Thing', type: 'Custom::Thing', status: 'CREATE_IN_PROGRESS',
+  timestamp: new Date(START),
+  stackName: 'Demo',
+  stackId: 'arn:demo',
+  logicalId: 'Thing',
+  type: 'Custom::Thing',
+  status: 'CREATE_IN_PROGRESS',
 };
 
 /** What is written when six seconds pass after an event. */
@@ -19,10 +24,10 @@ function writtenLater(isTTY: boolean, reporterOn: (screen: Screen) => Reporter):
 
 test('what is waited for is said on every kind of output', () => {
   expect(writtenLater(false, (screen) => new TextReporter(screen))).toBe('waiting: Thing CREATE_IN_PROGRESS for 5 s\n');
-  expect(writtenLater(false, (screen) => new JsonReporter(screen))).toBe('{"record":"waiting","message":"Thing CREATE_IN_PROGRESS for 5 s"}\n');
-  expect(writtenLater(true, (screen) => new TextReporter(screen))).toMatch(
-    /Thing CREATE_IN_PROGRESS for 6 s$/,
+  expect(writtenLater(false, (screen) => new JsonReporter(screen))).toBe(
+    '{"record":"waiting","message":"Thing CREATE_IN_PROGRESS for 5 s"}\n',
   );
+  expect(writtenLater(true, (screen) => new TextReporter(screen))).toMatch(/Thing CREATE_IN_PROGRESS for 6 s$/);
 });
 
 test.each([
@@ -34,11 +39,22 @@ test.each([
     { ...EVENT, logicalId: 'BobUser', status: 'CREATE_COMPLETE', physicalId },
     { ...EVENT, logicalId: 'Bob', status: 'DELETE_COMPLETE', physicalId: 'bob' },
   ];
-  const hint = 'hint: Bob was deleted, and BobUser has the same physical ID "bob". Unless delete checks the '
-    + 'ownership mark, that thing is gone: keep the logical ID when you rename a construct\n';
+  const hint =
+    'hint: Bob was deleted, and BobUser has the same physical ID "bob". Unless delete checks the ' +
+    'ownership mark, that thing is gone: keep the logical ID when you rename a construct\n';
 
-  new TextReporter(new Screen({ write: (text) => { printed += text; } })).result({
-    stackName: 'Demo', status: 'UPDATE_COMPLETE', failed: false, events, outputs: {},
+  new TextReporter(
+    new Screen({
+      write: (text) => {
+        printed += text;
+      },
+    }),
+  ).result({
+    stackName: 'Demo',
+    status: 'UPDATE_COMPLETE',
+    failed: false,
+    events,
+    outputs: {},
   });
 
   expect(printed).toBe(`${isTold ? hint : ''}\nDemo: UPDATE_COMPLETE, complete\n`);
@@ -51,8 +67,17 @@ test.each([
   let printed = '';
   const failure = { failed: true, reason: 'role "bob" already exists', events: [{ ...EVENT, status }] };
 
-  new TextReporter(new Screen({ write: (text) => { printed += text; } })).result({
-    stackName: 'Demo', status: 'UPDATE_ROLLBACK_COMPLETE', ...failure, outputs: {},
+  new TextReporter(
+    new Screen({
+      write: (text) => {
+        printed += text;
+      },
+    }),
+  ).result({
+    stackName: 'Demo',
+    status: 'UPDATE_ROLLBACK_COMPLETE',
+    ...failure,
+    outputs: {},
   });
 
   expect(printed.split('\n')[0]).toBe(`hint: ${hint}`);
@@ -62,7 +87,13 @@ test('a stack trace in a log entry is printed line by line', () => {
   let printed = '';
   const message = JSON.stringify({ message: 'failed', error: 'Error: no\n    at create (user.ts:3:9)' });
 
-  new TextReporter(new Screen({ write: (text) => { printed += text; } })).log({ time: new Date(0), message });
+  new TextReporter(
+    new Screen({
+      write: (text) => {
+        printed += text;
+      },
+    }),
+  ).log({ time: new Date(0), message });
 
   expect(printed.split('\n')).toEqual([
     '00:00:00 | lambda | {"message":"failed"}',

@@ -9,19 +9,23 @@ function written(isTTY: boolean, columns: number, work: (screen: Screen) => void
 }
 
 test('on a terminal the progress line makes way for what is written, and comes back below', () => {
-  expect(written(true, 80, (screen) => {
-    screen.showStatus('Thing for 3 s');
-    screen.write('event\n');
-    screen.showStatus('');
-    screen.write('end\n');
-  })).toEqual([`${CLEAR}Thing for 3 s`, CLEAR, 'event\n', `${CLEAR}Thing for 3 s`, CLEAR, 'end\n']);
+  expect(
+    written(true, 80, (screen) => {
+      screen.showStatus('Thing for 3 s');
+      screen.write('event\n');
+      screen.showStatus('');
+      screen.write('end\n');
+    }),
+  ).toEqual([`${CLEAR}Thing for 3 s`, CLEAR, 'event\n', `${CLEAR}Thing for 3 s`, CLEAR, 'end\n']);
 });
 
 test('elsewhere there is no progress line', () => {
-  expect(written(false, 80, (screen) => {
-    screen.showStatus('Thing for 3 s');
-    screen.write('event\n');
-  })).toEqual(['event\n']);
+  expect(
+    written(false, 80, (screen) => {
+      screen.showStatus('Thing for 3 s');
+      screen.write('event\n');
+    }),
+  ).toEqual(['event\n']);
 });
 
 test('a progress line never wraps, and moves no cursor', () => {

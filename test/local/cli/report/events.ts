@@ -8,7 +8,13 @@ type Line = readonly [afterMs: number, logicalId: string, status: StackEvent['st
 /** Lines whose logical id is `Demo` are the stack's own. */
 export function history(lines: readonly Line[], type = 'Custom::Thing'): readonly StackEvent[] {
   return lines.map(([afterMs, logicalId, status, reason]) => ({
-    timestamp: new Date(START + afterMs), stackName: 'Demo', stackId: 'arn:demo', logicalId, type: logicalId === 'Demo' ? STACK_TYPE : type, status, reason,
+    timestamp: new Date(START + afterMs),
+    stackName: 'Demo',
+    stackId: 'arn:demo',
+    logicalId,
+    type: logicalId === 'Demo' ? STACK_TYPE : type,
+    status,
+    reason,
   }));
 }
 

@@ -4,7 +4,16 @@ import { renderReport } from '../../../../local/cli/report/render-report';
 /** What a reader sees of a part of the page, one line for each row or paragraph. */
 function textOf(html: string, part: RegExp): readonly string[] {
   const [found = ''] = part.exec(html) ?? [];
-  return found.replaceAll('<wbr>', '').split(/<\/(?:tr|p|h\d|summary)>/).map((row) => row.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ').trim()).filter((row) => row !== '');
+  return found
+    .replaceAll('<wbr>', '')
+    .split(/<\/(?:tr|p|h\d|summary)>/)
+    .map((row) =>
+      row
+        .replace(/<[^>]+>/g, ' ')
+        .replace(/\s+/g, ' ')
+        .trim(),
+    )
+    .filter((row) => row !== '');
 }
 
 test('what failed comes first, with the whole reason', () => {
@@ -27,17 +36,23 @@ test('the stack and its custom resources are seen at once, the others are folded
   expect(textOf(html, /<h2>Timeline.*?<details>/s)).toEqual([
     'Timeline',
     'Resource Status Took 0.5 s 1 s 1.5 s 2 s',
-    'Demo AWS::CloudFormation::Stack CREATE_IN_PROGRESS 1.30 s', 'ROLLBACK_COMPLETE 0.70 s',
-    'Table Custom::Thing CREATE_COMPLETE 0.20 s', 'DELETE_COMPLETE 0.50 s',
+    'Demo AWS::CloudFormation::Stack CREATE_IN_PROGRESS 1.30 s',
+    'ROLLBACK_COMPLETE 0.70 s',
+    'Table Custom::Thing CREATE_COMPLETE 0.20 s',
+    'DELETE_COMPLETE 0.50 s',
     'Thing Custom::Thing CREATE_FAILED 1.00 s',
   ]);
   expect(textOf(html, /<details><summary>Other.*?<\/details>/s)).toEqual([
-    'Other resources (1)', 'Resource Status Took 0.5 s 1 s 1.5 s 2 s', 'Queue AWS::SQS::Queue DELETE_COMPLETE 0.00 s',
+    'Other resources (1)',
+    'Resource Status Took 0.5 s 1 s 1.5 s 2 s',
+    'Queue AWS::SQS::Queue DELETE_COMPLETE 0.00 s',
   ]);
 });
 
 test('a bar is placed by time and coloured by outcome', () => {
-  expect(renderReport(ROLLED_BACK)).toContain('<i class="failed" style="--from:15%;--took:50%" role="img" title="from 0.30 s to 1.30 s">');
+  expect(renderReport(ROLLED_BACK)).toContain(
+    '<i class="failed" style="--from:15%;--took:50%" role="img" title="from 0.30 s to 1.30 s">',
+  );
 });
 
 test('every event is there, with its physical id and reason', () => {
@@ -45,18 +60,25 @@ test('every event is there, with its physical id and reason', () => {
   if (event === undefined) throw new Error('expected an event');
 
   expect(textOf(renderReport([{ ...event, physicalId: 'arn:demo' }]), /<summary>Events.*<\/details>/s)).toEqual([
-    'Events (1)', 'Resource Status At Physical id, reason', 'Demo AWS::CloudFormation::Stack UPDATE_COMPLETE 0.00 s arn:demo because',
+    'Events (1)',
+    'Resource Status At Physical id, reason',
+    'Demo AWS::CloudFormation::Stack UPDATE_COMPLETE 0.00 s arn:demo because',
   ]);
 });
 
 test('nothing in an event becomes markup', () => {
-  const html = renderReport([...ROLLED_BACK, ...history([[0, '"><script>1</script>', 'CREATE_FAILED', '</td><script>2</script>']], '<img src=x>')]);
+  const html = renderReport([
+    ...ROLLED_BACK,
+    ...history([[0, '"><script>1</script>', 'CREATE_FAILED', '</td><script>2</script>']], '<img src=x>'),
+  ]);
   expect(html).not.toMatch(/<script|<img/);
 });
 
 test('the page loads nothing and runs nothing, and its policy allows neither', () => {
   const html = renderReport(ROLLED_BACK);
-  expect(html).toContain('<meta http-equiv="Content-Security-Policy" content="default-src \'none\'; style-src \'unsafe-inline\'">');
+  expect(html).toContain(
+    '<meta http-equiv="Content-Security-Policy" content="default-src \'none\'; style-src \'unsafe-inline\'">',
+  );
   expect(html).not.toMatch(/https?:|url\(|@import|<script|href|src=|\son\w+=/i);
 });
 

@@ -11,11 +11,13 @@ test('nothing took time: there are no labels', () => {
 });
 
 test('there are never more than five, none beyond the end', () => {
-  fc.assert(fc.property(fc.integer({ min: 0, max: 1e9 }), (durationMs) => {
-    const { stepMs, labels } = axisOf(durationMs);
-    expect(labels.length).toBeLessThanOrEqual(5);
-    expect(labels.length * stepMs).toBeLessThanOrEqual(durationMs);
-  }));
+  fc.assert(
+    fc.property(fc.integer({ min: 0, max: 1e9 }), (durationMs) => {
+      const { stepMs, labels } = axisOf(durationMs);
+      expect(labels.length).toBeLessThanOrEqual(5);
+      expect(labels.length * stepMs).toBeLessThanOrEqual(durationMs);
+    }),
+  );
 });
 
 test('durations have two digits behind the point', () => {

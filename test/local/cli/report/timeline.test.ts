@@ -29,25 +29,47 @@ test('a rolled-back creation: one row a resource, each operation a bar with its 
 });
 
 test('an update with clean-up is complete when the clean-up begins', () => {
-  const [stack] = timelineOf(history([
-    [0, 'Demo', 'UPDATE_IN_PROGRESS'], [5, 'Demo', 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS'], [9, 'Demo', 'UPDATE_COMPLETE'],
-  ])).rows;
+  const [stack] = timelineOf(
+    history([
+      [0, 'Demo', 'UPDATE_IN_PROGRESS'],
+      [5, 'Demo', 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS'],
+      [9, 'Demo', 'UPDATE_COMPLETE'],
+    ]),
+  ).rows;
 
   expect(stack?.bars.map(({ outcome }) => outcome)).toEqual(['complete', 'complete']);
 });
 
 test('a rollback with clean-up stays a rollback', () => {
-  const [stack] = timelineOf(history([
-    [0, 'Demo', 'UPDATE_IN_PROGRESS'], [3, 'Demo', 'UPDATE_ROLLBACK_IN_PROGRESS'],
-    [5, 'Demo', 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS'], [9, 'Demo', 'UPDATE_ROLLBACK_COMPLETE'],
-  ])).rows;
+  const [stack] = timelineOf(
+    history([
+      [0, 'Demo', 'UPDATE_IN_PROGRESS'],
+      [3, 'Demo', 'UPDATE_ROLLBACK_IN_PROGRESS'],
+      [5, 'Demo', 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS'],
+      [9, 'Demo', 'UPDATE_ROLLBACK_COMPLETE'],
+    ]),
+  ).rows;
 
   expect(stack?.bars.map(({ outcome }) => outcome)).toEqual(['failed', 'rolled-back', 'rolled-back']);
 });
 
 test.each<[string, Parameters<typeof history>[0], object]>([
-  ['no event tells the end of is unfinished until the last event', [[0, 'Thing', 'CREATE_IN_PROGRESS'], [50, 'Other', 'CREATE_IN_PROGRESS']], { from: 0, to: 50, outcome: 'unfinished' }],
-  ['another operation follows is unfinished', [[0, 'Thing', 'CREATE_IN_PROGRESS'], [20, 'Thing', 'DELETE_IN_PROGRESS']], { from: 0, to: 20, outcome: 'unfinished' }],
+  [
+    'no event tells the end of is unfinished until the last event',
+    [
+      [0, 'Thing', 'CREATE_IN_PROGRESS'],
+      [50, 'Other', 'CREATE_IN_PROGRESS'],
+    ],
+    { from: 0, to: 50, outcome: 'unfinished' },
+  ],
+  [
+    'another operation follows is unfinished',
+    [
+      [0, 'Thing', 'CREATE_IN_PROGRESS'],
+      [20, 'Thing', 'DELETE_IN_PROGRESS'],
+    ],
+    { from: 0, to: 20, outcome: 'unfinished' },
+  ],
   ['is retained is kept', [[7, 'Thing', 'DELETE_SKIPPED']], { from: 0, to: 0, outcome: 'kept' }],
 ])('what %s', (_, lines, expected) => {
   expect(timelineOf(history(lines)).rows[0]?.bars[0]).toMatchObject(expected);
@@ -71,10 +93,15 @@ test("a stack's own reason counts where it does more than list the resources tha
   const reason = 'Template error: Fn::GetAtt: no attribute "Arn"';
 
   expect(failuresOf(ROLLED_BACK).map(({ logicalId }) => logicalId)).toEqual(['Thing']);
-  expect(failuresOf(history([[0, 'Demo', 'ROLLBACK_IN_PROGRESS', reason]])).map((event) => event.reason)).toEqual([reason]);
+  expect(failuresOf(history([[0, 'Demo', 'ROLLBACK_IN_PROGRESS', reason]])).map((event) => event.reason)).toEqual([
+    reason,
+  ]);
 });
 
 test('a deletion that is tried again and again failed once, with the last reason', () => {
-  const events = history([[0, 'Thing', 'DELETE_FAILED', 'in use (1)'], [5, 'Thing', 'DELETE_FAILED', 'in use (2)']]);
+  const events = history([
+    [0, 'Thing', 'DELETE_FAILED', 'in use (1)'],
+    [5, 'Thing', 'DELETE_FAILED', 'in use (2)'],
+  ]);
   expect(failuresOf(events).map(({ reason }) => reason)).toEqual(['in use (2)']);
 });

@@ -19,8 +19,16 @@ export async function runCli(words: readonly string[], { stdin = '' } = {}): Pro
   let stdout = '';
   let stderr = '';
   const code = await run(words, {
-    stdout: { write: (written) => { stdout += written; } },
-    stderr: { write: (written) => { stderr += written; } },
+    stdout: {
+      write: (written) => {
+        stdout += written;
+      },
+    },
+    stderr: {
+      write: (written) => {
+        stderr += written;
+      },
+    },
     readStdin: async () => stdin,
   });
   return { code, stdout, stderr };
@@ -57,8 +65,11 @@ export async function runProcess(
 
 /** The lines of `--json`. */
 export function records(stdout: string): readonly Readonly<Record<string, unknown>>[] {
-  return stdout.trimEnd().split('\n').map((line) => {
-    const record: Record<string, unknown> = JSON.parse(line);
-    return record;
-  });
+  return stdout
+    .trimEnd()
+    .split('\n')
+    .map((line) => {
+      const record: Record<string, unknown> = JSON.parse(line);
+      return record;
+    });
 }

@@ -7,7 +7,8 @@ import { aZip } from '../../../fakes/zip';
 import { writeAssembly } from '../../support/mini-assembly';
 
 /** `index.js`, which says hello. */
-const ZIP = 'UEsDBBQAAAAAAAAAIQAgMDo2BgAAAAYAAAAIAAAAaW5kZXguanNoZWxsbwpQSwECFAMUAAAAAAAAACEAIDA6NgYAAAAGAAAACAAAAAAAAAAAAAAAgAEAAAAAaW5kZXguanNQSwUGAAAAAAEAAQA2AAAALAAAAAAA';
+const ZIP =
+  'UEsDBBQAAAAAAAAAIQAgMDo2BgAAAAYAAAAIAAAAaW5kZXguanNoZWxsbwpQSwECFAMUAAAAAAAAACEAIDA6NgYAAAAGAAAACAAAAAAAAAAAAAAAgAEAAAAAaW5kZXguanNQSwUGAAAAAAEAAQA2AAAALAAAAAAA';
 
 test('code is the folder of the asset with the object key', () => {
   const code = mkdtempSync(join(tmpdir(), 'code-'));
@@ -24,9 +25,15 @@ test('a project of ES modules does not make one of a function: in Lambda no pack
   mkdirSync(asset, { recursive: true });
   writeFileSync(join(asset, 'index.js'), 'exports.handler = typeof module;');
 
-  const folder = new FunctionCode().folder({ S3Key: 'abc.zip' }, writeAssembly({ stacks: {}, assets: { abc: asset } }, assembly), 'nodejs22.x');
+  const folder = new FunctionCode().folder(
+    { S3Key: 'abc.zip' },
+    writeAssembly({ stacks: {}, assets: { abc: asset } }, assembly),
+    'nodejs22.x',
+  );
 
-  expect(execFileSync(process.execPath, ['-p', 'require("./index.js").handler'], { cwd: folder, encoding: 'utf8' })).toBe('object\n');
+  expect(
+    execFileSync(process.execPath, ['-p', 'require("./index.js").handler'], { cwd: folder, encoding: 'utf8' }),
+  ).toBe('object\n');
 });
 
 test('inline code becomes a file named index, and is removed at the end', () => {
@@ -46,7 +53,11 @@ test('a zip asset is unpacked, and what was unpacked goes at the end', () => {
   writeFileSync(join(out, 'code.zip'), Buffer.from(ZIP, 'base64'));
   const functionCode = new FunctionCode();
 
-  const folder = functionCode.folder({ S3Key: 'abc.zip' }, writeAssembly({ stacks: {}, assets: { abc: join(out, 'code.zip') } }, out), 'nodejs22.x');
+  const folder = functionCode.folder(
+    { S3Key: 'abc.zip' },
+    writeAssembly({ stacks: {}, assets: { abc: join(out, 'code.zip') } }, out),
+    'nodejs22.x',
+  );
 
   expect(readFileSync(join(folder, 'index.js'), 'utf8')).toBe('hello\n');
   functionCode.close();
@@ -57,10 +68,16 @@ test('names in every script and packed files come out of a zip asset; one outsid
   const out = mkdtempSync(join(tmpdir(), 'out-'));
   const unpacked = (files: Readonly<Record<string, string>>): string => {
     writeFileSync(join(out, 'code.zip'), aZip(files));
-    return new FunctionCode().folder({ S3Key: 'abc.zip' }, writeAssembly({ stacks: {}, assets: { abc: join(out, 'code.zip') } }, out), 'nodejs22.x');
+    return new FunctionCode().folder(
+      { S3Key: 'abc.zip' },
+      writeAssembly({ stacks: {}, assets: { abc: join(out, 'code.zip') } }, out),
+      'nodejs22.x',
+    );
   };
 
-  expect(readFileSync(join(unpacked({ 'lib/grüße/日本.js': 'hello '.repeat(1000) }), 'lib/grüße/日本.js'), 'utf8')).toBe('hello '.repeat(1000));
+  expect(
+    readFileSync(join(unpacked({ 'lib/grüße/日本.js': 'hello '.repeat(1000) }), 'lib/grüße/日本.js'), 'utf8'),
+  ).toBe('hello '.repeat(1000));
   expect(() => unpacked({ '../../outside.js': '' })).toThrow('cannot be unpacked');
 });
 
@@ -68,18 +85,24 @@ test('an asset that is neither folder nor zip file, and an unknown object, are r
   const folder = mkdtempSync(join(tmpdir(), 'zip-'));
   mkdirSync(join(folder, 'out'));
   writeFileSync(join(folder, 'out', 'code.zip'), '');
-  const directory = writeAssembly({ stacks: {}, assets: { abc: join(folder, 'out', 'code.zip') } }, join(folder, 'out'));
+  const directory = writeAssembly(
+    { stacks: {}, assets: { abc: join(folder, 'out', 'code.zip') } },
+    join(folder, 'out'),
+  );
 
-  expect(() => new FunctionCode().folder({ S3Key: 'abc.zip' }, directory, 'nodejs22.x'))
-    .toThrow(/^Code: asset "code.zip" cannot be unpacked; give the CDK a zip file, or the folder itself$/);
-  expect(() => new FunctionCode().folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x'))
-    .toThrow(new Error(`Code: no asset manifest in "${directory}" has a file asset with the object key "xyz.zip"`));
+  expect(() => new FunctionCode().folder({ S3Key: 'abc.zip' }, directory, 'nodejs22.x')).toThrow(
+    /^Code: asset "code.zip" cannot be unpacked; give the CDK a zip file, or the folder itself$/,
+  );
+  expect(() => new FunctionCode().folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x')).toThrow(
+    new Error(`Code: no asset manifest in "${directory}" has a file asset with the object key "xyz.zip"`),
+  );
 });
 
 test('if the folder beside the state file has lost the code, too, the error names that folder', () => {
   const directory = writeAssembly({ stacks: {} });
   const code = Object.assign(new FunctionCode(), { kept: 'local.json.code' });
 
-  expect(() => code.folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x'))
-    .toThrow('"xyz.zip", and "local.json.code" has lost its copy: restore it, or synthesize the deployed code');
+  expect(() => code.folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x')).toThrow(
+    '"xyz.zip", and "local.json.code" has lost its copy: restore it, or synthesize the deployed code',
+  );
 });

@@ -8,7 +8,9 @@ import { aFolder, removeTemporaryFolders } from '../../../src/support';
 import { writeAssembly } from '../../support/mini-assembly';
 
 let s3: TinyS3;
-beforeEach(async () => { s3 = await TinyS3.start(); });
+beforeEach(async () => {
+  s3 = await TinyS3.start();
+});
 afterEach(async () => s3.close());
 afterAll(removeTemporaryFolders);
 
@@ -22,11 +24,14 @@ async function publish(): Promise<void> {
     Function: { Type: 'AWS::Lambda::Function', Properties: { Code: { S3Key: 'code.zip' } } },
     Nested: { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: 'https://s3/nested.json' } },
   };
-  const assembly = writeAssembly({
-    stacks: { Demo: { template: { Resources } } },
-    assets: { site, code: site, inner: site, unused: site },
-    nested: { nested: { Resources: { Inner: reader('inner.zip') } } },
-  }, aFolder({}));
+  const assembly = writeAssembly(
+    {
+      stacks: { Demo: { template: { Resources } } },
+      assets: { site, code: site, inner: site, unused: site },
+      nested: { nested: { Resources: { Inner: reader('inner.zip') } } },
+    },
+    aFolder({}),
+  );
   const environment = { region: 'us-east-1', accountId: '123456789012', signal: new AbortController().signal };
   await publishAssets(findStack(assembly, 'Demo'), { emulator: s3.endpoint, ...environment });
 }
@@ -45,8 +50,11 @@ test('a folder becomes an archive of its files, with links followed', async () =
 
   const zip = s3.objects.get('assets/site.zip')?.bytes ?? Buffer.alloc(0);
   const { start = 0, end = 0 } = locateDirectory(zip, 0) ?? {};
-  expect(parseDirectory(zip.subarray(start, end), start).map(({ name, size }) => [name, size]))
-    .toEqual([['grüße/a.js', 0], ['index.html', 4], ['link/a.js', 0]]);
+  expect(parseDirectory(zip.subarray(start, end), start).map(({ name, size }) => [name, size])).toEqual([
+    ['grüße/a.js', 0],
+    ['index.html', 4],
+    ['link/a.js', 0],
+  ]);
 });
 
 test('a rejected upload is a warning', async () => {
@@ -55,7 +63,9 @@ test('a rejected upload is a warning', async () => {
 
   await publish();
 
-  expect(warn).toHaveBeenCalledWith('The emulator rejected the asset site.zip with status 403. Upload it '
-    + 'yourself, or use an emulator that has S3 and accepts any credentials.');
+  expect(warn).toHaveBeenCalledWith(
+    'The emulator rejected the asset site.zip with status 403. Upload it ' +
+      'yourself, or use an emulator that has S3 and accepts any credentials.',
+  );
   warn.mockRestore();
 });

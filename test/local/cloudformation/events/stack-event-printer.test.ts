@@ -21,29 +21,43 @@ const EVENTS = [
 ];
 
 test('columns are time, status, type and logical id, then how long it took, with the reason below', () => {
-  expect(renderEvents(EVENTS)).toBe([
-    '12:00:00 | CREATE_IN_PROGRESS           | Custom::Thing                | Thing',
-    '12:00:01 | CREATE_IN_PROGRESS           | Custom::Thing                | Thing',
-    '           Resource creation Initiated',
-    '12:00:02 | CREATE_FAILED                | Custom::Thing                | Thing (2.3 s)',
-    '           first line', '           second line',
-    '12:00:03 | ROLLBACK_COMPLETE            | AWS::CloudFormation::Stack   | Demo', '',
-  ].join('\n'));
+  expect(renderEvents(EVENTS)).toBe(
+    [
+      '12:00:00 | CREATE_IN_PROGRESS           | Custom::Thing                | Thing',
+      '12:00:01 | CREATE_IN_PROGRESS           | Custom::Thing                | Thing',
+      '           Resource creation Initiated',
+      '12:00:02 | CREATE_FAILED                | Custom::Thing                | Thing (2.3 s)',
+      '           first line',
+      '           second line',
+      '12:00:03 | ROLLBACK_COMPLETE            | AWS::CloudFormation::Stack   | Demo',
+      '',
+    ].join('\n'),
+  );
 });
 
 test('without `verbose` only what became of custom resources, what failed and a rollback are told', () => {
   const lines: string[] = [];
   const printer = new StackEventPrinter({ write: (text) => lines.push(text) });
-  const rollback = anEvent(3, { logicalId: 'Demo', type: 'AWS::CloudFormation::Stack', status: 'ROLLBACK_IN_PROGRESS' });
+  const rollback = anEvent(3, {
+    logicalId: 'Demo',
+    type: 'AWS::CloudFormation::Stack',
+    status: 'ROLLBACK_IN_PROGRESS',
+  });
   const role = anEvent(4, { logicalId: 'Role', type: 'AWS::IAM::Role', status: 'DELETE_COMPLETE' });
   for (const event of [...EVENTS, rollback, role, anEvent(5, { status: 'DELETE_COMPLETE' })]) printer.print(event);
 
-  expect(lines.map((line) => line.split(/ *\| /)[1])).toEqual(['CREATE_FAILED', 'ROLLBACK_IN_PROGRESS', 'DELETE_COMPLETE']);
+  expect(lines.map((line) => line.split(/ *\| /)[1])).toEqual([
+    'CREATE_FAILED',
+    'ROLLBACK_IN_PROGRESS',
+    'DELETE_COMPLETE',
+  ]);
 });
 
 describe('colours', () => {
   const noColor = process.env.NO_COLOR;
-  beforeEach(() => { delete process.env.NO_COLOR; });
+  beforeEach(() => {
+    delete process.env.NO_COLOR;
+  });
   afterEach(() => {
     if (noColor === undefined) delete process.env.NO_COLOR;
     else process.env.NO_COLOR = noColor;
@@ -51,7 +65,15 @@ describe('colours', () => {
 
   function printed(isTTY: boolean): string {
     let text = '';
-    const printer = new StackEventPrinter({ isTTY, write: (more) => { text += more; } }, { verbose: true });
+    const printer = new StackEventPrinter(
+      {
+        isTTY,
+        write: (more) => {
+          text += more;
+        },
+      },
+      { verbose: true },
+    );
     for (const event of EVENTS) printer.print(event);
     return text;
   }

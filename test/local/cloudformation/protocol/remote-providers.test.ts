@@ -28,12 +28,25 @@ function aProvider({ silent = false } = {}) {
     openResponse: async (): Promise<PendingAnswer> => {
       const url = `https://elsewhere.example/${answers.size}?secret`;
       const answer = new Promise<{ body: string }>((resolve) => answers.set(url, resolve));
-      return { url, next: async (ended) => { waits.push(ended); return answer; } };
+      return {
+        url,
+        next: async (ended) => {
+          waits.push(ended);
+          return answer;
+        },
+      };
     },
     send: async (serviceToken, request) => {
       sent.push({ serviceToken, request });
       const { RequestId, StackId, LogicalResourceId, ResponseURL: Url } = request;
-      const body = JSON.stringify({ Status: 'SUCCESS', PhysicalResourceId: 'thing-1', RequestId, StackId, LogicalResourceId, Data: { Url } });
+      const body = JSON.stringify({
+        Status: 'SUCCESS',
+        PhysicalResourceId: 'thing-1',
+        RequestId,
+        StackId,
+        LogicalResourceId,
+        Data: { Url },
+      });
       if (!silent) answers.get(Url)?.({ body });
     },
   };
@@ -44,17 +57,28 @@ test('requests go there, and the answer is read where it was waited for', async 
   const { remote, sent, waits } = aProvider();
   const stack = aStack(remote);
 
-  expect(await stack.deploy()).toMatchObject({ status: 'CREATE_COMPLETE', outputs: { Url: 'https://elsewhere.example/0?secret' } });
+  expect(await stack.deploy()).toMatchObject({
+    status: 'CREATE_COMPLETE',
+    outputs: { Url: 'https://elsewhere.example/0?secret' },
+  });
   expect(await stack.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
 
-  expect(sent.map(({ serviceToken, request }) => [serviceToken, request.RequestType])).toEqual([[TOKEN, 'Create'], [TOKEN, 'Delete']]);
+  expect(sent.map(({ serviceToken, request }) => [serviceToken, request.RequestType])).toEqual([
+    [TOKEN, 'Create'],
+    [TOKEN, 'Delete'],
+  ]);
   expect(waits.map(({ aborted }) => aborted)).toEqual([true, true]);
 });
 
 test('a request that cannot be sent fails its resource with the reason', async () => {
   const { remote } = aProvider();
 
-  const result = await aStack({ ...remote, send: async () => { throw new Error('no route to there'); } }).deploy();
+  const result = await aStack({
+    ...remote,
+    send: async () => {
+      throw new Error('no route to there');
+    },
+  }).deploy();
 
   expect(result).toMatchObject({ failed: true, reason: 'no route to there' });
 });

@@ -7,7 +7,10 @@ function aTopicWith(subscription: Record<string, unknown>) {
   return {
     Resources: {
       Topic: { Type: 'AWS::SNS::Topic', Properties: { TopicName: 'requests' } },
-      Subscription: { Type: 'AWS::SNS::Subscription', Properties: { TopicArn: { Ref: 'Topic' }, Protocol: 'lambda', Endpoint: FUNCTION, ...subscription } },
+      Subscription: {
+        Type: 'AWS::SNS::Subscription',
+        Properties: { TopicArn: { Ref: 'Topic' }, Protocol: 'lambda', Endpoint: FUNCTION, ...subscription },
+      },
       Thing: { ...aThing({ ServiceToken: { Ref: 'Topic' }, ServiceTimeout: 1 }), DependsOn: 'Subscription' },
     },
   };
@@ -44,7 +47,11 @@ test('behind a topic the request is the Message of an SNS record', async () => {
       },
     ],
   });
-  expect(cloud.requests[0]).toMatchObject({ RequestType: 'Create', ServiceToken: TOPIC, ResourceProperties: { ServiceToken: TOPIC } });
+  expect(cloud.requests[0]).toMatchObject({
+    RequestType: 'Create',
+    ServiceToken: TOPIC,
+    ResourceProperties: { ServiceToken: TOPIC },
+  });
 });
 
 test('a topic that no function is subscribed to loses the request', async () => {
@@ -76,7 +83,12 @@ test('a request that is too long for a topic fails at once', async () => {
   const cloud = new ScriptedCloud();
   const { Resources } = aTopicWith({});
 
-  const result = await cloud.deploy({ Resources: { ...Resources, Thing: { ...aThing({ ServiceToken: { Ref: 'Topic' }, Text: 'é'.repeat(131_000) }), DependsOn: 'Subscription' } } });
+  const result = await cloud.deploy({
+    Resources: {
+      ...Resources,
+      Thing: { ...aThing({ ServiceToken: { Ref: 'Topic' }, Text: 'é'.repeat(131_000) }), DependsOn: 'Subscription' },
+    },
+  });
 
   expect(result).toMatchObject({ failed: true, reason: 'InvalidParameter: Invalid parameter: Message too long' });
   expect(cloud.payloads).toEqual([]);
@@ -95,9 +107,14 @@ test('a topic that is gone, as that of a provider whose stack went first, fails 
 
 test('a topic that was made elsewhere is known by the functions that are subscribed', async () => {
   const cloud = new ScriptedCloud();
-  const subscription = { Type: 'AWS::SNS::Subscription', Properties: { TopicArn: TOPIC, Protocol: 'lambda', Endpoint: FUNCTION } };
+  const subscription = {
+    Type: 'AWS::SNS::Subscription',
+    Properties: { TopicArn: TOPIC, Protocol: 'lambda', Endpoint: FUNCTION },
+  };
 
-  const result = await cloud.deploy({ Resources: { Subscription: subscription, Thing: { ...aThing({ ServiceToken: TOPIC }), DependsOn: 'Subscription' } } });
+  const result = await cloud.deploy({
+    Resources: { Subscription: subscription, Thing: { ...aThing({ ServiceToken: TOPIC }), DependsOn: 'Subscription' } },
+  });
 
   expect(result.status).toBe('CREATE_COMPLETE');
 });
@@ -108,5 +125,7 @@ test('CloudFormation publishes to no FIFO topic', async () => {
 
   const result = await cloud.deploy({ Resources: { Topic: topic, Thing: aThing({ ServiceToken: { Ref: 'Topic' } }) } });
 
-  expect(result.reason).toBe('InvalidParameter: Invalid parameter: The MessageGroupId parameter is required for FIFO topics');
+  expect(result.reason).toBe(
+    'InvalidParameter: Invalid parameter: The MessageGroupId parameter is required for FIFO topics',
+  );
 });

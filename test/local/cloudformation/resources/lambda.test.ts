@@ -9,7 +9,13 @@ const RESPONDER = 'arn:aws:lambda:us-east-1:123456789012:function:responder';
 function aFunction(properties: Record<string, unknown> = {}): Record<string, unknown> {
   return {
     Type: 'AWS::Lambda::Function',
-    Properties: { FunctionName: 'provider', Runtime: 'nodejs22.x', Handler: 'index.handler', Code: { ZipFile: 'exports.handler = 1;' }, ...properties },
+    Properties: {
+      FunctionName: 'provider',
+      Runtime: 'nodejs22.x',
+      Handler: 'index.handler',
+      Code: { ZipFile: 'exports.handler = 1;' },
+      ...properties,
+    },
   };
 }
 
@@ -18,18 +24,23 @@ describe('AWS::Lambda::Function', () => {
     const cloud = new ScriptedCloud();
     const folder = mkdtempSync(join(tmpdir(), 'code-'));
 
-    await cloud.deploy({
-      Resources: {
-        Logs: { Type: 'AWS::Logs::LogGroup', Properties: { LogGroupName: '/custom/logs' } },
-        Provider: aFunction({
-          Code: { S3Bucket: 'assets', S3Key: 'abc123.zip' },
-          Environment: { Variables: { STACK: { Ref: 'AWS::StackName' }, PORT: 5432, ON: true } },
-          Timeout: '900',
-          MemorySize: 256,
-          LoggingConfig: { LogGroup: { Ref: 'Logs' } },
-        }),
+    await cloud.deploy(
+      {
+        Resources: {
+          Logs: { Type: 'AWS::Logs::LogGroup', Properties: { LogGroupName: '/custom/logs' } },
+          Provider: aFunction({
+            Code: { S3Bucket: 'assets', S3Key: 'abc123.zip' },
+            Environment: { Variables: { STACK: { Ref: 'AWS::StackName' }, PORT: 5432, ON: true } },
+            Timeout: '900',
+            MemorySize: 256,
+            LoggingConfig: { LogGroup: { Ref: 'Logs' } },
+          }),
+        },
       },
-    }, {}, 'Demo', { abc123: folder });
+      {},
+      'Demo',
+      { abc123: folder },
+    );
 
     expect(cloud.functions.get(ARN)).toEqual({
       functionName: 'provider',
@@ -45,14 +56,17 @@ describe('AWS::Lambda::Function', () => {
     });
   });
 
-  test('has Lambda\'s defaults and a generated name', async () => {
+  test("has Lambda's defaults and a generated name", async () => {
     const cloud = new ScriptedCloud();
 
     await cloud.deploy({ Resources: { Provider: aFunction({ FunctionName: { Ref: 'AWS::NoValue' } }) } });
 
     const [definition] = [...cloud.functions.values()];
     expect(definition).toMatchObject({
-      functionName: 'Demo-Provider-SUFFIX000001', timeoutSeconds: 3, memorySizeMb: 128, logGroupName: '/aws/lambda/Demo-Provider-SUFFIX000001',
+      functionName: 'Demo-Provider-SUFFIX000001',
+      timeoutSeconds: 3,
+      memorySizeMb: 128,
+      logGroupName: '/aws/lambda/Demo-Provider-SUFFIX000001',
     });
     expect(readFileSync(join(definition?.codePath ?? '', 'index.js'), 'utf8')).toBe('exports.handler = 1;');
   });
@@ -60,7 +74,11 @@ describe('AWS::Lambda::Function', () => {
   test('a generated name keeps within 64 characters', async () => {
     const cloud = new ScriptedCloud();
 
-    await cloud.deploy({ Resources: { [`P${'x'.repeat(100)}`]: aFunction({ FunctionName: { Ref: 'AWS::NoValue' } }) } }, {}, 'S'.repeat(60));
+    await cloud.deploy(
+      { Resources: { [`P${'x'.repeat(100)}`]: aFunction({ FunctionName: { Ref: 'AWS::NoValue' } }) } },
+      {},
+      'S'.repeat(60),
+    );
 
     const [definition] = [...cloud.functions.values()];
     expect(definition?.functionName).toHaveLength(64);
@@ -69,7 +87,11 @@ describe('AWS::Lambda::Function', () => {
 
   test('changed code is put in place and sends the custom resource nothing', async () => {
     const cloud = new ScriptedCloud();
-    const template = (source: string): unknown => aTemplate({ ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] } }, { Provider: aFunction({ Code: { ZipFile: source } }) });
+    const template = (source: string): unknown =>
+      aTemplate(
+        { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] } },
+        { Provider: aFunction({ Code: { ZipFile: source } }) },
+      );
     await cloud.deploy(template('old'));
 
     await cloud.deploy(template('new'));
@@ -84,7 +106,9 @@ describe('AWS::Lambda::Function', () => {
     const result = await cloud.deploy({ Resources: { Provider: aFunction({ FunctionName: 'other' }) } });
 
     expect(cloud.journal).toEqual(['put provider', 'put other', 'remove provider']);
-    expect(result.events.map(({ reason }) => reason)).toContain('Requested update requires the creation of a new physical resource; hence creating one.');
+    expect(result.events.map(({ reason }) => reason)).toContain(
+      'Requested update requires the creation of a new physical resource; hence creating one.',
+    );
   });
 
   test('is removed with the stack, after the resources that use it', async () => {
@@ -97,19 +121,40 @@ describe('AWS::Lambda::Function', () => {
   });
 
   test.each([
-    ['an image', { Code: { ImageUri: 'x' }, Runtime: { Ref: 'AWS::NoValue' }, PackageType: 'Image' }, '', 'Runtime: expected a string; only functions with a zip package run locally'],
-    ['an image that names a runtime', { Code: { ImageUri: 'x' } }, 'nodejs22.x', 'Code: only S3Key and ZipFile can run locally, got [ImageUri]'],
-    ['code that is in no manifest', { Code: { S3Key: 'other.zip' }, Runtime: 'java21' }, 'java21', 'has a file asset with the object key "other.zip"'],
+    [
+      'an image',
+      { Code: { ImageUri: 'x' }, Runtime: { Ref: 'AWS::NoValue' }, PackageType: 'Image' },
+      '',
+      'Runtime: expected a string; only functions with a zip package run locally',
+    ],
+    [
+      'an image that names a runtime',
+      { Code: { ImageUri: 'x' } },
+      'nodejs22.x',
+      'Code: only S3Key and ZipFile can run locally, got [ImageUri]',
+    ],
+    [
+      'code that is in no manifest',
+      { Code: { S3Key: 'other.zip' }, Runtime: 'java21' },
+      'java21',
+      'has a file asset with the object key "other.zip"',
+    ],
   ])('%s is taken, to be refused when it is invoked', async (_, properties, runtime, refusal) => {
     const cloud = new ScriptedCloud();
 
-    expect(await cloud.deploy({ Resources: { Provider: aFunction(properties) } })).toMatchObject({ status: 'CREATE_COMPLETE' });
+    expect(await cloud.deploy({ Resources: { Provider: aFunction(properties) } })).toMatchObject({
+      status: 'CREATE_COMPLETE',
+    });
     expect(cloud.functions.get(ARN)).toMatchObject({ runtime, refusal: expect.stringContaining(refusal) });
   });
 
   test.each([
     ['a time-out that is no number', { Timeout: 'long' }, 'Timeout: expected a whole number, got "long"'],
-    ['a list in the environment', { Environment: { Variables: { A: ['b'] } } }, 'Environment.Variables.A: expected a string'],
+    [
+      'a list in the environment',
+      { Environment: { Variables: { A: ['b'] } } },
+      'Environment.Variables.A: expected a string',
+    ],
   ])('%s fails the function', async (_, properties, reason) => {
     const result = await new ScriptedCloud().deploy({ Resources: { Provider: aFunction(properties) } });
 
@@ -119,17 +164,24 @@ describe('AWS::Lambda::Function', () => {
 
 describe('AWS::Lambda::EventInvokeConfig', () => {
   const config = (properties: Record<string, unknown>): unknown => ({
-    Resources: { Config: { Type: 'AWS::Lambda::EventInvokeConfig', Properties: { FunctionName: 'provider', Qualifier: '$LATEST', ...properties } } },
+    Resources: {
+      Config: {
+        Type: 'AWS::Lambda::EventInvokeConfig',
+        Properties: { FunctionName: 'provider', Qualifier: '$LATEST', ...properties },
+      },
+    },
   });
 
   test('is put for the function, with its destinations', async () => {
     const cloud = new ScriptedCloud();
 
-    await cloud.deploy(config({
-      MaximumRetryAttempts: 0,
-      MaximumEventAgeInSeconds: 900,
-      DestinationConfig: { OnSuccess: { Destination: RESPONDER }, OnFailure: { Destination: RESPONDER } },
-    }));
+    await cloud.deploy(
+      config({
+        MaximumRetryAttempts: 0,
+        MaximumEventAgeInSeconds: 900,
+        DestinationConfig: { OnSuccess: { Destination: RESPONDER }, OnFailure: { Destination: RESPONDER } },
+      }),
+    );
 
     expect(cloud.asyncConfigurations.get(ARN)).toEqual({
       maximumRetryAttempts: 0,
@@ -139,7 +191,7 @@ describe('AWS::Lambda::EventInvokeConfig', () => {
     });
   });
 
-  test('has Lambda\'s defaults', async () => {
+  test("has Lambda's defaults", async () => {
     const cloud = new ScriptedCloud();
 
     await cloud.deploy(config({}));
@@ -173,7 +225,10 @@ test('an alias is a token: its Ref is the qualified ARN; versions are numbered',
     Resources: {
       Provider: aFunction(),
       Version: { Type: 'AWS::Lambda::Version', Properties: { FunctionName: { Ref: 'Provider' } } },
-      Alias: { Type: 'AWS::Lambda::Alias', Properties: { FunctionName: { Ref: 'Provider' }, Name: 'relay', FunctionVersion: '$LATEST' } },
+      Alias: {
+        Type: 'AWS::Lambda::Alias',
+        Properties: { FunctionName: { Ref: 'Provider' }, Name: 'relay', FunctionVersion: '$LATEST' },
+      },
       Thing: { Type: 'Custom::Thing', Properties: { ServiceToken: { Ref: 'Alias' } } },
     },
     Outputs: { Version: { Value: { 'Fn::GetAtt': ['Version', 'Version'] } } },

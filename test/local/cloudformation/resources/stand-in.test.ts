@@ -17,7 +17,7 @@ const TEMPLATE = {
   },
 };
 
-test('other types have a name, plausible ARNs and stand-ins for every attribute, the same for the thing\'s life', async () => {
+test("other types have a name, plausible ARNs and stand-ins for every attribute, the same for the thing's life", async () => {
   const cloud = new ScriptedCloud();
 
   const { outputs } = await cloud.deploy(TEMPLATE);
@@ -34,7 +34,7 @@ test('other types have a name, plausible ARNs and stand-ins for every attribute,
   expect(again.outputs).toEqual(outputs);
 });
 
-test('a stand-in\'s attribute fits wherever the template expects a list, or a text of a certain form', async () => {
+test("a stand-in's attribute fits wherever the template expects a list, or a text of a certain form", async () => {
   const servers = { 'Fn::GetAtt': ['Zone', 'NameServers'] };
 
   const { status, outputs } = await new ScriptedCloud().deploy({
@@ -55,10 +55,14 @@ test('what a custom resource answers is taken as it is: a text is no list', asyn
   const cloud = new ScriptedCloud(() => ({ PhysicalResourceId: 'thing', Data: { Servers: 'a' } }));
 
   const { failed, reason } = await cloud.deploy({
-    ...aTemplate(), Outputs: { Joined: { Value: { 'Fn::Join': [',', { 'Fn::GetAtt': ['Thing', 'Servers'] }] } } },
+    ...aTemplate(),
+    Outputs: { Joined: { Value: { 'Fn::Join': [',', { 'Fn::GetAtt': ['Thing', 'Servers'] }] } } },
   });
 
-  expect({ failed, reason }).toEqual({ failed: true, reason: expect.stringContaining('every Fn::Join object requires two parameters') });
+  expect({ failed, reason }).toEqual({
+    failed: true,
+    reason: expect.stringContaining('every Fn::Join object requires two parameters'),
+  });
 });
 
 test('a custom resource whose function lacks a layer is a stand-in, and its event says why', async () => {
@@ -66,10 +70,17 @@ test('a custom resource whose function lacks a layer is a stand-in, and its even
   const failing = () => new ScriptedCloud(() => ({ Status: 'FAILED', Reason, PhysicalResourceId: 'thing' }));
   const aProvider = (properties: object) => ({
     Type: 'AWS::Lambda::Function',
-    Properties: { FunctionName: 'provider', Code: { ZipFile: '' }, Handler: 'index.handler', Runtime: 'python3.13', ...properties },
+    Properties: {
+      FunctionName: 'provider',
+      Code: { ZipFile: '' },
+      Handler: 'index.handler',
+      Runtime: 'python3.13',
+      ...properties,
+    },
   });
   const template = (Provider: object) => ({
-    ...aTemplate({}, { Provider }, { DependsOn: 'Provider' }), Outputs: { Arn: { Value: { 'Fn::GetAtt': ['Thing', 'Arn'] } } },
+    ...aTemplate({}, { Provider }, { DependsOn: 'Provider' }),
+    Outputs: { Arn: { Value: { 'Fn::GetAtt': ['Thing', 'Arn'] } } },
   });
 
   expect(await failing().deploy(template(aProvider({})))).toMatchObject({
@@ -77,9 +88,14 @@ test('a custom resource whose function lacks a layer is a stand-in, and its even
     reason: expect.stringContaining(Reason),
   });
   const cloud = failing();
-  expect(await cloud.deploy(template(aProvider({ Layers: ['arn:layer'] })))).toMatchObject({ failed: false, outputs: { Arn: 'thing-Arn' } });
-  expect(cloud.events.find(({ logicalId, status: reached }) => logicalId === 'Thing' && reached === 'CREATE_COMPLETE')?.reason)
-    .toBe(`here: a stand-in, because its function needs a layer, and functions have none here: ${Reason}`);
+  expect(await cloud.deploy(template(aProvider({ Layers: ['arn:layer'] })))).toMatchObject({
+    failed: false,
+    outputs: { Arn: 'thing-Arn' },
+  });
+  expect(
+    cloud.events.find(({ logicalId, status: reached }) => logicalId === 'Thing' && reached === 'CREATE_COMPLETE')
+      ?.reason,
+  ).toBe(`here: a stand-in, because its function needs a layer, and functions have none here: ${Reason}`);
 });
 
 test('what does nothing here says so', async () => {
@@ -87,8 +103,9 @@ test('what does nothing here says so', async () => {
 
   await cloud.deploy({ Resources: { Wait: { Type: 'AWS::CloudFormation::WaitCondition' } } });
 
-  expect(cloud.events.flatMap(({ reason = '' }) => (reason.startsWith('here: ') ? reason : [])))
-    .toEqual(['here: a stand-in, because nobody signals here']);
+  expect(cloud.events.flatMap(({ reason = '' }) => (reason.startsWith('here: ') ? reason : []))).toEqual([
+    'here: a stand-in, because nobody signals here',
+  ]);
 });
 
 test('a failure rule is told of each operation with its phase and properties, custom resources excepted', async () => {
@@ -99,10 +116,14 @@ test('a failure rule is told of each operation with its phase and properties, cu
       return operation === 'Update' && phase === 'forward' && properties.Value === 'bad' ? 'no capacity' : undefined;
     },
   });
-  const template = (value: string): unknown => aTemplate({}, {
-    First: { Type: 'AWS::SSM::Parameter', Properties: { Value: value === 'bad' ? 'second' : value } },
-    Second: { Type: 'AWS::SSM::Parameter', DependsOn: 'First', Properties: { Value: value } },
-  });
+  const template = (value: string): unknown =>
+    aTemplate(
+      {},
+      {
+        First: { Type: 'AWS::SSM::Parameter', Properties: { Value: value === 'bad' ? 'second' : value } },
+        Second: { Type: 'AWS::SSM::Parameter', DependsOn: 'First', Properties: { Value: value } },
+      },
+    );
 
   await cloud.deploy(template('first'));
   await cloud.deploy(template('bad'));

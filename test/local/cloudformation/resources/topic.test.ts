@@ -6,7 +6,13 @@ function aTemplate(endpoints: readonly (string | undefined)[], topicName = 'requ
   const subscriptions = endpoints.map((endpoint) => ({ Protocol: 'lambda', Endpoint: endpoint }));
   return {
     Resources: {
-      Topic: { Type: 'AWS::SNS::Topic', Properties: { TopicName: topicName, Subscription: [...subscriptions, { Protocol: 'email', Endpoint: 'a@example.com' }] } },
+      Topic: {
+        Type: 'AWS::SNS::Topic',
+        Properties: {
+          TopicName: topicName,
+          Subscription: [...subscriptions, { Protocol: 'email', Endpoint: 'a@example.com' }],
+        },
+      },
       Thing: aThing({ ServiceToken: { Ref: 'Topic' }, ServiceTimeout: 1, Endpoints: endpoints.join() }),
     },
   };
@@ -49,7 +55,12 @@ test('another name is another topic: the old one, and its subscriptions, go in t
   await cloud.deploy(orders('before'));
 
   await cloud.deploy(orders('after'));
-  const result = await cloud.deploy({ Resources: { ...orders('after').Resources, Thing: aThing({ ServiceToken: 'arn:aws:sns:us-east-1:123456789012:before' }) } });
+  const result = await cloud.deploy({
+    Resources: {
+      ...orders('after').Resources,
+      Thing: aThing({ ServiceToken: 'arn:aws:sns:us-east-1:123456789012:before' }),
+    },
+  });
 
   expect(result.reason).toBe('NotFound: Topic does not exist');
 });

@@ -3,19 +3,32 @@ import { aTemplate, aThing, CloudOptions, Script, ScriptedCloud, statuses } from
 
 const SIBLING = { Type: 'AWS::SSM::Parameter', Properties: { Value: 'old' } };
 const failing = (operation: 'Create' | 'Update'): CloudOptions => ({
-  failures: (asked) => (asked.logicalId === 'Sibling' && asked.operation === operation && asked.phase === 'forward' ? 'no capacity' : undefined),
+  failures: (asked) =>
+    asked.logicalId === 'Sibling' && asked.operation === operation && asked.phase === 'forward'
+      ? 'no capacity'
+      : undefined,
 });
 const silentCreate: Script = ({ RequestType }) => (RequestType === 'Create' ? undefined : { PhysicalResourceId: 'x' });
 
 test('resources that do not depend on each other are created at the same time', async () => {
   const cloud = new ScriptedCloud();
 
-  const result = await cloud.deploy({ Resources: { A: aThing(), B: aThing(), C: aThing({}, { DependsOn: ['A', 'B'] }) } });
+  const result = await cloud.deploy({
+    Resources: { A: aThing(), B: aThing(), C: aThing({}, { DependsOn: ['A', 'B'] }) },
+  });
 
   expect(statuses(result.events)).toEqual([
-    'Demo CREATE_IN_PROGRESS', 'A CREATE_IN_PROGRESS', 'B CREATE_IN_PROGRESS',
-    'A CREATE_IN_PROGRESS', 'A CREATE_COMPLETE', 'B CREATE_IN_PROGRESS', 'B CREATE_COMPLETE',
-    'C CREATE_IN_PROGRESS', 'C CREATE_IN_PROGRESS', 'C CREATE_COMPLETE', 'Demo CREATE_COMPLETE',
+    'Demo CREATE_IN_PROGRESS',
+    'A CREATE_IN_PROGRESS',
+    'B CREATE_IN_PROGRESS',
+    'A CREATE_IN_PROGRESS',
+    'A CREATE_COMPLETE',
+    'B CREATE_IN_PROGRESS',
+    'B CREATE_COMPLETE',
+    'C CREATE_IN_PROGRESS',
+    'C CREATE_IN_PROGRESS',
+    'C CREATE_COMPLETE',
+    'Demo CREATE_COMPLETE',
   ]);
 });
 
@@ -28,11 +41,23 @@ describe('when another resource fails during a Create', () => {
     expect(cloud.sent()).toEqual(['Create', 'Delete Demo-Thing-SUFFIX000001']);
     expect(result).toMatchObject({ status: 'ROLLBACK_COMPLETE', reason: 'no capacity' });
     expect(statuses(result.events)).toEqual([
-      'Demo CREATE_IN_PROGRESS', 'Thing CREATE_IN_PROGRESS', 'Sibling CREATE_IN_PROGRESS', 'Sibling CREATE_FAILED', 'Thing CREATE_FAILED',
-      'Demo ROLLBACK_IN_PROGRESS', 'Thing DELETE_IN_PROGRESS', 'Thing DELETE_COMPLETE', 'Demo ROLLBACK_COMPLETE',
+      'Demo CREATE_IN_PROGRESS',
+      'Thing CREATE_IN_PROGRESS',
+      'Sibling CREATE_IN_PROGRESS',
+      'Sibling CREATE_FAILED',
+      'Thing CREATE_FAILED',
+      'Demo ROLLBACK_IN_PROGRESS',
+      'Thing DELETE_IN_PROGRESS',
+      'Thing DELETE_COMPLETE',
+      'Demo ROLLBACK_COMPLETE',
     ]);
-    expect(result.events[4]).toMatchObject({ reason: 'Resource creation cancelled', physicalId: 'Demo-Thing-SUFFIX000001' });
-    expect(result.events[5]?.reason).toBe('The following resource(s) failed to create: [Thing, Sibling]. Rollback requested by user.');
+    expect(result.events[4]).toMatchObject({
+      reason: 'Resource creation cancelled',
+      physicalId: 'Demo-Thing-SUFFIX000001',
+    });
+    expect(result.events[5]?.reason).toBe(
+      'The following resource(s) failed to create: [Thing, Sibling]. Rollback requested by user.',
+    );
   });
 
   test('an answer that comes later changes nothing', async () => {
@@ -48,13 +73,21 @@ describe('when another resource fails during a Create', () => {
   });
 
   test('a failure rule that takes its time is cancelled too', async () => {
-    const cloud = new ScriptedCloud(({ RequestType }) => (RequestType === 'Create' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'half' } : { PhysicalResourceId: 'x' }), {
-      failures: async ({ logicalId }) => (logicalId === 'Sibling' ? new Promise(() => undefined) : undefined),
-    });
+    const cloud = new ScriptedCloud(
+      ({ RequestType }) =>
+        RequestType === 'Create'
+          ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'half' }
+          : { PhysicalResourceId: 'x' },
+      {
+        failures: async ({ logicalId }) => (logicalId === 'Sibling' ? new Promise(() => undefined) : undefined),
+      },
+    );
 
     const result = await cloud.deploy(aTemplate({}, { Sibling: SIBLING }));
 
-    expect(result.events.find(({ logicalId, status }) => logicalId === 'Sibling' && status === 'CREATE_FAILED')?.reason).toBe('Resource creation cancelled');
+    expect(
+      result.events.find(({ logicalId, status }) => logicalId === 'Sibling' && status === 'CREATE_FAILED')?.reason,
+    ).toBe('Resource creation cancelled');
     expect(cloud.sent()).toEqual(['Create', 'Delete half']);
   });
 
@@ -74,15 +107,17 @@ describe('when another resource fails during a Create', () => {
 
     expect(cloud.sent()).toEqual(['Create', 'Delete Demo-Thing-SUFFIX000002']);
     expect(result.status).toBe('UPDATE_ROLLBACK_COMPLETE');
-    expect(result.events.find(({ status }) => status === 'UPDATE_ROLLBACK_IN_PROGRESS')?.reason)
-      .toBe('The following resource(s) failed to create: [Thing]. The following resource(s) failed to update: [Sibling].');
+    expect(result.events.find(({ status }) => status === 'UPDATE_ROLLBACK_IN_PROGRESS')?.reason).toBe(
+      'The following resource(s) failed to create: [Thing]. The following resource(s) failed to update: [Sibling].',
+    );
   });
 });
 
 test('when another resource fails during an Update, the swapped Update follows at once, with the id before', async () => {
   const cloud = new ScriptedCloud(undefined, failing('Update'));
   await cloud.deploy(aTemplate({ Size: 1 }, { Sibling: SIBLING }));
-  cloud.script = ({ ResourceProperties }) => (ResourceProperties.Size === '2' ? undefined : { PhysicalResourceId: 'thing-1' });
+  cloud.script = ({ ResourceProperties }) =>
+    ResourceProperties.Size === '2' ? undefined : { PhysicalResourceId: 'thing-1' };
   cloud.requests.length = 0;
 
   const result = await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: { ...SIBLING, Properties: { Value: 'new' } } }));
@@ -90,7 +125,9 @@ test('when another resource fails during an Update, the swapped Update follows a
   expect(cloud.sent()).toEqual(['Update thing-1', 'Update thing-1']);
   expect(cloud.requests[1]?.ResourceProperties.Size).toBe('1');
   expect(result).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', reason: 'no capacity' });
-  expect(result.events.find(({ logicalId, status }) => logicalId === 'Thing' && status === 'UPDATE_FAILED')?.reason).toBe('Resource update cancelled');
+  expect(
+    result.events.find(({ logicalId, status }) => logicalId === 'Thing' && status === 'UPDATE_FAILED')?.reason,
+  ).toBe('Resource update cancelled');
 });
 
 describe('where requests in flight are waited for', () => {
@@ -108,14 +145,23 @@ describe('where requests in flight are waited for', () => {
 
     expect(cloud.sent()).toEqual(['Create', 'Delete made-after-all']);
     expect(statuses(result.events)).toEqual([
-      'Demo CREATE_IN_PROGRESS', 'Thing CREATE_IN_PROGRESS', 'Sibling CREATE_IN_PROGRESS', 'Sibling CREATE_FAILED',
-      'Thing CREATE_IN_PROGRESS', 'Thing CREATE_COMPLETE',
-      'Demo ROLLBACK_IN_PROGRESS', 'Thing DELETE_IN_PROGRESS', 'Thing DELETE_COMPLETE', 'Demo ROLLBACK_COMPLETE',
+      'Demo CREATE_IN_PROGRESS',
+      'Thing CREATE_IN_PROGRESS',
+      'Sibling CREATE_IN_PROGRESS',
+      'Sibling CREATE_FAILED',
+      'Thing CREATE_IN_PROGRESS',
+      'Thing CREATE_COMPLETE',
+      'Demo ROLLBACK_IN_PROGRESS',
+      'Thing DELETE_IN_PROGRESS',
+      'Thing DELETE_COMPLETE',
+      'Demo ROLLBACK_COMPLETE',
     ]);
-    expect(result.events.find(({ status }) => status === 'ROLLBACK_IN_PROGRESS')?.reason).toBe('The following resource(s) failed to create: [Sibling]. Rollback requested by user.');
+    expect(result.events.find(({ status }) => status === 'ROLLBACK_IN_PROGRESS')?.reason).toBe(
+      'The following resource(s) failed to create: [Sibling]. Rollback requested by user.',
+    );
   });
 
-  test('a Create that fails tells its own reason, and the first failure stays the stack\'s', async () => {
+  test("a Create that fails tells its own reason, and the first failure stays the stack's", async () => {
     const cloud = new ScriptedCloud(silentCreate, { ...failing('Create'), requestsInFlight: 'wait' });
     const deployment = cloud.deploy(aTemplate({}, { Sibling: SIBLING }));
     await settled();
@@ -126,27 +172,30 @@ describe('where requests in flight are waited for', () => {
     expect(cloud.sent()).toEqual(['Create', 'Delete half']);
     expect(result.reason).toBe('no capacity');
     expect(
-      result.events.find(({ logicalId, status }) => logicalId === 'Thing' && status === 'CREATE_FAILED')
-        ?.reason,
-    ).toMatch(
-      /^Received response status \[FAILED\] from custom resource\. Message returned: no \(RequestId: .+\)$/,
-    );
+      result.events.find(({ logicalId, status }) => logicalId === 'Thing' && status === 'CREATE_FAILED')?.reason,
+    ).toMatch(/^Received response status \[FAILED\] from custom resource\. Message returned: no \(RequestId: .+\)$/);
   });
 
   test('a Create that is never answered ends with its ServiceTimeout, and an invented id', async () => {
-    const cloud = new ScriptedCloud(silentCreate, { ...failing('Create'), requestsInFlight: 'wait', longestWaitSeconds: 0.01 });
+    const cloud = new ScriptedCloud(silentCreate, {
+      ...failing('Create'),
+      requestsInFlight: 'wait',
+      longestWaitSeconds: 0.01,
+    });
 
     const result = await cloud.deploy(aTemplate({ ServiceTimeout: 5 }, { Sibling: SIBLING }));
 
     expect(cloud.sent()).toEqual(['Create', 'Delete Demo-Thing-SUFFIX000001']);
-    expect(result.events.find(({ logicalId, status }) => logicalId === 'Thing' && status === 'CREATE_FAILED')?.reason)
-      .toMatch(/^CloudFormation did not receive a response from your Custom Resource\./);
+    expect(
+      result.events.find(({ logicalId, status }) => logicalId === 'Thing' && status === 'CREATE_FAILED')?.reason,
+    ).toMatch(/^CloudFormation did not receive a response from your Custom Resource\./);
   });
 
   test('an Update that succeeds is rolled back from what it answered', async () => {
     const cloud = new ScriptedCloud(undefined, { ...failing('Update'), requestsInFlight: 'wait' });
     await cloud.deploy(aTemplate({ Id: 'a' }, { Sibling: SIBLING }));
-    cloud.script = ({ ResourceProperties, RequestType }) => (ResourceProperties.Id === 'b' && RequestType === 'Update' ? undefined : { PhysicalResourceId: 'thing-1' });
+    cloud.script = ({ ResourceProperties, RequestType }) =>
+      ResourceProperties.Id === 'b' && RequestType === 'Update' ? undefined : { PhysicalResourceId: 'thing-1' };
     cloud.requests.length = 0;
     const deployment = cloud.deploy(aTemplate({ Id: 'b' }, { Sibling: { ...SIBLING, Properties: { Value: 'new' } } }));
     await settled();
@@ -163,7 +212,8 @@ test('deletions run at the same time and are not cancelled', async () => {
   const cloud = new ScriptedCloud();
   await cloud.deploy({ Resources: { A: aThing(), B: aThing() } });
   cloud.requests.length = 0;
-  cloud.script = ({ LogicalResourceId }) => (LogicalResourceId === 'B' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'x' } : undefined);
+  cloud.script = ({ LogicalResourceId }) =>
+    LogicalResourceId === 'B' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'x' } : undefined;
 
   const destruction = cloud.destroy();
   await new Promise(setImmediate);

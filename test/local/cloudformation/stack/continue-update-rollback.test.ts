@@ -7,7 +7,9 @@ async function stuck(): Promise<ScriptedCloud> {
   const cloud = new ScriptedCloud();
   await cloud.deploy(aTemplate({ Size: 1 }, { Sibling: aSibling({ Value: 'old' }) }));
   cloud.script = failing;
-  expect((await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'new' }) }))).status).toBe('UPDATE_ROLLBACK_FAILED');
+  expect((await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'new' }) }))).status).toBe(
+    'UPDATE_ROLLBACK_FAILED',
+  );
   cloud.requests.length = 0;
   return cloud;
 }
@@ -22,10 +24,15 @@ test('sends the swapped Update again, and the stack can be updated', async () =>
   expect(cloud.requests[0]).toMatchObject({ ResourceProperties: { Size: '1' }, OldResourceProperties: { Size: '2' } });
   expect(result).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', failed: false });
   expect(statuses(result.events)).toEqual([
-    'Demo UPDATE_ROLLBACK_IN_PROGRESS', 'Thing UPDATE_IN_PROGRESS', 'Thing UPDATE_COMPLETE',
-    'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'Demo UPDATE_ROLLBACK_COMPLETE',
+    'Demo UPDATE_ROLLBACK_IN_PROGRESS',
+    'Thing UPDATE_IN_PROGRESS',
+    'Thing UPDATE_COMPLETE',
+    'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS',
+    'Demo UPDATE_ROLLBACK_COMPLETE',
   ]);
-  expect((await cloud.deploy(aTemplate({ Size: 3 }, { Sibling: aSibling({ Value: 'old' }) }))).status).toBe('UPDATE_COMPLETE');
+  expect((await cloud.deploy(aTemplate({ Size: 3 }, { Sibling: aSibling({ Value: 'old' }) }))).status).toBe(
+    'UPDATE_COMPLETE',
+  );
 });
 
 test('goes on from a saved state as well', async () => {
@@ -40,7 +47,11 @@ test('goes on from a saved state as well', async () => {
 test('may fail again', async () => {
   const cloud = await stuck();
 
-  expect(await cloud.continueUpdateRollback()).toMatchObject({ status: 'UPDATE_ROLLBACK_FAILED', failed: true, reason: expect.stringContaining('Message returned: no') });
+  expect(await cloud.continueUpdateRollback()).toMatchObject({
+    status: 'UPDATE_ROLLBACK_FAILED',
+    failed: true,
+    reason: expect.stringContaining('Message returned: no'),
+  });
 });
 
 test('leaves a skipped resource as it is, with the properties of the template', async () => {
@@ -62,19 +73,24 @@ test('is refused in any other status, and for a resource whose rollback did not 
   );
 
   await expect((await stuck()).continueUpdateRollback(['Sibling', 'Other'])).rejects.toThrow(
-    new Error('resourcesToSkip: only resources whose rollback failed can be skipped, got [Sibling, Other]'));
+    new Error('resourcesToSkip: only resources whose rollback failed can be skipped, got [Sibling, Other]'),
+  );
 });
 
 test('a deletion that failed can leave resources behind', async () => {
   const cloud = new ScriptedCloud();
   await cloud.deploy(aTemplate());
   await expect(cloud.destroy('Demo', ['Thing'])).rejects.toThrow(
-    new Error('retainResources: only a stack in DELETE_FAILED state can leave resources behind, Demo is in CREATE_COMPLETE'));
+    new Error(
+      'retainResources: only a stack in DELETE_FAILED state can leave resources behind, Demo is in CREATE_COMPLETE',
+    ),
+  );
   cloud.script = failing;
   await cloud.destroy();
   cloud.requests.length = 0;
   await expect(cloud.destroy('Demo', ['Thing', 'Thign'])).rejects.toThrow(
-    new Error('retainResources: expected logical ids of Demo, got [Thign]; it holds [Thing]'));
+    new Error('retainResources: expected logical ids of Demo, got [Thign]; it holds [Thing]'),
+  );
 
   const result = await cloud.destroy('Demo', ['Thing']);
 

@@ -18,13 +18,20 @@ describe('a Create', () => {
       ResourceType: 'Custom::Thing',
       LogicalResourceId: 'Thing',
       ResourceProperties: {
-        ServiceToken: TOKEN, ServiceTimeout: '60', On: 'true', Port: '5432', Nested: { Ratio: '1.0E-4', List: ['1', 'false'] },
+        ServiceToken: TOKEN,
+        ServiceTimeout: '60',
+        On: 'true',
+        Port: '5432',
+        Nested: { Ratio: '1.0E-4', List: ['1', 'false'] },
       },
     });
   });
 
   test('completes the stack, and its Data is what GetAtt reads', async () => {
-    const cloud = new ScriptedCloud(() => ({ PhysicalResourceId: 'thing-1', Data: { 'Arn': 'arn:thing', 'Hosts': ['a', 'b'], 'Port': 5432, 'Endpoint.Tls': 'true' } }));
+    const cloud = new ScriptedCloud(() => ({
+      PhysicalResourceId: 'thing-1',
+      Data: { Arn: 'arn:thing', Hosts: ['a', 'b'], Port: 5432, 'Endpoint.Tls': 'true' },
+    }));
 
     const result = await cloud.deploy({
       ...aTemplate(),
@@ -39,12 +46,19 @@ describe('a Create', () => {
     expect(result.failed).toBe(false);
     expect(result.outputs).toEqual({ Arn: 'arn:thing', Hosts: 'a,b', Port: '5432', Tls: 'thing-1: true' });
     expect(statuses(result.events)).toEqual([
-      'Demo CREATE_IN_PROGRESS', 'Thing CREATE_IN_PROGRESS', 'Thing CREATE_IN_PROGRESS', 'Thing CREATE_COMPLETE', 'Demo CREATE_COMPLETE',
+      'Demo CREATE_IN_PROGRESS',
+      'Thing CREATE_IN_PROGRESS',
+      'Thing CREATE_IN_PROGRESS',
+      'Thing CREATE_COMPLETE',
+      'Demo CREATE_COMPLETE',
     ]);
   });
 
   test('comes after everything that the resource refers to or depends on', async () => {
-    const cloud = new ScriptedCloud(({ LogicalResourceId }) => ({ PhysicalResourceId: LogicalResourceId, Data: { Id: `id-of-${LogicalResourceId}` } }));
+    const cloud = new ScriptedCloud(({ LogicalResourceId }) => ({
+      PhysicalResourceId: LogicalResourceId,
+      Data: { Id: `id-of-${LogicalResourceId}` },
+    }));
 
     await cloud.deploy({
       Resources: {
@@ -61,7 +75,11 @@ describe('a Create', () => {
 
 describe('a failed Create', () => {
   test('is followed by a Delete with the id that the failure carried, and the stack rolls back', async () => {
-    const cloud = new ScriptedCloud(({ RequestType }) => (RequestType === 'Create' ? { Status: 'FAILED', Reason: 'no room', PhysicalResourceId: 'half-made' } : { PhysicalResourceId: 'x' }));
+    const cloud = new ScriptedCloud(({ RequestType }) =>
+      RequestType === 'Create'
+        ? { Status: 'FAILED', Reason: 'no room', PhysicalResourceId: 'half-made' }
+        : { PhysicalResourceId: 'x' },
+    );
 
     const result = await cloud.deploy(aTemplate());
 
@@ -69,14 +87,21 @@ describe('a failed Create', () => {
     expect(result).toMatchObject({
       status: 'ROLLBACK_COMPLETE',
       failed: true,
-      reason: 'Received response status [FAILED] from custom resource. Message returned: no room (RequestId: 00000000-0000-4000-8000-000000000002)',
+      reason:
+        'Received response status [FAILED] from custom resource. Message returned: no room (RequestId: 00000000-0000-4000-8000-000000000002)',
     });
     expect(statuses(result.events)).toEqual([
-      'Demo CREATE_IN_PROGRESS', 'Thing CREATE_IN_PROGRESS', 'Thing CREATE_FAILED',
-      'Demo ROLLBACK_IN_PROGRESS', 'Thing DELETE_IN_PROGRESS', 'Thing DELETE_COMPLETE', 'Demo ROLLBACK_COMPLETE',
+      'Demo CREATE_IN_PROGRESS',
+      'Thing CREATE_IN_PROGRESS',
+      'Thing CREATE_FAILED',
+      'Demo ROLLBACK_IN_PROGRESS',
+      'Thing DELETE_IN_PROGRESS',
+      'Thing DELETE_COMPLETE',
+      'Demo ROLLBACK_COMPLETE',
     ]);
-    expect(result.events.find(({ status }) => status === 'ROLLBACK_IN_PROGRESS')?.reason)
-      .toBe('The following resource(s) failed to create: [Thing]. Rollback requested by user.');
+    expect(result.events.find(({ status }) => status === 'ROLLBACK_IN_PROGRESS')?.reason).toBe(
+      'The following resource(s) failed to create: [Thing]. Rollback requested by user.',
+    );
   });
 
   test.each([
@@ -84,17 +109,51 @@ describe('a failed Create', () => {
     ['no id', {}, 'Invalid PhysicalResourceId'],
     ['an id that is no text', { PhysicalResourceId: 7 }, 'Invalid PhysicalResourceId'],
     ['an id of 1,025 bytes', { PhysicalResourceId: `${'é'.repeat(512)}x` }, 'Invalid PhysicalResourceId'],
-    ['a body that is too long', { PhysicalResourceId: 'thing-1', Data: { Text: 'x'.repeat(4096) } }, 'Response object is too long.'],
+    [
+      'a body that is too long',
+      { PhysicalResourceId: 'thing-1', Data: { Text: 'x'.repeat(4096) } },
+      'Response object is too long.',
+    ],
     ['a body that is no JSON', 'oops', 'Invalid response: the body is not a JSON object'],
-    ['Data that is a list', { PhysicalResourceId: 'thing-1', Data: [1, 2] }, 'Value of property Data must be an object with String (or simple type) properties'],
-    ['another RequestId', { PhysicalResourceId: 'thing-1', RequestId: 'other' }, 'Invalid RequestId: the response must repeat the request\'s'],
-    ['another StackId', { PhysicalResourceId: 'thing-1', StackId: 'other' }, 'Invalid StackId: the response must repeat the request\'s'],
-    ['another LogicalResourceId', { PhysicalResourceId: 'thing-1', LogicalResourceId: 'other' }, 'Invalid LogicalResourceId: the response must repeat the request\'s'],
-    ['a status that is none', { PhysicalResourceId: 'thing-1', Status: 'FAILURE' }, 'Invalid Status: must be SUCCESS or FAILED'],
-    ['FAILED without a reason', { PhysicalResourceId: 'thing-1', Status: 'FAILED' }, 'Invalid Reason: a FAILED response must give one'],
-    ['a NoEcho that is no boolean', { PhysicalResourceId: 'thing-1', NoEcho: 'true' }, 'Invalid NoEcho: must be a boolean'],
+    [
+      'Data that is a list',
+      { PhysicalResourceId: 'thing-1', Data: [1, 2] },
+      'Value of property Data must be an object with String (or simple type) properties',
+    ],
+    [
+      'another RequestId',
+      { PhysicalResourceId: 'thing-1', RequestId: 'other' },
+      "Invalid RequestId: the response must repeat the request's",
+    ],
+    [
+      'another StackId',
+      { PhysicalResourceId: 'thing-1', StackId: 'other' },
+      "Invalid StackId: the response must repeat the request's",
+    ],
+    [
+      'another LogicalResourceId',
+      { PhysicalResourceId: 'thing-1', LogicalResourceId: 'other' },
+      "Invalid LogicalResourceId: the response must repeat the request's",
+    ],
+    [
+      'a status that is none',
+      { PhysicalResourceId: 'thing-1', Status: 'FAILURE' },
+      'Invalid Status: must be SUCCESS or FAILED',
+    ],
+    [
+      'FAILED without a reason',
+      { PhysicalResourceId: 'thing-1', Status: 'FAILED' },
+      'Invalid Reason: a FAILED response must give one',
+    ],
+    [
+      'a NoEcho that is no boolean',
+      { PhysicalResourceId: 'thing-1', NoEcho: 'true' },
+      'Invalid NoEcho: must be a boolean',
+    ],
   ])('%s is refused, and the Delete carries an invented id', async (_, answer, reason) => {
-    const cloud = new ScriptedCloud(({ RequestType }) => (RequestType === 'Create' ? answer : { PhysicalResourceId: 'x' }));
+    const cloud = new ScriptedCloud(({ RequestType }) =>
+      RequestType === 'Create' ? answer : { PhysicalResourceId: 'x' },
+    );
 
     const result = await cloud.deploy(aTemplate());
 
@@ -116,14 +175,19 @@ describe('a failed Create', () => {
   });
 
   test('without an answer within ServiceTimeout the Delete carries an invented id', async () => {
-    const cloud = new ScriptedCloud(({ RequestType }) => (RequestType === 'Create' ? undefined : { PhysicalResourceId: 'x' }), { longestWaitSeconds: 0.01 });
+    const cloud = new ScriptedCloud(
+      ({ RequestType }) => (RequestType === 'Create' ? undefined : { PhysicalResourceId: 'x' }),
+      { longestWaitSeconds: 0.01 },
+    );
 
     const result = await cloud.deploy(aTemplate({ ServiceTimeout: '20' }));
 
-    expect(result.reason).toBe('CloudFormation did not receive a response from your Custom Resource. '
-      + 'Please check your logs for requestId [00000000-0000-4000-8000-000000000002]. '
-      + 'If you are using the Python cfn-response module, you may need to update your Lambda function code '
-      + 'so that CloudFormation can attach the updated version.');
+    expect(result.reason).toBe(
+      'CloudFormation did not receive a response from your Custom Resource. ' +
+        'Please check your logs for requestId [00000000-0000-4000-8000-000000000002]. ' +
+        'If you are using the Python cfn-response module, you may need to update your Lambda function code ' +
+        'so that CloudFormation can attach the updated version.',
+    );
     expect(cloud.sent()).toEqual(['Create', 'Delete Demo-Thing-SUFFIX000001']);
   });
 
@@ -139,28 +203,43 @@ describe('a failed Create', () => {
   test('a token that is neither a function nor a topic fails without a request', async () => {
     const cloud = new ScriptedCloud();
 
-    const result = await cloud.deploy({ Resources: { Thing: { Type: 'Custom::Thing', Properties: { ServiceToken: 'provider' } } } });
+    const result = await cloud.deploy({
+      Resources: { Thing: { Type: 'Custom::Thing', Properties: { ServiceToken: 'provider' } } },
+    });
 
     expect(result.reason).toBe('ServiceToken: expected the ARN of a Lambda function or an SNS topic, got "provider"');
     expect(cloud.sent()).toEqual([]);
   });
 
   test('rolls back what was created before, in reverse order', async () => {
-    const cloud = new ScriptedCloud(({ LogicalResourceId, RequestType }) => (
+    const cloud = new ScriptedCloud(({ LogicalResourceId, RequestType }) =>
       LogicalResourceId === 'B' && RequestType === 'Create'
-        ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'b' } : { PhysicalResourceId: LogicalResourceId.toLowerCase() }));
+        ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'b' }
+        : { PhysicalResourceId: LogicalResourceId.toLowerCase() },
+    );
 
-    await cloud.deploy({ Resources: { A: aThing(), B: aThing({}, { DependsOn: 'A' }), C: aThing({}, { DependsOn: 'B' }) } });
+    await cloud.deploy({
+      Resources: { A: aThing(), B: aThing({}, { DependsOn: 'A' }), C: aThing({}, { DependsOn: 'B' }) },
+    });
 
     expect(cloud.sent()).toEqual(['A Create', 'B Create', 'B Delete b', 'A Delete a']);
   });
 
   test('a Delete that fails in the rollback leaves the stack in ROLLBACK_FAILED, with the thing and what it depends on', async () => {
-    const cloud = new ScriptedCloud(({ RequestType }) => (
-      RequestType === 'Create' ? { PhysicalResourceId: 'thing-1' } : { Status: 'FAILED', Reason: 'busy', PhysicalResourceId: 'thing-1' }),
-    { failures: ({ logicalId, operation }) => (logicalId === 'Sibling' && operation === 'Create' ? 'no capacity' : undefined) });
+    const cloud = new ScriptedCloud(
+      ({ RequestType }) =>
+        RequestType === 'Create'
+          ? { PhysicalResourceId: 'thing-1' }
+          : { Status: 'FAILED', Reason: 'busy', PhysicalResourceId: 'thing-1' },
+      {
+        failures: ({ logicalId, operation }) =>
+          logicalId === 'Sibling' && operation === 'Create' ? 'no capacity' : undefined,
+      },
+    );
 
-    const result = await cloud.deploy(aTemplate({}, { Sibling: aSibling(), Base: { Type: 'AWS::IAM::Role' } }, { DependsOn: 'Base' }));
+    const result = await cloud.deploy(
+      aTemplate({}, { Sibling: aSibling(), Base: { Type: 'AWS::IAM::Role' } }, { DependsOn: 'Base' }),
+    );
 
     expect(result.status).toBe('ROLLBACK_FAILED');
     expect(result.reason).toBe('no capacity');
@@ -169,14 +248,22 @@ describe('a failed Create', () => {
   });
 
   test('the next deployment deletes the failed stack first', async () => {
-    const cloud = new ScriptedCloud(({ RequestType }) => (RequestType === 'Create' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'x' } : { PhysicalResourceId: 'x' }));
+    const cloud = new ScriptedCloud(({ RequestType }) =>
+      RequestType === 'Create'
+        ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'x' }
+        : { PhysicalResourceId: 'x' },
+    );
     await cloud.deploy(aTemplate());
     cloud.script = () => ({ PhysicalResourceId: 'thing-2' });
 
     const result = await cloud.deploy(aTemplate());
 
     expect(result.status).toBe('CREATE_COMPLETE');
-    expect(statuses(result.events).slice(0, 3)).toEqual(['Demo DELETE_IN_PROGRESS', 'Demo DELETE_COMPLETE', 'Demo CREATE_IN_PROGRESS']);
+    expect(statuses(result.events).slice(0, 3)).toEqual([
+      'Demo DELETE_IN_PROGRESS',
+      'Demo DELETE_COMPLETE',
+      'Demo CREATE_IN_PROGRESS',
+    ]);
   });
 });
 
@@ -184,7 +271,9 @@ describe('what fails a stack besides a Create', () => {
   test('a GetAtt of a key that Data lacks fails the resource that asks', async () => {
     const cloud = new ScriptedCloud(() => ({ PhysicalResourceId: 'thing-1', Data: { Arn: 'a', Gone: null } }));
 
-    const result = await cloud.deploy(aTemplate({}, { Sibling: aSibling({ Value: { 'Fn::GetAtt': ['Thing', 'Gone'] } }) }));
+    const result = await cloud.deploy(
+      aTemplate({}, { Sibling: aSibling({ Value: { 'Fn::GetAtt': ['Thing', 'Gone'] } }) }),
+    );
 
     const stackId = 'arn:aws:cloudformation:us-east-1:123456789012:stack/Demo/00000000-0000-4000-8000-000000000001';
     expect(result).toMatchObject({
@@ -198,14 +287,21 @@ describe('what fails a stack besides a Create', () => {
   test('a nested key is not read with dots', async () => {
     const cloud = new ScriptedCloud(() => ({ PhysicalResourceId: 'thing-1', Data: { Endpoint: { Host: 'h' } } }));
 
-    const result = await cloud.deploy({ ...aTemplate(), Outputs: { Host: { Value: { 'Fn::GetAtt': ['Thing', 'Endpoint.Host'] } } } });
+    const result = await cloud.deploy({
+      ...aTemplate(),
+      Outputs: { Host: { Value: { 'Fn::GetAtt': ['Thing', 'Endpoint.Host'] } } },
+    });
 
-    expect(result.reason).toMatch(/^CustomResource attribute error: Vendor response doesn't contain Endpoint\.Host attribute in object /);
+    expect(result.reason).toMatch(
+      /^CustomResource attribute error: Vendor response doesn't contain Endpoint\.Host attribute in object /,
+    );
     expect(result.status).toBe('ROLLBACK_COMPLETE');
   });
 
   test('a sibling that fails rolls the custom resource back', async () => {
-    const cloud = new ScriptedCloud(undefined, { failures: ({ logicalId }) => (logicalId === 'Sibling' ? 'no capacity' : undefined) });
+    const cloud = new ScriptedCloud(undefined, {
+      failures: ({ logicalId }) => (logicalId === 'Sibling' ? 'no capacity' : undefined),
+    });
 
     const result = await cloud.deploy(aTemplate({}, { Sibling: aSibling() }));
 
@@ -230,16 +326,26 @@ describe('deletion policies in the rollback of a creation', () => {
 
 describe('what is shown', () => {
   test('attributes of a NoEcho answer are masked, outputs are not', async () => {
-    const cloud = new ScriptedCloud(() => ({ PhysicalResourceId: 'thing-1', NoEcho: true, Data: { Password: 'hunter2' } }));
+    const cloud = new ScriptedCloud(() => ({
+      PhysicalResourceId: 'thing-1',
+      NoEcho: true,
+      Data: { Password: 'hunter2' },
+    }));
 
-    const result = await cloud.deploy({ ...aTemplate(), Outputs: { Password: { Value: { 'Fn::GetAtt': ['Thing', 'Password'] } } } });
+    const result = await cloud.deploy({
+      ...aTemplate(),
+      Outputs: { Password: { Value: { 'Fn::GetAtt': ['Thing', 'Password'] } } },
+    });
 
     expect(cloud.describe().resources.Thing?.attributes).toEqual({ Password: '*****' });
     expect(result.outputs).toEqual({ Password: 'hunter2' });
   });
 
   test('the response URL stands in no event and no description', async () => {
-    const cloud = new ScriptedCloud(({ RequestType }) => (RequestType === 'Create' ? undefined : { PhysicalResourceId: 'x' }), { longestWaitSeconds: 0.01 });
+    const cloud = new ScriptedCloud(
+      ({ RequestType }) => (RequestType === 'Create' ? undefined : { PhysicalResourceId: 'x' }),
+      { longestWaitSeconds: 0.01 },
+    );
 
     const result = await cloud.deploy(aTemplate({ ServiceTimeout: 1 }));
 

@@ -1,10 +1,12 @@
 import { aThing, ScriptedCloud } from '../../support/scripted-cloud';
 
 const exporter = (value: string, name = 'shared'): unknown => ({
-  Resources: { Thing: aThing({ Value: value }) }, Outputs: { Out: { Value: value, Export: { Name: name } } },
+  Resources: { Thing: aThing({ Value: value }) },
+  Outputs: { Out: { Value: value, Export: { Name: name } } },
 });
 const importer = (imported: unknown): unknown => ({
-  Parameters: { Name: { Type: 'String', Default: 'shared' } }, Resources: { Thing: aThing({ Value: imported }) },
+  Parameters: { Name: { Type: 'String', Default: 'shared' } },
+  Resources: { Thing: aThing({ Value: imported }) },
 });
 const IMPORT = { 'Fn::ImportValue': { 'Fn::Sub': '${Name}' } };
 
@@ -19,7 +21,9 @@ test('an export that another stack imports cannot be changed', async () => {
   const cloud = await coupled();
 
   expect(await cloud.deploy(exporter('two'), {}, 'Exporter')).toMatchObject({
-    status: 'UPDATE_ROLLBACK_COMPLETE', reason: 'Export shared cannot be updated as it is in use by Importer', outputs: { Out: 'one' },
+    status: 'UPDATE_ROLLBACK_COMPLETE',
+    reason: 'Export shared cannot be updated as it is in use by Importer',
+    outputs: { Out: 'one' },
   });
 });
 
@@ -27,13 +31,16 @@ test('nor removed', async () => {
   const cloud = await coupled();
 
   expect(await cloud.deploy(exporter('one', 'other'), {}, 'Exporter')).toMatchObject({
-    status: 'UPDATE_ROLLBACK_COMPLETE', reason: 'Export shared cannot be deleted as it is in use by Importer',
+    status: 'UPDATE_ROLLBACK_COMPLETE',
+    reason: 'Export shared cannot be deleted as it is in use by Importer',
   });
 });
 
 test('nor can its stack be deleted, until nobody imports it any more', async () => {
   const cloud = await coupled();
-  await expect(cloud.destroy('Exporter')).rejects.toThrow(new Error('Export shared cannot be deleted as it is in use by Importer'));
+  await expect(cloud.destroy('Exporter')).rejects.toThrow(
+    new Error('Export shared cannot be deleted as it is in use by Importer'),
+  );
 
   await cloud.deploy(importer('own'), {}, 'Importer');
 
@@ -51,6 +58,7 @@ test('two stacks cannot export the same name', async () => {
   const cloud = await coupled();
 
   expect(await cloud.deploy(exporter('three'), {}, 'Second')).toMatchObject({
-    status: 'ROLLBACK_COMPLETE', reason: 'Export with name shared is already exported by stack Exporter. Rename it or remove it from that stack.',
+    status: 'ROLLBACK_COMPLETE',
+    reason: 'Export with name shared is already exported by stack Exporter. Rename it or remove it from that stack.',
   });
 });

@@ -2,27 +2,65 @@ import { aTemplate, aThing, ScriptedCloud } from '../../support/scripted-cloud';
 
 describe('what is refused before anything happens', () => {
   test.each<[string, Record<string, unknown>, string]>([
-    ['a null', aTemplate({ Name: null }), "[/Resources/Thing/Properties/Name] 'null' values are not allowed in templates"],
+    [
+      'a null',
+      aTemplate({ Name: null }),
+      "[/Resources/Thing/Properties/Name] 'null' values are not allowed in templates",
+    ],
     ['no resources', { Resources: {} }, 'Template format error: At least one Resources member must be defined.'],
-    ['a resource without a type', { Resources: { Thing: {} } }, '[/Resources/Thing] Template format error: Every Resources object must contain a Type member.'],
-    ['a Ref to nothing', aTemplate({ Name: { Ref: 'Nobody' } }),
-      '[/Resources/Thing/Properties/Name/Ref] Template format error: Unresolved resource dependencies [Nobody] in the Resources block of the template'],
-    ['a Ref to nothing in an output', { ...aTemplate(), Outputs: { O: { Value: { Ref: 'Nobody' } } } },
-      '[/Outputs/O/Value/Ref] Template format error: Unresolved resource dependencies [Nobody] in the Outputs block of the template'],
-    ['a GetAtt of nothing', aTemplate({ Name: { 'Fn::GetAtt': ['Nobody', 'Arn'] } }),
-      '[/Resources/Thing/Properties/Name/Fn::GetAtt] Template error: instance of Fn::GetAtt references undefined resource Nobody'],
-    ['a DependsOn nothing', aTemplate({}, {}, { DependsOn: ['Nobody'] }),
-      '[/Resources/Thing/DependsOn] Template format error: Unresolved resource dependencies [Nobody] in the Resources block of the template'],
-    ['a condition that does not exist', aTemplate({}, {}, { Condition: 'Never' }),
-      '[/Resources/Thing] Template format error: Unresolved condition dependency Never in the Conditions block of the template'],
-    ['an unknown function in a branch that is not taken', {
-      Conditions: { Yes: { 'Fn::Equals': ['a', 'a'] } }, ...aTemplate({ Name: { 'Fn::If': ['Yes', 'x', { 'Fn::Foo': 1 }] } }),
-    }, '[/Resources/Thing/Properties/Name/Fn::If/2] Template error: Encountered unsupported function: Fn::Foo Supported functions are: ['],
-    ['a cycle', { Resources: { A: aThing({ Of: { Ref: 'B' } }), B: aThing({}, { DependsOn: 'A' }) } }, 'Circular dependency between resources: [A, B]'],
-    ['a policy that does not exist', aTemplate({}, {}, { DeletionPolicy: 'Keep' }),
-      '[/Resources/Thing/DeletionPolicy] Template format error: Unrecognized DeletionPolicy Keep'],
-    ['a type with a name that is too long', { Resources: { Thing: { ...aThing(), Type: `Custom::${'x'.repeat(53)}` } } },
-      `[/Resources/Thing/Type] Template format error: Unrecognized resource types: [Custom::${'x'.repeat(53)}]`],
+    [
+      'a resource without a type',
+      { Resources: { Thing: {} } },
+      '[/Resources/Thing] Template format error: Every Resources object must contain a Type member.',
+    ],
+    [
+      'a Ref to nothing',
+      aTemplate({ Name: { Ref: 'Nobody' } }),
+      '[/Resources/Thing/Properties/Name/Ref] Template format error: Unresolved resource dependencies [Nobody] in the Resources block of the template',
+    ],
+    [
+      'a Ref to nothing in an output',
+      { ...aTemplate(), Outputs: { O: { Value: { Ref: 'Nobody' } } } },
+      '[/Outputs/O/Value/Ref] Template format error: Unresolved resource dependencies [Nobody] in the Outputs block of the template',
+    ],
+    [
+      'a GetAtt of nothing',
+      aTemplate({ Name: { 'Fn::GetAtt': ['Nobody', 'Arn'] } }),
+      '[/Resources/Thing/Properties/Name/Fn::GetAtt] Template error: instance of Fn::GetAtt references undefined resource Nobody',
+    ],
+    [
+      'a DependsOn nothing',
+      aTemplate({}, {}, { DependsOn: ['Nobody'] }),
+      '[/Resources/Thing/DependsOn] Template format error: Unresolved resource dependencies [Nobody] in the Resources block of the template',
+    ],
+    [
+      'a condition that does not exist',
+      aTemplate({}, {}, { Condition: 'Never' }),
+      '[/Resources/Thing] Template format error: Unresolved condition dependency Never in the Conditions block of the template',
+    ],
+    [
+      'an unknown function in a branch that is not taken',
+      {
+        Conditions: { Yes: { 'Fn::Equals': ['a', 'a'] } },
+        ...aTemplate({ Name: { 'Fn::If': ['Yes', 'x', { 'Fn::Foo': 1 }] } }),
+      },
+      '[/Resources/Thing/Properties/Name/Fn::If/2] Template error: Encountered unsupported function: Fn::Foo Supported functions are: [',
+    ],
+    [
+      'a cycle',
+      { Resources: { A: aThing({ Of: { Ref: 'B' } }), B: aThing({}, { DependsOn: 'A' }) } },
+      'Circular dependency between resources: [A, B]',
+    ],
+    [
+      'a policy that does not exist',
+      aTemplate({}, {}, { DeletionPolicy: 'Keep' }),
+      '[/Resources/Thing/DeletionPolicy] Template format error: Unrecognized DeletionPolicy Keep',
+    ],
+    [
+      'a type with a name that is too long',
+      { Resources: { Thing: { ...aThing(), Type: `Custom::${'x'.repeat(53)}` } } },
+      `[/Resources/Thing/Type] Template format error: Unrecognized resource types: [Custom::${'x'.repeat(53)}]`,
+    ],
   ])('%s', async (_, template, message) => {
     const cloud = new ScriptedCloud();
 
@@ -66,11 +104,22 @@ describe('conditions', () => {
 });
 
 describe('exports', () => {
-  test('ImportValue reads another stack\'s export', async () => {
+  test("ImportValue reads another stack's export", async () => {
     const cloud = new ScriptedCloud();
-    await cloud.deploy({ ...aTemplate(), Outputs: { Id: { Value: { Ref: 'Thing' }, Export: { Name: { 'Fn::Sub': '${AWS::StackName}:Id' } } } } }, {}, 'Exporter');
+    await cloud.deploy(
+      {
+        ...aTemplate(),
+        Outputs: { Id: { Value: { Ref: 'Thing' }, Export: { Name: { 'Fn::Sub': '${AWS::StackName}:Id' } } } },
+      },
+      {},
+      'Exporter',
+    );
 
-    const result = await cloud.deploy({ ...aTemplate(), Outputs: { Imported: { Value: { 'Fn::ImportValue': 'Exporter:Id' } } } }, {}, 'Importer');
+    const result = await cloud.deploy(
+      { ...aTemplate(), Outputs: { Imported: { Value: { 'Fn::ImportValue': 'Exporter:Id' } } } },
+      {},
+      'Importer',
+    );
 
     expect(result.outputs).toEqual({ Imported: 'thing-1' });
   });

@@ -1,10 +1,18 @@
 import {
-  aSibling, aTemplate, aThing, CloudOptions, Script, ScriptedCloud, statuses, TOKEN,
+  aSibling,
+  aTemplate,
+  aThing,
+  CloudOptions,
+  Script,
+  ScriptedCloud,
+  statuses,
+  TOKEN,
 } from '../../support/scripted-cloud';
 
 const byId: Script = (request) => ({ PhysicalResourceId: String(request.ResourceProperties.Id ?? 'thing-1') });
 const FAILING_SIBLING: CloudOptions = {
-  failures: ({ logicalId, operation, phase }) => (logicalId === 'Sibling' && operation === 'Update' && phase === 'forward' ? 'no capacity' : undefined),
+  failures: ({ logicalId, operation, phase }) =>
+    logicalId === 'Sibling' && operation === 'Update' && phase === 'forward' ? 'no capacity' : undefined,
 };
 
 async function created(
@@ -21,12 +29,18 @@ async function created(
 describe('after a failed Update', () => {
   test('another Update with the properties swapped is sent, with the id that the failure carried', async () => {
     const cloud = await created({ Size: 1 }, {});
-    cloud.script = (request) => (request.ResourceProperties.Size === '2' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'thing-1' } : byId(request));
+    cloud.script = (request) =>
+      request.ResourceProperties.Size === '2'
+        ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'thing-1' }
+        : byId(request);
 
     const result = await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'old' }) }));
 
     expect(cloud.sent()).toEqual(['Update thing-1', 'Update thing-1']);
-    expect(cloud.requests[1]).toMatchObject({ ResourceProperties: { Size: '1' }, OldResourceProperties: { Size: '2' } });
+    expect(cloud.requests[1]).toMatchObject({
+      ResourceProperties: { Size: '1' },
+      OldResourceProperties: { Size: '2' },
+    });
     expect(result).toMatchObject({
       status: 'UPDATE_ROLLBACK_COMPLETE',
       failed: true,
@@ -35,16 +49,24 @@ describe('after a failed Update', () => {
       ),
     });
     expect(statuses(result.events)).toEqual([
-      'Demo UPDATE_IN_PROGRESS', 'Thing UPDATE_IN_PROGRESS', 'Thing UPDATE_FAILED', 'Demo UPDATE_ROLLBACK_IN_PROGRESS',
-      'Thing UPDATE_IN_PROGRESS', 'Thing UPDATE_COMPLETE',
-      'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'Demo UPDATE_ROLLBACK_COMPLETE',
+      'Demo UPDATE_IN_PROGRESS',
+      'Thing UPDATE_IN_PROGRESS',
+      'Thing UPDATE_FAILED',
+      'Demo UPDATE_ROLLBACK_IN_PROGRESS',
+      'Thing UPDATE_IN_PROGRESS',
+      'Thing UPDATE_COMPLETE',
+      'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS',
+      'Demo UPDATE_ROLLBACK_COMPLETE',
     ]);
   });
 
   test('a failure with another ID is followed only by a Delete for that ID', async () => {
     const cloud = await created({ Size: 1 }, {});
-    cloud.script = ({ RequestType }) => (
-      { Status: RequestType === 'Update' ? 'FAILED' : 'SUCCESS', Reason: 'no', PhysicalResourceId: 'other' });
+    cloud.script = ({ RequestType }) => ({
+      Status: RequestType === 'Update' ? 'FAILED' : 'SUCCESS',
+      Reason: 'no',
+      PhysicalResourceId: 'other',
+    });
 
     const result = await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'old' }) }));
 
@@ -54,11 +76,13 @@ describe('after a failed Update', () => {
     expect(cloud.describe().resources.Thing?.physicalId).toBe('thing-1');
   });
 
-  test('a reverse Update carries the failure\'s ID, and a third ID in its response deletes both', async () => {
+  test("a reverse Update carries the failure's ID, and a third ID in its response deletes both", async () => {
     const cloud = await created({ Size: 1 }, { rollbackPhysicalId: 'new' });
     cloud.script = (request) => {
       if (request.RequestType === 'Delete') return { PhysicalResourceId: 'x' };
-      return request.ResourceProperties.Size === '2' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'log-stream-2' } : { PhysicalResourceId: 'log-stream-3' };
+      return request.ResourceProperties.Size === '2'
+        ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'log-stream-2' }
+        : { PhysicalResourceId: 'log-stream-3' };
     };
 
     await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'old' }) }));
@@ -67,9 +91,12 @@ describe('after a failed Update', () => {
     expect(cloud.describe().resources.Thing?.physicalId).toBe('log-stream-3');
   });
 
-  test('where a failed Update\'s id does not count, the swapped Update names the one before', async () => {
+  test("where a failed Update's id does not count, the swapped Update names the one before", async () => {
     const cloud = await created({ Size: 1 }, { failedUpdatePhysicalId: 'request' });
-    cloud.script = (request) => (request.ResourceProperties.Size === '2' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'log-stream-2' } : byId(request));
+    cloud.script = (request) =>
+      request.ResourceProperties.Size === '2'
+        ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'log-stream-2' }
+        : byId(request);
 
     const result = await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'old' }) }));
 
@@ -81,7 +108,9 @@ describe('after a failed Update', () => {
     const cloud = await created({ Size: 1 }, { longestWaitSeconds: 0.01 });
     cloud.script = (request) => (request.ResourceProperties.Size === '2' ? undefined : byId(request));
 
-    const result = await cloud.deploy(aTemplate({ Size: 2, ServiceTimeout: 20 }, { Sibling: aSibling({ Value: 'old' }) }));
+    const result = await cloud.deploy(
+      aTemplate({ Size: 2, ServiceTimeout: 20 }, { Sibling: aSibling({ Value: 'old' }) }),
+    );
 
     expect(cloud.sent()).toEqual(['Update thing-1', 'Update thing-1']);
     expect(result.reason).toMatch(/^CloudFormation did not receive a response from your Custom Resource\./);
@@ -107,9 +136,14 @@ describe('after a finished update in place, when a sibling fails', () => {
     const result = await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'new' }) }));
 
     expect(cloud.sent()).toEqual(['Update thing-1', 'Update thing-1']);
-    expect(cloud.requests[1]).toMatchObject({ ResourceProperties: { Size: '1' }, OldResourceProperties: { Size: '2' } });
+    expect(cloud.requests[1]).toMatchObject({
+      ResourceProperties: { Size: '1' },
+      OldResourceProperties: { Size: '2' },
+    });
     expect(result).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', reason: 'no capacity' });
-    expect(result.events.find(({ status }) => status === 'UPDATE_ROLLBACK_IN_PROGRESS')?.reason).toBe('The following resource(s) failed to update: [Sibling].');
+    expect(result.events.find(({ status }) => status === 'UPDATE_ROLLBACK_IN_PROGRESS')?.reason).toBe(
+      'The following resource(s) failed to update: [Sibling].',
+    );
   });
 
   test('the next update starts from the properties before', async () => {
@@ -117,7 +151,9 @@ describe('after a finished update in place, when a sibling fails', () => {
     await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'new' }) }));
     cloud.requests.length = 0;
 
-    await cloud.deploy(aTemplate({ Size: 1 }, { Sibling: aSibling({ Value: 'old' }), Extra: { Type: 'AWS::SSM::Parameter' } }));
+    await cloud.deploy(
+      aTemplate({ Size: 1 }, { Sibling: aSibling({ Value: 'old' }), Extra: { Type: 'AWS::SSM::Parameter' } }),
+    );
 
     expect(cloud.sent()).toEqual([]);
   });
@@ -125,8 +161,11 @@ describe('after a finished update in place, when a sibling fails', () => {
 
 describe('after a finished replacement, when a sibling fails', () => {
   test('only the new ID is deleted, and the resource gets back its ID, attributes and NoEcho', async () => {
-    const cloud = await created({ Id: 'a' }, FAILING_SIBLING, ({ ResourceProperties: { Id } }) => (
-      { PhysicalResourceId: Id, Data: { Name: Id }, NoEcho: Id === 'a' }));
+    const cloud = await created({ Id: 'a' }, FAILING_SIBLING, ({ ResourceProperties: { Id } }) => ({
+      PhysicalResourceId: Id,
+      Data: { Name: Id },
+      NoEcho: Id === 'a',
+    }));
     const before = cloud.describe().resources.Thing;
 
     const result = await cloud.deploy(aTemplate({ Id: 'b' }, { Sibling: aSibling({ Value: 'new' }) }));
@@ -135,8 +174,10 @@ describe('after a finished replacement, when a sibling fails', () => {
     expect(cloud.requests[1]?.ResourceProperties.Id).toBe('b');
     expect(cloud.describe().resources.Thing).toEqual(before);
     expect(statuses(result.events).slice(-4)).toEqual([
-      'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'Thing DELETE_IN_PROGRESS',
-      'Thing DELETE_COMPLETE', 'Demo UPDATE_ROLLBACK_COMPLETE',
+      'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS',
+      'Thing DELETE_IN_PROGRESS',
+      'Thing DELETE_COMPLETE',
+      'Demo UPDATE_ROLLBACK_COMPLETE',
     ]);
   });
 
@@ -145,9 +186,10 @@ describe('after a finished replacement, when a sibling fails', () => {
     const template = (Id: string): unknown => aTemplate({ Id }, { Last: aThing({ Of: { Ref: 'Thing' } }) });
     await cloud.deploy(template('a'));
     cloud.requests.length = 0;
-    cloud.script = (request) => (request.LogicalResourceId === 'Thing'
-      ? byId(request)
-      : { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'thing-1' });
+    cloud.script = (request) =>
+      request.LogicalResourceId === 'Thing'
+        ? byId(request)
+        : { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'thing-1' };
     await cloud.deploy(template('b'));
     expect(cloud.sent()).toEqual(['Update a', 'Last Update thing-1', 'Last Update thing-1']);
     cloud.requests.length = 0;
@@ -163,25 +205,33 @@ describe('after a finished replacement, when a sibling fails', () => {
   test.each([
     ['new', ['Update a', 'Update b', 'Delete b']],
     ['old', ['Update a', 'Update a', 'Delete b']],
-  ] as const)('the Update carries the %s id, and what is not the thing any more is deleted', async (rollbackPhysicalId, sent) => {
-    const cloud = await created({ Id: 'a' }, { ...FAILING_SIBLING, rollbackPhysicalId });
+  ] as const)(
+    'the Update carries the %s id, and what is not the thing any more is deleted',
+    async (rollbackPhysicalId, sent) => {
+      const cloud = await created({ Id: 'a' }, { ...FAILING_SIBLING, rollbackPhysicalId });
 
-    const result = await cloud.deploy(aTemplate({ Id: 'b' }, { Sibling: aSibling({ Value: 'new' }) }));
+      const result = await cloud.deploy(aTemplate({ Id: 'b' }, { Sibling: aSibling({ Value: 'new' }) }));
 
-    expect(cloud.sent()).toEqual(sent);
-    expect(cloud.requests[1]).toMatchObject({ ResourceProperties: { Id: 'a' }, OldResourceProperties: { Id: 'b' } });
-    expect(cloud.requests[2]?.ResourceProperties.Id).toBe('b');
-    expect(result.status).toBe('UPDATE_ROLLBACK_COMPLETE');
-    expect(cloud.describe().resources.Thing?.physicalId).toBe('a');
-    expect(statuses(result.events).slice(-4)).toEqual([
-      'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'Thing DELETE_IN_PROGRESS', 'Thing DELETE_COMPLETE', 'Demo UPDATE_ROLLBACK_COMPLETE',
-    ]);
-  });
+      expect(cloud.sent()).toEqual(sent);
+      expect(cloud.requests[1]).toMatchObject({ ResourceProperties: { Id: 'a' }, OldResourceProperties: { Id: 'b' } });
+      expect(cloud.requests[2]?.ResourceProperties.Id).toBe('b');
+      expect(result.status).toBe('UPDATE_ROLLBACK_COMPLETE');
+      expect(cloud.describe().resources.Thing?.physicalId).toBe('a');
+      expect(statuses(result.events).slice(-4)).toEqual([
+        'Demo UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS',
+        'Thing DELETE_IN_PROGRESS',
+        'Thing DELETE_COMPLETE',
+        'Demo UPDATE_ROLLBACK_COMPLETE',
+      ]);
+    },
+  );
 
   test('a provider that makes a third thing loses both others', async () => {
     const cloud = await created({ Id: 'a' }, { ...FAILING_SIBLING, rollbackPhysicalId: 'new' });
     let made = 0;
-    cloud.script = (request) => ({ PhysicalResourceId: request.RequestType === 'Delete' ? 'x' : `made-${made += 1}` });
+    cloud.script = (request) => ({
+      PhysicalResourceId: request.RequestType === 'Delete' ? 'x' : `made-${(made += 1)}`,
+    });
 
     await cloud.deploy(aTemplate({ Id: 'b' }, { Sibling: aSibling({ Value: 'new' }) }));
 
@@ -193,14 +243,32 @@ describe('after a finished replacement, when a sibling fails', () => {
 describe('functions in a rollback', () => {
   test('old code is put back before the swapped Update is sent', async () => {
     const aFunction = (source: string): Record<string, unknown> => ({
-      Type: 'AWS::Lambda::Function', Properties: { FunctionName: 'provider', Runtime: 'nodejs22.x', Handler: 'index.handler', Code: { ZipFile: source } },
+      Type: 'AWS::Lambda::Function',
+      Properties: {
+        FunctionName: 'provider',
+        Runtime: 'nodejs22.x',
+        Handler: 'index.handler',
+        Code: { ZipFile: source },
+      },
     });
     const cloud = new ScriptedCloud(byId, FAILING_SIBLING);
-    await cloud.deploy(aTemplate({ Size: 1 }, { Provider: aFunction('old'), Sibling: aSibling({ Value: 'old' }) }, { DependsOn: 'Provider' }));
+    await cloud.deploy(
+      aTemplate(
+        { Size: 1 },
+        { Provider: aFunction('old'), Sibling: aSibling({ Value: 'old' }) },
+        { DependsOn: 'Provider' },
+      ),
+    );
     const oldFolder = cloud.functions.get(TOKEN)?.codePath;
     cloud.journal.length = 0;
 
-    await cloud.deploy(aTemplate({ Size: 2 }, { Provider: aFunction('new'), Sibling: aSibling({ Value: 'new' }) }, { DependsOn: 'Provider' }));
+    await cloud.deploy(
+      aTemplate(
+        { Size: 2 },
+        { Provider: aFunction('new'), Sibling: aSibling({ Value: 'new' }) },
+        { DependsOn: 'Provider' },
+      ),
+    );
 
     expect(cloud.journal).toEqual(['put provider', 'Update Thing', 'put provider', 'Update Thing']);
     expect(oldFolder).toBeDefined();
@@ -208,13 +276,18 @@ describe('functions in a rollback', () => {
 
   test('a function that was replaced simply stands again, and the new one is removed', async () => {
     const aFunction = (name: string): Record<string, unknown> => ({
-      Type: 'AWS::Lambda::Function', Properties: { FunctionName: name, Runtime: 'nodejs22.x', Handler: 'index.handler', Code: { ZipFile: 'x' } },
+      Type: 'AWS::Lambda::Function',
+      Properties: { FunctionName: name, Runtime: 'nodejs22.x', Handler: 'index.handler', Code: { ZipFile: 'x' } },
     });
     const cloud = new ScriptedCloud(byId, FAILING_SIBLING);
-    await cloud.deploy(aTemplate({}, { Worker: aFunction('one'), Sibling: { ...aSibling({ Value: 'old' }), DependsOn: 'Worker' } }));
+    await cloud.deploy(
+      aTemplate({}, { Worker: aFunction('one'), Sibling: { ...aSibling({ Value: 'old' }), DependsOn: 'Worker' } }),
+    );
     cloud.journal.length = 0;
 
-    await cloud.deploy(aTemplate({}, { Worker: aFunction('two'), Sibling: { ...aSibling({ Value: 'new' }), DependsOn: 'Worker' } }));
+    await cloud.deploy(
+      aTemplate({}, { Worker: aFunction('two'), Sibling: { ...aSibling({ Value: 'new' }), DependsOn: 'Worker' } }),
+    );
 
     expect(cloud.journal).toEqual(['put two', 'remove two']);
     expect(cloud.describe().resources.Worker?.physicalId).toBe('one');
@@ -223,7 +296,8 @@ describe('functions in a rollback', () => {
 
 test('a thing whose UpdateReplacePolicy retains is not deleted in the rollback either', async () => {
   const cloud = new ScriptedCloud(byId, FAILING_SIBLING);
-  const template = (id: string, value: string): unknown => aTemplate({ Id: id }, { Sibling: aSibling({ Value: value }) }, { UpdateReplacePolicy: 'Retain' });
+  const template = (id: string, value: string): unknown =>
+    aTemplate({ Id: id }, { Sibling: aSibling({ Value: value }) }, { UpdateReplacePolicy: 'Retain' });
   await cloud.deploy(template('a', 'old'));
   cloud.requests.length = 0;
 
@@ -232,4 +306,3 @@ test('a thing whose UpdateReplacePolicy retains is not deleted in the rollback e
   expect(cloud.sent()).toEqual(['Update a']);
   expect(cloud.describe().resources.Thing?.physicalId).toBe('a');
 });
-

@@ -1,15 +1,24 @@
 import { aTemplate, aThing, ScriptedCloud } from '../../support/scripted-cloud';
 
-const parameter = (Name: string, Value: string) => ({ Type: 'AWS::SSM::Parameter', Properties: { Type: 'String', Name, Value } });
+const parameter = (Name: string, Value: string) => ({
+  Type: 'AWS::SSM::Parameter',
+  Properties: { Type: 'String', Name, Value },
+});
 const reads = (name: string) => aTemplate({ Name: `{{resolve:ssm:${name}}}` });
 
 /** What the events say that CloudFormation would not. */
 function news(cloud: ScriptedCloud): readonly string[] {
-  return cloud.events.flatMap(({ logicalId, status, reason = '' }) => (reason.startsWith('here: ') ? [`${logicalId} ${status} ${reason}`] : []));
+  return cloud.events.flatMap(({ logicalId, status, reason = '' }) =>
+    reason.startsWith('here: ') ? [`${logicalId} ${status} ${reason}`] : [],
+  );
 }
 
 test('a custom resource gets the value that the emulator has, by a dynamic reference or a parameter of the template', async () => {
-  const values: Readonly<Record<string, string>> = { '/greeting': 'say "hello"', '/greeting:2': 'older', '/names': 'a,b' };
+  const values: Readonly<Record<string, string>> = {
+    '/greeting': 'say "hello"',
+    '/greeting:2': 'older',
+    '/names': 'a,b',
+  };
   const cloud = new ScriptedCloud(undefined, { ssmParameter: async (name) => values[name] });
 
   await cloud.deploy({
@@ -18,11 +27,19 @@ test('a custom resource gets the value that the emulator has, by a dynamic refer
       Names: { Type: 'AWS::SSM::Parameter::Value<List<String>>', Default: '/names' },
     },
     ...aTemplate({
-      Now: '<{{resolve:ssm:/greeting}}>', Then: '{{resolve:ssm:/greeting:2}}', Greeting: { Ref: 'Greeting' }, Second: { 'Fn::Select': [1, { Ref: 'Names' }] },
+      Now: '<{{resolve:ssm:/greeting}}>',
+      Then: '{{resolve:ssm:/greeting:2}}',
+      Greeting: { Ref: 'Greeting' },
+      Second: { 'Fn::Select': [1, { Ref: 'Names' }] },
     }),
   });
 
-  expect(cloud.requests[0]?.ResourceProperties).toMatchObject({ Now: '<say "hello">', Then: 'older', Greeting: 'say "hello"', Second: 'b' });
+  expect(cloud.requests[0]?.ResourceProperties).toMatchObject({
+    Now: '<say "hello">',
+    Then: 'older',
+    Greeting: 'say "hello"',
+    Second: 'b',
+  });
   expect(news(cloud)).toEqual([]);
 });
 
@@ -59,7 +76,12 @@ test('with strict, such a resource fails before its provider is asked', async ()
 test('a parameter that only a condition or nobody reads is no news', async () => {
   const cloud = new ScriptedCloud();
 
-  await cloud.deploy({ Parameters: { BootstrapVersion: { Type: 'AWS::SSM::Parameter::Value<String>', Default: '/cdk-bootstrap/hnb659fds/version' } }, Resources: { Thing: aThing() } });
+  await cloud.deploy({
+    Parameters: {
+      BootstrapVersion: { Type: 'AWS::SSM::Parameter::Value<String>', Default: '/cdk-bootstrap/hnb659fds/version' },
+    },
+    Resources: { Thing: aThing() },
+  });
 
   expect(news(cloud)).toEqual([]);
 });

@@ -10,7 +10,12 @@ const producer = (value: string): unknown => ({
 });
 const consumer = (more: Record<string, unknown> = {}, size = '1'): unknown => ({
   Parameters: { From: { Type: 'String', Default: 'Producer' } },
-  Resources: { Thing: aThing({ Size: size, Value: { 'Fn::GetStackOutput': { StackName: { Ref: 'From' }, OutputName: 'Out', ...more } } }) },
+  Resources: {
+    Thing: aThing({
+      Size: size,
+      Value: { 'Fn::GetStackOutput': { StackName: { Ref: 'From' }, OutputName: 'Out', ...more } },
+    }),
+  },
 });
 
 test('an output of another stack is read without an export', async () => {
@@ -46,7 +51,10 @@ test.each<[string, Record<string, unknown>, string]>([
   expect(await cloud.deploy(consumer(more), {}, 'Consumer')).toMatchObject({ failed: true, reason });
 });
 
-test.each<[string, () => App]>([['no feature flags', () => new App()], ['the flags of a new app', anApp]])('stacks of the CDK that refer to each other deploy with %s', async (_flags, anAppWith) => {
+test.each<[string, () => App]>([
+  ['no feature flags', () => new App()],
+  ['the flags of a new app', anApp],
+])('stacks of the CDK that refer to each other deploy with %s', async (_flags, anAppWith) => {
   const app = anAppWith();
   const topic = new Topic(new Stack(app, 'Producer'), 'Topic', { topicName: 'shared' });
   const stack = new Stack(app, 'Consumer');

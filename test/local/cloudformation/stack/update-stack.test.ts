@@ -1,10 +1,21 @@
-import { aSibling, aTemplate, aThing, CloudOptions, Script, ScriptedCloud, statuses } from '../../support/scripted-cloud';
+import {
+  aSibling,
+  aTemplate,
+  aThing,
+  CloudOptions,
+  Script,
+  ScriptedCloud,
+  statuses,
+} from '../../support/scripted-cloud';
 
 /**
  * The provider answers Update with the `Id` among the properties, so that a template says whether it
  * replaces.
  */
-const byId: Script = ({ ResourceProperties: { Id: id = 'thing-1' } }) => ({ PhysicalResourceId: String(id), Data: { Id: id } });
+const byId: Script = ({ ResourceProperties: { Id: id = 'thing-1' } }) => ({
+  PhysicalResourceId: String(id),
+  Data: { Id: id },
+});
 
 type Properties = Record<string, unknown>;
 
@@ -26,11 +37,17 @@ describe('an Update', () => {
     const result = await cloud.deploy(aTemplate({ Size: 2 }));
 
     expect(cloud.sent()).toEqual(['Update thing-1']);
-    expect(cloud.requests[0]).toMatchObject({ ResourceProperties: { Size: '2' }, OldResourceProperties: { Size: '1' } });
+    expect(cloud.requests[0]).toMatchObject({
+      ResourceProperties: { Size: '2' },
+      OldResourceProperties: { Size: '1' },
+    });
     expect(result).toMatchObject({ status: 'UPDATE_COMPLETE', failed: false });
     expect(statuses(result.events)).toEqual([
-      'Demo UPDATE_IN_PROGRESS', 'Thing UPDATE_IN_PROGRESS', 'Thing UPDATE_COMPLETE',
-      'Demo UPDATE_COMPLETE_CLEANUP_IN_PROGRESS', 'Demo UPDATE_COMPLETE',
+      'Demo UPDATE_IN_PROGRESS',
+      'Thing UPDATE_IN_PROGRESS',
+      'Thing UPDATE_COMPLETE',
+      'Demo UPDATE_COMPLETE_CLEANUP_IN_PROGRESS',
+      'Demo UPDATE_COMPLETE',
     ]);
   });
 
@@ -69,7 +86,10 @@ describe('an Update', () => {
   });
 
   test('replaces Data instead of merging it', async () => {
-    const cloud = new ScriptedCloud(({ RequestType }) => ({ PhysicalResourceId: 'thing-1', Data: RequestType === 'Create' ? { Old: '1' } : { New: '2' } }));
+    const cloud = new ScriptedCloud(({ RequestType }) => ({
+      PhysicalResourceId: 'thing-1',
+      Data: RequestType === 'Create' ? { Old: '1' } : { New: '2' },
+    }));
     await cloud.deploy(aTemplate({ Size: 1 }));
 
     await cloud.deploy(aTemplate({ Size: 2 }));
@@ -80,9 +100,15 @@ describe('an Update', () => {
   test('a changed ServiceToken is refused without a request, and nothing is left to roll back', async () => {
     const cloud = await created();
 
-    const result = await cloud.deploy(aTemplate({ ServiceToken: 'arn:aws:lambda:us-east-1:123456789012:function:other' }));
+    const result = await cloud.deploy(
+      aTemplate({ ServiceToken: 'arn:aws:lambda:us-east-1:123456789012:function:other' }),
+    );
 
-    expect(result).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', failed: true, reason: 'Modifying service token is not allowed.' });
+    expect(result).toMatchObject({
+      status: 'UPDATE_ROLLBACK_COMPLETE',
+      failed: true,
+      reason: 'Modifying service token is not allowed.',
+    });
     expect(cloud.sent()).toEqual([]);
   });
 
@@ -90,7 +116,8 @@ describe('an Update', () => {
     const cloud = await created();
 
     await expect(cloud.deploy({ Resources: { Thing: { ...aThing(), Type: 'Custom::Other' } } })).rejects.toThrow(
-      'Update of resource type is not permitted. The new template modifies resource type of the following resources: [Thing]');
+      'Update of resource type is not permitted. The new template modifies resource type of the following resources: [Thing]',
+    );
     expect(cloud.describe().status).toBe('CREATE_COMPLETE');
   });
 });
@@ -104,9 +131,16 @@ describe('a replacement', () => {
     expect(cloud.sent()).toEqual(['Update a', 'Delete a']);
     expect(cloud.requests[1]?.ResourceProperties.Id).toBe('a');
     expect(statuses(result.events)).toEqual([
-      'Demo UPDATE_IN_PROGRESS', 'Thing UPDATE_IN_PROGRESS', 'Thing UPDATE_IN_PROGRESS', 'Thing UPDATE_COMPLETE',
-      'Sibling UPDATE_IN_PROGRESS', 'Sibling UPDATE_COMPLETE',
-      'Demo UPDATE_COMPLETE_CLEANUP_IN_PROGRESS', 'Thing DELETE_IN_PROGRESS', 'Thing DELETE_COMPLETE', 'Demo UPDATE_COMPLETE',
+      'Demo UPDATE_IN_PROGRESS',
+      'Thing UPDATE_IN_PROGRESS',
+      'Thing UPDATE_IN_PROGRESS',
+      'Thing UPDATE_COMPLETE',
+      'Sibling UPDATE_IN_PROGRESS',
+      'Sibling UPDATE_COMPLETE',
+      'Demo UPDATE_COMPLETE_CLEANUP_IN_PROGRESS',
+      'Thing DELETE_IN_PROGRESS',
+      'Thing DELETE_COMPLETE',
+      'Demo UPDATE_COMPLETE',
     ]);
     expect(result.events[2]?.reason).toBe('Requested update required the provider to create a new physical resource');
     expect(cloud.describe().resources.Thing?.physicalId).toBe('b');
@@ -114,7 +148,8 @@ describe('a replacement', () => {
 
   test('a clean-up Delete that fails is tried three times, then given up with the update complete', async () => {
     const cloud = await created({ Id: 'a' });
-    cloud.script = (request) => (request.RequestType === 'Delete' ? { Status: 'FAILED', Reason: 'busy', PhysicalResourceId: 'a' } : byId(request));
+    cloud.script = (request) =>
+      request.RequestType === 'Delete' ? { Status: 'FAILED', Reason: 'busy', PhysicalResourceId: 'a' } : byId(request);
 
     const result = await cloud.deploy(aTemplate({ Id: 'b' }));
 
@@ -140,7 +175,9 @@ describe('resources that come and go', () => {
     const result = await cloud.deploy(aTemplate());
 
     expect(cloud.sent()).toEqual(['Other Delete thing-1']);
-    expect(statuses(result.events).indexOf('Demo UPDATE_COMPLETE_CLEANUP_IN_PROGRESS')).toBeLessThan(statuses(result.events).indexOf('Other DELETE_IN_PROGRESS'));
+    expect(statuses(result.events).indexOf('Demo UPDATE_COMPLETE_CLEANUP_IN_PROGRESS')).toBeLessThan(
+      statuses(result.events).indexOf('Other DELETE_IN_PROGRESS'),
+    );
     expect(Object.keys(cloud.describe().resources)).toEqual(['Thing']);
   });
 
@@ -155,23 +192,31 @@ describe('resources that come and go', () => {
     expect(Object.keys(cloud.describe().resources)).toEqual(['Thing']);
   });
 
-  test('a resource that a failed update made is deleted in the rollback\'s clean-up', async () => {
-    const cloud = await created({}, { failures: ({ logicalId }) => (logicalId === 'Sibling' ? 'no capacity' : undefined) });
+  test("a resource that a failed update made is deleted in the rollback's clean-up", async () => {
+    const cloud = await created(
+      {},
+      { failures: ({ logicalId }) => (logicalId === 'Sibling' ? 'no capacity' : undefined) },
+    );
 
-    const result = await cloud.deploy(aTemplate({}, { Other: aThing({ Id: 'other' }), Sibling: { ...aSibling(), DependsOn: 'Other' } }));
+    const result = await cloud.deploy(
+      aTemplate({}, { Other: aThing({ Id: 'other' }), Sibling: { ...aSibling(), DependsOn: 'Other' } }),
+    );
 
     expect(cloud.sent()).toEqual(['Other Create', 'Other Delete other']);
     expect(result).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE', reason: 'no capacity' });
     expect(Object.keys(cloud.describe().resources)).toEqual(['Thing']);
   });
 
-  test('a Create that fails in an update is followed by its Delete in the rollback\'s clean-up', async () => {
+  test("a Create that fails in an update is followed by its Delete in the rollback's clean-up", async () => {
     const cloud = await created();
-    cloud.script = (request) => (request.RequestType === 'Create' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'half' } : byId(request));
+    cloud.script = (request) =>
+      request.RequestType === 'Create' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'half' } : byId(request);
 
     const result = await cloud.deploy(aTemplate({}, { Other: aThing() }));
 
     expect(cloud.sent()).toEqual(['Other Create', 'Other Delete half']);
-    expect(result.events.find(({ status }) => status === 'UPDATE_ROLLBACK_IN_PROGRESS')?.reason).toBe('The following resource(s) failed to create: [Other].');
+    expect(result.events.find(({ status }) => status === 'UPDATE_ROLLBACK_IN_PROGRESS')?.reason).toBe(
+      'The following resource(s) failed to create: [Other].',
+    );
   });
 });

@@ -7,7 +7,7 @@ const byProperties: Script = (request) => {
   const given = 'PhysicalResourceId' in request ? request.PhysicalResourceId : undefined;
   if (request.RequestType === 'Delete') return { PhysicalResourceId: given };
   if (Fails === undefined) return { PhysicalResourceId: Id };
-  return { Status: 'FAILED', Reason: 'no', PhysicalResourceId: Fails === 'yes' ? given ?? 'half' : Fails };
+  return { Status: 'FAILED', Reason: 'no', PhysicalResourceId: Fails === 'yes' ? (given ?? 'half') : Fails };
 };
 
 const FAILS = { Fails: 'yes' };
@@ -75,8 +75,12 @@ describe('a failed creation', () => {
 describe('a failed Update', () => {
   const stable = aTemplate({ Size: 1 });
   const failing = aTemplate({ Size: 2, ...FAILS });
-  const sizes = ({ requests }: ScriptedCloud) => requests.map((request) => (
-    request.RequestType === 'Update' && `${request.OldResourceProperties.Size} to ${request.ResourceProperties.Size}`));
+  const sizes = ({ requests }: ScriptedCloud) =>
+    requests.map(
+      (request) =>
+        request.RequestType === 'Update' &&
+        `${request.OldResourceProperties.Size} to ${request.ResourceProperties.Size}`,
+    );
 
   test('is rolled back on its own, and the stack pauses', async () => {
     const cloud = await deployed([stable]);
@@ -85,8 +89,12 @@ describe('a failed Update', () => {
 
     expect(sizes(cloud)).toEqual(['1 to 2', '2 to 1']);
     expect(statuses(events)).toEqual([
-      'Demo UPDATE_IN_PROGRESS', 'Thing UPDATE_IN_PROGRESS', 'Thing UPDATE_FAILED',
-      'Thing UPDATE_ROLLBACK_IN_PROGRESS', 'Thing UPDATE_ROLLBACK_COMPLETE', 'Demo UPDATE_FAILED',
+      'Demo UPDATE_IN_PROGRESS',
+      'Thing UPDATE_IN_PROGRESS',
+      'Thing UPDATE_FAILED',
+      'Thing UPDATE_ROLLBACK_IN_PROGRESS',
+      'Thing UPDATE_ROLLBACK_COMPLETE',
+      'Demo UPDATE_FAILED',
     ]);
   });
 
@@ -130,11 +138,13 @@ describe('a failed Update', () => {
     cloud.rollsBack = true;
 
     await expect(cloud.deploy(stable)).rejects.toThrow(
-      'Demo: This stack is currently in a non-terminal [UPDATE_FAILED] state. '
-      + 'Deploy it without rollback again (--no-rollback, or rollback: false), or roll it back first.');
+      'Demo: This stack is currently in a non-terminal [UPDATE_FAILED] state. ' +
+        'Deploy it without rollback again (--no-rollback, or rollback: false), or roll it back first.',
+    );
     await cloud.rollback();
     await expect(cloud.rollback()).rejects.toThrow(
-      'Demo is in UPDATE_ROLLBACK_COMPLETE state, so there is nothing to roll back.');
+      'Demo is in UPDATE_ROLLBACK_COMPLETE state, so there is nothing to roll back.',
+    );
   });
 });
 
@@ -182,17 +192,22 @@ test('what only a failed attempt declared is deleted before what it depends on',
   const { events } = await cloud.deploy(aTemplate());
 
   expect(statuses(events).filter((line) => line.includes('DELETE'))).toEqual([
-    'Top DELETE_IN_PROGRESS', 'Top DELETE_COMPLETE', 'Base DELETE_IN_PROGRESS', 'Base DELETE_COMPLETE',
+    'Top DELETE_IN_PROGRESS',
+    'Top DELETE_COMPLETE',
+    'Base DELETE_IN_PROGRESS',
+    'Base DELETE_COMPLETE',
   ]);
 });
 
 test('a type of AWS cannot be replaced', async () => {
-  const bucket = (BucketName: string) => (
-    { Resources: { Bucket: { Type: 'AWS::S3::Bucket', Properties: { BucketName } } } });
+  const bucket = (BucketName: string) => ({
+    Resources: { Bucket: { Type: 'AWS::S3::Bucket', Properties: { BucketName } } },
+  });
   const cloud = await deployed([bucket('one')]);
 
   expect(await cloud.deploy(bucket('two'))).toMatchObject({
-    status: 'UPDATE_FAILED', reason: 'Replacement type updates not supported on stack with disable-rollback.',
+    status: 'UPDATE_FAILED',
+    reason: 'Replacement type updates not supported on stack with disable-rollback.',
   });
   expect(cloud.describe().resources.Bucket?.physicalId).toBe('one');
 });

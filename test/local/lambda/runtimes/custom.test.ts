@@ -35,21 +35,29 @@ test('an executable named bootstrap runs one event after the other', async () =>
   const definition = anExecutable();
 
   expect(await run(definition, { a: 1 })).toEqual({ handler: 'anything', event: { a: 1 } });
-  expect((await host.invoke(definition.functionArn, { a: 2 })).payload).toEqual({ handler: 'anything', event: { a: 2 } });
+  expect((await host.invoke(definition.functionArn, { a: 2 })).payload).toEqual({
+    handler: 'anything',
+    event: { a: 2 },
+  });
   expect(seen.map(({ coldStart }) => coldStart)).toEqual([true, false]);
 });
 
 test('its events name the address on this machine where CloudFormation waits for the answer', async () => {
   const network = { routes: {}, replacedUrls: { 'https://responses.example': 'http://127.0.0.1:1' } };
 
-  expect(await run({ ...anExecutable(), network }, { ResponseURL: 'https://responses.example/1?x' })).toMatchObject({ event: { ResponseURL: 'http://127.0.0.1:1/1?x' } });
+  expect(await run({ ...anExecutable(), network }, { ResponseURL: 'https://responses.example/1?x' })).toMatchObject({
+    event: { ResponseURL: 'http://127.0.0.1:1/1?x' },
+  });
 });
 
 test('its errors and exits are reported as they are', async () => {
   const definition = anExecutable();
 
   expect(await run(definition, { fail: 'no' })).toEqual({ errorType: 'Failed', errorMessage: 'no' });
-  expect(await run(definition, { exit: 4 })).toMatchObject({ errorType: 'Runtime.ExitError', errorMessage: expect.stringMatching(/exit status 4$/) });
+  expect(await run(definition, { exit: 4 })).toMatchObject({
+    errorType: 'Runtime.ExitError',
+    errorMessage: expect.stringMatching(/exit status 4$/),
+  });
 });
 
 test.each<[string, () => FunctionDefinition, string]>([
@@ -57,6 +65,7 @@ test.each<[string, () => FunctionDefinition, string]>([
   ['not executable', () => anExecutable(0o644), 'EACCES'],
 ])('a bootstrap that is %s fails the invocation', async (_name, definition, code) => {
   expect(await run(definition())).toMatchObject({
-    errorType: 'Runtime.InvalidEntrypoint', errorMessage: expect.stringMatching(new RegExp(`Error: spawn \\S+/bootstrap ${code}$`)),
+    errorType: 'Runtime.InvalidEntrypoint',
+    errorMessage: expect.stringMatching(new RegExp(`Error: spawn \\S+/bootstrap ${code}$`)),
   });
 });

@@ -2,20 +2,24 @@
 import { defineHandler, type HandlerResult } from '../../../../lambda/runtime';
 
 const WORKS: Readonly<Record<string, () => HandlerResult | Promise<HandlerResult>>> = {
-  'throw': () => {
+  throw: () => {
     throw new Error('no quota left');
   },
-  'exit': () => process.exit(3),
-  'throw in a timer': async () => new Promise(() => {
-    setTimeout(() => {
-      throw new Error('nobody catches this');
-    });
-  }),
-  'never end': async () => new Promise(() => {
-    setInterval(() => undefined, 1000);
-  }),
+  exit: () => process.exit(3),
+  'throw in a timer': async () =>
+    new Promise(() => {
+      setTimeout(() => {
+        throw new Error('nobody catches this');
+      });
+    }),
+  'never end': async () =>
+    new Promise(() => {
+      setInterval(() => undefined, 1000);
+    }),
   'block the event loop': () => {
-    for (;;) { /* nothing else runs */ }
+    for (;;) {
+      /* nothing else runs */
+    }
   },
 };
 

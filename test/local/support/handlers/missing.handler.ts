@@ -3,7 +3,9 @@ import { defineHandler } from '../../../../lambda/runtime';
 
 export const handler = defineHandler({
   create: () => ({ physicalResourceId: 'db-1' }),
-  update: () => { throw new Error('not found'); },
+  update: () => {
+    throw new Error('not found');
+  },
   read: () => undefined,
   delete: () => {},
 });

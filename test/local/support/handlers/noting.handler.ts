@@ -10,7 +10,8 @@ export const handler = defineHandler({
     note(logicalResourceId, `create ${String(Name)}`);
     return { physicalResourceId: String(Name) };
   },
-  update: ({ logicalResourceId, physicalResourceId, changed }) => note(logicalResourceId, ['update', physicalResourceId, ...changed].join(' ')),
+  update: ({ logicalResourceId, physicalResourceId, changed }) =>
+    note(logicalResourceId, ['update', physicalResourceId, ...changed].join(' ')),
   // Other people's things have no `Name`: `read` tells what it is.
   read: ({ logicalResourceId, physicalResourceId, properties: { Name } }) => {
     note(logicalResourceId, `read ${physicalResourceId}`);

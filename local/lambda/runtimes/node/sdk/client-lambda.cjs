@@ -1,14 +1,22 @@
 /** Stands for AWS's own client where the project has none, as far as the functions of aws-cdk-lib use it. */
 class Lambda {
   async invoke({ FunctionName, InvocationType = 'RequestResponse', Payload }) {
-    const response = await fetch(`${process.env.AWS_ENDPOINT_URL_LAMBDA}/2015-03-31/functions/${encodeURIComponent(FunctionName)}/invocations`, {
-      method: 'POST',
-      headers: { 'X-Amz-Invocation-Type': InvocationType },
-      body: Payload,
-    });
+    const response = await fetch(
+      `${process.env.AWS_ENDPOINT_URL_LAMBDA}/2015-03-31/functions/${encodeURIComponent(FunctionName)}/invocations`,
+      {
+        method: 'POST',
+        headers: { 'X-Amz-Invocation-Type': InvocationType },
+        body: Payload,
+      },
+    );
     const body = Buffer.from(await response.arrayBuffer());
-    if (!response.ok) throw Object.assign(new Error(JSON.parse(body).Message), { name: response.headers.get('X-Amzn-ErrorType') });
-    return { StatusCode: response.status, FunctionError: response.headers.get('X-Amz-Function-Error') ?? undefined, Payload: body };
+    if (!response.ok)
+      throw Object.assign(new Error(JSON.parse(body).Message), { name: response.headers.get('X-Amzn-ErrorType') });
+    return {
+      StatusCode: response.status,
+      FunctionError: response.headers.get('X-Amz-Function-Error') ?? undefined,
+      Payload: body,
+    };
   }
 }
 exports.Lambda = Lambda;

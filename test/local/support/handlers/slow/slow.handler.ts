@@ -31,8 +31,13 @@ export const handler = defineHandler({
     tell(`poll ${requestType} ${looks}`);
     if (!existsSync(file(id))) throw new Error(`domain ${id} is gone`);
     if (looks < Number(readFileSync(file(id), 'utf8'))) {
-      if (requestType !== 'Delete' && Number(properties.ThrowsAt) === looks) throw new Error('the domain is misconfigured');
-      if (requestType !== 'Delete' && Number(properties.DiesAt) === looks && !(properties.Once && existsSync(`${world}/died`))) {
+      if (requestType !== 'Delete' && Number(properties.ThrowsAt) === looks)
+        throw new Error('the domain is misconfigured');
+      if (
+        requestType !== 'Delete' &&
+        Number(properties.DiesAt) === looks &&
+        !(properties.Once && existsSync(`${world}/died`))
+      ) {
         writeFileSync(`${world}/died`, '');
         process.kill(process.pid, 'SIGKILL');
       }

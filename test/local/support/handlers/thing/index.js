@@ -6,17 +6,29 @@
 exports.handler = async (event) => {
   const request = event.Records ? JSON.parse(event.Records[0].Sns.Message) : event;
   const { ResourceProperties: properties, RequestType: type } = request;
-  console.log(JSON.stringify({ message: 'request', type, id: request.PhysicalResourceId, version: process.env.VERSION }));
+  console.log(
+    JSON.stringify({ message: 'request', type, id: request.PhysicalResourceId, version: process.env.VERSION }),
+  );
   const what = properties.Do;
   if (type !== 'Delete' && what === 'throw') throw new Error('thrown by the handler');
   if (type !== 'Delete' && what === 'exit') process.exit(3);
   if (type !== 'Delete' && what === 'silent') return undefined;
   const fails = what === 'fail' ? type !== 'Delete' : what === `fail-${type}`;
-  await answer(request, fails ? { Status: 'FAILED', Reason: 'geht nicht – ordered', PhysicalResourceId: request.PhysicalResourceId ?? 'half-made' } : {
-    Status: 'SUCCESS',
-    PhysicalResourceId: type === 'Delete' ? request.PhysicalResourceId : properties.Id ?? 'thing-1',
-    Data: type === 'Delete' ? undefined : { Arn: `arn:${properties.Id ?? 'thing-1'}`, Version: process.env.VERSION },
-  });
+  await answer(
+    request,
+    fails
+      ? {
+          Status: 'FAILED',
+          Reason: 'geht nicht – ordered',
+          PhysicalResourceId: request.PhysicalResourceId ?? 'half-made',
+        }
+      : {
+          Status: 'SUCCESS',
+          PhysicalResourceId: type === 'Delete' ? request.PhysicalResourceId : (properties.Id ?? 'thing-1'),
+          Data:
+            type === 'Delete' ? undefined : { Arn: `arn:${properties.Id ?? 'thing-1'}`, Version: process.env.VERSION },
+        },
+  );
 };
 
 async function answer({ RequestId, StackId, LogicalResourceId, ResponseURL }, fields) {

@@ -16,9 +16,10 @@ exports.CloudFront = class CloudFront {
 
   async createInvalidation({ DistributionId, InvalidationBatch: { CallerReference, Paths } }) {
     const items = Paths.Items.map((path) => `<Path>${escapeXml(path)}</Path>`).join('');
-    const body = '<InvalidationBatch xmlns="http://cloudfront.amazonaws.com/doc/2020-05-31/">'
-      + `<Paths><Quantity>${Paths.Quantity}</Quantity><Items>${items}</Items></Paths>`
-      + `<CallerReference>${CallerReference}</CallerReference></InvalidationBatch>`;
+    const body =
+      '<InvalidationBatch xmlns="http://cloudfront.amazonaws.com/doc/2020-05-31/">' +
+      `<Paths><Quantity>${Paths.Quantity}</Quantity><Items>${items}</Items></Paths>` +
+      `<CallerReference>${CallerReference}</CallerReference></InvalidationBatch>`;
     return send(`${DistributionId}/invalidation`, { method: 'POST', body });
   }
 

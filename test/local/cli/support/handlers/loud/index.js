@@ -6,15 +6,25 @@ exports.handler = async (event) => {
   console.log(event);
   console.log(JSON.stringify({ nested: JSON.stringify(event) }));
   const { RequestType: type, ResourceProperties: properties = {} } = request;
-  if (type === undefined) return { echo: event, table: process.env.TABLE, peer: process.env.PEER, greeting: process.env.GREETING };
+  if (type === undefined)
+    return { echo: event, table: process.env.TABLE, peer: process.env.PEER, greeting: process.env.GREETING };
   if (properties.Do === 'throw') throw new Error('thrown by the handler');
   if (['silent', `silent-${type}`].includes(properties.Do)) return undefined;
   const fails = properties.Do === `fail-${type}` || (properties.Do === 'fail' && type !== 'Delete');
-  await answer(request, fails ? { Status: 'FAILED', Reason: properties.Reason ?? `no <answer> & ${request.ResponseURL}`, PhysicalResourceId: request.PhysicalResourceId ?? 'half-made' } : {
-    Status: 'SUCCESS',
-    PhysicalResourceId: request.PhysicalResourceId ?? `thing-${properties.Size}`,
-    Data: { Arn: `arn:thing-${properties.Size}`, Endpoint: process.env.AWS_ENDPOINT_URL ?? 'aws' },
-  });
+  await answer(
+    request,
+    fails
+      ? {
+          Status: 'FAILED',
+          Reason: properties.Reason ?? `no <answer> & ${request.ResponseURL}`,
+          PhysicalResourceId: request.PhysicalResourceId ?? 'half-made',
+        }
+      : {
+          Status: 'SUCCESS',
+          PhysicalResourceId: request.PhysicalResourceId ?? `thing-${properties.Size}`,
+          Data: { Arn: `arn:thing-${properties.Size}`, Endpoint: process.env.AWS_ENDPOINT_URL ?? 'aws' },
+        },
+  );
   return undefined;
 };
 

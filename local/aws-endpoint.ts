@@ -7,11 +7,9 @@ import { once } from 'node:events';
 import { createServer, IncomingMessage, request as httpRequest, Server } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { buffer } from 'node:stream/consumers';
-import { StackDescription } from './cloudformation/stack/descriptions';
 import { LambdaHost } from './lambda/lambda-host';
 import { addressOf, listenOnLoopback } from './loopback';
 import { StepFunctions } from './step-functions/step-functions';
-import { escapeXml } from './store/refusal';
 
 /** https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html, and API_GetFunction.html */
 const FUNCTION_PATH = /^\/2015-03-31\/functions\/([^/?]+)(\/invocations)?(?:\?Qualifier=([^&]+))?$/;
@@ -22,8 +20,11 @@ export interface AwsEndpointOptions {
   readonly lambda: LambdaHost;
   readonly stepFunctions: StepFunctions;
 
-  /** For functions that ask CloudFormation. @returns undefined for a stack that is not on this machine */
-  readonly describeStack?: (stackName: string) => StackDescription | undefined;
+  /** For functions that ask CloudFormation. @returns XML; undefined for a query that is not local */
+  readonly queryStacks?: (query: URLSearchParams) => string | undefined;
+
+  /** Whether functions have a local S3 server, even if they have no emulator. */
+  readonly hasLocalS3?: boolean;
 
   /** URL; absent = what is not on this machine is refused. */
   readonly emulator?: string;
@@ -52,7 +53,9 @@ export class AwsEndpoint {
     this.environment = {
       AWS_ENDPOINT_URL_LAMBDA: url,
       AWS_ENDPOINT_URL_SFN: url,
-      ...options.emulator && { AWS_ENDPOINT_URL: options.emulator, AWS_ENDPOINT_URL_CLOUDFORMATION: url },
+      ...options.emulator && { AWS_ENDPOINT_URL: options.emulator },
+      // The S3 constructs ask about their stack.
+      ...(options.emulator || options.hasLocalS3) && { AWS_ENDPOINT_URL_CLOUDFORMATION: url },
     };
     server.on('request', async (request, response) => {
       const { status = 200, headers, body } = await this.answerOf(request).catch(refusal);
@@ -78,13 +81,8 @@ export class AwsEndpoint {
       const started = stepFunctions.startExecution(Object(JSON.parse(body)));
       return started && { headers: { 'Content-Type': 'application/x-amz-json-1.0' }, body: started };
     }
-    const query = new URLSearchParams(body);
-    if (query.get('Action') === 'DescribeStacks') {
-      const asked = query.get('StackName') ?? '';
-      // CloudFormation takes a stack's id, too: `arn:…:stack/<name>/<uuid>`.
-      const stack = this.options.describeStack?.(asked.split('/')[1] ?? asked);
-      return stack && { headers: { 'Content-Type': 'text/xml' }, body: Buffer.from(descriptionXml(stack)) };
-    }
+    const xml = this.options.queryStacks?.(new URLSearchParams(body));
+    if (xml !== undefined) return { headers: { 'Content-Type': 'text/xml' }, body: Buffer.from(xml) };
     const [, name = '', invocation, qualifier = ''] = FUNCTION_PATH.exec(url) ?? [];
     const named = decodeURIComponent(qualifier === '' ? name : `${name}:${qualifier}`);
     const functionArn = lambda.findFunction(named);
@@ -119,16 +117,6 @@ export class AwsEndpoint {
     const [response] = await once(sent, 'response');
     return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
   }
-}
-
-/** https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_DescribeStacks.html */
-function descriptionXml({ stackName, stackId, status, outputs }: StackDescription): string {
-  const members = Object.entries(outputs).map(([name, value]) => (
-    `<member><OutputKey>${name}</OutputKey><OutputValue>${escapeXml(value)}</OutputValue></member>`));
-  return '<DescribeStacksResponse><DescribeStacksResult><Stacks><member>'
-    + `<StackName>${stackName}</StackName><StackId>${stackId}</StackId><StackStatus>${status}</StackStatus>`
-    + `<Outputs>${members.join('')}</Outputs>`
-    + '</member></Stacks></DescribeStacksResult></DescribeStacksResponse>';
 }
 
 /** As both services tell errors: https://smithy.io/2.0/aws/protocols/aws-restjson1-protocol.html */

@@ -1,9 +1,11 @@
 /** What functions ask of Lambda and Step Functions is answered here, asked with AWS's own clients. */
-import { CloudFormationClient, DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
+import { CloudFormation } from '@aws-sdk/client-cloudformation';
 import { InvokeCommand, LambdaClient, waitUntilFunctionActiveV2 } from '@aws-sdk/client-lambda';
 import { SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import { aFunction, aHost } from './lambda/fixture';
+import { aSibling, aTemplate, ScriptedCloud } from './support/scripted-cloud';
 import { AwsEndpoint } from '../../local/aws-endpoint';
+import { respondToQuery } from '../../local/cloudformation/stack/queries';
 import { StepFunctions } from '../../local/step-functions/step-functions';
 
 const { host, seen } = aHost();
@@ -14,6 +16,8 @@ const SETTINGS = { region: 'eu-west-1', credentials: { accessKeyId: 'test', secr
 let endpoint: AwsEndpoint;
 let lambda: LambdaClient;
 let sfn: SFNClient;
+let cloudFormation: CloudFormation;
+const cloud = new ScriptedCloud(undefined, { failures: ({ logicalId }) => (logicalId === 'Bad' ? 'no' : undefined) });
 
 beforeAll(async () => {
   host.putFunction(echo);
@@ -25,11 +29,11 @@ beforeAll(async () => {
   endpoint = await AwsEndpoint.start({
     lambda: host,
     stepFunctions,
-    describeStack: (stackName) => (
-      { stackName, stackId: 'arn', status: 'CREATE_COMPLETE', resources: {}, functions: {}, outputs: { Name: '<a&b>' } }),
+    queryStacks: (query) => respondToQuery(query, cloud.stacks),
   });
   lambda = new LambdaClient({ ...SETTINGS, endpoint: endpoint.environment.AWS_ENDPOINT_URL_LAMBDA });
   sfn = new SFNClient({ ...SETTINGS, endpoint: endpoint.environment.AWS_ENDPOINT_URL_SFN });
+  cloudFormation = new CloudFormation({ ...SETTINGS, endpoint: endpoint.environment.AWS_ENDPOINT_URL_SFN });
 });
 afterAll(() => endpoint.close());
 
@@ -56,16 +60,31 @@ test('an error of a function is told as Lambda tells it', async () => {
 test.each([
   'Producer', 'arn:aws:cloudformation:us-east-1:123456789012:stack/Producer/0f1e2d3c',
 ])('a function may ask for the outputs of a stack: %s', async (StackName) => {
-  const client = new CloudFormationClient({
-    ...SETTINGS,
-    endpoint: endpoint.environment.AWS_ENDPOINT_URL_LAMBDA,
-  });
+  await cloud.deploy({ ...aTemplate(), Outputs: { Name: { Value: '<a&b>' } } }, {}, 'Producer');
 
-  const { Stacks } = await client.send(new DescribeStacksCommand({ StackName }));
+  const { Stacks } = await cloudFormation.describeStacks({ StackName });
 
   expect(Stacks).toMatchObject([
     { StackName: 'Producer', StackStatus: 'CREATE_COMPLETE', Outputs: [{ OutputKey: 'Name', OutputValue: '<a&b>' }] },
   ]);
+});
+
+test('a paused stack reports its events since the last stable state, also after it is saved', async () => {
+  const stack = { StackName: 'Demo' };
+  const next = aTemplate({}, { Bad: aSibling() });
+  await cloud.deploy(aTemplate({}, { Removed: aSibling() }));
+  cloud.rollsBack = false;
+  await cloud.deploy(next);
+  cloud.reload();
+
+  const { StackEvents = [] } = await cloudFormation.describeStackEvents(stack);
+  const { StackResourceSummaries = [] } = await cloudFormation.listStackResources(stack);
+
+  expect(StackEvents.map((event) => `${event.LogicalResourceId} ${event.ResourceStatus}`)).toEqual([
+    'Demo UPDATE_FAILED', 'Bad CREATE_FAILED', 'Bad CREATE_IN_PROGRESS', 'Demo UPDATE_IN_PROGRESS',
+    'Demo CREATE_COMPLETE',
+  ]);
+  expect(StackResourceSummaries.map((resource) => resource.LogicalResourceId)).toEqual(['Thing', 'Removed']);
 });
 
 test('an event is queued', async () => {

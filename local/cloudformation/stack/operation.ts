@@ -78,6 +78,7 @@ export class StackOperation {
     const { stack } = this;
     stack.status = status;
     stack.statusReason = reason;
+    if (/^(?:CREATE|UPDATE|UPDATE_ROLLBACK)_COMPLETE$/.test(status)) stack.recentEvents = [];
     this.emit({ logicalId: stack.stackName, type: STACK_TYPE, status, physicalId: stack.stackId, reason });
   }
 
@@ -237,6 +238,8 @@ export class StackOperation {
     const { stackName, stackId } = this.stack;
     const timestamp = this.settings.clock?.now() ?? new Date();
     const full: StackEvent = { timestamp, stackName, stackId, ...event };
+    const { logicalId, physicalId, type, status } = event;
+    (this.stack.recentEvents ??= []).push({ time: Date.now(), logicalId, physicalId, type, status });
     this.events.push(full);
     this.settings.onEvent?.(full);
   }

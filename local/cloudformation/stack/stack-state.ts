@@ -1,7 +1,7 @@
 /** What a stack is between two operations. */
 import { Plan, PlannedResource } from './plan';
 import { StackIdentity } from './template-scope';
-import { StackStatus } from '../events/stack-event';
+import { StackEvent, StackStatus } from '../events/stack-event';
 import { ValueObject } from '../template/value';
 
 /** One physical thing that the stack holds under a logical id. Its properties are evaluated. */
@@ -49,6 +49,13 @@ export interface StackState extends StackIdentity {
   /** Also in `UPDATE_ROLLBACK_FAILED` and `UPDATE_FAILED`. */
   update?: UnfinishedUpdate;
   outputs: ReadonlyMap<string, StackOutput>;
+  /** Oldest first, from the event of the last stable state on. Earlier versions did not save them. */
+  recentEvents?: RecentEvent[];
+}
+
+export interface RecentEvent extends Pick<StackEvent, 'logicalId' | 'physicalId' | 'type' | 'status'> {
+  /** By the clock of the functions, which a test's own clock does not replace. In milliseconds. */
+  readonly time: number;
 }
 
 export interface StackOutput {

@@ -1,10 +1,31 @@
-/** Stands for AWS's own client where the project has none, as far as lambda/s3/stack-status.ts uses it. */
+/** Stands for AWS's own client where the project has none, as far as the S3 constructs use it. */
 const { request } = require('./request.cjs');
 
 exports.CloudFormation = class CloudFormation {
-  async describeStacks({ StackName }) {
-    const body = new URLSearchParams({ Action: 'DescribeStacks', Version: '2010-05-15', StackName });
-    const read = await request('cloudformation', '/', { method: 'POST', body });
-    return { Stacks: [{ StackStatus: read('StackStatus') }] };
+  async describeStacks(input) {
+    const { StackStatus, RootId } = parseElements(await query('DescribeStacks', input));
+    return { Stacks: [{ StackStatus, RootId }] };
+  }
+
+  async describeStackEvents(input) {
+    const events = parseMembers(await query('DescribeStackEvents', input));
+    return { StackEvents: events.map((event) => ({ ...event, Timestamp: new Date(event.Timestamp) })) };
+  }
+
+  async listStackResources(input) {
+    return { StackResourceSummaries: parseMembers(await query('ListStackResources', input)) };
   }
 };
+
+/** A local stack responds with one page. */
+async function query(Action, { StackName }) {
+  const body = new URLSearchParams({ Action, Version: '2010-05-15', StackName });
+  return (await request('cloudformation', '/', { method: 'POST', body })).xml;
+}
+
+const parseMembers = (xml) => xml.split('<member>').slice(1).map(parseElements);
+
+function parseElements(xml) {
+  const decode = (text) => text.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&');
+  return Object.fromEntries([...xml.matchAll(/<(\w+)>([^<]*)<\//g)].map(([, name, text]) => [name, decode(text)]));
+}

@@ -10,7 +10,7 @@ exports.request = async (service, path, { method = 'GET', body } = {}) => {
   const response = await fetch(`${endpoint.replace(/\/$/, '')}${path}`, { method, headers, body });
   const xml = await response.text();
   const read = (element) => new RegExp(`<${element}>([^<]*)<`).exec(xml)?.[1];
-  if (response.ok) return read;
+  if (response.ok) return Object.assign(read, { xml });
   const error = new Error(read('Message') ?? `The emulator returned status ${response.status}.`);
   throw Object.assign(error, { name: read('Code') ?? 'Error', $metadata: { httpStatusCode: response.status } });
 };

@@ -1,0 +1,70 @@
+/**
+ * Responds to what functions ask CloudFormation about a local stack, in the XML of its API.
+ *
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_Operations.html
+ */
+import { StackState } from './stack-state';
+import { escapeXml } from '../../store/refusal';
+
+/** @returns undefined for any other action, and for a stack that is not local */
+export function respondToQuery(query: URLSearchParams, stacks: readonly StackState[]): string | undefined {
+  const [action, asked] = [query.get('Action'), query.get('StackName') ?? ''];
+  // CloudFormation also takes a stack's ID: `arn:…:stack/<name>/<uuid>`.
+  const stack = stacks.find(({ stackName }) => stackName === (asked.split('/')[1] ?? asked));
+  const result = stack && buildResult(action, stack, stacks);
+  return result && `<${action}Response><${action}Result>${result}</${action}Result></${action}Response>`;
+}
+
+function buildResult(
+  action: string | null, stack: StackState, stacks: readonly StackState[],
+): string | undefined {
+  switch (action) {
+    case 'DescribeStacks': return describeStack(stack, stacks);
+    case 'DescribeStackEvents': return describeEvents(stack);
+    case 'ListStackResources': return listResources(stack);
+    default: return undefined;
+  }
+}
+
+function describeStack(stack: StackState, stacks: readonly StackState[]): string {
+  const { stackName: StackName, stackId: StackId, status: StackStatus, parentId: ParentId } = stack;
+  const findRoot = (id: string): string => {
+    const parentId = stacks.find(({ stackId }) => stackId === id)?.parentId;
+    return parentId === undefined ? id : findRoot(parentId);
+  };
+  const RootId = ParentId && findRoot(ParentId);
+  const outputs = [...stack.outputs].map(([OutputKey, { value }]) => ({ OutputKey, OutputValue: value }));
+  const elements = formatElements({ StackName, StackId, StackStatus, ParentId, RootId });
+  return `<Stacks><member>${elements}${formatList('Outputs', outputs)}</member></Stacks>`;
+}
+
+function describeEvents({ stackName, stackId, recentEvents = [] }: StackState): string {
+  return formatList('StackEvents', recentEvents.map(({ time, logicalId, physicalId, type, status }) => ({
+    StackName: stackName,
+    StackId: stackId,
+    Timestamp: new Date(time).toISOString(),
+    LogicalResourceId: logicalId,
+    PhysicalResourceId: physicalId,
+    ResourceType: type,
+    ResourceStatus: status,
+  })).reverse());
+}
+
+/** A resource that an update removes stays in the list until the cleanup is over. */
+function listResources({ resources, update }: StackState): string {
+  const listed = new Map([...update?.before ?? [], ...resources]);
+  return formatList('StackResourceSummaries', [...listed.values()].map(({ logicalId, physicalId, type }) => (
+    { LogicalResourceId: logicalId, PhysicalResourceId: physicalId, ResourceType: type })));
+}
+
+type Elements = Readonly<Record<string, string | undefined>>;
+
+function formatElements(elements: Elements): string {
+  return Object.entries(elements)
+    .map(([name, value]) => (value === undefined ? '' : `<${name}>${escapeXml(value)}</${name}>`)).join('');
+}
+
+function formatList(name: string, members: readonly Elements[]): string {
+  const items = members.map((member) => `<member>${formatElements(member)}</member>`);
+  return `<${name}>${items.join('')}</${name}>`;
+}

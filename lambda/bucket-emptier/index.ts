@@ -3,6 +3,6 @@ import { bucketEmptier } from './contract';
 import { createMethods } from './methods';
 import { defineHandler } from '../runtime';
 import { realDeps } from '../s3/deps';
-import { stackStatus } from '../s3/stack-status';
+import { stackReader } from '../s3/stack-status';
 
-export const handler = defineHandler(bucketEmptier, createMethods({ ...realDeps, stackStatus }));
+export const handler = defineHandler(bucketEmptier, createMethods({ ...realDeps, ...stackReader }));

@@ -5,9 +5,9 @@ import { createMethods } from './methods';
 import { previousAssetHandler } from './old-versions';
 import { defineHandler, defineHandlers } from '../runtime';
 import { realDeps } from '../s3/deps';
-import { stackStatus } from '../s3/stack-status';
+import { stackReader } from '../s3/stack-status';
 
 export const handler = defineHandlers(
-  defineHandler(bucketFolder, createMethods({ ...realDeps, connectToCloudFront, stackStatus })),
+  defineHandler(bucketFolder, createMethods({ ...realDeps, ...stackReader, connectToCloudFront })),
   previousAssetHandler,
 );

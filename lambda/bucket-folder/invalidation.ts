@@ -9,7 +9,7 @@ import type { CacheBehavior, CloudFront, DistributionConfig } from '@aws-sdk/cli
 import type { FolderProperties } from '../../src/s3/wire';
 import type { ResourceRequest } from '../runtime';
 import { membersOf } from '../runtime/text/values';
-import type { IsRollback } from '../s3/stack-status';
+import type { StackView } from '../s3/stack-view';
 
 /** Loads Lambda's own SDK on first use, because not every folder has a distribution. */
 export function connectToCloudFront(): CloudFront {
@@ -29,7 +29,7 @@ export interface InvalidationState {
 interface Context {
   readonly cloudFront: CloudFront;
   readonly isDelete: boolean;
-  readonly isRollback: IsRollback;
+  readonly stack: StackView;
   now(): number;
 }
 
@@ -49,7 +49,7 @@ export async function invalidate(
   request: ResourceRequest<Partial<FolderProperties>>, state: InvalidationState, context: Context,
 ): Promise<InvalidationState | undefined> {
   const { properties: { distributionId }, sentAt, log } = request;
-  const { isDelete, isRollback, now } = context;
+  const { isDelete, stack, now } = context;
   const hasTime = now() < sentAt.getTime() + MAX_REQUEST_MS;
   try {
     const { Id, Status } = await send(request, state, context);
@@ -63,7 +63,7 @@ export async function invalidate(
     const retry = { invalidation: state.invalidation, failures };
     log.warn('could not invalidate the caches', { distributionId, failures, error });
     if (hasTime && cause !== 'permanent' && failures < PATIENT_FAILURES) return retry;
-    if (isDelete || await isRollback() === true) return undefined;
+    if (isDelete || await stack.isRollback() === true) return undefined;
     if (hasTime && cause === 'transient') return retry;
     throw new Error(`could not invalidate the caches of distribution ${distributionId}`, { cause: error });
   }

@@ -1,16 +1,18 @@
 /** Turns a request into a job for sync.ts. */
+import { findHeir, overwrittenOwner, type HeirRule } from './heir';
 import type { Writer } from './objects';
-import { planFiles, planRemoval, type Removal } from './plan';
+import { planFiles, planRemoval, planUndo, type Removal } from './plan';
 import { listAssets, type Release, type Releases, type Version } from './release';
 import type { Job } from './sync';
 import type { FolderProperties } from '../../src/s3/wire';
 import type { ResourceRequest } from '../runtime';
 import { canonicalJson } from '../runtime/text/hash';
+import { defaultIdOf } from '../runtime/things/default-id';
 import type { Place } from '../s3/place';
 
 export type FolderRequest = ResourceRequest<Partial<FolderProperties>>;
 
-export interface Context extends Pick<Writer, 'id' | 'turn' | 'isRollback'> {
+export interface Context extends Pick<Writer, 'id' | 'turn' | 'stack'> {
   readonly place: Place;
   readonly releases: Releases;
   /** Aborted when the invocation has to stop. */
@@ -26,9 +28,9 @@ export interface Deployment extends Job {
 export async function planDeployment(
   request: FolderRequest, old: Partial<FolderProperties> | undefined, context: Context,
 ): Promise<Deployment> {
-  const { properties, stackId } = request;
+  const { properties } = request;
   const { prefix = '', overwrite = false, prune = true, keepPrevious = true } = properties;
-  const { place, releases, id, turn, isRollback } = context;
+  const { place, releases, id, turn, stack } = context;
   const release = await releases.load(properties);
   if (release.files.size === 0) {
     throw new Error('The assets contain no files, so the deployment would delete the whole folder. '
@@ -43,24 +45,33 @@ export async function planDeployment(
     old !== undefined && canonicalJson(pick(old)) === canonicalJson(pick(properties)));
   const hasSameAssets = isSame(listAssets);
   const isSameRelease = hasSameAssets && isSame(({ headers }) => headers);
+  const outdated = [...previous?.files.keys() ?? []].filter((name) => !release.files.has(name));
+  const overwritten = old?.overwrite === true ? outdated : [];
+  const getHeir = searchOnce(context, prefix, overwritten, overwrittenOwner(id, stack));
   return {
     place,
     prefix,
     release,
-    writer: { id, stackId, turn, overwrite, previousRevision: previous?.revision, isSameRelease, isRollback },
+    writer: { id, stack, turn, overwrite, previousRevision: previous?.revision, isSameRelease },
     isNewRevision: previous?.revision !== release.revision,
     groups: planFiles(versions, previous?.versions ?? new Map<string, Version>()),
-    outdated: [...previous?.files.keys() ?? []].filter((name) => !release.files.has(name)),
+    outdated,
     mayHaveLeftovers: old !== undefined
       && ((prune && !(keepPrevious && hasSameAssets)) || !isSame(({ exclude }) => exclude)),
-    decide: async (name, { addedAfter }) => planRemoval({
-      // Deploying the earlier release on purpose looks the same, so CloudFormation has to confirm it.
-      isRolledBack: addedAfter === release.revision && (await isRollback() ?? prune),
-      isExcluded: release.isExcluded(name),
-      isPrevious: hasSameAssets || previous === undefined || previous.files.has(name),
-      prune,
-      keepPrevious,
-    }),
+    decide: async (name, found) => {
+      // The file may also be from an earlier visit to this revision, which `prune: false` has to keep.
+      const mayUndo = found.addedAfter === release.revision && (prune || found.takeover !== undefined);
+      const removal = planRemoval({
+        // Deploying the earlier release on purpose looks the same, so CloudFormation has to confirm it.
+        isRolledBack: mayUndo && (await stack.isRollback() ?? prune),
+        isYielded: properties.objectNames?.includes(name) === true,
+        isExcluded: release.isExcluded(name),
+        isPrevious: hasSameAssets || previous === undefined || previous.files.has(name),
+        prune,
+        keepPrevious,
+      });
+      return removal === 'undo' ? planUndo(found, await getHeir()) : removal;
+    },
   };
 }
 
@@ -68,23 +79,66 @@ export async function planDeployment(
 export async function planDeletion(
   request: FolderRequest, context: Context, keptUntil?: string,
 ): Promise<Job> {
-  const { properties, stackId, requestType } = request;
-  const { place, releases, id, turn, isRollback } = context;
+  const { properties, requestType } = request;
+  const { prefix = '' } = properties;
+  const { place, releases, id, turn, stack } = context;
   const release = await tolerate(context, async () => releases.load(properties));
+  const outdated = [...release?.files.keys() ?? []];
+  // In an Update, this cleans up after a failed replacement. If in doubt, the file may be live.
+  const isUndo = async (): Promise<boolean> => requestType !== 'Delete' || await stack.isRollback() !== false;
+  const getHeir = searchOnce(context, prefix, outdated, heirOfDeletedFolder(request, context, isUndo));
   return {
     place,
-    prefix: properties.prefix ?? '',
-    writer: { id, stackId, turn, overwrite: false, isSameRelease: false, isRollback },
+    prefix,
+    writer: { id, stack, turn, overwrite: false, isSameRelease: false },
     groups: [],
-    outdated: [...release?.files.keys() ?? []],
+    outdated,
     mayHaveLeftovers: true,
     decide: async (_name, found): Promise<Removal> => {
       if (keptUntil !== undefined && found.turn <= keptUntil) return 'keep';
-      if (found.takeover === undefined) return 'delete';
-      // In an Update, the runtime cleans up after a failed replacement. If in doubt, the file may be live.
-      return requestType !== 'Delete' || await isRollback() !== false ? 'undo' : 'delete';
+      const heir = await getHeir();
+      if (found.takeover !== undefined && await isUndo()) return 'undo';
+      return heir === undefined ? 'delete' : { heir };
     },
   };
+}
+
+/**
+ * | the deletion                                                  | the heir              |
+ * |---------------------------------------------------------------|-----------------------|
+ * | completes a rename of a folder that keeps outdated files      | the renamed folder    |
+ * | undoes what `overwrite` did to an owner outside the stack     | that owner            |
+ * | any other                                                     | none                  |
+ */
+function heirOfDeletedFolder(
+  { properties, stackId }: FolderRequest, { id, stack }: Context, isUndo: () => Promise<boolean>,
+): HeirRule {
+  const { bucketName, prefix, overwrite = false, prune = true, keepPrevious = true } = properties;
+  return async (found, place) => {
+    const { owner, takeover, turn } = found;
+    if (takeover?.from === id) {
+      const logicalId = owner.slice(0, owner.lastIndexOf('-'));
+      const isSamePlace = owner === defaultIdOf({ stackId, logicalId }, { bucketName, prefix });
+      if (!isSamePlace || (prune && !keepPrevious)) return undefined;
+      return await stack.isPending(takeover, place) === true && !await isUndo() ? owner : undefined;
+    }
+    const mayOverwrite = overwrite || (owner === id && takeover !== undefined);
+    const former = mayOverwrite ? await overwrittenOwner(id, stack)(found, place) : undefined;
+    if (former === undefined) return undefined;
+    // An object that an earlier invocation has given back still has its turn.
+    const mayBePending = takeover === undefined
+      ? turn !== ''
+      : await stack.isPending(takeover, place) !== false;
+    return mayBePending || await isUndo() ? former : undefined;
+  };
+}
+
+/** Returns a function that searches for the heir when it is first called. */
+function searchOnce(
+  { place, signal }: Context, prefix: string, names: readonly string[], rule: HeirRule,
+): () => Promise<string | undefined> {
+  let search: Promise<string | undefined> | undefined;
+  return async () => search ??= findHeir({ ...place, signal }, prefix, names, rule);
 }
 
 /** Reads a release that the request can do without, so that a lost or broken asset never blocks the stack. */

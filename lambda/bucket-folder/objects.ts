@@ -8,20 +8,21 @@ import { matchesOldObject } from './old-versions';
 import { planForeignObject, type FileStep, type Found, type Removal } from './plan';
 import { put } from './put';
 import { ADDED_AFTER_METADATA, DIGEST_METADATA, NOBODY, TURN_METADATA } from '../../src/s3/wire';
-import { backUp, discardBackup, restoreBackup, transfer } from '../s3/backup';
+import { discardBackup, handOver, restoreBackup } from '../s3/backup';
 import { takenText } from '../s3/errors';
 import { find } from '../s3/find';
-import { findOwnerInStack, formatOwnership, parseOwnership, type Takeover } from '../s3/ownership';
+import { formatOwnership, parseOwnership, type Takeover } from '../s3/ownership';
 import { patiently } from '../s3/patience';
 import type { ObjectPlace } from '../s3/place';
 import { retried } from '../s3/retried';
-import type { IsRollback } from '../s3/stack-status';
+import type { StackView } from '../s3/stack-view';
+import { prepareTakeover } from '../s3/takeover';
 
 /** The request that changes objects. */
 export interface Writer {
   /** The folder's physical ID. */
   readonly id: string;
-  readonly stackId: string;
+  readonly stack: StackView;
   /** Sorts after the turns of older requests: see sync.ts. */
   readonly turn: string;
   readonly overwrite: boolean;
@@ -29,7 +30,6 @@ export interface Writer {
   readonly previousRevision?: string;
   /** The Update has the same assets and headers as before, like an upgrade of this library. */
   readonly isSameRelease: boolean;
-  readonly isRollback: IsRollback;
 }
 
 export class SupersededError extends Error {
@@ -90,30 +90,29 @@ interface Write {
 async function prepareWrite(
   place: ObjectPlace, writer: Writer, step: FileStep, found: Found | undefined,
 ): Promise<Write | undefined> {
-  const { id, overwrite, stackId, isSameRelease } = writer;
+  const { id, overwrite, stack, isSameRelease } = writer;
   const [{ change }, digest] = [step, step.digest()];
   const addedAfter = change === 'added' ? writer.previousRevision : undefined;
   if (found === undefined) return { addedAfter };
   const isEqual = async (): Promise<boolean> => (
     found.digest === digest || matchesOldObject(place, found, step));
+  const prepare = async (): Promise<Takeover | undefined> => (
+    prepareTakeover(place, found, { id, overwrite, stack, isEqual }));
   if (found.owner === id) {
     const isCurrent = found.digest === digest;
     // A new release rewrites an object with an old digest, so that it need not be downloaded every time.
     if (change === 'unchanged' && (isCurrent || (isSameRelease && await isEqual()))) return undefined;
-    if (change !== 'added') return {};
+    if (change !== 'added') return { takeover: await prepare() };
     // An earlier attempt wrote the object, or it was kept from an earlier release.
-    return { takeover: found.takeover, addedAfter: isCurrent ? found.addedAfter : addedAfter };
+    const takeover = await prepare() ?? found.takeover;
+    return { takeover, addedAfter: isCurrent ? found.addedAfter : addedAfter };
   }
-  const isOwnerInStack = findOwnerInStack(found.owner, stackId, place) !== undefined;
+  const isOwnerInStack = stack.includes(found.owner, place);
   const action = planForeignObject(found, { id, overwrite, change, isOwnerInStack });
   if (action === 'write') return {};
-  if (action === 'take over') {
-    const hasBackup = isOwnerInStack && !await isEqual();
-    if (hasBackup) await backUp(place, found.eTag);
-    return { takeover: { from: found.owner, isForced: overwrite, hasBackup }, addedAfter };
-  }
+  if (action === 'take over') return { takeover: await prepare(), addedAfter };
   // In a rollback, the object was there before the failed deployment, and a failure would block the stack.
-  if (action === 'conflict' && await writer.isRollback() !== true) {
+  if (action === 'conflict' && await stack.isRollback() !== true) {
     throw new Error(takenText(place, found.owner, 'exclude that file, choose another prefix'));
   }
   place.log.warn('left alone: someone else has written the object', { key: place.key, owner: found.owner });
@@ -121,12 +120,13 @@ async function prepareWrite(
 }
 
 /**
- * Removes an object if it is the folder's, no newer request has written it, and `decide` agrees.
+ * Removes an object if it is the folder's, no newer request has written it, and `decide` agrees. An object
+ * whose takeover may be pending is never deleted: it goes back to its former owner.
  *
  * @returns `kept` also for an object that another resource took over from the folder
  */
 export async function removeObject(
-  place: ObjectPlace, { id, turn }: Writer, decide: (found: Found) => Promise<Removal>,
+  place: ObjectPlace, { id, turn, stack }: Writer, decide: (found: Found) => Promise<Removal>,
 ): Promise<'not found' | 'superseded' | 'kept' | 'removed'> {
   const { s3, bucket, key, signal } = place;
   return retried(place, async () => {
@@ -141,21 +141,20 @@ export async function removeObject(
     if (found.turn > turn) return 'superseded';
     const removal = await decide(found);
     if (removal === 'keep') return 'kept';
-    if (removal === 'undo' && takeover !== undefined) {
-      await giveBack(place, found, takeover);
+    if (takeover !== undefined && (removal === 'undo' || await stack.isPending(takeover, place) !== false)) {
+      await giveBack(place, eTag, takeover);
       return 'removed';
     }
     const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: eTag });
-    await patiently('delete', place, async () => s3.send(command, { abortSignal: signal }));
+    if (typeof removal === 'object') await handOver(place, eTag, removal.heir);
+    else await patiently('delete', place, async () => s3.send(command, { abortSignal: signal }));
     if (takeover?.hasBackup === true) await discardBackup(place);
     return 'removed';
   });
 }
 
-async function giveBack(place: ObjectPlace, found: Found, { from, hasBackup }: Takeover): Promise<void> {
-  const { eTag, turn, digest } = found;
+async function giveBack(place: ObjectPlace, eTag: string, { from, hasBackup }: Takeover): Promise<void> {
   if (hasBackup && await restoreBackup(place, eTag)) return;
-  const metadata = { ...formatOwnership({ owner: from }), [TURN_METADATA]: turn, [DIGEST_METADATA]: digest };
-  await transfer(place, place, { sourceETag: eTag, targetETag: eTag, metadata });
+  await handOver(place, eTag, from);
   if (from === NOBODY) place.log.warn('kept: the content that it overwrote is lost', { key: place.key });
 }

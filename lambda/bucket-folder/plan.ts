@@ -80,6 +80,8 @@ export function planForeignObject(
 export interface RemovalFacts {
   /** The request rolls back the Update that added the file. */
   readonly isRolledBack: boolean;
+  /** A `BucketObject` of the stack has the key, and may have yet to take it over. */
+  readonly isYielded: boolean;
   readonly isExcluded: boolean;
   readonly prune: boolean;
   readonly keepPrevious: boolean;
@@ -93,6 +95,7 @@ export interface RemovalFacts {
  * | the file                                        | result                                |
  * |-------------------------------------------------|---------------------------------------|
  * | was added by the Update that is rolled back     | undo: give it back, or else delete it |
+ * | is yielded                                      | keep                                  |
  * | is excluded                                     | delete                                |
  * | any, with `prune: false`                        | keep                                  |
  * | is in the previous release, with `keepPrevious` | keep                                  |
@@ -100,8 +103,14 @@ export interface RemovalFacts {
  */
 export function planRemoval(facts: RemovalFacts): Removal {
   if (facts.isRolledBack) return 'undo';
+  if (facts.isYielded) return 'keep';
   if (facts.isExcluded) return 'delete';
   return !facts.prune || (facts.keepPrevious && facts.isPrevious) ? 'keep' : 'delete';
 }
 
-export type Removal = 'undo' | 'delete' | 'keep';
+/** See heir.ts for the last one. */
+export type Removal = 'undo' | 'delete' | 'keep' | { readonly heir: string };
+
+/** Undoes the write of a file: it goes back to its former owner, or else to the heir, if there is one. */
+export const planUndo = ({ takeover }: Ownership, heir: string | undefined): Removal => (
+  takeover === undefined && heir !== undefined ? { heir } : 'undo');

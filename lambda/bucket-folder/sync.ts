@@ -15,9 +15,10 @@
  *    It waits, and looks again.
  */
 import { withReaders } from './archive';
+import { findHeir, overwrittenOwner } from './heir';
 import { listFolder, type Listing } from './listing';
 import { look, removeObject, SupersededError, writeFile, type Writer } from './objects';
-import type { FileStep, Found, Removal } from './plan';
+import { planUndo, type FileStep, type Found, type Removal } from './plan';
 import { BACKUP_SUFFIX, NOBODY } from '../../src/s3/wire';
 import { inParallel } from '../s3/in-parallel';
 import type { ObjectPlace, Place } from '../s3/place';
@@ -195,10 +196,15 @@ export class Sync {
   }
 
   private async withdraw(): Promise<void> {
-    const { place: { signal }, writer } = this.job;
+    const { place, prefix, writer } = this.job;
+    const heir = writer.overwrite
+      ? await findHeir(place, prefix, this.added, overwrittenOwner(writer.id, writer.stack))
+      : undefined;
     await inParallel(this.added, WORKERS, async (name) => {
-      await removeObject(this.locate(name, signal), writer, async ({ turn, addedAfter }) => (
-        turn === writer.turn && addedAfter === writer.previousRevision ? 'undo' : 'keep'));
+      await removeObject(this.locate(name, place.signal), writer, async (found) => {
+        const isAdded = found.turn === writer.turn && found.addedAfter === writer.previousRevision;
+        return isAdded ? planUndo(found, heir) : 'keep';
+      });
     });
   }
 

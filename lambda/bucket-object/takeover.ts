@@ -1,34 +1,34 @@
-/** Prepares a new resource to take over an existing object, so that a rollback can give it back. */
+/** Prepares a resource to replace an existing object, so that a rollback can give it back. */
 import type { HeadObjectCommandOutput } from '@aws-sdk/client-s3';
 import { digestOf, type Wanted } from './content';
 import { DIGEST_METADATA } from '../../src/s3/wire';
-import { backUp, discardBackup } from '../s3/backup';
+import { discardBackup } from '../s3/backup';
 import { isConflict, isDenied, isNoSuchKey } from '../s3/errors';
-import { parseOwnership, type Takeover } from '../s3/ownership';
+import { parseOwnership } from '../s3/ownership';
 import { nameOf, type ObjectPlace } from '../s3/place';
 import { retried } from '../s3/retried';
+import type { StackView } from '../s3/stack-view';
+import { prepareTakeover } from '../s3/takeover';
 
-/**
- * Backs the object up if it differs and a resource of this stack owns it. No other owner would ever discard
- * the backup.
- *
- * @returns undefined if the object changed in the meantime
- */
+/** @returns what to write; undefined if the object changed in the meantime */
 export async function takeOver(
-  place: ObjectPlace, { properties }: Wanted, found: HeadObjectCommandOutput, isOwnerInStack: boolean,
-): Promise<Takeover | undefined> {
-  const { owner, takeover: earlier } = parseOwnership(found.Metadata);
-  const isForced = properties.overwrite === true;
-  const hasBackup = isOwnerInStack && found.Metadata?.[DIGEST_METADATA] !== digestOf(properties);
+  place: ObjectPlace, wanted: Wanted, found: HeadObjectCommandOutput, stack: StackView,
+): Promise<Wanted | undefined> {
+  const { properties, id } = wanted;
+  const object = { ...parseOwnership(found.Metadata), eTag: found.ETag ?? '' };
+  const overwrite = properties.overwrite === true;
+  const isEqual = async (): Promise<boolean> => found.Metadata?.[DIGEST_METADATA] === digestOf(properties);
   try {
-    if (hasBackup) await retried(place, async () => backUp(place, found.ETag ?? ''));
-    else if (earlier?.hasBackup === true) await discardBackup(place);
+    const takeover = await retried(place, async () => (
+      prepareTakeover(place, object, { id, overwrite, stack, isEqual })));
+    if (object.takeover?.hasBackup === true && takeover?.hasBackup !== true) await discardBackup(place);
+    return { ...wanted, takeover };
   } catch (error) {
     const cause = error instanceof Error ? error.cause : undefined;
     if (isConflict(cause) || isNoSuchKey(cause)) return undefined;
-    if (isForced || !isDenied(cause)) throw error;
+    if (overwrite || !isDenied(cause)) throw error;
     // The construct grants access to the backup only if it sees the folder, which may have been removed.
-    throw new Error(`Cannot take over ${nameOf(place)} from ${owner}. Set overwrite: true.`, { cause });
+    const problem = `Cannot take over ${nameOf(place)} from ${object.owner}.`;
+    throw new Error(`${problem} Set overwrite: true.`, { cause });
   }
-  return { from: owner, isForced, hasBackup };
 }

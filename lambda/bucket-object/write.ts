@@ -11,6 +11,7 @@ import { find } from '../s3/find';
 import { findOwnerInStack, parseOwnership } from '../s3/ownership';
 import { patiently } from '../s3/patience';
 import { nameOf, type ObjectPlace } from '../s3/place';
+import type { StackView } from '../s3/stack-view';
 
 /**
  * What has to be there when S3 writes: no object (`*`), or the one with an entity tag. Without members, the
@@ -77,17 +78,22 @@ async function sent<T>(
 }
 
 /** Writes the object again, unless it is up to date. The key belongs to the resource, whoever wrote there. */
-export async function rewrite(place: ObjectPlace, wanted: Wanted): Promise<ObjectOutputs> {
+export async function rewrite(place: ObjectPlace, wanted: Wanted, stack: StackView): Promise<ObjectOutputs> {
   const found = await find(place);
   const outputs = await describeIfCurrent(place, wanted, found);
   if (outputs !== undefined) return outputs;
+  const { owner, takeover } = parseOwnership(found?.Metadata);
+  if (found !== undefined && owner === wanted.id) {
+    return write(place, await takeOver(place, wanted, found, stack) ?? wanted);
+  }
   const written = await write(place, wanted);
-  if (parseOwnership(found?.Metadata).takeover?.hasBackup === true) await discardBackup(place);
+  if (takeover?.hasBackup === true) await discardBackup(place);
   return written;
 }
 
 export interface Creation {
   readonly stackId: string;
+  readonly stack: StackView;
   /** Called when the object was written. */
   readonly onWritten: () => Promise<void>;
 }
@@ -117,24 +123,23 @@ export async function writeNew(
 
 /** @returns undefined if the object changed in the meantime */
 async function lookAndWrite(
-  place: ObjectPlace, wanted: Wanted, { stackId, onWritten }: Creation,
+  place: ObjectPlace, wanted: Wanted, { stackId, stack, onWritten }: Creation,
 ): Promise<ObjectOutputs | undefined> {
   const found = await find(place);
   if (found === undefined) return tryToWrite(place, wanted, { condition: { IfNoneMatch: '*' }, onWritten });
   const writing = { condition: { IfMatch: found.ETag }, onWritten };
-  const { owner, takeover } = parseOwnership(found.Metadata);
+  const { owner } = parseOwnership(found.Metadata);
   if (owner === wanted.id) {
     // An earlier attempt may have written the object, and its response was lost.
-    return await describeIfCurrent(place, wanted, found)
-      ?? tryToWrite(place, { ...wanted, takeover }, writing);
-  }
-  const ownerInStack = findOwnerInStack(owner, stackId, place);
-  if (wanted.properties.overwrite !== true && ownerInStack !== 'BucketFolder') {
+    const outputs = await describeIfCurrent(place, wanted, found);
+    if (outputs !== undefined) return outputs;
+  } else if (wanted.properties.overwrite !== true
+    && findOwnerInStack(owner, stackId, place) !== 'BucketFolder') {
     const why = takenText(place, owner, 'choose another key');
     throw new Error(`${why}, for example when the construct was renamed`);
   }
-  const taken = await takeOver(place, wanted, found, ownerInStack !== undefined);
-  return taken && tryToWrite(place, { ...wanted, takeover: taken }, writing);
+  const taken = await takeOver(place, wanted, found, stack);
+  return taken && tryToWrite(place, taken, writing);
 }
 
 /** Writes under a condition. @returns undefined when it is not met */

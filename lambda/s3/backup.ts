@@ -12,7 +12,7 @@ import {
   DeleteObjectCommand, GetObjectCommand, GetObjectTaggingCommand, PutObjectCommand,
 } from '@aws-sdk/client-s3';
 import { find } from './find';
-import type { Metadata } from './ownership';
+import { replaceOwner } from './ownership';
 import { patiently } from './patience';
 import type { ObjectPlace } from './place';
 import { sendBody } from './send-body';
@@ -22,8 +22,13 @@ export const locateBackup = (place: ObjectPlace): ObjectPlace => (
   { ...place, key: `${place.key}${BACKUP_SUFFIX}` });
 
 /** @param eTag of the object to back up */
-export async function backUp(place: ObjectPlace, eTag: string): Promise<void> {
-  await transfer(place, locateBackup(place), { sourceETag: eTag });
+export async function backUp(place: ObjectPlace, eTag: string, owner: string): Promise<void> {
+  await transfer(place, locateBackup(place), { sourceETag: eTag, owner });
+}
+
+/** Gives the object with this ETag to another owner, as it is. */
+export async function handOver(place: ObjectPlace, eTag: string, owner: string): Promise<void> {
+  await transfer(place, place, { sourceETag: eTag, targetETag: eTag, owner });
 }
 
 /**
@@ -48,19 +53,19 @@ export async function discardBackup(place: ObjectPlace): Promise<void> {
 interface Transfer {
   readonly sourceETag?: string;
   readonly targetETag?: string;
-  /** Replaces the source's user metadata. */
-  readonly metadata?: Metadata;
+  /** Replaces the source's owner. */
+  readonly owner?: string;
 }
 
 /**
  * Copies an object with its headers, tags, storage class and KMS key. It streams the content, because not
  * every S3-compatible server supports conditions on `CopyObject`.
  */
-export async function transfer(source: ObjectPlace, target: ObjectPlace, options: Transfer): Promise<void> {
+async function transfer(source: ObjectPlace, target: ObjectPlace, options: Transfer): Promise<void> {
   const { s3, bucket: Bucket, key: Key, signal } = source;
   await patiently('write', target, async () => {
     const get = new GetObjectCommand({ Bucket, Key, IfMatch: options.sourceETag, ChecksumMode: 'ENABLED' });
-    const { Body, TagCount = 0, ...object } = await s3.send(get, { abortSignal: signal });
+    const { Body, TagCount = 0, Metadata = {}, ...object } = await s3.send(get, { abortSignal: signal });
     if (!(Body instanceof Readable)) throw new Error(`S3 returned no content for ${Key}.`);
     await sendBody(Body, signal, async (abortSignal) => {
       const { ContentLength, ContentType, CacheControl, ContentDisposition, ContentEncoding } = object;
@@ -72,7 +77,7 @@ export async function transfer(source: ObjectPlace, target: ObjectPlace, options
         ...{ ContentType, CacheControl, ContentDisposition, ContentEncoding },
         ...SSEKMSKeyId !== undefined && { SSEKMSKeyId, ServerSideEncryption },
         ...!isMultipart && { ChecksumSHA256, ChecksumCRC32 },
-        Metadata: options.metadata ?? object.Metadata,
+        Metadata: options.owner === undefined ? Metadata : replaceOwner(Metadata, options.owner),
         Tagging: TagCount === 0 ? undefined : await readTags(source),
       }), { abortSignal });
     });

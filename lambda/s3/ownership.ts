@@ -11,7 +11,7 @@
  * deletes every object with the new resource's mark, which would empty the site of a renamed folder.
  */
 import {
-  BACKUP_METADATA, FORMER_ID_METADATA, ID_METADATA, NOBODY, SUCCESSOR_ID_METADATA,
+  BACKUP_METADATA, FORMER_ID_METADATA, ID_METADATA, NOBODY, SUCCESSOR_ID_METADATA, TAKEN_AT_METADATA,
 } from '../../src/s3/wire';
 import { defaultIdOf } from '../runtime/things/default-id';
 
@@ -29,28 +29,39 @@ export interface Takeover {
   /** The new owner has `overwrite: true`. Otherwise, the former owner may take the object back. */
   readonly isForced: boolean;
   readonly hasBackup: boolean;
+  /** In milliseconds. d5a1e96 did not record it. */
+  readonly at?: number;
 }
 
 export function parseOwnership(metadata: Metadata = {}): Ownership {
   const { [ID_METADATA]: mark = NOBODY, [FORMER_ID_METADATA]: former } = metadata;
   const successor = metadata[SUCCESSOR_ID_METADATA];
   const hasBackup = BACKUP_METADATA in metadata;
+  const at = TAKEN_AT_METADATA in metadata ? Number(metadata[TAKEN_AT_METADATA]) : undefined;
   if (successor !== undefined) {
-    return { owner: successor, takeover: { from: mark, isForced: false, hasBackup } };
+    return { owner: successor, takeover: { from: mark, isForced: false, hasBackup, at } };
   }
-  if (former !== undefined) return { owner: mark, takeover: { from: former, isForced: true, hasBackup } };
+  if (former !== undefined) return { owner: mark, takeover: { from: former, isForced: true, hasBackup, at } };
   return { owner: mark };
 }
 
 export function formatOwnership({ owner, takeover }: Ownership): Metadata {
   if (takeover === undefined) return { [ID_METADATA]: owner };
-  const { from, isForced, hasBackup } = takeover;
+  const { from, isForced, hasBackup, at } = takeover;
   return {
     ...isForced
       ? { [ID_METADATA]: owner, [FORMER_ID_METADATA]: from }
       : { [ID_METADATA]: from, [SUCCESSOR_ID_METADATA]: owner },
     ...hasBackup && { [BACKUP_METADATA]: 'true' },
+    ...at !== undefined && { [TAKEN_AT_METADATA]: String(at) },
   };
+}
+
+/** The same metadata with another owner, and without a takeover. */
+export function replaceOwner(metadata: Metadata, owner: string): Metadata {
+  const dropped = [FORMER_ID_METADATA, SUCCESSOR_ID_METADATA, BACKUP_METADATA, TAKEN_AT_METADATA];
+  const kept = Object.entries(metadata).filter(([name]) => !dropped.includes(name));
+  return { ...Object.fromEntries(kept), [ID_METADATA]: owner };
 }
 
 /**

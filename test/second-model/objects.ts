@@ -50,7 +50,11 @@ export function bucketObjects(world: World): Kind {
     requestHandler: { handle },
   });
   const { kind }: KindHandler = defineHandler(bucketObject, createMethods({
-    connect, now: Date.now, sleep: async () => {}, stackStatus: async () => undefined,
+    connect,
+    now: Date.now,
+    sleep: async () => {},
+    stackStatus: async () => undefined,
+    lastStableTime: async () => 0,
   }));
   return kind!;
 }

@@ -19,7 +19,7 @@ export function grantFolder(
 ): void {
   const { bucket, distribution } = props;
   const archives = sources.flatMap((source) => readArchives(resource, source));
-  const statements = [...useFiles(props), ...archives, describeStack(resource)];
+  const statements = [...useFiles(props), ...archives, ...describeStack(resource)];
   if (distribution !== undefined) statements.push(invalidate(resource, distribution.distributionId));
   for (const statement of statements) resource.grantPrincipal.addToPrincipalPolicy(statement);
   bucket.encryptionKey?.grant(resource, 'kms:Decrypt', 'kms:GenerateDataKey');

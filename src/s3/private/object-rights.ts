@@ -18,7 +18,7 @@ export function grantObject(resource: TypedCustomResource, props: BucketObjectPr
   const { grantPrincipal: principal } = resource;
   const { bucket, key, tags = {} } = props;
   grantKey(resource, props, key, Object.keys(tags).length > 0 ? ['s3:PutObjectTagging'] : []);
-  principal.addToPrincipalPolicy(describeStack(resource));
+  for (const statement of describeStack(resource)) principal.addToPrincipalPolicy(statement);
   if (props.overwrite === true) grantTakeover(resource, props);
   // S3 tells the checksum of an encrypted object only to those who may decrypt it.
   (props.encryptionKey ?? bucket.encryptionKey)?.grant(
@@ -52,10 +52,16 @@ function grantKey(
   }));
 }
 
-/** The stack's status shows whether a request is part of a rollback. */
-export function describeStack(scope: Construct): iam.PolicyStatement {
-  const resources = [Stack.of(scope).stackId];
-  return new iam.PolicyStatement({ actions: ['cloudformation:DescribeStacks'], resources });
+/**
+ * The stack's status shows whether a request is part of a rollback, and the events of the root stack show
+ * whether a takeover can still be undone.
+ */
+export function describeStack(scope: Construct): iam.PolicyStatement[] {
+  const findRoot = (stack: Stack): Stack => (
+    stack.nestedStackParent === undefined ? stack : findRoot(stack.nestedStackParent));
+  const allow = (action: string, { stackId }: Stack): iam.PolicyStatement => (
+    new iam.PolicyStatement({ actions: [`cloudformation:${action}`], resources: [stackId] }));
+  return [allow('DescribeStacks', Stack.of(scope)), allow('DescribeStackEvents', findRoot(Stack.of(scope)))];
 }
 
 /**

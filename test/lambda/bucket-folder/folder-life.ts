@@ -186,6 +186,9 @@ export class Life {
   /** The files of the release, and what `keepPrevious` keeps of those that were there before. */
   private wanted(step: Step, before: Objects): Objects {
     const { held } = this;
+    const isRename = held !== undefined && held.logicalId !== step.logicalId && held.prefix === step.prefix;
+    const sharesFile = listFiles(step.files).some(([name]) => held?.files[name] !== undefined);
+    if (isRename && held.keepPrevious && sharesFile) return { ...before, ...listObjects(step) };
     const keeps = step.keepPrevious && held?.logicalId === step.logicalId && held.prefix === step.prefix;
     if (!keeps) return { ...THEIRS, ...listObjects(step) };
     const hasSameFiles = isDeepStrictEqual(listFiles(held.files), listFiles(step.files));
@@ -222,6 +225,10 @@ export class Life {
       now: Date.now,
       sleep,
       stackStatus: async () => this.cloud.describe().status,
+      lastStableTime: async () => {
+        const [first] = this.cloud.stacks[0]?.recentEvents ?? [];
+        return first?.status.endsWith('_COMPLETE') === true ? first.time : 0;
+      },
       connectToCloudFront: () => { throw new Error('no distribution'); },
     }));
     const runtime = aRuntime(

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import * as path from 'node:path';
+import { text as readText } from 'node:stream/consumers';
 import { TinyCloudFront } from '../../../demo/services/tiny-cloud-front';
 import { TinyS3 } from '../../../demo/services/tiny-s3';
 import { aZip, type ZipOptions } from '../../../demo/services/zip';
@@ -11,6 +12,8 @@ import { aContext, aCreate, aDelete, anUpdate, type RequestEvent } from '../../s
 import { startResponseServer, type ResponseBody, type ResponseServer } from '../../support/response-server';
 
 type Handler = (event: unknown, context: unknown) => Promise<unknown>;
+const timers: typeof import('node:timers/promises') = createRequire(__filename)('node:timers/promises');
+const { setTimeout } = timers;
 const bundle: Record<'bucketFolder' | 'bucketObject', Handler> = createRequire(__filename)(
   path.join(__dirname, '../../../assets/s3/index.js'));
 
@@ -18,16 +21,46 @@ export const ROLLING_BACK = 'UPDATE_ROLLBACK_IN_PROGRESS';
 
 export let s3: TinyS3;
 export let cloudFront: TinyCloudFront;
-/** What `DescribeStacks` returns; undefined to deny it. */
-export const stack: { status: string | undefined; calls: number } = { status: undefined, calls: 0 };
+interface Stack {
+  /** What `DescribeStacks` returns; undefined to deny every call. */
+  status?: string;
+  /** When the root stack was last stable; undefined if every earlier request is part of that state. */
+  stableAt?: number;
+  isNested?: boolean;
+  calls: number;
+}
+
+export const stack: Stack = { calls: 0 };
 let cloudFormation: ResponseServer;
 
-const stacks = createServer((_request, response) => {
+const stacks = createServer(async (request, response) => {
   stack.calls += 1;
-  const member = `<Stacks><member><StackStatus>${stack.status}</StackStatus></member></Stacks>`;
+  const query = new URLSearchParams(await readText(request));
+  const action = query.get('Action');
+  const root = stack.isNested ? '<RootId>root</RootId>' : '';
+  const result = action === 'DescribeStacks'
+    ? `<Stacks><member><StackStatus>${stack.status}</StackStatus>${root}</member></Stacks>`
+    : listEvents(query.get('StackName'), query.has('NextToken'));
   response.writeHead(stack.status === undefined ? 403 : 200, { 'content-type': 'text/xml' })
-    .end(`<DescribeStacksResponse><DescribeStacksResult>${member}</DescribeStacksResult></DescribeStacksResponse>`);
+    .end(`<${action}Response><${action}Result>${result}</${action}Result></${action}Response>`);
 });
+
+/** The first page has only a resource that has just succeeded. So has a nested stack itself. */
+function listEvents(stackId: string | null, isSecondPage: boolean): string {
+  const isRoot = !stack.isNested || stackId === 'root';
+  const time = new Date((isRoot && isSecondPage ? stack.stableAt : undefined) ?? Date.now()).toISOString();
+  const event = `<StackId>${stackId}</StackId><Timestamp>${time}</Timestamp>`
+    + `<PhysicalResourceId>${isSecondPage ? stackId : 'topic'}</PhysicalResourceId>`
+    + '<ResourceStatus>UPDATE_COMPLETE</ResourceStatus>';
+  const next = isSecondPage ? '' : '<NextToken>2</NextToken>';
+  return `<StackEvents><member>${event}</member></StackEvents>${next}`;
+}
+
+/** What happens from now on can still be rolled back or reverted. */
+export async function beginDeployment(): Promise<void> {
+  stack.stableAt = Date.now();
+  await setTimeout(2);
+}
 
 /** Gives each test of the file empty servers. */
 export function useServers(): void {
@@ -43,7 +76,7 @@ export function useServers(): void {
   });
   beforeEach(async () => {
     [s3, cloudFront] = await Promise.all([TinyS3.start(), TinyCloudFront.start()]);
-    Object.assign(stack, { status: 'UPDATE_IN_PROGRESS', calls: 0 });
+    Object.assign(stack, { status: 'UPDATE_IN_PROGRESS', stableAt: undefined, isNested: false, calls: 0 });
     process.env = {
       ...environment,
       ...{ AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test' },
@@ -53,6 +86,9 @@ export function useServers(): void {
       AWS_ENDPOINT_URL_CLOUDFRONT: cloudFront.endpoint,
       AWS_ENDPOINT_URL_CLOUDFORMATION: `http://127.0.0.1:${Object(stacks.address()).port}`,
     };
+    // The function pauses for requests that may run at the same time. These tests send one at a time.
+    jest.spyOn(timers, 'setTimeout').mockImplementation(async (ms = 0, ...rest) => (
+      setTimeout(ms / 100, ...rest)));
     jest.spyOn(process.stdout, 'write').mockReturnValue(true);
   });
   afterEach(async () => {

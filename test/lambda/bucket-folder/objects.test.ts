@@ -5,14 +5,15 @@ import { TinyS3 } from '../../../demo/services/tiny-s3';
 import { removeObject, SupersededError, writeFile, type Writer } from '../../../lambda/bucket-folder/objects';
 import type { Change } from '../../../lambda/bucket-folder/plan';
 import type { ObjectPlace } from '../../../lambda/s3/place';
+import { StackView } from '../../../lambda/s3/stack-view';
 
+const log = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
 let s3: TinyS3;
 let place: ObjectPlace;
 
 beforeAll(async () => {
   s3 = await TinyS3.start();
   const credentials = { accessKeyId: 'test', secretAccessKey: 'test' };
-  const log = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
   place = {
     s3: new S3Client({ endpoint: s3.endpoint, region: 'eu-west-1', credentials, forcePathStyle: true, maxAttempts: 1 }),
     ...{ bucket: 'site', key: 'a.js', log, now: Date.now, sleep: async () => undefined },
@@ -22,8 +23,10 @@ beforeAll(async () => {
 afterAll(async () => s3.close());
 beforeEach(() => s3.objects.clear());
 
+const stack = new StackView(
+  { stackId: 'stack', log }, { stackStatus: async () => 'UPDATE_IN_PROGRESS', lastStableTime: async () => 0 });
 const aWriter = (turn: string): Writer => (
-  { id: 'Site-1', stackId: 'stack', turn, overwrite: false, isSameRelease: false, isRollback: async () => false });
+  { id: 'Site-1', stack, turn, overwrite: false, isSameRelease: false });
 const [before, late, rollback] = [aWriter('1'), aWriter('2'), aWriter('3')];
 
 /**

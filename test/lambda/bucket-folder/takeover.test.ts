@@ -70,13 +70,13 @@ test.each([['giver', 'taker'], ['taker', 'giver']] as const)(
     expect(site()).toEqual(before);
   });
 
-test('a rollback leaves the keys filled that overwrite took from someone else', async () => {
+test('a rollback leaves the pages that overwrite took from someone else, and what they load', async () => {
   putManually('index.html', 'theirs');
   const folder = await aFolder(NEW, { overwrite: 'true' });
 
   await folder.delete(CLEANING_UP);
 
-  expect(site()).toEqual({ 'index.html': 'new' });
+  expect(site()).toEqual(NEW);
 });
 
 describe('a BucketObject', () => {
@@ -95,6 +95,14 @@ describe('a BucketObject', () => {
 
     await folder.rollBack();
     await object.delete(CLEANING_UP);
+    expect(site()).toEqual(OLD);
+  });
+
+  test('finds the file still there if the folder yields the key first', async () => {
+    const folder = await aFolder(OLD);
+
+    await folder.update(aRelease(OLD, { objectNames: ['index.html'], keepPrevious: 'false' }));
+
     expect(site()).toEqual(OLD);
   });
 

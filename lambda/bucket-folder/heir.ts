@@ -1,0 +1,39 @@
+/**
+ * Finds the *heir* of a folder's files: an owner whose pages may still load them. The folder hands the files
+ * over to it instead of deleting them.
+ */
+import { look } from './objects';
+import type { Found } from './plan';
+import { inParallel } from '../s3/in-parallel';
+import type { ObjectPlace, Place } from '../s3/place';
+import { retried } from '../s3/retried';
+import type { StackView } from '../s3/stack-view';
+
+const WORKERS = 32;
+
+/** Returns the heir, if this object shows one. */
+export type HeirRule = (found: Found, place: ObjectPlace) => Promise<string | undefined>;
+
+export async function findHeir(
+  place: Place, prefix: string, names: readonly string[], rule: HeirRule,
+): Promise<string | undefined> {
+  let heir: string | undefined;
+  await inParallel(names, WORKERS, async (name) => {
+    if (heir !== undefined) return;
+    const object = { ...place, key: `${prefix}${name}` };
+    const found = await retried(object, async () => look(object));
+    const shown = found && await rule(found, object);
+    heir ??= shown;
+  });
+  return heir;
+}
+
+/**
+ * The owner outside the stack whose objects `overwrite` replaces. They have no backup, so they keep the new
+ * content when the takeover is undone. This includes objects that a cancelled request has yet to replace.
+ */
+export const overwrittenOwner = (id: string, stack: StackView): HeirRule => async (found, place) => {
+  const { owner, takeover } = found;
+  const other = owner === id ? takeover?.from : owner;
+  return other === undefined || stack.includes(other, place) ? undefined : other;
+};

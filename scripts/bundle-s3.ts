@@ -11,8 +11,8 @@ const FOLDER = 'assets/s3';
  * which nothing here sends or gets.
  */
 const STAND_INS = {
-  '@aws-sdk/credential-provider-node': './lambda/s3/environment-credentials.ts',
-  '@smithy/core/event-streams': './lambda/s3/no-event-streams.ts',
+  '@aws-sdk/credential-provider-node': './lambda/s3/shared/environment-credentials.ts',
+  '@smithy/core/event-streams': './lambda/s3/shared/no-event-streams.ts',
 };
 
 /**

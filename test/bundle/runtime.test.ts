@@ -33,9 +33,7 @@ test.each([
   ['responder', responder],
 ])('the %s holds nothing but its own code, contracts and the wire format', (_name, { inputs }) => {
   expect(
-    inputs.filter(
-      (input) => !/^(?:lambda\/(?:runtime|responder)\/|src\/contract\/|src\/(?:wire|property-types)\.ts$)/.test(input),
-    ),
+    inputs.filter((input) => !/^(?:lambda\/(?:runtime|responder|shared)\/|src\/(?:contract|wire)\/)/.test(input)),
   ).toEqual([]);
 });
 

@@ -63,6 +63,7 @@ export function bucketObjects(world: World): Kind {
       now: Date.now,
       sleep: async () => {},
       stackStatus: async () => undefined,
+      lastStableTime: async () => 0,
     }),
   );
   return kind!;

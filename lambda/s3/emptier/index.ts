@@ -3,6 +3,6 @@ import { bucketEmptier } from './contract';
 import { createMethods } from './methods';
 import { defineHandler } from '../../runtime';
 import { realDeps } from '../shared/deps';
-import { stackStatus } from '../shared/stack-status';
+import { stackReader } from '../shared/stack-status';
 
-export const handler = defineHandler(bucketEmptier, createMethods({ ...realDeps, stackStatus }));
+export const handler = defineHandler(bucketEmptier, createMethods({ ...realDeps, ...stackReader }));

@@ -5,9 +5,9 @@ import { createMethods } from './methods';
 import { defineHandler, defineHandlers } from '../../runtime';
 import { previousAssetHandler } from '../compat/old-folders';
 import { realDeps } from '../shared/deps';
-import { stackStatus } from '../shared/stack-status';
+import { stackReader } from '../shared/stack-status';
 
 export const handler = defineHandlers(
-  defineHandler(bucketFolder, createMethods({ ...realDeps, connectToCloudFront, stackStatus })),
+  defineHandler(bucketFolder, createMethods({ ...realDeps, ...stackReader, connectToCloudFront })),
   previousAssetHandler,
 );

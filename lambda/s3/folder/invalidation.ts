@@ -9,7 +9,7 @@ import type { CacheBehavior, CloudFront, DistributionConfig } from '@aws-sdk/cli
 import type { FolderProperties } from '../../../src/wire/s3';
 import type { ResourceRequest } from '../../runtime';
 import { membersOf } from '../../shared/values';
-import type { IsRollback } from '../shared/stack-status';
+import type { StackView } from '../shared/stack-view';
 
 /** Loads Lambda's own SDK on first use, because not every folder has a distribution. */
 export function connectToCloudFront(): CloudFront {
@@ -27,7 +27,7 @@ export interface InvalidationState {
 interface Context {
   readonly cloudFront: CloudFront;
   readonly isDelete: boolean;
-  readonly isRollback: IsRollback;
+  readonly stack: StackView;
   now(): number;
 }
 
@@ -53,7 +53,7 @@ export async function invalidate(
     sentAt,
     log,
   } = request;
-  const { isDelete, isRollback, now } = context;
+  const { isDelete, stack, now } = context;
   const hasTime = now() < sentAt.getTime() + MAX_REQUEST_MS;
   try {
     const { Id, Status } = await send(request, state, context);
@@ -67,7 +67,7 @@ export async function invalidate(
     const retry = { invalidation: state.invalidation, failures };
     log.warn('could not invalidate the caches', { distributionId, failures, error });
     if (hasTime && cause !== 'permanent' && failures < PATIENT_FAILURES) return retry;
-    if (isDelete || (await isRollback()) === true) return undefined;
+    if (isDelete || (await stack.isRollback()) === true) return undefined;
     if (hasTime && cause === 'transient') return retry;
     throw new Error(`could not invalidate the caches of distribution ${distributionId}`, { cause: error });
   }

@@ -9,7 +9,7 @@ function aroundCollection(before: string, after: string): string {
     import { channel } from 'node:diagnostics_channel';
     import { setTimeout as pause } from 'node:timers/promises';
     import { watchRequests } from './open-requests';
-    import { ERRORS, publishError } from './publish-error';
+    import { ERRORS, publishError } from '../../shared/publish-error';
     ${before};
     await pause(1);
     gc();

@@ -1,53 +1,15 @@
 /** Bundles the functions behind the constructs for S3, with the part of the AWS SDK that they use inside: `tsx scripts/bundle-s3.ts`. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { build, type Metafile, type Plugin } from 'esbuild';
+import { build, type Metafile } from 'esbuild';
 
 const FOLDER = 'assets/s3';
 
 /**
- * The credentials of a function are in its environment: the code for profiles, processes, SSO and instance metadata stays outside. So does that for streams of events,
- * which nothing here sends or gets.
+ * A function's credentials are in its environment, so the bundle leaves out the code for profiles, processes, SSO and
+ * instance metadata.
  */
-const STAND_INS = {
-  '@aws-sdk/credential-provider-node': './lambda/s3/shared/environment-credentials.ts',
-  '@smithy/core/event-streams': './lambda/s3/shared/no-event-streams.ts',
-};
-
-/**
- * Lets esbuild leave out what S3 can do and nobody here asks for.
- *
- * The SDK describes all operations in one module, as objects with computed keys. Reading a variable for a key might have side effects, for all that esbuild knows, so
- * that it keeps every one; with the texts themselves as keys it keeps what is used.
- */
-const literalKeys: Plugin = {
-  name: 'literal-keys',
-  setup({ onLoad }) {
-    onLoad({ filter: /client-s3\/dist-es\/schemas\/.*\.js$/ }, async ({ path }) => {
-      const code = await readFile(path, 'utf8');
-      const texts = new Map(
-        [...code.matchAll(/^const (\w+) = ("[^"\\]*");$/gm)].map(([, name = '', text = '']) => [name, text]),
-      );
-      return {
-        contents: code.replace(/\[(\w+)\]:/g, (computed, name: string) =>
-          texts.has(name) ? `${texts.get(name)}:` : computed,
-        ),
-      };
-    });
-  },
-};
-
-/** The client tells S3 its version. It takes all of its package.json for that. */
-const versionAlone: Plugin = {
-  name: 'version-alone',
-  setup({ onLoad }) {
-    onLoad({ filter: /client-s3\/package\.json$/ }, async ({ path }) => {
-      const { version } = JSON.parse(await readFile(path, 'utf8'));
-      return { contents: JSON.stringify({ version }), loader: 'json' };
-    });
-  },
-};
+const ALIASES = { '@aws-sdk/credential-provider-node': './lambda/s3/shared/environment-credentials.ts' };
 
 /** The licenses of what is inside, which go where the code goes. */
 function licensesOf({ inputs }: Metafile): string {
@@ -86,8 +48,7 @@ async function main(): Promise<void> {
     supported: { 'dynamic-import': false },
     // ECMAScript modules: of CommonJS, everything would be kept.
     mainFields: ['module', 'main'],
-    alias: STAND_INS,
-    plugins: [literalKeys, versionAlone],
+    alias: ALIASES,
   });
   writeFileSync(join(FOLDER, 'LICENSES.txt'), licensesOf(metafile));
 }

@@ -7,7 +7,7 @@ root=$PWD
 stage=$root/node_modules/.cache/jsii
 
 # Nothing is compiled twice: `npm run demo` follows `npm test`. The staged package.json is as old as the staged sources; .jsii is written when all has gone well.
-sources=(src README.md LICENSE .npmignore tsconfig.json package.json scripts/compile.sh scripts/load-when-used.ts scripts/minimum/package-lock.json)
+sources=(src README.md LICENSE .npmignore tsconfig.json package.json scripts/compile.sh scripts/minimum/package-lock.json)
 if [ -d lib ] && [ -f "$stage/package.json" ] && [ .jsii -nt "$stage/package.json" ] && [ -z "$(find "${sources[@]}" -newer "$stage/package.json")" ]; then
   echo 'src/ has not changed since it was compiled'
   exit
@@ -38,5 +38,4 @@ rm -rf lib
 cp -r "$stage/lib" lib
 # jsii does not emit the JSON files that the sources import.
 (cd src && find . -name '*.json' -exec cp {} ../lib/{} \;)
-node --import tsx scripts/load-when-used.ts
 cp "$stage/.jsii" .jsii

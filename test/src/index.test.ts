@@ -18,15 +18,6 @@ test('ES modules import every class by its name', () => {
   expect(names).toEqual(expect.arrayContaining(classes));
 });
 
-test('a class is loaded when it is first read, not when the package is imported', () => {
-  const loaded = printedBy(
-    'commonjs',
-    "require('cdk-custom-resource-kit'); console.log(Object.keys(require.cache).join())",
-  );
-
-  expect(loaded).toEqual([path.join(ROOT, 'lib', 'index.js')]);
-});
-
 function printedBy(type: 'commonjs' | 'module', program: string): string[] {
   return execFileSync(process.execPath, [`--input-type=${type}`, '--eval', program], { cwd: ROOT, encoding: 'utf8' })
     .trim()

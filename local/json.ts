@@ -1,4 +1,4 @@
-export { isRecord, membersOf } from '../lambda/shared/values';
+export { isRecord, toRecord as membersOf } from '../lambda/shared/values';
 
 /** What an error says, also one of another realm, as test runners make them; anything can be thrown. */
 export function messageOf(error: unknown): string {

@@ -12,7 +12,7 @@ import { createRun, send, type Deps } from './send';
 import { normalizeAction, normalizeService } from '../../src/aws-call/model/names';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
 import type { Handlers, ResourceRequest } from '../runtime';
-import { isPlain, membersOf } from '../shared/values';
+import { isPlain, toRecord } from '../shared/values';
 
 const text = v.optional(v.string());
 
@@ -32,7 +32,7 @@ type Call = SentCreate & { readonly outputPaths?: readonly string[] };
 
 /** A migrated `AwsCall` has `Delete` too, next to its own `delete`. */
 export function isAwsCustomResource(properties: unknown): boolean {
-  const { Create, Update, Delete, delete: own } = membersOf(properties);
+  const { Create, Update, Delete, delete: own } = toRecord(properties);
   return (Create ?? Update ?? Delete) !== undefined && own === undefined;
 }
 
@@ -52,7 +52,7 @@ function parseCall(json: unknown): Call | undefined {
 }
 
 function parseAll(properties: unknown): (Call | undefined)[] {
-  const { Create, Update, Delete } = membersOf(properties);
+  const { Create, Update, Delete } = toRecord(properties);
   return [Create, Update, Delete].map(parseCall);
 }
 
@@ -68,7 +68,7 @@ export function createAwsCustomResourceMethods(deps: Deps): Handlers {
     if (call === undefined) return { physicalResourceId: id };
     const ignored = ['^FunctionError$', call.ignoreErrorCodesMatching].filter(Boolean).join('|');
     const response = await send({ ...call, ignoreErrorCodesMatching: ignored }, createRun(deps, request, id));
-    const { $metadata, ...fields } = membersOf(response);
+    const { $metadata, ...fields } = toRecord(response);
     const outputs = flatten({ region: call.region ?? process.env.AWS_REGION, ...fields }, '').filter(
       ([path]) => call.outputPaths?.some((prefix) => path.startsWith(prefix)) ?? true,
     );

@@ -7,7 +7,7 @@ import { loadService, TOO_NEW } from './sdk';
 import { describeCall } from './send';
 import { REFERENCE, type SentCalls, type SentCreate, type SentRead } from '../../src/wire/aws-call';
 import type { ResourceRequest } from '../runtime';
-import { messageOf } from '../shared/reason';
+import { formatError } from '../shared/reason';
 
 type Call = SentCreate & SentRead;
 
@@ -37,7 +37,7 @@ export function findInvalidCall(
           'in Lambda has no schemas.',
       );
     } catch (error) {
-      return `Nothing was sent. ${messageOf(error)}`;
+      return `Nothing was sent. ${formatError(error)}`;
     }
   }
   return undefined;

@@ -1,5 +1,5 @@
 /** Classifies the errors of AWS's services. */
-import { membersOf } from '../shared/values';
+import { toRecord } from '../shared/values';
 
 /** A successful response that reports a failure. */
 export class FailureInResponse extends Error {
@@ -12,12 +12,12 @@ export class FailureInResponse extends Error {
 }
 
 export function matches(pattern: string | RegExp | undefined, error: unknown): boolean {
-  return pattern !== undefined && new RegExp(pattern).test(String(membersOf(error).name));
+  return pattern !== undefined && new RegExp(pattern).test(String(toRecord(error).name));
 }
 
 function readStatus(error: unknown): number {
-  const { $metadata, $response } = membersOf(error);
-  return Number(membersOf($metadata).httpStatusCode ?? membersOf($response).statusCode);
+  const { $metadata, $response } = toRecord(error);
+  return Number(toRecord($metadata).httpStatusCode ?? toRecord($response).statusCode);
 }
 
 /** What the SDK calls an error that has no name, such as the response to a HEAD request, or a proxy's. */
@@ -32,16 +32,16 @@ export function isDenied(error: unknown): boolean {
 
 /** A new permission can take a while to propagate, but it never overrides an explicit deny. */
 export function mayBeAllowedLater(error: unknown): boolean {
-  return isDenied(error) && !/explicit deny/i.test(String(membersOf(error).message));
+  return isDenied(error) && !/explicit deny/i.test(String(toRecord(error).message));
 }
 
 /** The service has rejected the call without executing it, so even a change can be sent again. */
 export function isThrottled(error: unknown): boolean {
   const names = /throttl|TooManyRequest|(?:Request|Rate)Limit|ThroughputExceeded|SlowDown|PriorRequestNot/i;
-  const { $retryable, message } = membersOf(error);
+  const { $retryable, message } = toRecord(error);
   return (
     matches(names, error) ||
-    membersOf($retryable).throttling === true ||
+    toRecord($retryable).throttling === true ||
     /^Rate exceeded/i.test(String(message)) ||
     (matches(UNNAMED, error) && readStatus(error) === 429)
   );
@@ -58,12 +58,12 @@ export function mayBeThrottled(error: unknown): boolean {
 /** An AWS SDK without schemas treats the string that it got for a timestamp as a `Date`. */
 export function isUnconvertedTimestamp(error: unknown): boolean {
   const methods = /\.(?:getTime|getUTC\w+|toISOString) is not a function/;
-  return matches(/^TypeError$/, error) && methods.test(String(membersOf(error).message));
+  return matches(/^TypeError$/, error) && methods.test(String(toRecord(error).message));
 }
 
 /** The service or the network has failed. The call may have been executed. */
 export function isTransient(error: unknown): boolean {
-  const isReset = ['ECONNRESET', 'EPIPE'].includes(String(membersOf(error).code));
+  const isReset = ['ECONNRESET', 'EPIPE'].includes(String(toRecord(error).code));
   return isReset || [500, 502, 503, 504].includes(readStatus(error));
 }
 

@@ -7,7 +7,7 @@ import { UpdateHistory } from './rollback';
 import type { Deps } from './send';
 import { updateContext } from './update';
 import { defineHandler, type LambdaHandler } from '../runtime';
-import { membersOf } from '../shared/values';
+import { toRecord } from '../shared/values';
 
 export function createHandler(deps: Deps): LambdaHandler {
   const awsCall = defineHandler(createMethods(deps));
@@ -17,31 +17,31 @@ export function createHandler(deps: Deps): LambdaHandler {
   const keptOutput = defineHandler(keptOutputMethods);
   const awsCustomResource = defineHandler(createAwsCustomResourceMethods(deps));
   return async (event, context) => {
-    const { RequestType, ResourceProperties, OldResourceProperties } = membersOf(event);
+    const { RequestType, ResourceProperties, OldResourceProperties } = toRecord(event);
     if (isAwsCustomResource(ResourceProperties)) return awsCustomResource(event, context);
-    if ('keptOutput' in membersOf(ResourceProperties)) return keptOutput(event, context);
+    if ('keptOutput' in toRecord(ResourceProperties)) return keptOutput(event, context);
     if (RequestType !== 'Update') return updateContext.run(undefined, async () => awsCall(event, context));
     // If this throws, the responder fails the request with the error.
-    const { properties, oldProperties, replacement } = prepareUpdate(readUpdate(membersOf(event)));
+    const { properties, oldProperties, replacement } = prepareUpdate(readUpdate(toRecord(event)));
     const prepared = {
-      ...membersOf(event),
+      ...toRecord(event),
       ResourceProperties: properties,
       OldResourceProperties: oldProperties,
     };
     const isMigration = isAwsCustomResource(OldResourceProperties);
     const handle = isMigration && replacement === undefined ? migration : awsCall;
-    const reversal = history.record(membersOf(event));
+    const reversal = history.record(toRecord(event));
     return updateContext.run({ replacement, reversal, isMigration }, async () => handle(prepared, context));
   };
 }
 
 function readUpdate(event: Readonly<Record<string, unknown>>): UpdateEvent {
-  const old = membersOf(event.OldResourceProperties);
+  const old = toRecord(event.OldResourceProperties);
   return {
     stackId: String(event.StackId),
     logicalId: String(event.LogicalResourceId),
     physicalId: String(event.PhysicalResourceId),
-    properties: membersOf(event.ResourceProperties),
+    properties: toRecord(event.ResourceProperties),
     oldProperties: isAwsCustomResource(old) ? { ...convertProperties(old) } : old,
   };
 }

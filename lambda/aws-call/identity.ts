@@ -10,9 +10,9 @@ import { mayDeleteSameThing } from './deletion';
 import { parseOldCalls } from './properties';
 import { isRollingBack } from './rollback';
 import type { Run } from './send';
-import { fateOf, handlersId } from '../../src/wire';
+import { parsePlaceholderId, stripIdSuffix } from '../../src/wire';
 import type { SentCalls } from '../../src/wire/aws-call';
-import { isRecord, membersOf } from '../shared/values';
+import { isRecord, toRecord } from '../shared/values';
 
 type Sent = Readonly<Record<string, unknown>>;
 
@@ -48,11 +48,11 @@ export interface PreparedUpdate extends Pick<UpdateEvent, 'properties' | 'oldPro
 export function prepareUpdate(event: UpdateEvent): PreparedUpdate {
   const { stackId, logicalId, physicalId, properties, oldProperties } = event;
   // The Create has failed, so there is no thing to replace.
-  if (fateOf(physicalId, stackId, logicalId) !== undefined) return { properties, oldProperties };
+  if (parsePlaceholderId(physicalId, stackId, logicalId) !== undefined) return { properties, oldProperties };
   const [calls, before] = [readIdentity(properties), readIdentity(oldProperties)];
   const [place, oldPlace] = [calls, before].map(({ create, update }) => findPlace(create ?? update, stackId));
   const isMoved = !isSameValue(place, oldPlace);
-  const currentId = handlersId(physicalId);
+  const currentId = stripIdSuffix(physicalId);
   const verdict = decide(calls, before, { stackId, isMoved, id: currentId });
   if (verdict === 'in place') {
     return { properties, oldProperties: { ...oldProperties, thing: properties.thing } };
@@ -72,7 +72,7 @@ export function prepareUpdate(event: UpdateEvent): PreparedUpdate {
 
 /** Takes only what decides the identity, because flags are still strings in CloudFormation's request. */
 function readIdentity({ thing, create, update, delete: remove }: Sent): SentCalls {
-  const strip = (call: unknown): unknown => call && { ...membersOf(call), waitFor: undefined, expect: undefined };
+  const strip = (call: unknown): unknown => call && { ...toRecord(call), waitFor: undefined, expect: undefined };
   return parseOldCalls({ thing, create: strip(create), update: strip(update), delete: strip(remove) });
 }
 

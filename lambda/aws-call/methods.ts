@@ -13,8 +13,8 @@ import { checkResponse, pollState } from './state';
 import { chooseUpdateCall, findObstacle, readOutputFromId, updateContext } from './update';
 import { ID_REFERENCE, type SentCalls, type SentChange, type SentCreate } from '../../src/wire/aws-call';
 import type { Handlers, PendingResult, PhysicalResourceRequest, ResourceRequest } from '../runtime';
-import { messageOf } from '../shared/reason';
-import { isText } from '../shared/values';
+import { formatError } from '../shared/reason';
+import { isNonEmptyString } from '../shared/values';
 
 type Step = 'create' | 'update' | 'delete';
 
@@ -150,7 +150,7 @@ function checkUnrecordedCreation(calls: SentCalls, response: unknown, run: Run):
   } catch (error) {
     if (calls.delete === undefined || run.id === undefined) throw error;
     throw new Error(
-      `${messageOf(error)} If the call has created the thing, delete it yourself. To have ` +
+      `${formatError(error)} If the call has created the thing, delete it yourself. To have ` +
         'onDelete run in this case, set deleteUnknown.',
     );
   }
@@ -186,7 +186,7 @@ function predictId(call: SentCreate | undefined, request: ResourceRequest): stri
 
 function readId({ physicalResourceIdPath: path }: SentCreate, response: unknown): string | undefined {
   const [id] = path === undefined ? [] : Object.values(pickFields(response, [path]));
-  return isText(id) || typeof id === 'number' ? String(id) : undefined;
+  return isNonEmptyString(id) || typeof id === 'number' ? String(id) : undefined;
 }
 
 function describeMissingId(call: SentCreate): string {

@@ -11,7 +11,7 @@ import {
   type SentCalls,
   type SentRead,
 } from '../../src/wire/aws-call';
-import { membersOf } from '../shared/values';
+import { toRecord } from '../shared/values';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -73,7 +73,7 @@ export async function isFound(read: SentRead, run: Run, isAnyState: boolean): Pr
     const { isReached, response } = await observe(anyValue, run);
     return response !== undefined && (isReached || read.waiter !== undefined);
   } catch (error) {
-    if (isNotFound(membersOf(error).cause)) return false;
+    if (isNotFound(toRecord(error).cause)) return false;
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 /** Parses the resource's properties. */
 import * as v from 'valibot';
 import { MAP_ENTRIES, type SentCalls } from '../../src/wire/aws-call';
-import { isRecord, membersOf } from '../shared/values';
+import { isRecord, toRecord } from '../shared/values';
 
 const text = v.optional(v.string());
 const flag = v.optional(v.boolean());
@@ -61,7 +61,7 @@ function decodeMaps(value: unknown): unknown {
   if (!isRecord(value)) return value;
   const encoded = value[MAP_ENTRIES];
   const entries = Array.isArray(encoded)
-    ? encoded.map(membersOf).map((entry) => [entry.key, entry.value])
+    ? encoded.map(toRecord).map((entry) => [entry.key, entry.value])
     : Object.entries(value);
   return Object.fromEntries(entries.map(([key, member]) => [key, decodeMaps(member)]));
 }

@@ -1,7 +1,7 @@
 /** Converts the responses of AWS's services to values that CloudFormation can transport. */
 import { isUtf8 } from 'node:buffer';
 import { findFields } from './fields';
-import { isRecord, membersOf } from '../shared/values';
+import { isRecord, toRecord } from '../shared/values';
 
 /** Lambda's largest synchronous response. It bounds the memory for the body of a large object. */
 const MAX_STREAM_BYTES = 6 * 1024 * 1024;
@@ -11,7 +11,7 @@ const TOO_LARGE = Symbol('too large');
 
 /** Replaces a streamed field, which is always at the top level, with its bytes or its list of events. */
 export async function readStreams(response: unknown): Promise<unknown> {
-  const fields = Object.entries(membersOf(response)).map(async ([name, value]) => [
+  const fields = Object.entries(toRecord(response)).map(async ([name, value]) => [
     name,
     isStream(value) ? await readStream(value) : value,
   ]);
@@ -40,7 +40,7 @@ export function pickFields(response: unknown, paths: readonly string[] = []): Re
   return Object.fromEntries(
     paths.flatMap((path) => {
       const [field] = findFields(response, path);
-      if (membersOf(response)[path.split('.')[0] ?? ''] === TOO_LARGE) {
+      if (toRecord(response)[path.split('.')[0] ?? ''] === TOO_LARGE) {
         throw new Error(`Cannot read ${path}, because the response has more than 6 MB.`);
       }
       return field === undefined ? [] : [[path, toOutput(field)]];

@@ -1,7 +1,7 @@
 /** The AWS SDK that Lambda provides. */
 import { createRequire } from 'node:module';
 import { ServicePackage } from '../../src/aws-call/model/service-package';
-import { membersOf } from '../shared/values';
+import { toRecord } from '../shared/values';
 
 /** A client of some service. */
 export interface Client {
@@ -20,7 +20,7 @@ export function loadService(service: string): ServicePackage {
   try {
     return new ServicePackage(service, createRequire(__filename)(name));
   } catch (cause) {
-    if (membersOf(cause).code !== 'MODULE_NOT_FOUND') throw cause;
+    if (toRecord(cause).code !== 'MODULE_NOT_FOUND') throw cause;
     throw new Error(`There is no package ${name}. ${TOO_NEW}`, { cause });
   }
 }

@@ -16,7 +16,7 @@ import { readOperation } from '../../src/aws-call/model/schema';
 import type { ServicePackage } from '../../src/aws-call/model/service-package';
 import type { SentCall } from '../../src/wire/aws-call';
 import type { Logger, ResourceRequest } from '../runtime';
-import { membersOf } from '../shared/values';
+import { toRecord } from '../shared/values';
 
 /** The clock, which tests replace. */
 export interface Deps {
@@ -85,7 +85,7 @@ export function prepareInput(command: CallableFunction, call: SentCall, run: Run
 function checkInvocation({ ignoreErrorCodesMatching }: SentCall, response: unknown): void {
   const name = 'FunctionError';
   // If the error is ignored, the outputs can still read the payload.
-  if (membersOf(response)[name] === undefined || matches(ignoreErrorCodesMatching, { name })) return;
+  if (toRecord(response)[name] === undefined || matches(ignoreErrorCodesMatching, { name })) return;
   const [message = 'no message'] = findFields(response, 'Payload.errorMessage');
   throw new FailureInResponse(name, `The function failed: ${String(message)}`);
 }
@@ -166,7 +166,7 @@ async function assumeRole(call: SentCall, run: Run): Promise<object | undefined>
   const errorHandling = { ignoreErrorCodesMatching, retryErrorCodesMatching };
   const response = await send({ service: 'sts', action: 'AssumeRole', parameters, ...errorHandling }, run);
   if (response === undefined) return undefined;
-  const { AccessKeyId, SecretAccessKey, SessionToken } = membersOf(membersOf(response).Credentials);
+  const { AccessKeyId, SecretAccessKey, SessionToken } = toRecord(toRecord(response).Credentials);
   return { accessKeyId: AccessKeyId, secretAccessKey: SecretAccessKey, sessionToken: SessionToken };
 }
 
@@ -183,8 +183,8 @@ export async function tryOnce<Call extends SentCall, T>(
   try {
     return { result: await work({ ...call, retryErrorCodesMatching: undefined }) };
   } catch (error) {
-    const { cause } = membersOf(error);
+    const { cause } = toRecord(error);
     if (cause === undefined || !matches(call.retryErrorCodesMatching, cause)) throw error;
-    return { postponedBy: String(membersOf(cause).name) };
+    return { postponedBy: String(toRecord(cause).name) };
   }
 }

@@ -5,7 +5,7 @@ import { toOutput } from './response';
 import { expectFound } from './sdk';
 import { describeCall, prepareInput, send, tryOnce, withClient, type Run } from './send';
 import type { SentChange, SentLook } from '../../src/wire/aws-call';
-import { isPlain, membersOf } from '../shared/values';
+import { isPlain, toRecord } from '../shared/values';
 
 export interface Observation {
   readonly isReached: boolean;
@@ -28,9 +28,9 @@ export async function pollState(call: SentLook, run: Run): Promise<Observation> 
   try {
     return await observe(call, run);
   } catch (error) {
-    const { cause } = membersOf(error);
+    const { cause } = toRecord(error);
     if (call.untilGone && isNotFound(cause)) return { isReached: true };
-    if (isTransient(cause)) return { isReached: false, state: membersOf(cause).name };
+    if (isTransient(cause)) return { isReached: false, state: toRecord(cause).name };
     throw error;
   }
 }
@@ -81,10 +81,10 @@ async function askWaiter(call: SentLook, run: Run): Promise<Observation> {
       await wait({ client: watched, maxWaitTime: 3600, abortSignal: AbortSignal.abort() }, input);
       return { isReached: true, response };
     } catch (error) {
-      const isWaiting = membersOf(error).name === 'AbortError';
+      const isWaiting = toRecord(error).name === 'AbortError';
       // A waiter takes every error for "not yet". That holds only for a thing that is not visible yet.
       if (lastError !== undefined && !(isWaiting && isNotFound(lastError))) throw lastError;
-      if (isWaiting) return { isReached: false, state: membersOf(lastError).name, response };
+      if (isWaiting) return { isReached: false, state: toRecord(lastError).name, response };
       const reason = readReason(response, call.reasonPath, run);
       throw new FailureInResponse('WaiterFailure', `The waiter ${waiter} reports a failure.${reason}`);
     }

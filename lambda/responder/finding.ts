@@ -16,19 +16,19 @@ import { placeOf, type InvocationRecord } from './record';
 import { relayedAnswer } from './relayed-answer';
 import {
   ENDED_ERRORS,
-  fateOf,
-  handlersId,
+  parsePlaceholderId,
+  stripIdSuffix,
   MAX_RESPONSE_BYTES,
   NOTHING_MADE,
   PENDING,
   UNKNOWN,
-  type Fate,
+  type PlaceholderId,
 } from '../../src/wire';
 import type { Begun } from '../shared/protocol/poll';
 import type { ReceivedRequest } from '../shared/protocol/request';
 import { failed, succeeded, type Response } from '../shared/protocol/response';
 import { Secrets } from '../shared/secrets';
-import { bytesOf, isRecord, isText, membersOf } from '../shared/values';
+import { countJsonBytes, isRecord, isNonEmptyString, toRecord } from '../shared/values';
 
 /** A response that a function returned. Any version of the runtime may have made it. */
 export type Answer = { readonly [member in keyof Response]?: unknown };
@@ -66,10 +66,11 @@ function findingOfRuntime(record: InvocationRecord): Finding | undefined {
   const { condition, errorType, isRelayed, result } = record;
   const hasReturned = condition === 'Success' || ENDED_ERRORS.includes(errorType);
   if (isRelayed || !hasReturned) return undefined;
-  const { answered, answer } = membersOf(result);
+  const { answered, answer } = toRecord(result);
   if (typeof answered === 'boolean') return { kind: 'answered' };
-  if (!isRecord(answer) || !isText(answer.Status) || !isText(answer.PhysicalResourceId)) return undefined;
-  return bytesOf(answer) <= MAX_RESPONSE_BYTES ? pendingOrAnswer(answer) : undefined;
+  if (!isRecord(answer) || !isNonEmptyString(answer.Status) || !isNonEmptyString(answer.PhysicalResourceId))
+    return undefined;
+  return countJsonBytes(answer) <= MAX_RESPONSE_BYTES ? pendingOrAnswer(answer) : undefined;
 }
 
 function pendingOrAnswer(answer: Answer): Finding {
@@ -93,8 +94,8 @@ function acknowledgement(request: ReceivedRequest): Response {
 }
 
 /** What the request's id says if a failed Create left it. */
-function fateIn({ PhysicalResourceId, StackId, LogicalResourceId }: ReceivedRequest): Fate | undefined {
-  return fateOf(PhysicalResourceId, StackId, LogicalResourceId);
+function fateIn({ PhysicalResourceId, StackId, LogicalResourceId }: ReceivedRequest): PlaceholderId | undefined {
+  return parsePlaceholderId(PhysicalResourceId, StackId, LogicalResourceId);
 }
 
 /**
@@ -103,7 +104,7 @@ function fateIn({ PhysicalResourceId, StackId, LogicalResourceId }: ReceivedRequ
  * With `withoutAlias`, the ARN does not show that the function is relayed. The `Status` that it returns does.
  */
 function returnsItsAnswer({ isRelayed, result }: InvocationRecord): boolean {
-  return isRelayed || isText(membersOf(result).Status);
+  return isRelayed || isNonEmptyString(toRecord(result).Status);
 }
 
 /**
@@ -160,7 +161,7 @@ export function failureAnswer(record: InvocationRecord, cause: Cause, begun?: Be
   return failed({
     request,
     physicalId: own || (made ?? (nothingMade ? NOTHING_MADE : UNKNOWN)),
-    message: isLeftBehind ? `${message}; "${handlersId(made)}" may be left behind` : message,
+    message: isLeftBehind ? `${message}; "${stripIdSuffix(made)}" may be left behind` : message,
     place: placeOf(record),
     secrets,
   });

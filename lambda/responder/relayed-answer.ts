@@ -1,14 +1,21 @@
 /** Makes the answer out of what a relayed function returned. The function may be in any language. */
 import { placeOf, type InvocationRecord } from './record';
-import { type Fate, fateOf, ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, NOTHING_MADE, UNKNOWN } from '../../src/wire';
+import {
+  type PlaceholderId,
+  parsePlaceholderId,
+  ID_SEPARATOR,
+  MAX_PHYSICAL_ID_BYTES,
+  NOTHING_MADE,
+  UNKNOWN,
+} from '../../src/wire';
 import { defaultIdOf } from '../../src/wire/default-id';
 import { fixForMembers, OF_RELAYED_FUNCTIONS } from '../shared/member-names';
 import { flatten } from '../shared/protocol/flatten';
 import { expectRequest, type ReceivedRequest } from '../shared/protocol/request';
 import { failed, pending, succeeded, type Response } from '../shared/protocol/response';
-import { messageOf, refuse } from '../shared/reason';
+import { formatError, failWith } from '../shared/reason';
 import { Secrets } from '../shared/secrets';
-import { bytesOf, isRecord, isText, membersOf, typeName } from '../shared/values';
+import { countJsonBytes, isRecord, isNonEmptyString, toRecord, typeName } from '../shared/values';
 
 const EXPECTED = 'the function must return ' + '{ PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }';
 
@@ -29,7 +36,7 @@ export function relayedAnswer(record: InvocationRecord): Response {
     const secrets = new Secrets();
     secrets.addUrl(request.ResponseURL);
     const { physicalId, leftBehind } = whatIsLeft(request, result);
-    const message = messageOf(error) + leftBehind;
+    const message = formatError(error) + leftBehind;
     return failed({ request, physicalId, message, place: placeOf(record), secrets });
   }
 }
@@ -37,7 +44,7 @@ export function relayedAnswer(record: InvocationRecord): Response {
 /** What a function returns for a Delete does not count, unless the Delete has failed or is pending. */
 function deleted(request: ReceivedRequest, result: unknown): Response {
   const { PhysicalResourceId } = request;
-  const { Pending } = membersOf(result);
+  const { Pending } = toRecord(result);
   refuseFailure(result);
   if (!isNothing(Pending)) return pending(request, { PhysicalResourceId, Pending, Existed: true });
   return succeeded({ request, physicalId: PhysicalResourceId });
@@ -46,9 +53,9 @@ function deleted(request: ReceivedRequest, result: unknown): Response {
 function returned(request: ReceivedRequest, result: unknown): Response {
   refuseFailure(result);
   checkResult(result);
-  const { PhysicalResourceId: id, Data, NoEcho, Pending } = membersOf(result);
+  const { PhysicalResourceId: id, Data, NoEcho, Pending } = toRecord(result);
   const noEcho = NoEcho ?? false;
-  if (typeof noEcho !== 'boolean') refuse(`NoEcho must be true or false, got ${JSON.stringify(NoEcho)}`);
+  if (typeof noEcho !== 'boolean') failWith(`NoEcho must be true or false, got ${JSON.stringify(NoEcho)}`);
   const physicalId = isNothing(id) ? idWhenNoneIsReturned(request) : checkedId(id, request);
   if (!isNothing(Pending)) {
     const Existed = physicalId === request.PhysicalResourceId;
@@ -63,9 +70,9 @@ function isNothing(value: unknown): boolean {
 }
 
 function refuseFailure(result: unknown): void {
-  const { Status = 'SUCCESS', Reason } = membersOf(result);
+  const { Status = 'SUCCESS', Reason } = toRecord(result);
   if (Status !== 'FAILED') return;
-  refuse(isText(Reason) ? Reason : 'the function returned the Status FAILED without a Reason');
+  failWith(isNonEmptyString(Reason) ? Reason : 'the function returned the Status FAILED without a Reason');
 }
 
 /**
@@ -73,35 +80,35 @@ function refuseFailure(result: unknown): void {
  * returns nothing
  */
 function checkResult(result: unknown): void {
-  if (result === undefined) refuse(`${EXPECTED}, got more than Lambda passes on: return less`);
-  const bytes = bytesOf(result);
+  if (result === undefined) failWith(`${EXPECTED}, got more than Lambda passes on: return less`);
+  const bytes = countJsonBytes(result);
   if (bytes >= MAX_RETURNED_BYTES) {
-    refuse(`the function must return less than ${MAX_RETURNED_BYTES} bytes, got ${bytes}`);
+    failWith(`the function must return less than ${MAX_RETURNED_BYTES} bytes, got ${bytes}`);
   }
   if (result !== null && !isRecord(result)) {
-    refuse(`${EXPECTED}, got ${Array.isArray(result) ? '' : 'a '}${typeName(result)}`);
+    failWith(`${EXPECTED}, got ${Array.isArray(result) ? '' : 'a '}${typeName(result)}`);
   }
-  const { Status = 'SUCCESS', ...members } = membersOf(result);
+  const { Status = 'SUCCESS', ...members } = toRecord(result);
   const unknown = Object.keys(members).filter((name) => !KNOWN.includes(name));
   if (unknown.length > 0) {
-    refuse(`${EXPECTED}, got ${unknown.join(', ')}; ${fixForMembers(unknown, OF_RELAYED_FUNCTIONS)}`);
+    failWith(`${EXPECTED}, got ${unknown.join(', ')}; ${fixForMembers(unknown, OF_RELAYED_FUNCTIONS)}`);
   }
   if (Status === 'SUCCESS' || Status === null) return;
-  refuse(`Status must be "SUCCESS" or "FAILED", got ${JSON.stringify(Status)}`);
+  failWith(`Status must be "SUCCESS" or "FAILED", got ${JSON.stringify(Status)}`);
 }
 
 /** @throws for an id that CloudFormation or this package cannot use */
 function checkedId(id: unknown, request: ReceivedRequest): string {
   const text = JSON.stringify(id);
-  if (!isText(id)) refuse(`PhysicalResourceId must be a text, got ${text}`);
+  if (!isNonEmptyString(id)) failWith(`PhysicalResourceId must be a text, got ${text}`);
   if (id === request.PhysicalResourceId) return id;
   if (Buffer.byteLength(id) > MAX_PHYSICAL_ID_BYTES) {
-    refuse(`PhysicalResourceId must be at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${text}`);
+    failWith(`PhysicalResourceId must be at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${text}`);
   }
   // `ref` of the construct ends at the separator, because ids of the runtime hold more after it.
-  if (id.includes(ID_SEPARATOR)) refuse(`PhysicalResourceId must not hold "${ID_SEPARATOR}", got ${text}`);
+  if (id.includes(ID_SEPARATOR)) failWith(`PhysicalResourceId must not hold "${ID_SEPARATOR}", got ${text}`);
   if (fateIn(id, request) !== undefined) {
-    refuse(`PhysicalResourceId must not be of the form of a failed Create's, got ${text}`);
+    failWith(`PhysicalResourceId must not be of the form of a failed Create's, got ${text}`);
   }
   return id;
 }
@@ -133,9 +140,9 @@ function whatIsLeft(request: ReceivedRequest, result: unknown): Left {
 
 /** The id that the function returned, if CloudFormation can use it. A number counts as its text. */
 function idIn(result: unknown, request: ReceivedRequest): string | undefined {
-  const { PhysicalResourceId: returnedId } = membersOf(result);
+  const { PhysicalResourceId: returnedId } = toRecord(result);
   const id = typeof returnedId === 'number' ? String(returnedId) : returnedId;
-  if (!isText(id) || Buffer.byteLength(id) > MAX_PHYSICAL_ID_BYTES) return undefined;
+  if (!isNonEmptyString(id) || Buffer.byteLength(id) > MAX_PHYSICAL_ID_BYTES) return undefined;
   return fateIn(id, request) === undefined ? id : undefined;
 }
 
@@ -143,12 +150,12 @@ function idIn(result: unknown, request: ReceivedRequest): string | undefined {
  * The id after a failed Create that has no other one. A function that fails without an id has made nothing.
  */
 function fateOfCreate(request: ReceivedRequest, result: unknown): string {
-  const { PhysicalResourceId: id = null, Status } = membersOf(result);
+  const { PhysicalResourceId: id = null, Status } = toRecord(result);
   if (id !== null || result === undefined) return UNKNOWN;
   return Status === 'FAILED' && request.poll === undefined ? NOTHING_MADE : idWhenNoneIsReturned(request);
 }
 
 /** What an id says if a failed Create left it. */
-function fateIn(id: string, { StackId, LogicalResourceId }: ReceivedRequest): Fate | undefined {
-  return fateOf(id, StackId, LogicalResourceId);
+function fateIn(id: string, { StackId, LogicalResourceId }: ReceivedRequest): PlaceholderId | undefined {
+  return parsePlaceholderId(id, StackId, LogicalResourceId);
 }

@@ -8,11 +8,11 @@ import type { LambdaHandler } from './types';
 import { refuseOldNode } from '../shared/refuse-old-node';
 import { PastAnswers } from './protocol/past-answers';
 import { LastUpdates } from './update/last-updates';
-import type { Kind } from './work/kind';
+import type { HandlerDefinition } from './work/kind';
 import { put, type Put } from '../shared/protocol/put';
 
 /** What the runtime needs from outside, and what it keeps from one invocation to the next. */
-export interface Service {
+export interface RuntimeDependencies {
   readonly put: Put;
   readonly pastAnswers: PastAnswers;
   readonly lastUpdates: LastUpdates;
@@ -21,7 +21,7 @@ export interface Service {
   /** Whether the handler runs on a laptop: in a unit test, or in the Lambda host of local/. */
   readonly isLocal: boolean;
   /** The methods and the contract for a resource type. */
-  kindOf(resourceType: string): Kind;
+  kindOf(resourceType: string): HandlerDefinition;
   now(): number;
   sleep(ms: number): Promise<void>;
   /** Writes one line to the log. */
@@ -30,10 +30,10 @@ export interface Service {
   endProcess(result: object, lambdaContext: unknown): Promise<void>;
 }
 
-export function serve(kindOf: Service['kindOf']): LambdaHandler {
+export function serve(kindOf: RuntimeDependencies['kindOf']): LambdaHandler {
   refuseOldNode();
   const isInTest = process.env.AWS_LAMBDA_RUNTIME_API === undefined;
-  const service: Service = {
+  const service: RuntimeDependencies = {
     put,
     kindOf,
     endProcess,

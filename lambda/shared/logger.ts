@@ -1,6 +1,6 @@
 /** Writes the log: one JSON object in each line, `message` first, secrets hidden. */
 import { anyJson } from './any-json';
-import { messageOf } from './reason';
+import { formatError } from './reason';
 import type { Secrets } from './secrets';
 import { withSources } from './source-map';
 import type { Logger } from './types';
@@ -36,5 +36,5 @@ export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
 
 function withCause({ stack = '', cause }: Error): string {
   const shown = withSources(stack);
-  return cause === undefined ? shown : `${shown}\ncaused by: ${messageOf(cause)}`;
+  return cause === undefined ? shown : `${shown}\ncaused by: ${formatError(cause)}`;
 }

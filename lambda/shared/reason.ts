@@ -1,6 +1,6 @@
 /** Makes the reason that CloudFormation shows out of any value that was thrown. */
 import { anyJson } from './any-json';
-import { bytesOf, isRecord, isText } from './values';
+import { countJsonBytes, isRecord, isNonEmptyString } from './values';
 
 /** More causes would not help the reader. */
 const MOST_CAUSES = 20;
@@ -23,12 +23,12 @@ const UNREADABLE = new RegExp(
 );
 
 /** Throws an error. If nobody catches it, the request fails with this message. */
-export function refuse(message: string): never {
+export function failWith(message: string): never {
   throw new Error(message);
 }
 
 /** The message of a thrown value and of its causes. Never empty, never throws. */
-export function messageOf(thrown: unknown): string {
+export function formatError(thrown: unknown): string {
   const texts: string[] = [];
   const told = new Set<unknown>();
   const left: unknown[] = [thrown];
@@ -47,7 +47,7 @@ function ownMessageOf(thrown: unknown): string {
     if (hasContent(thrown)) return thrown;
     if (!isRecord(thrown)) return `${hasContent(String(thrown)) ? String(thrown) : '""'} was thrown`;
     const { message, code, name } = thrown;
-    const kind = isText(name) && name.toLowerCase() !== 'error' ? ` (${name})` : '';
+    const kind = isNonEmptyString(name) && name.toLowerCase() !== 'error' ? ` (${name})` : '';
     if (hasContent(message)) return message + kind;
     // Some errors of Node.js have a code and no message, such as ECONNREFUSED.
     if (hasContent(code)) return code + kind;
@@ -78,7 +78,7 @@ export function withFix(message: string): string {
 
 /** Whether a value is a text with something to read. */
 function hasContent(value: unknown): value is string {
-  return isText(value) && readable(value).trim() !== '';
+  return isNonEmptyString(value) && readable(value).trim() !== '';
 }
 
 export function readable(text: string): string {
@@ -91,9 +91,9 @@ export function readable(text: string): string {
  * The middle is left out, because most tools write first what failed, and last why.
  */
 export function shortened(text: string, mostBytes: number): string {
-  if (bytesOf(text) <= mostBytes) return text;
+  if (countJsonBytes(text) <= mostBytes) return text;
   const mark = ' … ';
-  const room = mostBytes - bytesOf(mark);
+  const room = mostBytes - countJsonBytes(mark);
   const characters = [...text];
   const beginning = fitting(characters, (room * 2) / 3);
   const end = fitting(characters.reverse(), room / 3).reverse();
@@ -105,7 +105,7 @@ function fitting(characters: readonly string[], mostBytes: number): string[] {
   const quotes = 2;
   let bytes = 0;
   const end = characters.findIndex((character) => {
-    bytes += bytesOf(character) - quotes;
+    bytes += countJsonBytes(character) - quotes;
     return bytes > mostBytes;
   });
   return characters.slice(0, end === -1 ? undefined : end);

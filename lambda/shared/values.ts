@@ -6,16 +6,16 @@ export function isRecord(value: unknown): value is Record<string, unknown> {
 }
 
 /** The members of an object; none if the value is no object. */
-export function membersOf(value: unknown): Readonly<Record<string, unknown>> {
+export function toRecord(value: unknown): Readonly<Record<string, unknown>> {
   return isRecord(value) ? value : {};
 }
 
 /** Whether a value is a string that is not empty. */
-export function isText(value: unknown): value is string {
+export function isNonEmptyString(value: unknown): value is string {
   return typeof value === 'string' && value !== '';
 }
 
 /** Bytes of a value as JSON. */
-export function bytesOf(value: unknown): number {
+export function countJsonBytes(value: unknown): number {
   return Buffer.byteLength(JSON.stringify(value) ?? '');
 }

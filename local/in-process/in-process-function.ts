@@ -6,7 +6,7 @@ import { RuntimeNotes } from './runtime-notes';
 import { lastingChannel } from '../../lambda/shared/channel';
 import { waitingTimeOf } from '../../lambda/shared/protocol/deadline';
 import { pauseBeforePoll, pollEvent } from '../../lambda/shared/protocol/poll';
-import { requestIn } from '../../lambda/shared/protocol/request';
+import { parseRequest } from '../../lambda/shared/protocol/request';
 import { ERRORS, PublishedError } from '../../lambda/shared/publish-error';
 import { PENDING } from '../../src/wire';
 import { PendingAnswer } from '../cloudformation/protocol/ports';
@@ -110,7 +110,7 @@ export class InProcessFunction {
       if (answer?.Status !== PENDING) return { end, answer };
       const { PhysicalResourceId, Pending, Existed } = answer;
       const now = realNow();
-      const time = waitingTimeOf(requestIn(event), now);
+      const time = waitingTimeOf(parseRequest(event), now);
       ageMs += pauseBeforePoll(time, now);
       const { url: ResponseURL } = (await this.responses()).open({ issuedAt: new Date(now - ageMs) });
       const begun = { PhysicalResourceId: String(PhysicalResourceId), Pending, Existed: Existed === true };

@@ -109,18 +109,22 @@ export const ID_SEPARATOR = '~~';
  * Such an id: the handler's own id, a fingerprint, and after a replacement a digest and the id of the old
  * thing.
  */
-export const REMEMBERING_ID = /^(.*?)~~([0-9a-f]{8})(?:~~([0-9a-f]{8})~~(.+))?$/s;
+export const ID_WITH_HISTORY = /^(.*?)~~([0-9a-f]{8})(?:~~([0-9a-f]{8})~~(.+))?$/s;
 
 /** The handler's own id in a physical id. */
-export const handlersId = (physicalId: string): string => REMEMBERING_ID.exec(physicalId)?.[1] ?? physicalId;
+export const stripIdSuffix = (physicalId: string): string => ID_WITH_HISTORY.exec(physicalId)?.[1] ?? physicalId;
 
 /** What a failed Create leaves in the place of an id. */
-export type Fate = typeof NOTHING_MADE | typeof UNKNOWN;
+export type PlaceholderId = typeof NOTHING_MADE | typeof UNKNOWN;
 
 /** What a failed Create has left, by its id; undefined for the id of a thing. */
-export const fateOf = (physicalId: string, stackId: string, logicalId: string): Fate | undefined => {
+export const parsePlaceholderId = (
+  physicalId: string,
+  stackId: string,
+  logicalId: string,
+): PlaceholderId | undefined => {
   if (physicalId.startsWith(CDK_MARKER)) return NOTHING_MADE;
-  if (isInvented(physicalId, stackId, logicalId)) return UNKNOWN;
+  if (isGeneratedByCloudFormation(physicalId, stackId, logicalId)) return UNKNOWN;
   return physicalId === NOTHING_MADE || physicalId === UNKNOWN ? physicalId : undefined;
 };
 
@@ -128,7 +132,7 @@ export const fateOf = (physicalId: string, stackId: string, logicalId: string): 
  * Whether CloudFormation invented the id, because it got no answer to a Create: `<stack name>-<logical id>-`
  * and about 12 letters or digits.
  */
-const isInvented = (physicalId: string, stackId: string, logicalId: string): boolean => {
+const isGeneratedByCloudFormation = (physicalId: string, stackId: string, logicalId: string): boolean => {
   const stackName = stackId.split('/')[1] ?? '';
   const prefix = `${stackName}-${logicalId}-`;
   return physicalId.startsWith(prefix) && /^[A-Za-z0-9]{11,14}$/.test(physicalId.slice(prefix.length));

@@ -16,7 +16,7 @@ import { eventually, outputs } from './support/engine';
 import { logLines } from './support/logs';
 import { CustomResourceRequest, LocalCloudFormation, RemoteProviders, StackResult } from '../../local';
 import { OutputType, ResourceProvider, TypedCustomResource } from '../../src';
-import { handlersId } from '../../src/wire';
+import { stripIdSuffix } from '../../src/wire';
 
 /** Between two looks for an answer, in milliseconds. */
 const POLL_MS = 50;
@@ -119,9 +119,10 @@ function requestedSince(start: number): readonly string[] {
   return requests
     .slice(start)
     .map((request) =>
-      [request.RequestType, ...('PhysicalResourceId' in request ? [handlersId(request.PhysicalResourceId)] : [])].join(
-        ' ',
-      ),
+      [
+        request.RequestType,
+        ...('PhysicalResourceId' in request ? [stripIdSuffix(request.PhysicalResourceId)] : []),
+      ].join(' '),
     );
 }
 

@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { accepted, ANSWER_IS_READ_MS, parseBody, type Observation, type ObservedPut } from './observation';
 import { RAN, type Expectation, type Scenario } from './scenario';
-import { fateOf, MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES } from '../../src/wire';
+import { parsePlaceholderId, MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES } from '../../src/wire';
 
 export interface Verdict {
   readonly right: boolean;
@@ -104,7 +104,8 @@ function wrongId(
   // A failed Create may say "nothing was made" by an id that is no one's.
   if (
     !failed &&
-    (PLACEHOLDERS.includes(id) || fateOf(id, String(event.StackId), String(event.LogicalResourceId)) !== undefined)
+    (PLACEHOLDERS.includes(id) ||
+      parsePlaceholderId(id, String(event.StackId), String(event.LogicalResourceId)) !== undefined)
   )
     return `${told} names nothing`;
   return undefined;

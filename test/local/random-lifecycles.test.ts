@@ -8,7 +8,7 @@ import * as fc from 'fast-check';
 import { aThing, ScriptedCloud } from './support/scripted-cloud';
 import { CustomResourceRequest } from '../../local/cloudformation/protocol/request';
 import { VARIANTS } from '../../local/cloudformation/protocol/variants';
-import { fateOf } from '../../src/wire';
+import { parsePlaceholderId } from '../../src/wire';
 import { RUNS } from '../support/fuzz';
 
 /** Whole lifecycles for each variant. */
@@ -46,7 +46,9 @@ function provide(world: World, request: CustomResourceRequest, fault: Fault) {
   const id = `${name}-${String(key)}`;
   const given = 'PhysicalResourceId' in request ? request.PhysicalResourceId : undefined;
   if (request.RequestType === 'Delete') {
-    world.delete(given !== undefined && fateOf(given, request.StackId, name) !== undefined ? id : (given ?? ''));
+    world.delete(
+      given !== undefined && parsePlaceholderId(given, request.StackId, name) !== undefined ? id : (given ?? ''),
+    );
     return { PhysicalResourceId: given };
   }
   const struck = (fault.kind === 'fails' || fault.kind === 'is silent') && fault.name === name;

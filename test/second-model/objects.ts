@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { S3Client } from '@aws-sdk/client-s3';
 import type { Thing, World } from './world';
 import { defineHandler, type KindHandler } from '../../lambda/runtime/define-handler';
-import type { Kind } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition } from '../../lambda/runtime/work/kind';
 import { bucketObject } from '../../lambda/s3/object/contract';
 import { createMethods } from '../../lambda/s3/object/methods';
 
@@ -18,7 +18,7 @@ const OWNER = 'x-amz-meta-physical-resource-id';
 
 const metadata = new WeakMap<Thing, Readonly<Record<string, string>>>();
 
-export function bucketObjects(world: World): Kind {
+export function bucketObjects(world: World): HandlerDefinition {
   const answer = (statusCode: number, headers: Readonly<Record<string, string>> = {}) => ({
     response: { statusCode, headers, body: Readable.from([]) },
   });

@@ -8,7 +8,7 @@ import { respond } from '../../lambda/responder/respond';
 import { invoke } from '../../lambda/runtime/invoke';
 import { PastAnswers } from '../../lambda/runtime/protocol/past-answers';
 import { LastUpdates } from '../../lambda/runtime/update/last-updates';
-import type { Kind } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition } from '../../lambda/runtime/work/kind';
 import { createLogger } from '../../lambda/shared/logger';
 import { Secrets } from '../../lambda/shared/secrets';
 import { aFailure } from '../support/records';
@@ -27,7 +27,7 @@ const ELSEWHERE = join(FOLDER, 'none');
 const KILLED = 'RequestId: inv-1 Error: Runtime exited with error: signal: killed';
 
 export class Provider {
-  private readonly bucketObjects: Kind;
+  private readonly bucketObjects: HandlerDefinition;
   private kinds: Kinds = new Map();
   private pastAnswers = new PastAnswers();
 

@@ -1,6 +1,6 @@
 /** Things elsewhere, and handlers for them, written as docs/ and examples/ teach. */
 import * as z from 'zod';
-import type { Kind, Methods } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/kind';
 import { defineResource } from '../../src/contract';
 
 /** What a stack wants a thing to be. */
@@ -140,7 +140,7 @@ export function keysOf(type: string, { renamed, fixed, regions }: Version): read
 }
 
 /** Contracts and handlers by resource type. */
-export type Kinds = ReadonlyMap<string, Kind>;
+export type Kinds = ReadonlyMap<string, HandlerDefinition>;
 
 export function kindsOf(version: Version, world: World): Kinds {
   const { things } = world;
@@ -157,7 +157,7 @@ export function kindsOf(version: Version, world: World): Kinds {
   // A thing may be larger than the contract allows today.
   const told = { ...version, strict: undefined, regions: version.hidesRegion ? undefined : version.regions };
   const found = (thing?: Thing) => thing && { ...outputsOf(thing), properties: propertiesOf(thing, told) };
-  const kind = (type: string, methods: Pick<Methods, 'create'> & Partial<Methods>): [string, Kind] => [
+  const kind = (type: string, methods: Pick<Methods, 'create'> & Partial<Methods>): [string, HandlerDefinition] => [
     `Custom::${type}`,
     {
       contract: defineResource({

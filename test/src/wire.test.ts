@@ -1,5 +1,5 @@
 import { RegionInfo } from 'aws-cdk-lib/region-info';
-import { CLOUDFORMATION_URL, fateOf, NOTHING_MADE, RESOURCE_TYPE, UNKNOWN } from '../../src/wire';
+import { CLOUDFORMATION_URL, parsePlaceholderId, NOTHING_MADE, RESOURCE_TYPE, UNKNOWN } from '../../src/wire';
 
 const STACK = 'arn:aws:cloudformation:us-east-1:123456789012:stack/shop/0f1e2d3c';
 
@@ -15,7 +15,7 @@ describe('the id of a failed Create', () => {
     [NOTHING_MADE, NOTHING_MADE],
     ['AWSCDK::CustomResourceProviderFramework::CREATE_FAILED', NOTHING_MADE],
   ])('%s says %p', (id, expected) => {
-    expect(fateOf(id, STACK, 'User')).toBe(expected);
+    expect(parsePlaceholderId(id, STACK, 'User')).toBe(expected);
   });
 });
 

@@ -1,7 +1,7 @@
 /** A handler whose calls can be read, behind the runtime and a real response server. */
 import { aCreate, aDelete, anUpdate, type RequestEvent } from './requests';
 import { aRuntime, type TestRuntime } from './runtime';
-import type { Kind } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition } from '../../lambda/runtime/work/kind';
 import { startResponseServer, type ResponseServer } from '../fakes/response-server';
 
 /** Where requests of `aContext` are logged, as every reason ends. */
@@ -15,7 +15,7 @@ export interface Noting {
   handle(event: unknown, context?: unknown): Promise<unknown>;
 }
 
-type Handlers = Kind['handlers'];
+type Handlers = HandlerDefinition['handlers'];
 
 /** Methods that note their calls and do nothing else, with some replaced. */
 export function noting(overrides: Partial<Handlers> = {}): Noting {

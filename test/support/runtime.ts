@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { aContext } from './requests';
 import { invoke } from '../../lambda/runtime/invoke';
 import { PastAnswers } from '../../lambda/runtime/protocol/past-answers';
-import type { Service } from '../../lambda/runtime/service';
+import type { RuntimeDependencies } from '../../lambda/runtime/service';
 import { LastUpdates } from '../../lambda/runtime/update/last-updates';
-import type { Kind, Methods } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/kind';
 import { put } from '../../lambda/shared/protocol/put';
 
 export interface TestRuntime {
@@ -21,15 +21,18 @@ export interface TestRuntime {
 }
 
 /** Methods that do nothing, with some replaced. */
-export function aHandler(overrides: Partial<Kind['handlers']> = {}): Methods {
+export function aHandler(overrides: Partial<HandlerDefinition['handlers']> = {}): Methods {
   return { create: () => undefined, update: () => undefined, delete: () => undefined, ...overrides };
 }
 
-export function aRuntime(handlers: Partial<Kind['handlers']> = {}, overrides: Partial<Service> = {}): TestRuntime {
+export function aRuntime(
+  handlers: Partial<HandlerDefinition['handlers']> = {},
+  overrides: Partial<RuntimeDependencies> = {},
+): TestRuntime {
   const lines: string[] = [];
   const ends: object[] = [];
   const kind = { handlers: aHandler(handlers) };
-  const service: Service = {
+  const service: RuntimeDependencies = {
     put,
     now: Date.now,
     // Pauses are for CloudFormation and S3: nobody here needs one.

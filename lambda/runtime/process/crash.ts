@@ -4,7 +4,7 @@
  * The runtime first answers the request. Then it ends the process, because the process may be in any state.
  */
 import { ENDED_ERROR } from '../../../src/wire';
-import { membersOf } from '../../shared/values';
+import { toRecord } from '../../shared/values';
 
 const REJECTION = 'unhandledRejection';
 
@@ -72,7 +72,7 @@ const REPORT_MS = 3_000;
 export async function endProcess(result: object, lambdaContext: unknown): Promise<void> {
   const { AWS_LAMBDA_RUNTIME_API: api } = process.env;
   if (!api) return;
-  const { awsRequestId } = membersOf(lambdaContext);
+  const { awsRequestId } = toRecord(lambdaContext);
   const errorMessage = 'the handler went on after its answer, or something crashed';
   await fetch(`http://${api}/2018-06-01/runtime/invocation/${String(awsRequestId)}/error`, {
     method: 'POST',

@@ -6,7 +6,7 @@
  * @see https://undici.nodejs.org/#/docs/api/DiagnosticsChannel
  */
 import { lastingChannel } from '../../shared/channel';
-import { isText, membersOf } from '../../shared/values';
+import { isNonEmptyString, toRecord } from '../../shared/values';
 
 /** Requests without a response, by invocation. */
 const watches = new Set<Map<unknown, string>>();
@@ -24,14 +24,14 @@ export function watchRequests(): RequestWatch {
   const open = new Map<unknown, string>();
   watches.add(open);
   const begun = (message: unknown): void => {
-    const { request } = membersOf(message);
-    const { origin, host, path } = membersOf(request);
+    const { request } = toRecord(message);
+    const { origin, host, path } = toRecord(request);
     // Lambda's runtime client reports a crash. That is no request of the handler.
-    if (isText(path) && path.startsWith('/2018-06-01/runtime/')) return;
+    if (isNonEmptyString(path) && path.startsWith('/2018-06-01/runtime/')) return;
     // In tests, several invocations may share a process: nobody can tell whose request it is.
-    if (watches.size === 1) open.set(request, isText(origin) ? new URL(origin).host : String(host));
+    if (watches.size === 1) open.set(request, isNonEmptyString(origin) ? new URL(origin).host : String(host));
   };
-  const responded = (message: unknown): void => void open.delete(membersOf(message).request);
+  const responded = (message: unknown): void => void open.delete(toRecord(message).request);
   const listeners = Object.entries({
     'http.client.request.start': begun,
     'http.client.response.finish': responded,
@@ -47,7 +47,7 @@ export function watchRequests(): RequestWatch {
     end: () => {
       for (const [name, listener] of listeners) lastingChannel(name).unsubscribe(listener);
       watches.delete(open);
-      const hosts = [...open].flatMap(([request, host]) => (membersOf(request).destroyed ? [] : host));
+      const hosts = [...open].flatMap(([request, host]) => (toRecord(request).destroyed ? [] : host));
       return hosts.length > 0 ? [...new Set(hosts)] : respondents;
     },
   };

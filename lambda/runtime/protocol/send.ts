@@ -7,7 +7,7 @@
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, PENDING, WIRE_VERSION } from '../../../src/wire';
 import { deliver } from '../../shared/protocol/deliver';
 import type { Response } from '../../shared/protocol/response';
-import type { Service } from '../service';
+import type { RuntimeDependencies } from '../service';
 import type { Logger } from '../types';
 
 /**
@@ -31,7 +31,7 @@ interface Destination {
   readonly log: Logger;
 }
 
-export async function send(response: Response, destination: Destination, service: Service): Promise<Sent> {
+export async function send(response: Response, destination: Destination, service: RuntimeDependencies): Promise<Sent> {
   const { url, isPoll, answerDueAt, log } = destination;
   const { put, now, sleep } = service;
   if (response.Status === PENDING) {

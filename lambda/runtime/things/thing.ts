@@ -16,7 +16,7 @@
  * CloudFormation would delete the old thing.
  */
 import type { Identity } from './identity';
-import { ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, REMEMBERING_ID } from '../../../src/wire';
+import { ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, ID_WITH_HISTORY } from '../../../src/wire';
 import { fingerprintIn, isDefaultId } from '../../../src/wire/default-id';
 
 export interface Thing {
@@ -39,12 +39,12 @@ export interface Thing {
 /** Begins the id of a replaced thing that was too long to be kept whole. */
 const SHORTENED = ID_SEPARATOR;
 
-export function thingOf(physicalId: string): Thing {
+export function parsePhysicalId(physicalId: string): Thing {
   const isShortened = physicalId.startsWith(SHORTENED);
   const known = isShortened ? physicalId.slice(SHORTENED.length) : physicalId;
-  const [, id, fingerprint, digestBeforeReplacement, replacedId] = REMEMBERING_ID.exec(known) ?? [];
+  const [, id, fingerprint, digestBeforeReplacement, replacedId] = ID_WITH_HISTORY.exec(known) ?? [];
   if (id !== undefined) {
-    const replaced = replacedId === undefined ? undefined : thingOf(replacedId);
+    const replaced = replacedId === undefined ? undefined : parsePhysicalId(replacedId);
     return { physicalId, id, fingerprint, digestBeforeReplacement, replaced, isShortened };
   }
   return {

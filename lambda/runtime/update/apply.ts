@@ -5,14 +5,14 @@ import { planUpdate } from './plan';
 import { describeMissingThing } from './reasons';
 import { isDefaultId } from '../../../src/wire/default-id';
 import type { Response } from '../../shared/protocol/response';
-import { messageOf, refuse } from '../../shared/reason';
-import { isRecord, membersOf } from '../../shared/values';
-import { findEarlier, isMadeOf, isNamedBy, thingOf, type Thing } from '../things/thing';
+import { formatError, failWith } from '../../shared/reason';
+import { isRecord, toRecord } from '../../shared/values';
+import { findEarlier, isMadeOf, isNamedBy, parsePhysicalId, type Thing } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
 import { callCreate } from '../work/create';
 import type { Outcome } from '../work/outcome';
 import { idIn, isPending } from '../work/result';
-import type { Subject, Task } from '../work/task';
+import type { ResolvedProperties, RequestContext } from '../work/task';
 
 /** What `update` threw. It is wrapped because a method can throw `undefined`. */
 interface Failure {
@@ -25,8 +25,8 @@ export class Update {
 
   /** @param current the resource's thing; undefined after a failed Create */
   constructor(
-    private readonly task: Task,
-    private readonly subject: Subject,
+    private readonly task: RequestContext,
+    private readonly subject: ResolvedProperties,
     private readonly outcome: Outcome,
     private readonly current: Thing | undefined,
   ) {
@@ -45,7 +45,7 @@ export class Update {
     if (failure && this.#observed.current?.exists === false) this.#note.record('untouched');
     switch (step.action) {
       case 'update':
-        return this.#change(thingOf(request.PhysicalResourceId));
+        return this.#change(parsePhysicalId(request.PhysicalResourceId));
       case 'reuse':
         log.warn(`Using "${step.thing.id}" again, which this resource created earlier.`);
         return this.#change(step.thing);
@@ -62,7 +62,7 @@ export class Update {
         return this.outcome.doneWithoutOutputs();
       case 'fail':
         if (step.reason === undefined) throw failure?.error;
-        return refuse(failure ? `${messageOf(failure.error)}. ${step.reason}` : step.reason);
+        return failWith(failure ? `${formatError(failure.error)}. ${step.reason}` : step.reason);
     }
   }
 
@@ -101,7 +101,7 @@ export class Update {
     const properties = lookup === 'currentAsOld' ? methodRequest.oldProperties : methodRequest.properties;
     try {
       const found = await this.#read({ ...methodRequest, properties, physicalResourceId: ids[lookup] ?? '' });
-      const { properties: values } = membersOf(found);
+      const { properties: values } = toRecord(found);
       this.#observed[lookup] = { exists: Boolean(found), properties: isRecord(values) ? values : undefined };
     } catch (error) {
       // The error of `update` is the one that the user needs to see.
@@ -119,7 +119,7 @@ export class Update {
     const found = await this.task.kind.handlers.read?.(request);
     // This usually comes from a lookup that found nothing, but a wrong guess could lose the thing.
     if (isRecord(found) && 'outputs' in found && found.outputs === undefined) {
-      refuse('read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.');
+      failWith('read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.');
     }
     return found;
   }
@@ -174,7 +174,7 @@ export class Update {
   /** What `read` returns, without the thing's properties. */
   async #readResult(request: PhysicalResourceRequest): Promise<unknown> {
     const found = await this.#read(request);
-    if (this.task.kind.handlers.read && !found) refuse(`read found no "${request.physicalResourceId}"`);
+    if (this.task.kind.handlers.read && !found) failWith(`read found no "${request.physicalResourceId}"`);
     if (!isRecord(found)) return found;
     const { properties, ...result } = found;
     return result;
@@ -199,7 +199,7 @@ export class Update {
       const dependsOnProperties =
         current.fingerprint !== undefined || isMadeOf(current, subject.before) || isNamedBy(current, subject.before);
       if (!dependsOnProperties) return current.physicalId;
-      refuse(`create returned "${id}", the ID of the thing to be replaced. A new thing needs another ID.`);
+      failWith(`create returned "${id}", the ID of the thing to be replaced. A new thing needs another ID.`);
     };
     this.#note.record('creating');
     try {
@@ -216,14 +216,14 @@ export class Update {
 
   async #recreate(allowsNewId: boolean, failure: Failure | undefined): Promise<Response> {
     const { current, subject, outcome, task } = this;
-    if (subject.validationError !== undefined) refuse(subject.validationError);
+    if (subject.validationError !== undefined) failWith(subject.validationError);
     let hasSameId = false;
     const recordId = (id: string): string => {
       hasSameId = current?.id === id;
       if (current && hasSameId) return current.physicalId;
       if (allowsNewId) return outcome.note(id, subject);
       // It is not deleted: a `delete` that goes by name could hit the original, if that still exists.
-      refuse(`${describeMissingThing(current)} create returned another ID, "${id}", which may be orphaned.`);
+      failWith(`${describeMissingThing(current)} create returned another ID, "${id}", which may be orphaned.`);
     };
     const response = await callCreate(task, subject, outcome, recordId).catch((error: unknown) => {
       if (!hasSameId) throw error;
@@ -233,7 +233,7 @@ export class Update {
     });
     this.#note.record('updating');
     // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.
-    const physicalResourceId = thingOf(response.PhysicalResourceId).id;
+    const physicalResourceId = parsePhysicalId(response.PhysicalResourceId).id;
     const isDone = response.Status === 'SUCCESS';
     if (isDone && !(await this.#read({ ...subject.methodRequest, physicalResourceId }))) throw failure?.error;
     this.#note.record('updated');

@@ -1,7 +1,7 @@
 /** What the planner (plan.ts) knows about an Update, and what it can decide. */
 import type { Stage } from './last-updates';
 import type { Difference, Identity } from '../things/identity';
-import { physicalIdFor, thingOf, type Thing } from '../things/thing';
+import { physicalIdFor, parsePhysicalId, type Thing } from '../things/thing';
 import type { Properties } from '../types';
 
 export interface Facts {
@@ -90,7 +90,7 @@ export function read(lookup: Lookup): Step {
 /** The thing gets the physical ID that it would get if `create` had returned it. */
 export function reuse(id: string, { current, wanted, before }: Facts): Step {
   const physicalId = physicalIdFor({ id, identity: wanted, replaced: current, oldIdentity: before });
-  return { action: 'reuse', thing: thingOf(physicalId) };
+  return { action: 'reuse', thing: parsePhysicalId(physicalId) };
 }
 
 export function fail(reason?: string): Step {

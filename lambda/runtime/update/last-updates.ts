@@ -9,7 +9,7 @@
  */
 import { canonicalJson, sha256 } from '../../../src/wire/hash';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
-import { membersOf } from '../../shared/values';
+import { toRecord } from '../../shared/values';
 
 const STAGES = ['untouched', 'creating', 'updating', 'updated', 'replaced'] as const;
 
@@ -79,7 +79,7 @@ function findStage(note: Readonly<Record<string, unknown>>, physicalId: string):
 
 function readNote(file: string): Readonly<Record<string, unknown>> {
   try {
-    return membersOf(JSON.parse(process.getBuiltinModule('fs').readFileSync(file, 'utf8')));
+    return toRecord(JSON.parse(process.getBuiltinModule('fs').readFileSync(file, 'utf8')));
   } catch {
     return {};
   }

@@ -4,17 +4,17 @@
  * request that Lambda delivers again gets the earlier answer.
  */
 import { Operation } from './operation';
-import type { Task } from './task';
+import type { RequestContext } from './task';
 import { NOTHING_MADE } from '../../../src/wire';
 import type { Timetable } from '../../shared/protocol/deadline';
 import { SERVICE_TIMEOUT, timeIsOverText } from '../../shared/protocol/poll';
 import { expectRequest, type CustomResourceRequest, type ReceivedRequest } from '../../shared/protocol/request';
 import { failed, placeOf, type Response } from '../../shared/protocol/response';
 import { publishError } from '../../shared/publish-error';
-import { duration, messageOf } from '../../shared/reason';
+import { duration, formatError } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import { withPromisesWatched } from '../process/open-promises';
-import type { Service } from '../service';
+import type { RuntimeDependencies } from '../service';
 import type { Logger } from '../types';
 
 /**
@@ -45,7 +45,7 @@ export interface Answer {
 }
 
 /** Never rejects. */
-export async function answerTo(received: Received, service: Service): Promise<Answer> {
+export async function answerTo(received: Received, service: RuntimeDependencies): Promise<Answer> {
   const { request, lambdaContext, secrets } = received;
   let goingOn: Promise<unknown> | undefined;
   const work = async (): Promise<Response> => {
@@ -59,12 +59,16 @@ export async function answerTo(received: Received, service: Service): Promise<An
     return { response, goingOn };
   } catch (error) {
     const physicalId = request.PhysicalResourceId || NOTHING_MADE;
-    const message = messageOf(error);
+    const message = formatError(error);
     return { response: failed({ request, physicalId, message, place: placeOf(lambdaContext), secrets }) };
   }
 }
 
-async function workOn(request: CustomResourceRequest, received: Received, service: Service): Promise<Answer> {
+async function workOn(
+  request: CustomResourceRequest,
+  received: Received,
+  service: RuntimeDependencies,
+): Promise<Answer> {
   const {
     timetable: { deadline, answerDueAt, waitingTime },
     lambdaContext,
@@ -86,7 +90,7 @@ async function workOn(request: CustomResourceRequest, received: Received, servic
 }
 
 /** Lets the methods work until the deadline, or until something crashes. Then it answers in their place. */
-async function inTime(task: Omit<Task, 'signal'>, received: Received, isLocal: boolean): Promise<Answer> {
+async function inTime(task: Omit<RequestContext, 'signal'>, received: Received, isLocal: boolean): Promise<Answer> {
   const { timetable, crashed, warnOfMethod } = received;
   const { request, deadline, log, now } = task;
   const controller = new AbortController();

@@ -1,16 +1,16 @@
 /** Calls the author's `create`, for a Create or for an Update that needs a new thing. */
 import type { Outcome } from './outcome';
 import { idIn } from './result';
-import type { Subject, Task } from './task';
+import type { ResolvedProperties, RequestContext } from './task';
 import type { Response } from '../../shared/protocol/response';
-import { refuse } from '../../shared/reason';
-import { isText, typeName } from '../../shared/values';
+import { failWith } from '../../shared/reason';
+import { isNonEmptyString, typeName } from '../../shared/values';
 import type { Awaitable } from '../types';
 
 /** @param recordId records the handler's ID of the new thing, and returns its physical ID */
 export async function callCreate(
-  { kind: { handlers }, log, signal }: Task,
-  { methodRequest, wanted }: Subject,
+  { kind: { handlers }, log, signal }: RequestContext,
+  { methodRequest, wanted }: ResolvedProperties,
   outcome: Outcome,
   recordId: (id: string) => string,
 ): Promise<Response> {
@@ -21,8 +21,8 @@ export async function callCreate(
     const physicalResourceId: unknown = getId(created);
     checkpointId = idIn({ physicalResourceId }) ?? wanted.defaultId;
     recordId(checkpointId);
-    if (isText(physicalResourceId)) return created;
-    refuse(`checkpoint: expected the id of what was made, got ${typeName(physicalResourceId)}`);
+    if (isNonEmptyString(physicalResourceId)) return created;
+    failWith(`checkpoint: expected the id of what was made, got ${typeName(physicalResourceId)}`);
   };
   const setPhysicalResourceId = (id: string): void => {
     announcedId = id;

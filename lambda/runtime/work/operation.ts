@@ -5,32 +5,32 @@
 import { callCreate } from './create';
 import { Outcome } from './outcome';
 import { idIn, isPending } from './result';
-import { subjectOf, type Subject, type Task } from './task';
-import { fateOf, NOTHING_MADE, UNKNOWN, type Fate } from '../../../src/wire';
+import { subjectOf, type ResolvedProperties, type RequestContext } from './task';
+import { parsePlaceholderId, NOTHING_MADE, UNKNOWN, type PlaceholderId } from '../../../src/wire';
 import { authorsProperties } from '../../../src/wire/property-types';
 import type { Poll } from '../../shared/protocol/poll';
 import { succeeded, type Response } from '../../shared/protocol/response';
 import { publishError } from '../../shared/publish-error';
-import { refuse } from '../../shared/reason';
-import { thingOf, type Thing } from '../things/thing';
+import { failWith } from '../../shared/reason';
+import { parsePhysicalId, type Thing } from '../things/thing';
 import { Update } from '../update/apply';
 
 const OF_ANOTHER_CONTRACT =
   'if another version of the contract has made the thing, it has another id, ' + 'and is left behind';
 
 export class Operation {
-  readonly #task: Task;
+  readonly #task: RequestContext;
   /** The resource's thing; undefined in a Create, and after a failed Create. */
   readonly #own: Thing | undefined;
   /** What the id of a failed Create says; undefined for the id of a thing. */
-  readonly #fate: Fate | undefined;
+  readonly #fate: PlaceholderId | undefined;
   readonly #outcome: Outcome;
 
-  constructor(task: Task) {
+  constructor(task: RequestContext) {
     const { PhysicalResourceId, StackId, LogicalResourceId } = task.request;
     this.#task = task;
-    this.#fate = fateOf(PhysicalResourceId, StackId, LogicalResourceId);
-    this.#own = PhysicalResourceId === '' || this.#fate ? undefined : thingOf(PhysicalResourceId);
+    this.#fate = parsePlaceholderId(PhysicalResourceId, StackId, LogicalResourceId);
+    this.#own = PhysicalResourceId === '' || this.#fate ? undefined : parsePhysicalId(PhysicalResourceId);
     this.#outcome = new Outcome(task);
   }
 
@@ -71,17 +71,17 @@ export class Operation {
     return new Update(this.#task, subject, this.#outcome, this.#own).run();
   }
 
-  async #create(subject: Subject): Promise<Response> {
-    if (subject.validationError !== undefined) refuse(subject.validationError);
+  async #create(subject: ResolvedProperties): Promise<Response> {
+    if (subject.validationError !== undefined) failWith(subject.validationError);
     return callCreate(this.#task, subject, this.#outcome, (id) => this.#outcome.note(id, subject));
   }
 
-  async #delete({ methodRequest }: Subject): Promise<Response> {
+  async #delete({ methodRequest }: ResolvedProperties): Promise<Response> {
     const {
       kind: { handlers },
       log,
     } = this.#task;
-    const { id, physicalId } = this.#own ?? thingOf(methodRequest.defaultPhysicalResourceId);
+    const { id, physicalId } = this.#own ?? parsePhysicalId(methodRequest.defaultPhysicalResourceId);
     if (!this.#own) {
       // A failed Create has left something, and nobody knows its id. The author has declared `deleteUnknown`,
       // or `#isNothingToDelete` would have ended this Delete.
@@ -96,12 +96,15 @@ export class Operation {
   }
 
   /** Calls the author's `poll` for what an earlier invocation of this request has begun. */
-  async #poll({ methodRequest }: Subject, { PhysicalResourceId, Pending, Existed }: Poll): Promise<Response> {
+  async #poll(
+    { methodRequest }: ResolvedProperties,
+    { PhysicalResourceId, Pending, Existed }: Poll,
+  ): Promise<Response> {
     const { request, kind } = this.#task;
-    const about = { ...methodRequest, physicalResourceId: thingOf(PhysicalResourceId).id };
+    const about = { ...methodRequest, physicalResourceId: parsePhysicalId(PhysicalResourceId).id };
     if (!Existed) this.#outcome.noteBegun(about, PhysicalResourceId);
     // A rollback may have restored older code, which has not begun this and has no `poll`.
-    if (!kind.handlers.poll && request.RequestType !== 'Delete') refuse('pending: the handler has no poll');
+    if (!kind.handlers.poll && request.RequestType !== 'Delete') failWith('pending: the handler has no poll');
     const returned = await kind.handlers.poll?.({ ...about, pending: Pending });
     if (request.RequestType === 'Delete') return this.#deletedOrPending(returned, PhysicalResourceId);
     expectSameId(returned, about.physicalResourceId);
@@ -145,7 +148,7 @@ export class Operation {
     } = this.#task;
     if (contract === undefined || contract.resourceType === ResourceType) return;
     const fix = 'is the ServiceToken that of another provider?';
-    refuse(`ResourceType: expected ${contract.resourceType}, got ${ResourceType}; ${fix}`);
+    failWith(`ResourceType: expected ${contract.resourceType}, got ${ResourceType}; ${fix}`);
   }
 }
 
@@ -153,7 +156,7 @@ export class Operation {
 function expectSameId(returned: unknown, id: string): void {
   const returnedId = idIn(returned);
   if (returnedId === undefined || returnedId === id) return;
-  refuse(
+  failWith(
     `poll returned the physicalResourceId "${returnedId}" for "${id}". Only create and update can ` +
       'choose an ID, so return it from the method that begins the work.',
   );

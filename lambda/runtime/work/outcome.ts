@@ -3,12 +3,19 @@
  */
 import { dataOf, replaceOnOf } from './kind';
 import { isPending, resultOf } from './result';
-import type { Subject, Task } from './task';
-import { type Fate, fateOf, ID_SEPARATOR, MAX_PHYSICAL_ID_BYTES, NOTHING_MADE, UNKNOWN } from '../../../src/wire';
+import type { ResolvedProperties, RequestContext } from './task';
+import {
+  type PlaceholderId,
+  parsePlaceholderId,
+  ID_SEPARATOR,
+  MAX_PHYSICAL_ID_BYTES,
+  NOTHING_MADE,
+  UNKNOWN,
+} from '../../../src/wire';
 import { expectTimeToPoll, type Begun } from '../../shared/protocol/poll';
 import { failed, pending, placeOf, succeeded, type Response } from '../../shared/protocol/response';
-import { messageOf, refuse } from '../../shared/reason';
-import { bytesOf, isText, membersOf } from '../../shared/values';
+import { formatError, failWith } from '../../shared/reason';
+import { countJsonBytes, isNonEmptyString, toRecord } from '../../shared/values';
 import { canReplace } from '../things/identity';
 import { physicalIdFor, type History } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
@@ -22,7 +29,7 @@ interface Made {
 }
 
 export class Outcome {
-  readonly #task: Task;
+  readonly #task: RequestContext;
   /**
    * What the request has made. The last one is the resource's new thing. There are others if the author noted
    * several.
@@ -33,7 +40,7 @@ export class Outcome {
   readonly #problems: string[] = [];
   #noEcho: boolean;
 
-  constructor(task: Task) {
+  constructor(task: RequestContext) {
     this.#task = task;
     this.#noEcho = (task.kind.contract?.secretOutputs ?? []).length > 0;
   }
@@ -45,7 +52,7 @@ export class Outcome {
    * @returns its id in CloudFormation
    * @throws for an id that CloudFormation cannot use
    */
-  note(id: string, subject: Subject, history?: History): string {
+  note(id: string, subject: ResolvedProperties, history?: History): string {
     const about = { ...subject.methodRequest, physicalResourceId: id };
     const others = this.#made.filter((made) => idOf(made) !== id);
     // Noted first without a physical ID, so that the thing is deleted if its ID is rejected.
@@ -56,20 +63,20 @@ export class Outcome {
   }
 
   /** The physical ID for the handler's ID of a new thing. @throws for one that CloudFormation cannot use */
-  buildPhysicalId(id: string, { wanted, before }: Subject, history?: History): string {
+  buildPhysicalId(id: string, { wanted, before }: ResolvedProperties, history?: History): string {
     const {
       request: { StackId, LogicalResourceId },
       kind,
     } = this.#task;
-    if (fateOf(id, StackId, LogicalResourceId) !== undefined || id.includes(ID_SEPARATOR)) {
+    if (parsePlaceholderId(id, StackId, LogicalResourceId) !== undefined || id.includes(ID_SEPARATOR)) {
       const expected = "expected none that looks like one of this package's or CloudFormation's own";
-      refuse(`physicalResourceId: ${expected}, got "${id}"`);
+      failWith(`physicalResourceId: ${expected}, got "${id}"`);
     }
     const isBare = !canReplace(replaceOnOf(kind));
     const physicalId = isBare ? id : physicalIdFor({ id, identity: wanted, oldIdentity: before, ...history });
-    const bytes = bytesOf(physicalId) - '""'.length;
+    const bytes = countJsonBytes(physicalId) - '""'.length;
     if (bytes > MAX_PHYSICAL_ID_BYTES) {
-      refuse(`physicalResourceId: expected at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${bytes}`);
+      failWith(`physicalResourceId: expected at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${bytes}`);
     }
     return physicalId;
   }
@@ -114,9 +121,9 @@ export class Outcome {
       kind,
       log,
     } = this.#task;
-    const { OutputNames } = membersOf(ResourceProperties);
+    const { OutputNames } = toRecord(ResourceProperties);
     // A contract has said already what is missing.
-    if (kind.contract || !isText(OutputNames)) return;
+    if (kind.contract || !isNonEmptyString(OutputNames)) return;
     const missing = OutputNames.split(',').filter((name) => !returned.includes(name));
     if (missing.length === 0) return;
     const got = returned.length === 0 ? 'no outputs' : `only ${returned.join(', ')}`;
@@ -126,7 +133,7 @@ export class Outcome {
   /** The response that has the function polled. @throws if the function cannot be polled */
   pending(begun: Begun): Response {
     const { request, kind, waitingTime, now } = this.#task;
-    if (!kind.handlers.poll) refuse('pending: the handler has no poll');
+    if (!kind.handlers.poll) failWith('pending: the handler has no poll');
     const { RequestType: requestType } = request;
     expectTimeToPoll({ requestType, pending: begun.Pending, time: waitingTime, now: now() });
     return pending(request, begun);
@@ -136,8 +143,8 @@ export class Outcome {
    * Deletes what the request has made, unless CloudFormation will do so, and makes the answer to a failure.
    */
   async failed(error: unknown): Promise<Response> {
-    this.#problems.push(messageOf(error));
-    let fate: Fate = NOTHING_MADE;
+    this.#problems.push(formatError(error));
+    let fate: PlaceholderId = NOTHING_MADE;
     for (const made of this.#leftToDelete()) {
       try {
         const returned = await this.#task.kind.handlers.delete(made.about);
@@ -145,7 +152,7 @@ export class Outcome {
           this.#problems.push(`"${idOf(made)}" is being deleted, and nobody waits until it is done`);
         }
       } catch (reason) {
-        this.#problems.push(`"${idOf(made)}" was made and not deleted: ${messageOf(reason)}`);
+        this.#problems.push(`"${idOf(made)}" was made and not deleted: ${formatError(reason)}`);
         fate = UNKNOWN;
       }
     }
@@ -157,7 +164,7 @@ export class Outcome {
    * noted.
    */
   cutOff(reason: unknown): Response {
-    this.#problems.push(messageOf(reason));
+    this.#problems.push(formatError(reason));
     for (const made of this.#leftToDelete()) this.#problems.push(`"${idOf(made)}" may be left behind`);
     const response = this.#failure(UNKNOWN);
     this.#answeredId = response.PhysicalResourceId;
@@ -199,7 +206,7 @@ export class Outcome {
   }
 
   /** @param fate the id after a failed Create that has made nothing with an id */
-  #failure(fate: Fate): Response {
+  #failure(fate: PlaceholderId): Response {
     const { request, lambdaContext, secrets } = this.#task;
     return failed({
       request,

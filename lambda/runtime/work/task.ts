@@ -1,5 +1,5 @@
 /** A request to be worked on, and what its properties mean for the author's methods and for the thing. */
-import { readBy, replaceOnOf, type Kind } from './kind';
+import { readBy, replaceOnOf, type HandlerDefinition } from './kind';
 import type { Issue } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
 import { asGiven } from '../../../src/contract/validate';
@@ -8,14 +8,14 @@ import { authorsProperties, restoredProperties } from '../../../src/wire/propert
 import type { WaitingTime } from '../../shared/protocol/deadline';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
 import type { Secrets } from '../../shared/secrets';
-import { isText } from '../../shared/values';
+import { isNonEmptyString } from '../../shared/values';
 import { changedNames, differencesOf, identityOf, type Difference, type Identity } from '../things/identity';
 import type { Logger, ResourceRequest } from '../types';
 import type { LastUpdates } from '../update/last-updates';
 
-export interface Task {
+export interface RequestContext {
   readonly request: CustomResourceRequest;
-  readonly kind: Kind;
+  readonly kind: HandlerDefinition;
   readonly log: Logger;
   /** What the log and reasons must not show. Secret outputs are added to it. */
   readonly secrets: Secrets;
@@ -30,7 +30,7 @@ export interface Task {
 }
 
 /** What a task is about. */
-export interface Subject {
+export interface ResolvedProperties {
   /** What every method gets. */
   readonly methodRequest: ResourceRequest;
   /** What tells the thing with the new properties from other things. */
@@ -46,7 +46,7 @@ export interface Subject {
 /** Client tokens of AWS APIs have at least 32 characters, and often at most 64. */
 const TOKEN_LENGTH = 32;
 
-export async function subjectOf(task: Task): Promise<Subject> {
+export async function subjectOf(task: RequestContext): Promise<ResolvedProperties> {
   const { request, kind, signal, deadline, waitingTime, log, lambdaContext } = task;
   const { RequestType, RequestId, StackId, LogicalResourceId, ResourceType, ResponseURL } = request;
   const { ResourceProperties: sent, OldResourceProperties: oldSent } = request;
@@ -72,7 +72,7 @@ export async function subjectOf(task: Task): Promise<Subject> {
     issues: [...properties.issues, ...oldProperties.issues],
     defaultPhysicalResourceId: wanted.defaultId,
     owner,
-    owns: (mark: unknown) => isText(mark) && withoutStackUuid(mark) === withoutStackUuid(owner),
+    owns: (mark: unknown) => isNonEmptyString(mark) && withoutStackUuid(mark) === withoutStackUuid(owner),
     idempotencyToken: sha256(tokenSource).slice(0, TOKEN_LENGTH),
     sentAt: new Date(waitingTime.sentAt),
     signal,

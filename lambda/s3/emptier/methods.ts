@@ -6,7 +6,7 @@ import { reasonToStay } from './way-out';
 import { blockWriters, letWritersIn } from './writers';
 import type { EmptierProperties } from '../../../src/wire/s3';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
-import { membersOf } from '../../shared/values';
+import { toRecord } from '../../shared/values';
 import { isMissing } from '../shared/errors';
 import { inParallel } from '../shared/in-parallel';
 import type { Deps, Place } from '../shared/place';
@@ -98,7 +98,7 @@ async function runFor(
   } catch (error) {
     // What is wrong besides is found again by the next run.
     if (timeIsUp.aborted) return { pending: progress };
-    const { message, cause } = membersOf(error);
+    const { message, cause } = toRecord(error);
     if (isMissing(cause)) return log.info('there is no such bucket', { bucket });
     await letWritersIn({ ...place, signal });
     throw new Error(

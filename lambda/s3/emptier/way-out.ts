@@ -4,7 +4,7 @@
  */
 import { GetBucketTaggingCommand } from '@aws-sdk/client-s3';
 import { EMPTIER_TAG } from '../../../src/wire/s3';
-import { messageOf } from '../../shared/reason';
+import { formatError } from '../../shared/reason';
 import { isMissing } from '../shared/errors';
 import { patiently } from '../shared/patience';
 import type { Place } from '../shared/place';
@@ -23,7 +23,7 @@ export async function reasonToStay(
 ): Promise<string | undefined> {
   if (importedBucketName !== undefined) {
     // Without the right to know it, as while IAM settles, nobody can tell: the bucket has other users.
-    const status = await stackStatus().catch((error: unknown) => `unknown: ${messageOf(error)}`);
+    const status = await stackStatus().catch((error: unknown) => `unknown: ${formatError(error)}`);
     return status === 'DELETE_IN_PROGRESS'
       ? undefined
       : `an imported bucket is emptied when its whole stack is deleted, and this one is ${status}`;

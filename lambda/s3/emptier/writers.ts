@@ -3,7 +3,7 @@
  * those that are there.
  */
 import { DeleteBucketPolicyCommand, GetBucketPolicyCommand, PutBucketPolicyCommand } from '@aws-sdk/client-s3';
-import { isRecord, membersOf } from '../../shared/values';
+import { isRecord, toRecord } from '../../shared/values';
 import { isMissing } from '../shared/errors';
 import type { Place } from '../shared/place';
 
@@ -58,7 +58,7 @@ async function policyOf({ s3, bucket, signal }: Place): Promise<Readonly<Record<
     const { Policy = '{}' } = await s3.send(new GetBucketPolicyCommand({ Bucket: bucket }), {
       abortSignal: signal,
     });
-    return membersOf(JSON.parse(Policy));
+    return toRecord(JSON.parse(Policy));
   } catch (error) {
     if (isMissing(error)) return {};
     throw error;

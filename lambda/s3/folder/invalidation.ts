@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import type { CacheBehavior, CloudFront, DistributionConfig } from '@aws-sdk/client-cloudfront';
 import type { FolderProperties } from '../../../src/wire/s3';
 import type { ResourceRequest } from '../../runtime';
-import { membersOf } from '../../shared/values';
+import { toRecord } from '../../shared/values';
 import type { StackView } from '../shared/stack-view';
 
 /** Loads Lambda's own SDK on first use, because not every folder has a distribution. */
@@ -96,8 +96,8 @@ async function send(
 }
 
 function classify(error: unknown): 'transient' | 'denied' | 'permanent' {
-  const { name, code, $metadata } = membersOf(error);
-  const status = Number(membersOf($metadata).httpStatusCode);
+  const { name, code, $metadata } = toRecord(error);
+  const status = Number(toRecord($metadata).httpStatusCode);
   if (status === 403) return 'denied';
   const isBusy = status >= 500 || status === 429 || /Throttl|TooMany|Timeout/.test(String(name));
   // Node.js reports a broken connection with a code such as ECONNRESET.

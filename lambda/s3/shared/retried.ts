@@ -2,7 +2,7 @@
 import { S3ServiceException } from '@aws-sdk/client-s3';
 import { isBusy, isConflict, isNoSuchKey } from './errors';
 import type { Place } from './place';
-import { membersOf } from '../../shared/values';
+import { toRecord } from '../../shared/values';
 
 const MOST_TRIES = 6;
 
@@ -34,6 +34,6 @@ export async function retried<T>(place: Place, work: (tries: number) => Promise<
 /** S3 was busy, or a connection broke: its error has a code of Node.js, or is a time-out. */
 function isPassing(cause: unknown): boolean {
   if (cause instanceof S3ServiceException) return isBusy(cause) || cause.name === 'RequestTimeout';
-  const { code, name } = membersOf(cause);
+  const { code, name } = toRecord(cause);
   return code !== undefined || name === 'TimeoutError';
 }

@@ -3,7 +3,7 @@
  */
 import type { ReceivedRequest } from './request';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
-import { isText, membersOf } from '../values';
+import { isNonEmptyString, toRecord } from '../values';
 
 /** From when to when CloudFormation waits for the answer to a request, in ms since the epoch. */
 export interface WaitingTime {
@@ -34,7 +34,7 @@ export function timetableOf(request: ReceivedRequest, lambdaContext: unknown, no
 
 /** How long Lambda lets the invocation go on; undefined outside of Lambda. */
 export function remainingMs(lambdaContext: unknown): number | undefined {
-  const { getRemainingTimeInMillis } = membersOf(lambdaContext);
+  const { getRemainingTimeInMillis } = toRecord(lambdaContext);
   if (typeof getRemainingTimeInMillis !== 'function') return undefined;
   return Number(getRemainingTimeInMillis.call(lambdaContext));
 }
@@ -72,7 +72,7 @@ function timeIn(text: string | undefined): number | undefined {
 
 /** `ServiceTimeout` is 1 to 3,600 seconds, as text. Anything else counts as 3,600. */
 function serviceTimeoutMs(value: unknown): number {
-  const seconds = isText(value) ? Number(value) : NaN;
+  const seconds = isNonEmptyString(value) ? Number(value) : NaN;
   const isAllowed = seconds >= 1 && seconds <= MAX_SERVICE_TIMEOUT_SECONDS;
   return (isAllowed ? seconds : MAX_SERVICE_TIMEOUT_SECONDS) * 1000;
 }

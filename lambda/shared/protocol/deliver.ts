@@ -1,5 +1,5 @@
 /** Delivers an answer: tries again as long as that can help, and logs why a try failed. */
-import { messageOf } from '../reason';
+import { formatError } from '../reason';
 import type { Logger } from '../types';
 
 /** Most time for one try. After that, a connection has never been answered. */
@@ -53,6 +53,6 @@ async function refusalOf(put: () => Promise<number>): Promise<Refusal | undefine
     return { cause: `status ${status}${explanation}`, isFinal: status < 500 && status !== 429 };
   } catch (error) {
     const advice = 'no route to S3? In a VPC: gateway endpoint, NAT, DNS, proxy; not IAM';
-    return { cause: `${messageOf(error)}: ${advice}`, isFinal: false };
+    return { cause: `${formatError(error)}: ${advice}`, isFinal: false };
   }
 }

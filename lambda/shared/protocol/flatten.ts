@@ -1,5 +1,5 @@
 /** Outputs as CloudFormation reads them: one object without nesting, of strings and lists of strings. */
-import { refuse } from '../reason';
+import { failWith } from '../reason';
 import { isPlain, typeName } from '../values';
 
 export type Data = Readonly<Record<string, string | string[]>>;
@@ -7,7 +7,7 @@ export type Data = Readonly<Record<string, string | string[]>>;
 /** @throws for anything but an object literal or parsed JSON */
 export function plainOutputs(outputs: unknown): Readonly<Record<string, unknown>> {
   if (isPlain(outputs)) return outputs;
-  refuse(`outputs must be a plain object, got ${typeName(outputs)}; return { name: value }`);
+  failWith(`outputs must be a plain object, got ${typeName(outputs)}; return { name: value }`);
 }
 
 /** @throws an error that names the output and the fix, when a value cannot be sent as it is */
@@ -37,8 +37,8 @@ function addMembers({ data, members, path, around }: Level): void {
       addMembers({ data, members: value, path: names, around: [...around, value] });
       continue;
     }
-    if (key.split('.').includes('')) refuse(`output "${key}" has an empty name`);
-    if (key in data) refuse(`output "${key}" is there twice: dots join nested names`);
+    if (key.split('.').includes('')) failWith(`output "${key}" has an empty name`);
+    if (key in data) failWith(`output "${key}" is there twice: dots join nested names`);
     data[key] = Array.isArray(value)
       ? Array.from(value, (item, index) => scalar(item, `${key}[${index}]`))
       : scalar(value, key);
@@ -52,5 +52,5 @@ const FIX =
 function scalar(value: unknown, key: string): string {
   if (typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return String(value);
   const what = isPlain(value) ? 'an object in a list, or in itself' : typeName(value);
-  refuse(`output "${key}" is ${what}: ${FIX}`);
+  failWith(`output "${key}" is ${what}: ${FIX}`);
 }

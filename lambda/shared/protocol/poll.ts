@@ -16,8 +16,8 @@
  */
 import type { WaitingTime } from './deadline';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
-import { duration, refuse } from '../reason';
-import { isRecord, isText, membersOf } from '../values';
+import { duration, failWith } from '../reason';
+import { isRecord, isNonEmptyString, toRecord } from '../values';
 
 /**
  * What a function has begun.
@@ -66,8 +66,8 @@ export function pollEvent(request: object, poll: Poll): PollEvent {
 }
 
 export function isPollEvent(event: unknown): event is PollEvent {
-  const { RequestType, Poll: poll, Request } = membersOf(event);
-  return RequestType === POLL && isText(membersOf(poll).PhysicalResourceId) && isRecord(Request);
+  const { RequestType, Poll: poll, Request } = toRecord(event);
+  return RequestType === POLL && isNonEmptyString(toRecord(poll).PhysicalResourceId) && isRecord(Request);
 }
 
 export const LEAST_PAUSE_MS = 5_000;
@@ -101,7 +101,7 @@ interface Waiting {
 
 /** @throws when there is no time left for another poll */
 export function expectTimeToPoll(waiting: Waiting): void {
-  if (waiting.now >= lastPollAt(waiting.time)) refuse(timeIsOverText(waiting));
+  if (waiting.now >= lastPollAt(waiting.time)) failWith(timeIsOverText(waiting));
 }
 
 /** What an author raises if CloudFormation has not waited long enough. */

@@ -7,7 +7,7 @@
  */
 import { isPollEvent, type Poll } from './poll';
 import type { Properties, RequestType } from '../types';
-import { isRecord, isText, membersOf, typeName } from '../values';
+import { isRecord, isNonEmptyString, toRecord, typeName } from '../values';
 
 /**
  * A request as it came, with CloudFormation's own names. A text that is missing is empty.
@@ -42,13 +42,13 @@ export interface CustomResourceRequest extends ReceivedRequest {
 }
 
 /** @see https://docs.aws.amazon.com/lambda/latest/dg/with-sns.html */
-export function requestIn(event: unknown): ReceivedRequest {
+export function parseRequest(event: unknown): ReceivedRequest {
   if (isPollEvent(event)) return { ...parsed(event.Request), poll: event.Poll };
-  const { Records } = membersOf(event);
+  const { Records } = toRecord(event);
   if (!Array.isArray(Records)) return parsed(event);
   // SNS sends one message in each event.
-  const { Message, Timestamp } = membersOf(membersOf(Records[0]).Sns);
-  return { ...parsed(parsedJson(Message)), publishedAt: isText(Timestamp) ? Timestamp : undefined };
+  const { Message, Timestamp } = toRecord(toRecord(Records[0]).Sns);
+  return { ...parsed(parsedJson(Message)), publishedAt: isNonEmptyString(Timestamp) ? Timestamp : undefined };
 }
 
 function parsedJson(text: unknown): unknown {
@@ -62,15 +62,15 @@ function parsedJson(text: unknown): unknown {
 const REQUEST_TYPES: readonly RequestType[] = ['Create', 'Update', 'Delete'];
 
 function parsed(event: unknown): ReceivedRequest {
-  const asSent = membersOf(event);
+  const asSent = toRecord(event);
   const faults: string[] = [];
   const expect = (isGood: boolean, field: string, expected: string): void => {
     if (!isGood) faults.push(`${field}: expected ${expected}, got ${typeName(asSent[field])}`);
   };
   const text = (field: string): string => {
     const value = asSent[field];
-    expect(isText(value), field, 'a text');
-    return isText(value) ? value : '';
+    expect(isNonEmptyString(value), field, 'a text');
+    return isNonEmptyString(value) ? value : '';
   };
   const RequestType = REQUEST_TYPES.find((known) => known === asSent.RequestType);
   expect(RequestType !== undefined, 'RequestType', 'Create, Update or Delete');
@@ -82,8 +82,8 @@ function parsed(event: unknown): ReceivedRequest {
     ResourceType: text('ResourceType'),
     PhysicalResourceId: RequestType === 'Create' ? '' : text('PhysicalResourceId'),
     ResponseURL: isUsableUrl(asSent.ResponseURL) ? asSent.ResponseURL : '',
-    ResourceProperties: membersOf(asSent.ResourceProperties),
-    OldResourceProperties: membersOf(asSent.OldResourceProperties),
+    ResourceProperties: toRecord(asSent.ResourceProperties),
+    OldResourceProperties: toRecord(asSent.OldResourceProperties),
   };
   // Nothing that comes with a Delete may keep a stack from being deleted.
   if (RequestType !== 'Delete') {
@@ -98,7 +98,7 @@ function parsed(event: unknown): ReceivedRequest {
  * Whether an answer can be sent there. Parsing rewrites some URLs, but the signature covers them as they are.
  */
 function isUsableUrl(value: unknown): value is string {
-  return isText(value) && /^https?:\/\/[\w.:[\]-]+[!-~]*$/i.test(value) && URL.canParse(value);
+  return isNonEmptyString(value) && /^https?:\/\/[\w.:[\]-]+[!-~]*$/i.test(value) && URL.canParse(value);
 }
 
 /** @throws an error that names every field that is wrong */

@@ -3,9 +3,9 @@ import type { Data } from './flatten';
 import type { Begun } from './poll';
 import type { ReceivedRequest } from './request';
 import { MAX_RESPONSE_BYTES, PENDING } from '../../../src/wire';
-import { readable, refuse, shortened, withFix } from '../reason';
+import { readable, failWith, shortened, withFix } from '../reason';
 import type { Secrets } from '../secrets';
-import { bytesOf, membersOf } from '../values';
+import { countJsonBytes, toRecord } from '../values';
 
 /** The names of the members are CloudFormation's. */
 export interface Response extends Partial<Begun> {
@@ -35,13 +35,13 @@ export function succeeded({ request, physicalId, noEcho, data }: Success): Respo
     NoEcho: noEchoIn(request, noEcho),
     Data: data,
   };
-  const bytes = bytesOf(response);
+  const bytes = countJsonBytes(response);
   if (bytes <= MAX_RESPONSE_BYTES) return response;
   const sizes = Object.entries(data ?? {})
-    .map(([name, value]) => ({ name, bytes: bytesOf(value) }))
+    .map(([name, value]) => ({ name, bytes: countJsonBytes(value) }))
     .sort((a, b) => b.bytes - a.bytes)
     .map((output) => `${output.name} ${output.bytes}`);
-  refuse(`response of ${bytes} bytes, at most ${MAX_RESPONSE_BYTES} allowed; by output: ${sizes.join(',')}`);
+  failWith(`response of ${bytes} bytes, at most ${MAX_RESPONSE_BYTES} allowed; by output: ${sizes.join(',')}`);
 }
 
 /**
@@ -51,9 +51,9 @@ export function succeeded({ request, physicalId, noEcho, data }: Success): Respo
  */
 export function pending(request: ReceivedRequest, begun: Begun): Response {
   const response: Response = { Status: PENDING, ...repeated(request), ...begun };
-  if (bytesOf(response) <= MAX_RESPONSE_BYTES) return response;
+  if (countJsonBytes(response) <= MAX_RESPONSE_BYTES) return response;
   const fix = 'keep what is large elsewhere, and return where it is';
-  refuse(`pending: expected at most 2.5 KB, got ${bytesOf(begun.Pending)} bytes; ${fix}`);
+  failWith(`pending: expected at most 2.5 KB, got ${countJsonBytes(begun.Pending)} bytes; ${fix}`);
 }
 
 interface Failure {
@@ -75,13 +75,13 @@ export function failed({ request, physicalId, noEcho, message, place, secrets }:
     NoEcho: noEchoIn(request, noEcho),
   };
   const quotes = 2;
-  const room = MAX_RESPONSE_BYTES - bytesOf({ ...response, Reason: place }) + quotes;
+  const room = MAX_RESPONSE_BYTES - countJsonBytes({ ...response, Reason: place }) + quotes;
   return { ...response, Reason: shortened(readable(secrets.hide(readable(withFix(message)))), room) + place };
 }
 
 /** Where the log of an invocation is, for people who read the events of a failed stack. */
 export function placeOf(lambdaContext: unknown): string {
-  const { logGroupName, logStreamName, awsRequestId } = membersOf(lambdaContext);
+  const { logGroupName, logStreamName, awsRequestId } = toRecord(lambdaContext);
   const stream = `log group ${String(logGroupName)}, log stream ${String(logStreamName)}`;
   return ` (${stream}, request ${String(awsRequestId)})`;
 }

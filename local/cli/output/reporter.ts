@@ -2,7 +2,7 @@
 import { maskedJson } from './mask';
 import { Progress } from './progress';
 import { Screen } from './screen';
-import { handlersId } from '../../../src/wire';
+import { stripIdSuffix } from '../../../src/wire';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
 import { ownWords } from '../../cloudformation/protocol/texts';
@@ -106,7 +106,7 @@ function hintFor(result: StackResult, { logs, watch, state }: TextOptions): stri
 function hintOfRename(events: readonly StackEvent[]): string | undefined {
   const things = events
     .filter(({ type }) => isCustomResource(type))
-    .map((event) => ({ ...event, id: handlersId(event.physicalId ?? '') }));
+    .map((event) => ({ ...event, id: stripIdSuffix(event.physicalId ?? '') }));
   for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {
     const heir = things.find(
       (made) =>

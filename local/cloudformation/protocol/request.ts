@@ -4,7 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref.html
  */
 import { failedText, INVALID_PHYSICAL_ID, RESPONSE_TOO_LONG } from './texts';
-import { isText } from '../../../lambda/shared/values';
+import { isNonEmptyString } from '../../../lambda/shared/values';
 import { MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES, MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
 import { isRecord, jsonOrText } from '../../json';
 import { Outcome } from '../resources/resource-provider';
@@ -72,7 +72,7 @@ export function readResponse(body: string, request: CustomResourceRequest): Outc
   }
   const { Status: status, PhysicalResourceId: physicalId, Reason: reason } = response;
   if (status !== 'SUCCESS' && status !== 'FAILED') return refused('Invalid Status: must be SUCCESS or FAILED');
-  const isId = isText(physicalId) && Buffer.byteLength(physicalId) <= MAX_PHYSICAL_ID_BYTES;
+  const isId = isNonEmptyString(physicalId) && Buffer.byteLength(physicalId) <= MAX_PHYSICAL_ID_BYTES;
   if (!isId) return refused(INVALID_PHYSICAL_ID);
   if (status === 'FAILED') {
     if (typeof reason !== 'string') return refused('Invalid Reason: a FAILED response must give one');

@@ -1,5 +1,5 @@
-import { messageOf, readable, shortened } from '../../../lambda/shared/reason';
-import { bytesOf } from '../../../lambda/shared/values';
+import { formatError, readable, shortened } from '../../../lambda/shared/reason';
+import { countJsonBytes } from '../../../lambda/shared/values';
 
 class ConflictException extends Error {
   public override readonly name = 'ConflictException';
@@ -74,14 +74,14 @@ describe('messageOf', () => {
       'an unreadable value was thrown',
     ],
   ])('%s', (_case, thrown, message) => {
-    expect(messageOf(thrown)).toBe(message);
+    expect(formatError(thrown)).toBe(message);
   });
 
   test('a cause that is its own cause ends', () => {
     const error = new Error('a');
     error.cause = error;
 
-    expect(messageOf(error)).toBe('a');
+    expect(formatError(error)).toBe('a');
   });
 });
 
@@ -91,7 +91,7 @@ test('of many causes, 20 messages are enough', () => {
     'all',
   );
 
-  expect(messageOf(error).split('; caused by: ')).toHaveLength(20);
+  expect(formatError(error).split('; caused by: ')).toHaveLength(20);
 });
 
 describe('readable', () => {
@@ -122,7 +122,7 @@ describe('shortened', () => {
   test.each([20, 40, 41, 42, 43, 200])('leaves out the middle, between characters: %d bytes as JSON', (mostBytes) => {
     const text = shortened(`what failed ${'é😀"\n\\'.repeat(100)} why`, mostBytes);
 
-    expect(bytesOf(text)).toBeLessThanOrEqual(mostBytes);
+    expect(countJsonBytes(text)).toBeLessThanOrEqual(mostBytes);
     expect(text).toMatch(/^what .* … .*y$/s);
     expect(text).not.toMatch(/\p{Cs}/u);
   });

@@ -3,7 +3,7 @@ import { DEFAULT_ZONE, VERSIONS, type Declared, type VersionName } from './contr
 import { Service, STRANGER, type Author, type Fault, type Thing } from './service';
 import { Stack, type Circumstances, type Deployed, type Presence } from './stack';
 import { selectVariants, type Variants } from '../../../../local/cloudformation/protocol/variants';
-import { handlersId } from '../../../../src/wire';
+import { stripIdSuffix } from '../../../../src/wire';
 
 /** One deployment, and what happens before it. */
 export interface Step extends Declared {
@@ -71,7 +71,7 @@ export class Lifecycle {
     const deployed = await this.#stack.deploy(VERSIONS[version], step, presence, attempt);
     const ending = deployed.wasSkipped ? 'stuck' : deployed.hasFailed ? 'rolled back' : 'deployed';
     const { physicalId = '', cloud } = this.#stack;
-    const thing = service.things.get(handlersId(physicalId));
+    const thing = service.things.get(stripIdSuffix(physicalId));
     const problems = [
       deployed.hasFailed ? this.#judgeRollback(thing, deployed) : this.#judgeSuccess(thing, step),
       ...this.#judgeOthers(thing, step, deployed),
@@ -167,7 +167,7 @@ export class Lifecycle {
 
   #isLetGo({ id }: Thing): boolean {
     return this.#stack.cloud.events.some(
-      ({ physicalId = '', status }) => status === 'DELETE_SKIPPED' && handlersId(physicalId) === id,
+      ({ physicalId = '', status }) => status === 'DELETE_SKIPPED' && stripIdSuffix(physicalId) === id,
     );
   }
 }

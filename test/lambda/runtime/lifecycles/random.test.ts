@@ -7,7 +7,7 @@ import * as fc from 'fast-check';
 import { VERSIONS, type VersionName } from './contracts';
 import { Lifecycle, type Scenario, type Step } from './lifecycle';
 import { FAULTS, hasUniqueNames, NAMINGS, READS } from './service';
-import { thingOf } from '../../../../lambda/runtime/things/thing';
+import { parsePhysicalId } from '../../../../lambda/runtime/things/thing';
 import { DEFAULT_VARIANTS, selectVariants, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
 
 /** Lifecycles under the default variant. The other variants share half as many. */
@@ -69,7 +69,7 @@ function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
         hasUniqueNames(scenario) &&
         (naming !== 'key' || read === 'by name' || deletesByName);
   if (isImpossible) version = 'first';
-  const current = held && thingOf(held.physicalId);
+  const current = held && parsePhysicalId(held.physicalId);
   const editsContract = held !== undefined && version !== held.step.version;
   const mustKeepValues =
     held !== undefined &&
@@ -113,7 +113,7 @@ function isBeyondReverseUpdate(step: Step, scenario: Scenario, lifecycle: Lifecy
   // With the zone in `replaceOn`, `create` appends it to the key.
   const isNamedAnew =
     scenario.naming === 'key' &&
-    (held.step.version === 'zones replace') === (thingOf(held.physicalId).id === held.step.key);
+    (held.step.version === 'zones replace') === (parsePhysicalId(held.physicalId).id === held.step.key);
   return losesOriginal || isNamedAnew || attemptedKey !== key || mayGoBack(scenario, lifecycle);
 }
 

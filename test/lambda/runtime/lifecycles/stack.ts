@@ -13,7 +13,7 @@ import type { Put } from '../../../../lambda/shared/protocol/put';
 import { Secrets } from '../../../../lambda/shared/secrets';
 import type { CustomResourceRequest } from '../../../../local/cloudformation/protocol/request';
 import type { Variants } from '../../../../local/cloudformation/protocol/variants';
-import { handlersId, NOTHING_MADE } from '../../../../src/wire';
+import { stripIdSuffix, NOTHING_MADE } from '../../../../src/wire';
 import { aThing, ScriptedCloud } from '../../../local/support/scripted-cloud';
 import { aFailure, aSuccess } from '../../../support/records';
 import { aContext } from '../../../support/requests';
@@ -124,7 +124,7 @@ export class Stack {
     const put: Put = async (_url, { body }) => {
       const { PhysicalResourceId: id, ...rest }: { PhysicalResourceId: string } = JSON.parse(body);
       const isAdopted = this.circumstances.isAdopted === true && request.RequestType === 'Create';
-      this.cloud.answer(request, { ...rest, PhysicalResourceId: isAdopted ? handlersId(id) : id });
+      this.cloud.answer(request, { ...rest, PhysicalResourceId: isAdopted ? stripIdSuffix(id) : id });
       return 200;
     };
     await this.#invoke({ ...request, ResponseURL: `${ORIGIN}/key?X-Amz-Signature=${(this.#count += 1)}` }, put);

@@ -3,7 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LastUpdates, type UpdateNote } from '../../../../lambda/runtime/update/last-updates';
-import { expectRequest, requestIn } from '../../../../lambda/shared/protocol/request';
+import { expectRequest, parseRequest } from '../../../../lambda/shared/protocol/request';
 import { anUpdate, aSignedUrl } from '../../../support/requests';
 
 let folder: string;
@@ -13,7 +13,7 @@ beforeEach(() => {
 
 /** Each request comes to a new process. */
 function begin(from: string, to: string, fields: object = {}): UpdateNote {
-  const request = requestIn(
+  const request = parseRequest(
     anUpdate({
       ResponseURL: aSignedUrl('https://s3.example'),
       OldResourceProperties: { name: from },

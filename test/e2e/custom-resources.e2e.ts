@@ -1,6 +1,6 @@
 /**
- * Custom resources that call AWS, with the command line of this package: functions run here, everything else
- * is the engine's.
+ * Deploys custom resources that call AWS with this package's CLI. Functions run locally, and the engine provides
+ * everything else.
  */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -18,7 +18,7 @@ import { anApp } from '../src/support';
 const run = promisify(execFile);
 const CLI = join(__dirname, '../../lib-node/local/cli/main.js');
 
-/** A project of its own, with the clients that the custom resources call: Lambda would bring them. */
+/** The AWS SDK clients that the custom resources call. Lambda would provide them, so the test project installs them. */
 const CLIENTS = ['cloudwatch-logs', 'ec2', 's3', 'ssm'].map((name) => `@aws-sdk/client-${name}`);
 let project: string;
 beforeAll(async () => {
@@ -27,14 +27,27 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(project, { recursive: true }));
 
-/** @returns what the command printed @throws with that if it failed */
-async function command(name: 'deploy' | 'destroy'): Promise<string> {
+/**
+ * Runs the CLI.
+ *
+ * @returns the `result` records that it printed, one for each stack
+ * @throws an error with the CLI's output, if its exit code is not 0
+ */
+async function runCli(name: 'deploy' | 'destroy'): Promise<unknown[]> {
   const args = [CLI, name, 'cdk.out', '--endpoint', process.env.AWS_ENDPOINT_URL ?? '', '--state', 'state.json'];
-  const { stdout } = await run(process.execPath, args, { cwd: project }).catch((error: { readonly stdout: string }) => {
-    throw new Error(error.stdout);
-  });
-  return stdout;
+  const { stdout } = await run(process.execPath, [...args, '--json'], { cwd: project, maxBuffer: Infinity }).catch(
+    (error: { readonly stdout: string }) => {
+      throw new Error(error.stdout);
+    },
+  );
+  const records: { readonly record: string }[] = stdout
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  return records.filter(({ record }) => record === 'result');
 }
+
+const aResult = (stackName: string, status: string) => expect.objectContaining({ stackName, status, failed: false });
 
 function synthesize(version: number): void {
   const app = anApp({ outdir: join(project, 'cdk.out') });
@@ -43,18 +56,18 @@ function synthesize(version: number): void {
   app.synth();
 }
 
-test('a stack with all of them is created, updated and destroyed, and leaves behind what the template retains', async () => {
+test('a stack with all of them is created, updated and destroyed, and only what the template retains remains', async () => {
   synthesize(1);
-  expect(await command('deploy')).toContain('Everything: CREATE_COMPLETE, complete');
+  expect(await runCli('deploy')).toContainEqual(aResult('Everything', 'CREATE_COMPLETE'));
 
   synthesize(2);
-  expect(await command('deploy')).toContain('Everything: UPDATE_COMPLETE, complete');
+  expect(await runCli('deploy')).toContainEqual(aResult('Everything', 'UPDATE_COMPLETE'));
 
-  expect(await command('destroy')).toContain('Everything: DELETE_COMPLETE, complete');
+  expect(await runCli('destroy')).toContainEqual(aResult('Everything', 'DELETE_COMPLETE'));
   const { Stacks = [] } = await cloudFormation.send(new DescribeStacksCommand({}));
-  const left = Stacks.map(({ StackName = '' }) => StackName).filter((name) => name.startsWith('Everything-'));
+  const remaining = Stacks.map(({ StackName = '' }) => StackName).filter((name) => name.startsWith('Everything-'));
   // The template of aws-cdk-lib retains log groups.
-  expect(left.filter((name) => !name.includes('LogGroup'))).toEqual([]);
+  expect(remaining.filter((name) => !name.includes('LogGroup'))).toEqual([]);
 });
 
 test('the website of the docs deploys with no other step, in a project without its AWS clients', async () => {
@@ -62,12 +75,12 @@ test('the website of the docs deploys with no other step, in a project without i
   new WebsiteStack(app, 'Website');
   app.synth();
 
-  expect(await command('deploy')).toContain('Website: CREATE_COMPLETE, complete');
+  expect(await runCli('deploy')).toContainEqual(aResult('Website', 'CREATE_COMPLETE'));
 
   const { Buckets = [] } = await s3.send(new ListBucketsCommand({}));
   const Bucket = Buckets.find(({ Name = '' }) => Name.startsWith('website-site'))?.Name;
   const { Body } = await s3.send(new GetObjectCommand({ Bucket, Key: 'index.html' }));
   const page = readFileSync(join(__dirname, '../../examples/website/site/index.html'), 'utf8');
   expect(await Body?.transformToString()).toBe(page);
-  expect(await command('destroy')).toContain('Website: DELETE_COMPLETE, complete');
+  expect(await runCli('destroy')).toContainEqual(aResult('Website', 'DELETE_COMPLETE'));
 });

@@ -1,6 +1,5 @@
 /**
- * The whole life of the example by the real command line on an independent engine; each step starts from the
- * one before.
+ * Runs the example's whole lifecycle with the real CDK CLI on the engine. Each test continues from the previous one.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -39,24 +38,24 @@ async function run(
   });
 }
 
-/** Deploys; what came of it is read from the engine. */
+/** Deploys the stack, and reads the outcome from the engine. */
 async function deploy(context: Readonly<Record<string, string>>, exitStatus?: number) {
   await run(['deploy', '--require-approval', 'never'], context, exitStatus);
   return { status: (await describeStack(STACK)).StackStatus, events: await events(STACK) };
 }
 
-async function physicalId(): Promise<string | undefined> {
+async function findPhysicalId(): Promise<string | undefined> {
   const { StackResources } = await cloudFormation.send(new DescribeStackResourcesCommand({ StackName: STACK }));
   return StackResources?.find(({ LogicalResourceId }) => LogicalResourceId === 'User')?.PhysicalResourceId;
 }
 
-test('cdk bootstrap: the environment takes deployments', async () => {
+test('cdk bootstrap prepares the environment', async () => {
   await cdk(['bootstrap', 'aws://000000000000/us-east-1']);
 
   expect((await describeStack('CDKToolkit')).StackStatus).toBe('CREATE_COMPLETE');
 });
 
-test('cdk deploy: the role and its database are there, the outputs come from the handler', async () => {
+test('cdk deploy creates the role and its database, and the outputs come from the handler', async () => {
   const deployed = await deploy({ userName: 'app', connections: '5' });
 
   expect(deployed.status).toBe('CREATE_COMPLETE');
@@ -65,41 +64,41 @@ test('cdk deploy: the role and its database are there, the outputs come from the
   expect((await outputs(STACK)).Endpoint).toBe(`${PGHOST}:${PGPORT}`);
 });
 
-test('update in place: the role is altered and keeps its physical id', async () => {
+test('an update in place alters the role and keeps its physical ID', async () => {
   const deployed = await deploy({ userName: 'app', connections: '10' });
 
   expect(deployed.status).toBe('UPDATE_COMPLETE');
-  expect(await physicalId()).toBe('app');
+  expect(await findPhysicalId()).toBe('app');
   expect(await database.roles()).toEqual([APP]);
 });
 
-test('replacement: the new role is made, then the old one is deleted; the id tells both', async () => {
+test('a replacement creates the new role and deletes the old one, and the physical ID records both', async () => {
   const deployed = await deploy({ userName: 'shop', connections: '10' });
 
   expect(deployed.status).toBe('UPDATE_COMPLETE');
-  expect(await physicalId()).toMatch(/^shop~~[0-9a-f]{8}~~[0-9a-f]{8}~~app$/);
+  expect(await findPhysicalId()).toMatch(/^shop~~[0-9a-f]{8}~~[0-9a-f]{8}~~app$/);
   expect(await database.roles()).toEqual([SHOP]);
 });
 
-test('an update that PostgreSQL refuses: the stack rolls back with its reason and the role is as before', async () => {
+test('an update that PostgreSQL rejects rolls back with its reason, and the role is unchanged', async () => {
   const deployed = await deploy({ userName: 'shop', connections: '-5' }, 1);
 
   expect(deployed.status).toBe('UPDATE_ROLLBACK_COMPLETE');
   expect(reasons(deployed.events, 'User')).toEqual([expect.stringMatching(/invalid connection limit: -5/)]);
-  expect(await physicalId()).toMatch(/^shop~~[0-9a-f]{8}~~[0-9a-f]{8}~~app$/);
+  expect(await findPhysicalId()).toMatch(/^shop~~[0-9a-f]{8}~~[0-9a-f]{8}~~app$/);
   expect(await database.roles()).toEqual([SHOP]);
 });
 
-test('a replacement whose sibling fails: the new role goes, the old one stays', async () => {
+test('when a sibling fails after a replacement, the new role is deleted and the old one is kept', async () => {
   const deployed = await deploy({ userName: 'billing', connections: '10', sibling: 'throw' }, 1);
 
   expect(deployed.status).toBe('UPDATE_ROLLBACK_COMPLETE');
-  expect(reasons(deployed.events, 'Sibling')).toEqual([expect.stringMatching(/the sibling could not be made/)]);
-  expect(await physicalId()).toMatch(/^shop~~[0-9a-f]{8}~~[0-9a-f]{8}~~app$/);
+  expect(reasons(deployed.events, 'Sibling')).toEqual([expect.stringMatching(/the sibling could not be created/)]);
+  expect(await findPhysicalId()).toMatch(/^shop~~[0-9a-f]{8}~~[0-9a-f]{8}~~app$/);
   expect(await database.roles()).toEqual([SHOP]);
 });
 
-test('cdk destroy: nothing is left', async () => {
+test('cdk destroy deletes everything', async () => {
   const { StackId = '' } = await describeStack(STACK);
 
   await run(['destroy', '--force'], { userName: 'shop', connections: '10' });

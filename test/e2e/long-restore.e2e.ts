@@ -1,4 +1,4 @@
-/** The handler of examples/long-restore, on a real database: what becomes of an interrupted Create. */
+/** Tests how the handler of examples/long-restore deals with an interrupted Create, on a real database. */
 import { finishTable, withDatabase } from '../../examples/long-restore/database';
 import { handler } from '../../examples/long-restore/handler';
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, UNKNOWN } from '../../src/wire';
@@ -21,7 +21,7 @@ afterAll(async () => database.stop());
 
 const create = async () => handler(createEvent(RESOURCE), CONTEXT);
 const rollBack = async () => handler(deleteEvent({ ...RESOURCE, PhysicalResourceId: UNKNOWN }), CONTEXT);
-const tables = async () =>
+const listTables = async () =>
   (await database.engine.query("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")).rows;
 
 test('an unfinished table is adopted by the next Create, and dropped when that is interrupted', async () => {
@@ -30,15 +30,15 @@ test('an unfinished table is adopted by the next Create, and dropped when that i
 
   await rollBack();
 
-  expect(await tables()).toEqual([]);
+  expect(await listTables()).toEqual([]);
 });
 
-test('a retained table stays when it is declared again, and that Create is interrupted', async () => {
+test('a retained table is kept when it is declared again and that Create is interrupted', async () => {
   await create();
   await withDatabase(async (client) => finishTable(client, `${StackId}/${LogicalResourceId}`, 'orders'));
   expect(JSON.stringify(await create())).toContain('SUCCESS');
 
   await rollBack();
 
-  expect(await tables()).toEqual([{ tablename: 'orders' }]);
+  expect(await listTables()).toEqual([{ tablename: 'orders' }]);
 });

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Runs the tests of this folder against an independent engine: ministack, in a virtual environment of its own, on a free port of 127.0.0.1.
-# Arguments go to jest. Nothing is left running; the exit status is that of the tests.
+# Runs the tests in this folder against the engine: ministack, in its own virtual environment, on a free port of
+# 127.0.0.1. Arguments are passed to Jest. The script stops every process that it starts, and exits with Jest's status.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../.." && pwd)
 venv=$here/.venv
-# How long the engine may take to start, in seconds: it imports fifty services, perhaps on a busy machine.
+# How long the engine may take to start, in seconds. It imports fifty services, possibly on a busy machine.
 start_seconds=120
 
 fail() {
@@ -13,8 +13,8 @@ fail() {
   exit 1
 }
 [ -f "$root/lib/index.js" ] && [ -f "$root/assets/runtime/index.js" ] && [ -f "$root/assets/responder/index.js" ] ||
-  fail 'lib/ and assets/ must be built; run: npm run build:all'
-python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' || fail "python3 must be 3.10 or newer, got $(python3 --version 2>&1)"
+  fail 'lib/ and assets/ are not built. Run: npm run build:all'
+python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' || fail "Python 3.10 or newer is required, but python3 is $(python3 --version 2>&1)."
 
 "$root/scripts/install.sh" test/e2e/cdk
 [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
@@ -24,7 +24,7 @@ workspace=$(mktemp -d)
 engine=
 tests=
 
-# stop_group PID: ends a process with all its children, politely at first.
+# stop_group PID: stops a process and its children, first with SIGTERM and then with SIGKILL.
 stop_group() {
   kill -TERM -- "-$1" 2>/dev/null || return 0
   for _ in $(seq 30); do
@@ -35,14 +35,14 @@ stop_group() {
 }
 stop() {
   [ -z "$tests" ] || stop_group "$tests"
-  # The engine's functions are its children.
+  # The engine's functions are its child processes.
   [ -z "$engine" ] || stop_group "$engine"
   rm -rf "$workspace"
 }
 trap stop EXIT
 trap 'exit 130' INT TERM
 
-# No configuration, cache or proxy of this machine decides where a test deploys to.
+# Keep local AWS configuration, caches and proxies from changing where a test deploys.
 while read -r name; do unset "$name"; done < <(compgen -e | grep '^AWS_' || true)
 port=$("$venv/bin/python" -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
 export AWS_ENDPOINT_URL=http://127.0.0.1:$port AWS_REGION=us-east-1 AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test
@@ -51,7 +51,7 @@ export CDK_HOME=$workspace/cdk CDK_DISABLE_CLI_TELEMETRY=true
 export NO_PROXY=127.0.0.1,localhost no_proxy=127.0.0.1,localhost
 export TMPDIR=$workspace
 
-# Each in a process group of its own, so that it can be stopped with its children.
+# Give each job its own process group, so that it can be stopped with its children.
 set -m
 BIND_HOST=127.0.0.1 GATEWAY_PORT=$port IOT_MTLS_ENABLED=0 LAMBDA_ASYNC_RETRY_BASE_SECONDS=0.2 SFN_WAIT_SCALE=0.1 NODE_EXTRA_CA_CERTS= \
   "$venv/bin/ministack" >"$workspace/engine.log" 2>&1 </dev/null &
@@ -67,17 +67,17 @@ while time.monotonic() < end:
         sys.exit(0)
     except OSError:
         time.sleep(0.1)
-sys.exit(f"test/e2e: the engine must be healthy within {seconds} s, got no answer from {url}")
+sys.exit(f"test/e2e: The engine did not respond at {url} within {seconds} seconds.")
 PYTHON
 
 cd "$root"
-# The embedded database loads its parts by dynamic import. As an argument, since NODE_OPTIONS would reach the functions, too.
+# The embedded database uses dynamic imports. The flag is an argument because functions would inherit NODE_OPTIONS.
 node --experimental-vm-modules --no-warnings node_modules/jest/bin/jest.js --ci --runInBand --config "$here/jest.config.json" "$@" </dev/null &
 tests=$!
 status=0
 wait "$tests" || status=$?
 if [ "$status" -ne 0 ]; then
-  echo '--- the end of the log of the engine' >&2
+  echo '--- the last lines of the engine log' >&2
   tail -n 60 "$workspace/engine.log" >&2
 fi
 exit "$status"

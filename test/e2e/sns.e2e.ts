@@ -1,7 +1,6 @@
 /**
- * Requests over SNS: `LocalCloudFormation` plays CloudFormation, since the engine's own takes no topic.
- * Everything behind it is the engine's: the topic, the function that is subscribed, and the pre-signed URL of
- * S3 where the answer is waited for.
+ * Tests requests over SNS. `LocalCloudFormation` sends them, because the engine's CloudFormation does not accept a
+ * topic. The engine provides the topic, the subscribed function, and the presigned S3 URL that receives the response.
  */
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -10,15 +9,15 @@ import * as path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { PublishCommand, SNSClient } from '@aws-sdk/client-sns';
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
-import { answer, answerBody, createStore, responseUrl } from './support/answers';
 import { app, cdk } from './support/cdk';
 import { eventually, outputs } from './support/engine';
 import { logLines } from './support/logs';
+import { readResponse, readResponseBody, createStore, signResponseUrl } from './support/responses';
 import { CustomResourceRequest, LocalCloudFormation, RemoteProviders, StackResult } from '../../local';
 import { OutputType, ResourceProvider, TypedCustomResource } from '../../src';
 import { stripIdSuffix } from '../../src/wire';
 
-/** Between two looks for an answer, in milliseconds. */
+/** The interval between checks for a response. */
 const POLL_MS = 50;
 
 const sns = new SNSClient();
@@ -42,7 +41,9 @@ afterEach(async () => {
 
 afterAll(() => rmSync(workspace, { recursive: true, force: true }));
 
-/** CloudFormation's side of a topic: it publishes, and looks for the answer where it signed a URL for one. */
+/**
+ * CloudFormation's side of the protocol: it publishes a request, and waits for the response at the URL that it signed.
+ */
 const overSns: RemoteProviders = {
   send: async (serviceToken, request) => {
     requests.push(request);
@@ -51,10 +52,10 @@ const overSns: RemoteProviders = {
   openResponse: async () => {
     const key = randomUUID();
     return {
-      url: await responseUrl(key),
+      url: await signResponseUrl(key),
       next: async (ended) => {
         for (;;) {
-          const body = await answerBody(key);
+          const body = await readResponseBody(key);
           if (body !== undefined) return { body };
           if (ended.aborted) return new Promise(() => {});
           await delay(POLL_MS);
@@ -80,16 +81,16 @@ interface Thing {
   readonly mode?: string;
 }
 
-interface Behind {
+interface ProviderOptions {
   /** @default - the provider's topic */
   readonly serviceToken?: string;
   readonly serviceTimeout?: Duration;
 }
 
-/** An app that knows of the provider what another account knows: a topic's ARN. */
-function assemblyOf(
+/** Synthesizes an app that knows only the ARN of the provider's topic, as an app in another account would. */
+function synthesize(
   things: readonly Thing[],
-  { serviceToken = engine.Topic ?? '', serviceTimeout = Duration.seconds(60) }: Behind = {},
+  { serviceToken = engine.Topic ?? '', serviceTimeout = Duration.seconds(60) }: ProviderOptions = {},
 ) {
   const consumer = new App();
   const stack = new Stack(consumer, 'Consumer', { env: { account: '111122223333', region: 'us-east-1' } });
@@ -108,14 +109,14 @@ function assemblyOf(
   return consumer.synth();
 }
 
-function cloudFormationOf(things: readonly Thing[], behind?: Behind): LocalCloudFormation {
-  const cloudFormation = new LocalCloudFormation(assemblyOf(things, behind), { remote: overSns });
+function aCloudFormation(things: readonly Thing[], options?: ProviderOptions): LocalCloudFormation {
+  const cloudFormation = new LocalCloudFormation(synthesize(things, options), { remote: overSns });
   open.push(cloudFormation);
   return cloudFormation;
 }
 
-/** What was requested since then, as `Create`, `Update id`, `Delete id`, by the handler's own ids. */
-function requestedSince(start: number): readonly string[] {
+/** Lists the requests from index `start` on, as `Create`, `Update ID` or `Delete ID`, with the handler's own IDs. */
+function listRequests(start: number): readonly string[] {
   return requests
     .slice(start)
     .map((request) =>
@@ -126,14 +127,14 @@ function requestedSince(start: number): readonly string[] {
     );
 }
 
-function reasonsOf({ events }: StackResult): readonly string[] {
+function listReasons({ events }: StackResult): readonly string[] {
   return events.flatMap(({ status, reason }) => (status === 'CREATE_FAILED' && reason !== undefined ? [reason] : []));
 }
 
-// First, while the engine has one process of the function: only a process that worked on the request knows
-// its answer.
-test('a message that is delivered again: the process that made the thing gives the same answer, and does not make it twice', async () => {
-  /** The engine starts another process when the first one has answered, but not yet returned. */
+// This test must run first, while the engine has only one process for the function. Only the process that handled a
+// request remembers its response.
+test('when a message is delivered again, the process that created the thing repeats its response without creating another', async () => {
+  /** The engine starts another process if the first one has responded but not yet returned. */
   const deliveries = 5;
   const request = {
     RequestType: 'Create',
@@ -144,89 +145,87 @@ test('a message that is delivered again: the process that made the thing gives t
     ResourceProperties: { ServiceToken: engine.Topic, name: 'twice', size: '1' },
   };
   const key = randomUUID();
-  const message = { ...request, ResponseURL: await responseUrl(key) };
-  const answersLogged = async () =>
+  const message = { ...request, ResponseURL: await signResponseUrl(key) };
+  const countLoggedResponses = async () =>
     (await logLines(engine.FunctionLogs ?? '')).filter(
-      (line) => line.includes(request.RequestId) && line.includes('"answered"'),
+      (line) => line.includes(request.RequestId) && line.includes('"Status":"SUCCESS"'),
     ).length;
-  const again: unknown[] = [];
+  const responses: unknown[] = [];
 
   for (let delivery = 0; delivery <= deliveries; delivery += 1) {
     await publish(engine.Topic ?? '', message);
-    await eventually(async () => ((await answersLogged()) > delivery ? true : undefined));
-    again.push(await answer(key));
+    await eventually(async () => ((await countLoggedResponses()) > delivery ? true : undefined));
+    responses.push(await readResponse(key));
   }
-  const [first, ...others] = again;
+  const [first, ...others] = responses;
 
-  // It tells the call that made the thing.
+  // `call` identifies the call that created the thing.
   expect(first).toMatchObject({ Data: { call: expect.any(String) } });
   expect(others).toContainEqual(first);
 });
 
-test('create, update, replace and delete: the function in the engine answers each of them behind a signed URL', async () => {
+test('the function responds to a create, update, replacement and delete at a presigned URL', async () => {
   const start = requests.length;
-  const cloudFormation = cloudFormationOf([{ name: 'one' }]);
+  const cloudFormation = aCloudFormation([{ name: 'one' }]);
 
   expect(await cloudFormation.deploy()).toMatchObject({
     status: 'CREATE_COMPLETE',
     outputs: { Size0: '1', By0: engine.FunctionName },
   });
-  expect(await cloudFormation.deploy('Consumer', { assembly: assemblyOf([{ name: 'one', size: 2 }]) })).toMatchObject({
+  expect(await cloudFormation.deploy('Consumer', { assembly: synthesize([{ name: 'one', size: 2 }]) })).toMatchObject({
     status: 'UPDATE_COMPLETE',
     outputs: { Size0: '2' },
   });
-  expect(await cloudFormation.deploy('Consumer', { assembly: assemblyOf([{ name: 'two', size: 2 }]) })).toMatchObject({
+  expect(await cloudFormation.deploy('Consumer', { assembly: synthesize([{ name: 'two', size: 2 }]) })).toMatchObject({
     status: 'UPDATE_COMPLETE',
   });
   expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
 
-  expect(requestedSince(start)).toEqual(['Create', 'Update one', 'Update one', 'Delete one', 'Delete two']);
+  expect(listRequests(start)).toEqual(['Create', 'Update one', 'Update one', 'Delete one', 'Delete two']);
   const deleted = (await logLines(engine.FunctionLogs ?? '')).filter((line) => line.includes('"deleted"'));
   expect(deleted.map((line) => /"physicalResourceId":"(\w+)"/.exec(line)?.[1])).toEqual(['one', 'two']);
 });
 
-test('many resources at once: each gets the answer to its own request', async () => {
+test('each of many concurrent resources receives the response to its own request', async () => {
   const things = [...'abcdefgh'].map((name, index) => ({ name, size: index }));
 
-  const result = await cloudFormationOf(things).deploy();
+  const result = await aCloudFormation(things).deploy();
 
   expect(result.status).toBe('CREATE_COMPLETE');
   expect(things.map((_thing, index) => result.outputs[`Size${index}`])).toEqual(things.map(({ size }) => String(size)));
 });
 
-test('a handler that throws fails the stack with its reason, and the Delete of what was never made is acknowledged', async () => {
+test('a handler that throws fails the stack with its reason, and the Delete of the placeholder ID succeeds', async () => {
   const start = requests.length;
 
-  const result = await cloudFormationOf([{ name: 'bad', mode: 'throw' }]).deploy();
+  const result = await aCloudFormation([{ name: 'bad', mode: 'throw' }]).deploy();
 
   expect(result.status).toBe('ROLLBACK_COMPLETE');
-  expect(reasonsOf(result)).toEqual([
+  expect(listReasons(result)).toEqual([
     expect.stringMatching(
-      /^Received response status \[FAILED\] from custom resource\. Message returned: as told \(log group /,
+      /^Received response status \[FAILED\] from custom resource\. Message returned: requested failure.*log group/is,
     ),
   ]);
-  expect(requestedSince(start)).toEqual(['Create', 'Delete cdk-custom-resource-kit::nothing-made']);
+  expect(listRequests(start)).toEqual(['Create', 'Delete cdk-custom-resource-kit::nothing-made']);
 });
 
-test("a process that ends: through Lambda's queue it has a destination, and the responder answers out of the envelope", async () => {
+test("when a process exits behind Lambda's event queue, the responder unwraps the SNS message and responds", async () => {
   const start = requests.length;
 
-  const result = await cloudFormationOf([{ name: 'gone', mode: 'exit' }], { serviceToken: engine.Queued }).deploy();
+  const result = await aCloudFormation([{ name: 'gone', mode: 'exit' }], { serviceToken: engine.Queued }).deploy();
 
   expect(result.status).toBe('ROLLBACK_COMPLETE');
-  // The engine knows neither the exit status nor Runtime.ExitError.
-  expect(reasonsOf(result)).toEqual([
-    expect.stringMatching(
-      /Message returned: Worker process died \(Runtime\.HandlerError\) \(log group of function .+\)/,
-    ),
+  // The engine reports neither the exit status nor Runtime.ExitError.
+  expect(listReasons(result)).toEqual([
+    expect.stringMatching(/Worker process died.*Runtime\.HandlerError.*log group/is),
   ]);
-  expect(requestedSince(start)).toEqual(['Create', 'Delete cdk-custom-resource-kit::unknown']);
+  expect(listRequests(start)).toEqual(['Create', 'Delete cdk-custom-resource-kit::unknown']);
 });
 
-test('the answer of an earlier try is there: CloudFormation gets another one', async () => {
+test('a response from an earlier attempt is eventually overwritten', async () => {
   const key = randomUUID();
-  const there = { Status: 'SUCCESS', PhysicalResourceId: 'made' };
-  await fetch(await responseUrl(key), { method: 'PUT', body: JSON.stringify(there) });
+  const existing = { Status: 'SUCCESS', PhysicalResourceId: 'created' };
+  await fetch(await signResponseUrl(key), { method: 'PUT', body: JSON.stringify(existing) });
 
   await publish(engine.Queued ?? '', {
     RequestType: 'Create',
@@ -234,30 +233,30 @@ test('the answer of an earlier try is there: CloudFormation gets another one', a
     StackId: 'arn:aws:cloudformation:us-east-1:111122223333:stack/Consumer/00000000-0000-0000-0000-000000000000',
     ResourceType: 'Custom::Thing',
     LogicalResourceId: 'Thing',
-    ResponseURL: await responseUrl(key),
+    ResponseURL: await signResponseUrl(key),
     ResourceProperties: { ServiceToken: engine.Queued, name: 'gone', mode: 'exit' },
   });
 
-  await eventually(async () => ((await answer(key))?.Status === 'FAILED' ? true : undefined));
+  await eventually(async () => ((await readResponse(key))?.Status === 'FAILED' ? true : undefined));
 });
 
-test("the engine's SNS invokes without destinations: there, and only there, a process that ends leaves the resource waiting", async () => {
-  const result = await cloudFormationOf([{ name: 'gone', mode: 'exit' }], {
+test("the engine's SNS invokes without destinations, so there a process that exits leaves the resource waiting", async () => {
+  const result = await aCloudFormation([{ name: 'gone', mode: 'exit' }], {
     serviceTimeout: Duration.seconds(5),
   }).deploy();
 
   expect(result.status).toBe('ROLLBACK_COMPLETE');
-  expect(reasonsOf(result)).toEqual([
+  expect(listReasons(result)).toEqual([
     expect.stringMatching(/^CloudFormation did not receive a response from your Custom Resource/),
   ]);
 });
 
-test('no log holds a response URL', async () => {
+test('no log contains a response URL', async () => {
   const lines = (
     await Promise.all([engine.FunctionLogs, engine.ResponderLogs].map(async (group) => logLines(group ?? '')))
   ).flat();
 
-  expect(lines.filter((line) => line.includes('"answered"'))).not.toEqual([]);
+  expect(lines.filter((line) => line.includes('"Status":"FAILED"'))).not.toEqual([]);
   expect(
     lines.filter((line) => /X-Amz-Signature|X-Amz-Credential|cloudformation-custom-resource-response/.test(line)),
   ).toEqual([]);

@@ -1,26 +1,22 @@
-/**
- * The example's stack as the tests deploy it: with the database in its function's environment, and room for a
- * sibling that fails.
- */
+/** The example's stack, with the test database in its function's environment and an optional sibling that fails. */
 import * as path from 'node:path';
 import { App, Duration } from 'aws-cdk-lib';
 import { DatabaseUserStack } from '../../../examples/database-user/stack';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
 
-const FOR_THE_FUNCTION = ['PGHOST', 'PGPORT', 'PGSSLMODE', 'AWS_ENDPOINT_URL_SECRETS_MANAGER'];
+const FORWARDED_VARIABLES = ['PGHOST', 'PGPORT', 'PGSSLMODE', 'AWS_ENDPOINT_URL_SECRETS_MANAGER'];
 
 class TestedStack extends DatabaseUserStack {
   constructor(scope: App, id: string) {
     super(scope, id, {
-      databaseHost: 'of the environment',
+      databaseHost: 'set-by-the-environment',
       adminSecretName: 'database/admin',
       userName: String(scope.node.getContext('userName')),
       connections: Number(scope.node.getContext('connections')),
     });
     const provider = this.node.findChild('Provider');
-    if (!(provider instanceof ResourceProvider))
-      throw new Error(`${provider.node.path}: expected the example's provider`);
-    for (const name of FOR_THE_FUNCTION) provider.handlerFunction.addEnvironment(name, process.env[name] ?? '');
+    if (!(provider instanceof ResourceProvider)) throw new Error(`${provider.node.path} is not a ResourceProvider.`);
+    for (const name of FORWARDED_VARIABLES) provider.handlerFunction.addEnvironment(name, process.env[name] ?? '');
 
     const sibling: unknown = this.node.tryGetContext('sibling');
     if (sibling !== undefined) this.addSibling(String(sibling));

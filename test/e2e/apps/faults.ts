@@ -1,7 +1,4 @@
-/**
- * Providers whose handlers fail, for requests that the tests send by themselves; with `--context mode=…` also
- * a resource.
- */
+/** Providers whose handlers fail. The tests send them requests directly. `--context mode=…` adds a custom resource. */
 import * as path from 'node:path';
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import { Function } from 'aws-cdk-lib/aws-lambda';
@@ -13,13 +10,13 @@ const DRILL = '../../../demo/database-user/drill.handler';
 class FaultsStack extends Stack {
   constructor(scope: App, id: string) {
     super(scope, id);
-    const drill = this.provider('Drill', DRILL);
-    this.provider('Unloadable', 'unloadable.handler');
-    // What a VPC makes of a provider, without the VPC.
-    this.provider('Returning', DRILL).handlerFunction.addEnvironment(DELIVERY_VARIABLE, DELIVERY_RETURN);
+    const drill = this.addProvider('Drill', DRILL);
+    this.addProvider('Unloadable', 'unloadable.handler');
+    // This provider returns its responses, as one in a VPC does.
+    this.addProvider('Returning', DRILL).handlerFunction.addEnvironment(DELIVERY_VARIABLE, DELIVERY_RETURN);
     const responder = this.node.findChild('CustomResourceKitResponder').node.findChild('Function');
-    if (!(responder instanceof Function)) throw new Error(`${responder.node.path}: expected the responder's function`);
-    this.name('Responder', responder);
+    if (!(responder instanceof Function)) throw new Error(`${responder.node.path} is not a Lambda function.`);
+    this.addOutputs('Responder', responder);
 
     const mode: unknown = this.node.tryGetContext('mode');
     if (mode === undefined) return;
@@ -31,16 +28,16 @@ class FaultsStack extends Stack {
     });
   }
 
-  private provider(id: string, entry: string): ResourceProvider {
+  private addProvider(id: string, entry: string): ResourceProvider {
     const provider = new ResourceProvider(this, id, {
       handler: ProviderHandler.fromEntry(path.join(__dirname, entry)),
       timeout: Duration.seconds(4),
     });
-    this.name(id, provider.handlerFunction);
+    this.addOutputs(id, provider.handlerFunction);
     return provider;
   }
 
-  private name(id: string, handlerFunction: Function): void {
+  private addOutputs(id: string, handlerFunction: Function): void {
     new CfnOutput(this, `${id}Name`, { value: handlerFunction.functionName });
     new CfnOutput(this, `${id}Logs`, { value: handlerFunction.logGroup.logGroupName });
   }

@@ -1,4 +1,4 @@
-/** A provider whose work takes longer than one run of its function. */
+/** A provider whose work takes longer than one invocation. */
 import * as path from 'node:path';
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import { Function } from 'aws-cdk-lib/aws-lambda';
@@ -11,8 +11,8 @@ const provider = new ResourceProvider(stack, 'Slow', {
   totalTimeout: Duration.minutes(45),
 });
 const responder = stack.node.findChild('CustomResourceKitResponder').node.findChild('Function');
-if (!(responder instanceof Function)) throw new Error(`${responder.node.path}: expected the responder's function`);
-// The engine's runtime brings no SDK with it, as Lambda's does.
+if (!(responder instanceof Function)) throw new Error(`${responder.node.path} is not a Lambda function.`);
+// Unlike Lambda's runtime, the engine's does not include the AWS SDK.
 responder.addEnvironment('NODE_PATH', path.join(__dirname, '../../../node_modules'));
 
 new CfnOutput(stack, 'SlowArn', { value: provider.handlerFunction.functionArn });

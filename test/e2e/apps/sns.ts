@@ -1,6 +1,6 @@
 /**
- * A provider behind a topic; and another topic, behind which the engine plays what it leaves out: Lambda's
- * own queue between SNS and the function.
+ * A provider behind a topic. A second topic adds what the engine lacks: Lambda's event queue between SNS and the
+ * function.
  */
 import * as path from 'node:path';
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
@@ -9,7 +9,7 @@ import { Topic } from 'aws-cdk-lib/aws-sns';
 import { LambdaSubscription } from 'aws-cdk-lib/aws-sns-subscriptions';
 import { ProviderHandler, ProviderTransport, ResourceProvider } from 'cdk-custom-resource-kit';
 
-/** Gives what it got to the provider's function asynchronously, so that there are destinations. */
+/** Forwards its event to the provider's function asynchronously, so that destinations apply. */
 const QUEUE = `exports.handler = async (event) => {
   const { ENDPOINT, FUNCTION } = process.env;
   const authorization = 'AWS4-HMAC-SHA256 Credential=test/20000101/us-east-1/lambda/aws4_request, SignedHeaders=host, Signature=unchecked';
@@ -35,7 +35,7 @@ class SnsStack extends Stack {
     const queued = new Topic(this, 'QueuedTopic');
     queued.addSubscription(new LambdaSubscription(queue));
     const responder = this.node.findChild('CustomResourceKitResponder').node.findChild('Function');
-    if (!(responder instanceof Function)) throw new Error(`${responder.node.path}: expected the responder's function`);
+    if (!(responder instanceof Function)) throw new Error(`${responder.node.path} is not a Lambda function.`);
     const values = {
       Topic: provider.serviceToken,
       Queued: queued.topicArn,

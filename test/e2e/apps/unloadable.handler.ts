@@ -1,4 +1,4 @@
-/** A handler whose module cannot be loaded: what it needs is not in its environment. */
+/** A handler whose module fails to load, because an environment variable is missing. */
 import { defineHandler } from 'cdk-custom-resource-kit/runtime';
 
 const { NOWHERE } = process.env;

@@ -1,17 +1,17 @@
-/** Where the engine's asynchronous invocation is not Lambda's: asserted, so that an upgrade shows. */
+/** Asserts how the engine's asynchronous invocation differs from Lambda's, so that an upgrade reveals any change. */
 import { CreateStackCommand } from '@aws-sdk/client-cloudformation';
 import { InvokeCommand } from '@aws-sdk/client-lambda';
-import { answer, createStore, responseUrl } from '../support/answers';
 import { cloudFormation, eventually, lambda, settled } from '../support/engine';
+import { readResponse, createStore, signResponseUrl } from '../support/responses';
 
 const ROLE = 'arn:aws:iam::000000000000:role/destinations';
 
 const SOURCE = `exports.handler = async (event) => {
-  if (event.fail) throw new TypeError('as told');
+  if (event.fail) throw new TypeError('requested failure');
   return 'done';
 };`;
 
-/** Stores the record it gets under the URL of the request. */
+/** Stores the invocation record at the URL that the request contains. */
 const DESTINATION = `exports.handler = async (record) => {
   await fetch(record.requestPayload.url, { method: 'PUT', body: JSON.stringify(record) });
 };`;
@@ -32,8 +32,8 @@ beforeAll(async () => {
               Qualifier: '$LATEST',
               MaximumRetryAttempts: 0,
               DestinationConfig: {
-                OnSuccess: { Destination: arnOf('Destination') },
-                OnFailure: { Destination: arnOf('Destination') },
+                OnSuccess: { Destination: getArn('Destination') },
+                OnFailure: { Destination: getArn('Destination') },
               },
             },
           },
@@ -58,7 +58,7 @@ function aFunction(name: string, code: string) {
   };
 }
 
-function arnOf(logicalId: string) {
+function getArn(logicalId: string) {
   return { 'Fn::GetAtt': [logicalId, 'Arn'] };
 }
 
@@ -68,12 +68,12 @@ async function send(payload: unknown): Promise<void> {
   );
 }
 
-test('the record of a failure has no version, timestamp, request id, qualifier or trace, the type of the error is lost and the count is three', async () => {
-  const payload = { fail: true, url: await responseUrl('failure') };
+test('a failure record has no version, timestamp, request ID, qualifier or trace, loses the error type and counts three attempts', async () => {
+  const payload = { fail: true, url: await signResponseUrl('failure') };
 
   await send(payload);
 
-  expect(await eventually(async () => answer('failure'))).toEqual({
+  expect(await eventually(async () => readResponse('failure'))).toEqual({
     requestContext: {
       functionArn: 'arn:aws:lambda:us-east-1:000000000000:function:source',
       condition: 'RetriesExhausted',
@@ -81,14 +81,14 @@ test('the record of a failure has no version, timestamp, request id, qualifier o
     },
     requestPayload: payload,
     responseContext: { statusCode: 200, functionError: 'Unhandled' },
-    responsePayload: { errorType: 'Runtime.HandlerError', errorMessage: 'as told' },
+    responsePayload: { errorType: 'Runtime.HandlerError', errorMessage: 'requested failure' },
   });
 });
 
-test('a success has no destination', async () => {
-  await send({ url: await responseUrl('success') });
-  await send({ fail: true, url: await responseUrl('failure-after-success') });
+test('the success destination is never invoked', async () => {
+  await send({ url: await signResponseUrl('success') });
+  await send({ fail: true, url: await signResponseUrl('failure-after-success') });
 
-  await eventually(async () => answer('failure-after-success'));
-  expect(await answer('success')).toBeUndefined();
+  await eventually(async () => readResponse('failure-after-success'));
+  expect(await readResponse('success')).toBeUndefined();
 });

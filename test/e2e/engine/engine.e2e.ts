@@ -1,4 +1,4 @@
-/** Where the engine is not CloudFormation: asserted, so that an upgrade that changes one of them shows. */
+/** Asserts how the engine differs from CloudFormation, so that an upgrade reveals any change. */
 import { CreateStackCommand, DeleteStackCommand } from '@aws-sdk/client-cloudformation';
 import { createProbe, updateProbe, type Probe } from './probe';
 import { cloudFormation, describeStack, events, outputs, reasons, settled, statuses } from '../support/engine';
@@ -12,7 +12,7 @@ async function probe(wanted: Probe) {
 }
 
 test('the response URL is plain HTTP on the port of the engine and not signed', async () => {
-  const { name, status } = await probe({ work: 'answer({ Data: { url: event.ResponseURL } });', outputs: ['url'] });
+  const { name, status } = await probe({ work: 'respond({ Data: { url: event.ResponseURL } });', outputs: ['url'] });
 
   expect(status).toBe('CREATE_COMPLETE');
   const url = new URL((await outputs(name)).url ?? '');
@@ -22,9 +22,9 @@ test('the response URL is plain HTTP on the port of the engine and not signed', 
   expect(url.search).toBe('');
 });
 
-test('scalars become text as Python prints them: doubles are not in the format of CloudFormation', async () => {
+test("scalars become strings in Python's format, so doubles differ from CloudFormation's", async () => {
   const { name } = await probe({
-    work: 'answer({ Data: { properties: JSON.stringify(event.ResourceProperties) } });',
+    work: 'respond({ Data: { properties: JSON.stringify(event.ResourceProperties) } });',
     properties: { whole: 14, yes: true, nested: [{ no: false }], big: 500000000.5, small: 0.00001 },
     outputs: ['properties'],
   });
@@ -41,8 +41,8 @@ test('scalars become text as Python prints them: doubles are not in the format o
   });
 });
 
-test('a function that throws leaves the resource waiting, from then on, until its ServiceTimeout', async () => {
-  const { status, events: all } = await probe({ work: "throw new Error('no answer');" });
+test('after a function throws, the resource waits for its whole ServiceTimeout', async () => {
+  const { status, events: all } = await probe({ work: "throw new Error('no response');" });
 
   expect(status).toBe('ROLLBACK_COMPLETE');
   expect(reasons(all, 'Probe')).toEqual([
@@ -51,29 +51,29 @@ test('a function that throws leaves the resource waiting, from then on, until it
 });
 
 test('the time a handler takes does not count towards ServiceTimeout', async () => {
-  const { status } = await probe({ work: 'setTimeout(() => answer({}), 2000);' });
+  const { status } = await probe({ work: 'setTimeout(() => respond({}), 2000);' });
 
   expect(status).toBe('CREATE_COMPLETE');
 });
 
-test('the reason of a failure is given without a preface, and a failed Create is not followed by its Delete', async () => {
+test("a failure's reason has no prefix, and no Delete follows a failed Create", async () => {
   const { status, events: all } = await probe({
-    work: "answer({ Status: 'FAILED', Reason: 'refused', PhysicalResourceId: 'half-made' });",
+    work: "respond({ Status: 'FAILED', Reason: 'rejected', PhysicalResourceId: 'half-created' });",
   });
 
   expect(status).toBe('ROLLBACK_COMPLETE');
-  expect(reasons(all, 'Probe')).toEqual(['refused']);
+  expect(reasons(all, 'Probe')).toEqual(['rejected']);
   expect(statuses(all, 'Probe')).toEqual(['CREATE_IN_PROGRESS', 'CREATE_FAILED']);
 });
 
-test('an answer of more than 4,096 bytes is accepted', async () => {
-  const { status } = await probe({ work: "answer({ Data: { big: 'x'.repeat(5000) } });" });
+test('a response of more than 4,096 bytes is accepted', async () => {
+  const { status } = await probe({ work: "respond({ Data: { big: 'x'.repeat(5000) } });" });
 
   expect(status).toBe('CREATE_COMPLETE');
 });
 
-test('an answer without a physical id is accepted: the request id stands in', async () => {
-  const { status, events: all } = await probe({ work: 'answer({ PhysicalResourceId: undefined });' });
+test('a response without a physical ID is accepted, and the request ID is used instead', async () => {
+  const { status, events: all } = await probe({ work: 'respond({ PhysicalResourceId: undefined });' });
 
   expect(status).toBe('CREATE_COMPLETE');
   expect(
@@ -83,27 +83,27 @@ test('an answer without a physical id is accepted: the request id stands in', as
   ).toMatch(/^[0-9a-f-]{36}$/);
 });
 
-test("another request's identity in the answer is not noticed", async () => {
+test("a response with another request's IDs is accepted", async () => {
   const { status } = await probe({
-    work: "answer({ RequestId: 'another', StackId: 'another', LogicalResourceId: 'Another' });",
+    work: "respond({ RequestId: 'another', StackId: 'another', LogicalResourceId: 'Another' });",
   });
 
   expect(status).toBe('CREATE_COMPLETE');
 });
 
 test('an attribute that Data lacks fails the stack, as in CloudFormation', async () => {
-  const { status } = await probe({ work: 'answer({ Data: {} });', outputs: ['missing'] });
+  const { status } = await probe({ work: 'respond({ Data: {} });', outputs: ['missing'] });
 
   expect(status).toBe('ROLLBACK_COMPLETE');
 });
 
-test('the function runs in the Node of this machine, whatever its runtime says', async () => {
-  const { name } = await probe({ work: 'answer({ Data: { version: process.version } });', outputs: ['version'] });
+test('the function runs on the local Node.js, regardless of its runtime', async () => {
+  const { name } = await probe({ work: 'respond({ Data: { version: process.version } });', outputs: ['version'] });
 
   expect((await outputs(name)).version).toBe(process.version);
 });
 
-test('a topic is no ServiceToken', async () => {
+test('a topic is rejected as a ServiceToken', async () => {
   await cloudFormation.send(
     new CreateStackCommand({
       StackName: 'topic',
@@ -124,8 +124,8 @@ test('a topic is no ServiceToken', async () => {
   ]);
 });
 
-test('Delete is sent when the stack goes', async () => {
-  const { name } = await probe({ work: 'answer({});' });
+test('a Delete is sent when the stack is deleted', async () => {
+  const { name } = await probe({ work: 'respond({});' });
   const { StackId = '' } = await describeStack(name);
 
   await cloudFormation.send(new DeleteStackCommand({ StackName: name }));
@@ -139,10 +139,10 @@ test('Delete is sent when the stack goes', async () => {
   ]);
 });
 
-test('an update tells of unchanged resources, too', async () => {
-  const { name } = await probe({ work: 'answer({});', properties: { size: 1 } });
+test('an update also reports events for unchanged resources', async () => {
+  const { name } = await probe({ work: 'respond({});', properties: { size: 1 } });
 
-  expect(await updateProbe(name, { work: 'answer({});', properties: { size: 2 } })).toBe('UPDATE_COMPLETE');
+  expect(await updateProbe(name, { work: 'respond({});', properties: { size: 2 } })).toBe('UPDATE_COMPLETE');
 
   expect(statuses(await events(name), 'Function')).toEqual([
     'CREATE_IN_PROGRESS',
@@ -152,8 +152,8 @@ test('an update tells of unchanged resources, too', async () => {
   ]);
 });
 
-test('a replaced resource gets its Delete, but no event tells of it, and the stack shows no clean-up', async () => {
-  const byName = 'answer({ PhysicalResourceId: event.ResourceProperties.name });';
+test('a replaced resource receives its Delete, but there is no event for it and no cleanup status', async () => {
+  const byName = 'respond({ PhysicalResourceId: event.ResourceProperties.name });';
   const { name } = await probe({ work: byName, properties: { name: 'old' } });
 
   expect(await updateProbe(name, { work: byName, properties: { name: 'new' } })).toBe('UPDATE_COMPLETE');
@@ -168,8 +168,8 @@ test('a replaced resource gets its Delete, but no event tells of it, and the sta
   expect(statuses(all, name)).not.toContain('UPDATE_COMPLETE_CLEANUP_IN_PROGRESS');
 });
 
-test('a clean-up Delete that fails is tried once', async () => {
-  const byName = 'answer({ PhysicalResourceId: event.ResourceProperties.name });';
+test('a cleanup Delete that fails is not retried', async () => {
+  const byName = 'respond({ PhysicalResourceId: event.ResourceProperties.name });';
   const { name } = await probe({
     work: byName,
     properties: { name: 'old', onDelete: { Status: 'FAILED', Reason: 'stays' } },

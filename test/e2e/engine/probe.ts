@@ -1,48 +1,48 @@
-/** A custom resource written by hand, without this package: shows what the engine does by itself. */
+/** A custom resource that does not use this package, to show how the engine itself behaves. */
 import { CreateStackCommand, UpdateStackCommand } from '@aws-sdk/client-cloudformation';
 import { cloudFormation, settled } from '../support/engine';
 
-/** What the probe answers: plain JavaScript, since it rides in the template. Answers a Delete at once. */
+/** The start of the probe's inline JavaScript. It defines `respond`, and responds to a Delete immediately. */
 const HEAD = `
 const http = require('node:http');
 exports.handler = (event, context) => new Promise((resolve) => {
-  const answer = (fields) => {
+  const respond = (fields) => {
     const { RequestId, StackId, LogicalResourceId } = event;
     const body = JSON.stringify({ Status: 'SUCCESS', PhysicalResourceId: 'probe-1', RequestId, StackId, LogicalResourceId, ...fields });
     http.request(event.ResponseURL, { method: 'PUT', headers: { 'content-length': Buffer.byteLength(body) } }, (response) => {
       response.resume().on('end', resolve);
     }).end(body);
   };
-  if (event.RequestType === 'Delete') return answer({ PhysicalResourceId: event.PhysicalResourceId, ...event.ResourceProperties.onDelete });
+  if (event.RequestType === 'Delete') return respond({ PhysicalResourceId: event.PhysicalResourceId, ...event.ResourceProperties.onDelete });
 `;
 
 const ROLE = 'arn:aws:iam::000000000000:role/probe';
 
 export interface Probe {
-  /** What Create and Update do: JavaScript that calls \`answer\`, or does not. */
+  /** The JavaScript that runs for a Create or Update. It may call `respond`. */
   readonly work: string;
   readonly properties?: Readonly<Record<string, unknown>>;
-  /** Names of \`Data\` to show as outputs. */
+  /** The names in `Data` to expose as stack outputs. */
   readonly outputs?: readonly string[];
 }
 
-/** Creates a stack with one function and one resource; resolves to the status it ends with. */
+/** Creates a stack with one function and one custom resource, and returns its final status. */
 export async function createProbe(stackName: string, probe: Probe): Promise<string> {
   await cloudFormation.send(
-    new CreateStackCommand({ StackName: stackName, TemplateBody: JSON.stringify(template(probe)) }),
+    new CreateStackCommand({ StackName: stackName, TemplateBody: JSON.stringify(createTemplate(probe)) }),
   );
   return settled(stackName);
 }
 
-/** Updates the stack; resolves to the status it ends with. */
+/** Updates the stack, and returns its final status. */
 export async function updateProbe(stackName: string, probe: Probe): Promise<string> {
   await cloudFormation.send(
-    new UpdateStackCommand({ StackName: stackName, TemplateBody: JSON.stringify(template(probe)) }),
+    new UpdateStackCommand({ StackName: stackName, TemplateBody: JSON.stringify(createTemplate(probe)) }),
   );
   return settled(stackName);
 }
 
-function template({ work, properties, outputs = [] }: Probe) {
+function createTemplate({ work, properties, outputs = [] }: Probe) {
   return {
     Resources: {
       Function: {

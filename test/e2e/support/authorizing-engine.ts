@@ -1,7 +1,4 @@
-/**
- * A second engine, which checks every signature and every right: S3, IAM, STS and KMS as a function with a
- * role meets them.
- */
+/** A second engine that checks signatures and permissions, so S3, IAM, STS and KMS behave as for a function's role. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
@@ -10,12 +7,12 @@ import { eventually } from './engine';
 
 const ENGINE = path.join(__dirname, '../.venv/bin/ministack');
 
-/** What the engine takes for the root of its account. */
+/** The credentials that the engine treats as the account's root user. */
 export const ROOT_CREDENTIALS = { accessKeyId: 'test', secretAccessKey: 'test' };
 
 export class AuthorizingEngine {
   static async start(): Promise<AuthorizingEngine> {
-    const port = await freePort();
+    const port = await findFreePort();
     const child = spawn(ENGINE, {
       stdio: 'ignore',
       env: { ...process.env, BIND_HOST: '127.0.0.1', GATEWAY_PORT: String(port), IOT_MTLS_ENABLED: '0', AUTH: 'true' },
@@ -41,13 +38,13 @@ export class AuthorizingEngine {
   }
 }
 
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();
   server.close();
   await once(server, 'close');
-  if (!isAddress(address)) throw new Error(`expected an address with a port, got ${String(address)}`);
+  if (!isAddress(address)) throw new Error(`The server's address has no port: ${String(address)}`);
   return address.port;
 }
 

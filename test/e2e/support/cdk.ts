@@ -1,4 +1,4 @@
-/** The `cdk` command line, run as its users run it: a process of its own against the engine. */
+/** Runs the `cdk` CLI against the engine, in its own process. */
 import { execFile } from 'node:child_process';
 import * as path from 'node:path';
 
@@ -6,10 +6,12 @@ const ROOT = path.join(__dirname, '../../..');
 const CDK = path.join(ROOT, 'test/e2e/cdk/node_modules/aws-cdk/bin/cdk');
 
 export interface CdkOptions {
-  /** Given to the app besides the environment of the tests. */
+  /** Environment variables for the app, in addition to those of the tests. */
   readonly environment?: Readonly<Record<string, string>>;
   /**
-   * The exit status to expect, 0 by default; any other is an error that shows everything that was printed.
+   * The expected exit status. Any other status throws an error that includes the CLI's output.
+   *
+   * @default 0
    */
   readonly exitStatus?: number;
 }
@@ -21,17 +23,17 @@ export async function cdk(
   await new Promise<void>((resolve, reject) => {
     const env = { ...process.env, NO_COLOR: '1', CI: 'true', NODE_EXTRA_CA_CERTS: '', ...environment };
     execFile(process.execPath, [CDK, ...args, '--no-notices'], { cwd: ROOT, env }, (error, stdout, stderr) => {
-      const got = error === null ? 0 : (error.code ?? error.signal);
-      if (got === exitStatus) return resolve();
-      const fault = `expected exit status ${exitStatus}, got ${got}`;
+      const status = error === null ? 0 : (error.code ?? error.signal);
+      if (status === exitStatus) return resolve();
+      const fault = `The exit status is ${status} instead of ${exitStatus}.`;
       reject(new Error(`cdk ${args.join(' ')}: ${fault}\n${stdout}${stderr}`));
     });
   });
 }
 
 /**
- * The arguments that name an app of test/e2e/apps and where its assembly goes. Relative: the command line
- * takes quotes for its own.
+ * Returns the arguments that select an app in test/e2e/apps and its output folder. The app's paths are relative,
+ * because the CLI does not preserve quotes in `--app`.
  */
 export function app(name: string, outdir: string): readonly string[] {
   return ['--app', `node node_modules/tsx/dist/cli.mjs test/e2e/apps/${name}.ts`, '--output', outdir];

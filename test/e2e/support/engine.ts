@@ -1,6 +1,5 @@
 /**
- * The engine that `run.sh` started, as AWS's own clients see it: endpoint, region and credentials come from
- * the environment.
+ * AWS SDK clients for the engine that `run.sh` started. The endpoint, region and credentials come from the environment.
  */
 import {
   CloudFormationClient,
@@ -14,44 +13,39 @@ import { S3Client } from '@aws-sdk/client-s3';
 
 export const cloudFormation = new CloudFormationClient();
 export const lambda = new LambdaClient();
-/**
- * CloudFormation signs nothing but the host; without this, the client would sign a checksum of an empty body,
- * too.
- */
+/** CloudFormation signs only the host. By default, the client would also sign the checksum of an empty body. */
 export const s3 = new S3Client({ requestChecksumCalculation: 'WHEN_REQUIRED' });
 
-/** Between two looks at something that changes, in milliseconds. */
+/** The interval between polls. */
 const POLL_MS = 100;
 
-/**
- * What has not happened by then never will, in milliseconds: functions of these tests end after 30 s at most.
- */
-const LONGEST_MS = 120_000;
+/** How long to wait for a condition. The functions in these tests time out after 30 seconds at most. */
+const MAX_WAIT_MS = 120_000;
 
 /**
- * Looks until something is found.
+ * Polls until `find` returns a value.
  *
- * @throws when there is nothing to be found
+ * @throws if it still returns undefined after `MAX_WAIT_MS`
  */
-export async function eventually<T>(look: () => Promise<T | undefined>): Promise<T> {
-  const end = Date.now() + LONGEST_MS;
+export async function eventually<T>(find: () => Promise<T | undefined>): Promise<T> {
+  const end = Date.now() + MAX_WAIT_MS;
   while (Date.now() < end) {
-    const found = await look();
+    const found = await find();
     if (found !== undefined) return found;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
-  throw new Error(`expected to be found within ${LONGEST_MS / 1000} s, got nothing: ${String(look)}`);
+  throw new Error(`This function found nothing within ${MAX_WAIT_MS / 1000} seconds: ${String(find)}`);
 }
 
-/** The stack; of one that was deleted, only its id still finds it. */
+/** Describes a stack. A deleted stack can be found only by its ID. */
 export async function describeStack(stack: string): Promise<Stack> {
   const { Stacks } = await cloudFormation.send(new DescribeStacksCommand({ StackName: stack }));
   const [found] = Stacks ?? [];
-  if (found === undefined) throw new Error(`stack ${stack}: expected to exist, got none`);
+  if (found === undefined) throw new Error(`Stack ${stack} does not exist.`);
   return found;
 }
 
-/** The stack's status once nothing is in progress any more. */
+/** Waits until no operation is in progress, and returns the stack's status. */
 export async function settled(stack: string): Promise<string> {
   return eventually(async () => {
     const { StackStatus } = await describeStack(stack);
@@ -64,18 +58,18 @@ export async function outputs(stack: string): Promise<Readonly<Record<string, st
   return Object.fromEntries((Outputs ?? []).map(({ OutputKey, OutputValue }) => [OutputKey ?? '', OutputValue ?? '']));
 }
 
-/** The stack's events, oldest first. */
+/** Returns the stack's events, oldest first. */
 export async function events(stack: string): Promise<readonly StackEvent[]> {
   const { StackEvents } = await cloudFormation.send(new DescribeStackEventsCommand({ StackName: stack }));
   return [...(StackEvents ?? [])].reverse();
 }
 
-/** The status of each event of one resource or stack, oldest first. */
+/** Returns the statuses of one resource or stack, oldest first. */
 export function statuses(all: readonly StackEvent[], logicalId: string): readonly string[] {
   return all.filter((event) => event.LogicalResourceId === logicalId).map((event) => event.ResourceStatus ?? '');
 }
 
-/** Why resources failed, oldest first. */
+/** Returns the reasons for a resource's failures, oldest first. */
 export function reasons(all: readonly StackEvent[], logicalId: string): readonly string[] {
   return all
     .filter((event) => event.LogicalResourceId === logicalId && event.ResourceStatus?.endsWith('_FAILED'))

@@ -1,21 +1,21 @@
-/** CloudWatch Logs of the engine, by its plain JSON protocol. */
+/** Reads the engine's CloudWatch Logs through its JSON protocol. */
 
-/** Every line of a log group. */
+/** Returns every line of a log group. */
 export async function logLines(logGroup: string): Promise<readonly string[]> {
-  const answer = await ask('FilterLogEvents', { logGroupName: logGroup });
-  if (!isLog(answer)) throw new Error(`${logGroup}: expected events, got ${JSON.stringify(answer)}`);
-  return answer.events.map(({ message }) => message);
+  const body = await callApi('FilterLogEvents', { logGroupName: logGroup });
+  if (!isLog(body)) throw new Error(`The response for ${logGroup} has no events: ${JSON.stringify(body)}`);
+  return body.events.map(({ message }) => message);
 }
 
-/** The names of all log groups. */
+/** Returns the names of all log groups. */
 export async function logGroups(): Promise<readonly string[]> {
-  const answer = await ask('DescribeLogGroups', {});
-  if (!hasGroups(answer)) throw new Error(`expected log groups, got ${JSON.stringify(answer)}`);
-  return answer.logGroups.map(({ logGroupName }) => logGroupName);
+  const body = await callApi('DescribeLogGroups', {});
+  if (!hasGroups(body)) throw new Error(`The response has no log groups: ${JSON.stringify(body)}`);
+  return body.logGroups.map(({ logGroupName }) => logGroupName);
 }
 
 /** Retries as the SDK does, because the engine fails if a group changes while it is listed. */
-async function ask(operation: string, input: object, retries = 5): Promise<unknown> {
+async function callApi(operation: string, input: object, retries = 5): Promise<unknown> {
   const response = await fetch(process.env.AWS_ENDPOINT_URL ?? '', {
     method: 'POST',
     headers: {
@@ -26,8 +26,8 @@ async function ask(operation: string, input: object, retries = 5): Promise<unkno
     },
     body: JSON.stringify(input),
   });
-  const answer: unknown = await response.json();
-  return response.status >= 500 && retries > 0 ? ask(operation, input, retries - 1) : answer;
+  const body: unknown = await response.json();
+  return response.status >= 500 && retries > 0 ? callApi(operation, input, retries - 1) : body;
 }
 
 function isLog(value: unknown): value is { readonly events: readonly { readonly message: string }[] } {

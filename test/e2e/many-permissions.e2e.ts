@@ -1,6 +1,6 @@
 /**
- * What IAM is given for many resources: the engine knows every ARN, of which synth only knows how long it may
- * be.
+ * Checks the policies that IAM receives for many resources. The engine resolves every ARN, whereas synthesis only knows
+ * each one's maximum length.
  */
 import {
   GetPolicyCommand,
@@ -18,8 +18,8 @@ import { anApp, aProvider } from '../src/support';
 
 const client = new IAMClient();
 
-/** The documents of the managed policies of a role. */
-async function policiesOf(role: string): Promise<string[]> {
+/** Returns the documents of a role's managed policies. */
+async function listPolicies(role: string): Promise<string[]> {
   const { AttachedPolicies = [] } = await client.send(new ListAttachedRolePoliciesCommand({ RoleName: role }));
   return Promise.all(
     AttachedPolicies.map(async ({ PolicyArn }) => {
@@ -32,9 +32,9 @@ async function policiesOf(role: string): Promise<string[]> {
   );
 }
 
-test('100 objects, and 200 resources with rights of their own, leave half of the quotas of their roles', async () => {
+test("100 objects, and 200 resources with their own permissions, use at most half of their roles' quotas", async () => {
   const app = anApp();
-  const stack = new Stack(app, 'ManyRights');
+  const stack = new Stack(app, 'ManyGrants');
   const bucket = new s3.Bucket(stack, 'Bucket');
   for (let n = 0; n < 100; n += 1)
     new BucketObject(stack, `Object${n}`, {
@@ -56,11 +56,11 @@ test('100 objects, and 200 resources with rights of their own, leave half of the
     succeeded(await cloudFormation.deploy());
 
     const { Roles = [] } = await client.send(new ListRolesCommand({}));
-    const own = Roles.filter(({ RoleName }) => RoleName?.includes('ManyRights'));
-    const policies = await Promise.all(own.map(async ({ RoleName = '' }) => policiesOf(RoleName)));
+    const own = Roles.filter(({ RoleName }) => RoleName?.includes('ManyGrants'));
+    const policies = await Promise.all(own.map(async ({ RoleName = '' }) => listPolicies(RoleName)));
     expect(policies.flat().join()).toContain('user-199');
     expect(policies.flat().join()).toContain('config/service-99.json');
-    for (const ofRole of policies) expect(ofRole.length).toBeLessThanOrEqual(5);
+    for (const rolePolicies of policies) expect(rolePolicies.length).toBeLessThanOrEqual(5);
     for (const document of policies.flat()) expect(document.replace(/\s/g, '').length).toBeLessThanOrEqual(6144);
 
     succeeded(await cloudFormation.destroy());

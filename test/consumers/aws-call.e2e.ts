@@ -1,8 +1,8 @@
 /**
- * The five uses of docs/aws-call.md, as apps in TypeScript and Python, whose assemblies `run.sh` of this
- * folder makes: CloudFormation and Lambda are `local/`, the services are those of the engine of test/e2e.
+ * Deploys the five use cases of docs/aws-call.md from apps in TypeScript and Python, which `run.sh` synthesizes.
+ * `local/` simulates CloudFormation and Lambda, and the engine of test/e2e provides the services.
  *
- * EC2 alone is a stand-in, since the engine has no transit gateways.
+ * Only EC2 is a fake, because the engine has no transit gateways.
  */
 import { createRequire } from 'node:module';
 import * as path from 'node:path';
@@ -24,7 +24,7 @@ const GROUP = { AutoScalingGroupName: 'workers' };
 const SETTING = { SettingId: '/ssm/parameter-store/high-throughput-enabled' };
 
 let ec2: SimulatedAws;
-/** Their states, by id: another account has asked for them. */
+/** The state of each attachment that another account has requested, by ID. */
 const attachments = new Map<string, string>();
 
 beforeAll(async () => {
@@ -47,8 +47,8 @@ beforeEach(async () => {
 });
 afterEach(async () => autoScaling.deleteAutoScalingGroup(GROUP));
 
-/** What the services say themselves. */
-async function services(): Promise<object> {
+/** Reads the current state from the services. */
+async function describeServices(): Promise<object> {
   const { InstanceRefreshes: refreshes } = await autoScaling.describeInstanceRefreshes(GROUP);
   const { ServiceSetting: setting } = await ssm.getServiceSetting(SETTING);
   const { SecretList: secrets = [] } = await secretsManager.listSecrets();
@@ -66,10 +66,10 @@ async function services(): Promise<object> {
   };
 }
 
-const release = (language: string, number: number) =>
+const findAssembly = (language: string, number: number) =>
   path.join(ASSEMBLIES, `${language}-calls/assembly-Release${number}`);
 
-/** Its functions call the services above; the third release fails, once its calls are done. */
+/** Its functions call the services above. The third release fails after its calls have succeeded. */
 function aCloudFormation(assembly: string): LocalCloudFormation {
   return new LocalCloudFormation(assembly, {
     emulator: process.env.AWS_ENDPOINT_URL,
@@ -80,14 +80,14 @@ function aCloudFormation(assembly: string): LocalCloudFormation {
 }
 
 test.each(['typescript', 'python'])(
-  'an app in %s: the five are made, changed, rolled back when a sibling fails, and deleted',
+  'an app in %s creates, updates and deletes all five, and rolls them back when a sibling fails',
   async (language) => {
-    const cloudFormation = aCloudFormation(release(language, 1));
+    const cloudFormation = aCloudFormation(findAssembly(language, 1));
     const once = [['AWSCURRENT', 'AWSPREVIOUS']];
     try {
       const { outputs } = succeeded(await cloudFormation.deploy());
       expect(outputs).toEqual({ SignIn: 'https://acme-1.signin.aws.amazon.com/console' });
-      expect(await services()).toEqual({
+      expect(await describeServices()).toEqual({
         attachments: ['available', 'pendingAcceptance', 'pendingAcceptance'],
         refreshes: 1,
         highThroughput: ['true', 'Customized'],
@@ -95,7 +95,7 @@ test.each(['typescript', 'python'])(
         aliases: ['acme-1'],
       });
 
-      succeeded(await cloudFormation.deploy('Calls', { assembly: release(language, 2) }));
+      succeeded(await cloudFormation.deploy('Calls', { assembly: findAssembly(language, 2) }));
       const changed = {
         attachments: ['deleted', 'available', 'pendingAcceptance'],
         refreshes: 2,
@@ -103,18 +103,22 @@ test.each(['typescript', 'python'])(
         secretVersions: once,
         aliases: ['acme-2'],
       };
-      expect(await services()).toEqual(changed);
+      expect(await describeServices()).toEqual(changed);
 
-      const failed = await cloudFormation.deploy('Calls', { assembly: release(language, 3) });
+      const failed = await cloudFormation.deploy('Calls', { assembly: findAssembly(language, 3) });
       expect(failed).toMatchObject({
         status: 'UPDATE_ROLLBACK_COMPLETE',
         reason: expect.stringContaining('no capacity'),
       });
-      // The instances are replaced by those of release 3, and back.
-      expect(await services()).toEqual({ ...changed, attachments: ['deleted', 'available', 'deleted'], refreshes: 4 });
+      // One refresh moves the instances to release 3, and another moves them back.
+      expect(await describeServices()).toEqual({
+        ...changed,
+        attachments: ['deleted', 'available', 'deleted'],
+        refreshes: 4,
+      });
 
       succeeded(await cloudFormation.destroy());
-      expect(await services()).toEqual({
+      expect(await describeServices()).toEqual({
         attachments: ['deleted', 'deleted', 'deleted'],
         refreshes: 4,
         highThroughput: ['false', 'Default'],
@@ -127,14 +131,14 @@ test.each(['typescript', 'python'])(
   },
 );
 
-test('a first deployment that fails leaves none of the five behind', async () => {
-  const cloudFormation = aCloudFormation(release('python', 3));
+test('a first deployment that fails orphans none of the five', async () => {
+  const cloudFormation = aCloudFormation(findAssembly('python', 3));
   try {
     expect(await cloudFormation.deploy()).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
   } finally {
     await cloudFormation.close();
   }
-  expect(await services()).toEqual({
+  expect(await describeServices()).toEqual({
     attachments: ['pendingAcceptance', 'pendingAcceptance', 'deleted'],
     refreshes: 1,
     highThroughput: ['false', 'Default'],
@@ -143,7 +147,7 @@ test('a first deployment that fails leaves none of the five behind', async () =>
   });
 });
 
-test('the engine has no transit gateways: once it has, it can take the place of the stand-in', async () => {
+test('the engine has no transit gateways, so the fake EC2 is still needed', async () => {
   const engine = new (load('@aws-sdk/client-ec2').EC2)();
   await expect(engine.describeTransitGatewayVpcAttachments()).rejects.toThrow('Unknown EC2 action');
 });

@@ -1,7 +1,4 @@
-/**
- * Compares what two apps synthesized: `tsx compare-assemblies.ts EXPECTED ACTUAL`. The one comparison that
- * the apps of all languages have to pass.
- */
+/** Compares the cloud assemblies of two apps: `tsx compare-assemblies.ts EXPECTED ACTUAL`. */
 import { deepStrictEqual } from 'node:assert';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
@@ -9,11 +6,11 @@ import * as path from 'node:path';
 const TEMPLATE = '.template.json';
 const ASSETS = '.assets.json';
 
-function json(folder: string, name: string): unknown {
+function readJson(folder: string, name: string): unknown {
   return JSON.parse(readFileSync(path.join(folder, name), 'utf8'));
 }
 
-function stacks(folder: string): readonly string[] {
+function listStacks(folder: string): readonly string[] {
   return readdirSync(folder)
     .filter((name) => name.endsWith(TEMPLATE))
     .map((name) => name.slice(0, -TEMPLATE.length))
@@ -21,11 +18,11 @@ function stacks(folder: string): readonly string[] {
 }
 
 /**
- * Sources and destinations of the assets, by their hash. The template is one of them; its hash differs with
- * the order of the keys of maps, which languages choose.
+ * Returns the sources and destinations of a stack's assets, by hash. The template is excluded, because its hash depends
+ * on the order of map keys, which varies by language.
  */
-function assets(folder: string, stack: string): unknown {
-  const manifest = json(folder, stack + ASSETS);
+function readAssets(folder: string, stack: string): unknown {
+  const manifest = readJson(folder, stack + ASSETS);
   if (
     typeof manifest !== 'object' ||
     manifest === null ||
@@ -33,15 +30,17 @@ function assets(folder: string, stack: string): unknown {
     typeof manifest.files !== 'object' ||
     manifest.files === null
   ) {
-    throw new Error(`${folder}/${stack}${ASSETS}: expected files, got none`);
+    throw new Error(`${folder}/${stack}${ASSETS} has no "files" member.`);
   }
   return Object.fromEntries(Object.entries(manifest.files).filter(([, file]) => file.source.path !== stack + TEMPLATE));
 }
 
 const [expected = '', actual = ''] = process.argv.slice(2);
-deepStrictEqual(stacks(actual), stacks(expected), 'the stacks differ');
-for (const stack of stacks(expected)) {
-  deepStrictEqual(json(actual, stack + TEMPLATE), json(expected, stack + TEMPLATE));
-  deepStrictEqual(assets(actual, stack), assets(expected, stack));
+deepStrictEqual(listStacks(actual), listStacks(expected), 'the stacks differ');
+for (const stack of listStacks(expected)) {
+  deepStrictEqual(readJson(actual, stack + TEMPLATE), readJson(expected, stack + TEMPLATE));
+  deepStrictEqual(readAssets(actual, stack), readAssets(expected, stack));
 }
-console.log(`${actual}: the templates and assets of ${stacks(expected).join(', ')} are those of the TypeScript app`);
+console.log(
+  `${actual}: the templates and assets of ${listStacks(expected).join(', ')} match those of the TypeScript app`,
+);

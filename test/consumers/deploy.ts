@@ -1,11 +1,8 @@
-/**
- * Deploys stacks that an app in any language synthesized to LocalCloudFormation, and deletes them:
- * `tsx deploy.ts ASSEMBLY STACK...`.
- */
+/** Creates and deletes the stacks of a cloud assembly with LocalCloudFormation: `tsx deploy.ts ASSEMBLY STACK...`. */
 import { deepStrictEqual } from 'node:assert';
 import { LocalCloudFormation } from '../../local';
 
-/** What the apps of all languages answer. */
+/** The expected outputs of each stack, which are the same in every language. */
 const OUTPUTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Users: {
     OwnerArn: 'arn:example:database:::user/owner',

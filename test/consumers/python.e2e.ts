@@ -1,6 +1,5 @@
 /**
- * The Python app's assembly, deployed by the real command line to an independent engine; `run.sh` of this
- * folder makes the assembly and runs this with that of test/e2e.
+ * Deploys the Python app with the real CDK CLI. `run.sh` synthesizes the app, then runs this file with test/e2e/run.sh.
  */
 import * as path from 'node:path';
 import { DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
@@ -35,7 +34,7 @@ test('attributes of an object in a bucket are values of another resource', async
   expect(Url).toMatch(/\/shop\/settings\.json$/);
 });
 
-test('cdk destroy: every custom resource answers its Delete', async () => {
+test('cdk destroy: every custom resource responds to its Delete', async () => {
   await cdk(['destroy', '--app', ASSEMBLY, '--force', 'Users', 'Objects']);
 
   for (const stack of ['Users', 'Objects']) {

@@ -1,41 +1,44 @@
 #!/usr/bin/env bash
-# Runs the apps of this folder with what `npm run package` built, each installed with its language's own tool: first the app's own tests, then the comparison of what
-# it synthesizes with what the TypeScript app does, and its deployment to LocalCloudFormation. Arguments: python, java, go; all of them by default. Everything happens
-# in dist/consumers.
+# Tests the apps in this folder against the packages that `npm run package` built, each installed with its language's
+# own tool. For each app, it runs the app's tests, compares its assembly with the TypeScript app's, and deploys it with
+# LocalCloudFormation. The working folder is dist/consumers.
+#
+# Arguments: python, java or go. The default is all three.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../.." && pwd)
 dist=$root/dist
 work=$dist/consumers
+version=$(cd "$root" && node -p "require('./package.json').version")
 passed=0
 failed=0
 
-[ -d "$dist/js" ] || { echo 'test/consumers: nothing is packaged; run: npm run package' >&2; exit 1; }
-# The apps of this folder get their context and their output folder as the cdk command line gives them.
+[ -d "$dist/js" ] || { echo 'test/consumers: The packages are not built. Run: npm run package' >&2; exit 1; }
+# The apps receive their context and output folder in these variables, as they do from the CDK CLI.
 unset CDK_OUTDIR CDK_CONTEXT_JSON
 export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=1
 
-# counted PASSED FAILED: adds the tests of a run.
-counted() {
+# add_results PASSED FAILED: adds the counts of a test run to the totals.
+add_results() {
   passed=$((passed + $1))
   failed=$((failed + $2))
 }
 
-# fresh NAME: a copy of a folder of this one, without what was there before.
-fresh() {
+# copy_app NAME: copies an app to the working folder, replacing any earlier copy.
+copy_app() {
   rm -rf "${work:?}/$1"
   mkdir -p "$work"
   cp -r "$here/$1" "$work/$1"
 }
 
-# context [RELAY]: what the apps are told; only the TypeScript app has to be told what the function of the relay is.
+# context [RELAY]: prints the apps' context. Only the TypeScript app needs RELAY, which describes the relayed function.
 context() {
   printf '{"handlers":"%s"%s}' "$work/handlers" "${1:+,\"relay\":$1}"
 }
 
-# The tarball in a project of its own; it builds the handlers that the other languages get, and is what they are compared with.
+# Installs the tarball in a new project, and builds the reference app and the handlers that all apps use.
 typescript() {
-  fresh typescript
+  copy_app typescript
   rm -rf "$work/handlers"
   (
     cd "$work/typescript"
@@ -48,69 +51,70 @@ typescript() {
   )
 }
 
-# compare LANGUAGE CODE HANDLER RUNTIME: with the TypeScript app that relays to the same function.
+# compare LANGUAGE CODE HANDLER RUNTIME: compares an assembly with that of a TypeScript app with the same function.
 compare() {
   local expected=$work/assemblies/$1-expected
   CDK_CONTEXT_JSON=$(context "{\"code\":\"$2\",\"handler\":\"$3\",\"runtime\":\"$4\"}") CDK_OUTDIR=$expected node "$work/typescript/out/app.js"
-  if (cd "$root" && npx tsx "$here/compare-assemblies.ts" "$expected" "$work/assemblies/$1"); then counted 1 0; else counted 0 1; fi
+  if (cd "$root" && npx tsx "$here/compare-assemblies.ts" "$expected" "$work/assemblies/$1"); then add_results 1 0; else add_results 0 1; fi
 }
 
-# deploy LANGUAGE STACK...: on this machine, with the functions that ship.
+# deploy LANGUAGE STACK...: deploys the stacks locally, with the shipped functions.
 deploy() {
-  if (cd "$root" && npx tsx "$here/deploy.ts" "$work/assemblies/$1" "${@:2}"); then counted 1 0; else counted 0 1; fi
+  if (cd "$root" && npx tsx "$here/deploy.ts" "$work/assemblies/$1" "${@:2}"); then add_results 1 0; else add_results 0 1; fi
 }
 
-# synthesize NAME COMMAND...: an app into its assembly.
+# synthesize NAME COMMAND...: runs an app, and writes its assembly to assemblies/NAME.
 synthesize() {
   rm -rf "$work/assemblies/$1" "$work/assemblies/$1-expected"
   CDK_CONTEXT_JSON=$(context) CDK_OUTDIR=$work/assemblies/$1 "${@:2}"
 }
 
 python() {
-  fresh python
+  copy_app python
   cd "$work/python"
   cp "$root/docs/python.md" .
   python3 -m venv .venv
   .venv/bin/pip install --quiet --disable-pip-version-check --no-compile --requirement requirements.txt "$dist"/python/*.whl
   local log
   log=$(.venv/bin/pytest -q 2>&1 | tee /dev/stderr | tail -n 1) || true
-  counted "$(grep -oE '[0-9]+ passed' <<<"$log" | grep -oE '[0-9]+' || echo 0)" "$(grep -oE '[0-9]+ (failed|error)' <<<"$log" | grep -oE '[0-9]+' | head -n 1 || echo 0)"
+  add_results "$(grep -oE '[0-9]+ passed' <<<"$log" | grep -oE '[0-9]+' || echo 0)" "$(grep -oE '[0-9]+ (failed|error)' <<<"$log" | grep -oE '[0-9]+' | head -n 1 || echo 0)"
   synthesize python .venv/bin/python app.py
   compare python "$work/python/handler" index.handler python3.13
   deploy python Users Topic Relay
   synthesize typescript-calls node "$work/typescript/out/aws-calls.js"
   synthesize python-calls .venv/bin/python aws_calls.py
-  if "$root/test/e2e/run.sh" --testMatch '**/test/consumers/*.e2e.ts'; then counted 1 0; else counted 0 1; fi
+  if "$root/test/e2e/run.sh" --testMatch '**/test/consumers/*.e2e.ts'; then add_results 1 0; else add_results 0 1; fi
 }
 
 java() {
-  fresh java
+  copy_app java
   cd "$work/java"
-  # What was built before has the same version: it must not be taken for what is built now.
+  # An earlier build may have the same version, and Maven would use its cached copy.
   rm -rf "$dist/maven/io/github/cdkcustomresourcekit"
-  local maven=(mvn --batch-mode --no-transfer-progress "-Dmaven.repo.local=$dist/maven" "-Dbuilt.repository=file://$dist/java")
+  local maven=(mvn --batch-mode --no-transfer-progress "-Dmaven.repo.local=$dist/maven" "-Dbuilt.repository=file://$dist/java" "-Dbuilt.version=$version")
   local log
   log=$("${maven[@]}" verify -Dmaven.test.failure.ignore=true 2>&1 | tee /dev/stderr | grep -E 'Tests run: [0-9]+.*[0-9]$' | tail -n 1)
   local run bad
   run=$(grep -oE 'run: [0-9]+' <<<"$log" | grep -oE '[0-9]+')
   bad=$(($(grep -oE 'Failures: [0-9]+' <<<"$log" | grep -oE '[0-9]+') + $(grep -oE 'Errors: [0-9]+' <<<"$log" | grep -oE '[0-9]+')))
-  counted $((run - bad)) "$bad"
+  add_results $((run - bad)) "$bad"
   cd app
   synthesize java "${maven[@]}" --quiet exec:java
   compare java "$work/java/handler/target/handler.jar" com.example.handler.SlugHandler::handle java17
-  # Functions in Java do not run here.
+  # Java functions cannot run locally.
   deploy java Users Topic
 }
 
 go() {
-  fresh go
+  copy_app go
   cd "$work/go"
-  command go mod edit -replace "github.com/cdk-custom-resource-kit/cdk-custom-resource-kit-go/customresourcekit=$dist/go/customresourcekit"
+  local module=github.com/cdk-custom-resource-kit/cdk-custom-resource-kit-go/customresourcekit
+  command go mod edit -require "$module@v$version" -replace "$module=$dist/go/customresourcekit"
   export GOFLAGS="${GOFLAGS:-} -mod=mod"
   ./build-handler.sh
   local log
   log=$(command go test -v . 2>&1 | tee /dev/stderr)
-  counted "$(grep -c '^--- PASS' <<<"$log" || true)" "$(grep -cE '^(--- FAIL|FAIL.*(build|setup) failed)' <<<"$log" || true)"
+  add_results "$(grep -c '^--- PASS' <<<"$log" || true)" "$(grep -cE '^(--- FAIL|FAIL.*(build|setup) failed)' <<<"$log" || true)"
   synthesize go command go run .
   compare go "$work/go/handler/build" bootstrap provided.al2023
   deploy go Users Topic Relay

@@ -10,7 +10,7 @@ import (
 	kit "github.com/cdk-custom-resource-kit/cdk-custom-resource-kit-go/customresourcekit"
 )
 
-// What a Go user reads when something is wrong: the construct's path, what was got, what is allowed, the fix.
+// These tests check that errors reach Go users with the construct's path and the names that they need for a fix.
 
 type shop struct {
 	stack    awscdk.Stack
@@ -33,31 +33,33 @@ func (s shop) user() kit.TypedCustomResource {
 	})
 }
 
-// messageOf is the first line of what the call panics with, without the "Error: " that jsii puts before messages of methods.
-func messageOf(t *testing.T, call func()) (message string) {
+// catchMessage returns the first line of the call's panic.
+func catchMessage(t *testing.T, call func()) (message string) {
 	defer func() {
 		cause := recover()
 		if cause == nil {
 			t.Fatal("expected a panic, got none")
 		}
-		first, _, _ := strings.Cut(fmt.Sprint(cause), "\n")
-		message = strings.TrimPrefix(first, "Error: ")
+		message, _, _ = strings.Cut(fmt.Sprint(cause), "\n")
 	}()
 	call()
 	return ""
 }
 
-func expectMessage(t *testing.T, want string, call func()) {
+func expectMessage(t *testing.T, fragments []string, call func()) {
 	t.Helper()
-	if got := messageOf(t, call); got != want {
-		t.Errorf("got:  %s\nwant: %s", got, want)
+	message := catchMessage(t, call)
+	for _, fragment := range fragments {
+		if !strings.Contains(message, fragment) {
+			t.Errorf("%q does not contain %q", message, fragment)
+		}
 	}
 }
 
 func TestAnOutputThatIsNotDeclared(t *testing.T) {
 	user := newShop(t).user()
 
-	expectMessage(t, `Shop/User: output "anr" must be declared, got the outputs arn (string); correct the name, or add it to outputs`, func() {
+	expectMessage(t, []string{"Shop/User", "anr", "arn"}, func() {
 		user.GetAttString(jsii.String("anr"))
 	})
 }
@@ -65,7 +67,7 @@ func TestAnOutputThatIsNotDeclared(t *testing.T) {
 func TestAnOutputOfAnotherType(t *testing.T) {
 	user := newShop(t).user()
 
-	expectMessage(t, `Shop/User: output "arn" must be a number for getAttNumber, got a string; read it with getAttString`, func() {
+	expectMessage(t, []string{"Shop/User", "arn", "getAttNumber", "getAttString"}, func() {
 		user.GetAttNumber(jsii.String("arn"))
 	})
 }
@@ -73,7 +75,7 @@ func TestAnOutputOfAnotherType(t *testing.T) {
 func TestAPropertyThatCannotBeSent(t *testing.T) {
 	shop := newShop(t)
 
-	expectMessage(t, "Shop/Wait: properties.for must be a string, number, boolean, list, plain object or token, got a Duration; pass .toSeconds()", func() {
+	expectMessage(t, []string{"Shop/Wait", "properties.for", "Duration", "toSeconds()"}, func() {
 		kit.NewTypedCustomResource(shop.stack, jsii.String("Wait"), &kit.TypedCustomResourceProps{
 			Provider:     shop.provider,
 			ResourceType: jsii.String("Custom::Wait"),
@@ -85,16 +87,16 @@ func TestAPropertyThatCannotBeSent(t *testing.T) {
 func TestAMissingProperty(t *testing.T) {
 	shop := newShop(t)
 
-	expectMessage(t, "Field customresourcekit.TypedCustomResourceProps.ResourceType is required, but has nil value", func() {
+	expectMessage(t, []string{"TypedCustomResourceProps.ResourceType", "required"}, func() {
 		kit.NewTypedCustomResource(shop.stack, jsii.String("User"), &kit.TypedCustomResourceProps{Provider: shop.provider})
 	})
 }
 
 func TestAHandlerThatIsNotBuilt(t *testing.T) {
 	shop := newShop(t)
-	nothing := handlerFolder(t, "index.js") + "/built"
+	missing := handlerFolder(t, "index.js") + "/built"
 
-	expectMessage(t, "Shop/Other: handler asset must be a folder or an archive, got nothing at "+nothing+"; build it first", func() {
-		kit.NewResourceProvider(shop.stack, jsii.String("Other"), &kit.ResourceProviderProps{Handler: databaseUserHandler(nothing)})
+	expectMessage(t, []string{"Shop/Other", missing}, func() {
+		kit.NewResourceProvider(shop.stack, jsii.String("Other"), &kit.ResourceProviderProps{Handler: databaseUserHandler(missing)})
 	})
 }

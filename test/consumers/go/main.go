@@ -1,4 +1,4 @@
-// The app: "handlers" of the context is the folder with the prebuilt handlers.
+// The CDK app. The context key "handlers" names the folder with the prebuilt handlers.
 package main
 
 import (
@@ -6,7 +6,7 @@ import (
 	"github.com/aws/jsii-runtime-go"
 )
 
-// The function in Go, built beside the app: see build-handler.sh.
+// relayFolder holds the Go function that build-handler.sh builds.
 const relayFolder = "handler/build"
 
 func main() {

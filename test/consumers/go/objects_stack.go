@@ -9,7 +9,8 @@ import (
 	kit "github.com/cdk-custom-resource-kit/cdk-custom-resource-kit-go/customresourcekit"
 )
 
-// NewObjectsStack declares an object whose content is known at deployment only; another resource tells which version of it is current.
+// NewObjectsStack declares an object whose content is known only at deployment, and a parameter that uses its
+// attributes.
 func NewObjectsStack(scope constructs.Construct, id string) awscdk.Stack {
 	stack := awscdk.NewStack(scope, &id, nil)
 

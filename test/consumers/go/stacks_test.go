@@ -10,7 +10,7 @@ import (
 	"github.com/aws/jsii-runtime-go"
 )
 
-// handlerFolder is a folder with that file.
+// handlerFolder creates a temporary folder that contains a file with the given name.
 func handlerFolder(t *testing.T, name string) string {
 	folder := t.TempDir()
 	if err := os.WriteFile(filepath.Join(folder, name), []byte("exports.handler = async () => {};"), 0o644); err != nil {

@@ -8,7 +8,8 @@ import (
 	kit "github.com/cdk-custom-resource-kit/cdk-custom-resource-kit-go/customresourcekit"
 )
 
-// NewUsersStack declares users of a provider that CloudFormation invokes: every type of output, one user's outputs as another's properties.
+// NewUsersStack declares two users with a directly invoked provider. One has outputs of every type, and the other uses
+// them as properties.
 func NewUsersStack(scope constructs.Construct, id string, handlerFolder string) awscdk.Stack {
 	stack := awscdk.NewStack(scope, &id, nil)
 

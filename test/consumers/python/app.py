@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The app: `handlers` of the context is the folder with the prebuilt handlers."""
+"""The CDK app. The context key `handlers` names the folder with the prebuilt handlers."""
 from aws_cdk import App
 
 from consumer.objects_stack import ObjectsStack

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""The five uses of docs/aws-call.md in one stack, and its next two releases, of which the last one fails.
+"""Three releases of a stack with the five use cases of docs/aws-call.md.
 
-Each is an assembly of its own.
+Each release is a separate assembly. The last one fails.
 """
 from aws_cdk import App, CfnOutput, Duration, Stack, Stage
 from aws_cdk import aws_lambda as lambda_
@@ -23,7 +23,7 @@ class CallsStack(Stack):
             self.rotated_secret(),
             self.account_alias(f"acme-{release}"),
         ]
-        # It changes with each release, after the calls.
+        # This topic changes with each release, after the calls.
         Topic(self, "Sibling", display_name=f"release {release}").node.add_dependency(*calls)
 
     def accepted_attachment(self, attachment: str) -> AwsCall:

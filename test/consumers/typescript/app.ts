@@ -1,12 +1,9 @@
-/**
- * The app that every other language is compared with: `handlers` and `relay` of the context say where the
- * code of the functions is.
- */
+/** The reference app for the other languages. The context keys `handlers` and `relay` locate the functions' code. */
 import { App } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { ObjectsStack, RelayStack, TopicStack, UsersStack } from './stacks';
 
-/** The function of the app that is compared, in its own language. */
+/** The relayed function of the app that is being compared. */
 interface RelayContext {
   readonly code: string;
   readonly handler: string;

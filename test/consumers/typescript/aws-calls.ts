@@ -1,6 +1,6 @@
 /**
- * The five uses of docs/aws-call.md in one stack, and its next two releases, of which the last one fails:
- * each is an assembly of its own.
+ * Three releases of a stack with the five use cases of docs/aws-call.md. Each release is a separate assembly. The last
+ * one fails.
  */
 import { App, CfnOutput, Duration, Stack, Stage } from 'aws-cdk-lib';
 import { PolicyStatement, Role } from 'aws-cdk-lib/aws-iam';
@@ -21,7 +21,7 @@ class CallsStack extends Stack {
       this.rotatedSecret(),
       this.accountAlias(`acme-${release}`),
     ];
-    // It changes with each release, after the calls.
+    // This topic changes with each release, after the calls.
     new Topic(this, 'Sibling', { displayName: `release ${release}` }).node.addDependency(...calls);
   }
 

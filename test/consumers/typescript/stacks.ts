@@ -1,4 +1,4 @@
-/** What the app of every language declares; each of them has to synthesize exactly these templates. */
+/** The reference stacks. The app in every other language must synthesize exactly the same templates. */
 import { CfnOutput, Duration, Fn, RemovalPolicy, Stack, type StackProps, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -20,10 +20,7 @@ export interface UsersStackProps extends StackProps {
   readonly handlerFolder: string;
 }
 
-/**
- * Users of a provider that CloudFormation invokes: every type of output, one user's outputs as another's
- * properties.
- */
+/** Two users with a directly invoked provider. One has outputs of every type, which are the other's properties. */
 export class UsersStack extends Stack {
   constructor(scope: Construct, id: string, props: UsersStackProps) {
     super(scope, id, props);
@@ -93,7 +90,7 @@ export interface RelayStackProps extends StackProps {
   readonly runtime: lambda.Runtime;
 }
 
-/** A resource that is handled by a function in the app's own language, with nothing in front of it. */
+/** A resource whose requests go directly to a function in the app's own language. */
 export class RelayStack extends Stack {
   constructor(scope: Construct, id: string, props: RelayStackProps) {
     super(scope, id, props);
@@ -118,9 +115,7 @@ export class RelayStack extends Stack {
   }
 }
 
-/**
- * An object whose content is known at deployment only; another resource tells which version of it is current.
- */
+/** An object whose content is known only at deployment, and a parameter that uses its attributes. */
 export class ObjectsStack extends Stack {
   constructor(scope: Construct, id: string, props?: StackProps) {
     super(scope, id, props);

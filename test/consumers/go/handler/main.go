@@ -1,4 +1,5 @@
-// Slugs as custom resources: what the function returns becomes the answer. It never logs the event, whose ResponseURL is a secret.
+// Manages slugs as custom resources. The return value becomes the response. Never log the event, because its
+// ResponseURL is a secret.
 package main
 
 import (
@@ -18,20 +19,20 @@ type data struct {
 	Words int
 }
 
-type answer struct {
+type result struct {
 	PhysicalResourceId string
 	Data               data
 }
 
 var word = regexp.MustCompile("[a-z0-9]+")
 
-func handle(request event) (*answer, error) {
+func handle(request event) (*result, error) {
 	if request.RequestType == "Delete" {
 		return nil, nil
 	}
 	words := word.FindAllString(strings.ToLower(request.ResourceProperties.Text), -1)
 	slug := strings.Join(words, "-")
-	return &answer{PhysicalResourceId: slug, Data: data{Slug: slug, Words: len(words)}}, nil
+	return &result{PhysicalResourceId: slug, Data: data{Slug: slug, Words: len(words)}}, nil
 }
 
 func main() {

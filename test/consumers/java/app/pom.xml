@@ -10,7 +10,7 @@
 
   <repositories>
     <repository>
-      <!-- What npm run package built. -->
+      <!-- The repository that npm run package built. -->
       <id>built</id>
       <url>${built.repository}</url>
     </repository>
@@ -20,7 +20,8 @@
     <dependency>
       <groupId>io.github.cdkcustomresourcekit</groupId>
       <artifactId>cdk-custom-resource-kit</artifactId>
-      <version>0.0.0</version>
+      <!-- run.sh passes the version in package.json. -->
+      <version>${built.version}</version>
     </dependency>
     <dependency>
       <groupId>software.amazon.awscdk</groupId>

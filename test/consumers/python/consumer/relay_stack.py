@@ -1,4 +1,4 @@
-"""A resource that is handled by a Python function, with nothing in front of it."""
+"""A resource whose requests go directly to a Python function."""
 from pathlib import Path
 
 from aws_cdk import CfnOutput, Duration, Stack, Token

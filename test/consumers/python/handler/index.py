@@ -1,4 +1,7 @@
-"""Slugs as custom resources: what the function returns becomes the answer. It never logs the event, whose ResponseURL is a secret."""
+"""Manages slugs as custom resources. The return value becomes the response.
+
+Never log the event, because its ResponseURL is a secret.
+"""
 import re
 
 

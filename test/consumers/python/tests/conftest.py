@@ -1,4 +1,4 @@
-"""What the tests share: a folder with a handler, and a stack to declare things in."""
+"""Shared fixtures: a folder with a handler, and an empty stack."""
 import pytest
 from aws_cdk import App, Stack
 

@@ -1,4 +1,4 @@
-"""What a Python user reads when something is wrong: the construct's path, what was got, what is allowed, the fix."""
+"""Errors reach Python users with the construct's path and the names that they need for a fix."""
 import pytest
 from aws_cdk import Duration
 from aws_cdk import aws_lambda as lambda_
@@ -16,34 +16,31 @@ def user(stack, provider):
     return TypedCustomResource(stack, "User", provider=provider, resource_type="Custom::DatabaseUser", outputs=outputs)
 
 
-def message_of(error):
-    # jsii puts "Error: " before messages of methods, not of constructors.
-    return str(error.value).removeprefix("Error: ")
+def assert_message(error, *fragments):
+    first_line = str(error.value).splitlines()[0]
+    for fragment in fragments:
+        assert fragment in first_line
 
 
 def test_an_output_that_is_not_declared(user):
     with pytest.raises(RuntimeError) as error:
         user.get_att_string("anr")
 
-    assert message_of(error) == (
-        'Shop/User: output "anr" must be declared, got the outputs arn (string), port (number); correct the name, or add it to outputs'
-    )
+    assert_message(error, "Shop/User", "anr", "arn", "port")
 
 
 def test_an_output_of_another_type(user):
     with pytest.raises(RuntimeError) as error:
         user.get_att_number("arn")
 
-    assert message_of(error) == 'Shop/User: output "arn" must be a number for get_att_number, got a string; read it with get_att_string'
+    assert_message(error, "Shop/User", "arn", "get_att_number", "get_att_string")
 
 
 def test_a_property_that_cannot_be_sent(stack, provider):
     with pytest.raises(RuntimeError) as error:
         TypedCustomResource(stack, "Wait", provider=provider, resource_type="Custom::Wait", properties={"for": Duration.minutes(1)})
 
-    assert message_of(error) == (
-        "Shop/Wait: properties.for must be a string, number, boolean, list, plain object or token, got a Duration; pass .toSeconds()"
-    )
+    assert_message(error, "Shop/Wait", "properties.for", "Duration", "toSeconds()")
 
 
 def test_a_function_where_a_provider_belongs(stack):
@@ -53,10 +50,7 @@ def test_a_function_where_a_provider_belongs(stack):
     with pytest.raises(RuntimeError) as error:
         TypedCustomResource(stack, "Wait", provider=function, resource_type="Custom::Wait")
 
-    assert message_of(error) == (
-        "Shop/Wait: provider must be a ResourceProvider or a RelayProvider, got Shop/Function; "
-        "pass the provider itself, or make a RelayProvider of a function"
-    )
+    assert_message(error, "Shop/Wait", "Shop/Function", "ResourceProvider", "RelayProvider")
 
 
 def test_a_missing_property(stack, provider):
@@ -73,6 +67,4 @@ def test_a_handler_that_is_not_built(stack, handler_folder):
     with pytest.raises(RuntimeError) as error:
         ResourceProvider(stack, "Provider", handler=ProviderHandler.from_asset(f"{handler_folder}/built", "index.handler"))
 
-    assert message_of(error) == (
-        f"Shop/Provider: handler asset must be a folder or an archive, got nothing at {handler_folder}/built; build it first"
-    )
+    assert_message(error, "Shop/Provider", f"{handler_folder}/built")

@@ -1,4 +1,5 @@
-"""docs/python.md, with the command that pip has installed. run.sh puts the page beside the app."""
+"""Follows docs/python.md with the command that pip installed. run.sh copies the page next to the app."""
+import json
 import os
 import re
 import subprocess
@@ -11,9 +12,9 @@ COMMAND = Path(sys.executable).with_name("cdk-custom-resource-kit")
 def test_the_first_resource_is_deployed_and_destroyed_as_printed(tmp_path):
     def run(*command):
         env = {**os.environ, "CDK_OUTDIR": "cdk.out", "VIRTUAL_ENV": sys.prefix}
-        ended = subprocess.run(command, cwd=tmp_path, env=env, capture_output=True, text=True)
-        assert ended.returncode == 0, ended.stdout + ended.stderr
-        return ended.stdout
+        process = subprocess.run(command, cwd=tmp_path, env=env, capture_output=True, text=True)
+        assert process.returncode == 0, process.stdout + process.stderr
+        return process.stdout
 
     (tmp_path / "handler").mkdir()
     for name, code in re.findall(r"```py\n# (\S+)\n(.*?)```", Path("python.md").read_text(), re.DOTALL):
@@ -23,8 +24,10 @@ def test_the_first_resource_is_deployed_and_destroyed_as_printed(tmp_path):
 
     run(sys.executable, "app.py")
     deployed = run(COMMAND, "deploy", "cdk.out", "--state", "local.json", "--logs")
-    destroyed = run(COMMAND, "destroy", "cdk.out", "--state", "local.json")
+    destroyed = run(COMMAND, "destroy", "cdk.out", "--state", "local.json", "--json")
 
     assert re.search(r"^Shop\.Id = [0-9a-f]{8}$", deployed, re.MULTILINE)
     assert sys.prefix in deployed
-    assert "Shop: DELETE_COMPLETE, complete" in destroyed
+    records = [json.loads(line) for line in destroyed.splitlines()]
+    results = [(record["stackName"], record["status"]) for record in records if record["record"] == "result"]
+    assert results == [("Shop", "DELETE_COMPLETE")]

@@ -1,4 +1,4 @@
-"""What the app's stacks declare."""
+"""Checks the templates of the app's stacks."""
 from aws_cdk import App
 from aws_cdk.assertions import Match, Template
 from consumer.objects_stack import ObjectsStack

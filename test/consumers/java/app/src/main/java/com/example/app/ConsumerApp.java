@@ -2,14 +2,14 @@ package com.example.app;
 
 import software.amazon.awscdk.App;
 
-/** The app: {@code handlers} of the context is the folder with the prebuilt handlers. */
+/** The CDK app. The context key {@code handlers} names the folder with the prebuilt handlers. */
 public final class ConsumerApp {
-    /** The function in Java, which Maven builds beside the app. */
+    /** The Java function, which Maven builds with the app. */
     private static final String RELAY_JAR = "../handler/target/handler.jar";
 
     private ConsumerApp() {}
 
-    /** Synthesizes. */
+    /** Synthesizes the app. */
     public static void main(String[] args) {
         App app = new App();
         String handlerFolder = app.getNode().getContext("handlers") + "/database-user";

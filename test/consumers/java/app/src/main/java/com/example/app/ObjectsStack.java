@@ -13,7 +13,7 @@ import software.amazon.awscdk.services.s3.Bucket;
 import software.amazon.awscdk.services.ssm.StringParameter;
 import software.constructs.Construct;
 
-/** An object whose content is known at deployment only; another resource tells which version of it is current. */
+/** An object whose content is known only at deployment, and a parameter that uses its attributes. */
 public class ObjectsStack extends Stack {
     /** Declares the stack. */
     public ObjectsStack(Construct scope, String id) {
@@ -22,7 +22,7 @@ public class ObjectsStack extends Stack {
         BucketObject settings = BucketObject.Builder.create(this, "Settings")
             .bucket(new Bucket(this, "Bucket"))
             .key("shop/settings.json")
-            // Map.of has another order in each run: the text would differ, and the object be written again.
+            // The order of Map.of varies between runs, which would change the content and rewrite the object.
             .source(ObjectSource.json(new TreeMap<>(Map.of("connections", 5, "features", List.of("search", "export"), "region", getRegion()))))
             .cacheControl("max-age=60")
             .build();

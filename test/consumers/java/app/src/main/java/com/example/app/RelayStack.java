@@ -13,9 +13,9 @@ import software.amazon.awscdk.services.lambda.Function;
 import software.amazon.awscdk.services.lambda.Runtime;
 import software.constructs.Construct;
 
-/** A resource that is handled by a function in Java, with nothing in front of it. */
+/** A resource whose requests go directly to a Java function. */
 public class RelayStack extends Stack {
-    /** Declares the stack with the function of that jar. */
+    /** Declares the stack with the function in the given jar. */
     public RelayStack(Construct scope, String id, String jar) {
         super(scope, id);
 

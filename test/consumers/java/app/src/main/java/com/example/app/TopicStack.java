@@ -15,7 +15,7 @@ import software.constructs.Construct;
 
 /** A user of a provider whose requests come through a topic. */
 public class TopicStack extends Stack {
-    /** Declares the stack with the prebuilt handler of that folder. */
+    /** Declares the stack with the prebuilt handler in the given folder. */
     public TopicStack(Construct scope, String id, String handlerFolder) {
         super(scope, id);
 

@@ -16,9 +16,9 @@ import software.amazon.awscdk.Token;
 import software.amazon.awscdk.services.lambda.Runtime;
 import software.constructs.Construct;
 
-/** Users of a provider that CloudFormation invokes: every type of output, one user's outputs as another's properties. */
+/** Two users with a directly invoked provider. One has outputs of every type, which are the other's properties. */
 public class UsersStack extends Stack {
-    /** Declares the stack with the prebuilt handler of that folder. */
+    /** Declares the stack with the prebuilt handler in the given folder. */
     public UsersStack(Construct scope, String id, String handlerFolder) {
         super(scope, id);
 

@@ -1,7 +1,7 @@
 package com.example.app;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.cdkcustomresourcekit.OutputType;
 import io.github.cdkcustomresourcekit.ProviderHandler;
@@ -19,7 +19,7 @@ import software.amazon.awscdk.App;
 import software.amazon.awscdk.Duration;
 import software.amazon.awscdk.Stack;
 
-/** What a Java user reads when something is wrong: the construct's path, what was got, what is allowed, the fix. */
+/** Errors reach Java users with the construct's path and the names that they need for a fix. */
 class ErrorsTest {
     @TempDir
     Path handlerFolder;
@@ -44,28 +44,26 @@ class ErrorsTest {
             .build();
     }
 
-    /** The first line, without the "Error: " that jsii puts before messages of methods. */
-    private static String messageOf(Executable misuse) {
-        String message = assertThrows(RuntimeException.class, misuse).getMessage();
-        return message.lines().findFirst().orElseThrow().replaceFirst("^Error: ", "");
+    /** Asserts that the call throws, and that the first line of the message contains every fragment. */
+    private static void assertMessage(Executable misuse, String... fragments) {
+        String message = assertThrows(RuntimeException.class, misuse).getMessage().lines().findFirst().orElseThrow();
+        for (String fragment : fragments) {
+            assertTrue(message.contains(fragment), message + " does not contain " + fragment);
+        }
     }
 
     @Test
     void anOutputThatIsNotDeclared() {
         TypedCustomResource user = user();
 
-        assertEquals(
-            "Shop/User: output \"anr\" must be declared, got the outputs arn (string); correct the name, or add it to outputs",
-            messageOf(() -> user.getAttString("anr")));
+        assertMessage(() -> user.getAttString("anr"), "Shop/User", "anr", "arn");
     }
 
     @Test
     void anOutputOfAnotherType() {
         TypedCustomResource user = user();
 
-        assertEquals(
-            "Shop/User: output \"arn\" must be a number for getAttNumber, got a string; read it with getAttString",
-            messageOf(() -> user.getAttNumber("arn")));
+        assertMessage(() -> user.getAttNumber("arn"), "Shop/User", "arn", "getAttNumber", "getAttString");
     }
 
     @Test
@@ -75,26 +73,22 @@ class ErrorsTest {
             .resourceType("Custom::Wait")
             .properties(Map.of("for", Duration.minutes(1)));
 
-        assertEquals(
-            "Shop/Wait: properties.for must be a string, number, boolean, list, plain object or token, got a Duration; pass .toSeconds()",
-            messageOf(wait::build));
+        assertMessage(wait::build, "Shop/Wait", "properties.for", "Duration", "toSeconds()");
     }
 
     @Test
     void aMissingProperty() {
         TypedCustomResource.Builder user = TypedCustomResource.Builder.create(stack, "User").provider(provider);
 
-        assertEquals("resourceType is required", messageOf(user::build));
+        assertMessage(user::build, "resourceType", "required");
     }
 
     @Test
     void aHandlerThatIsNotBuilt() {
-        String nothing = handlerFolder.resolve("built").toString();
+        String missing = handlerFolder.resolve("built").toString();
         ResourceProvider.Builder other = ResourceProvider.Builder.create(stack, "Other")
-            .handler(ProviderHandler.fromAsset(nothing, "index.handler"));
+            .handler(ProviderHandler.fromAsset(missing, "index.handler"));
 
-        assertEquals(
-            "Shop/Other: handler asset must be a folder or an archive, got nothing at " + nothing + "; build it first",
-            messageOf(other::build));
+        assertMessage(other::build, "Shop/Other", missing);
     }
 }

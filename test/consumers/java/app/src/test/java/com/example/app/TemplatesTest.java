@@ -12,7 +12,7 @@ import software.amazon.awscdk.App;
 import software.amazon.awscdk.assertions.Match;
 import software.amazon.awscdk.assertions.Template;
 
-/** What the app's stacks declare. */
+/** Checks the templates of the app's stacks. */
 class TemplatesTest {
     @TempDir
     Path handlerFolder;

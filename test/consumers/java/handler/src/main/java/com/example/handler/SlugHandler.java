@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Slugs as custom resources: what is returned becomes the answer. It never logs the event, whose ResponseURL is a secret. */
+/**
+ * Manages slugs as custom resources. The return value becomes the response. Never log the event, because its
+ * ResponseURL is a secret.
+ */
 public class SlugHandler {
     private static final Pattern WORD = Pattern.compile("[a-z0-9]+");
 

@@ -1,4 +1,4 @@
-/** The comparison of APIs in test/released reports each kind of break, and nothing else. */
+/** The API comparison in test/released reports each kind of breaking change, and nothing else. */
 import { spawnSync } from 'node:child_process';
 import * as path from 'node:path';
 import { compareAssemblies, type Assembly } from './released/compare-jsii';
@@ -47,14 +47,14 @@ describe('TypeScript', () => {
       'export class Host { constructor(a: 1); }',
       ['Host: takes more arguments'],
     ],
-  ])('%s is a break', (_, before, now, faults) => {
+  ])('%s is a breaking change', (_, before, now, faults) => {
     expect(compareReports(before, now)).toEqual(faults);
   });
 
   test.each([
     ['a new optional member', REQUEST, REQUEST.replace('{', 'extends Partial<{ owner: string }> {')],
     ['a new method of a class', 'export class Host { a(): void; }', 'export class Host { a(): void; b(): void; }'],
-  ])('%s is none', (_, before, now) => {
+  ])('%s is not a breaking change', (_, before, now) => {
     expect(compareReports(before, now)).toEqual([]);
   });
 });
@@ -76,7 +76,7 @@ test.each<[string, Assembly, string[]]>([
   expect(compareAssemblies(anAssembly(), now)).toEqual(names.map((name) => `IProvider.${name}: required, and new`));
 });
 
-test('the command fails for each break, except those in gone.txt and new members of results', () => {
+test('the command fails for each breaking change, except those in gone.txt and new members of results', () => {
   const folder = aFolder({
     'before/local.d.ts.txt': `${REQUEST} export interface StackResult { a: 1 } export const old: 1;`,
     'before/gone.txt': 'local old: gone | on purpose\n',

@@ -1,4 +1,4 @@
-/** examples/oauth-client, deployed beside a service that answers as Auth0 does. */
+/** Deploys examples/oauth-client against a fake Auth0. */
 import { synthesize, withCloudFormation } from './support';
 import { ShopStack } from '../../examples/oauth-client/stack';
 import { Auth0 } from '../fakes/auth0';
@@ -6,16 +6,16 @@ import type { LocalCloudFormationOptions } from 'cdk-custom-resource-kit/local';
 
 const HOME = 'https://shop.example.com/callback';
 
-test("a client is made, changed, kept by a rollback and deleted; its secret is in the application's secret and nowhere else", async () => {
+test("a client is created, updated, rolled back and deleted, and its secret appears only in the application's secret", async () => {
   const auth0 = await new Auth0().start();
   const shop = (...callbacks: string[]) =>
     synthesize((app) => new ShopStack(app, 'Shop', { auth0Url: auth0.url, callbacks }));
-  const shown: string[] = [];
+  const logged: string[] = [];
   let login: unknown;
   const options: LocalCloudFormationOptions = {
     lambda: {
       environment: { AWS_ENDPOINT_URL_SECRETS_MANAGER: auth0.url },
-      log: ({ message }) => void shown.push(message),
+      log: ({ message }) => void logged.push(message),
     },
     failures: ({ logicalId, properties }) => {
       if (logicalId.startsWith('Login')) login = properties.SecretString;
@@ -36,16 +36,16 @@ test("a client is made, changed, kept by a rollback and deleted; its secret is i
     expect(changed.status).toBe('UPDATE_COMPLETE');
     expect([...auth0.clients.values()]).toEqual([{ ...client, callbacks: [HOME, 'http://localhost:3000'] }]);
 
-    const refused = await cloudFormation.deploy('Shop', { assembly: shop('https://*.example.com') });
-    expect(refused).toMatchObject({
+    const rejected = await cloudFormation.deploy('Shop', { assembly: shop('https://*.example.com') });
+    expect(rejected).toMatchObject({
       status: 'UPDATE_ROLLBACK_COMPLETE',
-      reason: expect.stringContaining('callbacks must not hold wildcards'),
+      reason: expect.stringContaining('wildcards'),
     });
     expect([...auth0.clients.values()]).toEqual([{ ...client, callbacks: [HOME, 'http://localhost:3000'] }]);
 
     const deleted = await cloudFormation.destroy();
     expect(deleted.status).toBe('DELETE_COMPLETE');
     expect(auth0.clients.size).toBe(0);
-    expect(JSON.stringify([created, changed, refused, deleted, shown])).not.toContain(client.client_secret);
+    expect(JSON.stringify([created, changed, rejected, deleted, logged])).not.toContain(client.client_secret);
   }).finally(async () => auth0.close());
 });

@@ -1,4 +1,4 @@
-/** examples/shared-provider, deployed beside a service that answers as Cloudflare does. */
+/** Deploys examples/shared-provider against a fake Cloudflare. */
 import { synthesize, withCloudFormation } from './support';
 import { DnsStack } from '../../examples/shared-provider/dns-stack';
 import { ServiceStack } from '../../examples/shared-provider/service-stack';
@@ -6,7 +6,7 @@ import { Cloudflare } from '../fakes/cloudflare';
 
 const HOST = 'd111111abcdef8.cloudfront.net';
 
-test('stacks share one function: each makes, replaces and deletes its own name, and a name that is taken stays with its owner', async () => {
+test("stacks that share one function create, replace and delete their own names, and cannot take over another's", async () => {
   const cloudflare = await new Cloudflare().start();
   const company = (shop: string) =>
     synthesize((app) => {

@@ -1,4 +1,4 @@
-/** What the tests of examples share: a stack's life, on this machine. */
+/** Helpers that synthesize an example and deploy it locally. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,14 +8,14 @@ import { LocalCloudFormation, type LocalCloudFormationOptions } from 'cdk-custom
 const folder = mkdtempSync(join(tmpdir(), 'example-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** `cdk synth` of an app with what `add` adds to it; returns the folder of the cloud assembly. */
+/** Synthesizes an app with the constructs that `add` creates, and returns the folder of the cloud assembly. */
 export function synthesize(add: (app: App) => void): string {
   const app = new App({ outdir: mkdtempSync(join(folder, 'cdk.out-')) });
   add(app);
   return app.synth().directory;
 }
 
-/** Plays CloudFormation for the length of a test. */
+/** Runs a test with a LocalCloudFormation, and closes it afterwards. */
 export async function withCloudFormation(
   assembly: string,
   options: LocalCloudFormationOptions,

@@ -1,4 +1,4 @@
-// The app that test/install/run.sh installs the package for: an ECMAScript module, as new projects are.
+// The app that test/install/run.sh deploys. It is an ECMAScript module, as most new projects are.
 import { fileURLToPath } from 'node:url';
 import { App, CfnOutput, Stack } from 'aws-cdk-lib';
 import { OutputType, ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';

@@ -1,8 +1,8 @@
 /**
- * Finds changes of the API that break programs of an earlier version: `tsx compare-api.ts BEFORE NOW JSII`.
+ * Finds API changes that break programs written for an earlier version: `tsx compare-api.ts BEFORE NOW JSII`.
  *
- * BEFORE and NOW are folders as scripts/api-report.ts writes them, and JSII is today's assembly.
- * BEFORE/gone.txt lists what is gone on purpose, each with its reason.
+ * BEFORE and NOW are folders that scripts/api-report.ts wrote, and JSII is the current assembly. BEFORE/gone.txt lists
+ * the intentional removals, each with its reason.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
@@ -18,7 +18,7 @@ const RESULTS = [
   'StackResult',
 ].map((name) => `local ${name}`);
 
-/** Breaks that cannot be undone, by version. */
+/** Breaking changes that cannot be undone, by version. */
 const ACCEPTED: Readonly<Record<string, readonly string[]>> = {
   // Only `defineResource` could create a contract in that version.
   '6b3743b': ['contract', 'runtime', 'typed'].map((entry) => `${entry} Contract.properties: required, and new`),
@@ -34,7 +34,7 @@ function listExpected(before: string): readonly string[] {
   return [...gone.map((line) => line.replace(/ \| .*/, '')), ...(ACCEPTED[version] ?? [])];
 }
 
-function isGainOfResult(fault: string): boolean {
+function isNewResultMember(fault: string): boolean {
   return fault.endsWith(': required, and new') && RESULTS.some((name) => fault.startsWith(`${name}.`));
 }
 
@@ -48,6 +48,6 @@ const faults = [
   ...compareAssemblies(JSON.parse(read(before, 'jsii.json')), JSON.parse(read(jsii))).map((fault) => `jsii ${fault}`),
 ];
 const expected = listExpected(before);
-const unexpected = faults.filter((fault) => !expected.includes(fault) && !isGainOfResult(fault));
+const unexpected = faults.filter((fault) => !expected.includes(fault) && !isNewResultMember(fault));
 for (const fault of unexpected) console.log(`✗ ${fault}`);
 process.exitCode = unexpected.length === 0 ? 0 : 1;

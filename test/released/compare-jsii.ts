@@ -31,7 +31,7 @@ export function compareAssemblies(before: Assembly, now: Assembly): readonly str
   });
 }
 
-/** What an implementation has to supply. A base type of another library stands for its members. */
+/** Lists the members that an implementation must supply. A base type from another library represents its members. */
 function listRequired(assembly: Assembly, fqn: string): readonly string[] {
   const type = assembly.types[fqn];
   if (type === undefined) return [];

@@ -11,12 +11,12 @@ interface Member {
 interface Declared {
   /** Users also write values of types that are not exported, as parts of those that are. */
   readonly isExported: boolean;
-  /** Users get the members of a class from its constructor. Those of any other type they may write. */
+  /** Users get a class's members from its constructor. They may write the members of any other type themselves. */
   readonly isClass: boolean;
   /** Another name for a type, which is compared under its own name. */
   readonly isAlias: boolean;
   readonly requiredParameters: number;
-  /** With inherited and mapped members. Undefined for a type that is not an object, such as a union. */
+  /** Includes inherited and mapped members. Undefined for a type that is not an object, such as a union. */
   readonly members?: ReadonlyMap<string, Member>;
 }
 
@@ -31,19 +31,19 @@ export function compareReports(before: string, now: string): readonly string[] {
   });
 }
 
-/** What breaks programs that call or read. */
+/** Finds changes that break programs that call a function or read a member. */
 function findNarrowings(before: Declared, now: Declared): readonly string[] {
-  const ofMembers = [...(now.members ? (before.members ?? []) : [])].flatMap(([name, was]) => {
+  const memberFaults = [...(now.members ? (before.members ?? []) : [])].flatMap(([name, was]) => {
     const is = now.members?.get(name);
     if (is === undefined) return [`.${name}: gone`];
     if (is.mayBeUndefined && !was.mayBeUndefined) return [`.${name}: may be undefined now`];
     return is.requiredParameters > was.requiredParameters ? [`.${name}: takes more arguments`] : [];
   });
   const takesMore = now.requiredParameters > before.requiredParameters;
-  return takesMore ? [': takes more arguments', ...ofMembers] : ofMembers;
+  return takesMore ? [': takes more arguments', ...memberFaults] : memberFaults;
 }
 
-/** What breaks programs that implement an interface or write its values by hand. */
+/** Finds changes that break programs that implement an interface or write its values as literals. */
 function findNewRequirements(before: Declared, now: Declared): readonly string[] {
   if (before.isClass || before.members === undefined) return [];
   return [...(now.members ?? [])]
@@ -105,7 +105,7 @@ function describeMember(checker: ts.TypeChecker, member: ts.Symbol): Member {
   };
 }
 
-/** Of the overload that needs the fewest. */
+/** Counts the required parameters of the overload that has the fewest. */
 function countRequiredParameters(type: ts.Type): number {
   const counts = [...type.getCallSignatures(), ...type.getConstructSignatures()].map(
     ({ declaration }) =>

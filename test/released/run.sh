@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# What earlier versions promised, held by the package that `npm run package` built: their API, programs written for
-# them, and stacks that they have deployed. Everything happens in dist/released.
+# Checks that the package that `npm run package` built is compatible with earlier versions: their API, programs written
+# for them, and stacks that they deployed. The working folder is dist/released.
 #
-# `run.sh store FOLDER` keeps all that of the version that is built, for the app in a new folder.
+# `run.sh store FOLDER` records the built version's API and a deployment of the app in FOLDER.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../.." && pwd)
@@ -16,7 +16,7 @@ export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=1
 rm -rf "$work"
 mkdir -p "$work/node_modules"
 cp -r "$here"/* "$work"
-# Without it, the folder would belong to this package, and import its sources.
+# Without its own package.json, the folder would be part of this package and import its sources.
 echo '{ "private": true }' >"$work/package.json"
 for package in @types aws-cdk-lib constructs esbuild typescript zod; do
   ln -s "$root/node_modules/$package" "$work/node_modules"
@@ -25,7 +25,7 @@ tar -xzf "$root"/dist/js/*.tgz -C "$work/node_modules"
 mv "$work/node_modules/package" "$kit"
 cd "$work"
 
-# synth FOLDER ASSEMBLY [VARIABLE=VALUE...]: as the cdk command does it, with the context of the folder's cdk.json.
+# synth FOLDER ASSEMBLY [VARIABLE=VALUE...]: runs the app with the context in its cdk.json, as the CDK CLI does.
 synth() {
   local context='{}'
   [ ! -f "$1/cdk.json" ] || context=$(node -p "JSON.stringify(require('./$1/cdk.json').context)")
@@ -45,7 +45,7 @@ store() {
   cp -r "$1/deployed" "$1/api" "$here/$1"
 }
 
-# compare_jsii FOLDER: what every language sees.
+# compare_jsii FOLDER: compares the jsii API, which all languages share.
 compare_jsii() {
   mkdir "$1/jsii"
   cp "$1/api/jsii.json" "$1/jsii/.jsii"
@@ -65,18 +65,18 @@ if [ "${1:-}" = store ]; then
 fi
 
 "$root/scripts/install.sh" scripts/tools
-check 'the programs fit the types' "$bin/tsc" --project .
+check 'the programs compile' "$bin/tsc" --project .
 for folder in */api; do
   version=$(dirname "$folder")
-  check "$version: API for TypeScript, and own implementations" \
+  check "$version: the TypeScript API and users' implementations" \
     "$bin/tsx" compare-api.ts "$version/api" "$root/api" "$kit/.jsii"
-  check "$version: API for every language" compare_jsii "$version"
+  check "$version: the jsii API" compare_jsii "$version"
   synth "$version" same LAST=two
   synth "$version" crash LAST=two CRASH=yes
   synth "$version" changed LAST=two CONNECTIONS=9
-  check "$version: what it has deployed goes on" "$bin/tsx" play.ts "$version"
+  check "$version: its stack can be upgraded" "$bin/tsx" play.ts "$version"
 done
-# A folder with a check.sh plays a scenario of its own, such as the upgrade of one ready-made resource.
+# A folder with a check.sh has its own scenario, such as the upgrade of one ready-made resource.
 for script in */check.sh; do
   [ ! -f "$script" ] || check "$(dirname "$script")" bash "$script"
 done

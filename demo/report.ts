@@ -1,7 +1,4 @@
-/**
- * What the demo shows of each step: what became of the custom resources, then what was found beside what had
- * to be.
- */
+/** Prints each step of the demo: the events of the custom resources, then the results of the checks. */
 import type { WriteStream } from 'node:tty';
 import { isDeepStrictEqual, styleText } from 'node:util';
 import { StackEventPrinter, type StackEvent } from 'cdk-custom-resource-kit/local';
@@ -12,7 +9,7 @@ export class Report {
   private checks = 0;
   private failures = 0;
 
-  /** @param verbose shows every event, as CloudFormation's console does */
+  /** @param verbose whether to print every event, as the CloudFormation console does */
   constructor(
     private readonly out: WriteStream,
     private readonly verbose: boolean,
@@ -26,38 +23,40 @@ export class Report {
   }
 
   event(event: StackEvent): void {
-    // The reason of a failure is shown by the check that expects it.
+    // The check that expects a failure prints its reason.
     this.events.print(this.verbose ? event : { ...event, reason: undefined });
   }
 
-  check(what: string, got: unknown, wanted: unknown): void {
-    const passed = isDeepStrictEqual(got, wanted);
-    this.verdict(passed, passed ? `${what}: ${show(got)}` : `${what}: expected ${show(wanted)}, got ${show(got)}`);
+  check(what: string, actual: unknown, expected: unknown): void {
+    const passed = isDeepStrictEqual(actual, expected);
+    this.record(
+      passed,
+      passed ? `${what}: ${show(actual)}` : `${what}: expected ${show(expected)}, got ${show(actual)}`,
+    );
   }
 
-  /** Whether some resource failed for this reason. */
-  reason(events: readonly StackEvent[], wanted: RegExp): void {
+  /** Checks that a resource failed with a reason that matches the pattern. */
+  reason(events: readonly StackEvent[], expected: RegExp): void {
     const reasons = events.flatMap(({ status, reason }) =>
       status.endsWith('_FAILED') && reason !== undefined ? [reason] : [],
     );
-    const found = reasons.find((reason) => wanted.test(reason));
-    // Without what CloudFormation writes in front of the handler's words, and the place in the logs behind
-    // them.
-    const words = found?.replace(/^.*Message returned: /s, '').replace(/ \(log group .*$/s, '');
-    this.verdict(
+    const found = reasons.find((reason) => expected.test(reason));
+    // Omit CloudFormation's prefix and the log location. This affects only what is printed.
+    const message = found?.replace(/^.*Message returned: /s, '').replace(/ \(log group .*$/is, '');
+    this.record(
       found !== undefined,
-      found !== undefined ? `reason: ${words}` : `no reason matches ${wanted}, got ${show(reasons)}`,
+      found !== undefined ? `reason: ${message}` : `no reason matches ${expected}, got ${show(reasons)}`,
     );
   }
 
-  /** Prints the verdict over everything; true if nothing differed. */
+  /** Prints the summary, and returns whether every check passed. */
   finish(): boolean {
-    const verdict = `${this.steps} steps, ${this.checks} checks, ${this.failures} failed`;
-    this.out.write(`\n${this.style(this.failures === 0 ? 'green' : 'red', verdict)}\n`);
+    const summary = `${this.steps} steps, ${this.checks} checks, ${this.failures} failed`;
+    this.out.write(`\n${this.style(this.failures === 0 ? 'green' : 'red', summary)}\n`);
     return this.failures === 0 && this.checks > 0;
   }
 
-  private verdict(passed: boolean, text: string): void {
+  private record(passed: boolean, text: string): void {
     this.checks += 1;
     if (!passed) this.failures += 1;
     this.out.write(`   ${passed ? this.style('green', '✓') : this.style('red', '✗')} ${text}\n`);

@@ -6,16 +6,16 @@ import { ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-cust
 export const STACK_NAME = 'DatabaseUser';
 
 export interface DemoStackProps extends Pick<DatabaseUserStackProps, 'userName' | 'connections'> {
-  /** How the user's sibling misbehaves; without it there is no sibling. */
+  /** How the user's sibling resource fails. By default, there is no sibling. */
   readonly sibling?: 'throw' | 'exit' | 'hang' | 'block';
 }
 
-/** The example's stack, with room for a sibling that fails after the user was made. */
+/** The example's stack, with an optional sibling that fails after the user is created. */
 class DemoStack extends DatabaseUserStack {
   constructor(scope: App, props: DemoStackProps) {
     super(scope, STACK_NAME, {
       ...props,
-      databaseHost: 'of the environment',
+      databaseHost: 'set-by-the-environment',
       adminSecretName: 'database/admin',
     });
     if (props.sibling === undefined) return;
@@ -33,7 +33,7 @@ class DemoStack extends DatabaseUserStack {
   }
 }
 
-/** `cdk synth`: bundles the handlers with the runtime and returns the folder of the cloud assembly. */
+/** Synthesizes the stack, which bundles the handlers, and returns the folder of the cloud assembly. */
 export function synthesize(outdir: string, props: DemoStackProps): string {
   const app = new App({ outdir });
   new DemoStack(app, props);

@@ -1,17 +1,16 @@
 /**
- * `npm run demo`: the whole life of a custom resource on this machine, verified in a real database after each
- * step.
+ * Part of `npm run demo`. Runs the lifecycle of a custom resource locally, and checks a real database after each step.
  */
 import { STACK_NAME, synthesize } from './demo-stack';
 import { describeRoles } from './roles';
 import { DESTROYED, STEPS } from './steps';
 import { EmbeddedDatabase } from '../../test/fakes/embedded-database';
-import { playLife } from '../play-life';
+import { runLifecycle } from '../run-lifecycle';
 
 async function main(): Promise<boolean> {
   const database = await EmbeddedDatabase.start();
   try {
-    return await playLife({
+    return await runLifecycle({
       stackName: STACK_NAME,
       steps: STEPS,
       destroyed: DESTROYED,

@@ -1,4 +1,4 @@
-/** A handler that misbehaves on demand, as handlers do: its stack is answered all the same. */
+/** A handler that fails in the way that `mode` selects. CloudFormation still receives a response in each case. */
 import { defineHandler } from 'cdk-custom-resource-kit/runtime';
 
 export const handler = defineHandler({
@@ -10,7 +10,7 @@ export const handler = defineHandler({
 async function misbehave(mode: string): Promise<undefined> {
   switch (mode) {
     case 'throw':
-      throw new Error('the sibling could not be made');
+      throw new Error('the sibling could not be created');
     case 'exit':
       return process.exit(3);
     case 'hang':
@@ -18,6 +18,6 @@ async function misbehave(mode: string): Promise<undefined> {
     case 'block':
       for (;;);
     default:
-      throw new Error(`mode: expected throw, exit, hang or block, got "${mode}"`);
+      throw new Error(`mode must be throw, exit, hang or block, but it is "${mode}".`);
   }
 }

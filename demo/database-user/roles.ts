@@ -1,6 +1,6 @@
 import type { Role } from '../../test/fakes/embedded-database';
 
-/** Such as `app (5 connections, database app)`. */
+/** Describes the roles, for example as `app (5 connections, database app)`. */
 export function describeRoles(roles: readonly Role[]): string {
   if (roles.length === 0) return 'no role';
   return roles

@@ -1,13 +1,13 @@
 /**
- * Part of `npm run demo`: work that takes longer than a function may run, on this machine. Its pauses pass in
- * a twentieth of their time.
+ * Part of `npm run demo`. Runs work that takes longer than one invocation, with the pauses between polls shortened to
+ * one twentieth.
  */
 import { App } from 'aws-cdk-lib';
 import { DESTROYED, STEPS, type DemoStackProps } from './steps';
 import { RestoreStack } from '../../examples/long-restore/stack';
 import { fillArchive } from '../../test/fakes/archive';
 import { EmbeddedDatabase } from '../../test/fakes/embedded-database';
-import { playLife } from '../play-life';
+import { runLifecycle } from '../run-lifecycle';
 import type { LogLine } from 'cdk-custom-resource-kit/local';
 
 const STACK_NAME = 'Restore';
@@ -17,14 +17,14 @@ async function main(): Promise<boolean> {
   const database = await EmbeddedDatabase.start();
   try {
     await fillArchive(database);
-    return await playLife({
+    return await runLifecycle({
       stackName: STACK_NAME,
       steps: STEPS,
       destroyed: DESTROYED,
       options: { pauseScale: PAUSE_SCALE, lambda: { environment: database.environment, log: printProgress } },
       synthesize,
       compare: async (report, { tables }) =>
-        report.check('newest row of each table', await newestRows(database), tables),
+        report.check('newest row of each table', await findNewestRows(database), tables),
       compareOutputs: (report, { NewestId }, { status, tables }) => {
         if (!status.includes('ROLLBACK')) {
           report.check('output NewestId', NewestId, Object.values(tables).join());
@@ -40,22 +40,22 @@ function synthesize(outdir: string, props: DemoStackProps): string {
   const app = new App({ outdir });
   new RestoreStack(app, STACK_NAME, {
     ...props,
-    databaseHost: 'of the environment',
+    databaseHost: 'set-by-the-environment',
     adminSecretName: 'database/admin',
   });
   return app.synth().directory;
 }
 
-/** The runtime logs what a request has pending each time that it looks. */
+/** Prints the progress of each pending response that the runtime logs. */
 function printProgress({ message }: { readonly message: LogLine['message'] }): void {
-  if (!message.startsWith('{"message":"pending"')) return;
+  if (!message.startsWith('{') || !message.includes('"Status":"PENDING"')) return;
   const {
     Pending: { copiedTo, newestId },
   } = JSON.parse(message);
   console.log(`   … copied up to row ${copiedTo} of ${newestId}`);
 }
 
-async function newestRows({ engine }: EmbeddedDatabase): Promise<Record<string, number>> {
+async function findNewestRows({ engine }: EmbeddedDatabase): Promise<Record<string, number>> {
   const { rows } = await engine.query<{ readonly name: string }>(
     "SELECT tablename AS name FROM pg_tables WHERE schemaname = 'public'",
   );

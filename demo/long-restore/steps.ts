@@ -1,40 +1,40 @@
-/** What the demo does, and what has to be true after each step. */
+/** The demo's steps, and the expected state after each one. */
 import type { RestoreStackProps } from '../../examples/long-restore/stack';
-import type { Deployment, Ending } from '../play-life';
+import type { Deployment, Outcome } from '../run-lifecycle';
 
 export type DemoStackProps = Required<Pick<RestoreStackProps, 'table' | 'rowsAtATime'>>;
 
-export interface Found extends Ending {
-  /** Newest id in each table outside the archive. */
+export interface Expected extends Outcome {
+  /** The newest ID in each table outside the archive. */
   readonly tables: Readonly<Record<string, number>>;
 }
 
-export interface Step extends Found, Deployment<DemoStackProps> {}
+export interface Step extends Expected, Deployment<DemoStackProps> {}
 
 export const STEPS: readonly Step[] = [
   {
-    title: 'Create: restored in four parts, between which nothing runs',
+    title: 'Create: the table is restored in four batches, and no function runs between them',
     props: { table: 'orders', rowsAtATime: 2_500 },
     status: 'CREATE_COMPLETE',
     tables: { orders: 10_000 },
   },
   {
-    title: 'A restore that fails half-way: what was copied goes, the old table stays',
+    title: 'A restore that fails halfway: the partial copy is deleted, and the old table is kept',
     props: { table: 'payments', rowsAtATime: 2_500 },
     status: 'UPDATE_ROLLBACK_COMPLETE',
     tables: { orders: 10_000 },
     reason: /violates check constraint "amount_is_positive"/,
   },
   {
-    title: 'Replacement: the old table goes once the new one is complete',
+    title: 'Replacement: the old table is deleted after the new one is complete',
     props: { table: 'customers', rowsAtATime: 2_500 },
     status: 'UPDATE_COMPLETE',
     tables: { customers: 500 },
   },
 ];
 
-export const DESTROYED: Found = {
-  title: 'Destroy: the archive alone is left',
+export const DESTROYED: Expected = {
+  title: 'Destroy: only the archive remains',
   status: 'DELETE_COMPLETE',
   tables: {},
 };

@@ -4,18 +4,15 @@ import { WebsiteConfigStack, type WebsiteConfigStackProps } from '../../examples
 export const STACK_NAME = 'WebsiteConfig';
 export const BUCKET = 'site';
 
-/** Logical id of what can be made to fail. */
+/** The logical ID of the resource that the demo can fail. */
 export const SIBLING = 'Sibling';
 
 export interface DemoStackProps extends WebsiteConfigStackProps {
-  /** Whether something else in the stack fails after the configuration was written. */
+  /** Adds a resource that fails after the configuration is written. */
   readonly sibling?: 'fails';
 }
 
-/**
- * `cdk synth`: the example's stack with a bucket that is there already; returns the folder of the cloud
- * assembly.
- */
+/** Synthesizes the example's stack with an existing bucket, and returns the folder of the cloud assembly. */
 export function synthesize(outdir: string, props: DemoStackProps): string {
   const app = new App({ outdir });
   const stack = new WebsiteConfigStack(app, STACK_NAME, { ...props, siteBucket: BUCKET });

@@ -1,27 +1,27 @@
 /**
- * Part of `npm run demo`: a site's configuration through a stack's life on this machine, read back over HTTP
- * after each step.
+ * Part of `npm run demo`. Runs the lifecycle of a site's configuration file locally, and reads the file over HTTP after
+ * each step.
  */
 import { BUCKET, SIBLING, STACK_NAME, synthesize } from './demo-stack';
 import { DESTROYED, STEPS, TAKEN, THEIRS } from './steps';
 import { TinyS3 } from '../../test/fakes/tiny-s3';
-import { playLife } from '../play-life';
 import type { Report } from '../report';
+import { runLifecycle } from '../run-lifecycle';
 
 async function main(): Promise<boolean> {
   const s3 = await TinyS3.start();
   s3.objects.set(`${BUCKET}/${TAKEN}`, { text: 'User-agent: *', headers: {} });
   try {
-    return await playLife({
+    return await runLifecycle({
       stackName: STACK_NAME,
       steps: STEPS,
       destroyed: DESTROYED,
       options: {
         lambda: { environment: { AWS_ENDPOINT_URL: s3.endpoint } },
-        failures: ({ logicalId }) => (logicalId === SIBLING ? 'the sibling could not be made' : undefined),
+        failures: ({ logicalId }) => (logicalId === SIBLING ? 'the sibling could not be created' : undefined),
       },
       synthesize,
-      compare: (report, { titles }) => report.check('objects', titlesIn(s3), titles),
+      compare: (report, { titles }) => report.check('objects', readTitles(s3), titles),
       compareOutputs: async (report, { ConfigUrl }, { props }) =>
         checkConfig(report, ConfigUrl ?? '', props.timeoutSeconds),
     });
@@ -30,10 +30,7 @@ async function main(): Promise<boolean> {
   }
 }
 
-/**
- * Reads what browsers would: the number is a number, and nothing is left that CloudFormation should have
- * filled in.
- */
+/** Fetches the configuration as a browser would, and checks its headers, its fields and the type of its number. */
 async function checkConfig(report: Report, url: string, timeoutSeconds: number): Promise<void> {
   const response = await fetch(url);
   const config: unknown = await response.json();
@@ -42,11 +39,11 @@ async function checkConfig(report: Report, url: string, timeoutSeconds: number):
     [response.headers.get('content-type'), response.headers.get('cache-control')],
     ['application/json', 'no-cache'],
   );
-  report.check('members', Object.keys(Object(config)), ['title', 'region', 'api', 'auth']);
-  report.check('time-out of the API', Object(config).api?.timeoutSeconds, timeoutSeconds);
+  report.check('fields', Object.keys(Object(config)), ['title', 'region', 'api', 'auth']);
+  report.check('API timeout', Object(config).api?.timeoutSeconds, timeoutSeconds);
 }
 
-function titlesIn({ objects }: TinyS3): Record<string, unknown> {
+function readTitles({ objects }: TinyS3): Record<string, unknown> {
   return Object.fromEntries(
     [...objects].map(([name, { text }]) => [
       name.slice(BUCKET.length + 1),

@@ -1,23 +1,23 @@
-/** What the demo does, and what has to be true after each step. */
+/** The demo's steps, and the expected state after each one. */
 import type { DemoStackProps } from './demo-stack';
-import type { Deployment, Ending } from '../play-life';
+import type { Deployment, Outcome } from '../run-lifecycle';
 
-export interface Found extends Ending {
-  /** Keys in the bucket afterwards, with the title that the configuration under each has. */
+export interface Expected extends Outcome {
+  /** The expected keys in the bucket, each with the title in its configuration. */
   readonly titles: Readonly<Record<string, string>>;
 }
 
-export interface Step extends Found, Deployment<DemoStackProps> {}
+export interface Step extends Expected, Deployment<DemoStackProps> {}
 
-/** A file that is in the bucket before the stack is. */
+/** The key of an object that exists before the stack does. */
 export const TAKEN = 'robots.txt';
 
-/** In the place of a title. */
-export const THEIRS = "(somebody else's)";
+/** The title shown for an object that the stack does not own. */
+export const THEIRS = '(not from this stack)';
 
 export const STEPS: readonly Step[] = [
   {
-    title: 'Create: JSON of what only CloudFormation knows; a title with quotes stays a title',
+    title: 'Create: JSON with deploy-time values, and a title with quotes that are escaped correctly',
     props: { title: 'Bob\'s "Shop" \\o/', timeoutSeconds: 10 },
     status: 'CREATE_COMPLETE',
     titles: { [TAKEN]: THEIRS, 'config.json': 'Bob\'s "Shop" \\o/' },
@@ -29,29 +29,29 @@ export const STEPS: readonly Step[] = [
     titles: { [TAKEN]: THEIRS, 'config.json': 'Shop' },
   },
   {
-    title: 'Replacement: another key; the old object goes once the new one is there',
+    title: 'Replacement: a new key. The old object is deleted after the new one is written',
     props: { title: 'Shop', timeoutSeconds: 10, configKey: 'v2/config.json' },
     status: 'UPDATE_COMPLETE',
     titles: { [TAKEN]: THEIRS, 'v2/config.json': 'Shop' },
   },
   {
-    title: 'A replacement whose sibling fails: the new object goes, the old one was never touched',
+    title: 'A replacement whose sibling fails: the new object is deleted, and the old one is untouched',
     props: { title: 'Market', timeoutSeconds: 10, configKey: 'v3/config.json', sibling: 'fails' },
     status: 'UPDATE_ROLLBACK_COMPLETE',
     titles: { [TAKEN]: THEIRS, 'v2/config.json': 'Shop' },
-    reason: /the sibling could not be made/,
+    reason: /the sibling could not be created/,
   },
   {
-    title: "A key that somebody else's object has: it stays, and the stack says what to do",
+    title: 'A key that is already in use: the object is kept, and the error explains the fix',
     props: { title: 'Shop', timeoutSeconds: 10, configKey: TAKEN },
     status: 'UPDATE_ROLLBACK_COMPLETE',
     titles: { [TAKEN]: THEIRS, 'v2/config.json': 'Shop' },
-    reason: /s3:\/\/site\/robots\.txt holds an object that this resource did not write: choose another key/,
+    reason: /s3:\/\/site\/robots\.txt.*\boverwrite\b/s,
   },
 ];
 
-export const DESTROYED: Found = {
-  title: 'Destroy: nothing is left but what was there before',
+export const DESTROYED: Expected = {
+  title: 'Destroy: only the object that existed before remains',
   status: 'DELETE_COMPLETE',
   titles: { [TAKEN]: THEIRS },
 };

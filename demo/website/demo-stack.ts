@@ -8,22 +8,20 @@ import { zipped } from '../../test/fakes/zip';
 export const STACK_NAME = 'Website';
 export const BUCKET = 'website';
 
-/** Logical id of what can be made to fail. */
+/** The logical ID of the resource that the demo can fail. */
 export const SIBLING = 'Sibling';
 
-/** Where `cdk deploy` would upload assets. */
+/** The bucket that `cdk deploy` would upload assets to. */
 const ASSETS = 'assets';
 
 export interface DemoStackProps {
-  /** What the pages say. Their script has another name for each. */
+  /** The version that the pages show. It is also part of their script's name. */
   readonly version: string;
-  /** Whether something else in the stack fails after the pages were written. */
+  /** Adds a resource that fails after the pages are written. */
   readonly sibling?: 'fails';
 }
 
-/**
- * `cdk synth`, and the part of `cdk deploy` that uploads assets; returns the folder of the cloud assembly.
- */
+/** Synthesizes the stack, uploads its assets as `cdk deploy` would, and returns the folder of the cloud assembly. */
 export function synthesize(s3: TinyS3, outdir: string, { version, sibling }: DemoStackProps): string {
   const folder = `${outdir}-site`;
   mkdirSync(folder);

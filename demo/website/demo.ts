@@ -1,45 +1,43 @@
-/**
- * Part of `npm run demo`: a website through a stack's life on this machine, while people load it all the
- * time.
- */
+/** Part of `npm run demo`. Runs the lifecycle of a website locally, while simulated visitors load it continuously. */
 import { BUCKET, SIBLING, STACK_NAME, synthesize, type DemoStackProps } from './demo-stack';
-import { photograph } from './photograph';
+import { takeScreenshot } from './screenshot';
 import { DESTROYED, STEPS } from './steps';
 import { Visitors } from './visitors';
 import { TinyCloudFront } from '../../test/fakes/tiny-cloud-front';
 import { TinyS3 } from '../../test/fakes/tiny-s3';
-import { playLife } from '../play-life';
+import { runLifecycle } from '../run-lifecycle';
 
 async function main(): Promise<boolean> {
   const [s3, cloudFront] = await Promise.all([TinyS3.start(), TinyCloudFront.start()]);
   const visitors = new Visitors(`${s3.endpoint}/${BUCKET}`);
   try {
-    return await playLife({
+    return await runLifecycle({
       stackName: STACK_NAME,
       steps: STEPS,
       destroyed: DESTROYED,
       options: {
-        // Polls need not wait here.
+        // Shorten the pauses between polls.
         pauseScale: 0.01,
         lambda: {
           environment: { AWS_ENDPOINT_URL: s3.endpoint, AWS_ENDPOINT_URL_CLOUDFRONT: cloudFront.endpoint },
         },
         failures: ({ logicalId, phase }) =>
-          logicalId === SIBLING && phase === 'forward' ? 'the sibling could not be made' : undefined,
+          logicalId === SIBLING && phase === 'forward' ? 'the sibling could not be created' : undefined,
       },
       synthesize: (outdir, props: DemoStackProps) => synthesize(s3, outdir, props),
-      compare: async (report, { title, files, says, purged }) => {
-        const picture = says && (await photograph(`${s3.endpoint}/${BUCKET}/index.html`, title.replace(/:.*/, '')));
-        if (picture) console.log(`   the site: ${picture}`);
-        report.check('files in the bucket', filesIn(s3), files);
-        report.check('what the page says', await visitors.says(), says);
-        if (says !== undefined) {
+      compare: async (report, { title, files, pageTitle, invalidated }) => {
+        const picture =
+          pageTitle && (await takeScreenshot(`${s3.endpoint}/${BUCKET}/index.html`, title.replace(/:.*/, '')));
+        if (picture) console.log(`   screenshot: ${picture}`);
+        report.check('files in the bucket', listFiles(s3), files);
+        report.check('page title', await visitors.readTitle(), pageTitle);
+        if (pageTitle !== undefined) {
           report.check(`pages without their script, in ${visitors.visits} visits so far`, visitors.broken, 0);
         }
         report.check(
-          "taken out of CloudFront's caches",
+          'invalidated in CloudFront',
           [...new Set(cloudFront.invalidations.splice(0).flat())].sort(),
-          purged,
+          invalidated,
         );
       },
       compareOutputs: () => undefined,
@@ -50,7 +48,7 @@ async function main(): Promise<boolean> {
   }
 }
 
-const filesIn = ({ objects }: TinyS3): readonly string[] =>
+const listFiles = ({ objects }: TinyS3): readonly string[] =>
   [...objects.keys()]
     .filter((name) => name.startsWith(`${BUCKET}/`))
     .map((name) => name.slice(BUCKET.length + 1))

@@ -1,56 +1,56 @@
-/** What the demo does, and what has to be true after each step. */
+/** The demo's steps, and the expected state after each one. */
 import type { DemoStackProps } from './demo-stack';
-import type { Deployment, Ending } from '../play-life';
+import type { Deployment, Outcome } from '../run-lifecycle';
 
-export interface Found extends Ending {
+export interface Expected extends Outcome {
   readonly files: readonly string[];
-  /** What the page says; undefined when there is none. */
-  readonly says?: string;
-  /** Paths that CloudFront was asked to invalidate since the step before. */
-  readonly purged: readonly string[];
+  /** The title of the page, or undefined if there is no page. */
+  readonly pageTitle?: string;
+  /** The paths invalidated in CloudFront since the previous step. */
+  readonly invalidated: readonly string[];
 }
 
-export interface Step extends Found, Deployment<DemoStackProps> {}
+export interface Step extends Expected, Deployment<DemoStackProps> {}
 
 export const STEPS: readonly Step[] = [
   {
-    title: 'Create: the site is there',
+    title: 'Create: the site is uploaded',
     props: { version: 'one' },
     status: 'CREATE_COMPLETE',
     files: ['greeting-one.js', 'index.html', 'style.css'],
-    says: 'one',
-    purged: ['/*'],
+    pageTitle: 'one',
+    invalidated: ['/*'],
   },
   {
-    title: 'Update: new files first, pages last; open pages still find the old script',
+    title: 'Update: pages are uploaded last, and open pages can still load the old script',
     props: { version: 'two' },
     status: 'UPDATE_COMPLETE',
     files: ['greeting-one.js', 'greeting-two.js', 'index.html', 'style.css'],
-    says: 'two',
-    purged: ['/*'],
+    pageTitle: 'two',
+    invalidated: ['/*'],
   },
   {
-    title: 'An update whose sibling fails: the release before is back',
+    title: 'An update whose sibling fails: the previous release is restored',
     props: { version: 'three', sibling: 'fails' },
     status: 'UPDATE_ROLLBACK_COMPLETE',
     files: ['greeting-two.js', 'index.html', 'style.css'],
-    says: 'two',
-    purged: ['/*'],
-    reason: /the sibling could not be made/,
+    pageTitle: 'two',
+    invalidated: ['/*'],
+    reason: /the sibling could not be created/,
   },
   {
-    title: 'The next update: nothing of the failed release returns',
+    title: 'The next update: no file from the failed release returns',
     props: { version: 'four' },
     status: 'UPDATE_COMPLETE',
     files: ['greeting-four.js', 'greeting-two.js', 'index.html', 'style.css'],
-    says: 'four',
-    purged: ['/*'],
+    pageTitle: 'four',
+    invalidated: ['/*'],
   },
 ];
 
-export const DESTROYED: Found = {
-  title: 'Destroy: nothing is left',
+export const DESTROYED: Expected = {
+  title: 'Destroy: everything is deleted',
   status: 'DELETE_COMPLETE',
   files: [],
-  purged: ['/*'],
+  invalidated: ['/*'],
 };

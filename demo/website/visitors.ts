@@ -1,26 +1,26 @@
-/** People who load the site all the time: the page, then the script that it names. */
+/** Simulates visitors who continuously load the page, and then the script that it references. */
 import { setTimeout } from 'node:timers/promises';
 
-/** Between the page and its script, and between two visits, in milliseconds. */
-const PAUSE = 5;
+/** The pause between loading the page and its script, and between visits. */
+const PAUSE_MS = 5;
 
 export class Visitors {
   visits = 0;
-  /** Pages whose script was not there. */
+  /** The number of visits for which the script was missing. */
   broken = 0;
   private title: string | undefined;
   private isOpen = true;
   private readonly visiting: Promise<void>;
 
-  /** @param url of the folder */
+  /** @param url the URL of the site's root folder */
   constructor(url: string) {
     this.visiting = this.visit(url);
   }
 
-  /** What the page says to those who come now. */
-  async says(): Promise<string | undefined> {
+  /** Returns the title that a new visitor sees. */
+  async readTitle(): Promise<string | undefined> {
     const { visits } = this;
-    while (this.visits < visits + 2) await setTimeout(PAUSE);
+    while (this.visits < visits + 2) await setTimeout(PAUSE_MS);
     return this.title;
   }
 
@@ -30,10 +30,10 @@ export class Visitors {
   }
 
   private async visit(url: string): Promise<void> {
-    for (; this.isOpen; await setTimeout(PAUSE)) {
+    for (; this.isOpen; await setTimeout(PAUSE_MS)) {
       const page = await fetch(`${url}/index.html`);
       const [, title, script = ''] = /<title>(.*)<\/title><script src="(.*)">/.exec(await page.text()) ?? [];
-      await setTimeout(PAUSE);
+      await setTimeout(PAUSE_MS);
       if (page.ok && !(await fetch(`${url}/${script}`)).ok) this.broken += 1;
       this.title = title;
       this.visits += 1;

@@ -1,64 +1,61 @@
-/**
- * Plays a stack's life on this machine for `npm run demo`: deploys step by step, and compares what is there
- * with what has to be.
- */
+/** Runs a stack's lifecycle locally for `npm run demo`, and compares the actual and expected state after each step. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { Report } from './report';
 import { LocalCloudFormation, type LocalCloudFormationOptions } from 'cdk-custom-resource-kit/local';
 
-/** What ends with a status, and with something to be found. */
-export interface Ending {
+/** A stack operation and the status that it must end with. */
+export interface Outcome {
   readonly title: string;
   readonly status: string;
 }
 
 /** One deployment. */
-export interface Deployment<Props> extends Ending {
+export interface Deployment<Props> extends Outcome {
   readonly props: Props;
-  /** What the reason of a failed resource has to say. */
+  /** A pattern that the reason of a failed resource must match. */
   readonly reason?: RegExp;
 }
 
-export interface Life<Props, Found extends Ending, Step extends Found & Deployment<Props>> {
+export interface Lifecycle<Props, Expected extends Outcome, Step extends Expected & Deployment<Props>> {
   readonly stackName: string;
   readonly steps: readonly Step[];
-  readonly destroyed: Found;
+  readonly destroyed: Expected;
   readonly options: Omit<LocalCloudFormationOptions, 'onEvent'>;
   /** @returns the folder of the cloud assembly */
   synthesize(outdir: string, props: Props): string;
-  /** Compares what the handlers left, after each step and after the stack is gone. */
-  compare(report: Report, wanted: Found): void | Promise<void>;
-  /** Compares what the stack tells, after each step. */
-  compareOutputs(report: Report, outputs: Readonly<Record<string, string>>, wanted: Step): void | Promise<void>;
+  /** Checks the things that the handlers manage, after each step and after the stack is deleted. */
+  compare(report: Report, expected: Expected): void | Promise<void>;
+  /** Checks the stack's outputs after each step. */
+  compareOutputs(report: Report, outputs: Readonly<Record<string, string>>, expected: Step): void | Promise<void>;
 }
 
-/** @returns whether all was as it has to be */
-export async function playLife<Props, Found extends Ending, Step extends Found & Deployment<Props>>(
-  life: Life<Props, Found, Step>,
+/** @returns whether every check passed */
+export async function runLifecycle<Props, Expected extends Outcome, Step extends Expected & Deployment<Props>>(
+  lifecycle: Lifecycle<Props, Expected, Step>,
 ): Promise<boolean> {
-  const { stackName, steps, destroyed, options } = life;
+  const { stackName, steps, destroyed, options } = lifecycle;
   const workspace = mkdtempSync(path.join(tmpdir(), `${stackName}-demo-`));
   const report = new Report(process.stdout, process.argv.includes('--verbose'));
   let cloudFormation: LocalCloudFormation | undefined;
   try {
     for (const [index, step] of steps.entries()) {
       report.step(step.title);
-      const assembly = life.synthesize(path.join(workspace, `step-${index + 1}`), step.props);
+      const assembly = lifecycle.synthesize(path.join(workspace, `step-${index + 1}`), step.props);
       cloudFormation ??= new LocalCloudFormation(assembly, {
         ...options,
         onEvent: (event) => report.event(event),
       });
       const result = await cloudFormation.deploy(stackName, { assembly });
       report.check('stack status', result.status, step.status);
-      await life.compare(report, step);
+      await lifecycle.compare(report, step);
       if (step.reason !== undefined) report.reason(result.events, step.reason);
-      await life.compareOutputs(report, result.outputs, step);
+      await lifecycle.compareOutputs(report, result.outputs, step);
     }
     report.step(destroyed.title);
     report.check('stack status', (await cloudFormation?.destroy(stackName))?.status, destroyed.status);
-    await life.compare(report, destroyed);
+    await lifecycle.compare(report, destroyed);
   } finally {
     await cloudFormation?.close();
     rmSync(workspace, { recursive: true, force: true });

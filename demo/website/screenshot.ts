@@ -1,4 +1,4 @@
-/** Pictures of the site, where Chromium or Chrome is installed. */
+/** Takes screenshots of the site, if Chromium or Chrome is installed. */
 import { execFile } from 'node:child_process';
 import * as path from 'node:path';
 import { promisify } from 'node:util';
@@ -12,27 +12,24 @@ const OPTIONS = [
   '--no-first-run',
   '--window-size=480,160',
   `--user-data-dir=${path.join(FOLDER, 'profile')}`,
-  // The browser would also ask servers of its makers.
+  // Keep the browser from contacting its vendor's servers.
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-  // It does not start as root otherwise.
+  // The browser does not start as root without this option.
   ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
 ];
 
-/** @returns where the picture is; undefined if no browser has taken one */
-export async function photograph(url: string, name: string): Promise<string | undefined> {
+/** @returns the path of the screenshot, or undefined if no browser could take one */
+export async function takeScreenshot(url: string, name: string): Promise<string | undefined> {
   const picture = path.join(FOLDER, `${name}.png`);
   for (const browser of BROWSERS) {
     const options = [...OPTIONS, `--screenshot=${picture}`, url];
-    const taken = promisify(execFile)(browser, options, { timeout: 20_000 });
-    if (
-      await taken.then(
-        () => true,
-        () => false,
-      )
-    )
-      return picture;
+    const isTaken = await promisify(execFile)(browser, options, { timeout: 20_000 }).then(
+      () => true,
+      () => false,
+    );
+    if (isTaken) return picture;
   }
   return undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * The fault matrix, peers beside this package:
- * `npx tsx bench/faults.ts [--peer NAME] [--only SCENARIO] [--jobs N] [--node PATH] [--json]`.
+ * Prints the fault matrix for this package and its peers:
+ * `npx tsx bench/faults.ts [--peer TITLE] [--only SCENARIO] [--jobs N] [--node PATH] [--json]`.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { inParallel } from './support/in-parallel';
 import { runScenario } from '../test/faults/run-scenario';
 import { SCENARIOS } from '../test/faults/scenarios';
 
-/** The cells mostly wait. */
+/** The scenarios spend most of their time waiting, so several can run at once. */
 const DEFAULT_JOBS = '4';
 
 async function main(): Promise<void> {
@@ -31,11 +31,12 @@ async function main(): Promise<void> {
   const scenarios = SCENARIOS.filter(({ name }) => values.only?.some((part) => name.includes(part)) ?? true);
   if (columns.length === 0 || scenarios.length === 0) {
     throw new Error(
-      `nothing to run; --peer takes one of ${COLUMNS.map(({ title }) => title).join(' | ')}, --only a part of a scenario's name`,
+      'Nothing matches. --only takes part of the name of a scenario, and --peer takes one of: ' +
+        COLUMNS.map(({ title }) => title).join(' | '),
     );
   }
   if (!existsSync(join(__dirname, 'node_modules')))
-    throw new Error('the peers are not installed; run scripts/install.sh bench');
+    throw new Error('The peers are not installed. Run: scripts/install.sh bench');
 
   const pairs = scenarios.flatMap((scenario) => columns.map((column) => ({ scenario, column })));
   const cells = await inParallel(pairs, Number(values.jobs), async ({ scenario, column }): Promise<Cell> => {
@@ -60,7 +61,7 @@ async function main(): Promise<void> {
         2,
       )}\n`,
     );
-    process.stdout.write(`written: ${file}\n`);
+    process.stdout.write(`Wrote ${file}\n`);
   }
 }
 

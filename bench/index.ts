@@ -1,4 +1,7 @@
-/** Every figure of this package beside its peers', in one run: `npx tsx bench/index.ts [--only NAME] [--runs N] [--node PATH] [--json]`. */
+/**
+ * Measures this package and its peers in one run:
+ * `npx tsx bench/index.ts [--only NAME] [--runs N] [--node PATH] [--json]`.
+ */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
@@ -31,7 +34,7 @@ const GROUPS: Readonly<Record<string, Measure>> = {
   tarball: measureTarball,
 };
 
-/** Odd, so that the median is one of the values. */
+/** An odd number, so that the median is one of the measured values. */
 const DEFAULT_RUNS = '15';
 
 async function main(): Promise<void> {
@@ -44,12 +47,15 @@ async function main(): Promise<void> {
     },
   });
   const runs = Number(values.runs);
-  if (!Number.isInteger(runs) || runs < 1) throw new Error(`--runs must be a whole number from 1, got ${values.runs}`);
+  if (!Number.isInteger(runs) || runs < 1)
+    throw new Error(`--runs must be a positive integer, but it is ${values.runs}.`);
   const groups = Object.entries(GROUPS).filter(([name]) => values.only?.includes(name) ?? true);
   if (groups.length === 0)
-    throw new Error(`--only takes ${Object.keys(GROUPS).join(', ')}, got ${values.only?.join(', ')}`);
+    throw new Error(
+      `Unknown group ${values.only?.join(', ')}. --only takes one of: ${Object.keys(GROUPS).join(', ')}.`,
+    );
   if (!existsSync(join(__dirname, 'node_modules')))
-    throw new Error('the peers are not installed; run scripts/install.sh bench');
+    throw new Error('The peers are not installed. Run: scripts/install.sh bench');
 
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   try {
@@ -64,7 +70,7 @@ async function main(): Promise<void> {
     if (values.json) {
       const file = join(__dirname, 'results.json');
       writeFileSync(file, toJson(figures, setting));
-      process.stdout.write(`\nwritten: ${file}\n`);
+      process.stdout.write(`\nWrote ${file}\n`);
     }
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -1,6 +1,6 @@
 /**
- * The columns of the fault matrix: this package over both transports, then each peer as its own documentation
- * has it used.
+ * The columns of the fault matrix: this package with both transports, then each peer, used as its documentation
+ * describes.
  */
 import { deployCdkEntrypoint, deployCdkProvider } from './deploy-cdk';
 import { deployPeer } from './deploy-peer';
@@ -35,12 +35,12 @@ export const COLUMNS: readonly Column[] = [
   peer('cfn-response-ts', 'cfn-response-ts'),
 ];
 
-/** What has no column, and why. */
+/** The libraries that have no column, with the reason. */
 export const LEFT_OUT: readonly { readonly name: string; readonly reason: string }[] = [
-  { name: 'AwsCustomResource of aws-cdk-lib', reason: "it calls AWS APIs and runs no code of the author's" },
+  { name: 'AwsCustomResource of aws-cdk-lib', reason: 'it calls AWS APIs and runs no handler code' },
   {
     name: '@middy/cloudformation-response',
-    reason: 'it shapes what a handler returns and sends nothing: no answer in any row',
+    reason: 'it formats the return value, but never sends a response',
   },
   { name: 'crhelper, cfn-handler, powertools for Python, aws-lambda-go', reason: 'they are not for Node.js' },
 ];

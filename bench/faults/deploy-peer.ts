@@ -1,4 +1,4 @@
-/** Puts a peer's function on the stage: its adapter of `peers/` around the scenario's author's code. */
+/** Deploys a peer for a scenario, by wrapping the scenario's handler code in the peer's adapter from `peers/`. */
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'esbuild';
@@ -6,7 +6,7 @@ import type { Deploy, Stage } from '../../test/faults/run-scenario';
 import { MEMORY_MB } from '../../test/faults/scenario';
 import { writeWorkModule } from '../../test/faults/work-module';
 
-/** Where signed URLs of CloudFormation point to; `redirect.js` leads it to the stand-in. */
+/** The origin of CloudFormation's presigned URLs. `redirect.js` redirects it to the fake S3. */
 export const S3_ORIGIN = 'https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com';
 
 const ACCOUNT = 'arn:aws:lambda:eu-west-1:123456789012:function:';
@@ -16,14 +16,14 @@ const REDIRECT = join(__dirname, 'redirect.js');
 
 export interface StagedFunction {
   readonly functionName: string;
-  /** Text of the module that Lambda loads. */
+  /** The source of the module that Lambda loads. */
   readonly index: string;
   readonly timeoutSeconds?: number;
   readonly environment?: Readonly<Record<string, string>>;
   readonly memorySizeMb?: number;
 }
 
-/** Writes the module, the author's code and what they may require, and registers the function. */
+/** Writes the module, the handler code and their dependencies, and registers the function. */
 export async function putFunction(stage: Stage, staged: StagedFunction): Promise<string> {
   const codePath = join(stage.folder, staged.functionName);
   await mkdir(codePath, { recursive: true });
@@ -45,18 +45,18 @@ export async function putFunction(stage: Stage, staged: StagedFunction): Promise
   return functionArn;
 }
 
-/** Text of a module that exports the adapter's handler. */
-export async function adapted(adapter: string, name: string): Promise<string> {
-  return `${await bundled(adapter)}\nexports.handler = adapter.default(() => require('./work.js'), ${JSON.stringify(name)});`;
+/** Returns the source of a module that exports the adapter's handler. */
+export async function createAdapterModule(adapter: string, name: string): Promise<string> {
+  return `${await bundleAdapter(adapter)}\nexports.handler = adapter.default(() => require('./work.js'), ${JSON.stringify(name)});`;
 }
 
 const bundles = new Map<string, Promise<string>>();
 
 /**
- * The adapter and its library, minified as users deploy them; cfn-lambda brings 24 MB that its own tool
- * deploys as files.
+ * Bundles and minifies an adapter with its library, as users would. cfn-lambda stays external, because its own tool
+ * deploys its 24 MB as separate files.
  */
-async function bundled(adapter: string): Promise<string> {
+async function bundleAdapter(adapter: string): Promise<string> {
   const bundle =
     bundles.get(adapter) ??
     build({
@@ -80,7 +80,7 @@ async function bundled(adapter: string): Promise<string> {
 
 export function deployPeer(adapter: string, name: string): Deploy {
   return async (stage) => ({
-    functionArn: await putFunction(stage, { functionName: name, index: await adapted(adapter, name) }),
+    functionArn: await putFunction(stage, { functionName: name, index: await createAdapterModule(adapter, name) }),
     origin: S3_ORIGIN,
   });
 }

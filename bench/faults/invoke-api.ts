@@ -1,5 +1,5 @@
 /**
- * Lambda's `Invoke` by HTTP, for a framework that calls the author's function with the AWS SDK.
+ * Serves Lambda's `Invoke` API over HTTP, for a framework that calls the handler's function with the AWS SDK.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html
  */
@@ -7,7 +7,7 @@ import { createServer } from 'node:http';
 import type { LambdaHost } from '../../local/lambda/lambda-host';
 import { listen } from '../../test/fakes/response-server';
 
-/** @returns the endpoint; it ends with this process */
+/** @returns the endpoint of a server that runs until this process exits */
 export async function startInvokeApi(host: LambdaHost): Promise<string> {
   const server = createServer((request, response) => {
     const [, functionArn] = /^\/2015-03-31\/functions\/([^/]+)\/invocations/.exec(request.url ?? '') ?? [];

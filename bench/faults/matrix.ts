@@ -1,4 +1,4 @@
-/** Turns judged cells into the matrix: scenarios down, libraries across, sums below. */
+/** Renders the fault matrix, with a row for each scenario, a column for each library, and totals at the bottom. */
 import { LEFT_OUT } from './columns';
 import type { Verdict } from '../../test/faults/judge';
 import type { ObservedPut } from '../../test/faults/observation';
@@ -16,45 +16,39 @@ export interface Cell {
 export function renderMatrix(cells: readonly Cell[], nodeVersion: string): string {
   const columns = [...new Set(cells.map(({ column }) => column))];
   const scenarios = [...new Set(cells.map(({ scenario }) => scenario))];
-  const of = (column: string) => cells.filter((cell) => cell.column === column);
+  const listCells = (column: string) => cells.filter((cell) => cell.column === column);
+  const score = (column: string) =>
+    `${listCells(column).filter(({ verdict }) => verdict.right).length} of ${listCells(column).length}`;
   const rows = [
     ...scenarios.map((scenario) => [
       scenario,
-      ...columns.map((column) => cellText(of(column).find((cell) => cell.scenario === scenario))),
+      ...columns.map((column) => describeCell(listCells(column).find((cell) => cell.scenario === scenario))),
     ]),
-    [
-      '**right**',
-      ...columns.map(
-        (column) => `**${of(column).filter(({ verdict }) => verdict.right).length} of ${of(column).length}**`,
-      ),
-    ],
+    ['**correct**', ...columns.map((column) => `**${score(column)}**`)],
     [
       'runs with the signed URL in a log',
-      ...columns.map((column) => String(of(column).filter(({ log }) => log.includes(SIGNATURE)).length)),
+      ...columns.map((column) => String(listCells(column).filter(({ log }) => log.includes(SIGNATURE)).length)),
     ],
-    ['content type sent', ...columns.map((column) => contentTypes(of(column)))],
+    ['content type sent', ...columns.map((column) => describeContentTypes(listCells(column)))],
   ];
   return [
     markdownTable(['scenario', ...columns], rows),
     '',
-    `Node.js ${nodeVersion}. ✓ right, ✗ wrong and why; the time is that of the answer which CloudFormation reads.`,
-    ...columns.map(
-      (column) =>
-        `${column}: ${of(column).filter(({ verdict }) => verdict.right).length} right of ${of(column).length}`,
-    ),
+    `Node.js ${nodeVersion}. ✓ is correct and ✗ is incorrect. Times are until the response that CloudFormation reads.`,
+    ...columns.map((column) => `${column}: ${score(column)} correct`),
     '',
     ...LEFT_OUT.map(({ name, reason }) => `Left out: ${name}: ${reason}.`),
   ].join('\n');
 }
 
-function cellText(cell: Cell | undefined): string {
+function describeCell(cell: Cell | undefined): string {
   if (cell === undefined) return '';
-  const { right, reason, answeredAfter } = cell.verdict;
-  const time = answeredAfter === undefined ? '' : ` ${(answeredAfter / 1000).toFixed(1)} s`;
-  return `${right ? '✓' : '✗'} ${reason}${right ? time : ''}`;
+  const { verdict } = cell;
+  const time = verdict.answeredAfter === undefined ? '' : ` ${(verdict.answeredAfter / 1000).toFixed(1)} s`;
+  return verdict.right ? `✓ ${verdict.reason}${time}` : `✗ ${verdict.reason}`;
 }
 
-function contentTypes(cells: readonly Cell[]): string {
+function describeContentTypes(cells: readonly Cell[]): string {
   const sent = new Set(
     cells.flatMap(({ puts }) =>
       puts.map(({ contentType }) => (contentType === undefined ? 'none' : JSON.stringify(contentType))),

@@ -1,4 +1,4 @@
-/** One AWS call: the cold start of `AwsCall`'s function beside that of aws-cdk-lib's AwsCustomResource. */
+/** Measures the cold start of one AWS call, with `AwsCall` and with the AwsCustomResource of aws-cdk-lib. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -9,7 +9,7 @@ import { medians } from '../support/median';
 const run = promisify(execFile);
 
 const ROOT = join(__dirname, '..', '..');
-const THEIRS =
+const CDK_HANDLER =
   'node_modules/aws-cdk-lib/custom-resource-handlers/dist/custom-resources/aws-custom-resource-handler/index.js';
 const call = { service: 'secrets-manager', action: 'RotateSecret', parameters: { SecretId: 'db' } };
 
@@ -17,7 +17,7 @@ const SUBJECTS = [
   { name: 'this package, AwsCall', file: 'assets/aws-call/index.js', properties: { create: call } },
   {
     name: 'CDK AwsCustomResource, without installLatestAwsSdk',
-    file: THEIRS,
+    file: CDK_HANDLER,
     properties: { InstallLatestAwsSdk: 'false', Create: JSON.stringify({ ...call, physicalResourceId: { id: 'db' } }) },
   },
 ];
@@ -38,9 +38,9 @@ export const measureAwsCall: Measure = async ({ runs, node }): Promise<readonly 
         const start = performance.now();
         await run(node, args, { env: { PATH: process.env.PATH, NODE_NO_WARNINGS: '1' } });
         const took = performance.now() - start;
-        const answer = aws.calls.at(-1)?.parameters.Status;
-        if (aws.actions[0] !== 'RotateSecret' || answer !== 'SUCCESS')
-          throw new Error(`expected a call and a success, got ${JSON.stringify(aws.calls)}`);
+        const status = aws.calls.at(-1)?.parameters.Status;
+        if (aws.actions[0] !== 'RotateSecret' || status !== 'SUCCESS')
+          throw new Error(`The function did not call AWS and report success. Its calls: ${JSON.stringify(aws.calls)}`);
         return took;
       }),
       runs,
@@ -49,8 +49,7 @@ export const measureAwsCall: Measure = async ({ runs, node }): Promise<readonly 
       {
         name: 'one AWS call, from the start of the process',
         unit: 'ms',
-        how: 'the functions that ship, with the SDK in files, as Lambda has it; the call and the answer go to an HTTP server on loopback',
-        goal: 'no more than AwsCustomResource',
+        how: 'the shipped functions, with the SDK as separate files, as in Lambda; the call and the response go to a loopback HTTP server',
         rows: SUBJECTS.map(({ name }, index) => ({ subject: name, value: times[index] })),
       },
     ];

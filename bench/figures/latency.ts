@@ -1,6 +1,6 @@
 /**
- * How long CloudFormation waits for a handler that has nothing to do: real child processes, Amazon's runtime
- * client, an HTTP server in the place of S3.
+ * Measures how long CloudFormation waits for a handler that does nothing. It uses real child processes, Amazon's
+ * runtime client, and an HTTP server instead of S3.
  */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -17,24 +17,28 @@ import { median } from '../support/median';
 
 const SUBJECTS: readonly { readonly name: string; readonly deploy: Deploy }[] = [
   { name: 'this package', deploy: deployKit },
-  { name: 'a minimal handler, written by hand', deploy: deployMinimal },
+  { name: 'a minimal handler without a library', deploy: deployMinimal },
   { name: 'CDK CustomResourceProvider', deploy: deployCdkEntrypoint },
   { name: 'CDK Provider', deploy: deployCdkProvider },
 ];
 
-/** Requests to one warm function for each cold start. */
+/** The number of warm requests after each cold start. */
 const WARM_REQUESTS = 5;
 
 export const measureLatency: Measure = async ({ runs, node, folder }): Promise<readonly Figure[]> => {
   const seen = SUBJECTS.map(({ name }) => ({ name, cold: new Array<number>(), warm: new Array<number>() }));
   for (let run = 0; run < runs; run += 1) {
     for (const [index, { deploy }] of SUBJECTS.entries()) {
-      const [cold = Number.NaN, ...warm] = await answerTimes(deploy, node, join(folder, `latency-${run}-${index}`));
+      const [cold = Number.NaN, ...warm] = await measureResponseTimes(
+        deploy,
+        node,
+        join(folder, `latency-${run}-${index}`),
+      );
       seen[index]?.cold.push(cold);
       seen[index]?.warm.push(...warm);
     }
   }
-  const how = 'asynchronous invocation until the PUT is there, under the local Lambda host, on loopback';
+  const how = 'from an asynchronous invocation until the PUT arrives, with the local Lambda host, on loopback';
   return [
     {
       name: 'event to PUT, warm',
@@ -51,10 +55,10 @@ export const measureLatency: Measure = async ({ runs, node, folder }): Promise<r
   ];
 };
 
-/** @returns ms until the answer: of the first request to a new function, then of the following */
-async function answerTimes(deploy: Deploy, node: string, folder: string): Promise<number[]> {
+/** @returns the milliseconds until each response, starting with the cold start */
+async function measureResponseTimes(deploy: Deploy, node: string, folder: string): Promise<number[]> {
   const [scenario] = SCENARIOS;
-  if (scenario === undefined) throw new Error('no scenario to time');
+  if (scenario === undefined) throw new Error('There is no scenario to time.');
   await mkdir(folder);
   const store = await startStore();
   const host = new LambdaHost({ node });
@@ -73,7 +77,7 @@ async function answerTimes(deploy: Deploy, node: string, folder: string): Promis
       store.expectPuts([200]);
       host.invokeAsync(functionArn, scenario.request(aSignedUrl(origin), ''));
       await host.idle();
-      times.push(answeredAfter(store));
+      times.push(getResponseTime(store));
     }
     return times;
   } finally {
@@ -82,8 +86,8 @@ async function answerTimes(deploy: Deploy, node: string, folder: string): Promis
   }
 }
 
-function answeredAfter({ puts }: Store): number {
+function getResponseTime({ puts }: Store): number {
   const [put] = puts;
-  if (put === undefined) throw new Error('a function that is timed sent no answer');
+  if (put === undefined) throw new Error('The timed function sent no response.');
   return put.at;
 }

@@ -1,4 +1,4 @@
-/** The least that answers CloudFormation at all: what an author writes who needs nothing but speed. */
+/** Deploys the smallest handler that can respond to CloudFormation, as a baseline for speed. */
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Deploy } from '../../test/faults/run-scenario';

@@ -1,14 +1,11 @@
-/**
- * What a stack gets: how many resources, how many functions in the way of a request. Counted in synthesized
- * templates.
- */
+/** Counts the resources in synthesized templates, and the functions that a request passes through. */
 import {
   declareOurs,
   declarePlain,
   declarePollingProvider,
   declareProvider,
   RESOURCE_TYPE,
-  synthesized,
+  synthesizeTemplate,
   type Declare,
   type Template,
 } from '../support/apps';
@@ -23,70 +20,63 @@ const SUBJECTS: readonly { readonly name: string; readonly declare: Declare }[] 
 
 export const measureResources: Measure = async (): Promise<readonly Figure[]> => {
   const counted = SUBJECTS.map(({ name, declare }) => {
-    const one = synthesized(declare, 1, 1);
-    const first = count(one);
-    // Less the resource itself, which every provider has one of here.
-    const further = count(synthesized(declare, 2, 1)) - first - 1;
-    return { name, first, further, functions: functionsOnPath(one) };
+    const one = synthesizeTemplate(declare, 1, 1);
+    const first = countResources(one);
+    // Subtract the custom resource that each provider has here.
+    const additional = countResources(synthesizeTemplate(declare, 2, 1)) - first - 1;
+    return { name, first, additional, functions: countFunctionsOnPath(one) };
   });
-  const flags = "all feature flags of cdk init on, nothing granted, the author's function included";
+  const flags = "all feature flags of cdk init, no grants, including the handler's function";
   return [
     {
       name: 'resources of the first provider and a custom resource',
       unit: 'resources',
       how: flags,
-      goal: '≤ 8',
       rows: counted.map(({ name, first }) => ({ subject: name, value: first })),
     },
     {
-      name: 'resources of each further provider',
+      name: 'resources of each additional provider',
       unit: 'resources',
       how: flags,
-      goal: '≤ 4',
-      rows: counted.map(({ name, further }) => ({ subject: name, value: further })),
+      rows: counted.map(({ name, additional }) => ({ subject: name, value: additional })),
     },
     {
       name: 'functions on the path of a request',
       unit: 'functions',
-      how: 'the function behind the ServiceToken, and those whose ARNs its environment holds',
-      goal: '1',
+      how: 'the function behind the ServiceToken, and those whose ARNs are in its environment',
       rows: counted.map(({ name, functions }) => ({ subject: name, value: functions })),
     },
     {
       name: 'hops before the handler',
       unit: 'hops',
-      how: "those functions, less the author's",
-      goal: '0',
+      how: "those functions, minus the handler's",
       rows: counted.map(({ name, functions }) => ({ subject: name, value: functions - 1 })),
     },
   ];
 };
 
-function count({ Resources }: Template): number {
+function countResources({ Resources }: Template): number {
   return Object.keys(Resources).length;
 }
 
-/**
- * Follows the requests: from the ServiceToken by the ARNs in environments. A state machine's own calls are
- * not followed.
- */
-function functionsOnPath({ Resources }: Template): number {
+/** Follows the ARNs in environment variables, starting at the ServiceToken. A state machine's calls are not counted. */
+function countFunctionsOnPath({ Resources }: Template): number {
   const isFunction = (id: string) => Resources[id]?.Type === 'AWS::Lambda::Function';
   const reached = new Set<string>();
   const queue = Object.values(Resources)
     .filter(({ Type }) => Type === RESOURCE_TYPE)
-    .flatMap(({ Properties }) => referencesIn(Properties?.ServiceToken))
+    .flatMap(({ Properties }) => findReferences(Properties?.ServiceToken))
     .filter(isFunction);
   for (let id = queue.shift(); id !== undefined; id = queue.shift()) {
     if (reached.has(id)) continue;
     reached.add(id);
-    queue.push(...referencesIn(Resources[id]?.Properties?.Environment).filter(isFunction));
+    queue.push(...findReferences(Resources[id]?.Properties?.Environment).filter(isFunction));
   }
   return reached.size;
 }
 
-/** Logical ids that a value speaks of. */
-function referencesIn(value: unknown): string[] {
+/** Returns the logical IDs that a value references. */
+function findReferences(value: unknown): string[] {
   return [...JSON.stringify(value ?? null).matchAll(/"(?:Ref|Fn::GetAtt)":(?:"([^"]+)"|\["([^"]+)")/g)].map(
     ([, ref, attribute]) => ref ?? attribute ?? '',
   );

@@ -1,4 +1,4 @@
-/** Size and load time of the code in front of the author's. */
+/** Measures the size and load time of the framework code that runs before the handler. */
 import { join } from 'node:path';
 import { bundle, EMPTY, SUBJECTS } from '../support/bundles';
 import { probe } from '../support/child';
@@ -19,17 +19,15 @@ export const measureRuntime: Measure = async ({ runs, node, folder }): Promise<r
   );
   return [
     {
-      name: "code in front of the author's, minified",
+      name: 'framework code, minified',
       unit: 'B',
-      how: 'esbuild: bundle, minify, platform node, target node20; @aws-sdk/* left out',
-      goal: '≤ 8,000 B',
+      how: 'esbuild: bundle, minify, platform node, target node20; @aws-sdk/* excluded',
       rows: SUBJECTS.map(({ name }, index) => ({ subject: name, value: bundles[index + 1]?.bytes })),
     },
     {
       name: 'load time over an empty module',
       unit: 'ms',
-      how: `require() of that bundle in a new process, less that of an empty module (${empty.toFixed(2)} ms); the framework loads its AWS SDK`,
-      goal: '≤ 1 ms',
+      how: `require() of that bundle in a new process, minus that of an empty module (${empty.toFixed(2)} ms); the framework loads its AWS SDK`,
       rows: SUBJECTS.map(({ name }, index) => ({
         subject: name,
         value: (loads[index] ?? Number.NaN) - empty,

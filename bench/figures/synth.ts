@@ -1,7 +1,4 @@
-/**
- * What constructs cost on the author's machine: importing the package, synthesizing a large stack. Of what is
- * compiled, as users have it.
- */
+/** Measures the time to import the compiled package and to synthesize a large stack. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { probe } from '../support/child';
@@ -12,41 +9,37 @@ const ROOT = join(__dirname, '..', '..');
 const COMPILED = join(ROOT, 'lib', 'index.js');
 const CDK = 'aws-cdk-lib';
 
-/** What any provider needs of aws-cdk-lib, which loads a class when it is first read. */
+/** The classes of aws-cdk-lib that any provider needs. aws-cdk-lib loads a class on first access. */
 const NEEDED = ['#CustomResource', '/aws-lambda#Function', '/aws-iam#Role', '/aws-logs#LogGroup'].map(
   (name) => `${CDK}${name}`,
 );
 const PROVIDER = `${CDK}/custom-resources#Provider`;
 
-/** What an app with a provider and a resource reads of this package. */
-const USED = `${COMPILED}#ProviderHandler,ResourceProvider,TypedCustomResource`;
-
-/** CloudFormation takes 500 resources a stack. */
+/** CloudFormation allows 500 resources in a stack. */
 const RESOURCES = '450';
 
-/** A synthesis takes seconds, most of them the same for all. */
-const MOST_SYNTH_RUNS = 5;
+/** Synthesis takes seconds, and most of that time is the same for every subject. */
+const MAX_SYNTH_RUNS = 5;
 
 export const measureImport: Measure = async ({ runs, node }): Promise<readonly Figure[]> => {
   assertCompiled();
-  const lists = [[...NEEDED, COMPILED], [...NEEDED, USED], [...NEEDED, PROVIDER], [CDK, USED], [CDK, PROVIDER], [CDK]];
+  const lists = [[...NEEDED, COMPILED], [...NEEDED, PROVIDER], [CDK, COMPILED], [CDK, PROVIDER], [CDK]];
   const subjects = [
-    'this package, of which nothing is read yet, after what any provider needs of aws-cdk-lib',
-    'ResourceProvider, ProviderHandler and TypedCustomResource, after what any provider needs of aws-cdk-lib',
-    'CDK Provider, after what any provider needs of aws-cdk-lib',
-    'ResourceProvider, ProviderHandler and TypedCustomResource, after aws-cdk-lib alone',
+    'this package, after the classes of aws-cdk-lib that any provider needs',
+    'CDK Provider, after the classes of aws-cdk-lib that any provider needs',
+    'this package, after aws-cdk-lib alone',
     'CDK Provider, after aws-cdk-lib alone',
     'aws-cdk-lib alone',
   ];
   const values = await medians(
-    lists.map((list) => async () => probe(node, 'load', ...list.map(resolved))),
+    lists.map((list) => async () => probe(node, 'load', ...list.map(resolveModule))),
     runs,
   );
   return [
     {
       name: 'import time',
       unit: 'ms',
-      how: `require() in a new process, after others were loaded; any provider needs ${NEEDED.join(', ')}`,
+      how: `require() in a new process, after loading the other modules; any provider needs ${NEEDED.join(', ')}`,
       rows: subjects.map((subject, index) => ({ subject, value: values[index] })),
     },
   ];
@@ -59,7 +52,7 @@ export const measureSynth: Measure = async ({ runs, node, folder }): Promise<rea
     { kind: 'plain', subject: 'Function, CustomResource' },
     { kind: 'provider', subject: 'CDK Provider, CustomResource' },
   ];
-  const timed = async (until: string, times: number) =>
+  const measure = async (until: string, times: number) =>
     medians(
       kinds.map(
         ({ kind }) =>
@@ -71,25 +64,25 @@ export const measureSynth: Measure = async ({ runs, node, folder }): Promise<rea
   const figure = (name: string, how: string, values: readonly number[]): Figure => ({
     name: `time to ${name} 1 provider and ${RESOURCES} resources`,
     unit: 'ms',
-    how: `${how} in a new process, the imports untimed`,
+    how: `${how} in a new process, excluding imports`,
     rows: kinds.map(({ subject }, index) => ({ subject, value: values[index] })),
   });
   return [
-    figure('declare', 'constructs', await timed('constructs', runs)),
+    figure('declare', 'constructs', await measure('constructs', runs)),
     figure(
       'synthesize',
-      'constructs and app.synth(), with what aws-cdk-lib itself validates,',
-      await timed('synth', Math.min(runs, MOST_SYNTH_RUNS)),
+      'constructs and app.synth(), including the validation by aws-cdk-lib,',
+      await measure('synth', Math.min(runs, MAX_SYNTH_RUNS)),
     ),
   ];
 };
 
-/** `module#name`, with the file in the place of the module. */
-function resolved(argument: string): string {
+/** Replaces the module in `module#name` with its file path. */
+function resolveModule(argument: string): string {
   const [module = '', name] = argument.split('#');
   return [require.resolve(module), ...(name === undefined ? [] : [name])].join('#');
 }
 
 function assertCompiled(): void {
-  if (!existsSync(COMPILED)) throw new Error('lib/ is missing; run npx projen build:all');
+  if (!existsSync(COMPILED)) throw new Error('lib/ is missing. Run: npm run build:all');
 }

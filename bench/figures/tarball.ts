@@ -1,4 +1,4 @@
-/** Size of what npm publishes: it rides in every wheel, jar and NuGet package. */
+/** Measures the npm tarball, which every wheel, jar and NuGet package also contains. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -14,8 +14,7 @@ export const measureTarball: Measure = async ({ folder }): Promise<readonly Figu
     {
       name: 'npm tarball',
       unit: 'kB',
-      how: 'npm pack --dry-run, of what is built',
-      goal: '≤ 600 kB',
+      how: 'npm pack --dry-run, on the built package',
       rows: [{ subject: 'this package', value: size === undefined ? undefined : Number(size) / 1000 }],
     },
   ];

@@ -1,2 +1,2 @@
-// Stands for the author's code in stacks that are synthesized and never deployed.
+// A placeholder handler for stacks that are synthesized but never deployed.
 exports.handler = async () => ({ PhysicalResourceId: 'thing-1' });

@@ -1,4 +1,4 @@
-// A custom resource by hand, with no care for anything that may go wrong.
+// A minimal custom resource handler, without a library or any error handling.
 const https = require('https');
 
 exports.handler = async (event) => {

@@ -1,4 +1,4 @@
-// aws-cloudformation-custom-resource 5: its form for Node.js 24.
+// An adapter for aws-cloudformation-custom-resource 5, using its API for Node.js 24.
 const { CustomResource } = require('aws-cloudformation-custom-resource');
 
 module.exports = (load) => {

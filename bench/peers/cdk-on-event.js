@@ -1,4 +1,4 @@
-// The author's function in the form that both frameworks of aws-cdk-lib call.
+// An adapter for both frameworks of aws-cdk-lib, which call a handler in the same way.
 module.exports = (load) => {
   const { work } = load();
   return async (event) => {

@@ -1,4 +1,4 @@
-// cfn-custom-resource 5: the promise form of its README.
+// An adapter for cfn-custom-resource 5, using the promise API in its README.
 const { sendFailure, sendSuccess } = require('cfn-custom-resource');
 
 module.exports = (load) => {

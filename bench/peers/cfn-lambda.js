@@ -1,4 +1,5 @@
-// cfn-lambda 5: its async form, as in its README; `context.done` ends the invocation, as on the runtimes it was written for.
+// An adapter for cfn-lambda 5, using the async API in its README. `context.done` ends the invocation, as it did on the
+// runtimes that the library was written for.
 const cfnLambda = require('cfn-lambda');
 
 module.exports = (load) => {

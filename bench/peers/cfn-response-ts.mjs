@@ -1,4 +1,4 @@
-// cfn-response-ts 0: its handler for the three methods. As an ES module: what its package gives to `require` cannot be loaded.
+// An adapter for cfn-response-ts 0. It is an ES module, because the package's CommonJS build fails to load.
 import { createLambdaHandler } from 'cfn-response-ts';
 
 export default (load) => {

@@ -1,4 +1,4 @@
-// custom-resource-helper 1: the user's module inside its factory.
+// An adapter for custom-resource-helper 1, which loads the handler's module inside its factory.
 const { customResourceHelper } = require('custom-resource-helper');
 
 module.exports = (load) =>

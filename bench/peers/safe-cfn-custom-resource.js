@@ -1,4 +1,4 @@
-// safe-cfn-custom-resource 1: everything inside its initializer, as its README asks.
+// An adapter for safe-cfn-custom-resource 1. Everything runs inside its initializer, as its README recommends.
 const safe = require('safe-cfn-custom-resource');
 
 module.exports = (load) =>

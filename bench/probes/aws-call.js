@@ -1,4 +1,5 @@
-// Sends one call with a function for custom resources, as Lambda would run it: argv = file, exported handler, address of AWS, the resource's properties. Answers go there, too.
+// Runs a custom resource's function for one AWS call, as Lambda would. The arguments are the file, the exported
+// handler, the AWS endpoint and the resource's properties. The response goes to the same endpoint.
 const [file, handler, endpoint, properties] = process.argv.slice(2);
 Object.assign(process.env, {
   AWS_ENDPOINT_URL: endpoint,
@@ -8,7 +9,7 @@ Object.assign(process.env, {
   AWS_EC2_METADATA_DISABLED: 'true',
   STORE_PORT: new URL(endpoint).port,
 });
-// aws-cdk-lib's handler answers over HTTPS alone.
+// The handler of aws-cdk-lib responds only over HTTPS.
 require('../faults/redirect.js');
 process.stdout.write = () => true;
 require(file)

@@ -1,10 +1,11 @@
-// Loads what earlier arguments name, untimed, then times the load of the last. `module#name,name` also reads these exports: their classes load behind them.
+// Loads every module in the arguments, and prints the time that the last one took. `module#name` also accesses that
+// export, because aws-cdk-lib loads a class on first access.
 const { performance } = require('node:perf_hooks');
 
 function load(argument) {
-  const [module, names] = argument.split('#');
+  const [module, name] = argument.split('#');
   const loaded = require(module);
-  names?.split(',').forEach((name) => loaded[name]);
+  return name === undefined ? loaded : loaded[name];
 }
 
 const modules = process.argv.slice(2);

@@ -1,4 +1,5 @@
-// Puts one object with the function behind BucketObject, as Lambda would run it: argv = bundle, address of an S3. Answers go to that S3, too.
+// Runs the function of BucketObject for one object, as Lambda would. The arguments are the bundle and the S3 endpoint,
+// which also receives the response.
 const [bundle, endpoint] = process.argv.slice(2);
 Object.assign(process.env, {
   AWS_ENDPOINT_URL: endpoint,

@@ -1,4 +1,4 @@
-// Times a stack with one provider and many resources: its constructs, and its synthesis unless that is left out.
+// Times the construction of a stack with one provider and many resources, and optionally its synthesis.
 const { join } = require('node:path');
 const { mkdtempSync } = require('node:fs');
 const { performance } = require('node:perf_hooks');
@@ -11,9 +11,13 @@ const { ProviderHandler, ResourceProvider, TypedCustomResource } = require(compi
 
 const HANDLER = join(__dirname, '..', 'handler');
 const RESOURCE_TYPE = 'Custom::Thing';
-const propertiesOf = (index) => ({ Name: `thing-${index}`, Size: index, Tags: [{ Key: 'team', Value: 'storage' }] });
+const createProperties = (index) => ({
+  Name: `thing-${index}`,
+  Size: index,
+  Tags: [{ Key: 'team', Value: 'storage' }],
+});
 
-function authorsFunction(stack) {
+function createHandlerFunction(stack) {
   return new lambda.Function(stack, 'Function', {
     code: lambda.Code.fromAsset(HANDLER),
     handler: 'index.handler',
@@ -30,25 +34,25 @@ const kinds = {
       new TypedCustomResource(stack, `Resource${index}`, {
         provider,
         resourceType: RESOURCE_TYPE,
-        properties: propertiesOf(index),
+        properties: createProperties(index),
       });
   },
   plain(stack) {
-    const serviceToken = authorsFunction(stack).functionArn;
+    const serviceToken = createHandlerFunction(stack).functionArn;
     return (index) =>
       new CustomResource(stack, `Resource${index}`, {
         serviceToken,
         resourceType: RESOURCE_TYPE,
-        properties: propertiesOf(index),
+        properties: createProperties(index),
       });
   },
   provider(stack) {
-    const { serviceToken } = new Provider(stack, 'Provider', { onEventHandler: authorsFunction(stack) });
+    const { serviceToken } = new Provider(stack, 'Provider', { onEventHandler: createHandlerFunction(stack) });
     return (index) =>
       new CustomResource(stack, `Resource${index}`, {
         serviceToken,
         resourceType: RESOURCE_TYPE,
-        properties: propertiesOf(index),
+        properties: createProperties(index),
       });
   },
 };

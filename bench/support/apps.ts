@@ -1,4 +1,4 @@
-/** Stacks of this package and of aws-cdk-lib that declare the same, for counts and for timing. */
+/** Equivalent stacks built with this package and with aws-cdk-lib, for counting and timing. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, CustomResource, Stack } from 'aws-cdk-lib';
@@ -7,7 +7,7 @@ import { Provider } from 'aws-cdk-lib/custom-resources';
 import type { Construct } from 'constructs';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from '../../src';
 
-/** The author's code: the same folder for all. */
+/** The handler code, which is the same for every subject. */
 const HANDLER = join(__dirname, '..', 'handler');
 export const RESOURCE_TYPE = 'Custom::Thing';
 
@@ -17,7 +17,7 @@ export interface Template {
   >;
 }
 
-/** Declares a provider and gives the function that declares a resource of it. */
+/** Declares a provider, and returns a function that declares a resource with it. */
 export type Declare = (scope: Construct, id: string) => (scope: Construct, id: string) => void;
 
 export const declareOurs: Declare = (scope, id) => {
@@ -30,7 +30,7 @@ export const declareOurs: Declare = (scope, id) => {
     });
 };
 
-function authorsFunction(scope: Construct, id: string): lambda.Function {
+function createHandlerFunction(scope: Construct, id: string): lambda.Function {
   return new lambda.Function(scope, id, {
     code: lambda.Code.fromAsset(HANDLER),
     handler: 'index.handler',
@@ -38,24 +38,26 @@ function authorsFunction(scope: Construct, id: string): lambda.Function {
   });
 }
 
-const resourcesOf = (serviceToken: string) => (scope: Construct, id: string) =>
+const declareResources = (serviceToken: string) => (scope: Construct, id: string) =>
   void new CustomResource(scope, id, { serviceToken, resourceType: RESOURCE_TYPE, properties: { Name: id } });
 
 export const declareProvider: Declare = (scope, id) =>
-  resourcesOf(new Provider(scope, id, { onEventHandler: authorsFunction(scope, `${id}OnEvent`) }).serviceToken);
+  declareResources(
+    new Provider(scope, id, { onEventHandler: createHandlerFunction(scope, `${id}OnEvent`) }).serviceToken,
+  );
 
 export const declarePollingProvider: Declare = (scope, id) =>
-  resourcesOf(
+  declareResources(
     new Provider(scope, id, {
-      onEventHandler: authorsFunction(scope, `${id}OnEvent`),
-      isCompleteHandler: authorsFunction(scope, `${id}IsComplete`),
+      onEventHandler: createHandlerFunction(scope, `${id}OnEvent`),
+      isCompleteHandler: createHandlerFunction(scope, `${id}IsComplete`),
     }).serviceToken,
   );
 
-/** The least that a custom resource takes: a function that does everything itself. */
-export const declarePlain: Declare = (scope, id) => resourcesOf(authorsFunction(scope, id).functionArn);
+/** The minimum for a custom resource: one function that does everything itself. */
+export const declarePlain: Declare = (scope, id) => declareResources(createHandlerFunction(scope, id).functionArn);
 
-/** An app as `cdk init` makes it: every recommended feature flag on. */
+/** Returns an app with every recommended feature flag enabled, as `cdk init` creates it. */
 export function newApp(): App {
   const flags: unknown = JSON.parse(
     readFileSync(require.resolve('aws-cdk-lib/recommended-feature-flags.json'), 'utf8'),
@@ -66,8 +68,8 @@ export function newApp(): App {
   });
 }
 
-/** The template of a stack with `providers` providers and `resources` resources of each. */
-export function synthesized(declare: Declare, providers: number, resources: number): Template {
+/** Returns the template of a stack with `providers` providers, each of which has `resources` resources. */
+export function synthesizeTemplate(declare: Declare, providers: number, resources: number): Template {
   const app = newApp();
   const stack = new Stack(app, 'Stack', { env: { account: '123456789012', region: 'eu-west-1' } });
   for (let p = 0; p < providers; p += 1) {

@@ -1,7 +1,4 @@
-/**
- * The code that answers CloudFormation, of this package and of its peers, each bundled and minified by the
- * same rules.
- */
+/** Bundles and minifies the framework code of this package and its peers, all with the same settings. */
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
@@ -12,14 +9,14 @@ const PEER_MODULES = join(__dirname, '..', 'node_modules');
 
 export interface Subject {
   readonly name: string;
-  /** The text of an entry file. */
+  /** The source of the entry file. */
   readonly entry: string;
   readonly resolveDir: string;
 }
 
 const from = (file: string) => JSON.stringify(file);
 
-/** The shortest handler that uses this package without a contract: what it adds to the author's bundle. */
+/** The shortest handler that uses this package without a contract. It shows what the runtime adds to a bundle. */
 const OURS: Subject = {
   name: 'this package, runtime alone',
   entry: `
@@ -48,7 +45,7 @@ export const SUBJECTS: readonly Subject[] = [
   },
 ];
 
-/** Loads nothing: what Node.js itself takes for a file. */
+/** The baseline: the time that Node.js itself takes to load a file. */
 export const EMPTY: Subject = { name: 'an empty module', entry: 'export {};', resolveDir: ROOT };
 
 export interface Bundle {
@@ -56,10 +53,7 @@ export interface Bundle {
   readonly bytes: number;
 }
 
-/**
- * Writes `lambda.js`, with the peers' modules beside it: Lambda's runtime brings the AWS SDK, here the peers
- * do.
- */
+/** Writes `lambda.js` next to the peers' modules. They include the AWS SDK, which Lambda's runtime would provide. */
 export async function bundle(subject: Subject, folder: string): Promise<Bundle> {
   const {
     outputFiles: [output],
@@ -70,7 +64,7 @@ export async function bundle(subject: Subject, folder: string): Promise<Bundle> 
     write: false,
     logLevel: 'error',
   });
-  if (output === undefined) throw new Error(`${subject.name}: esbuild wrote nothing`);
+  if (output === undefined) throw new Error(`esbuild produced no output for ${subject.name}.`);
   await mkdir(folder, { recursive: true });
   await symlink(PEER_MODULES, join(folder, 'node_modules'));
   const file = join(folder, 'lambda.js');

@@ -1,6 +1,6 @@
-/** What a figure is: one quantity, measured for this package and for its peers in the same run. */
+/** A figure is one quantity, measured for this package and its peers in the same run. */
 
-/** A value of one subject; `undefined` where the subject has no such thing. */
+/** The value for one subject, or `undefined` if the figure does not apply to it. */
 export interface Row {
   readonly subject: string;
   readonly value: number | undefined;
@@ -11,17 +11,15 @@ export interface Figure {
   readonly unit: 'B' | 'kB' | 'MB' | 'ms' | 'functions' | 'hops' | 'resources' | 'versions/s';
   /** How it was measured, in one line. */
   readonly how: string;
-  /** What this package wants to reach. */
-  readonly goal?: string;
-  /** This package first, where it is one of them: the others are compared with the first. */
+  /** Ratios are relative to the first row, which is this package if it is one of the subjects. */
   readonly rows: readonly Row[];
 }
 
-/** How a run is made. */
+/** The options of a benchmark run. */
 export interface BenchOptions {
-  /** Repetitions of each timing; the median counts. */
+  /** How often each timing is repeated. The median is reported. */
   readonly runs: number;
-  /** The Node.js that is timed. */
+  /** The path of the Node.js executable to measure. */
   readonly node: string;
   /** An empty folder for bundles, removed afterwards. */
   readonly folder: string;

@@ -1,4 +1,4 @@
-/** Runs `work` for every item, `jobs` at a time; the results in the items' order. */
+/** Runs `work` for every item, `jobs` at a time, and returns the results in the order of the items. */
 export async function inParallel<T, R>(items: readonly T[], jobs: number, work: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];
   const queue = [...items.entries()];

@@ -1,4 +1,4 @@
-/** The middle of what was measured: one slow run does not move it. */
+/** Returns the median, which a single slow run does not affect. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);
@@ -7,8 +7,7 @@ export function median(values: readonly number[]): number {
 }
 
 /**
- * Repeats every measurement in turn, so that a busy moment of the machine meets all of them, and takes
- * medians.
+ * Returns the median of each measurement. The runs are interleaved, so that a busy period affects all of them alike.
  */
 export async function medians(measurements: readonly (() => Promise<number>)[], runs: number): Promise<number[]> {
   const values: number[][] = measurements.map(() => []);

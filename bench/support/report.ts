@@ -1,8 +1,8 @@
-/** Figures as tables to read and as JSON to keep. */
+/** Renders figures as Markdown tables or JSON. */
 import type { Figure, Row } from './figure';
 import { markdownTable } from './table';
 
-/** Where and how a run was made. */
+/** The environment of a run. */
 export interface Setting {
   readonly node: string;
   readonly runs: number;
@@ -10,9 +10,9 @@ export interface Setting {
 }
 
 export function renderFigures(figures: readonly Figure[], { node, runs, processor }: Setting): string {
-  const tables = figures.map(({ name, unit, how, goal, rows }) =>
+  const tables = figures.map(({ name, unit, how, rows }) =>
     [
-      `### ${name}${goal === undefined ? '' : ` (goal: ${goal})`}`,
+      `### ${name}`,
       '',
       `${how}.`,
       '',
@@ -20,14 +20,14 @@ export function renderFigures(figures: readonly Figure[], { node, runs, processo
         ['', unit, 'ratio'],
         withRatios(rows).map(({ subject, value, ratio }) => [
           subject,
-          shown(value),
-          ratio === undefined ? '–' : `${shown(ratio)}×`,
+          formatNumber(value),
+          ratio === undefined ? '–' : `${formatNumber(ratio)}×`,
         ]),
       ),
     ].join('\n'),
   );
   return [
-    `Node.js ${node}, ${processor}; timings are medians of ${runs} runs; a ratio is to the first line.`,
+    `Node.js ${node}, ${processor}. Timings are medians of ${runs} runs. Ratios are relative to the first row.`,
     ...tables,
   ].join('\n\n');
 }
@@ -44,8 +44,8 @@ function withRatios(rows: readonly Row[]): readonly (Row & { readonly ratio: num
   }));
 }
 
-/** Three digits that mean something, thousands apart. */
-function shown(value: number | undefined): string {
+/** Formats a number with at least three significant digits, and with thousands separators. */
+function formatNumber(value: number | undefined): string {
   if (value === undefined) return '–';
   return value.toLocaleString(
     'en-US',

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs tasks of projen on two cores: the first one beside the others, which follow each other. Fails if one of them does.
-#     scripts/beside.sh compile bundle compile:node
+# Runs projen tasks on two cores: the first task runs in parallel with the others, which run in sequence. Fails if any
+# task fails. Example: scripts/beside.sh compile bundle compile:node
 set -uo pipefail
 
 projen "$1" &

@@ -1,4 +1,6 @@
-/** Bundles the functions behind the constructs for S3, with the part of the AWS SDK that they use inside: `tsx scripts/bundle-s3.ts`. */
+/**
+ * Bundles the functions of the S3 constructs with the parts of the AWS SDK that they use: `tsx scripts/bundle-s3.ts`.
+ */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Metafile } from 'esbuild';
@@ -11,8 +13,8 @@ const FOLDER = 'assets/s3';
  */
 const ALIASES = { '@aws-sdk/credential-provider-node': './lambda/s3/shared/environment-credentials.ts' };
 
-/** The licenses of what is inside, which go where the code goes. */
-function licensesOf({ inputs }: Metafile): string {
+/** Collects the licenses of the bundled packages, which must ship with their code. */
+function collectLicenses({ inputs }: Metafile): string {
   const folders = new Set(
     Object.keys(inputs).flatMap(
       (file) => /^node_modules\/(?:.*\/node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? [],
@@ -22,7 +24,7 @@ function licensesOf({ inputs }: Metafile): string {
   for (const folder of [...folders].sort()) {
     const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
-    if (file === undefined) throw new Error(`${folder}: expected a license to ship with its code, got none`);
+    if (file === undefined) throw new Error(`${folder} has no license file to ship with its code.`);
     const text = readFileSync(join(folder, file), 'utf8').trim();
     byText.set(text, [...(byText.get(text) ?? []), `${name} ${version}`]);
   }
@@ -44,13 +46,13 @@ async function main(): Promise<void> {
       logLevel: 'info',
       metafile: true,
     },
-    // Modules of Node.js are required, late ones too: no second loader at run time.
+    // Turn dynamic imports into `require`, so that the ECMAScript module loader never starts at run time.
     supported: { 'dynamic-import': false },
-    // ECMAScript modules: of CommonJS, everything would be kept.
+    // Prefer ECMAScript modules, because esbuild cannot remove unused code from CommonJS.
     mainFields: ['module', 'main'],
     alias: ALIASES,
   });
-  writeFileSync(join(FOLDER, 'LICENSES.txt'), licensesOf(metafile));
+  writeFileSync(join(FOLDER, 'LICENSES.txt'), collectLicenses(metafile));
 }
 
 main().catch((error: unknown) => {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Synthesizes the apps of test/synth and checks their templates with cfn-lint, installed from PyPI at the pinned version.
+# Synthesizes the apps in test/synth, and checks their templates with the pinned version of cfn-lint from PyPI.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -10,6 +10,6 @@ python3 -m venv "$work/venv"
 "$work/venv/bin/pip" install --quiet --disable-pip-version-check --requirement test/synth/requirements.txt
 npx tsx test/synth/apps.ts "$work/cdk.out"
 
-# W3005: the CDK writes a dependency beside the reference that implies it.
+# W3005 is ignored because the CDK adds DependsOn even where a reference already implies it.
 "$work/venv/bin/cfn-lint" --ignore-checks W3005 -- "$work"/cdk.out/*.template.json
-echo "cfn-lint found nothing in $(ls "$work"/cdk.out/*.template.json | wc -l) templates"
+echo "cfn-lint found no problems in $(ls "$work"/cdk.out/*.template.json | wc -l) templates"

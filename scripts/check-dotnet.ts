@@ -1,4 +1,7 @@
-/** Where no dotnet toolchain compiles it: the .NET code that `npm run package` generated has every public name of the API. `tsx scripts/check-dotnet.ts` */
+/**
+ * Checks that the .NET code from `npm run package` contains every public name. This is the fallback for machines that
+ * cannot compile it: `tsx scripts/check-dotnet.ts`.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 
@@ -19,8 +22,8 @@ function isAssembly(value: unknown): value is { readonly types: Readonly<Record<
 
 const pascal = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
-/** The names that a file must declare: methods as calls, properties with their accessors, members of enums. */
-function missingIn(type: Type): readonly string[] {
+/** Lists the methods, properties and enum members that the type's file fails to declare. */
+function findMissingNames(type: Type): readonly string[] {
   const file = path.join(SOURCES, `${type.name}.cs`);
   if (!existsSync(file)) return [`${type.name}.cs`];
   const code = readFileSync(file, 'utf8');
@@ -34,13 +37,13 @@ function missingIn(type: Type): readonly string[] {
 }
 
 const assembly: unknown = JSON.parse(readFileSync(path.join(ROOT, '.jsii'), 'utf8'));
-if (!isAssembly(assembly)) throw new Error('.jsii: expected an assembly; run: npm run package');
+if (!isAssembly(assembly)) throw new Error('.jsii is not a jsii assembly. Run: npm run package');
 const types = Object.values(assembly.types);
-const missing = types.flatMap(missingIn);
+const missing = types.flatMap(findMissingNames);
 for (const name of missing) console.error(`.NET: missing ${name}`);
 console.log(
   missing.length === 0
-    ? `.NET: the ${types.length} types have their members`
+    ? `.NET: all ${types.length} types have their members`
     : `.NET: ${missing.length} names are missing`,
 );
 process.exitCode = missing.length === 0 ? 0 : 1;

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# What is generated and committed (project files, API.md, api/) equals what its sources generate.
+# Checks that the committed generated files, such as project files, API.md and api/, are up to date.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -8,9 +8,9 @@ npx projen docgen
 npx tsx scripts/api-report.ts
 changed=$(git status --porcelain)
 if [ -n "$changed" ]; then
-  echo "generated files differ from what is committed; run 'npx projen && npx projen docgen && npx tsx scripts/api-report.ts' and commit:"
+  echo "Generated files are out of date. Run 'npx projen && npx projen docgen && npx tsx scripts/api-report.ts', and commit the changes:"
   git diff --stat
   echo "$changed"
   exit 1
 fi
-echo 'generated files are up to date'
+echo 'Generated files are up to date.'

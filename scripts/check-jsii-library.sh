@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
-# examples/jsii-library as its author builds it, beside the packed package: handler bundled, compiled by jsii, packaged for Python; then installed from its wheel and
-# used from Python, in the environment that test/consumers/run.sh python made.
+# Builds examples/jsii-library against the packed package, as its author would: bundles the handler, compiles with jsii
+# and packages for Python. Then installs the wheel and tests it, in the virtual environment that `test/consumers/run.sh
+# python` created.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
 work=$root/dist/jsii-library
 python=$root/dist/consumers/python/.venv/bin
 
-[ -x "$python/pytest" ] || { echo 'check-jsii-library: run npm run package and test/consumers/run.sh python first' >&2; exit 1; }
+[ -x "$python/pytest" ] || { echo 'check-jsii-library: The Python environment is missing. Run: npm run package && test/consumers/run.sh python' >&2; exit 1; }
 rm -rf "$work"
 cp -r examples/jsii-library "$work"
 mkdir "$work/node_modules"

@@ -1,15 +1,15 @@
 /**
- * How the public API looks in other languages, from what `npm run package` generated: `scripts/check-languages.sh`.
+ * Checks the API that `npm run package` generated for other languages. Run it with `scripts/check-languages.sh`.
  *
- * What jsii renders badly compiles there all the same: a class without public members is an empty interface in Go, which everything fits; a name that is a keyword gets
- * an underscore or another ending.
+ * Code that jsii translates badly still compiles. A class without public members becomes an empty Go interface, which
+ * every value satisfies. A name that is a keyword gets an underscore or another suffix.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 
 const DIST = path.join(__dirname, '..', 'dist');
 
-/** Keywords of the languages that jsii renames silently: C# and Go write names with a capital letter. */
+/** The keywords that jsii silently renames. C# and Go have none, because their names are capitalized. */
 const KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   python: [
     'and',
@@ -129,16 +129,16 @@ function read(...names: readonly string[]): string {
   return readFileSync(path.join(DIST, ...names), 'utf8');
 }
 
-function filesIn(folder: string, extension: string): readonly string[] {
+function listFiles(folder: string, extension: string): readonly string[] {
   return readdirSync(path.join(DIST, folder), { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith(extension),
   );
 }
 
-/** What has no documentation, and what is named by a keyword, in the assembly that everything is generated from. */
-function faultsOfAssembly(): readonly string[] {
+/** Finds undocumented members, and names that are keywords, in the jsii assembly. */
+function checkAssembly(): readonly string[] {
   const assembly: unknown = JSON.parse(readFileSync(path.join(DIST, '..', '.jsii'), 'utf8'));
-  if (!isAssembly(assembly)) throw new Error('.jsii: expected an assembly; run: npm run package');
+  if (!isAssembly(assembly)) throw new Error('.jsii is not a jsii assembly. Run: npm run package');
   return Object.values(assembly.types).flatMap((type) => {
     const members = [...(type.methods ?? []), ...(type.properties ?? []), ...(type.members ?? [])];
     const names = [...members, ...members.flatMap(({ parameters = [] }) => parameters)].map(({ name }) => name);
@@ -156,12 +156,12 @@ function faultsOfAssembly(): readonly string[] {
   });
 }
 
-function faultsOfGo(): readonly string[] {
-  return filesIn('go', '.go').flatMap((file) => {
+function checkGo(): readonly string[] {
+  return listFiles('go', '.go').flatMap((file) => {
     const code = read('go', file);
     return [
       ...[...code.matchAll(/^type (\w+) interface \{\s*\}$/gm)].map(
-        ([, name]) => `${file}: interface ${name} is empty, so that everything fits`,
+        ([, name]) => `${file}: interface ${name} is empty, so every value satisfies it`,
       ),
       ...[...code.matchAll(/^(?:func|type|\t[A-Z]).*?\b([A-Za-z]\w*_)[ (]/gm)].map(
         ([, name]) => `${file}: ${name} ends with an underscore`,
@@ -170,14 +170,14 @@ function faultsOfGo(): readonly string[] {
   });
 }
 
-function faultsOfPython(python: string): readonly string[] {
+function checkPython(python: string): readonly string[] {
   return [...python.matchAll(/\bdef (\w+_)\(|^ +(\w+_): /gm)]
     .map(([, method, parameter]) => method ?? parameter ?? '')
     .filter((name) => !name.startsWith('__'))
     .map((name) => `Python: ${name} ends with an underscore`);
 }
 
-const faults = [...faultsOfAssembly(), ...faultsOfGo(), ...faultsOfPython(readFileSync(0, 'utf8'))];
+const faults = [...checkAssembly(), ...checkGo(), ...checkPython(readFileSync(0, 'utf8'))];
 for (const fault of faults) console.error(fault);
-console.log(faults.length === 0 ? 'the API looks right in every language' : `${faults.length} names look wrong`);
+console.log(faults.length === 0 ? 'The API translates well to every language.' : `Found ${faults.length} problems.`);
 process.exitCode = faults.length === 0 ? 0 : 1;

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# The npm tarball as users get it: small, without sources, every entry point resolvable under every module resolution.
+# Checks that the npm tarball is small, contains no sources, and has entry points that every module resolution finds.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# Rides in every wheel and jar, so its size is everybody's download.
+# Every wheel and jar contains the tarball, so users of all languages download it.
 readonly MAX_TARBALL_BYTES=760000
 
 work=$(mktemp -d)
@@ -13,14 +13,14 @@ npm pack --silent --pack-destination "$work" >/dev/null
 tarball=$(echo "$work"/*.tgz)
 bytes=$(wc -c <"$tarball")
 echo "tarball: $bytes bytes"
-[ "$bytes" -le "$MAX_TARBALL_BYTES" ] || { echo "tarball: more than $MAX_TARBALL_BYTES bytes"; exit 1; }
+[ "$bytes" -le "$MAX_TARBALL_BYTES" ] || { echo "The tarball exceeds $MAX_TARBALL_BYTES bytes."; exit 1; }
 
 files=$(tar -tzf "$tarball")
 for wanted in package/.jsii package/assets/s3/index.js package/assets/responder/index.js package/assets/runtime/index.js package/assets/contract/index.mjs package/lib/index.js package/README.md package/LICENSE; do
-  grep -qx "$wanted" <<<"$files" || { echo "tarball: $wanted is missing"; exit 1; }
+  grep -qx "$wanted" <<<"$files" || { echo "The tarball does not contain $wanted."; exit 1; }
 done
 unwanted=$(grep -E '^package/(src|lambda|local|test|examples|demo|bench|scripts|docs|\.ci|\.projen)' <<<"$files" || true)
-[ -z "$unwanted" ] || { echo "tarball: holds what is not for users:"; echo "$unwanted"; exit 1; }
+[ -z "$unwanted" ] || { echo "The tarball contains files that must not be published:"; echo "$unwanted"; exit 1; }
 
 scripts/install.sh scripts/tools
 tools=scripts/tools/node_modules/.bin
@@ -28,7 +28,7 @@ tools=scripts/tools/node_modules/.bin
 # .jsii is data that jsii reads, not a module.
 "$tools/attw" "$tarball" --exclude-entrypoints .jsii
 
-# What is not there is seen when it is loaded.
+# Loading each entry point reveals missing files.
 mkdir "$work/node_modules"
 tar -xzf "$tarball" -C "$work" && mv "$work/package" "$work/node_modules/cdk-custom-resource-kit"
 for peer in aws-cdk-lib constructs; do ln -s "$PWD/node_modules/$peer" "$work/node_modules"; done

@@ -1,6 +1,6 @@
 /**
- * What the Service Authorization Reference does not link, and the services' own API references state. The
- * generator (iam-actions.ts) fails if an operation or an action here does not exist.
+ * IAM actions that the services' API references document, but the Service Authorization Reference does not link. The
+ * generator (iam-actions.ts) fails if an operation or action listed here does not exist.
  */
 
 /** Clients of the JavaScript SDK that botocore has under another name. */

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Installs what one folder alone needs, by its own package.json and lock: `scripts/install.sh bench`. Once, and again when the lock has changed.
+# Installs the dependencies of a folder that has its own package.json and lock file: `scripts/install.sh bench`. Does
+# nothing if the lock file has not changed since the last installation.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 folder=$1

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# The oldest aws-cdk-lib and constructs that users may bring: the tests of the constructs run with them, and every entry point of the packed package loads beside them.
-# (The newest are what all other tests run with.)
+# Runs the construct tests, and loads every entry point of the packed package, with the oldest supported aws-cdk-lib and
+# constructs. All other tests use the newest versions.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-[ -f scripts/minimum/node_modules/.installed ] || { echo 'test-minimum: nothing is compiled; run: npx projen build:all' >&2; exit 1; }
+[ -f scripts/minimum/node_modules/.installed ] || { echo 'test-minimum: The package is not compiled. Run: npm run build:all' >&2; exit 1; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

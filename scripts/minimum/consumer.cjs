@@ -1,4 +1,4 @@
-/** A project that has the package and its oldest peers: every public entry point loads, and an app synthesizes. */
+/** Checks that every public entry point loads and an app synthesizes with the oldest supported peer dependencies. */
 const { strictEqual } = require('node:assert');
 const { mkdirSync, writeFileSync } = require('node:fs');
 const { App, Stack } = require('aws-cdk-lib');
@@ -8,7 +8,7 @@ for (const name of Object.keys(peerDependencies)) {
   strictEqual(
     `^${require(`${name}/package.json`).version}`,
     peerDependencies[name],
-    `${name} must be the oldest of the range`,
+    `${name} must be the lowest version in its range.`,
   );
 }
 const modules = Object.keys(entries).filter((entry) => !entry.endsWith('.json') && entry !== './.jsii');

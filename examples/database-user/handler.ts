@@ -1,36 +1,36 @@
-/** The provider's function: it only returns or throws. */
+/** The provider's handler. Each method returns a result or throws, and the runtime responds to CloudFormation. */
 import { databaseUser } from './contract';
-import { dropUser, ensureDatabase, ensureUser, ownerOfUser, withDatabase } from './database';
+import { dropUser, ensureDatabase, ensureUser, findOwner, withDatabase } from './database';
 import { defineHandler } from 'cdk-custom-resource-kit/runtime';
 
 export const handler = defineHandler(databaseUser, {
-  // What a create has made that failed or was cut off carries the owner's mark: the next one takes it over. A
-  // user of somebody else is refused, and stays.
+  // A user from a failed or interrupted Create carries the ownership mark, so the next Create adopts it. If the user
+  // has another owner, the Create fails and the user is untouched.
   create: async ({ properties, owner, owns }) =>
     withDatabase(async (client) => {
       await ensureUser(client, { owner, owns }, properties);
       await ensureDatabase(client, properties.name);
-      return { physicalResourceId: properties.name, outputs: outputsOf(properties.name) };
+      return { physicalResourceId: properties.name, outputs: toOutputs(properties.name) };
     }),
 
-  // Lets the runtime take back a retained user, and recreate one that was dropped manually.
+  // Lets the runtime adopt a retained user, and recreate one that was dropped manually.
   read: async ({ physicalResourceId: name, owns }) =>
     withDatabase(async (client) =>
-      owns(await ownerOfUser(client, name)) ? { outputs: outputsOf(name), properties: { name } } : undefined,
+      owns(await findOwner(client, name)) ? { outputs: toOutputs(name), properties: { name } } : undefined,
     ),
 
   update: async ({ properties, owner, owns }) =>
     withDatabase(async (client) => {
       await ensureUser(client, { owner, owns }, properties);
-      return { outputs: outputsOf(properties.name) };
+      return { outputs: toOutputs(properties.name) };
     }),
 
   delete: async ({ physicalResourceId: name, owns }) =>
     withDatabase(async (client) => {
-      if (owns(await ownerOfUser(client, name))) await dropUser(client, name);
+      if (owns(await findOwner(client, name))) await dropUser(client, name);
     }),
 });
 
-function outputsOf(name: string) {
+function toOutputs(name: string) {
   return { host: process.env.PGHOST ?? '', port: Number(process.env.PGPORT), user: name };
 }

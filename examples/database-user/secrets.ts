@@ -1,11 +1,11 @@
-/** Secrets are read where they are needed: no template, property or environment holds them. */
+/** Reads secrets at run time, so that they never appear in a template, property or environment variable. */
 import { GetSecretValueCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
 import * as z from 'zod';
 
-/** The form that Amazon RDS gives to the secrets of its databases. */
+/** The format of a database secret in Amazon RDS. */
 const Credentials = z.object({ username: z.string(), password: z.string() });
 
-/** @param id ARN or name of the secret */
+/** @param id the ARN or name of the secret */
 export async function readSecret(id: string | undefined): Promise<z.infer<typeof Credentials>> {
   const { SecretString = '' } = await new SecretsManagerClient().send(new GetSecretValueCommand({ SecretId: id }));
   return Credentials.parse(JSON.parse(SecretString));

@@ -8,26 +8,26 @@ import { ProviderHandler, ResourceProvider } from 'cdk-custom-resource-kit';
 import { defineConstruct } from 'cdk-custom-resource-kit/typed';
 
 /**
- * Amazon RDS asks for TLS, and Lambda has its certificates here:
+ * Amazon RDS requires TLS. Lambda provides the certificates at this path:
  * https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html
  */
 const RDS_TLS = { PGSSLMODE: 'verify-full', NODE_EXTRA_CA_CERTS: '/var/runtime/ca-cert.pem' };
 
-/** One PostgreSQL user: `name`, `passwordSecret`, `connections`; `host`, `port` and `user` to read. */
+/** A PostgreSQL user. It takes `name`, `passwordSecret` and `connections`, and exposes `host`, `port` and `user`. */
 export class DatabaseUser extends defineConstruct(databaseUser) {}
 
 export interface DatabaseUserStackProps extends StackProps {
-  /** Where the server is. */
+  /** The host name of the database server. */
   readonly databaseHost: string;
-  /** Name of the secret of its administrator, as Amazon RDS makes it. */
+  /** The name of the secret with the administrator's credentials, in the format that Amazon RDS uses. */
   readonly adminSecretName: string;
-  /** Name of the user and of its database. Another name is another user. */
+  /** The name of the user and of its database. Changing it replaces the user. */
   readonly userName: string;
-  /** Most connections the user may hold at once. */
+  /** The maximum number of concurrent connections for the user. */
   readonly connections: number;
 }
 
-/** An application's own user and database, on a server that many share. */
+/** An application's own user and database on a shared server. */
 export class DatabaseUserStack extends Stack {
   readonly user: DatabaseUser;
 
@@ -35,13 +35,13 @@ export class DatabaseUserStack extends Stack {
     super(scope, id, props);
 
     const admin = Secret.fromSecretNameV2(this, 'Admin', props.adminSecretName);
-    // The application reads its password here, too.
+    // The application reads its password from the same secret.
     const password = new DatabaseSecret(this, 'Password', { username: props.userName });
     const provider = new ResourceProvider(this, 'Provider', {
       handler: ProviderHandler.fromEntry(path.join(__dirname, 'handler')),
       environment: { PGHOST: props.databaseHost, PGPORT: '5432', ADMIN_SECRET: admin.secretName, ...RDS_TLS },
       timeout: Duration.seconds(30),
-      // A server in a VPC: vpc, and database.connections.allowDefaultPortFrom(provider)
+      // For a server in a VPC, set `vpc` and call `database.connections.allowDefaultPortFrom(provider)`.
     });
     admin.grantRead(provider);
     password.grantRead(provider);

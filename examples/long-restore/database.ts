@@ -1,25 +1,25 @@
 /**
- * Copies a table from the schema `archive` in parts. The copy itself tells how far it is: a part that was cut
- * off is begun again, and none is copied twice.
+ * Copies a table from the `archive` schema in batches. The copy itself records the progress, so an interrupted batch is
+ * retried and no row is copied twice.
  */
 import { GetSecretValueCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
 import { Client } from 'pg';
 import * as z from 'zod';
 
-/** The form that Amazon RDS gives to the secrets of its databases. */
+/** The format of a database secret in Amazon RDS. */
 const Credentials = z.object({ username: z.string(), password: z.string() });
 
-/** A table's comment names its owner. Until the table is complete, the comment begins with this text. */
+/** A table's comment names its owner. Until the table is complete, the comment starts with this prefix. */
 const RESTORING = 'restoring for ';
 
 export interface Progress {
-  /** Id of the last row that was copied. */
+  /** The ID of the last row that was copied. */
   readonly copiedTo: number;
-  /** Id of the last row in the archive. */
+  /** The ID of the last row in the archive. */
   readonly newestId: number;
 }
 
-/** Opens one connection for one request. `pg` reads PGHOST, PGPORT and PGDATABASE by itself. */
+/** Opens a connection for the duration of `work`. `pg` reads PGHOST, PGPORT and PGDATABASE from the environment. */
 export async function withDatabase<T>(work: (client: Client) => Promise<T>): Promise<T> {
   const { SecretString = '' } = await new SecretsManagerClient().send(
     new GetSecretValueCommand({ SecretId: process.env.ADMIN_SECRET }),
@@ -35,10 +35,10 @@ export async function withDatabase<T>(work: (client: Client) => Promise<T>): Pro
 }
 
 /**
- * Makes an empty table like the archived one. Both statements are one transaction: there is no table without
- * its owner's mark.
+ * Creates an empty table like the archived one. Both statements run in one transaction, so the table never exists
+ * without its ownership mark.
  */
-export async function makeTable(client: Client, owner: string, name: string): Promise<void> {
+export async function createTable(client: Client, owner: string, name: string): Promise<void> {
   const table = client.escapeIdentifier(name);
   await client.query(
     `CREATE TABLE ${table} (LIKE archive.${table} INCLUDING ALL); COMMENT ON TABLE ${table} IS ` +
@@ -46,14 +46,14 @@ export async function makeTable(client: Client, owner: string, name: string): Pr
   );
 }
 
-/** Copies the next rows. */
+/** Copies the next batch of rows. */
 export async function copyRows(client: Client, name: string, rows: number): Promise<void> {
   const table = client.escapeIdentifier(name);
   await client.query(`INSERT INTO ${table}
     SELECT * FROM archive.${table} WHERE id > (SELECT coalesce(max(id), 0) FROM ${table}) ORDER BY id LIMIT ${rows}`);
 }
 
-export async function progressOf(client: Client, name: string): Promise<Progress> {
+export async function readProgress(client: Client, name: string): Promise<Progress> {
   const table = client.escapeIdentifier(name);
   const {
     rows: [progress],
@@ -70,8 +70,8 @@ export async function dropTable(client: Client, name: string): Promise<void> {
   await client.query(`DROP TABLE IF EXISTS ${client.escapeIdentifier(name)}`);
 }
 
-/** What the table's comment says; undefined if the table does not exist, or belongs to somebody else. */
-export async function stateOf(
+/** Returns the state in the table's comment, or undefined if the table does not exist or has another owner. */
+export async function readState(
   client: Client,
   owner: string,
   name: string,

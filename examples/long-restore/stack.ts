@@ -7,33 +7,30 @@ import { ProviderHandler, ResourceProvider } from 'cdk-custom-resource-kit';
 import { defineConstruct } from 'cdk-custom-resource-kit/typed';
 
 /**
- * Amazon RDS asks for TLS, and Lambda has its certificates here:
+ * Amazon RDS requires TLS. Lambda provides the certificates at this path:
  * https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html
  */
 const RDS_TLS = { PGSSLMODE: 'verify-full', NODE_EXTRA_CA_CERTS: '/var/runtime/ca-cert.pem' };
 
-/** A table, restored from the archive: `name`, `rowsAtATime`; `newestId` to read. */
+/** A table that is restored from the archive. It takes `name` and `rowsAtATime`, and exposes `newestId`. */
 export class RestoredTable extends defineConstruct(restoredTable) {}
 
 export interface RestoreStackProps extends StackProps {
-  /** Where the server is. */
+  /** The host name of the database server. */
   readonly databaseHost: string;
-  /** Name of the secret of its administrator, as Amazon RDS makes it. */
+  /** The name of the secret with the administrator's credentials, in the format that Amazon RDS uses. */
   readonly adminSecretName: string;
-  /** Name of the archived table. */
+  /** The name of the archived table. */
   readonly table: string;
   /**
-   * How many rows are copied at a time.
+   * The number of rows to copy in each batch.
    *
    * @default 5,000,000
    */
   readonly rowsAtATime?: number;
 }
 
-/**
- * A test environment's own copy of an archived table. What uses it depends on `table`, and waits until it is
- * complete.
- */
+/** A test environment's own copy of an archived table. Resources that depend on `table` wait until it is complete. */
 export class RestoreStack extends Stack {
   readonly table: RestoredTable;
 
@@ -50,8 +47,8 @@ export class RestoreStack extends Stack {
         ADMIN_SECRET: admin.secretName,
         ...RDS_TLS,
       },
-      timeout: Duration.minutes(15), // of one part
-      totalTimeout: Duration.minutes(60), // of all
+      timeout: Duration.minutes(15), // for each batch
+      totalTimeout: Duration.minutes(60), // for the whole restore
     });
     admin.grantRead(provider);
 

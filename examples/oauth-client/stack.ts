@@ -6,22 +6,23 @@ import { oauthClient } from './contract';
 import { ProviderHandler, ResourceProvider } from 'cdk-custom-resource-kit';
 import { defineConstruct } from 'cdk-custom-resource-kit/typed';
 
-/** A client at Auth0: `name`, `callbacks`; `clientId` and `clientSecret` to read. */
+/** An Auth0 client. It takes `name` and `callbacks`, and exposes `clientId` and `clientSecret`. */
 export class OAuthClient extends defineConstruct(oauthClient) {}
 
 export interface ShopStackProps extends StackProps {
-  /** Where Auth0 is, such as `https://shop.eu.auth0.com`. */
+  /** The URL of the Auth0 tenant, such as `https://shop.eu.auth0.com`. */
   readonly auth0Url: string;
-  /** Where people are sent after their login. */
+  /** The URLs that users may be redirected to after they log in. */
   readonly callbacks: string[];
 }
 
-/** An application that people log in to with Auth0. */
+/** An application whose users log in with Auth0. */
 export class ShopStack extends Stack {
   constructor(scope: Construct, id: string, props: ShopStackProps) {
     super(scope, id, props);
 
-    // Made by hand, once: { "clientId": "…", "clientSecret": "…" } of an application that may manage clients.
+    // Create this secret manually, with the credentials of an application that may manage clients:
+    // { "clientId": "…", "clientSecret": "…" }
     const management = Secret.fromSecretNameV2(this, 'Management', 'auth0/management');
     const provider = new ResourceProvider(this, 'Provider', {
       handler: ProviderHandler.fromEntry(path.join(__dirname, 'handler')),
@@ -31,7 +32,7 @@ export class ShopStack extends Stack {
 
     const client = new OAuthClient(this, 'Client', { provider, name: 'Shop', callbacks: props.callbacks });
 
-    // What the application reads when it starts. The template holds no secret: CloudFormation fills it in.
+    // The application reads this secret at startup. CloudFormation resolves the value, so it is not in the template.
     const login = new Secret(this, 'Login', {
       secretObjectValue: {
         clientId: SecretValue.unsafePlainText(client.clientId),

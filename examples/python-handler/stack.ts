@@ -5,14 +5,14 @@ import type { Construct } from 'constructs';
 import { OutputType, RelayProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
 
 export interface FeatureFlagStackProps extends StackProps {
-  /** Where the flag service is, without a slash at the end. */
+  /** The URL of the flag service, without a trailing slash. */
   readonly serviceUrl: string;
-  /** Name of the flag. Another name is another flag. */
+  /** The name of the flag. Changing it replaces the flag. */
   readonly flagName: string;
   readonly enabled: boolean;
 }
 
-/** One feature flag, declared. Its function is Python's own: no framework in it, none in front of it. */
+/** Declares one feature flag. CloudFormation invokes the Python function directly, without a framework. */
 export class FeatureFlagStack extends Stack {
   readonly flag: TypedCustomResource;
 

@@ -1,4 +1,4 @@
-/** DNS records at Cloudflare: https://developers.cloudflare.com/api/resources/dns/subresources/records/ */
+/** Manages Cloudflare DNS records: https://developers.cloudflare.com/api/resources/dns/subresources/records/ */
 import { GetSecretValueCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
 import * as z from 'zod';
 
@@ -12,13 +12,13 @@ export interface DnsName {
   readonly target: string;
 }
 
-/** @returns the id of the record */
+/** @returns the ID of the record */
 export async function createRecord({ name, target }: DnsName, comment: string): Promise<string> {
   return OneRecord.parse(await call('POST', '', { type: 'CNAME', name, content: target, comment })).result.id;
 }
 
 /** @returns undefined if there is no such record */
-export async function nameOfRecord(id: string): Promise<string | undefined> {
+export async function findRecordName(id: string): Promise<string | undefined> {
   const found = await call('GET', `/${id}`);
   return found === undefined ? undefined : OneRecord.parse(found).result.name;
 }
@@ -27,30 +27,32 @@ export async function findRecordByComment(comment: string): Promise<string | und
   return Records.parse(await call('GET', `?comment.exact=${encodeURIComponent(comment)}`)).result[0]?.id;
 }
 
-export async function changeRecord(id: string, { name, target }: DnsName): Promise<void> {
+export async function updateRecord(id: string, { name, target }: DnsName): Promise<void> {
   await call('PATCH', `/${id}`, { name, content: target });
 }
 
-/** A record that is not there counts as deleted. */
+/** Deletes the record. A record that does not exist counts as deleted. */
 export async function deleteRecord(id: string): Promise<void> {
   await call('DELETE', `/${id}`);
 }
 
-/** @returns undefined for what is not there */
+/** @returns the response body, or undefined if the record does not exist */
 async function call(method: string, path: string, body?: object): Promise<unknown> {
   const response = await fetch(`${CLOUDFLARE_URL}/client/v4/zones/${CLOUDFLARE_ZONE}/dns_records${path}`, {
     method,
     body: JSON.stringify(body),
-    headers: { authorization: `Bearer ${await apiToken()}`, 'content-type': 'application/json' },
+    headers: { authorization: `Bearer ${await readApiToken()}`, 'content-type': 'application/json' },
   });
   if (response.status === 404) return undefined;
   if (!response.ok) {
-    throw new Error(`Cloudflare: ${method} dns_records${path}: ${response.status} ${await response.text()}`);
+    throw new Error(
+      `Cloudflare rejected ${method} dns_records${path} with status ${response.status}: ${await response.text()}`,
+    );
   }
   return response.json();
 }
 
-async function apiToken(): Promise<string> {
+async function readApiToken(): Promise<string> {
   const { SecretString = '' } = await new SecretsManagerClient().send(
     new GetSecretValueCommand({ SecretId: CLOUDFLARE_SECRET }),
   );

@@ -1,5 +1,6 @@
 /**
- * A name in the company's zone at Cloudflare, declared once: its construct and its handler follow from it.
+ * The contract of a name in the company's Cloudflare zone. The construct and the handler both derive their types from
+ * it.
  */
 import * as z from 'zod';
 import { defineResource } from 'cdk-custom-resource-kit/contract';
@@ -7,10 +8,10 @@ import { defineResource } from 'cdk-custom-resource-kit/contract';
 export const dnsName = defineResource({
   resourceType: 'Custom::DnsName',
   properties: z.object({
-    /** Such as `shop.example.com`. */
+    /** The DNS name, such as `shop.example.com`. */
     name: z.string().min(1),
-    /** The host that it leads to. */
+    /** The host that the name points to. */
     target: z.string().min(1),
   }),
-  replaceOn: ['name'], // the old name works until the whole stack is updated
+  replaceOn: ['name'], // The old name works until the whole stack is updated.
 });

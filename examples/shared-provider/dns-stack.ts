@@ -5,11 +5,11 @@ import type { Construct } from 'constructs';
 import { ProviderHandler, ResourceProvider } from 'cdk-custom-resource-kit';
 
 export interface DnsStackProps extends StackProps {
-  /** Id of the company's zone at Cloudflare. */
+  /** The ID of the company's Cloudflare zone. */
   readonly zoneId: string;
 }
 
-/** What the platform team deploys, once: the only function that may read the token. */
+/** The platform team deploys this stack once. It contains the only function that may read the token. */
 export class DnsStack extends Stack {
   readonly provider: ResourceProvider;
 

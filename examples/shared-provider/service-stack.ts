@@ -4,22 +4,22 @@ import { dnsName } from './contract';
 import type { IResourceProvider } from 'cdk-custom-resource-kit';
 import { defineConstruct } from 'cdk-custom-resource-kit/typed';
 
-/** A name in the company's zone: `name`, `target`. */
+/** A name in the company's zone. It takes `name` and `target`. */
 export class DnsName extends defineConstruct(dnsName) {}
 
 export interface ServiceStackProps extends StackProps {
   /**
-   * The platform team's provider; a stack of another app gets it by
+   * The platform team's provider. A stack in another app imports it with
    * `ResourceProvider.fromResourceProviderAttributes`.
    */
   readonly dns: IResourceProvider;
-  /** The name under which people find the service. */
+  /** The public domain name of the service. */
   readonly domainName: string;
-  /** The host that answers them. */
+  /** The host that serves its requests. */
   readonly host: string;
 }
 
-/** What the team of a service deploys, as often as it likes: no function, no token. */
+/** Each service team deploys its own stack, which has no function and no access to the token. */
 export class ServiceStack extends Stack {
   constructor(scope: Construct, id: string, props: ServiceStackProps) {
     super(scope, id, props);

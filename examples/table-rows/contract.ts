@@ -1,4 +1,4 @@
-/** A row of an Amazon DynamoDB table, declared once: its construct and its handler follow from it. */
+/** The contract of a row in a DynamoDB table. The construct and the handler both derive their types from it. */
 import * as z from 'zod';
 import { defineResource } from 'cdk-custom-resource-kit/contract';
 
@@ -6,13 +6,10 @@ export const tableRow = defineResource({
   resourceType: 'Custom::TableRow',
   properties: z.object({
     tableName: z.string().min(1),
-    /** Value of the table's partition key, which is named `id`. */
+    /** The value of the table's partition key, which is named `id`. */
     id: z.string().min(1),
-    /**
-     * The other attributes. CloudFormation sends every value as text; here numbers and booleans arrive as
-     * they are.
-     */
+    /** The other attributes. CloudFormation sends values as strings, but the runtime restores numbers and booleans. */
     values: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])),
   }),
-  replaceOn: ['tableName', 'id'], // a new table gets its rows, too
+  replaceOn: ['tableName', 'id'], // If the table is replaced, the rows are created in the new one.
 });

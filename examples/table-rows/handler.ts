@@ -1,24 +1,24 @@
-/** The provider's function: it only returns or throws. */
+/** The provider's handler. Each method returns a result or throws, and the runtime responds to CloudFormation. */
 import { tableRow } from './contract';
-import { deleteRow, ownerOfRow, putRow, type Key } from './table';
+import { deleteRow, findOwner, putRow, type Key } from './table';
 import { defineHandler } from 'cdk-custom-resource-kit/runtime';
 
 export const handler = defineHandler(tableRow, {
   create: async ({ properties, owner }) => {
-    // A row that an earlier try has left behind is the owner's: it is written once more.
+    // A row that an earlier attempt orphaned has the same owner, so it is overwritten.
     await putRow(properties, owner);
     return { physicalResourceId: `${properties.tableName}/${properties.id}` };
   },
   read: async ({ physicalResourceId, owner }) => {
-    const key = keyIn(physicalResourceId);
-    return (await ownerOfRow(key)) === owner ? { properties: key } : undefined;
+    const key = parseKey(physicalResourceId);
+    return (await findOwner(key)) === owner ? { properties: key } : undefined;
   },
   update: async ({ properties, owner }) => putRow(properties, owner),
-  delete: async ({ physicalResourceId, owner }) => deleteRow(keyIn(physicalResourceId), owner),
+  delete: async ({ physicalResourceId, owner }) => deleteRow(parseKey(physicalResourceId), owner),
 });
 
-/** Names of tables hold no slash. */
-function keyIn(physicalResourceId: string): Key {
+/** A table name cannot contain a slash, so the first slash separates it from the row's ID. */
+function parseKey(physicalResourceId: string): Key {
   const [tableName = '', ...id] = physicalResourceId.split('/');
   return { tableName, id: id.join('/') };
 }

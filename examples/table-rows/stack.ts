@@ -6,24 +6,21 @@ import { tableRow } from './contract';
 import { ProviderHandler, ResourceProvider } from 'cdk-custom-resource-kit';
 import { defineConstruct } from 'cdk-custom-resource-kit/typed';
 
-/** A row of a table: `tableName`, `id`, `values`. */
+/** A row in a table. It takes `tableName`, `id` and `values`. */
 export class TableRow extends defineConstruct(tableRow) {}
 
-/** What a customer may use. */
+/** The limits and features of a subscription plan. */
 export interface Plan {
   readonly projects: number;
   readonly support: boolean;
 }
 
 export interface PlansStackProps extends StackProps {
-  /** By the name of the plan. */
+  /** The plans, by name. */
   readonly plans: Readonly<Record<string, Plan>>;
 }
 
-/**
- * A service's table of plans, with the plans: they change with the code that reads them, and roll back with
- * it.
- */
+/** A table of plans, together with its rows. The rows are deployed and rolled back with the code that reads them. */
 export class PlansStack extends Stack {
   constructor(scope: Construct, id: string, props: PlansStackProps) {
     super(scope, id, props);

@@ -1,6 +1,4 @@
-/**
- * Rows that know their owner: nothing that an application or another stack wrote is overwritten or deleted.
- */
+/** Every row has an ownership mark, so rows from an application or another stack are never overwritten or deleted. */
 import { ConditionalCheckFailedException, DynamoDBClient } from '@aws-sdk/client-dynamodb';
 import { DeleteCommand, DynamoDBDocumentClient, GetCommand, PutCommand } from '@aws-sdk/lib-dynamodb';
 
@@ -15,7 +13,7 @@ export interface Row extends Key {
   readonly values: Readonly<Record<string, string | number | boolean>>;
 }
 
-/** Writes the row, unless somebody else has one of this id. */
+/** Writes the row. Throws if a row with this ID has another owner. */
 export async function putRow({ tableName, id, values }: Row, owner: string): Promise<void> {
   await dynamodb
     .send(
@@ -27,16 +25,16 @@ export async function putRow({ tableName, id, values }: Row, owner: string): Pro
       }),
     )
     .catch(
-      ifNotOurs(`${tableName} has a row "${id}" that is not of this stack; choose another id, or delete that row`),
+      ifNotOurs(`Row "${id}" in ${tableName} does not belong to this stack. Choose another ID, or delete the row.`),
     );
 }
 
-export async function ownerOfRow({ tableName, id }: Key): Promise<unknown> {
+export async function findOwner({ tableName, id }: Key): Promise<unknown> {
   const { Item } = await dynamodb.send(new GetCommand({ TableName: tableName, Key: { id }, ConsistentRead: true }));
   return Item?.managedBy;
 }
 
-/** Deletes the row, if it is there and the owner's. */
+/** Deletes the row, if it exists and has this owner. */
 export async function deleteRow({ tableName, id }: Key, owner: string): Promise<void> {
   await dynamodb
     .send(
@@ -50,7 +48,7 @@ export async function deleteRow({ tableName, id }: Key, owner: string): Promise<
     .catch(ifNotOurs());
 }
 
-/** @param message what to throw instead; without it, that is no error */
+/** Handles a failed ownership condition by throwing `message`, or by ignoring it if there is no message. */
 function ifNotOurs(message?: string): (error: unknown) => void {
   return (error) => {
     if (!(error instanceof ConditionalCheckFailedException)) throw error;

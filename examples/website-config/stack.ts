@@ -6,34 +6,34 @@ import type { Construct } from 'constructs';
 import { BucketObject, ObjectSource } from 'cdk-custom-resource-kit';
 
 export interface WebsiteConfigStackProps extends StackProps {
-  /** What the site calls itself. */
+  /** The title of the site. */
   readonly title: string;
   /** How long the site waits for the API. */
   readonly timeoutSeconds: number;
   /**
-   * Key of the configuration.
+   * The key of the configuration file.
    *
    * @default 'config.json'
    */
   readonly configKey?: string;
   /**
-   * The bucket of the site.
+   * The name of an existing bucket for the site.
    *
-   * @default - a bucket of the stack
+   * @default - the stack creates a bucket
    */
   readonly siteBucket?: string;
 }
 
 /**
- * A static site's configuration, put beside its pages: built once, deployed anywhere, since the site reads at
- * run time what only CloudFormation knows.
+ * Writes a static site's configuration next to its pages. The site reads deploy-time values from it at run time, so one
+ * build works in every environment.
  */
 export class WebsiteConfigStack extends Stack {
   readonly config: BucketObject;
 
   constructor(scope: Construct, id: string, props: WebsiteConfigStackProps) {
     super(scope, id, props);
-    const site = this.bucketOf(props);
+    const site = this.getOrCreateBucket(props);
     const api = new HttpApi(this, 'Api');
     const users = new UserPool(this, 'Users');
     const client = users.addClient('Site');
@@ -47,13 +47,13 @@ export class WebsiteConfigStack extends Stack {
         api: { url: api.apiEndpoint, timeoutSeconds: props.timeoutSeconds },
         auth: { userPoolId: users.userPoolId, clientId: client.userPoolClientId },
       }),
-      cacheControl: 'no-cache', // a new deployment is seen at once
+      cacheControl: 'no-cache', // Browsers see a new deployment immediately.
     });
 
     new CfnOutput(this, 'ConfigUrl', { value: this.config.objectUrl });
   }
 
-  private bucketOf({ siteBucket }: WebsiteConfigStackProps): IBucket {
+  private getOrCreateBucket({ siteBucket }: WebsiteConfigStackProps): IBucket {
     return siteBucket === undefined
       ? new Bucket(this, 'Site', { enforceSSL: true })
       : Bucket.fromBucketName(this, 'Site', siteBucket);

@@ -10,27 +10,27 @@ export interface WebsiteStackProps extends StackProps {
   /**
    * The folder with the pages.
    *
-   * @default - `site`, beside this file
+   * @default - `site`, next to this file
    */
   readonly folder?: string;
   /**
-   * The bucket of the site.
+   * The name of an existing bucket for the site.
    *
-   * @default - a bucket of the stack
+   * @default - the stack creates a bucket
    */
   readonly siteBucket?: string;
 }
 
 /**
- * A static site behind CloudFront: its pages are asked for each time, and what they load is kept for a year,
- * since its names change with its content.
+ * A static site behind CloudFront. Browsers revalidate pages on every request. They cache assets for a year, because an
+ * asset's name changes with its content.
  */
 export class WebsiteStack extends Stack {
   readonly pages: BucketFolder;
 
   constructor(scope: Construct, id: string, props: WebsiteStackProps = {}) {
     super(scope, id, props);
-    const bucket = this.bucketOf(props);
+    const bucket = this.getOrCreateBucket(props);
     const distribution = new Distribution(this, 'Cdn', {
       defaultBehavior: { origin: S3BucketOrigin.withOriginAccessControl(bucket) },
       defaultRootObject: 'index.html',
@@ -47,7 +47,7 @@ export class WebsiteStack extends Stack {
     new CfnOutput(this, 'Url', { value: `https://${distribution.domainName}` });
   }
 
-  private bucketOf({ siteBucket }: WebsiteStackProps): IBucket {
+  private getOrCreateBucket({ siteBucket }: WebsiteStackProps): IBucket {
     return siteBucket === undefined
       ? new Bucket(this, 'Site', { enforceSSL: true })
       : Bucket.fromBucketName(this, 'Site', siteBucket);

@@ -1,4 +1,4 @@
-"""The library as Python users get it: from its wheel."""
+"""Tests the library as Python users install it, from its wheel."""
 import pytest
 from aws_cdk import App, CfnOutput, Stack, Token
 from aws_cdk.assertions import Match, Template
@@ -38,6 +38,6 @@ def test_the_prebuilt_handler_is_in_the_package(stack):
     })
 
 
-def test_what_the_contract_refuses_is_an_error_at_synth(stack):
-    with pytest.raises(RuntimeError, match="Shop/User/Resource: .*name"):
+def test_a_property_that_the_contract_rejects_is_an_error_at_synth(stack):
+    with pytest.raises(RuntimeError, match=r"Shop/User/Resource\b.*\bname\b"):
         DatabaseUser(stack, "User", user_name="Bob!")

@@ -1,6 +1,7 @@
-"""Feature flags of an HTTP service as custom resources, with nothing but Python's standard library.
+"""Manages the feature flags of an HTTP service, using only Python's standard library.
 
-It returns or raises; the answer to CloudFormation is made of that. Never log the event: whoever has its ResponseURL can answer.
+The handler's return value or exception becomes the response to CloudFormation. Never log the event, because
+anyone with its ResponseURL can respond.
 """
 import json
 import os
@@ -10,39 +11,40 @@ from urllib.request import Request, urlopen
 
 SERVICE = os.environ["FLAG_SERVICE_URL"]
 
-# Less than the function's own time-out, so that the reason names the service.
+# Shorter than the function's timeout, so that a slow service fails with its own error.
 TIMEOUT_SECONDS = 10
 
 
 def handler(event, _context):
     properties = event["ResourceProperties"]
     name = properties["Name"]
-    # Written into the flag: a Delete must not touch what somebody else made under this name, and a Create that was cut off is found again.
+    # The ownership mark is stored in the flag. It keeps a Delete away from another owner's flag with the same name, and
+    # lets a Create adopt the flag of an interrupted one.
     owner = f'{event["StackId"]}/{event["LogicalResourceId"]}'
     flag = call("GET", name)
-    ours = flag is None or flag["owner"] == owner
+    is_ours = flag is None or flag["owner"] == owner
 
     if event["RequestType"] == "Delete":
-        # After a failed Create, the id is a placeholder. The flag stays, because it may be a retained one.
-        if flag is not None and ours and event["PhysicalResourceId"] == name:
+        # After a failed Create, the ID is a placeholder. The flag stays, because it may be a retained one.
+        if flag is not None and is_ours and event["PhysicalResourceId"] == name:
             call("DELETE", name)
         return None
-    if not ours:
-        raise ValueError(f'flag "{name}" is not of this stack; choose another name, or delete that flag')
+    if not is_ours:
+        raise ValueError(f'The flag "{name}" does not belong to this stack. Choose another name, or delete that flag.')
 
-    # Another name is another id: CloudFormation then sends a Delete with the old properties.
+    # A new name is a new physical ID, so CloudFormation then sends a Delete with the old properties.
     call("PUT", name, {"owner": owner, "enabled": properties["Enabled"] == "true"})
-    return {"PhysicalResourceId": name, "Data": {"Url": url_of(name)}}
+    return {"PhysicalResourceId": name, "Data": {"Url": build_url(name)}}
 
 
-def url_of(name):
+def build_url(name):
     return f"{SERVICE}/flags/{quote(name, safe='')}"
 
 
 def call(method, name, body=None):
-    """The flag, or None if there is none."""
+    """Calls the service. Returns the flag, or None if it does not exist."""
     data = None if body is None else json.dumps(body).encode()
-    request = Request(url_of(name), data, {"content-type": "application/json"}, method=method)
+    request = Request(build_url(name), data, {"content-type": "application/json"}, method=method)
     try:
         with urlopen(request, timeout=TIMEOUT_SECONDS) as response:
             text = response.read()

@@ -1,4 +1,4 @@
-/** Assemblies that the CDK itself writes deploy as they are. */
+/** Cloud assemblies that the CDK synthesizes deploy without changes. */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -64,7 +64,7 @@ function anApp(size: number): App {
   return app;
 }
 
-test('functions, aliases, asset manifests, bootstrap rules, metadata conditions and stages', async () => {
+test('deploys functions, aliases, asset manifests, bootstrap rules, metadata conditions and stages', async () => {
   const cloudFormation = new LocalCloudFormation(anApp(1).synth());
   try {
     const created = await cloudFormation.deploy('Demo');
@@ -82,7 +82,7 @@ test('functions, aliases, asset manifests, bootstrap rules, metadata conditions 
 
     expect((await cloudFormation.destroy('Demo')).status).toBe('DELETE_COMPLETE');
 
-    // By the stack's name and by the path of its construct, as the CDK's command line takes them.
+    // A stack can be named by its stack name or its construct path, as in the CDK CLI.
     expect(await cloudFormation.deploy('Stage-Other')).toMatchObject({
       status: 'CREATE_COMPLETE',
       outputs: { Arn: 'arn:staged' },
@@ -118,7 +118,7 @@ function aNestingApp(size: number): App {
   return app;
 }
 
-test('nested stacks, with references both ways', async () => {
+test('deploys nested stacks with references in both directions', async () => {
   const cloudFormation = new LocalCloudFormation(aNestingApp(1).synth());
   try {
     expect(await cloudFormation.deploy()).toMatchObject({

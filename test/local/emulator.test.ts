@@ -1,6 +1,6 @@
 /**
- * What becomes of a stack's other resources when the endpoint is no emulator of everything.
- * test/e2e/custom-resources.e2e.ts has a real one.
+ * What happens to a stack's other resources when the endpoint does not emulate them. test/e2e/custom-resources.e2e.ts
+ * uses a real emulator.
  */
 import { createServer } from 'node:http';
 import { writeAssembly } from './support/mini-assembly';
@@ -23,8 +23,8 @@ async function deploy(emulator: string, options: LocalCloudFormationOptions = {}
   }
 }
 
-/** An emulator that answers everything alike. */
-async function answering(body: string): Promise<{ readonly url: string; close(): void }> {
+/** Starts an emulator that responds to every request with the same body. */
+async function startEmulator(body: string): Promise<{ readonly url: string; close(): void }> {
   const server = createServer((_, response) => response.end(body));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
@@ -37,10 +37,14 @@ async function answering(body: string): Promise<{ readonly url: string; close():
 const TAKEN = '<ErrorResponse><Error><Message>the name &quot;a&quot; is taken</Message></Error></ErrorResponse>';
 
 test.each([
-  ['plays no CloudFormation', '<Error><Code>NoSuchBucket</Code></Error>', 'it plays no CloudFormation'],
-  ['refuses a resource', TAKEN, 'the name "a" is taken'],
-])('where the emulator %s, a stand-in takes the place and the event says why', async (_, body, why) => {
-  const emulator = await answering(body);
+  [
+    'has no CloudFormation',
+    '<Error><Code>NoSuchBucket</Code></Error>',
+    'The endpoint does not emulate CloudFormation.',
+  ],
+  ['rejects a resource', TAKEN, 'the name "a" is taken'],
+])('if the emulator %s, the resource is a stand-in and its event gives the reason', async (_, body, why) => {
+  const emulator = await startEmulator(body);
   try {
     const { status, outputs, events } = await deploy(emulator.url);
 
@@ -50,25 +54,32 @@ test.each([
     });
     expect(
       events.find(({ logicalId, status: reached }) => logicalId === 'Bucket' && reached === 'CREATE_COMPLETE')?.reason,
-    ).toBe(`here: a stand-in, because the emulator refuses it: ${why}`);
+    ).toBe(`here: Using a stand-in. The emulator rejected the resource: ${why}`);
   } finally {
     emulator.close();
   }
 });
 
-test('with strict, what the emulator refuses fails the resource with its reason', async () => {
-  const emulator = await answering(TAKEN);
+test('with strict, a resource that the emulator rejects fails with its reason', async () => {
+  const emulator = await startEmulator(TAKEN);
   try {
-    expect((await deploy(emulator.url, { strict: true })).reason).toBe(
-      'the emulator refuses it: the name "a" is taken',
-    );
+    expect(await deploy(emulator.url, { strict: true })).toMatchObject({
+      failed: true,
+      reason: expect.stringContaining('the name "a" is taken'),
+    });
   } finally {
     emulator.close();
   }
 });
 
-test('an emulator that is not there is told at once', async () => {
-  expect((await deploy('http://127.0.0.1:1')).reason).toBe(
-    'no emulator answers at http://127.0.0.1:1: start it, or leave --endpoint out',
-  );
+test('an emulator that does not respond fails the resource at once', async () => {
+  const server = createServer().on('connection', (socket) => socket.once('data', () => socket.destroy()));
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const address = server.address();
+  const url = `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`;
+  try {
+    expect((await deploy(url)).reason).toBe(`No emulator responds at ${url}. Start it, or omit --endpoint.`);
+  } finally {
+    server.close().closeAllConnections();
+  }
 });

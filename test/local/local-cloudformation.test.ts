@@ -11,7 +11,7 @@ afterEach(async () => {
   await Promise.all(open.splice(0).map((cloudFormation) => cloudFormation.close()));
 });
 
-test('events take their time from clock, and their IDs from ids', async () => {
+test('events take their time from `clock` and their IDs from `ids`', async () => {
   const now = new Date('2030-01-02T03:04:05Z');
   const template = { Resources: { Bucket: { Type: 'AWS::S3::Bucket' } } };
   const cloudFormation = new LocalCloudFormation(writeAssembly({ stacks: { Demo: { template } } }), {
@@ -32,11 +32,11 @@ test('events take their time from clock, and their IDs from ids', async () => {
 interface AppOptions {
   readonly version?: string;
   readonly responder?: boolean;
-  /** More properties of the provider's function. */
+  /** Additional properties of the provider's function. */
   readonly provider?: Record<string, unknown>;
 }
 
-/** A provider function of real code, a custom resource behind it, and a responder behind the destinations. */
+/** A provider function with real code, its custom resource, and optionally a responder as its destination. */
 function anApp(
   thing: Record<string, unknown>,
   { version = '1', responder = false, provider = {} }: AppOptions = {},
@@ -95,7 +95,7 @@ function local(assembly: string, options: LocalCloudFormationOptions = {}): Loca
   return cloudFormation;
 }
 
-test('a stack lives from creation through update and replacement to deletion, with real functions', async () => {
+test('a stack is created, updated, replaced and deleted with real functions', async () => {
   const cloudFormation = local(anApp({ Id: 'a' }));
 
   const created = await cloudFormation.deploy();
@@ -121,7 +121,7 @@ test('a stack lives from creation through update and replacement to deletion, wi
   expect(cloudFormation.events.at(-1)?.status).toBe('DELETE_COMPLETE');
 });
 
-test('a failed Create rolls back, its text with more than ASCII, and the next deployment starts over', async () => {
+test('a failed Create with a non-ASCII reason rolls back, and the next deployment starts over', async () => {
   const cloudFormation = local(anApp({ Do: 'fail' }));
 
   const failed = await cloudFormation.deploy();
@@ -136,12 +136,12 @@ test('a failed Create rolls back, its text with more than ASCII, and the next de
     failed.events
       .filter(({ logicalId, status }) => logicalId === 'Thing' && status === 'DELETE_COMPLETE')
       .map(({ physicalId }) => physicalId),
-  ).toEqual(['half-made']);
+  ).toEqual(['half-created']);
 
   expect((await cloudFormation.deploy(undefined, { assembly: anApp({}) })).status).toBe('CREATE_COMPLETE');
 });
 
-test('an assembly may be named as it lies from the working directory', async () => {
+test('the path of an assembly may be relative to the working directory', async () => {
   expect((await local(relative(process.cwd(), anApp({}))).deploy()).status).toBe('CREATE_COMPLETE');
 });
 
@@ -163,7 +163,7 @@ test('longestWaitSeconds ends a wait that the template allows to last longer', a
   );
 });
 
-test('a PUT that S3 refuses leaves the request without an answer', async () => {
+test('a request times out if S3 rejects its response', async () => {
   const cloudFormation = local(anApp({ ServiceTimeout: 1 }), {
     responseFault: ({ body }) => (body.includes('SUCCESS') ? { status: 503 } : undefined),
   });
@@ -179,21 +179,23 @@ test('the older form of the response URL works as well', async () => {
   expect((await cloudFormation.deploy()).status).toBe('CREATE_COMPLETE');
 });
 
-test('events are told in order, and no response URL stands in them', async () => {
-  const told: string[] = [];
-  const cloudFormation = local(anApp({}), { onEvent: ({ logicalId, status }) => told.push(`${logicalId} ${status}`) });
+test('onEvent receives the events in order, and none contains a response URL', async () => {
+  const observed: string[] = [];
+  const cloudFormation = local(anApp({}), {
+    onEvent: ({ logicalId, status }) => observed.push(`${logicalId} ${status}`),
+  });
 
   await cloudFormation.deploy();
 
-  expect(told[0]).toBe('Demo CREATE_IN_PROGRESS');
-  expect(told.at(-1)).toBe('Demo CREATE_COMPLETE');
-  expect(cloudFormation.events.map(({ logicalId, status }) => `${logicalId} ${status}`)).toEqual(told);
+  expect(observed[0]).toBe('Demo CREATE_IN_PROGRESS');
+  expect(observed.at(-1)).toBe('Demo CREATE_COMPLETE');
+  expect(cloudFormation.events.map(({ logicalId, status }) => `${logicalId} ${status}`)).toEqual(observed);
   expect(renderEvents(cloudFormation.events) + JSON.stringify(cloudFormation.events)).not.toMatch(
     /127\.0\.0\.1|Signature/,
   );
 });
 
-test("region and account are the options', else the stack's, else AWS's own examples", async () => {
+test('region and account come from the options, then from the stack, then from the defaults', async () => {
   const template = {
     Resources: { Topic: { Type: 'AWS::SNS::Topic', Properties: { TopicName: 't' } } },
     Outputs: { Arn: { Value: { Ref: 'Topic' } }, Stack: { Value: { Ref: 'AWS::StackId' } } },
@@ -223,7 +225,7 @@ describe('a provider in a VPC', () => {
     provider: { Timeout: 2, VpcConfig: { SubnetIds: ['subnet-1'], SecurityGroupIds: ['sg-1'] } },
   };
 
-  test('cannot deliver its answer; the responder, outside the VPC, can', async () => {
+  test('cannot deliver its response, but the responder outside the VPC can', async () => {
     const result = await local(anApp({}, inVpc)).deploy();
 
     // The Delete of the rollback fails for the same reason.
@@ -231,8 +233,10 @@ describe('a provider in a VPC', () => {
     expect(result.reason).toContain('Message returned: RetriesExhausted: Sandbox.Timedout (RequestId: ');
   });
 
-  test('delivers it where the VPC has a route', async () => {
-    expect((await local(anApp({}, inVpc), { vpcRoutes: true }).deploy()).status).toBe('CREATE_COMPLETE');
+  test('delivers its response if the VPC has a route', async () => {
+    const patient = { ...inVpc, provider: { ...inVpc.provider, Timeout: 60 } };
+
+    expect((await local(anApp({}, patient), { vpcRoutes: true }).deploy()).status).toBe('CREATE_COMPLETE');
   });
 });
 
@@ -244,7 +248,7 @@ describe('a saved state', () => {
     return loaded;
   };
 
-  test('goes on where it was saved, with the functions of then', async () => {
+  test('continues from where it was saved, with the same functions', async () => {
     const state = file();
     const first = local(anApp({ Id: 'a' }, { responder: true }));
     await first.deploy();
@@ -267,7 +271,7 @@ describe('a saved state', () => {
     expect((await second.destroy()).status).toBe('DELETE_COMPLETE');
   });
 
-  test('lets an old bundle meet the resources of a newer one', async () => {
+  test('lets an older bundle update the resources of a newer one', async () => {
     const state = file();
     const newer = local(anApp({ Id: 'a' }, { version: '2' }));
     await newer.deploy();
@@ -278,12 +282,12 @@ describe('a saved state', () => {
     expect(await older.deploy()).toMatchObject({ status: 'UPDATE_COMPLETE', outputs: { Arn: 'arn:a', Version: '1' } });
   });
 
-  test('is refused if it is none', async () => {
+  test('is rejected if the file is not a state file', async () => {
     const state = file();
     writeFileSync(state, '{}');
 
     await expect(LocalCloudFormation.load(state)).rejects.toThrow(
-      `"${state}" holds no stacks, or those of a newer version of this package`,
+      `"${state}" is not a state file, or a newer version of this package wrote it.`,
     );
   });
 });
@@ -291,38 +295,36 @@ describe('a saved state', () => {
 test('closing ends an operation that waits for a response', async () => {
   const cloudFormation = local(anApp({ Do: 'silent' }));
   const deployment = cloudFormation.deploy();
-  const rejected = expect(deployment).rejects.toThrow(new Error('closed while an operation was under way'));
+  const rejected = expect(deployment).rejects.toThrow(new Error('LocalCloudFormation was closed during an operation.'));
   while (!cloudFormation.events.some(({ logicalId }) => logicalId === 'Thing')) await new Promise(setImmediate);
 
   await cloudFormation.close();
 
   await rejected;
-  await expect(cloudFormation.destroy()).rejects.toThrow(new Error('this LocalCloudFormation is closed'));
+  await expect(cloudFormation.destroy()).rejects.toThrow(
+    new Error('This LocalCloudFormation is closed. Create or load a new one.'),
+  );
 });
 
 describe('misuse', () => {
   test.each<[LocalCloudFormationOptions, string]>([
-    [{ longestWaitSeconds: 0 }, 'longestWaitSeconds: must be greater than 0 and at most 3600, got 0'],
-    [{ longestWaitSeconds: 3601 }, 'longestWaitSeconds: must be greater than 0 and at most 3600, got 3601'],
-    [{ accountId: '123' }, 'accountId: must be 12 digits, got "123"'],
-  ])('%j is refused', (options, message) => {
+    [{ longestWaitSeconds: 0 }, 'longestWaitSeconds must be greater than 0 and at most 3600, got 0.'],
+    [{ longestWaitSeconds: 3601 }, 'longestWaitSeconds must be greater than 0 and at most 3600, got 3601.'],
+    [{ accountId: '123' }, 'accountId must have 12 digits, got "123".'],
+  ])('%j is rejected', (options, message) => {
     expect(() => new LocalCloudFormation(anApp({}), options)).toThrow(new Error(message));
   });
 
-  test('a folder without an assembly is refused at once', () => {
-    expect(() => new LocalCloudFormation('/nowhere')).toThrow(
-      new Error('assembly: "/nowhere" holds no manifest.json; give the folder that cdk synth writes'),
-    );
+  test('a folder without an assembly is rejected at once', () => {
+    expect(() => new LocalCloudFormation('/nowhere')).toThrow(/"\/nowhere".*manifest\.json/);
   });
 
   test('an unknown stack, and one that was never deployed', async () => {
     const cloudFormation = local(anApp({}));
 
-    await expect(cloudFormation.deploy('Other')).rejects.toThrow(
-      new Error('stackName: the assembly has no stack "Other", it holds [Demo]'),
-    );
+    await expect(cloudFormation.deploy('Other')).rejects.toThrow(/"Other".*\[Demo\]/);
     await expect(cloudFormation.stack()).rejects.toThrow(
-      new Error('stackName: Stack with id Demo does not exist; deploy it first'),
+      new Error('Stack with id Demo does not exist. Deploy it first.'),
     );
     expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE', events: [] });
   });

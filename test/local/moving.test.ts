@@ -1,6 +1,6 @@
 /**
- * Moving deployed resources to this package as docs/migrating.md tells: the things behind them stay, whether
- * the move succeeds or is rolled back.
+ * Migrates deployed resources to this package as docs/migrating.md describes. Their things must survive, whether the
+ * migration succeeds or is rolled back.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,13 +19,13 @@ jest.setTimeout(60_000);
 const folder = mkdtempSync(join(tmpdir(), 'moving-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Where the old functions and the new ones note what they are asked. */
+/** The file in which the old and new functions record their calls. */
 const environment = { FILE: join(folder, 'calls') };
 
 const NOTE =
   'const note = ({ LogicalResourceId, RequestType }) => require("fs").appendFileSync(process.env.FILE, `${LogicalResourceId}: old ${RequestType}\\n`);';
 const RETURNS = `${NOTE} exports.handler = async (event) => { note(event); return { PhysicalResourceId: 'bob' }; };`;
-const ANSWERS = `${NOTE} exports.handler = (event, context) => {
+const RESPONDS = `${NOTE} exports.handler = (event, context) => {
   const request = event.Records ? JSON.parse(event.Records[0].Sns.Message) : event;
   note(request);
   const response = require('cfn-response');
@@ -42,7 +42,7 @@ function inline(stack: Stack, id: string, code: string): Function {
   });
 }
 
-/** What people have behind their custom resources: the `ServiceToken` of each, by the resource's id. */
+/** Common kinds of provider. Each returns the `ServiceToken` for the resource with that ID. */
 const OLD: Readonly<Record<string, (stack: Stack) => string>> = {
   OnEvent: (stack) =>
     new Provider(stack, 'OldOnEvent', { onEventHandler: inline(stack, 'OnEventHandler', RETURNS) }).serviceToken,
@@ -52,7 +52,7 @@ const OLD: Readonly<Record<string, (stack: Stack) => string>> = {
       isCompleteHandler: inline(stack, 'Ask', 'exports.handler = async () => ({ IsComplete: true });'),
       queryInterval: Duration.seconds(1),
     }).serviceToken,
-  CfnResponse: (stack) => inline(stack, 'OldFunction', ANSWERS).functionArn,
+  CfnResponse: (stack) => inline(stack, 'OldFunction', RESPONDS).functionArn,
   Core: (stack) => {
     const codeDirectory = join(folder, 'core');
     mkdirSync(codeDirectory, { recursive: true });
@@ -77,11 +77,13 @@ function before(stack: Stack): void {
     installLatestAwsSdk: false,
   });
   const topic = new Topic(stack, 'Topic');
-  const subscription = topic.addSubscription(new LambdaSubscription(inline(stack, 'Subscribed', ANSWERS)));
+  const subscription = topic.addSubscription(new LambdaSubscription(inline(stack, 'Subscribed', RESPONDS)));
   new CustomResource(stack, 'Published', { ...ofUser, serviceToken: topic.topicArn }).node.addDependency(subscription);
 }
 
-/** @param old the logical ids in the `ServiceToken`s of the template before, by the resources' logical ids */
+/**
+ * @param old the logical ID in each resource's `ServiceToken` in the previous template, by the resource's logical ID
+ */
 function after(stack: Stack, old: Readonly<Record<string, string>>, published: 'as it was' | 'moved'): void {
   const handler = ProviderHandler.fromEntry(join(__dirname, 'support/handlers/noting.handler'));
   const providerFor = (id: string) =>
@@ -89,7 +91,7 @@ function after(stack: Stack, old: Readonly<Record<string, string>>, published: '
   for (const id of Object.keys(OLD)) {
     new TypedCustomResource(stack, id, { ...ofUser, provider: providerFor(id) });
   }
-  // `AwsCustomResource` has its resource below itself, and the logical id tells so.
+  // `AwsCustomResource` creates its resource as a child construct, which affects the logical ID.
   new TypedCustomResource(new Construct(stack, 'SdkCall'), 'Resource', {
     ...ofUser,
     resourceType: 'Custom::AWS',
@@ -108,7 +110,7 @@ function after(stack: Stack, old: Readonly<Record<string, string>>, published: '
 
 const SDK_CALL = 'SdkCall380E4582';
 
-test('every kind of provider is moved in place, and back when the deployment fails: nothing is deleted, nothing is made twice', async () => {
+test('every kind of provider migrates in place and rolls back, without deleting or recreating a thing', async () => {
   const deployed = synthesized(before, 'before');
   const old = functionsBehind(deployed);
   const moved = synthesized((stack) => after(stack, old, 'as it was'), 'after');
@@ -121,15 +123,15 @@ test('every kind of provider is moved in place, and back when the deployment fai
     'UPDATE_COMPLETE',
     'DELETE_COMPLETE',
   ]);
-  // Nothing has changed, although numbers and booleans were strings before: `update` gets no changed names.
+  // `update` receives no changed names, although the old providers received numbers and booleans as strings.
   for (const id of Object.keys(OLD))
-    expect([id, ...callsOf(id)]).toEqual([id, 'old Create', 'update bob', 'old Update', 'update bob', 'delete bob']);
-  expect(callsOf('Published')).toEqual(['old Create', 'update bob', 'delete bob']);
+    expect([id, ...readCalls(id)]).toEqual([id, 'old Create', 'update bob', 'old Update', 'update bob', 'delete bob']);
+  expect(readCalls('Published')).toEqual(['old Create', 'update bob', 'delete bob']);
   const update = `update ${SDK_CALL} Name Size Rules Delete InstallLatestAwsSdk`;
-  expect(callsOf(SDK_CALL)).toEqual([update, update, `delete ${SDK_CALL}`]);
+  expect(readCalls(SDK_CALL)).toEqual([update, update, `delete ${SDK_CALL}`]);
 });
 
-function callsOf(logicalId: string): string[] {
+function readCalls(logicalId: string): string[] {
   const lines = readFileSync(environment.FILE, 'utf8').split('\n');
   return lines.filter((line) => line.startsWith(`${logicalId}: `)).map((line) => line.slice(logicalId.length + 2));
 }

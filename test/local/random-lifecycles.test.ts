@@ -1,22 +1,22 @@
 /**
- * Random lifecycles with random faults against a simple model: a stack is what was asked for last, or, after
- * a failure, what it was before.
+ * Random lifecycles with random faults, checked against a simple model: a stack matches its latest template or, after a
+ * failure, its previous state.
  *
- * The provider here is a correct one in a few lines, so that what goes wrong is CloudFormation's side's.
+ * The provider is short and correct, so any failure is a bug in the simulated CloudFormation.
  */
 import * as fc from 'fast-check';
 import { aThing, ScriptedCloud } from './support/scripted-cloud';
 import { CustomResourceRequest } from '../../local/cloudformation/protocol/request';
 import { VARIANTS } from '../../local/cloudformation/protocol/variants';
 import { parsePlaceholderId } from '../../src/wire';
-import { RUNS } from '../support/fuzz';
+import { RUNS, SEED } from '../support/fuzz';
 
-/** Whole lifecycles for each variant. */
-const LIVES = Math.ceil((RUNS * 0.08) / VARIANTS.length);
+/** The number of lifecycles for each variant. */
+const LIFECYCLES = Math.ceil((RUNS * 0.08) / VARIANTS.length);
 const NAMES = ['First', 'Second', 'Third'] as const;
 type Name = (typeof NAMES)[number];
 
-/** What a template asks of one thing: its key makes it the thing it is, its size can change. */
+/** The desired state of one thing. Its key identifies it, and its size can change in place. */
 interface Wish {
   readonly key: string;
   readonly size: string;
@@ -32,12 +32,12 @@ type Step =
   | { readonly kind: 'deploy'; readonly wishes: Readonly<Partial<Record<Name, Wish>>>; readonly fault: Fault }
   | { readonly kind: 'destroy'; readonly stubborn?: Name };
 
-/** Sizes by physical id. */
+/** Sizes by physical ID. */
 type World = Map<string, string>;
 
-const NOTHING_MADE = 'nothing-made';
+const NOTHING_CREATED = 'nothing-created';
 
-/** Does what it is asked; on a fault it fails, or makes the thing and says nothing. */
+/** Applies the request. On a fault, it either fails or creates the thing without responding. */
 function provide(world: World, request: CustomResourceRequest, fault: Fault) {
   const {
     LogicalResourceId: name,
@@ -53,14 +53,14 @@ function provide(world: World, request: CustomResourceRequest, fault: Fault) {
   }
   const struck = (fault.kind === 'fails' || fault.kind === 'is silent') && fault.name === name;
   if (struck && fault.kind === 'fails')
-    return { Status: 'FAILED', Reason: 'ordered', PhysicalResourceId: given ?? NOTHING_MADE };
+    return { Status: 'FAILED', Reason: 'ordered', PhysicalResourceId: given ?? NOTHING_CREATED };
   if (struck && request.RequestType === 'Create') {
     world.set(id, String(size));
     return undefined;
   }
   world.set(id, String(size));
-  // The way back from a replacement that CloudFormation never heard the end of: its Update names the old
-  // thing, and nobody else knows of the new.
+  // This may roll back a replacement whose response CloudFormation never received. The Update then carries the old ID,
+  // and only the provider knows about the new thing.
   const abandoned =
     request.RequestType === 'Update' && given === id ? `${name}-${String(request.OldResourceProperties.Key)}` : id;
   if (abandoned !== id) world.delete(abandoned);
@@ -114,7 +114,7 @@ const aDestruction: fc.Arbitrary<Step> = fc.record({
 });
 const aStep = fc.oneof({ weight: 4, arbitrary: aDeployment }, { weight: 1, arbitrary: aDestruction });
 
-test.each(VARIANTS)('under %j, what exists is what was asked for, or what was before', async (variants) => {
+test.each(VARIANTS)('under %j, the things match the latest successful template', async (variants) => {
   await fc.assert(
     fc.asyncProperty(fc.array(aStep, { minLength: 1, maxLength: 6 }), async (steps) => {
       const world: World = new Map();
@@ -122,7 +122,7 @@ test.each(VARIANTS)('under %j, what exists is what was asked for, or what was be
       let fault: Fault = { kind: 'none' };
       const cloud = new ScriptedCloud((request) => provide(world, request, fault), {
         ...variants,
-        // Who gets no answer does not wait for one.
+        // The script responds at once or never, so there is no reason to wait.
         longestWaitSeconds: 0.001,
         failures: ({ logicalId, phase }) =>
           logicalId === 'Sibling' && phase === 'forward' && fault.kind === 'sibling fails' ? 'ordered' : undefined,
@@ -159,7 +159,7 @@ test.each(VARIANTS)('under %j, what exists is what was asked for, or what was be
         }
       }
     }),
-    { numRuns: LIVES },
+    { numRuns: LIFECYCLES, seed: SEED },
   );
 });
 
@@ -202,6 +202,6 @@ test('after any attempts without rollback, a stable stack has what it declares a
         expect(new Map([...world].sort())).toEqual(new Map([...stable].sort()));
       }
     }),
-    { numRuns: LIVES * 8, seed: 1 },
+    { numRuns: LIFECYCLES * 8, seed: SEED },
   );
 });

@@ -1,4 +1,4 @@
-/** State files that earlier versions have saved: `test/released` has one of each format. */
+/** Loads the state files of earlier versions. `test/released` has one in each format. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
@@ -7,15 +7,15 @@ import { LocalCloudFormation } from '../../local';
 const folder = mkdtempSync(path.join(tmpdir(), 'states-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const asSaved = (text: string): string => text;
-const asWindowsEditorsSave = (text: string): string => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
+const asSaved = (json: string): string => json;
+const asWindowsEditorsSave = (json: string): string => `\uFEFF${json.replaceAll('\n', '\r\n')}`;
 
 test.each([
   ['6b3743b', 'as it was saved', asSaved],
   ['6b3743b', 'with a byte order mark and CRLF', asWindowsEditorsSave],
   ['8cd59d2', 'as it was saved', asSaved],
   ['8cd59d2', 'with a byte order mark and CRLF', asWindowsEditorsSave],
-])('a file of %s opens whole, %s', async (version, how, saved) => {
+])('a state file from %s loads completely, %s', async (version, how, saved) => {
   const deployed = path.join(folder, `${version} ${how}`);
   cpSync(path.join(__dirname, '../released', version, 'deployed'), deployed, { recursive: true });
   const file = path.join(deployed, 'state.json');

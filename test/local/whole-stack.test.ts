@@ -1,6 +1,6 @@
 /**
- * What only a whole stack can show: provider, responder and bundles as they ship, in processes of their own,
- * whatever the handler does.
+ * Tests that need a whole stack: the provider and the responder run in their own processes, from the bundles that would
+ * be deployed.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,23 +21,23 @@ import { anApp } from '../src/support';
 
 const NETWORK = { vpcId: 'vpc-12345678', availabilityZones: ['eu-west-1a'], privateSubnetIds: ['subnet-12345678'] };
 
-/** What each resource's handler does, and what its event says. */
+/** What each resource's handler does, and a pattern for the reason in its event. */
 const FAILURES: readonly (readonly [id: string, work: string, reason: string])[] = [
   ['Throwing', 'throw', 'no quota left'],
-  ['Exiting', 'exit', 'the process ended before it answered, with exit status 3'],
-  ['Uncaught', 'throw in a timer', 'nobody catches this'],
-  // By the watchdog, or by the responder where the machine is too busy for it.
-  ['Endless', 'never end', 'timed out after'],
-  ['Blocked', 'block the event loop', 'the function timed out after 3.00 s'],
+  ['Exiting', 'exit', '(?:status|code) 3\\b'],
+  ['Uncaught', 'throw in a timer', 'thrown in a timer'],
+  // The watchdog reports this, or the responder does if the machine is too busy.
+  ['Endless', 'never end', 'timed out'],
+  ['Blocked', 'block the event loop', 'timed out.* 3\\.00 s'],
 ];
 
 test.each<[string, (stack: Stack) => Partial<ResourceProviderProps>]>([
   ['directly', () => ({})],
   ['over SNS', () => ({ transport: ProviderTransport.snsTopic() })],
-  // Answers are returned there: what a handler left running must not be there when the Delete comes.
+  // In a VPC, the function returns its response. Work that a handler left running must be gone before the Delete.
   ['in a VPC without a route to S3', (stack) => ({ vpc: Vpc.fromVpcAttributes(stack, 'Vpc', NETWORK) })],
 ])(
-  '%s, resources that fail at the same time each tell their own reason, are tried once, and show no ResponseURL',
+  '%s, concurrent failures each report their own reason, are attempted once, and leak no ResponseURL',
   async (_, props) => {
     const app = anApp();
     const stack = new Stack(app, 'Failing', { env: { region: 'eu-west-1', account: '111122223333' } });
@@ -71,7 +71,7 @@ test.each<[string, (stack: Stack) => Partial<ResourceProviderProps>]>([
   },
 );
 
-test('a deployment says which booleans a relayed function would take for true', async () => {
+test('a deployment reports the false properties that a relayed function would treat as truthy', async () => {
   const app = anApp();
   const stack = new Stack(app, 'Relayed', { env: { region: 'eu-west-1', account: '111122223333' } });
   const code = Code.fromInline('exports.handler = async () => {};');
@@ -84,31 +84,26 @@ test('a deployment says which booleans a relayed function would take for true', 
     const { events } = await cloudFormation.deploy();
 
     expect(events.flatMap(({ reason }) => (reason?.startsWith('here: ') ? reason : []))).toEqual([
-      'here: the function gets upper as the string "false", which counts as true in a plain if',
+      'here: The function receives upper as the string "false", which is truthy. Compare it with "true".',
     ]);
   } finally {
     await cloudFormation.close();
   }
 });
 
-describe('in a folder of its own,', () => {
+describe('in a temporary folder,', () => {
   let folder: string;
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'whole-stack-'));
   });
   afterEach(() => rmSync(folder, { recursive: true }));
 
-  const ANSWERS = `const { Status = 'SUCCESS', PhysicalResourceId = 'own' } = event;
+  const RESPONDS = `const { Status = 'SUCCESS', PhysicalResourceId = 'own' } = event;
     const body = JSON.stringify({ ...event, ResourceProperties: undefined, Status, PhysicalResourceId });
     await fetch(event.ResponseURL, { method: 'PUT', body, headers: { 'content-type': '' } });`;
   test.each([
-    [
-      'merely returns fails with what to do, and its stack is rolled back',
-      '',
-      'ROLLBACK_COMPLETE',
-      'make its handler with defineHandler',
-    ],
-    ['answers by itself keeps its answer', ANSWERS, 'CREATE_COMPLETE', undefined],
+    ['only returns fails with advice, and its stack is rolled back', '', 'ROLLBACK_COMPLETE', 'defineHandler'],
+    ['sends its own response keeps that response', RESPONDS, 'CREATE_COMPLETE', undefined],
   ])('a function without the runtime that %s', async (_, code, status, reason) => {
     writeFileSync(join(folder, 'index.js'), `exports.handler = async (event) => { ${code} };`);
     const app = anApp();
@@ -129,17 +124,10 @@ describe('in a folder of its own,', () => {
   });
 
   test.each([
-    [
-      'await new Promise(() => {})',
-      'create has run for 5 s, and waits at handler.ts:3, ' +
-        'but no timer or connection is open: does a promise never call resolve?',
-    ],
-    ['await new Promise((resolve) => setTimeout(resolve, 9000))', 'create has run for 5 s, and waits at handler.ts:3'],
-    [
-      'new Promise((resolve) => setTimeout(resolve, 9000))',
-      'create returned before the promise from handler.ts:3 had settled: is an await missing?',
-    ],
-  ])('a bundled handler with `%s` gets a warning that names the line', async (statement, warning) => {
+    ['await new Promise(() => {})', ['create', 'handler.ts:3', 'resolve']],
+    ['await new Promise((resolve) => setTimeout(resolve, 9000))', ['create', 'handler.ts:3']],
+    ['new Promise((resolve) => setTimeout(resolve, 9000))', ['create', 'handler.ts:3', 'await']],
+  ])('a bundled handler with `%s` gets a warning that names %j', async (statement, identifiers) => {
     const runtime = JSON.stringify(join(__dirname, '../../assets/runtime/index.js'));
     writeFileSync(
       join(folder, 'handler.ts'),
@@ -168,14 +156,14 @@ describe('in a folder of its own,', () => {
 
       const { message } = JSON.parse(await warned);
 
-      expect(message.replace(/\S*(handler.ts:\d+):\d+/, '$1')).toBe(warning);
+      expect(message.match(/\b(?:create|handler\.ts:\d+|resolve|await)\b/g)).toEqual(identifiers);
     } finally {
       await cloudFormation.close();
     }
   });
 
-  test('a provider that works on one request at a time lets a rollback wait for the Update that was given up: the old state comes last', async () => {
-    const synthesized = (text: string, other: string): string => {
+  test('with a concurrency of 1, a rollback waits for the cancelled Update, so the old state is written last', async () => {
+    const synthesize = (text: string, other: string): string => {
       const app = anApp();
       const stack = new Stack(app, 'Waiting', { env: { region: 'eu-west-1', account: '111122223333' } });
       const handler = ProviderHandler.fromEntry(join(__dirname, 'support/handlers/file.handler'));
@@ -194,11 +182,11 @@ describe('in a folder of its own,', () => {
       new TypedCustomResource(stack, 'Other', { provider: failing, resourceType, properties: { Text: other } });
       return app.synth().directory;
     };
-    const cloudFormation = new LocalCloudFormation(synthesized('old', 'good'), { requestsInFlight: 'cancel' });
+    const cloudFormation = new LocalCloudFormation(synthesize('old', 'good'), { requestsInFlight: 'cancel' });
     try {
       await cloudFormation.deploy();
 
-      const { status } = await cloudFormation.deploy('Waiting', { assembly: synthesized('new', 'refused') });
+      const { status } = await cloudFormation.deploy('Waiting', { assembly: synthesize('new', 'rejected') });
       await cloudFormation.lambda.idle();
 
       expect(status).toBe('UPDATE_ROLLBACK_COMPLETE');

@@ -1,42 +1,46 @@
 /**
  * Reads a cloud assembly: the folder that `cdk synth` writes, `cdk.out` by default.
  *
- * https://docs.aws.amazon.com/cdk/v2/guide/configure-synth.html; only its files are read, so that any version of the CDK will do.
+ * See https://docs.aws.amazon.com/cdk/v2/guide/configure-synth.html. Only the assembly's files are read, so that any
+ * version of the CDK works.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { isRecord, membersOf } from '../../json';
 import { creationOrder } from '../stack/dependency-graph';
 
-/** A folder, or an object that knows its folder, such as what the CDK's `app.synth()` returns. */
+/** A folder, or an object with a `directory`, such as the result of the CDK's `app.synth()`. */
 export type CloudAssembly = string | { readonly directory: string };
 
-/** Where a template came from. A type of its own, so that a saved state can tell the place as it is seen from the state's file. */
+/** The folder that a template came from. It is a class so that a state file can store it as a relative path. */
 export class AssemblyFolder {
   public readonly directory: string;
 
   constructor(assembly: CloudAssembly) {
-    // Functions run in folders of their own, from which a relative path would lead nowhere.
+    // Functions run in their own folders, where a relative path would not resolve.
     this.directory = resolve(typeof assembly === 'string' ? assembly : assembly.directory);
   }
 }
 
 export interface AssemblyStack {
   readonly stackName: string;
-  /** Other names that users know the stack by: the artifact's id and the path of its construct. */
+  /** The stack's other names: its artifact ID and its construct path. */
   readonly aliases: readonly string[];
   readonly templateFile: string;
-  /** Folder of the assembly that holds the stack: a stage's own for stacks of a stage. */
+  /** The folder of the assembly that contains the stack. Each stage has its own. */
   readonly directory: string;
-  /** Undefined where the stack does not name one. */
+  /** Undefined if the stack is environment-agnostic. */
   readonly region?: string;
   readonly accountId?: string;
 }
 
-/** @returns each stack after those that it depends on @throws if the folder holds no assembly */
+/**
+ * @returns the stacks, each after its dependencies
+ * @throws if the folder is not a cloud assembly
+ */
 export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
   const { directory } = new AssemblyFolder(assembly);
-  const artifacts = artifactsOf(directory);
+  const artifacts = readArtifacts(directory);
   const dependencies = new Map(
     [...artifacts].map(([id, { dependencies: given }]) => [
       id,
@@ -45,40 +49,41 @@ export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
   );
   return creationOrder(dependencies).flatMap((id) => {
     const artifact = artifacts.get(id) ?? {};
-    if (artifact.type === 'aws:cloudformation:stack') return [stackOf(id, artifact, directory)];
+    if (artifact.type === 'aws:cloudformation:stack') return [parseStack(id, artifact, directory)];
     if (artifact.type !== 'cdk:cloud-assembly') return [];
     const { directoryName = `assembly-${id}` } = membersOf(artifact.properties);
     return readStacks(join(directory, String(directoryName)));
   });
 }
 
-/** @param stackName may be left out when the assembly holds one stack */
+/** @param stackName may be omitted if the assembly contains only one stack */
 export function findStack(assembly: CloudAssembly, stackName: string | undefined): AssemblyStack {
   const stacks = readStacks(assembly);
   const names = stacks.map((stack) => stack.stackName).join(', ');
   if (stackName === undefined) {
     const [only, ...others] = stacks;
-    if (only === undefined) throw new Error('the assembly holds no stack');
-    if (others.length > 0) throw new Error(`stackName: the assembly holds several stacks, name one of [${names}]`);
+    if (only === undefined) throw new Error('The cloud assembly contains no stacks. Add a stack to the app.');
+    if (others.length > 0) throw new Error(`The cloud assembly contains several stacks. Specify one of [${names}].`);
     return only;
   }
   const found = stacks.find((stack) => stack.stackName === stackName || stack.aliases.includes(stackName));
-  if (found === undefined) throw new Error(`stackName: the assembly has no stack "${stackName}", it holds [${names}]`);
+  if (found === undefined) {
+    throw new Error(`The cloud assembly has no stack named "${stackName}". Specify one of [${names}].`);
+  }
   return found;
 }
 
-/** Transforms that leave a template's resources as they are, or are done here. Others rewrite them, in AWS. */
+/** Transforms that leave the resources unchanged, or that are simulated. Any other rewrites the template on AWS. */
 const HARMLESS_TRANSFORM = /^AWS::(LanguageExtensions|SecretsManager-.*|CodeDeployBlueGreen)$/;
 
-/** @throws for a template that only AWS can complete */
+/** @throws if the template uses a transform that only AWS can run */
 export function readTemplate({ directory, templateFile }: Pick<AssemblyStack, 'directory' | 'templateFile'>): unknown {
   const template = readJson(join(directory, templateFile));
   const transforms = isRecord(template) && template.Transform !== undefined ? [template.Transform].flat() : [];
   const [unknown] = transforms.filter((name) => typeof name !== 'string' || !HARMLESS_TRANSFORM.test(name));
   if (unknown === undefined) return template;
-  throw new Error(
-    `${templateFile}: the transform ${typeof unknown === 'string' ? unknown : JSON.stringify(unknown)} does not run here`,
-  );
+  const name = typeof unknown === 'string' ? unknown : JSON.stringify(unknown);
+  throw new Error(`${templateFile}: The transform ${name} cannot run locally. Remove it, or deploy the stack to AWS.`);
 }
 
 function readJson(file: string): unknown {
@@ -87,23 +92,25 @@ function readJson(file: string): unknown {
 
 type Artifact = Readonly<Record<string, unknown>>;
 
-/** Everything that the assembly's manifest lists, by id. */
-function artifactsOf(directory: string): ReadonlyMap<string, Artifact> {
+/** Returns the artifacts in the assembly's manifest, by ID. */
+function readArtifacts(directory: string): ReadonlyMap<string, Artifact> {
   const file = join(directory, 'manifest.json');
   if (!existsSync(file))
-    throw new Error(`assembly: "${directory}" holds no manifest.json; give the folder that cdk synth writes`);
+    throw new Error(`"${directory}" contains no manifest.json. Specify the folder that cdk synth writes.`);
   const { artifacts } = membersOf(readJson(file));
   return new Map(Object.entries(membersOf(artifacts)).map(([id, artifact]) => [id, membersOf(artifact)]));
 }
 
-function stackOf(id: string, artifact: Artifact, directory: string): AssemblyStack {
+function parseStack(id: string, artifact: Artifact, directory: string): AssemblyStack {
   const properties = membersOf(artifact.properties);
-  const templateFile = text(properties.templateFile);
-  if (templateFile === undefined) throw new Error(`assembly: artifact "${id}" in "${directory}" names no templateFile`);
-  const [, accountId, region] = /^aws:\/\/([^/]+)\/(.+)$/.exec(text(artifact.environment) ?? '') ?? [];
+  const templateFile = asString(properties.templateFile);
+  if (templateFile === undefined) {
+    throw new Error(`The artifact "${id}" in "${directory}" has no templateFile. Run cdk synth again.`);
+  }
+  const [, accountId, region] = /^aws:\/\/([^/]+)\/(.+)$/.exec(asString(artifact.environment) ?? '') ?? [];
   return {
-    stackName: text(properties.stackName) ?? id,
-    aliases: [id, text(artifact.displayName) ?? id],
+    stackName: asString(properties.stackName) ?? id,
+    aliases: [id, asString(artifact.displayName) ?? id],
     templateFile,
     directory,
     region: region === 'unknown-region' ? undefined : region,
@@ -111,7 +118,7 @@ function stackOf(id: string, artifact: Artifact, directory: string): AssemblySta
   };
 }
 
-function text(value: unknown): string | undefined {
+function asString(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
@@ -122,19 +129,19 @@ export interface PublishedFile {
   readonly path: string;
 }
 
-/** What the assembly publishes, by its asset manifests; paths are as seen from its folder. */
-export function publishedFiles(directory: string): readonly PublishedFile[] {
-  const entriesIn = (value: unknown) => Object.values(membersOf(value)).map(membersOf);
-  const manifests = [...artifactsOf(directory).values()]
+/** Lists the files in the assembly's asset manifests. Their paths are relative to the assembly's folder. */
+export function listPublishedFiles(directory: string): readonly PublishedFile[] {
+  const listEntries = (value: unknown) => Object.values(membersOf(value)).map(membersOf);
+  const manifests = [...readArtifacts(directory).values()]
     .filter(({ type }) => type === 'cdk:asset-manifest')
-    .flatMap(({ properties }) => text(membersOf(properties).file) ?? [])
+    .flatMap(({ properties }) => asString(membersOf(properties).file) ?? [])
     .map((file) => membersOf(readJson(join(directory, file))));
   return manifests
-    .flatMap(({ files }) => entriesIn(files))
+    .flatMap(({ files }) => listEntries(files))
     .flatMap(({ source, destinations }) => {
       const { path } = membersOf(source);
       if (typeof path !== 'string') return [];
-      return entriesIn(destinations).map(({ bucketName, objectKey }) => ({
+      return listEntries(destinations).map(({ bucketName, objectKey }) => ({
         bucketName: String(bucketName),
         objectKey: String(objectKey),
         path,

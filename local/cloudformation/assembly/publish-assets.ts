@@ -4,7 +4,7 @@
  */
 import { readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { publishedFiles, type AssemblyStack, type PublishedFile } from './cloud-assembly';
+import { listPublishedFiles, type AssemblyStack, type PublishedFile } from './cloud-assembly';
 import { zipFolder } from './zip-folder';
 import { membersOf } from '../../json';
 import { partition } from '../stack/template-scope';
@@ -21,7 +21,7 @@ const RUN_FROM_ASSEMBLY = /^AWS::Lambda::(?:Function|LayerVersion)$/;
 
 /** Warns if the emulator rejects an upload, because the user may have put the assets there in another way. */
 export async function publishAssets(stack: AssemblyStack, destination: Destination): Promise<void> {
-  const files = findUsedFiles(stack.directory, stack.templateFile, publishedFiles(stack.directory));
+  const files = findUsedFiles(stack.directory, stack.templateFile, listPublishedFiles(stack.directory));
   for (const file of new Set(files)) {
     const rejection = await publish(file, stack.directory, destination);
     if (rejection === undefined) continue;
@@ -32,7 +32,7 @@ export async function publishAssets(stack: AssemblyStack, destination: Destinati
   }
 }
 
-/** The files whose keys appear in a template, or in those of its nested stacks. */
+/** Finds the files whose keys appear in a template, or in the templates of its nested stacks. */
 function findUsedFiles(directory: string, file: string, all: readonly PublishedFile[]): PublishedFile[] {
   const { Resources } = membersOf(JSON.parse(readFileSync(join(directory, file), 'utf8')));
   return Object.values(membersOf(Resources))

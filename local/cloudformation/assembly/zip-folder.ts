@@ -8,11 +8,11 @@ import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 
-/** More needs the ZIP64 format. */
+/** Larger archives require the ZIP64 format. */
 const MAX_FILES = 0xfffe;
 const MAX_BYTES = 2 ** 31;
 
-const MADE_ON_UNIX = 0x0314;
+const CREATED_ON_UNIX = 0x0314;
 const NAMES_IN_UTF8 = 0x0800;
 const JANUARY_1980 = 0x0021;
 
@@ -31,7 +31,7 @@ export function zipFolder(folder: string): Buffer {
     directory.push(
       Buffer.concat([
         encode(4, 0x02014b50),
-        encode(2, MADE_ON_UNIX),
+        encode(2, CREATED_ON_UNIX),
         fields,
         encode(2, 0, 0, 0, 0, 0o100644),
         encode(4, at),
@@ -52,7 +52,7 @@ export function zipFolder(folder: string): Buffer {
   return Buffer.concat([...files, entries, ...end]);
 }
 
-/** @param ancestors a link may lead back to one of them */
+/** @param ancestors the enclosing folders, which a symbolic link may point back to */
 function listFiles(folder: string, ancestors: readonly string[] = []): string[] {
   const real = realpathSync(folder);
   if (ancestors.includes(real)) return [];

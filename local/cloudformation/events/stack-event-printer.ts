@@ -1,10 +1,10 @@
-/** Prints stack events as the CDK's command line and CloudFormation's console list them. */
+/** Prints stack events in the format of the CDK CLI and the CloudFormation console. */
 import { HERE, isCustomResource, Outcome, outcomeOf, StackEvent } from './stack-event';
 import { ownWords } from '../protocol/texts';
 
-/** ANSI's foreground colours; Node's own `styleText` looks at the standard output instead of where events go. */
+/** ANSI foreground colors. Node's `styleText` is not used because it inspects stdout, whatever the actual output is. */
 const [RED, GREEN, YELLOW, BLUE] = [31, 32, 33, 34];
-const COLOURS: Readonly<Record<Outcome, number>> = {
+const COLORS: Readonly<Record<Outcome, number>> = {
   complete: GREEN,
   deleted: GREEN,
   failed: RED,
@@ -13,42 +13,45 @@ const COLOURS: Readonly<Record<Outcome, number>> = {
   unfinished: BLUE,
 };
 
-/** Where lines go: `process.stdout`, or anything with a `write`. */
+/** The destination of the printed lines: `process.stdout`, or any object with a `write` method. */
 export interface EventOutput {
   readonly isTTY?: boolean;
   write(text: string): unknown;
 }
 
-/** Widths of the columns; longer texts push the next column to the right. */
+/** Column widths. A longer value shifts the columns that follow it. */
 const STATUS_WIDTH = 28;
 const TYPE_WIDTH = 28;
 const INDENT = ' '.repeat(11);
 
 export interface StackEventPrinterOptions {
   /**
-   * Whether every event is printed, with its whole reason, as CloudFormation's console does.
+   * Whether to print every event with its full reason, as the CloudFormation console does.
    *
-   * @default false: what became of each custom resource, whatever failed, and the beginning of a rollback; a handler's own words as the reason
+   * Otherwise, only the results of custom resources, failures and the start of a rollback are printed, and each reason
+   * is shortened to the handler's own message.
+   *
+   * @default false
    */
   readonly verbose?: boolean;
 
   /**
-   * Whether statuses are coloured.
+   * Whether statuses are colored.
    *
-   * @default - yes on a terminal, unless the environment holds `NO_COLOR` (https://no-color.org)
+   * @default - true on a terminal, unless `NO_COLOR` is set (https://no-color.org)
    */
   readonly color?: boolean;
 }
 
 /**
- * Prints one event at a time: time, status, type, logical id, how long it took, and the reason below.
+ * Prints one event at a time: its time, status, type, logical ID and duration, with the reason below.
  *
  *     new LocalCloudFormation(assembly, { onEvent: (event) => printer.print(event) })
  */
 export class StackEventPrinter {
   private readonly color: boolean;
-  /** When the operation that is under way on each resource began. */
-  private readonly begun = new Map<string, Date>();
+  /** The start time of each resource's current operation. */
+  private readonly startTimes = new Map<string, Date>();
 
   constructor(
     private readonly output: EventOutput,
@@ -59,13 +62,13 @@ export class StackEventPrinter {
 
   print(event: StackEvent): void {
     const line = this.line(event);
-    if (this.options.verbose === true || isNews(event)) this.output.write(`${line}\n`);
+    if (this.options.verbose === true || isNotable(event)) this.output.write(`${line}\n`);
   }
 
   private line(event: StackEvent): string {
     const time = event.timestamp.toISOString().slice(11, 19);
     const status = this.paint(event.status, event.status.padEnd(STATUS_WIDTH));
-    const head = `${time} | ${status} | ${event.type.padEnd(TYPE_WIDTH)} | ${event.logicalId}${this.duration(event)}`;
+    const head = `${time} | ${status} | ${event.type.padEnd(TYPE_WIDTH)} | ${event.logicalId}${this.formatDuration(event)}`;
     if (event.reason === undefined) return head;
     const reason = this.options.verbose === true ? event.reason : ownWords(event.reason);
     return `${head}\n${reason
@@ -74,29 +77,29 @@ export class StackEventPrinter {
       .join('\n')}`;
   }
 
-  /** Time since the resource's own `…_IN_PROGRESS`, in seconds. */
-  private duration({ stackId, logicalId, status, timestamp }: StackEvent): string {
+  /** Formats the seconds since the resource's `…_IN_PROGRESS` event. */
+  private formatDuration({ stackId, logicalId, status, timestamp }: StackEvent): string {
     const key = `${stackId}|${logicalId}`;
-    const start = this.begun.get(key);
+    const start = this.startTimes.get(key);
     if (status.endsWith('_IN_PROGRESS')) {
-      if (start === undefined) this.begun.set(key, timestamp);
+      if (start === undefined) this.startTimes.set(key, timestamp);
       return '';
     }
-    this.begun.delete(key);
+    this.startTimes.delete(key);
     return start === undefined ? '' : ` (${((timestamp.getTime() - start.getTime()) / 1000).toFixed(1)} s)`;
   }
 
   private paint(status: StackEvent['status'], text: string): string {
-    return this.color ? `\u001b[${COLOURS[outcomeOf(status)]}m${text}\u001b[39m` : text;
+    return this.color ? `\u001b[${COLORS[outcomeOf(status)]}m${text}\u001b[39m` : text;
   }
 }
 
-function isNews({ type, status, reason = '' }: StackEvent): boolean {
+function isNotable({ type, status, reason = '' }: StackEvent): boolean {
   if (reason.startsWith(HERE) || status.endsWith('_FAILED') || status.endsWith('ROLLBACK_IN_PROGRESS')) return true;
   return isCustomResource(type) && !status.endsWith('_IN_PROGRESS');
 }
 
-/** Every event, for several at once; without colours, unless they are asked for. */
+/** Renders a list of events. By default it includes every event and uses no colors. */
 export function renderEvents(events: readonly StackEvent[], options: StackEventPrinterOptions = {}): string {
   const lines: string[] = [];
   const printer = new StackEventPrinter({ write: (text) => lines.push(text) }, { verbose: true, ...options });

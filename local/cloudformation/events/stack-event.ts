@@ -1,7 +1,7 @@
-/** Type that a stack's own events carry. */
+/** The resource type in a stack's own events. */
 export const STACK_TYPE = 'AWS::CloudFormation::Stack';
 
-/** Begins a reason that CloudFormation would not give: what is made up on this machine, and what goes wrong while it waits. */
+/** The prefix of reasons that only the simulator reports, such as a stand-in or a failure while it waits. */
 export const HERE = 'here: ';
 
 export function isCustomResource(type: string): boolean {
@@ -9,7 +9,7 @@ export function isCustomResource(type: string): boolean {
 }
 
 /**
- * One line of a stack's history, as `DescribeStackEvents` tells it. It never holds a `ResponseURL`.
+ * An entry in a stack's history, as `DescribeStackEvents` returns it. It never contains a `ResponseURL`.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_StackEvent.html
  */
@@ -17,21 +17,25 @@ export interface StackEvent {
   readonly timestamp: Date;
   readonly stackName: string;
   readonly stackId: string;
-  /** Logical id of the resource; the stack's name for the stack's own events. */
+  /** The logical ID of the resource, or the stack's name in the stack's own events. */
   readonly logicalId: string;
-  /** Type of the resource; `AWS::CloudFormation::Stack` for the stack's own events. */
+  /** The type of the resource, or `AWS::CloudFormation::Stack` in the stack's own events. */
   readonly type: string;
   readonly status: ResourceStatus | StackStatus;
-  /** @default - the resource has none yet */
+  /**
+   * The physical ID of the resource.
+   *
+   * @default - the resource has no physical ID yet
+   */
   readonly physicalId?: string;
-  /** Why, in CloudFormation's words. */
+  /** The reason for the status, as CloudFormation words it. */
   readonly reason?: string;
 }
 
-/** `unfinished` = it goes on, or no event tells its end. */
+/** A group of statuses. `unfinished` means that the operation is still running, or that no event reports its end. */
 export type Outcome = 'complete' | 'deleted' | 'failed' | 'rolled-back' | 'kept' | 'unfinished';
 
-/** A rollback counts as one from its beginning. */
+/** Classifies a status. A rollback counts as `rolled-back` from the moment that it starts. */
 export function outcomeOf(status: StackStatus | ResourceStatus): Outcome {
   if (status.endsWith('_FAILED')) return 'failed';
   if (status.endsWith('_SKIPPED')) return 'kept';

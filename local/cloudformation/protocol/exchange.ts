@@ -1,5 +1,5 @@
 /**
- * One request to a provider and what becomes of it: sent, answered in time or not, or not waited for any longer.
+ * Sends one request to a provider, and waits until it responds, times out or is cancelled.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/template-custom-resources.html (how custom resources work),
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-customresource.html (`ServiceTimeout`)
@@ -7,76 +7,81 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { RemoteProviders, Settings } from './ports';
 import { CustomResourceRequest, readResponse, UnsentRequest } from './request';
-import { CREATION_CANCELLED, timedOutText, UPDATE_CANCELLED } from './texts';
+import { CREATION_CANCELLED, describeTimeout, UPDATE_CANCELLED } from './texts';
 import { messageOf } from '../../json';
 import { OnRetry } from '../../lambda/async-invocation';
 import { Outcome, ResourceRequest } from '../resources/resource-provider';
 
 const MS_PER_SECOND = 1000;
 
-/** Who hears of a function that fails. */
+/** Receives notice of a function's failures. */
 export interface Listener {
-  /** Told, with the reason, when it failed for good. */
+  /** Called with the reason when the function has failed and will not be retried. */
   readonly onGivenUp: (reason: string) => void;
   readonly onRetry: OnRetry;
 }
 
 export interface ExchangeSettings extends Settings, Pick<RemoteProviders, 'openResponse'> {
   /**
-   * Hands a request to whatever stands behind the token.
+   * Delivers a request to the function or topic that the service token names.
    *
-   * @throws if there is nothing
+   * @throws if the function or topic does not exist
    */
   send(serviceToken: string, request: CustomResourceRequest, listener: Listener): void | Promise<void>;
 }
 
 export interface Exchanged {
   readonly request: CustomResourceRequest;
-  /** What CloudFormation makes of the answer. It has no physical id when there was no answer, or none that CloudFormation takes. */
+  /** How CloudFormation interprets the response. There is no physical ID if the response is missing or invalid. */
   readonly outcome: Outcome;
 }
 
-/** `cancelled` ends the wait, not the work of the provider. */
-type WaitLimits = Pick<ResourceRequest, 'cancelled' | 'tell'> & { readonly timeoutSeconds: number };
+/** `cancelled` ends the wait for the response. The provider keeps running. */
+type WaitLimits = Pick<ResourceRequest, 'cancelled' | 'report'> & { readonly timeoutSeconds: number };
 
 export async function exchange(
   unsent: UnsentRequest,
-  { timeoutSeconds, cancelled, tell }: WaitLimits,
+  { timeoutSeconds, cancelled, report }: WaitLimits,
   settings: ExchangeSettings,
 ): Promise<Exchanged> {
   const requestId = settings.ids.uuid();
   const pending = await settings.openResponse();
   const request: CustomResourceRequest = { ...unsent, RequestId: requestId, ResponseURL: pending.url };
-  const answered = new AbortController();
+  const finished = new AbortController();
   const givenUp = new AbortController();
-  const nobodyWaits = AbortSignal.any([settings.closing, ...(cancelled === undefined ? [] : [cancelled])]);
-  const ended = AbortSignal.any([answered.signal, givenUp.signal, nobodyWaits]);
-  const say = (news: string): void => {
-    if (!ended.aborted) tell?.(news);
+  const stopped = AbortSignal.any([settings.closing, ...(cancelled === undefined ? [] : [cancelled])]);
+  const ended = AbortSignal.any([finished.signal, givenUp.signal, stopped]);
+  const reportWhileWaiting = (message: string): void => {
+    if (!ended.aborted) report?.(message);
   };
-  pending.onRefused = ({ status, why }) => say(`S3 refused the answer: ${status} ${why}`);
+  pending.onRefused = ({ status, why }) => reportWhileWaiting(`S3 rejected the response with ${status} ${why}.`);
 
-  const answer = async (): Promise<Outcome> => {
+  const receiveResponse = async (): Promise<Outcome> => {
     await settings.send(request.ServiceToken, request, {
-      // CloudFormation itself would say nothing until `ServiceTimeout` is over.
-      onGivenUp: (reason) => givenUp.abort(new Error(`The function ended without an answer: ${reason}`)),
-      onRetry: (reason, delayMs) => say(`the function failed: ${reason}; tried again in ${delayMs / MS_PER_SECOND} s`),
+      // CloudFormation itself would report nothing until `ServiceTimeout` has passed.
+      onGivenUp: (reason) => givenUp.abort(new Error(`The function ended without a response: ${reason}`)),
+      onRetry: (reason, delayMs) =>
+        reportWhileWaiting(`The function failed and will be retried in ${delayMs / MS_PER_SECOND} s: ${reason}`),
     });
     const { body } = await pending.next(ended);
     return readResponse(body, request);
   };
-  const timeIsUp = async (): Promise<Outcome> => {
+  const timeOut = async (): Promise<Outcome> => {
     const { longestWaitSeconds = timeoutSeconds } = settings;
     await delay(Math.min(timeoutSeconds, longestWaitSeconds) * MS_PER_SECOND, undefined, { signal: ended });
-    const limit = `${longestWaitSeconds} s, the longest wait allowed here (--timeout)`;
-    if (longestWaitSeconds < timeoutSeconds) say(`no answer in ${limit}; in AWS it is ${timeoutSeconds} s`);
-    return { ok: false, reason: timedOutText(requestId) };
+    if (longestWaitSeconds < timeoutSeconds) {
+      reportWhileWaiting(
+        `No response arrived within the local limit of ${longestWaitSeconds} s (--timeout). ` +
+          `On AWS, CloudFormation would wait for ${timeoutSeconds} s.`,
+      );
+    }
+    return { ok: false, reason: describeTimeout(requestId) };
   };
   try {
-    return { request, outcome: await Promise.race([answer(), timeIsUp()]) };
+    return { request, outcome: await Promise.race([receiveResponse(), timeOut()]) };
   } catch (error) {
-    // Nobody reads the answer any longer, should there be one.
-    if (nobodyWaits.aborted)
+    // A response that arrives after a cancellation is ignored.
+    if (stopped.aborted)
       return {
         request,
         outcome: { ok: false, reason: request.RequestType === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED },
@@ -84,6 +89,6 @@ export async function exchange(
     const cause: unknown = givenUp.signal.aborted ? givenUp.signal.reason : error;
     return { request, outcome: { ok: false, reason: messageOf(cause) } };
   } finally {
-    answered.abort();
+    finished.abort();
   }
 }

@@ -1,4 +1,4 @@
-/** `npm run test:aws` writes here what it saw AWS do. Seen by: nobody yet */
+/** `npm run test:aws` records the behavior that it observes on AWS here. Seen by: no run yet */
 import type { Variants } from './variants';
 
 export const SEEN_ON_AWS: Partial<Variants> & Readonly<Record<string, string>> = {};

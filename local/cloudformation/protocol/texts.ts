@@ -1,16 +1,16 @@
 /**
- * What CloudFormation writes into a stack's events about custom resources, word for word.
+ * The messages that CloudFormation writes to a stack's events about custom resources, verbatim.
  *
- * Each is quoted from a public report; what no report shows is worded by us, in `request.ts`.
+ * Each is quoted from a public report. Messages that appear in no report are approximated in `request.ts`.
  */
 
 /** https://github.com/aws-samples/aws-cdk-examples/issues/671 */
-export function failedText(reason: string, requestId: string): string {
+export function describeFailedResponse(reason: string, requestId: string): string {
   return `Received response status [FAILED] from custom resource. Message returned: ${reason} (RequestId: ${requestId})`;
 }
 
 /** https://github.com/aws-samples/cloudformation-studio-domain/issues/5 */
-export function timedOutText(requestId: string): string {
+export function describeTimeout(requestId: string): string {
   return (
     `CloudFormation did not receive a response from your Custom Resource. Please check your logs for requestId [${requestId}]. ` +
     'If you are using the Python cfn-response module, you may need to update your Lambda function code ' +
@@ -19,7 +19,7 @@ export function timedOutText(requestId: string): string {
 }
 
 /** https://github.com/aws/aws-cdk/issues/29949 */
-export function missingAttributeText({
+export function describeMissingAttribute({
   name,
   stackId,
   logicalId,
@@ -41,7 +41,7 @@ export const SERVICE_TOKEN_CHANGED = 'Modifying service token is not allowed.';
 export const CREATION_CANCELLED = 'Resource creation cancelled';
 
 /**
- * Worded after the text above; that updates are cancelled, and end as `UPDATE_FAILED`, is said by
+ * Modeled on the message above. AWS documents that updates are cancelled and end in `UPDATE_FAILED`:
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_ContinueUpdateRollback.html
  */
 export const UPDATE_CANCELLED = 'Resource update cancelled';
@@ -53,11 +53,11 @@ export const UPDATE_CANCELLED = 'Resource update cancelled';
 export const REPLACEMENT_WITHOUT_ROLLBACK = 'Replacement type updates not supported on stack with disable-rollback.';
 
 /** https://github.com/convox/rack/issues/2142 */
-export function failedToText(verb: 'create' | 'update' | 'delete', logicalIds: readonly string[]): string {
+export function describeFailedResources(verb: 'create' | 'update' | 'delete', logicalIds: readonly string[]): string {
   return `The following resource(s) failed to ${verb}: [${logicalIds.join(', ')}].`;
 }
 
-/** What CloudFormation and the runtime put around a handler's own words, and its advice on time-outs. */
+/** Matches what CloudFormation and the runtime add around a handler's message, and CloudFormation's timeout advice. */
 export const AROUND_THE_MESSAGE = new RegExp(
   [
     '^Received response status .*? Message returned: ',
@@ -67,7 +67,7 @@ export const AROUND_THE_MESSAGE = new RegExp(
   'g',
 );
 
-/** A reason without that: events tell it whole. */
+/** Shortens a reason to the handler's own message. Events keep the full reason. */
 export function ownWords(reason: string): string {
   return reason.replace(AROUND_THE_MESSAGE, '');
 }

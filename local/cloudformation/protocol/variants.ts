@@ -1,37 +1,39 @@
 import { SEEN_ON_AWS } from './seen-on-aws';
 
 /**
- * Where AWS documents nothing, and public reports do not settle it: every reading can be chosen, and
- * providers must come through with each.
+ * CloudFormation behavior that AWS does not document and that public reports do not settle. You can select each
+ * possible behavior, and a provider should work with all of them.
  */
 export interface Variants {
   /**
    * What the rollback sends after an Update responded with another physical ID.
    *
-   * `none` = no Update, only a Delete for the new ID; the resource gets back its old ID and attributes. Users
-   * report this after a `FAILED` response (https://github.com/aws/aws-cdk/issues/22670 and 30012).
-   * `new` and `old` = an Update with the properties swapped, which carries the replacement's ID or the one
-   * before. After a `FAILED` response it carries the ID that `failedUpdatePhysicalId` selects.
+   * With `none`, it sends no Update, only a Delete for the new ID, and the resource gets back its old ID and
+   * attributes. Users report this after a `FAILED` response (https://github.com/aws/aws-cdk/issues/22670 and 30012).
+   *
+   * With `new` or `old`, it sends an Update with the properties swapped, which carries the replacement's ID or the
+   * previous one. After a `FAILED` response, it carries the ID that `failedUpdatePhysicalId` selects.
    *
    * @default 'none'
    */
   readonly rollbackPhysicalId: 'none' | 'old' | 'new';
 
   /**
-   * What becomes of a custom resource's request that is under way when another resource fails.
+   * What happens to a custom resource's request that is in flight when another resource fails.
    *
-   * `cancel` = nobody waits for the answer: the resource fails with "Resource creation cancelled", its Delete
-   * carries an invented id, and comes while the Create still runs
-   * (https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1730 and 1814). `wait` =
-   * the answer is waited for, and counts; then the rollback begins.
+   * With `cancel`, CloudFormation stops waiting, and the resource fails with "Resource creation cancelled". Its Delete
+   * carries a placeholder ID and arrives while the Create is still running
+   * (https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1730 and 1814).
+   *
+   * With `wait`, CloudFormation waits for the response and accepts it, and then starts the rollback.
    *
    * @default 'cancel'
    */
   readonly requestsInFlight: 'cancel' | 'wait';
 
   /**
-   * The physical id of a resource whose Update was answered `FAILED`: `answered` = the answer's, `request` =
-   * the one before.
+   * The physical ID of a resource after a `FAILED` response to an Update: the ID in the response (`answered`), or the
+   * ID in the request (`request`).
    *
    * @default 'answered'
    */
@@ -40,10 +42,10 @@ export interface Variants {
   /**
    * What a deployment without rollback sends after an Update that failed.
    *
-   * `reverted` = that resource alone is rolled back at once, with the function's new code. AWS documents this
-   * for resources in general:
+   * With `reverted`, that resource alone is rolled back at once, with the function's new code. AWS documents this for
+   * resources in general:
    * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/stack-failure-options.html.
-   * `kept` = nothing. Either way, the retry's `OldResourceProperties` are those of the last success.
+   * With `kept`, nothing is sent. Either way, the retry's `OldResourceProperties` are those of the last success.
    *
    * @default 'reverted'
    */
@@ -52,9 +54,9 @@ export interface Variants {
   /**
    * When the retry of a Create that failed without rollback sends the Delete for the failed physical ID.
    *
-   * `create-first` = in the cleanup, unless the new Create returns the same ID. An update deletes nothing
-   * before its cleanup, according to https://github.com/aws/aws-cdk/blob/main/docs/CLOUDFORMATION.md.
-   * `delete-first` = before the new Create.
+   * With `create-first`, it is sent in the cleanup, unless the new Create returns the same ID. An update deletes
+   * nothing before its cleanup, according to https://github.com/aws/aws-cdk/blob/main/docs/CLOUDFORMATION.md.
+   * With `delete-first`, it is sent before the new Create.
    *
    * @default 'create-first'
    */
@@ -70,7 +72,7 @@ export const DEFAULT_VARIANTS: Variants = {
   ...SEEN_ON_AWS,
 };
 
-/** The variants that the options name, and the default for the others. */
+/** Returns the variants that the options specify, with defaults for the others. */
 export function selectVariants(options: Partial<Variants>): Variants {
   return {
     rollbackPhysicalId: options.rollbackPhysicalId ?? DEFAULT_VARIANTS.rollbackPhysicalId,

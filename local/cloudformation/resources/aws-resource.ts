@@ -1,18 +1,18 @@
 /**
- * Every type of AWS's own. The emulator makes it, if there is one; else it is a stand-in, with a name and
- * attributes that stay the same for the thing's life.
+ * Provides every AWS resource type. The emulator creates the resource, if there is one. Otherwise the resource is a
+ * stand-in, whose name and attributes stay the same throughout its lifecycle.
  *
- * Only what a custom resource needs has to be real: whatever the emulator refuses becomes a stand-in, and the
- * event says why.
+ * Only the resources that a custom resource needs have to be real. So a resource that the emulator rejects becomes a
+ * stand-in, and its event gives the reason.
  *
- * Limits: what an emulator replaces is gone at once, not when the stack's update is over.
+ * Limits: an emulator deletes a replaced resource immediately, not in the cleanup of the stack's update.
  */
-import { Emulator, EmulatorRefusal } from './emulator';
-import { arn, generatedName, givenName, refOf } from './names';
+import { Emulator, EmulatorRejection } from './emulator';
+import { arn, generateName, findGivenName, toRef } from './names';
 import {
   Outcome,
   Phase,
-  refused,
+  rejectOperation,
   ResourceDeletion,
   ResourceProvider,
   ResourceRequest,
@@ -24,12 +24,12 @@ import { Settings } from '../protocol/ports';
 import { CREATION_CANCELLED, REPLACEMENT_WITHOUT_ROLLBACK, UPDATE_CANCELLED } from '../protocol/texts';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
-import { isList, membersOf, sameValue, Value, ValueObject } from '../template/value';
+import { isList, toMembers, isSameValue, Value, ValueObject } from '../template/value';
 
-/** What a type does on this machine, and where it is not like the others. */
+/** The local behavior of a resource type, where it differs from a plain stand-in. */
 export interface LocalType {
   /**
-   * What of the properties makes the thing what it is: when it changes, the thing is replaced.
+   * Returns the properties that identify the thing. If they change, the thing is replaced.
    *
    * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
    *
@@ -38,22 +38,24 @@ export interface LocalType {
   readonly identity?: (request: ResourceRequest) => Value | undefined;
   /** @default - the name or the ARN */
   readonly newId?: (request: ResourceRequest) => string;
-  /** Makes the thing, changes it, or lets one of a loaded state exist again. */
+  /** Creates or updates the thing, or restores it from a loaded state. */
   readonly put?: (thing: ResourceDeletion) => void;
   readonly remove?: (thing: ResourceDeletion) => void;
-  /** What there is to say of the thing, when all it waits for is there. */
+  /** Waits until the thing is ready, and returns its attributes or the reason that it is a stand-in. */
   readonly result?: (request: ResourceRequest) => Promise<Pick<Partial<Success>, 'attributes' | 'standIn'>>;
 }
 
 /**
- * Makes an operation fail on purpose, so that a test sees what becomes of the custom resources beside it.
- * Returns the reason, or undefined to let it be; a promise takes as long as the operation shall.
+ * Fails an operation on purpose, so that a test can observe what happens to the stack's custom resources.
  *
- * Custom resources are not asked: they fail by their own handlers.
+ * Return the reason for the failure, or undefined to let the operation succeed. Return a promise to control how long
+ * the operation takes.
+ *
+ * The rule is not called for custom resources, which fail through their own handlers.
  */
 export type FailureRule = (operation: ResourceOperation) => string | undefined | Promise<string | undefined>;
 
-/** What a failure rule is asked about. */
+/** The operation that a failure rule is called with. */
 export interface ResourceOperation {
   readonly operation: 'Create' | 'Update' | 'Delete';
   readonly phase: Phase;
@@ -69,7 +71,7 @@ export interface AwsResourceSettings extends Settings {
 }
 
 export class AwsResourceProvider implements ResourceProvider {
-  /** The emulator has replaced the thing for good: the way back is another update. */
+  /** An emulator has already deleted the replaced thing, so the rollback needs another update. */
   public readonly updatesBackFromReplacement: boolean;
 
   constructor(
@@ -81,21 +83,21 @@ export class AwsResourceProvider implements ResourceProvider {
   }
 
   async create(request: ResourceRequest): Promise<Outcome> {
-    return this.guarded('Create', request, async () => this.make(request, this.newId(request)));
+    return this.runWithFailureRule('Create', request, async () => this.put(request, this.newId(request)));
   }
 
   async update(request: ResourceUpdate): Promise<Outcome> {
-    return this.guarded('Update', request, async () => {
+    return this.runWithFailureRule('Update', request, async () => {
       const before = this.identity({ ...request, properties: request.oldProperties });
-      const isTheSame = sameValue(this.identity(request), before);
-      if (!isTheSame && request.disableRollback === true) return refused(REPLACEMENT_WITHOUT_ROLLBACK);
-      return this.make(request, isTheSame ? request.physicalId : this.newId(request));
+      const isSameThing = isSameValue(this.identity(request), before);
+      if (!isSameThing && request.disableRollback === true) return rejectOperation(REPLACEMENT_WITHOUT_ROLLBACK);
+      return this.put(request, isSameThing ? request.physicalId : this.newId(request));
     });
   }
 
   async delete(thing: ResourceDeletion): Promise<Outcome> {
-    return this.guarded('Delete', thing, async () => {
-      const standIn = await this.emulator?.remove(thing).then(() => undefined, refusalText);
+    return this.runWithFailureRule('Delete', thing, async () => {
+      const standIn = await this.emulator?.remove(thing).then(() => undefined, describeRejection);
       this.local.remove?.(thing);
       return { ok: true, physicalId: thing.physicalId, attributes: {}, noEcho: false, standIn };
     });
@@ -112,8 +114,8 @@ export class AwsResourceProvider implements ResourceProvider {
     return isName ? (physicalId.split(/[:/]/).at(-1) ?? physicalId) : `${physicalId}-${name}`;
   }
 
-  /** The rule is asked first; what it throws fails the resource, too. */
-  private async guarded(
+  /** Consults the failure rule, then runs the operation. An error that the rule throws also fails the resource. */
+  private async runWithFailureRule(
     operation: ResourceOperation['operation'],
     request: ResourceRequest,
     work: () => Promise<Outcome>,
@@ -128,60 +130,60 @@ export class AwsResourceProvider implements ResourceProvider {
     } = request;
     const { failures, strict = false } = this.settings;
     const cancellation = new Promise<string>((resolve) => {
-      const text = operation === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED;
-      cancelled?.addEventListener('abort', () => resolve(text), { once: true });
+      const reason = operation === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED;
+      cancelled?.addEventListener('abort', () => resolve(reason), { once: true });
     });
     try {
-      const asked = failures({ operation, phase, stackName, logicalId, type, properties });
-      const reason = await Promise.race([asked, cancellation]);
-      if (reason !== undefined) return refused(reason);
+      const ruleResult = failures({ operation, phase, stackName, logicalId, type, properties });
+      const reason = await Promise.race([ruleResult, cancellation]);
+      if (reason !== undefined) return rejectOperation(reason);
       const outcome = await work();
-      return strict && outcome.ok && outcome.standIn !== undefined ? refused(outcome.standIn) : outcome;
+      return strict && outcome.ok && outcome.standIn !== undefined ? rejectOperation(outcome.standIn) : outcome;
     } catch (error) {
-      return refused(messageOf(error));
+      return rejectOperation(messageOf(error));
     }
   }
 
-  /** @param standInId the thing's id where the emulator gives it none */
-  private async make(request: ResourceRequest | ResourceUpdate, standInId: string): Promise<Outcome> {
+  /** @param standInId the thing's ID if the emulator does not assign one */
+  private async put(request: ResourceRequest | ResourceUpdate, standInId: string): Promise<Outcome> {
     const { local, emulator } = this;
     const attributes = 'attributes' in request ? request.attributes : {};
     const result = await local.result?.(request);
-    const asStandIn = (error: unknown): Partial<Success> => ({ standIn: refusalText(error) });
+    const asStandIn = (error: unknown): Partial<Success> => ({ standIn: describeRejection(error) });
     const real = emulator && (await emulate(request, emulator).catch(asStandIn));
-    const made: Success = { ok: true, physicalId: standInId, attributes, noEcho: false, ...result, ...real };
-    local.put?.({ ...request, physicalId: made.physicalId });
-    return made;
+    const success: Success = { ok: true, physicalId: standInId, attributes, noEcho: false, ...result, ...real };
+    local.put?.({ ...request, physicalId: success.physicalId });
+    return success;
   }
 
   private identity(request: ResourceRequest): Value | undefined {
-    const { identity = ({ type, properties }) => givenName(type, properties) } = this.local;
+    const { identity = ({ type, properties }) => findGivenName(type, properties) } = this.local;
     return identity(request);
   }
 
   private newId(request: ResourceRequest): string {
     if (this.local.newId !== undefined) return this.local.newId(request);
     const { type, properties, stack, logicalId } = request;
-    const name = givenName(type, properties) ?? generatedName(stack, logicalId, this.settings.ids.suffix());
-    return refOf(type, name, stack);
+    const name = findGivenName(type, properties) ?? generateName(stack, logicalId, this.settings.ids.suffix());
+    return toRef(type, name, stack);
   }
 }
 
-/** @throws any error that is no refusal of the emulator */
-function refusalText(error: unknown): string {
-  if (error instanceof EmulatorRefusal) return `the emulator refuses it: ${error.message}`;
+/** @throws the error itself, unless it is a rejection by the emulator */
+function describeRejection(error: unknown): string {
+  if (error instanceof EmulatorRejection) return `The emulator rejected the resource: ${error.message}`;
   throw error;
 }
 
 async function emulate(request: ResourceRequest, emulator: Emulator): Promise<Partial<Success>> {
   const { stack, type, properties, attributesRead } = request;
-  const made = await emulator.put(request);
+  const emulated = await emulator.put(request);
   const { Tags: given = [] } = properties;
   // Those of most types, which are a list.
-  const tags = (isList(given) ? given : []).map(membersOf).map(({ Key: key, Value: value }) => [key, value]);
-  const id = arn(type, made.physicalId, stack);
+  const tags = (isList(given) ? given : []).map(toMembers).map(({ Key: key, Value: value }) => [key, value]);
+  const id = arn(type, emulated.physicalId, stack);
   if (tags.length > 0) await emulator.tag(id, stack.region, Object.fromEntries(tags));
-  const madeUp = attributesRead.filter((name) => made.attributes[name] === undefined);
-  if (madeUp.length === 0) return made;
-  return { ...made, standIn: `the emulator does not know its [${madeUp.join(', ')}]` };
+  const unsupported = attributesRead.filter((name) => emulated.attributes[name] === undefined);
+  if (unsupported.length === 0) return emulated;
+  return { ...emulated, standIn: `The emulator does not return the attributes [${unsupported.join(', ')}].` };
 }

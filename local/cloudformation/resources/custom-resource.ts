@@ -1,12 +1,12 @@
 /**
- * `Custom::Name` and `AWS::CloudFormation::CustomResource`: what CloudFormation does around a provider.
+ * CloudFormation's side of `Custom::Name` and `AWS::CloudFormation::CustomResource`.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/template-custom-resources.html
  */
 import {
   Outcome,
   Phase,
-  refused,
+  rejectOperation,
   ResourceDeletion,
   ResourceProvider,
   ResourceRequest,
@@ -15,41 +15,45 @@ import {
 import { RELAY_ALIAS_PREFIX } from '../../../src/wire';
 import { restoredProperties } from '../../../src/wire/property-types';
 import { exchange, Exchanged, ExchangeSettings } from '../protocol/exchange';
-import { CustomResourceRequest, serviceTimeoutSeconds, UnsentRequest } from '../protocol/request';
-import { missingAttributeText, ownWords, SERVICE_TOKEN_CHANGED } from '../protocol/texts';
+import { CustomResourceRequest, parseServiceTimeout, UnsentRequest } from '../protocol/request';
+import { describeMissingAttribute, ownWords, SERVICE_TOKEN_CHANGED } from '../protocol/texts';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
 import { stringifyObject } from '../template/stringify';
 import { UnavailableValueError, ValueObject } from '../template/value';
 
-/** Where Lambda lays layers: https://docs.aws.amazon.com/lambda/latest/dg/packaging-layers.html */
-const IN_A_LAYER = /\bNo such file or directory: '\/opt\/|\bENOENT\b.* \/opt\//;
+/**
+ * Matches an error about a missing file in `/opt`, where Lambda extracts layers.
+ *
+ * https://docs.aws.amazon.com/lambda/latest/dg/packaging-layers.html
+ */
+const MISSING_LAYER_FILE = /\bNo such file or directory: '\/opt\/|\bENOENT\b.* \/opt\//;
 
-/** A request to a provider, and what CloudFormation makes of the answer: a physical id is known always. */
+/** A request to a provider, and how CloudFormation interpreted the response. The outcome always has a physical ID. */
 export interface Settled extends Exchanged {
   readonly phase: Phase;
 }
 
 export interface CustomResourceSettings extends ExchangeSettings {
-  /** ARNs of functions that have layers in AWS. */
+  /** The ARNs of functions that would have layers on AWS. */
   readonly layered?: ReadonlySet<string>;
-  /** Waits until the provider's function has no running invocation, but at most so long. */
-  waitWhileBusy?(serviceToken: string, mostMs: number): Promise<void>;
-  /** Told of every request, in the order in which they are settled. */
+  /** Waits until the provider's function has no running invocation, for at most `maxMs`. */
+  waitWhileBusy?(serviceToken: string, maxMs: number): Promise<void>;
+  /** Called for every request, in the order in which the requests settle. */
   onSettled?(settled: Settled): void;
 }
 
 /**
  * On AWS, seconds pass between a response and its rollback, so the invocation that responded has ended and
- * its execution environment is free again. Here the rollback would come sooner, and start a new one.
+ * its execution environment is free again. Locally, the rollback would come sooner, and start a new one.
  */
-const LONGEST_PAUSE_BEFORE_ROLLBACK_MS = 2_000;
+const MAX_PAUSE_BEFORE_ROLLBACK_MS = 2_000;
 
 export class CustomResourceProvider implements ResourceProvider {
   public readonly updatesBackFromReplacement: boolean;
-  /** Request that each thing's attributes came from, for the text about a missing one. */
+  /** The ID of each resource's last request, for the message about a missing attribute. */
   private readonly lastRequests = new Map<string, string>();
-  /** Resources whose last request has got a response. */
+  /** The resources whose last request received a response. */
   private readonly responded = new Set<string>();
 
   constructor(private readonly settings: CustomResourceSettings) {
@@ -57,17 +61,17 @@ export class CustomResourceProvider implements ResourceProvider {
   }
 
   async create(request: ResourceRequest): Promise<Outcome> {
-    return this.send(request, { ...common(request), RequestType: 'Create' });
+    return this.send(request, { ...buildCommonFields(request), RequestType: 'Create' });
   }
 
   async update(request: ResourceUpdate): Promise<Outcome> {
     const { physicalId, oldProperties, properties } = request;
-    if (oldProperties.ServiceToken !== properties.ServiceToken) return refused(SERVICE_TOKEN_CHANGED);
+    if (oldProperties.ServiceToken !== properties.ServiceToken) return rejectOperation(SERVICE_TOKEN_CHANGED);
     if (request.phase === 'rollback' && this.responded.has(`${request.stack.stackId}|${request.logicalId}`)) {
-      await this.settings.waitWhileBusy?.(String(properties.ServiceToken), LONGEST_PAUSE_BEFORE_ROLLBACK_MS);
+      await this.settings.waitWhileBusy?.(String(properties.ServiceToken), MAX_PAUSE_BEFORE_ROLLBACK_MS);
     }
     const outcome = await this.send(request, {
-      ...common(request),
+      ...buildCommonFields(request),
       RequestType: 'Update',
       PhysicalResourceId: physicalId,
       OldResourceProperties: stringifyObject(oldProperties),
@@ -80,7 +84,7 @@ export class CustomResourceProvider implements ResourceProvider {
   async delete(request: ResourceDeletion): Promise<Outcome> {
     const { physicalId } = request;
     const outcome = await this.send(request, {
-      ...common(request),
+      ...buildCommonFields(request),
       RequestType: 'Delete',
       PhysicalResourceId: physicalId,
     });
@@ -89,60 +93,67 @@ export class CustomResourceProvider implements ResourceProvider {
 
   missingAttribute({ logicalId }: ResourceState, name: string, { stackId }: StackIdentity): never {
     const requestId = this.lastRequests.get(`${stackId}|${logicalId}`) ?? '';
-    throw new UnavailableValueError(missingAttributeText({ name, stackId, logicalId, requestId }));
+    throw new UnavailableValueError(describeMissingAttribute({ name, stackId, logicalId, requestId }));
   }
 
   private async send(request: ResourceRequest, unsent: UnsentRequest): Promise<Outcome> {
     const { stack, logicalId, phase, properties } = request;
-    const timeoutSeconds = serviceTimeoutSeconds(properties);
+    const timeoutSeconds = parseServiceTimeout(properties);
     if (timeoutSeconds === undefined) {
       const got = String(properties.ServiceTimeout);
-      return refused(`ServiceTimeout must be a whole number of seconds from 1 to 3600, got "${got}"`);
+      return rejectOperation(`ServiceTimeout must be a whole number of seconds from 1 to 3600, got "${got}".`);
     }
-    for (const name of relayedAsFalse(unsent)) {
-      request.tell?.(`the function gets ${name} as the string "false", which counts as true in a plain if`);
+    for (const name of listRelayedFalseProperties(unsent)) {
+      request.report?.(`The function receives ${name} as the string "false", which is truthy. Compare it with "true".`);
     }
     const cancelled = this.settings.variants.requestsInFlight === 'cancel' ? request.cancelled : undefined;
-    const { request: sent, outcome: answered } = await exchange(
+    const { request: sent, outcome: received } = await exchange(
       unsent,
-      { timeoutSeconds, cancelled, tell: request.tell },
+      { timeoutSeconds, cancelled, report: request.report },
       this.settings,
     );
     this.lastRequests.set(`${stack.stackId}|${logicalId}`, sent.RequestId);
-    this.responded[answered.physicalId === undefined ? 'delete' : 'add'](`${stack.stackId}|${logicalId}`);
-    const outcome = { ...answered, physicalId: answered.physicalId ?? this.knownId(sent, stack) };
+    this.responded[received.physicalId === undefined ? 'delete' : 'add'](`${stack.stackId}|${logicalId}`);
+    const outcome = { ...received, physicalId: received.physicalId ?? this.chooseFallbackId(sent, stack) };
     this.settings.onSettled?.({ request: sent, phase, outcome });
     const lacksLayer =
-      this.settings.layered?.has(sent.ServiceToken) === true && !outcome.ok && IN_A_LAYER.test(outcome.reason);
+      this.settings.layered?.has(sent.ServiceToken) === true && !outcome.ok && MISSING_LAYER_FILE.test(outcome.reason);
     if (!lacksLayer || this.settings.strict === true) return outcome;
     const attributes = Object.fromEntries(
       request.attributesRead.map((name) => [name, `${outcome.physicalId}-${name}`]),
     );
-    const standIn = `its function needs a layer, and functions have none here: ${ownWords(outcome.reason)}`;
+    const standIn = `The function needs a layer, and layers are not supported locally: ${ownWords(outcome.reason)}`;
     return { ok: true, physicalId: outcome.physicalId, attributes, noEcho: false, standIn };
   }
 
   /**
-   * Without an answer that counts, CloudFormation makes up the id that the Delete of a failed Create names: stack, resource, and 12 letters or digits.
+   * Returns the physical ID to use without a valid response. For the Delete that follows a failed Create,
+   * CloudFormation generates a placeholder ID from the stack name, the logical ID and 12 letters or digits.
    *
    * https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1814,
    * https://github.com/aws-samples/serverless-webapp-mono-repo-ci-cd-java/issues/166
    */
-  private knownId(request: CustomResourceRequest, { stackName }: StackIdentity): string {
+  private chooseFallbackId(request: CustomResourceRequest, { stackName }: StackIdentity): string {
     return request.RequestType === 'Create'
       ? `${stackName}-${request.LogicalResourceId}-${this.settings.ids.suffix()}`
       : request.PhysicalResourceId;
   }
 }
 
-/** A relayed function has no runtime of this package, which would restore the booleans. */
-function relayedAsFalse({ RequestType, ServiceToken, ResourceProperties }: UnsentRequest): readonly string[] {
+/**
+ * Lists the `false` properties that a relayed function receives as strings, since it has no runtime to restore them.
+ */
+function listRelayedFalseProperties({
+  RequestType,
+  ServiceToken,
+  ResourceProperties,
+}: UnsentRequest): readonly string[] {
   if (RequestType === 'Delete' || !ServiceToken.includes(RELAY_ALIAS_PREFIX)) return [];
   const properties = restoredProperties(ResourceProperties);
   return Object.keys(properties).filter((name) => properties[name] === false);
 }
 
-function common({
+function buildCommonFields({
   stack,
   logicalId,
   type,

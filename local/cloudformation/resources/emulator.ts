@@ -1,7 +1,9 @@
 /**
- * The CloudFormation of an emulator, which makes what functions look for there: one stack for each resource, named after both.
+ * Creates resources through an emulator's CloudFormation, so that functions can find them there. Each resource gets its
+ * own stack, named after the local stack and the logical ID.
  *
- * By hand, since a client of AWS's would be a dependency: https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/CommonParameters.html
+ * The requests are built by hand to avoid a dependency on the AWS SDK:
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/CommonParameters.html
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { ResourceDeletion, ResourceRequest, Success } from './resource-provider';
@@ -12,15 +14,15 @@ import { Value } from '../template/value';
 const POLL_MS = 100;
 const API_VERSION = '2010-05-15';
 
-/** Of a stack: https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_CreateStack.html */
+/** The limit for stack names: https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_CreateStack.html */
 const MAX_NAME_LENGTH = 128;
 const HASH_LENGTH = 8;
 
-/** Stands between the members of an attribute that is a list: outputs are texts. */
+/** Separates the members of a list attribute, because outputs must be strings. */
 const SEPARATOR = '\n';
 
-/** What the emulator answers instead of doing it. Without an emulator at the URL, the error is another one. */
-export class EmulatorRefusal extends Error {}
+/** The emulator rejected a request. An emulator that cannot be reached causes a plain `Error` instead. */
+export class EmulatorRejection extends Error {}
 
 export class Emulator {
   /** @param closing ends every wait */
@@ -29,29 +31,35 @@ export class Emulator {
     private readonly closing: AbortSignal,
   ) {}
 
-  /** Makes or changes the resource. @returns what the emulator knows of it @throws EmulatorRefusal */
+  /**
+   * Creates or updates the resource.
+   *
+   * @returns its physical ID, and the attributes that the emulator supports
+   * @throws EmulatorRejection
+   */
   async put(resource: ResourceRequest): Promise<Pick<Success, 'physicalId' | 'attributes'>> {
     const read = async (values: readonly Value[]) =>
-      this.make(resource, values).catch((error: unknown) => {
-        if (error instanceof EmulatorRefusal) return undefined;
+      this.deploy(resource, values).catch((error: unknown) => {
+        if (error instanceof EmulatorRejection) return undefined;
         throw error;
       });
-    // An attribute that is a list, or unknown to the emulator, fails all: then each is asked for alone.
-    const alone = async (value: Value) => (await read([value]))?.outputs[0];
-    const attributeOf = (name: string) => ({ name, value: { 'Fn::GetAtt': ['Resource', name] } });
-    const wanted = resource.attributesRead.map(attributeOf);
+    // One attribute that is a list, or that the emulator does not support, fails the whole stack. Each attribute is
+    // then requested separately.
+    const readOne = async (value: Value) => (await read([value]))?.outputs[0];
+    const toGetAtt = (name: string) => ({ name, value: { 'Fn::GetAtt': ['Resource', name] } });
+    const wanted = resource.attributesRead.map(toGetAtt);
     const whole = wanted.length === 0 ? undefined : await read(wanted.map(({ value }) => value));
-    const { physicalId } = whole ?? (await this.make(resource, []));
+    const { physicalId } = whole ?? (await this.deploy(resource, []));
     const attributes: Record<string, Value> = {};
     for (const [index, { name, value }] of wanted.entries()) {
-      const text = whole === undefined ? await alone(value) : (whole.outputs[index] ?? '');
-      const found = text ?? (await alone({ 'Fn::Join': [SEPARATOR, value] }))?.split(SEPARATOR);
+      const scalar = whole === undefined ? await readOne(value) : (whole.outputs[index] ?? '');
+      const found = scalar ?? (await readOne({ 'Fn::Join': [SEPARATOR, value] }))?.split(SEPARATOR);
       if (found !== undefined) attributes[name] = found;
     }
     return { physicalId, attributes };
   }
 
-  private async make(
+  private async deploy(
     request: ResourceRequest,
     values: readonly Value[],
   ): Promise<{ readonly physicalId: string; readonly outputs: readonly (string | undefined)[] }> {
@@ -60,7 +68,7 @@ export class Emulator {
       type,
       properties,
     } = request;
-    const stackName = stackNameOf(request);
+    const stackName = deriveStackName(request);
     const outputs = values.map((value, index) => [`Attribute${index}`, { Value: value }]);
     const template = {
       Resources: { Resource: { Type: type, Properties: properties } },
@@ -75,81 +83,93 @@ export class Emulator {
     const changed = created.includes('AlreadyExistsException')
       ? await this.call('UpdateStack', region, parameters)
       : created;
-    if (!changed.includes('No updates are to be performed')) throwIfRefused(changed);
+    if (!changed.includes('No updates are to be performed')) throwIfRejected(changed);
     if (!/<(Create|Update)StackResponse|No updates/.test(changed))
-      throw new EmulatorRefusal('it plays no CloudFormation');
-    const found = outputsOf(await this.settled(stackName, region));
+      throw new EmulatorRejection('The endpoint does not emulate CloudFormation.');
+    const found = parseOutputs(await this.waitForStack(stackName, region));
     return {
       physicalId: found.get('Ref') ?? stackName,
       outputs: values.map((_, index) => found.get(`Attribute${index}`)),
     };
   }
 
-  /** Does nothing for a thing that was replaced: it is gone. @throws with the emulator's reason */
+  /**
+   * Deletes the thing, unless the emulator has already replaced it.
+   *
+   * @throws EmulatorRejection with the emulator's reason
+   */
   async remove(thing: ResourceDeletion): Promise<void> {
     const {
       stack: { region },
       physicalId,
     } = thing;
-    const stackName = stackNameOf(thing);
-    const current = outputsOf(await this.call('DescribeStacks', region, { StackName: stackName })).get('Ref');
+    const stackName = deriveStackName(thing);
+    const current = parseOutputs(await this.call('DescribeStacks', region, { StackName: stackName })).get('Ref');
     if (current !== physicalId) return;
-    throwIfRefused(await this.call('DeleteStack', region, { StackName: stackName }));
-    await this.settled(stackName, region);
+    throwIfRejected(await this.call('DeleteStack', region, { StackName: stackName }));
+    await this.waitForStack(stackName, region);
   }
 
-  /** Waits until nothing is under way. @returns the description; empty for a stack that is gone @throws if it failed */
-  private async settled(stackName: string, region: string): Promise<string> {
+  /**
+   * Waits until the stack has no operation in progress.
+   *
+   * @returns the stack's description, which is empty if the stack was deleted
+   * @throws EmulatorRejection if the operation failed
+   */
+  private async waitForStack(stackName: string, region: string): Promise<string> {
     for (;;) {
       const description = await this.call('DescribeStacks', region, { StackName: stackName });
-      const status = textOf(description, 'StackStatus') ?? 'DELETE_COMPLETE';
+      const status = readElement(description, 'StackStatus') ?? 'DELETE_COMPLETE';
       if (!status.endsWith('_IN_PROGRESS')) {
         if (/^(CREATE|UPDATE|DELETE)_COMPLETE$/.test(status)) return description;
-        const reason = await this.failureOf(stackName, region);
-        // Nothing was made; what is left would be in the way of the next try.
+        const reason = await this.findFailureReason(stackName, region);
+        // Nothing was created, and the failed stack would block the next attempt.
         if (/^(CREATE_FAILED|ROLLBACK_)/.test(status)) {
           await this.call('DeleteStack', region, { StackName: stackName });
-          await this.settled(stackName, region);
+          await this.waitForStack(stackName, region);
         }
-        throw new EmulatorRefusal(reason);
+        throw new EmulatorRejection(reason);
       }
       await delay(POLL_MS, undefined, { signal: this.closing });
     }
   }
 
-  private async failureOf(stackName: string, region: string): Promise<string> {
+  private async findFailureReason(stackName: string, region: string): Promise<string> {
     const events = (await this.call('DescribeStackEvents', region, { StackName: stackName })).split('<member>');
     const failed = events.filter((event) => /<ResourceStatus>\w+_FAILED</.test(event)).at(-1) ?? '';
-    return textOf(failed, 'ResourceStatusReason') ?? 'the emulator gives no reason';
+    return readElement(failed, 'ResourceStatusReason') ?? 'The emulator gave no reason.';
   }
 
-  /** @returns the account that everything in the emulator belongs to; undefined if nothing tells it */
+  /** @returns the account that owns the emulator's resources, or undefined if the emulator does not report it */
   async accountId(): Promise<string | undefined> {
     const body = new URLSearchParams({ Action: 'GetCallerIdentity', Version: '2011-06-15' });
-    const answer = await this.post({ service: 'sts', region: 'us-east-1', body }).catch(() => '');
-    return /<Account>(\d{12})</.exec(answer)?.[1];
+    const response = await this.post({ service: 'sts', region: 'us-east-1', body }).catch(() => '');
+    return /<Account>(\d{12})</.exec(response)?.[1];
   }
 
-  /** Some emulators forget the tags in a template, by which functions know what they may touch. */
+  /** Some emulators ignore the tags in a template, but functions use tags to decide what they may change. */
   async tag(arn: string, region: string, tags: Readonly<Record<string, string>>): Promise<void> {
     const request = { ResourceARNList: [arn], Tags: tags };
     await this.ask('tagging', region, 'ResourceGroupsTaggingAPI_20170126.TagResources', request);
   }
 
-  /** @param name with or without a version @returns undefined if the emulator has none */
+  /**
+   * @param name the parameter's name, with or without a version
+   * @returns undefined if the emulator has no such parameter
+   */
   async ssmParameter(name: string, region: string): Promise<string | undefined> {
-    const answer = await this.ask('ssm', region, 'AmazonSSM.GetParameter', { Name: name });
-    const { Value: value } = membersOf(membersOf(answer).Parameter);
+    const response = await this.ask('ssm', region, 'AmazonSSM.GetParameter', { Name: name });
+    const { Value: value } = membersOf(membersOf(response).Parameter);
     return typeof value === 'string' ? value : undefined;
   }
 
-  /** For services that speak JSON. */
+  /** Calls a service that uses the JSON protocol. */
   private async ask(service: string, region: string, target: string, request: object): Promise<unknown> {
     const headers = { 'Content-Type': 'application/x-amz-json-1.1', 'X-Amz-Target': target };
     return jsonOrText(await this.post({ service, region, headers, body: JSON.stringify(request) }));
   }
 
-  /** @returns the answer, an error or not */
+  /** Calls CloudFormation, and returns the body of the response even if it is an error. */
   private async call(action: string, region: string, parameters: Readonly<Record<string, string>>): Promise<string> {
     const body = new URLSearchParams({ Action: action, Version: API_VERSION, ...parameters });
     return this.post({ service: 'cloudformation', region, body });
@@ -170,30 +190,30 @@ export class Emulator {
     const response = await fetch(this.url, {
       method: 'POST',
       signal: this.closing,
-      // Emulators read service and region here, and check no signature.
+      // Emulators read the service and the region from this header, and check no signature.
       headers: { ...headers, Authorization: `AWS4-HMAC-SHA256 Credential=${scope}, SignedHeaders=host, Signature=0` },
       body,
     }).catch((cause: unknown) => {
-      throw new Error(`no emulator answers at ${this.url}: start it, or leave --endpoint out`, { cause });
+      throw new Error(`No emulator responds at ${this.url}. Start it, or omit --endpoint.`, { cause });
     });
-    return response.text();
+    return response.scalar();
   }
 }
 
-function stackNameOf({ stack, logicalId }: ResourceRequest): string {
+function deriveStackName({ stack, logicalId }: ResourceRequest): string {
   const name = `${stack.stackName}-${logicalId}`;
   if (name.length <= MAX_NAME_LENGTH) return name;
   return `${name.slice(0, MAX_NAME_LENGTH - HASH_LENGTH - 1)}-${sha256(name).slice(0, HASH_LENGTH)}`;
 }
 
-function throwIfRefused(answer: string): void {
-  if (answer.includes('<ErrorResponse')) throw new EmulatorRefusal(textOf(answer, 'Message') ?? answer);
+function throwIfRejected(response: string): void {
+  if (response.includes('<ErrorResponse')) throw new EmulatorRejection(readElement(response, 'Message') ?? response);
 }
 
-function outputsOf(description: string): ReadonlyMap<string, string> {
+function parseOutputs(description: string): ReadonlyMap<string, string> {
   return new Map(
     description.split('<member>').flatMap((member): [string, string][] => {
-      const [name, value] = [textOf(member, 'OutputKey'), textOf(member, 'OutputValue')];
+      const [name, value] = [readElement(member, 'OutputKey'), readElement(member, 'OutputValue')];
       return name === undefined || value === undefined ? [] : [[name, value]];
     }),
   );
@@ -208,8 +228,8 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '&amp;': '&',
 };
 
-/** The text of the first element of that name. */
-function textOf(xml: string, element: string): string | undefined {
+/** Returns the content of the first element with that name. */
+function readElement(xml: string, element: string): string | undefined {
   return new RegExp(`<${element}>([^<]*)</${element}>`)
     .exec(xml)?.[1]
     ?.replace(/&[^;]+;/g, (entity) => ENTITIES[entity] ?? entity);

@@ -1,43 +1,43 @@
-/** What AWS's own types do here, besides being there: functions, topics and state machines run. */
+/** The AWS resource types that are more than stand-ins: functions, topics and state machines run locally. */
 import { LocalType } from './aws-resource';
-import { FunctionSettings, lambdaFunction } from './lambda-function';
+import { FunctionSettings, createFunctionType } from './lambda-function';
 import { functionArn } from './names';
 import { ResourceRequest } from './resource-provider';
-import { waitConditions, WaitSettings } from './wait-conditions';
+import { createWaitConditionTypes, WaitSettings } from './wait-conditions';
 import { DEFAULT_ASYNC_CONFIGURATION } from '../../lambda/async-invocation';
 import { AsyncInvokeConfiguration } from '../../lambda/function-definition';
 import { Topics } from '../../sns/topics';
 import { Functions, StateMachines } from '../protocol/ports';
-import { isList, membersOf, ValueObject } from '../template/value';
+import { isList, toMembers, ValueObject } from '../template/value';
 
 export interface LocalTypeSettings extends FunctionSettings, WaitSettings {
   readonly stateMachines: StateMachines;
   readonly topics: Topics;
 }
 
-export function localTypes(settings: LocalTypeSettings): ReadonlyMap<string, LocalType> {
+export function createLocalTypes(settings: LocalTypeSettings): ReadonlyMap<string, LocalType> {
   const { functions, stateMachines, topics } = settings;
-  const { condition, handle } = waitConditions(settings);
+  const { condition, handle } = createWaitConditionTypes(settings);
   return new Map<string, LocalType>([
     ['AWS::CloudFormation::WaitCondition', condition],
     ['AWS::CloudFormation::WaitConditionHandle', handle],
-    ['AWS::Lambda::Function', lambdaFunction(settings)],
-    ['AWS::Lambda::EventInvokeConfig', eventInvokeConfig(functions)],
+    ['AWS::Lambda::Function', createFunctionType(settings)],
+    ['AWS::Lambda::EventInvokeConfig', createEventInvokeConfigType(functions)],
     // `Ref` is the qualified ARN. Every qualifier runs the function's newest code.
-    ['AWS::Lambda::Alias', { identity: aliasArn, newId: aliasArn }],
-    ['AWS::Lambda::Version', version()],
+    ['AWS::Lambda::Alias', { identity: toAliasArn, newId: toAliasArn }],
+    ['AWS::Lambda::Version', createVersionType()],
     [
       'AWS::Lambda::EventSourceMapping',
       {
-        result: async () => ({ standIn: 'event source mappings do not run here: nothing calls its function' }),
+        result: async () => ({ standIn: 'Event source mappings do not run locally, so the function is not invoked.' }),
       },
     ],
-    // Other protocols than that of functions receive nothing.
+    // Only subscriptions with the `lambda` protocol receive messages.
     [
       'AWS::SNS::Topic',
       {
         put: ({ physicalId, properties: { Subscription: own = [] } }) => {
-          const functionArns = isList(own) ? own.flatMap((entry) => subscriber(membersOf(entry)) ?? []) : [];
+          const functionArns = isList(own) ? own.flatMap((entry) => findSubscriber(toMembers(entry)) ?? []) : [];
           topics.put(physicalId, functionArns);
         },
         remove: ({ physicalId }) => topics.delete(physicalId),
@@ -50,12 +50,12 @@ export function localTypes(settings: LocalTypeSettings): ReadonlyMap<string, Loc
           [topic, endpoint, protocol].map(String),
         newId: ({ properties }) => {
           const { TopicArn: topic, Protocol: protocol } = properties;
-          if (typeof topic !== 'string') throw new Error('TopicArn: expected the ARN of a topic');
-          const endpoint = subscriber(properties);
+          if (typeof topic !== 'string') throw new Error('TopicArn must be the ARN of a topic.');
+          const endpoint = findSubscriber(properties);
           return endpoint === undefined ? `${topic}:${String(protocol)}` : topics.subscribe(topic, endpoint);
         },
         put: ({ physicalId, properties }) => {
-          const subscribed = subscriber(properties);
+          const subscribed = findSubscriber(properties);
           if (subscribed !== undefined) topics.subscribe(String(properties.TopicArn), subscribed, physicalId);
         },
         remove: ({ physicalId }) => topics.unsubscribe(physicalId),
@@ -64,7 +64,7 @@ export function localTypes(settings: LocalTypeSettings): ReadonlyMap<string, Loc
     [
       'AWS::StepFunctions::StateMachine',
       {
-        // Definitions that lie elsewhere belong to state machines that nobody starts here.
+        // A state machine whose definition is stored elsewhere is never started locally.
         put: ({ physicalId, properties: { DefinitionString: definition } }) => {
           if (typeof definition === 'string') stateMachines.put(physicalId, definition);
         },
@@ -74,27 +74,27 @@ export function localTypes(settings: LocalTypeSettings): ReadonlyMap<string, Loc
   ]);
 }
 
-/** The function that a subscription is for. */
-function subscriber({ Protocol: protocol, Endpoint: endpoint }: ValueObject): string | undefined {
+/** Returns the function of a subscription with the `lambda` protocol. */
+function findSubscriber({ Protocol: protocol, Endpoint: endpoint }: ValueObject): string | undefined {
   return protocol === 'lambda' && typeof endpoint === 'string' ? endpoint : undefined;
 }
 
-/** ARN of the function that a `FunctionName` property means. */
-function namedFunction({ properties: { FunctionName: name }, stack }: ResourceRequest): string {
-  if (typeof name !== 'string') throw new Error('FunctionName: expected a name or an ARN');
+/** Returns the ARN of the function that the `FunctionName` property names. */
+function resolveFunctionArn({ properties: { FunctionName: name }, stack }: ResourceRequest): string {
+  if (typeof name !== 'string') throw new Error('FunctionName must be the name or the ARN of a function.');
   return functionArn(name, stack);
 }
 
-function aliasArn(request: ResourceRequest): string {
-  return `${namedFunction(request)}:${String(request.properties.Name)}`;
+function toAliasArn(request: ResourceRequest): string {
+  return `${resolveFunctionArn(request)}:${String(request.properties.Name)}`;
 }
 
-function version(): LocalType {
-  /** Newest versions, by function. */
+function createVersionType(): LocalType {
+  /** The latest version of each function. */
   const published = new Map<string, number>();
   return {
-    identity: namedFunction,
-    newId: (request) => `${namedFunction(request)}:${(published.get(namedFunction(request)) ?? 0) + 1}`,
+    identity: resolveFunctionArn,
+    newId: (request) => `${resolveFunctionArn(request)}:${(published.get(resolveFunctionArn(request)) ?? 0) + 1}`,
     put: ({ physicalId }) => {
       const [, arn = '', number] = /^(.*):(\d+)$/.exec(physicalId) ?? [];
       published.set(arn, Math.max(published.get(arn) ?? 0, Number(number)));
@@ -107,24 +107,24 @@ function version(): LocalType {
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-lambda-eventinvokeconfig.html
  */
-function eventInvokeConfig(functions: Functions): LocalType {
-  const qualifiedArn = (request: ResourceRequest): string => {
+function createEventInvokeConfigType(functions: Functions): LocalType {
+  const toQualifiedArn = (request: ResourceRequest): string => {
     const { Qualifier: qualifier } = request.properties;
-    const arn = namedFunction(request);
+    const arn = resolveFunctionArn(request);
     return typeof qualifier === 'string' && qualifier !== '$LATEST' ? `${arn}:${qualifier}` : arn;
   };
   return {
-    identity: qualifiedArn,
+    identity: toQualifiedArn,
     put: (thing) => {
-      functions.putAsyncConfiguration(qualifiedArn(thing), asyncConfiguration(thing.properties));
+      functions.putAsyncConfiguration(toQualifiedArn(thing), parseAsyncConfiguration(thing.properties));
     },
-    remove: (thing) => functions.removeAsyncConfiguration(qualifiedArn(thing)),
+    remove: (thing) => functions.removeAsyncConfiguration(toQualifiedArn(thing)),
   };
 }
 
-function asyncConfiguration(properties: ValueObject): AsyncInvokeConfiguration {
+function parseAsyncConfiguration(properties: ValueObject): AsyncInvokeConfiguration {
   const destination = (key: 'OnSuccess' | 'OnFailure'): string | undefined => {
-    const { Destination: arn } = membersOf(membersOf(properties.DestinationConfig)[key]);
+    const { Destination: arn } = toMembers(toMembers(properties.DestinationConfig)[key]);
     return typeof arn === 'string' ? arn : undefined;
   };
   const { maximumRetryAttempts, maximumEventAgeSeconds } = DEFAULT_ASYNC_CONFIGURATION;

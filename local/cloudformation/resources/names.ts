@@ -1,29 +1,29 @@
-/** Names and ARNs of AWS's own resources, as CloudFormation and the services make them. */
+/** Names and ARNs of AWS resources, in the forms that CloudFormation and the services generate. */
 import { partition, StackIdentity } from '../stack/template-scope';
 import { ValueObject } from '../template/value';
 
-/** Longest name of a function, a role and most other things. */
+/** The maximum name length of functions, roles and most other resources. */
 const MAX_NAME_LENGTH = 64;
 
 /**
- * `<stack name>-<logical id>-<12 letters or digits>`
+ * Generates a name of the form `<stack name>-<logical ID>-<12 letters or digits>`.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-properties-name.html
  */
-export function generatedName(stack: StackIdentity, logicalId: string, suffix: string): string {
+export function generateName(stack: StackIdentity, logicalId: string, suffix: string): string {
   const room = MAX_NAME_LENGTH - suffix.length - 2;
   const stackName = stack.stackName.slice(0, Math.max(room - logicalId.length, Math.floor(room / 2)));
   return `${stackName}-${logicalId.slice(0, room - stackName.length)}-${suffix}`;
 }
 
-/** The name that a template gives the thing: `FunctionName` of an `AWS::Lambda::Function`, `Name` of others. */
-export function givenName(type: string, properties: ValueObject): string | undefined {
+/** Returns the name in the template: `<Kind>Name`, such as a function's `FunctionName`, or else `Name`. */
+export function findGivenName(type: string, properties: ValueObject): string | undefined {
   const kind = type.split('::').at(-1) ?? type;
   return [properties[`${kind}Name`], properties.Name].find((value) => typeof value === 'string');
 }
 
 /**
- * Types whose `Ref` is an ARN, with the resource part of it.
+ * The types whose `Ref` is an ARN, each with the prefix of the ARN's resource part.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-ref.html
  */
@@ -35,7 +35,7 @@ const REF_IS_ARN: Readonly<Record<string, string>> = {
   'AWS::StepFunctions::StateMachine': 'stateMachine:',
 };
 
-/** Resource part of the ARN of types that are not `<kind>/<name>`. */
+/** The prefix of the ARN's resource part, for types that do not use `<kind>/<name>`. */
 const ARN_RESOURCES: Readonly<Record<string, string>> = {
   ...REF_IS_ARN,
   'AWS::Lambda::Function': 'function:',
@@ -44,8 +44,8 @@ const ARN_RESOURCES: Readonly<Record<string, string>> = {
   'AWS::SQS::Queue': '',
 };
 
-/** What `Ref` gives of a thing with that name. */
-export function refOf(type: string, name: string, stack: StackIdentity): string {
+/** Returns the value of `Ref` for a thing with that name. */
+export function toRef(type: string, name: string, stack: StackIdentity): string {
   return Object.hasOwn(REF_IS_ARN, type) ? arn(type, name, stack) : name;
 }
 
@@ -59,9 +59,9 @@ export function arn(type: string, name: string, { region, accountId }: StackIden
 }
 
 /**
- * ARN of a function.
+ * Returns the ARN of a function.
  *
- * @param name any that Lambda takes: https://docs.aws.amazon.com/lambda/latest/api/API_GetFunction.html
+ * @param name any form that Lambda accepts: https://docs.aws.amazon.com/lambda/latest/api/API_GetFunction.html
  */
 export function functionArn(name: string, stack: StackIdentity): string {
   const unqualified = name.startsWith('arn:') ? name : (name.split(':function:').at(-1) ?? name);

@@ -1,10 +1,10 @@
-/** What stands behind a resource type: how its things are created, changed and deleted. */
+/** The interface that creates, updates and deletes the things of a resource type. */
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
 import { Value, ValueObject } from '../template/value';
 
-/** Why an operation runs: forward, back after a failure, or clearing up after either. */
+/** Why an operation runs: to apply the template (`forward`), to roll back a failure, or to clean up after either. */
 export type Phase = 'forward' | 'rollback' | 'cleanup';
 
 export interface ResourceRequest {
@@ -12,23 +12,23 @@ export interface ResourceRequest {
   readonly logicalId: string;
   readonly type: string;
   readonly phase: Phase;
-  /** That the resource's template came with. */
+  /** The assembly folder of the resource's template. */
   readonly folder: AssemblyFolder;
-  /** Evaluated. */
+  /** The evaluated properties. */
   readonly properties: ValueObject;
-  /** Names of the attributes that the template reads of it. */
+  /** The names of the resource's attributes that the template reads. */
   readonly attributesRead: readonly string[];
-  /** Another resource failed: nobody waits for this one any longer. A Delete is never cancelled. */
+  /** Aborted when another resource fails and CloudFormation stops waiting. A Delete is never cancelled. */
   readonly cancelled?: AbortSignal;
-  /** Takes what goes wrong while the operation goes on. */
-  readonly tell?: (news: string) => void;
+  /** Reports a problem while the operation is still running. */
+  readonly report?: (message: string) => void;
 }
 
 export interface ResourceUpdate extends ResourceRequest {
   readonly physicalId: string;
   readonly oldProperties: ValueObject;
   readonly attributes: ValueObject;
-  /** The deployment is one without rollback. */
+  /** Whether the deployment runs without rollback. */
   readonly disableRollback?: boolean;
 }
 
@@ -43,39 +43,43 @@ export interface Success {
   readonly physicalId: string;
   readonly attributes: ValueObject;
   readonly noEcho: boolean;
-  /** Why the thing, or a part of it, is made up: told in the event, and a failure with `strict`. */
+  /** Why the thing, or part of it, is a stand-in. The event reports this, and with `strict` the resource fails. */
   readonly standIn?: string;
 }
 
 export interface Failure {
   readonly ok: false;
   readonly reason: string;
-  /** What a Delete or a further Update must name; absent = nothing was made, or the id did not change. */
+  /** The ID for a Delete or a later Update. It is absent if nothing was created, or if the ID did not change. */
   readonly physicalId?: string;
-  /** Refused before anything was asked of the thing: there is nothing to roll back. */
+  /** The operation was rejected before it reached the thing, so there is nothing to roll back. */
   readonly untouched?: true;
 }
 
-/** Before anything was asked of the thing. */
-export function refused(reason: string): Failure {
+/** Returns the failure of an operation that was rejected before it reached the thing. */
+export function rejectOperation(reason: string): Failure {
   return { ok: false, reason, untouched: true };
 }
 
 export interface ResourceProvider {
   /**
-   * How a rollback undoes an update that changed the physical ID: true = with another Update;
-   * false = the old thing, which still exists, simply stands again.
+   * Whether a rollback needs another Update to undo a replacement. Otherwise, the stack returns to the old thing, which
+   * still exists.
    */
   readonly updatesBackFromReplacement: boolean;
   create(request: ResourceRequest): Promise<Outcome>;
-  /** A different physical id in the outcome is a replacement: the old thing is deleted when the stack's update is over. */
+  /** A different physical ID in the outcome means a replacement. The old thing is deleted in the stack's cleanup. */
   update(request: ResourceUpdate): Promise<Outcome>;
   delete(request: ResourceDeletion): Promise<Outcome>;
-  /** Lets a thing of a loaded state exist again on this machine; absent = it does not exist here. */
+  /** Restores a thing from a loaded state. Only types that run locally need this. */
   restore?(request: ResourceDeletion): void;
-  /** Whether a nested stack went forward or back, and what is left over is still to be deleted. */
+  /** Whether a nested stack has finished its update or rollback, and still has resources to clean up. */
   awaitsCleanUp?(physicalId: string): boolean;
   cleanUp?(physicalId: string): Promise<void>;
-  /** Stands for an attribute that the thing did not come with. @throws UnavailableValueError */
+  /**
+   * Returns a stand-in for an attribute that the thing does not have.
+   *
+   * @throws UnavailableValueError if the type has no stand-ins
+   */
   missingAttribute(resource: ResourceState, name: string, stack: StackIdentity): Value;
 }

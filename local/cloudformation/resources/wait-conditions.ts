@@ -1,5 +1,5 @@
 /**
- * `AWS::CloudFormation::WaitCondition`: waits until enough signals were sent to its handle, a pre-signed URL.
+ * Provides `AWS::CloudFormation::WaitCondition`, which waits for signals to its handle, a presigned URL.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-waitcondition.html
  */
@@ -10,43 +10,43 @@ import { PendingResponse, StoredPut } from '../../store/pending-response';
 import { Settings } from '../protocol/ports';
 import { CREATION_CANCELLED } from '../protocol/texts';
 
-const LOOK_MS = 100;
+const POLL_MS = 100;
 const MS_PER_SECOND = 1000;
 
 export interface WaitSettings extends Settings {
-  /** Whether nothing is waited for. */
+  /** Whether wait conditions complete at once, without signals. */
   readonly standInsOnly: boolean;
   openHandle(): Pick<PendingResponse, 'url' | 'puts'>;
 }
 
-export function waitConditions({
+export function createWaitConditionTypes({
   openHandle,
   longestWaitSeconds = Infinity,
   closing,
   standInsOnly,
 }: WaitSettings): Readonly<Record<'handle' | 'condition', LocalType>> {
-  /** What was sent to each handle, by URL. */
+  /** The PUTs that each handle has received, by URL. */
   const sent = new Map<string, readonly StoredPut[]>();
   const newId = (): string => {
     const { url, puts } = openHandle();
     sent.set(url, puts);
     return url;
   };
-  const result: LocalType['result'] = async ({ properties, cancelled, tell }) => {
+  const result: LocalType['result'] = async ({ properties, cancelled, report }) => {
     const { Handle: handle, Timeout: timeout = 0, Count: count = 1 } = properties;
-    // Without a handle, only a program in AWS can signal.
-    if (handle === undefined || standInsOnly) return { standIn: 'nobody signals here' };
+    // Without a handle, only a program on AWS can send a signal.
+    if (handle === undefined || standInsOnly) return { standIn: 'The wait condition cannot receive signals locally.' };
     const seconds = Math.min(Number(timeout), longestWaitSeconds);
-    tell?.(`only functions can signal here; signals needed within ${seconds} s: ${Number(count)}`);
+    report?.(`Waiting up to ${seconds} s for ${Number(count)} signal(s). Locally, only functions can send them.`);
     const signal = AbortSignal.any([closing, ...(cancelled === undefined ? [] : [cancelled])]);
     for (const end = Date.now() + seconds * MS_PER_SECOND; ; ) {
-      const signals = signalsIn(sent.get(String(handle)) ?? []);
+      const signals = parseSignals(sent.get(String(handle)) ?? []);
       const { size } = signals;
       if (size >= Number(count)) return { attributes: { Data: JSON.stringify(Object.fromEntries(signals)) } };
       // https://github.com/aws-samples/immersive-media-refarch/issues/7
-      const text = `WaitCondition timed out. Received ${size} conditions when expecting ${Number(count)}`;
-      if (Date.now() >= end) throw new Error(text);
-      await delay(LOOK_MS, undefined, { signal }).catch(() => {
+      const message = `WaitCondition timed out. Received ${size} conditions when expecting ${Number(count)}`;
+      if (Date.now() >= end) throw new Error(message);
+      await delay(POLL_MS, undefined, { signal }).catch(() => {
         throw new Error(CREATION_CANCELLED);
       });
     }
@@ -54,8 +54,11 @@ export function waitConditions({
   return { handle: { newId }, condition: { result } };
 }
 
-/** @returns the signals' data by id: one that comes again counts once @throws for one that tells a failure */
-function signalsIn(puts: readonly StoredPut[]): ReadonlyMap<string, unknown> {
+/**
+ * @returns the data of each signal by its ID, so a repeated signal counts once
+ * @throws if a signal reports a failure
+ */
+function parseSignals(puts: readonly StoredPut[]): ReadonlyMap<string, unknown> {
   return new Map(
     puts.map(({ body }) => {
       const signal = jsonOrText(body);

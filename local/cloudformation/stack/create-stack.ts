@@ -1,17 +1,17 @@
 /**
- * Creates a stack; a failure rolls everything back, unless rollback is disabled.
+ * Creates a stack. A failure rolls everything back, unless rollback is disabled.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/stack-failure-options.html
  */
-import { deleteHeld } from './delete-stack';
+import { deleteResources } from './delete-stack';
 import { inParallel } from './dependency-graph';
 import { StackFailure, StackOperation, Step } from './operation';
 import { evaluateOutputs } from './outputs';
 import { Plan } from './plan';
 import { UnfinishedUpdate } from './stack-state';
-import { CREATION_CANCELLED, failedToText, UPDATE_CANCELLED } from '../protocol/texts';
+import { CREATION_CANCELLED, describeFailedResources, UPDATE_CANCELLED } from '../protocol/texts';
 
-/** @returns why it failed; undefined = it was created */
+/** @returns the reason for the failure, or undefined if the stack was created */
 export async function createStack(operation: StackOperation): Promise<string | undefined> {
   const failure = await createResources(operation, operation.settings.cancelled);
   if (failure === undefined) return undefined;
@@ -21,22 +21,22 @@ export async function createStack(operation: StackOperation): Promise<string | u
 }
 
 /**
- * @param reason what the stack's own event says
- * @returns why it failed
+ * @param reason the reason in the stack's own event
+ * @returns the reason if the rollback failed
  */
 export async function rollBackCreation(operation: StackOperation, reason: string): Promise<string | undefined> {
   operation.stackStatus('ROLLBACK_IN_PROGRESS', reason);
-  // `RetainExceptOnCreate` keeps nothing that the creation made.
-  const failed = await deleteHeld(operation, { phase: 'rollback', retains: (policy) => policy === 'Retain' });
-  const failure = failed.length === 0 ? undefined : failedToText('delete', failed);
+  // `RetainExceptOnCreate` does not retain resources that the failed creation added.
+  const failed = await deleteResources(operation, { phase: 'rollback', retains: (policy) => policy === 'Retain' });
+  const failure = failed.length === 0 ? undefined : describeFailedResources('delete', failed);
   operation.stackStatus(failure === undefined ? 'ROLLBACK_COMPLETE' : 'ROLLBACK_FAILED', failure);
   return failure;
 }
 
 /**
- * The way forward alone, as for a nested stack, whose parent decides what follows.
+ * Creates the resources without rolling back. For a nested stack, the parent decides what follows.
  *
- * @param cancelled the user or the parent gave up
+ * @param cancelled aborted when the user or the parent stack cancels
  */
 export async function createResources(
   operation: StackOperation,
@@ -44,19 +44,19 @@ export async function createResources(
 ): Promise<StackFailure | undefined> {
   operation.stackStatus('CREATE_IN_PROGRESS', 'User Initiated');
   const { plan } = operation.stack;
-  const failure = await goForward(operation, plan, async (step) => operation.create(step), cancelled);
+  const failure = await applyPlan(operation, plan, async (step) => operation.create(step), cancelled);
   if (failure === undefined) operation.stackStatus('CREATE_COMPLETE');
   return failure;
 }
 
 /**
- * Creation and update alike: every resource, as soon as what it waits for is done, then the outputs.
+ * Creates or updates each resource as soon as its dependencies are complete, then evaluates the outputs.
  *
- * @param work returns why a resource failed
- * @param cancelled the user or the parent gave up
- * @returns why it did not come to its end
+ * @param work returns the reason if the resource failed
+ * @param cancelled aborted when the user or the parent stack cancels
+ * @returns the failure, or undefined if everything succeeded
  */
-export async function goForward(
+export async function applyPlan(
   operation: StackOperation,
   plan: Plan,
   work: (step: Step) => Promise<string | undefined>,
@@ -76,7 +76,7 @@ export async function goForward(
     },
   });
   const { update } = operation.stack;
-  if (firstReason !== undefined) return { stackReason: failureText(failed, update), reason: firstReason };
+  if (firstReason !== undefined) return { stackReason: describeFailures(failed, update), reason: firstReason };
   const cancellation = update === undefined ? CREATION_CANCELLED : UPDATE_CANCELLED;
   if (cancelled?.aborted === true) return { stackReason: cancellation, reason: cancellation };
   const outputs = evaluateOutputs(operation, plan);
@@ -85,10 +85,10 @@ export async function goForward(
   return undefined;
 }
 
-function failureText(failed: readonly string[], update?: UnfinishedUpdate): string {
+function describeFailures(failed: readonly string[], update?: UnfinishedUpdate): string {
   const created = failed.filter((id) => update?.failed.has(id) !== true);
   const updated = failed.filter((id) => !created.includes(id));
-  if (updated.length === 0) return failedToText('create', created);
-  if (created.length === 0) return failedToText('update', updated);
-  return `${failedToText('create', created)} ${failedToText('update', updated)}`;
+  if (updated.length === 0) return describeFailedResources('create', created);
+  if (created.length === 0) return describeFailedResources('update', updated);
+  return `${describeFailedResources('create', created)} ${describeFailedResources('update', updated)}`;
 }

@@ -8,20 +8,20 @@ import { StackOperation } from './operation';
 import { Plan } from './plan';
 import { ResourceState, StackState } from './stack-state';
 import { isCustomResource } from '../events/stack-event';
-import { failedToText } from '../protocol/texts';
+import { describeFailedResources } from '../protocol/texts';
 import { Phase } from '../resources/resource-provider';
 import { DeletionPolicy } from '../template/template';
 
-/** @returns why it failed; undefined = it is gone */
+/** @returns the reason for the failure, or undefined if the stack was deleted */
 export async function deleteStack(
   operation: StackOperation,
   { phase = 'forward', retains = retainsByPolicy }: Partial<Deletion> = {},
 ): Promise<string | undefined> {
   const { stack } = operation;
   operation.stackStatus('DELETE_IN_PROGRESS', 'User Initiated');
-  const failed = await deleteHeld(operation, { phase, retains });
+  const failed = await deleteResources(operation, { phase, retains });
   if (failed.length > 0) {
-    operation.stackStatus('DELETE_FAILED', failedToText('delete', failed));
+    operation.stackStatus('DELETE_FAILED', describeFailedResources('delete', failed));
     return operation.events.find(({ status, stackId }) => status === 'DELETE_FAILED' && stackId === stack.stackId)
       ?.reason;
   }
@@ -30,13 +30,17 @@ export async function deleteStack(
   return undefined;
 }
 
-/** Times that a clean-up tries a Delete: https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/troubleshooting.html */
+/**
+ * How many times a cleanup attempts a Delete.
+ *
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/troubleshooting.html
+ */
 const CLEANUP_ATTEMPTS = 3;
 
-/** Which things leave the stack without a Delete. */
+/** Decides whether a thing leaves the stack without a Delete. */
 export type Retains = (policy: DeletionPolicy, logicalId: string) => boolean;
 
-/** What a policy says of a thing that was there before the operation. */
+/** Whether the policy retains a thing that existed before the operation. */
 export const retainsByPolicy: Retains = (policy) => policy === 'Retain' || policy === 'RetainExceptOnCreate';
 
 export interface Deletion {
@@ -45,17 +49,20 @@ export interface Deletion {
 }
 
 /**
- * Deletes what the stack holds. What could not be deleted stays in the stack, and so does what it depends on.
+ * Deletes the stack's resources. One that cannot be deleted stays in the stack, and so do its dependencies.
  *
- * @returns logical ids that could not be deleted
+ * @returns the logical IDs of the resources that could not be deleted
  */
-export async function deleteHeld(operation: StackOperation, { phase, retains }: Deletion): Promise<readonly string[]> {
+export async function deleteResources(
+  operation: StackOperation,
+  { phase, retains }: Deletion,
+): Promise<readonly string[]> {
   await abandonUpdate(operation);
   const {
     resources,
     plan: { order },
   } = operation.stack;
-  // Sorted, so that the order does not tell of how long each creation took.
+  // Sorted, so that the order does not depend on how long each creation took.
   const things = new Map([...resources].sort(([a], [b]) => order.indexOf(a) - order.indexOf(b)));
   const dependencies = new Map(
     [...things].map(([id, { dependsOn }]) => [id, new Set([...dependsOn].filter((other) => things.has(other)))]),
@@ -63,7 +70,7 @@ export async function deleteHeld(operation: StackOperation, { phase, retains }: 
   const due = creationOrder(dependencies)
     .flatMap((id) => things.get(id) ?? [])
     .reverse();
-  const failed = await dependentsFirst(due, async (thing) => {
+  const failed = await processDependentsFirst(due, async (thing) => {
     if (retains(thing.deletionPolicy, thing.logicalId)) operation.skipDelete(thing);
     else if ((await operation.delete(thing, phase)) !== undefined) return false;
     resources.delete(thing.logicalId);
@@ -77,11 +84,11 @@ async function abandonUpdate(operation: StackOperation): Promise<void> {
   const { stack } = operation;
   if (stack.update === undefined) return;
   const { plan, before, surplus } = stack.update;
-  const replaced = notHeld(stack, [...before.values(), ...surplus]).filter(({ type }) => isCustomResource(type));
+  const replaced = filterRemoved(stack, [...before.values(), ...surplus]).filter(({ type }) => isCustomResource(type));
   await cleanUp(
     operation,
     plan,
-    withoutRetained(
+    skipRetained(
       operation,
       replaced,
       ({ createFailed, ...thing }) => (createFailed ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain',
@@ -90,16 +97,16 @@ async function abandonUpdate(operation: StackOperation): Promise<void> {
   stack.update = undefined;
 }
 
-/** The things that the stack does not hold. Of several with one physical ID, the last one counts. */
-export function notHeld(stack: StackState, things: readonly ResourceState[]): readonly ResourceState[] {
+/** Returns the things that are no longer in the stack. If several share a physical ID, the last one wins. */
+export function filterRemoved(stack: StackState, things: readonly ResourceState[]): readonly ResourceState[] {
   const byId = new Map(things.map((thing) => [`${thing.logicalId}/${thing.physicalId}`, thing]));
   return [...byId.values()].filter(
     ({ logicalId, physicalId }) => stack.resources.get(logicalId)?.physicalId !== physicalId,
   );
 }
 
-/** Reports the retained things as skipped. @returns the others */
-export function withoutRetained(
+/** Reports the retained things as skipped, and returns the others. */
+export function skipRetained(
   operation: StackOperation,
   things: readonly ResourceState[],
   isRetained: (thing: ResourceState) => boolean,
@@ -109,13 +116,13 @@ export function withoutRetained(
 }
 
 /**
- * Deletes things that the stack does not hold any more: tried three times each, then given up. Nested stacks whose clean-up waited for this
- * stack's are cleaned up inside.
+ * Deletes things that are no longer in the stack, with three attempts each. It also runs the cleanup of the nested
+ * stacks that have been waiting for this one.
  *
- * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/troubleshooting.html (nested stacks stuck in a clean-up)
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/troubleshooting.html (nested stacks stuck in a cleanup)
  *
- * @param plan the one that the things came from
- * @returns whether any was given up
+ * @param plan the plan that the things came from
+ * @returns whether any thing could not be deleted
  */
 export async function cleanUp(
   operation: StackOperation,
@@ -125,18 +132,18 @@ export async function cleanUp(
   const nested = [...operation.stack.resources.values()]
     .filter((thing) => operation.awaitsCleanUp(thing))
     .map((thing) => ({ ...thing, dependsOn: plan.dependencies.get(thing.logicalId) ?? new Set<string>() }));
-  const due = inDeletionOrder([...things, ...nested], plan);
-  let givenUp = false;
-  await dependentsFirst(due, async (thing) => {
-    if (!(await tryToDelete(operation, thing))) givenUp = true;
-    // What could not be deleted is given up, so nothing waits for it.
+  const due = sortForDeletion([...things, ...nested], plan);
+  let hasOrphans = false;
+  await processDependentsFirst(due, async (thing) => {
+    if (!(await tryToDelete(operation, thing))) hasOrphans = true;
+    // A thing that cannot be deleted is orphaned, so it does not block its dependencies.
     return true;
   });
-  return givenUp;
+  return hasOrphans;
 }
 
-/** Things sorted so that each is deleted before what it depends on. */
-export function inDeletionOrder(things: readonly ResourceState[], { order }: Plan): readonly ResourceState[] {
+/** Sorts things so that each is deleted before its dependencies. */
+export function sortForDeletion(things: readonly ResourceState[], { order }: Plan): readonly ResourceState[] {
   return [...things].sort((a, b) => order.indexOf(b.logicalId) - order.indexOf(a.logicalId));
 }
 
@@ -151,13 +158,13 @@ async function tryToDelete(operation: StackOperation, thing: ResourceState): Pro
   return false;
 }
 
-/** Works on each thing after those that depend on it. One logical id may stand for several things. */
-async function dependentsFirst<T extends ResourceState>(
+/** Processes each thing after those that depend on it. Several things may share one logical ID. */
+async function processDependentsFirst<T extends ResourceState>(
   things: readonly T[],
   work: (thing: T) => Promise<boolean>,
 ): Promise<readonly T[]> {
-  const dependentsOf = ({ logicalId }: T) => things.filter(({ dependsOn }) => dependsOn.has(logicalId));
-  const waitsFor = new Map(things.map((thing) => [thing, dependentsOf(thing)]));
+  const listDependents = ({ logicalId }: T) => things.filter(({ dependsOn }) => dependsOn.has(logicalId));
+  const waitsFor = new Map(things.map((thing) => [thing, listDependents(thing)]));
   // Things from several attempts are in no single template, so no plan has their order.
   const order: T[] = [];
   const visited = new Set<T>();

@@ -1,18 +1,19 @@
 /**
- * In which order resources are worked on: each after everything it depends on, several at the same time.
+ * Orders the work on resources: each starts after its dependencies, and independent ones run in parallel.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-attribute-dependson.html
  */
 import { setMaxListeners } from 'node:events';
 import { TemplateError } from '../template/value';
 
-/** Logical id -> logical ids that it depends on. */
+/** Maps each logical ID to the logical IDs that it depends on. */
 export type Dependencies = ReadonlyMap<string, ReadonlySet<string>>;
 
 /**
- * Logical ids, each after its dependencies; among equals, the template's order.
+ * Sorts logical IDs so that each follows its dependencies. Otherwise, the template's order is kept.
  *
- * @throws TemplateError `Circular dependency between resources: [A, B]`, the members of every cycle and what lies between them
+ * @throws TemplateError `Circular dependency between resources: [A, B]`, which lists the members of every cycle and the
+ * resources between them
  */
 export function creationOrder(dependencies: Dependencies): readonly string[] {
   const done = new Set<string>();
@@ -22,39 +23,39 @@ export function creationOrder(dependencies: Dependencies): readonly string[] {
     if (ready === undefined)
       throw new TemplateError(
         '',
-        `Circular dependency between resources: [${cycle(dependencies, waiting).join(', ')}]`,
+        `Circular dependency between resources: [${narrowToCycles(dependencies, waiting).join(', ')}]`,
       );
     done.add(ready);
   }
   return [...done];
 }
 
-/** What remains waiting, without resources that merely depend on a cycle. */
-function cycle(dependencies: Dependencies, waiting: readonly string[]): readonly string[] {
+/** Narrows the waiting resources by dropping those that merely depend on a cycle. */
+function narrowToCycles(dependencies: Dependencies, waiting: readonly string[]): readonly string[] {
   const kept = waiting.filter((id) => waiting.some((other) => dependencies.get(other)?.has(id)));
-  return kept.length === waiting.length ? kept : cycle(dependencies, kept);
+  return kept.length === waiting.length ? kept : narrowToCycles(dependencies, kept);
 }
 
 export interface ParallelWork<Id = string> {
-  /** Each after what it waits for; what may start at the same time starts in this order. */
+  /** The IDs, each after its dependencies. Work that can start at the same time starts in this order. */
   readonly order: readonly Id[];
   readonly waitsFor: ReadonlyMap<Id, Iterable<Id>>;
   /**
-   * What a failure means for the others: `cancel` = what runs is cancelled and nothing more starts; `go on` =
-   * only what waits for the failed one does not start.
+   * How a failure affects the rest. `cancel` cancels the running work and starts no more. `go on` skips only the work
+   * that depends on the failure.
    */
   readonly onFailure: 'cancel' | 'go on';
-  /** Cancels from outside: it counts as a failure of all that runs. */
+  /** Cancels from outside, which counts as a failure of all running work. */
   readonly cancelled?: AbortSignal;
-  /** @returns whether it went well */
+  /** @returns whether the work succeeded */
   work(id: Id, cancelled: AbortSignal): Promise<boolean>;
 }
 
 type Result = 'done' | 'failed' | 'not started';
 
 /**
- * @returns the ids that failed, in the given order
- * @throws what `work` threw first, when nothing runs any more
+ * @returns the IDs that failed, in the given order
+ * @throws the first error that `work` threw, after all running work has ended
  */
 export async function inParallel<Id>({
   order,
@@ -65,7 +66,7 @@ export async function inParallel<Id>({
 }: ParallelWork<Id>): Promise<readonly Id[]> {
   const failure = new AbortController();
   const signal = cancelled === undefined ? failure.signal : AbortSignal.any([failure.signal, cancelled]);
-  // Everything that runs listens: Node.js warns of more than ten.
+  // All running work listens to the signal, and Node.js warns of more than ten listeners.
   setMaxListeners(0, signal);
   const results = new Map<Id, Promise<Result>>();
 

@@ -1,42 +1,42 @@
 /**
- * `AWS::CloudFormation::Stack`: stacks as resources of another stack.
+ * Provides `AWS::CloudFormation::Stack`, a stack that is a resource of another stack.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-nested-stacks.html
  *
- * A nested stack goes forward, back and away when its parent does. What an update leaves to be deleted waits until its root cleans up.
- * Failure rules are not asked about it: it fails by what is in it.
+ * A nested stack is updated, rolled back and deleted with its parent. Its cleanup waits for the cleanup of its root
+ * stack. Failure rules are not called for it: it fails when one of its resources fails.
  */
 import { createResources } from './create-stack';
 import { deleteStack, Retains, retainsByPolicy } from './delete-stack';
 import { checkUpdate } from './descriptions';
 import { StackOperation } from './operation';
-import { refusedOutputs } from './outputs';
+import { findExportConflict } from './outputs';
 import { checkChangedTypes, isSamePlan, Plan, PlanSource } from './plan';
 import { cleanUpRollback, restoreResources } from './roll-back-update';
-import { planNow, SsmSource } from './ssm-parameters';
-import { isPaused, newStack, ResourceState, StackState, UnfinishedUpdate } from './stack-state';
+import { createPlanWithSsm, SsmSource } from './ssm-parameters';
+import { isPaused, createStackState, ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { StackIdentity } from './template-scope';
 import { cleanUpUpdate, updateResources } from './update-stack';
 import { messageOf } from '../../json';
-import { AssemblyFolder, publishedFiles, readTemplate } from '../assembly/cloud-assembly';
+import { AssemblyFolder, listPublishedFiles, readTemplate } from '../assembly/cloud-assembly';
 import { Ids } from '../protocol/ports';
 import {
   Outcome,
-  refused,
+  rejectOperation,
   ResourceDeletion,
   ResourceProvider,
   ResourceRequest,
   ResourceUpdate,
 } from '../resources/resource-provider';
-import { scalarText } from '../template/stringify';
+import { stringifyScalar } from '../template/stringify';
 import { isObject, isScalar, UnavailableValueError, ValueObject } from '../template/value';
 
-/** What nested stacks need of the engine, for one operation on a root. */
+/** What nested stacks need from the engine during one operation on a root stack. */
 export interface NestedStackSettings extends SsmSource {
   /** Every stack, by name. */
   readonly stacks: Map<string, StackState>;
   readonly ids: Ids;
-  /** Things that a continued rollback leaves as they are, as `NestedStackName.LogicalId`. */
+  /** The resources that a continued rollback skips, as `NestedStackName.LogicalId`. */
   readonly skipped: readonly string[];
   readonly disableRollback: boolean;
   operation(stack: StackState): StackOperation;
@@ -53,14 +53,14 @@ export class NestedStackProvider implements ResourceProvider {
   constructor(private readonly settings: NestedStackSettings) {}
 
   async create(request: ResourceRequest): Promise<Outcome> {
-    const identity = this.newIdentity(request);
+    const identity = this.createIdentity(request);
     const plan = await this.plan(identity, request).catch(messageOf);
-    if (typeof plan === 'string') return refused(plan);
-    const child = newStack(identity, plan, request.stack.stackId);
+    if (typeof plan === 'string') return rejectOperation(plan);
+    const child = createStackState(identity, plan, request.stack.stackId);
     this.settings.stacks.set(child.stackName, child);
     const operation = this.settings.operation(child);
     const failure = await createResources(operation, request.cancelled);
-    if (failure === undefined) return done(child);
+    if (failure === undefined) return toSuccess(child);
     operation.stackStatus('CREATE_FAILED', failure.stackReason);
     // https://github.com/aws-quickstart/quickstart-hashicorp-consul/issues/69
     return {
@@ -72,38 +72,38 @@ export class NestedStackProvider implements ResourceProvider {
 
   async update(request: ResourceUpdate): Promise<Outcome> {
     const { cancelled, physicalId, phase } = request;
-    const child = this.existing(physicalId);
-    if (child === undefined) return refused(`Stack with id ${physicalId} does not exist`);
-    if (phase === 'rollback') return child.update === undefined ? done(child) : this.rollBack(child, child.update);
+    const child = this.findExisting(physicalId);
+    if (child === undefined) return rejectOperation(`Stack with id ${physicalId} does not exist`);
+    if (phase === 'rollback') return child.update === undefined ? toSuccess(child) : this.rollBack(child, child.update);
     const plan = await this.plan(child, request, child).catch(messageOf);
-    if (typeof plan === 'string') return refused(plan);
-    if (!isPaused(child) && isSamePlan(child.plan, plan)) return done(child);
+    if (typeof plan === 'string') return rejectOperation(plan);
+    if (!isPaused(child) && isSamePlan(child.plan, plan)) return toSuccess(child);
     const operation = this.settings.operation(child);
     const { failure } = await updateResources(operation, plan, cancelled);
-    if (failure === undefined) return done(child);
+    if (failure === undefined) return toSuccess(child);
     const status = this.settings.disableRollback ? 'UPDATE_FAILED' : 'UPDATE_ROLLBACK_IN_PROGRESS';
     operation.stackStatus(status, failure.stackReason);
-    return notUpdated(child);
+    return toUpdateFailure(child);
   }
 
   async delete({ physicalId, phase, logicalId, stack }: ResourceDeletion): Promise<Outcome> {
-    const child = this.existing(physicalId);
+    const child = this.findExisting(physicalId);
     const gone: Outcome = { ok: true, physicalId, attributes: {}, noEcho: false };
     if (child === undefined) return gone;
-    const refusal = refusedOutputs(child, this.settings.stacks.values());
+    const conflict = findExportConflict(child, this.settings.stacks.values());
     const isNew =
       phase === 'rollback' ||
       this.uncreated.has(stack.stackId) ||
-      this.existing(stack.stackId)?.update?.created.has(logicalId) === true;
+      this.findExisting(stack.stackId)?.update?.created.has(logicalId) === true;
     if (isNew) this.uncreated.add(physicalId);
-    // `RetainExceptOnCreate` keeps nothing that was created since the last stable state.
+    // `RetainExceptOnCreate` does not retain resources that were created since the last stable state.
     const retains: Retains = isNew ? (policy) => policy === 'Retain' : retainsByPolicy;
-    const failure = refusal ?? (await deleteStack(this.settings.operation(child), { phase, retains }));
+    const failure = conflict ?? (await deleteStack(this.settings.operation(child), { phase, retains }));
     if (failure === undefined) return gone;
     // https://github.com/aws-ia/taskcat/issues/414
     return {
       ok: false,
-      reason: `Embedded stack ${physicalId} was not successfully deleted: ${refusal ?? child.statusReason ?? failure}`,
+      reason: `Embedded stack ${physicalId} was not successfully deleted: ${conflict ?? child.statusReason ?? failure}`,
     };
   }
 
@@ -112,36 +112,39 @@ export class NestedStackProvider implements ResourceProvider {
   }
 
   awaitsCleanUp(stackId: string): boolean {
-    return this.existing(stackId)?.status.endsWith('_COMPLETE_CLEANUP_IN_PROGRESS') === true;
+    return this.findExisting(stackId)?.status.endsWith('_COMPLETE_CLEANUP_IN_PROGRESS') === true;
   }
 
   async cleanUp(stackId: string): Promise<void> {
-    const child = this.existing(stackId);
+    const child = this.findExisting(stackId);
     if (child?.update === undefined) return;
     const operation = this.settings.operation(child);
     if (child.status === 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS') await cleanUpUpdate(operation, child.update);
     else await cleanUpRollback(operation, child.update);
   }
 
-  /** @param before the stack that is updated @throws for what CloudFormation would refuse */
+  /**
+   * @param before the stack, if this is an update
+   * @throws if CloudFormation would reject the template
+   */
   private async plan(identity: StackIdentity, request: ResourceRequest, before?: StackState): Promise<Plan> {
     if (before !== undefined) checkUpdate(before, this.settings.disableRollback);
-    const plan = await planNow(identity, nestedSource(request.properties, request.folder), this.settings);
+    const plan = await createPlanWithSsm(identity, readNestedSource(request.properties, request.folder), this.settings);
     if (before !== undefined) checkChangedTypes(before.resources, plan);
     return plan;
   }
 
   private async rollBack(child: StackState, update: UnfinishedUpdate): Promise<Outcome> {
     const operation = this.settings.operation(child);
-    // A nested stack that failed by itself said so already.
+    // A nested stack that caused the failure already has this status.
     if (child.status !== 'UPDATE_ROLLBACK_IN_PROGRESS') operation.stackStatus('UPDATE_ROLLBACK_IN_PROGRESS');
     const prefix = `${child.stackName}.`;
     const skipped = this.settings.skipped.filter((id) => id.startsWith(prefix)).map((id) => id.slice(prefix.length));
     const failure = await restoreResources(operation, update, skipped);
-    return failure === undefined ? done(child) : notUpdated(child);
+    return failure === undefined ? toSuccess(child) : toUpdateFailure(child);
   }
 
-  private newIdentity({ stack: parent, logicalId }: ResourceRequest): StackIdentity {
+  private createIdentity({ stack: parent, logicalId }: ResourceRequest): StackIdentity {
     const { region, accountId, stackName: parentName, stackId: parentId } = parent;
     const { ids } = this.settings;
     const suffix = ids.suffix();
@@ -154,20 +157,20 @@ export class NestedStackProvider implements ResourceProvider {
     };
   }
 
-  private existing(stackId: string): StackState | undefined {
+  private findExisting(stackId: string): StackState | undefined {
     return [...this.settings.stacks.values()].find(
       (stack) => stack.stackId === stackId && stack.status !== 'DELETE_COMPLETE',
     );
   }
 }
 
-/** `Fn::GetAtt` reads `Outputs.<name>`. */
-function done({ stackId, outputs }: StackState): Outcome {
+/** Returns the outcome of a successful operation. `Fn::GetAtt` reads each output as `Outputs.<name>`. */
+function toSuccess({ stackId, outputs }: StackState): Outcome {
   const attributes = Object.fromEntries([...outputs].map(([name, { value }]) => [`Outputs.${name}`, value]));
   return { ok: true, physicalId: stackId, attributes, noEcho: false };
 }
 
-function notUpdated({ stackId, status, statusReason = '' }: StackState): Outcome {
+function toUpdateFailure({ stackId, status, statusReason = '' }: StackState): Outcome {
   return {
     ok: false,
     reason: `Embedded stack ${stackId} was not successfully updated. Currently in ${status} with reason: ${statusReason}`,
@@ -176,34 +179,40 @@ function notUpdated({ stackId, status, statusReason = '' }: StackState): Outcome
 }
 
 /**
+ * Reads the template and the parameters of a nested stack.
+ *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-stack.html
  *
- * @param properties of the `AWS::CloudFormation::Stack`, evaluated in the parent
- * @param folder of the parent
- * @throws for properties that CloudFormation would refuse
+ * @param properties the properties of the `AWS::CloudFormation::Stack`, evaluated in the parent
+ * @param folder the parent's assembly folder
+ * @throws if CloudFormation would reject the properties
  */
-export function nestedSource(
+export function readNestedSource(
   { TemplateURL: url, Parameters: given = {} }: ValueObject,
   folder: AssemblyFolder,
 ): PlanSource {
-  if (typeof url !== 'string') throw new Error('TemplateURL: expected a string');
-  if (!isObject(given)) throw new Error('Parameters: expected an object of strings');
+  if (typeof url !== 'string') throw new Error('TemplateURL must be a string.');
+  if (!isObject(given)) throw new Error('Parameters must be an object of strings.');
   const parameters = Object.fromEntries(
     Object.entries(given).map(([name, value]) => {
       if (!isScalar(value))
-        throw new Error(`Parameters.${name}: expected a string; join the members of a list with commas`);
-      return [name, scalarText(value)];
+        throw new Error(`Parameters.${name} must be a string. Join the members of a list with commas.`);
+      return [name, stringifyScalar(value)];
     }),
   );
-  return { template: publishedTemplate(url, folder), folder, parameters };
+  return { template: readPublishedTemplate(url, folder), folder, parameters };
 }
 
-/** Bucket and region of the URL do not count, the object key does. @throws for a URL that no asset manifest knows */
-function publishedTemplate(url: string, { directory }: AssemblyFolder): unknown {
-  const published = publishedFiles(directory).find(({ objectKey }) => url.endsWith(`/${objectKey}`));
+/**
+ * Finds a template by the object key in its URL, whatever the bucket and region.
+ *
+ * @throws if no asset manifest has that key
+ */
+function readPublishedTemplate(url: string, { directory }: AssemblyFolder): unknown {
+  const published = listPublishedFiles(directory).find(({ objectKey }) => url.endsWith(`/${objectKey}`));
   if (published !== undefined) return readTemplate({ directory, templateFile: published.path });
   throw new Error(
-    `TemplateURL: no asset manifest in "${directory}" has a file asset that is published as "${url}"; ` +
-      'only templates of the assembly itself run locally',
+    `TemplateURL: No asset manifest in "${directory}" has a file asset that is published as "${url}". ` +
+      'Only templates in the cloud assembly can be deployed locally.',
   );
 }

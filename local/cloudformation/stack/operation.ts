@@ -1,14 +1,14 @@
 /**
- * One operation on a stack: what is done to a single resource, and the events that tell of it.
+ * One operation on a stack: the actions on a single resource, and the events that report them.
  *
- * In which order resources come, and what follows from a failure, is decided by the files around it.
+ * The other files in this folder decide the order of the resources, and what follows a failure.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/view-stack-events.html (statuses and reasons),
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html (in place, or by a replacement)
  */
 import { Plan, PlannedResource } from './plan';
-import { stackScope } from './scope';
-import { madeUpIn, SsmSource, withSsm } from './ssm-parameters';
+import { createStackScope } from './scope';
+import { describeSsmStandIns, SsmSource, resolveSsmReferences } from './ssm-parameters';
 import { ResourceState, StackState } from './stack-state';
 import { messageOf } from '../../json';
 import { HERE, isCustomResource, ResourceStatus, STACK_TYPE, StackEvent, StackStatus } from '../events/stack-event';
@@ -17,59 +17,59 @@ import { Registry } from '../resources/registry';
 import { Outcome, Phase, Success } from '../resources/resource-provider';
 import { evaluateMembers } from '../template/evaluate';
 import { stringify } from '../template/stringify';
-import { sameValue } from '../template/value';
+import { isSameValue } from '../template/value';
 
-/** What holds for every stack. */
+/** Settings that apply to every stack. */
 export interface StackEngineSettings extends Settings, Pick<SsmSource, 'ssmParameter'> {
   readonly registry: Registry;
-  /** Wins over the stack's own. */
+  /** Overrides the stack's own region. */
   readonly region?: string;
   readonly accountId?: string;
   /** Whether custom resources get an Update even if their properties are the same. */
   readonly updateUnchanged?: boolean;
-  /** Aborted when the user gives up: a creation or update under way is then rolled back. */
+  /** Aborted when the user cancels. A running creation or update is then rolled back. */
   readonly cancelled?: AbortSignal;
   onEvent?(event: StackEvent): void;
 }
 
 export interface OperationSettings extends StackEngineSettings, SsmSource {
-  /** Rejects when everything closes. */
+  /** Rejects when the engine closes. */
   readonly closed: Promise<never>;
   /** See `without-rollback.ts`. */
   readonly disableRollback?: boolean;
 }
 
-/** Why a stack's way forward ended. */
+/** Why a stack's creation or update failed. */
 export interface StackFailure {
-  /** What the stack's own event says. */
+  /** The reason in the stack's own event. */
   readonly stackReason: string;
   /** Why the first resource failed. */
   readonly reason: string;
 }
 
-/** A resource on the way forward. */
+/** A resource to create or update. */
 export interface Step {
   readonly plan: Plan;
   readonly resource: PlannedResource;
-  /** Another resource failed. */
+  /** Aborted when another resource fails. */
   readonly cancelled: AbortSignal;
 }
 
 export interface UpdateResult {
-  /** Whether the thing was asked to change, so that a rollback has to ask it again. */
+  /** Whether the update reached the thing, so that a rollback must update it again. */
   readonly touched: boolean;
-  /** Why it failed. */
+  /** The reason, if the update failed. */
   readonly reason?: string;
 }
 
 type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted'> &
   Partial<Pick<ResourceState, 'attributes' | 'noEcho'>>;
 
-/** How a resource's statuses begin: `UPDATE_ROLLBACK` where it is rolled back on its own, without its stack. */
+/** The prefix of a resource's statuses. It is `UPDATE_ROLLBACK` if the resource is rolled back without its stack. */
 export type UpdateKind = 'UPDATE' | 'UPDATE_ROLLBACK';
 
 export class StackOperation {
-  /** @param events where the operation's events go; a nested stack's go to those of its root */
+  /** @param events collects the operation's events. A nested stack shares the list of its root stack. */
   constructor(
     public readonly stack: StackState,
     public readonly settings: OperationSettings,
@@ -84,7 +84,7 @@ export class StackOperation {
     this.emit({ logicalId: stack.stackName, type: STACK_TYPE, status, physicalId: stack.stackId, reason });
   }
 
-  /** @returns why it failed; undefined = it was created */
+  /** @returns the reason for the failure, or undefined if the resource was created */
   async create({ plan, resource, cancelled }: Step): Promise<string | undefined> {
     this.resourceStatus(resource, 'CREATE_IN_PROGRESS');
     const wanted = await this.evaluated(plan, resource);
@@ -102,7 +102,7 @@ export class StackOperation {
       return outcome.reason;
     }
     this.resourceStatus(resource, 'CREATE_IN_PROGRESS', { physicalId, reason: 'Resource creation Initiated' });
-    this.resourceStatus(resource, 'CREATE_COMPLETE', { physicalId, reason: standInText(outcome) });
+    this.resourceStatus(resource, 'CREATE_COMPLETE', { physicalId, reason: describeStandIn(outcome) });
     return undefined;
   }
 
@@ -112,11 +112,11 @@ export class StackOperation {
       this.resourceStatus(resource, 'UPDATE_FAILED', { physicalId: before.physicalId, reason: wanted });
       return { reason: wanted, touched: false };
     }
-    // A nested stack is always asked: it alone knows whether anything in it changed.
+    // A nested stack is always updated, because only it can determine whether its resources have changed.
     // https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-stack.html ("initiates an update to its nested stacks")
     const isCalledAgain = this.settings.updateUnchanged === true && isCustomResource(resource.type);
-    const isAlwaysAsked = isCalledAgain || resource.type === STACK_TYPE;
-    if (!isAlwaysAsked && sameValue(stringify(wanted.properties), stringify(before.properties))) {
+    const isAlwaysUpdated = isCalledAgain || resource.type === STACK_TYPE;
+    if (!isAlwaysUpdated && isSameValue(stringify(wanted.properties), stringify(before.properties))) {
       this.hold(wanted, before);
       return { touched: false };
     }
@@ -135,12 +135,16 @@ export class StackOperation {
     }
     this.hold(wanted, outcome);
     if (physicalId !== oldId)
-      this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId, reason: this.replacementReason(resource) });
-    this.resourceStatus(resource, 'UPDATE_COMPLETE', { physicalId, reason: standInText(outcome) });
+      this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId, reason: this.describeReplacement(resource) });
+    this.resourceStatus(resource, 'UPDATE_COMPLETE', { physicalId, reason: describeStandIn(outcome) });
     return { touched: true };
   }
 
-  /** Takes a resource back from what it is now to what it was before the update. @returns why it failed */
+  /**
+   * Returns a resource to its state before the update.
+   *
+   * @returns the reason if that failed
+   */
   async updateBack(current: ResourceState, original: ResourceState, kind: UpdateKind): Promise<string | undefined> {
     const { physicalId, properties: oldProperties } = current;
     this.resourceStatus(original, `${kind}_IN_PROGRESS`, { physicalId });
@@ -161,24 +165,28 @@ export class StackOperation {
     return undefined;
   }
 
-  /** Deletes a thing, whether or not the stack still holds it. @returns why it failed */
+  /**
+   * Deletes a thing, whether or not it is still in the stack.
+   *
+   * @returns the reason if that failed
+   */
   async delete(thing: ResourceState, phase: Phase): Promise<string | undefined> {
     const { physicalId } = thing;
     this.resourceStatus(thing, 'DELETE_IN_PROGRESS', { physicalId });
     const request = { ...this.prepare(thing, 'DELETE_IN_PROGRESS', physicalId), phase };
     const outcome = await this.unlessClosed(this.settings.registry(thing.type).delete(request));
-    const reason = outcome.ok ? standInText(outcome) : outcome.reason;
+    const reason = outcome.ok ? describeStandIn(outcome) : outcome.reason;
     this.resourceStatus(thing, outcome.ok ? 'DELETE_COMPLETE' : 'DELETE_FAILED', { physicalId, reason });
     return outcome.ok ? undefined : reason;
   }
 
-  /** Whether the thing is a nested stack whose clean-up waits for this stack's. */
+  /** Whether the thing is a nested stack whose cleanup waits for this stack's. */
   awaitsCleanUp({ logicalId, type, physicalId }: ResourceState): boolean {
     const isHeld = this.stack.resources.get(logicalId)?.physicalId === physicalId;
     return isHeld && this.settings.registry(type).awaitsCleanUp?.(physicalId) === true;
   }
 
-  /** @param thing what the resource is from now on */
+  /** @param thing the resource's new state */
   completeUpdate(resource: PlannedResource, thing: Thing, kind: UpdateKind = 'UPDATE'): void {
     this.hold(resource, thing);
     this.resourceStatus(resource, `${kind}_COMPLETE`, { physicalId: thing.physicalId });
@@ -188,41 +196,41 @@ export class StackOperation {
     this.resourceStatus(thing, 'DELETE_SKIPPED', { physicalId: thing.physicalId });
   }
 
-  /** Providers are all that an operation waits for: when everything closes, it ends here. */
+  /** An operation only ever waits for providers, so this is where it ends when the engine closes. */
   private async unlessClosed(outcome: Promise<Outcome>): Promise<Outcome> {
     return Promise.race([this.settings.closed, outcome]);
   }
 
-  /** What the stack holds under the logical id from now on. @param resource with its properties evaluated */
+  /** Records the thing under the resource's logical ID. The resource's properties must be evaluated. */
   private hold(resource: PlannedResource, thing: Thing): void {
     const { physicalId, attributes = {}, noEcho = false, createFailed, attempted } = thing;
     const held = { ...resource, physicalId, attributes, noEcho, createFailed, attempted };
     this.stack.resources.set(resource.logicalId, held);
   }
 
-  /** @returns the resource with its properties evaluated, or why they cannot be */
+  /** @returns the resource with its properties evaluated, or the reason that the evaluation failed */
   private async evaluated(plan: Plan, resource: PlannedResource): Promise<PlannedResource | string> {
     try {
-      const scope = stackScope(plan, this.stack, this.settings);
+      const scope = createStackScope(plan, this.stack, this.settings);
       const path = `/Resources/${resource.logicalId}/Properties`;
       const evaluated = evaluateMembers(resource.properties, scope, path);
-      const properties = await withSsm(evaluated, this.stack, this.settings);
-      const refusal = this.settings.strict === true ? madeUpIn(properties) : undefined;
-      return refusal ?? { ...resource, properties };
+      const properties = await resolveSsmReferences(evaluated, this.stack, this.settings);
+      const rejection = this.settings.strict === true ? describeSsmStandIns(properties) : undefined;
+      return rejection ?? { ...resource, properties };
     } catch (error) {
       return messageOf(error);
     }
   }
 
-  /** Reports stand-ins among the properties, and makes the request. Its news become events of `status`. */
+  /** Reports stand-ins among the properties, and builds the request. Its reports become events with `status`. */
   private prepare<R extends PlannedResource>(resource: R, status: ResourceStatus, physicalId?: string) {
-    const tell = (news: string) => this.resourceStatus(resource, status, { physicalId, reason: HERE + news });
-    const madeUp = madeUpIn(resource.properties);
-    if (madeUp !== undefined) tell(madeUp);
-    return { ...resource, stack: this.stack, phase: 'forward', tell } as const;
+    const report = (message: string) => this.resourceStatus(resource, status, { physicalId, reason: HERE + message });
+    const standIns = describeSsmStandIns(resource.properties);
+    if (standIns !== undefined) report(standIns);
+    return { ...resource, stack: this.stack, phase: 'forward', report } as const;
   }
 
-  private replacementReason(resource: PlannedResource): string {
+  private describeReplacement(resource: PlannedResource): string {
     return isCustomResource(resource.type)
       ? 'Requested update required the provider to create a new physical resource'
       : 'Requested update requires the creation of a new physical resource; hence creating one.';
@@ -247,6 +255,6 @@ export class StackOperation {
   }
 }
 
-function standInText({ standIn }: Success): string | undefined {
-  return standIn && `${HERE}a stand-in, because ${standIn}`;
+function describeStandIn({ standIn }: Success): string | undefined {
+  return standIn && `${HERE}Using a stand-in. ${standIn}`;
 }

@@ -1,52 +1,53 @@
 /**
- * A template made ready for an operation: parameters and conditions resolved, references checked, order known.
+ * A template that is ready to deploy: its parameters and conditions are resolved, its references are checked, and its
+ * resources are sorted.
  *
- * Everything that CloudFormation would refuse before it touches the stack is refused here.
+ * Anything that CloudFormation would reject before it changes the stack is rejected here.
  */
 import { creationOrder, Dependencies } from './dependency-graph';
-import { PSEUDO_PARAMETERS, StackIdentity, templateScope, unresolved } from './template-scope';
+import { PSEUDO_PARAMETERS, StackIdentity, createTemplateScope, unresolved } from './template-scope';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
-import { conditionOf, evaluateConditions } from '../template/conditions';
+import { getCondition, evaluateConditions } from '../template/conditions';
 import { evaluate, SUPPORTED_FUNCTIONS, unsupported } from '../template/evaluate';
-import { intrinsicCall } from '../template/functions/intrinsic';
+import { parseIntrinsicCall } from '../template/functions/intrinsic';
 import { ParameterValues, resolveParameters } from '../template/parameters';
 import { callsIn, FunctionCall, Reference, referencesOf } from '../template/references';
 import { Scope } from '../template/scope';
 import { OutputDefinition, parseTemplate, ResourceDefinition, Template } from '../template/template';
-import { isList, isObject, sameValue, TemplateError, Value } from '../template/value';
+import { isList, isObject, isSameValue, TemplateError, Value } from '../template/value';
 
-/** A resource as the template wants it, with what the rest of the template makes of it. */
+/** A resource's definition, together with what the rest of the template implies for it. */
 export interface PlannedResource extends Omit<ResourceDefinition, 'dependsOn'> {
-  /** Logical ids, those among them that its properties refer to. */
+  /** The logical IDs of its dependencies, including those that its properties refer to. */
   readonly dependsOn: ReadonlySet<string>;
   /** Names of the attributes that other resources and outputs read. */
   readonly attributesRead: readonly string[];
-  /** Where the template came from: code of functions is found there. */
+  /** The assembly folder of the template, which contains the code of functions. */
   readonly folder: AssemblyFolder;
 }
 
 export interface Plan {
   readonly template: Template;
-  /** Values that were given for parameters, in this deployment or before. */
+  /** The parameter values that were given in this or an earlier deployment. */
   readonly givenParameters: Readonly<Record<string, string>>;
   readonly parameters: ParameterValues;
   readonly conditions: ReadonlyMap<string, boolean>;
-  /** Resources whose condition holds. */
+  /** The resources whose condition is true. */
   readonly resources: ReadonlyMap<string, PlannedResource>;
   readonly outputs: readonly OutputDefinition[];
   readonly dependencies: Dependencies;
-  /** Names of other stacks' exports. */
+  /** The names of the exports that the template imports. */
   readonly imports: ReadonlySet<string>;
-  /** Logical ids, each after its dependencies. */
+  /** Logical IDs, each after its dependencies. */
   readonly order: readonly string[];
 }
 
-/** What a plan is made of. */
+/** The input of a plan. */
 export interface PlanSource {
-  /** As JSON. */
+  /** The template, as parsed JSON. */
   readonly template: unknown;
   readonly folder: AssemblyFolder;
-  /** Values by name; what is left out keeps the value of the plan before, else takes its default. */
+  /** Parameter values by name. An omitted parameter keeps its previous value, or else takes its default. */
   readonly parameters?: Readonly<Record<string, string>>;
   /** Values of SSM parameters, by name. */
   readonly ssm?: ReadonlyMap<string, string>;
@@ -54,9 +55,9 @@ export interface PlanSource {
 
 /**
  * @param before the plan that this one updates
- * @throws TemplateError for what CloudFormation would refuse
+ * @throws TemplateError if CloudFormation would reject the template
  */
-export function makePlan(stack: StackIdentity, source: PlanSource, before?: Plan): Plan {
+export function createPlan(stack: StackIdentity, source: PlanSource, before?: Plan): Plan {
   const { template: json, folder, parameters: given = {}, ssm } = source;
   const template = parseTemplate(json);
   checkFunctions(template.source, '');
@@ -64,38 +65,38 @@ export function makePlan(stack: StackIdentity, source: PlanSource, before?: Plan
   const givenParameters = { ...Object.fromEntries(kept), ...given };
   const parameters = resolveParameters(template.parameters, givenParameters, ssm);
 
-  const known = templateScope(template, parameters, stack);
+  const known = createTemplateScope(template, parameters, stack);
   const conditions = evaluateConditions(template.conditions, known);
-  const scope: Scope = { ...known, condition: (name, path) => conditionOf(conditions, name, path) };
-  const holds = (condition: string | undefined, path: string): boolean =>
+  const scope: Scope = { ...known, condition: (name, path) => getCondition(conditions, name, path) };
+  const isTrue = (condition: string | undefined, path: string): boolean =>
     condition === undefined || scope.condition(condition, path);
   const definitions = new Map(
-    [...template.resources].filter(([id, { condition }]) => holds(condition, `/Resources/${id}`)),
+    [...template.resources].filter(([id, { condition }]) => isTrue(condition, `/Resources/${id}`)),
   );
-  const outputs = [...template.outputs.values()].filter(({ name, condition }) => holds(condition, `/Outputs/${name}`));
+  const outputs = [...template.outputs.values()].filter(({ name, condition }) => isTrue(condition, `/Outputs/${name}`));
 
   const names: Names = { template, resources: definitions };
-  const asks = (value: Value, path: string): readonly FunctionCall[] => callsIn(value, scope.condition, path);
-  const inOutputs = outputs.flatMap(({ name, value }) => asks(value, `/Outputs/${name}/Value`));
+  const findCalls = (value: Value, path: string): readonly FunctionCall[] => callsIn(value, scope.condition, path);
+  const inOutputs = outputs.flatMap(({ name, value }) => findCalls(value, `/Outputs/${name}/Value`));
   checkReferences(inOutputs.flatMap(referencesOf), names, 'Outputs');
   const inResources = new Map(
-    [...definitions].map(([id, { properties }]) => [id, asks(properties, `/Resources/${id}/Properties`)]),
+    [...definitions].map(([id, { properties }]) => [id, findCalls(properties, `/Resources/${id}/Properties`)]),
   );
   const calls = [...inOutputs, ...[...inResources.values()].flat()];
-  const asked = calls.flatMap(referencesOf);
+  const references = calls.flatMap(referencesOf);
   const resources = new Map(
     [...definitions].map(([id, definition]): [string, PlannedResource] => [
       id,
       {
         ...definition,
         folder,
-        dependsOn: dependenciesOf(definition, inResources.get(id)?.flatMap(referencesOf) ?? [], names),
-        attributesRead: [...new Set(asked.flatMap(({ name, attribute = [] }) => (name === id ? attribute : [])))],
+        dependsOn: listDependencies(definition, inResources.get(id)?.flatMap(referencesOf) ?? [], names),
+        attributesRead: [...new Set(references.flatMap(({ name, attribute = [] }) => (name === id ? attribute : [])))],
       },
     ]),
   );
   const dependencies = new Map([...resources].map(([id, { dependsOn }]) => [id, dependsOn]));
-  // They cannot depend on resources.
+  // The name of an import cannot depend on a resource, so it can be evaluated now.
   const imports = new Set(
     calls
       .filter(({ name }) => name === 'Fn::ImportValue')
@@ -117,7 +118,7 @@ export function makePlan(stack: StackIdentity, source: PlanSource, before?: Plan
 
 type Names = Pick<Plan, 'template'> & Pick<Template, 'resources'>;
 
-function dependenciesOf(
+function listDependencies(
   { logicalId, dependsOn }: ResourceDefinition,
   implicit: readonly Reference[],
   names: Names,
@@ -125,16 +126,16 @@ function dependenciesOf(
   checkReferences(implicit, names, 'Resources');
   const undefinedOnes = dependsOn.filter((id) => !names.template.resources.has(id));
   if (undefinedOnes.length > 0) unresolved(undefinedOnes.join(', '), `/Resources/${logicalId}/DependsOn`);
-  // What a condition left out is nothing to wait for.
+  // A resource whose condition is false is not a dependency.
   return new Set([...dependsOn, ...implicit.map(({ name }) => name)].filter((id) => names.resources.has(id)));
 }
 
 function checkReferences(
-  asked: readonly Reference[],
+  references: readonly Reference[],
   { template, resources }: Names,
   block: 'Resources' | 'Outputs',
 ): void {
-  for (const { name, kind, path } of asked) {
+  for (const { name, kind, path } of references) {
     if (resources.has(name)) continue;
     if (kind === 'Fn::GetAtt')
       throw new TemplateError(path, `Template error: instance of Fn::GetAtt references undefined resource ${name}`);
@@ -142,14 +143,14 @@ function checkReferences(
   }
 }
 
-/** Refuses functions that this engine does not evaluate, even where a condition would hide them. */
+/** Rejects functions that this engine does not support, even in a branch that is not taken. */
 function checkFunctions(value: Value, path: string): void {
   if (isList(value)) return value.forEach((member, index) => checkFunctions(member, `${path}/${index}`));
   if (!isObject(value)) return;
-  const name = path === '' ? undefined : intrinsicCall(value, path)?.name;
+  const name = path === '' ? undefined : parseIntrinsicCall(value, path)?.name;
   if (name !== undefined && !SUPPORTED_FUNCTIONS.includes(name)) unsupported(name, path);
   for (const [key, member] of Object.entries(value)) {
-    // Rules and Metadata are not evaluated, and hold functions of their own.
+    // Rules and Metadata are not evaluated, and have their own functions.
     if (path !== '' || !['Rules', 'Metadata', 'Parameters'].includes(key)) checkFunctions(member, `${path}/${key}`);
   }
 }
@@ -160,13 +161,15 @@ function checkFunctions(value: Value, path: string): void {
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks.html
  */
 export function isSamePlan(a: Plan, b: Plan): boolean {
-  const parameters = (plan: Plan): Parameters<typeof sameValue>[0] => Object.fromEntries(plan.parameters);
-  return sameValue(a.template.source, b.template.source) && sameValue(parameters(a), parameters(b));
+  const parameters = (plan: Plan): Parameters<typeof isSameValue>[0] => Object.fromEntries(plan.parameters);
+  return isSameValue(a.template.source, b.template.source) && isSameValue(parameters(a), parameters(b));
 }
 
 /**
- * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-customresource.html (the type cannot change in
- * an update); the words are those of https://github.com/aws-quickstart/quickstart-amazon-eks/issues/361
+ * Checks that an update changes no resource's type. The message is quoted from the second link.
+ *
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-customresource.html
+ * https://github.com/aws-quickstart/quickstart-amazon-eks/issues/361
  *
  * @param held the stack's resources
  * @throws if a resource changes its type

@@ -6,17 +6,17 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-monitor-stack.html
  */
 import { rollBackCreation } from './create-stack';
-import { cleanUp, inDeletionOrder, notHeld, withoutRetained } from './delete-stack';
+import { cleanUp, sortForDeletion, filterRemoved, skipRetained } from './delete-stack';
 import { inParallel } from './dependency-graph';
 import { StackOperation, UpdateKind } from './operation';
 import { ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { STACK_TYPE } from '../events/stack-event';
-import { failedToText } from '../protocol/texts';
+import { describeFailedResources } from '../protocol/texts';
 
 /**
- * @param reason what the stack's own event says
- * @param skipped logical ids that stay as they are: CloudFormation takes their rollback for granted
- * @returns why it failed: the reason of the first resource that did
+ * @param reason the reason in the stack's own event
+ * @param skipped the logical IDs of resources to leave as they are, which CloudFormation treats as rolled back
+ * @returns the reason of the first resource whose rollback failed
  */
 export async function rollBackUpdate(
   operation: StackOperation,
@@ -31,7 +31,7 @@ export async function rollBackUpdate(
   return failure;
 }
 
-/** The same without the status that begins it and the clean-up, as for a nested stack, whose clean-up waits for its root's. */
+/** Rolls back the resources, without the initial status and the cleanup. A nested stack cleans up with its root. */
 export async function restoreResources(
   operation: StackOperation,
   update: UnfinishedUpdate,
@@ -55,21 +55,21 @@ export async function restoreResources(
     },
   });
   if (firstReason === undefined) operation.stackStatus('UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS');
-  else operation.stackStatus('UPDATE_ROLLBACK_FAILED', failedToText('update', failed));
+  else operation.stackStatus('UPDATE_ROLLBACK_FAILED', describeFailedResources('update', failed));
   return firstReason;
 }
 
-/** Deletes what the update made, in the nested stacks too. */
+/** Deletes what the update created, including in nested stacks. */
 export async function cleanUpRollback(
   operation: StackOperation,
   { plan, created, surplus }: UnfinishedUpdate,
 ): Promise<void> {
   const { stack } = operation;
-  const made = [...created].flatMap((id) => stack.resources.get(id) ?? []);
-  for (const { logicalId } of made) stack.resources.delete(logicalId);
-  const things = inDeletionOrder(notHeld(stack, [...surplus, ...made]), plan);
-  // `RetainExceptOnCreate` keeps nothing that this very update made.
-  const due = withoutRetained(
+  const added = [...created].flatMap((id) => stack.resources.get(id) ?? []);
+  for (const { logicalId } of added) stack.resources.delete(logicalId);
+  const things = sortForDeletion(filterRemoved(stack, [...surplus, ...added]), plan);
+  // `RetainExceptOnCreate` does not retain resources that this update created.
+  const due = skipRetained(
     operation,
     things,
     (thing) => (created.has(thing.logicalId) ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain',
@@ -87,7 +87,7 @@ function skip(operation: StackOperation, { before, restored }: UnfinishedUpdate,
   restored.add(id);
 }
 
-/** @returns why it failed */
+/** @returns the reason if the rollback of the resource failed */
 async function restore(operation: StackOperation, update: UnfinishedUpdate, id: string): Promise<string | undefined> {
   const { resources } = operation.stack;
   const original = update.before.get(id);
@@ -110,7 +110,11 @@ async function restore(operation: StackOperation, update: UnfinishedUpdate, id: 
   return undoUpdate(operation, update, { current, original }, 'UPDATE');
 }
 
-/** Rolls back one resource, and notes what the cleanup has to delete. @returns why it failed */
+/**
+ * Rolls back one resource, and records what the cleanup must delete.
+ *
+ * @returns the reason if the rollback failed
+ */
 export async function undoUpdate(
   operation: StackOperation,
   { failed, surplus }: UnfinishedUpdate,
@@ -123,8 +127,8 @@ export async function undoUpdate(
   const { physicalId } = namesOriginal ? original : current;
   const reason = await operation.updateBack({ ...current, physicalId }, original, kind);
   if (reason !== undefined) return reason;
-  // Whatever the stack knew of and does not hold any more is deleted, the original too when the provider answers with another id:
-  // https://github.com/aws/aws-cdk/pull/19188 tells of resources lost so.
+  // Every thing that has left the stack is deleted, even the original if the provider responds with another ID.
+  // https://github.com/aws/aws-cdk/pull/19188 reports resources that were lost this way.
   const known = original.physicalId === current.physicalId ? [original] : [original, current];
   const restoredId = stack.resources.get(id)?.physicalId;
   surplus.push(...known.filter((thing) => thing.physicalId !== restoredId));
@@ -132,11 +136,11 @@ export async function undoUpdate(
 }
 
 /**
- * What a continued rollback may take for granted.
+ * Checks the resources that a continued rollback is asked to skip.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_ContinueUpdateRollback.html (ResourcesToSkip)
  *
- * @param skipped logical ids, and `NestedStackName.LogicalId` for what is in a nested stack
+ * @param skipped logical IDs, or `NestedStackName.LogicalId` for a resource in a nested stack
  * @throws for a resource whose rollback did not fail, and for a nested stack as a whole
  */
 export function checkSkipped(
@@ -151,10 +155,11 @@ export function checkSkipped(
     return !update?.changed.has(logicalId) || update.restored.has(logicalId);
   });
   if (unfit.length > 0)
-    throw new Error(`resourcesToSkip: only resources whose rollback failed can be skipped, got [${unfit.join(', ')}]`);
+    throw new Error(`resourcesToSkip may list only resources whose rollback failed, got [${unfit.join(', ')}].`);
   const nested = skipped.filter((id) => root.resources.get(id)?.type === STACK_TYPE);
   if (nested.length > 0)
     throw new Error(
-      `resourcesToSkip: name what failed in the nested stack, as NestedStackName.LogicalId, got [${nested.join(', ')}]`,
+      `resourcesToSkip cannot list a nested stack, got [${nested.join(', ')}]. ` +
+        'Specify the resource that failed in it, as NestedStackName.LogicalId.',
     );
 }

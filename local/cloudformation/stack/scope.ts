@@ -1,35 +1,34 @@
 /**
- * What a stack's template may ask of the stack while an operation runs: resources as they are at that moment, and exports of its siblings.
+ * Resolves a template's references during an operation, from the current resources and from other stacks.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-getatt.html,
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-importvalue.html,
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-getstackoutput.html
  */
-import { exportedValue } from './outputs';
 import { Plan } from './plan';
-import { ResourceState, StackState } from './stack-state';
-import { templateScope, unresolved } from './template-scope';
+import { listExports, ResourceState, StackState } from './stack-state';
+import { createTemplateScope, unresolved } from './template-scope';
 import { isCustomResource } from '../events/stack-event';
 import { Registry } from '../resources/registry';
-import { conditionOf } from '../template/conditions';
+import { getCondition } from '../template/conditions';
 import { callsIn, referencesOf } from '../template/references';
 import { Scope } from '../template/scope';
 import { UnavailableValueError } from '../template/value';
 
-/** @param stacks by name: they and the providers are asked for what the stack does not know itself */
-export function stackScope(
+/** @param stacks every stack by name, for exports and outputs. The providers supply missing attributes. */
+export function createStackScope(
   { template, parameters, conditions, resources }: Plan,
   stack: StackState,
   { stacks, registry }: { readonly stacks: ReadonlyMap<string, StackState>; readonly registry: Registry },
 ): Scope {
-  const known = templateScope(template, parameters, stack);
-  const held = (logicalId: string, path: string): ResourceState =>
+  const known = createTemplateScope(template, parameters, stack);
+  const getResource = (logicalId: string, path: string): ResourceState =>
     stack.resources.get(logicalId) ?? unresolved(logicalId, path);
-  const condition: Scope['condition'] = (name, path) => conditionOf(conditions, name, path);
+  const condition: Scope['condition'] = (name, path) => getCondition(conditions, name, path);
   const attribute: Scope['attribute'] = (logicalId, name, path) => {
-    const resource = held(logicalId, path);
-    const answered = Object.hasOwn(resource.attributes, name) ? resource.attributes[name] : undefined;
-    return answered ?? registry(resource.type).missingAttribute(resource, name, stack);
+    const resource = getResource(logicalId, path);
+    const value = Object.hasOwn(resource.attributes, name) ? resource.attributes[name] : undefined;
+    return value ?? registry(resource.type).missingAttribute(resource, name, stack);
   };
   return {
     ...known,
@@ -41,14 +40,14 @@ export function stackScope(
         .find(
           ({ name, attribute: of }) =>
             of !== undefined &&
-            !isCustomResource(held(name, path).type) &&
-            held(name, path).attributes[of] === undefined,
+            !isCustomResource(getResource(name, path).type) &&
+            getResource(name, path).attributes[of] === undefined,
         );
       return read?.attribute && attribute(read.name, read.attribute, path);
     },
-    ref: (name, path) => (resources.has(name) ? held(name, path).physicalId : known.ref(name, path)),
+    ref: (name, path) => (resources.has(name) ? getResource(name, path).physicalId : known.ref(name, path)),
     importedValue: (name) => {
-      const value = exportedValue(name, stacks.values());
+      const value = findExport(name, stacks.values());
       if (value === undefined) throw new UnavailableValueError(`No export named ${name} found.`);
       return value;
     },
@@ -60,4 +59,9 @@ export function stackScope(
       return output.value;
     },
   };
+}
+
+/** Returns the value of an export, or undefined if no stack exports that name. */
+function findExport(name: string, stacks: Iterable<StackState>): string | undefined {
+  return [...stacks].map(({ outputs }) => listExports(outputs).get(name)).find((value) => value !== undefined);
 }

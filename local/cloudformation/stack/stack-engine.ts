@@ -1,34 +1,34 @@
 /**
- * CloudFormation's stacks on this machine: which operation a request starts, one after the other.
+ * Manages the local stacks, and decides which operation each call starts.
  *
- * What stands behind resources is a port, so that tests can play a provider in process.
+ * Resource providers are injected, so that tests can fake one in process.
  */
 import { createStack, rollBackCreation } from './create-stack';
 import { deleteStack, Retains, retainsByPolicy } from './delete-stack';
-import { checkUpdate, describe, resultOf, StackDescription, StackResult } from './descriptions';
+import { checkUpdate, describe, toStackResult, StackDescription, StackResult } from './descriptions';
 import { NestedStackProvider, NestedStackSettings } from './nested-stacks';
 import { OperationSettings, StackEngineSettings, StackOperation } from './operation';
-import { refusedOutputs } from './outputs';
+import { findExportConflict } from './outputs';
 import { checkChangedTypes, isSamePlan, PlanSource } from './plan';
 import { checkSkipped, rollBackUpdate } from './roll-back-update';
-import { planNow } from './ssm-parameters';
-import { isPaused, newStack, StackState } from './stack-state';
+import { createPlanWithSsm } from './ssm-parameters';
+import { isPaused, createStackState, StackState } from './stack-state';
 import { partition, StackIdentity } from './template-scope';
 import { updateStack } from './update-stack';
 import { AssemblyStack } from '../assembly/cloud-assembly';
 import { STACK_TYPE, StackEvent } from '../events/stack-event';
 
-/** A stack as it shall be. */
+/** The desired state of a stack. */
 export interface StackSource extends PlanSource, Pick<AssemblyStack, 'stackName' | 'region' | 'accountId'> {
   /** @default true */
   readonly rollback?: boolean;
 }
 
-/** What a stack without an environment gets: the account id of AWS's own examples. */
+/** The environment of an environment-agnostic stack. The account ID is the one in AWS's examples. */
 const DEFAULT_REGION = 'us-east-1';
 const DEFAULT_ACCOUNT_ID = '123456789012';
 
-/** @returns why it failed */
+/** @returns the reason if the operation failed */
 type Work = (operation: StackOperation) => Promise<string | undefined>;
 
 type RunOptions = Partial<Pick<NestedStackSettings, 'skipped' | 'disableRollback'>>;
@@ -39,24 +39,30 @@ export class StackEngine {
 
   constructor(settings: StackEngineSettings) {
     const closed = new Promise<never>((_, reject) => {
-      settings.closing.addEventListener('abort', () => reject(new Error('closed while an operation was under way')));
+      settings.closing.addEventListener('LocalCloudFormation was closed during an operation.', () =>
+        reject(new Error('closed while an operation was under way')),
+      );
     });
-    // There may be no operation.
+    // The engine may close while no operation awaits this promise.
     closed.catch(() => undefined);
     this.settings = { ...settings, closed, stacks: this.stacks };
   }
 
-  /** Creates or updates a stack. @throws for what CloudFormation would refuse before it touches the stack */
+  /**
+   * Creates or updates a stack.
+   *
+   * @throws if CloudFormation would reject the deployment before it changes the stack
+   */
   async deploy(source: StackSource): Promise<StackResult> {
-    const stack = this.existing(source.stackName);
+    const stack = this.findExisting(source.stackName);
     if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED')
       return this.create(source, stack);
     const disableRollback = source.rollback === false;
     checkUpdate(stack, disableRollback);
     const lastPlan = stack.update?.plan ?? stack.plan;
-    const plan = await planNow(stack, source, this.settings, lastPlan);
+    const plan = await createPlanWithSsm(stack, source, this.settings, lastPlan);
     checkChangedTypes(stack.resources, plan);
-    if (!isPaused(stack) && isSamePlan(stack.plan, plan)) return resultOf(stack, [], undefined);
+    if (!isPaused(stack) && isSamePlan(stack.plan, plan)) return toStackResult(stack, [], undefined);
     return this.run(stack, async (operation) => updateStack(operation, plan), { disableRollback });
   }
 
@@ -66,10 +72,10 @@ export class StackEngine {
    * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_RollbackStack.html
    */
   async rollback(stackName: string): Promise<StackResult> {
-    const stack = this.known(stackName);
+    const stack = this.getStack(stackName);
     const { update, status } = stack;
     if (stack.parentId !== undefined) {
-      throw new Error(`stackName: ${stackName} is a nested stack. Roll back its root stack.`);
+      throw new Error(`${stackName} is a nested stack. Roll back its root stack.`);
     }
     if (!isPaused(stack) && status !== 'UPDATE_ROLLBACK_FAILED') {
       throw new Error(`${stackName} is in ${status} state, so there is nothing to roll back.`);
@@ -81,12 +87,12 @@ export class StackEngine {
     );
   }
 
-  /** @param skipped logical ids, and `NestedStackName.LogicalId` for what is in a nested stack */
+  /** @param skipped logical IDs, or `NestedStackName.LogicalId` for a resource in a nested stack */
   async continueUpdateRollback(stackName: string, skipped: readonly string[]): Promise<StackResult> {
-    const stack = this.known(stackName);
+    const stack = this.getStack(stackName);
     const { update, parentId } = stack;
     if (parentId !== undefined)
-      throw new Error(`stackName: ${stackName} is nested; continue the rollback of its root stack`);
+      throw new Error(`${stackName} is a nested stack. Continue the rollback of its root stack.`);
     if (stack.status !== 'UPDATE_ROLLBACK_FAILED' || update === undefined) {
       throw new Error(`Stack:${stack.stackId} is in ${stack.status} state and can not continue its rollback.`);
     }
@@ -96,42 +102,44 @@ export class StackEngine {
   }
 
   /**
-   * Deletes a stack; one that does not exist is deleted already.
+   * Deletes a stack. A stack that does not exist counts as deleted.
    *
-   * @param retained logical ids that leave the stack without a Delete
-   * @throws if something is to be retained that the stack does not hold, or no deletion failed before, and while another stack imports what this one exports
+   * @param retained the logical IDs of resources that leave the stack without a Delete
+   * @throws if `retained` names an unknown resource or no deletion has failed, or if another stack imports an export
    */
   async destroy(stackName: string, retained: readonly string[] = []): Promise<StackResult> {
-    const stack = this.existing(stackName);
+    const stack = this.findExisting(stackName);
     if (stack === undefined) return { stackName, status: 'DELETE_COMPLETE', failed: false, events: [], outputs: {} };
     if (retained.length > 0 && stack.status !== 'DELETE_FAILED') {
       throw new Error(
-        `retainResources: only a stack in DELETE_FAILED state can leave resources behind, ${stackName} is in ${stack.status}`,
+        `retainResources requires a stack in DELETE_FAILED state, but ${stackName} is in ${stack.status}. ` +
+          'Delete the stack without it first.',
       );
     }
-    const strangers = retained.filter((id) => !stack.resources.has(id) && !stack.plan.resources.has(id));
-    if (strangers.length > 0) {
+    const unknown = retained.filter((id) => !stack.resources.has(id) && !stack.plan.resources.has(id));
+    if (unknown.length > 0) {
       throw new Error(
-        `retainResources: expected logical ids of ${stackName}, got [${strangers.join(', ')}]; it holds [${[...stack.resources.keys()].join(', ')}]`,
+        `retainResources lists [${unknown.join(', ')}], which ${stackName} does not contain. ` +
+          `Its logical IDs are [${[...stack.resources.keys()].join(', ')}].`,
       );
     }
-    const refusal = refusedOutputs(stack, this.stacks.values());
-    if (refusal !== undefined) throw new Error(refusal);
+    const conflict = findExportConflict(stack, this.stacks.values());
+    if (conflict !== undefined) throw new Error(conflict);
     const retains: Retains = (policy, id) => retained.includes(id) || retainsByPolicy(policy, id);
     return this.run(stack, async (operation) => deleteStack(operation, { retains }));
   }
 
-  /** @throws if there never was such a stack */
+  /** @throws if the stack was never deployed */
   describe(stackName: string): StackDescription {
-    return describe(this.known(stackName));
+    return describe(this.getStack(stackName));
   }
 
-  /** Everything that this engine knows. */
+  /** Returns the state of every stack. */
   save(): readonly StackState[] {
     return [...this.stacks.values()];
   }
 
-  /** Takes over what was saved: its functions, their configurations and subscriptions exist again. */
+  /** Loads saved stacks, and restores their functions, invocation settings and subscriptions. */
   load(stacks: readonly StackState[]): void {
     for (const stack of stacks) {
       this.stacks.set(stack.stackName, stack);
@@ -142,7 +150,7 @@ export class StackEngine {
     }
   }
 
-  /** @returns undefined for a stack that was never deployed; a deleted one is found */
+  /** @returns the stack, even a deleted one, or undefined if it was never deployed */
   find(stackName: string): StackDescription | undefined {
     const stack = this.stacks.get(stackName);
     return stack && describe(stack);
@@ -156,10 +164,10 @@ export class StackEngine {
     };
   }
 
-  /** @param failed an earlier creation: as `cdk deploy` does, it is deleted first */
+  /** @param failed a stack whose creation failed earlier. It is deleted first, as `cdk deploy` does. */
   private async create(source: StackSource, failed?: StackState): Promise<StackResult> {
-    const identity = this.newIdentity(source);
-    const stack = newStack(identity, await planNow(identity, source, this.settings));
+    const identity = this.createIdentity(source);
+    const stack = createStackState(identity, await createPlanWithSsm(identity, source, this.settings));
     const deletion = failed && (await this.destroy(failed.stackName));
     if (deletion?.failed === true) return deletion;
     this.stacks.set(stack.stackName, stack);
@@ -167,7 +175,7 @@ export class StackEngine {
     return { ...creation, events: [...(deletion?.events ?? []), ...creation.events] };
   }
 
-  private newIdentity(source: StackSource): StackIdentity {
+  private createIdentity(source: StackSource): StackIdentity {
     const { stackName } = source;
     const { region, accountId } = this.chooseEnvironment(source);
     return {
@@ -178,13 +186,13 @@ export class StackEngine {
     };
   }
 
-  private known(stackName: string): StackState {
+  private getStack(stackName: string): StackState {
     const stack = this.stacks.get(stackName);
-    if (stack === undefined) throw new Error(`stackName: Stack with id ${stackName} does not exist; deploy it first`);
+    if (stack === undefined) throw new Error(`Stack with id ${stackName} does not exist. Deploy it first.`);
     return stack;
   }
 
-  private existing(stackName: string): StackState | undefined {
+  private findExisting(stackName: string): StackState | undefined {
     const stack = this.stacks.get(stackName);
     return stack?.status === 'DELETE_COMPLETE' ? undefined : stack;
   }
@@ -200,6 +208,6 @@ export class StackEngine {
     });
     const registry = (type: string) => (type === STACK_TYPE ? nested : this.settings.registry(type));
     const settings: OperationSettings = { ...this.settings, registry, disableRollback };
-    return resultOf(root, events, await work(new StackOperation(root, settings, events)));
+    return toStackResult(root, events, await work(new StackOperation(root, settings, events)));
   }
 }

@@ -1,15 +1,15 @@
-/** What a stack is between two operations. */
+/** The state of a stack between operations. State files store these fields by name, so do not rename them. */
 import { Plan, PlannedResource } from './plan';
 import { StackIdentity } from './template-scope';
 import { StackEvent, StackStatus } from '../events/stack-event';
 import { ValueObject } from '../template/value';
 
-/** One physical thing that the stack holds under a logical id. Its properties are evaluated. */
+/** The physical thing behind a logical ID. Its properties are evaluated. */
 export interface ResourceState extends PlannedResource {
   readonly physicalId: string;
   /** What `Fn::GetAtt` reads. */
   readonly attributes: ValueObject;
-  /** The provider asked that attributes be masked wherever the resource is shown. */
+  /** Whether the provider asked to mask the attributes wherever the resource is shown. */
   readonly noEcho: boolean;
   /** Its Create failed, so a retry creates it again. */
   readonly createFailed?: true;
@@ -17,7 +17,7 @@ export interface ResourceState extends PlannedResource {
   readonly attempted?: ValueObject;
 }
 
-/** An update until its clean-up is over: what it did so far, and how far the way back went. */
+/** The progress of an update and of its rollback, kept until the cleanup is over. */
 export interface UnfinishedUpdate {
   readonly plan: Plan;
   readonly oldPlan: Plan;
@@ -26,27 +26,27 @@ export interface UnfinishedUpdate {
   /** The stack's outputs before the update. */
   readonly outputs: ReadonlyMap<string, StackOutput>;
   readonly created: Set<string>;
-  /** Asked to change, whether or not that went well. */
+  /** The resources that received an update, whether or not it succeeded. */
   readonly changed: Set<string>;
-  /** Asked to change, and failed. */
+  /** The resources whose update failed. */
   readonly failed: Set<string>;
-  /** Logical ids that are as they were before the update. */
+  /** The resources that have been rolled back. */
   readonly restored: Set<string>;
-  /** Things that the stack does not hold any more, to be deleted at the end. */
+  /** The things that have left the stack, which the cleanup deletes. */
   readonly surplus: ResourceState[];
-  /** It retries a creation that failed without rollback: there is no stable state to return to. */
+  /** The update retries a creation that failed without rollback, so there is no stable state to return to. */
   readonly retriesCreation?: true;
 }
 
 export interface StackState extends StackIdentity {
   status: StackStatus;
   statusReason?: string;
-  /** What the resources stand for. */
+  /** The plan that the resources were deployed from. */
   plan: Plan;
   readonly resources: Map<string, ResourceState>;
-  /** Id of the stack that this one is nested in; undefined = it is a root. */
+  /** The ID of the parent stack, or undefined for a root stack. */
   readonly parentId?: string;
-  /** Also in `UPDATE_ROLLBACK_FAILED` and `UPDATE_FAILED`. */
+  /** The update in progress. It is also kept in `UPDATE_ROLLBACK_FAILED` and `UPDATE_FAILED`. */
   update?: UnfinishedUpdate;
   outputs: ReadonlyMap<string, StackOutput>;
   /** Oldest first, from the event of the last stable state on. Earlier versions did not save them. */
@@ -63,11 +63,19 @@ export interface StackOutput {
   readonly exportName?: string;
 }
 
-export function newStack(identity: StackIdentity, plan: Plan, parentId?: string): StackState {
+export function createStackState(identity: StackIdentity, plan: Plan, parentId?: string): StackState {
   return { ...identity, plan, parentId, status: 'CREATE_IN_PROGRESS', resources: new Map(), outputs: new Map() };
 }
 
 /** Whether a deployment without rollback has failed, and nothing has followed yet. */
 export function isPaused({ status }: StackState): boolean {
   return status === 'CREATE_FAILED' || status === 'UPDATE_FAILED';
+}
+
+/** Returns the values of the exported outputs, by export name. */
+export function listExports(outputs: ReadonlyMap<string, StackOutput>): ReadonlyMap<string, string> {
+  const named = [...outputs.values()].flatMap(({ exportName, value }): [string, string][] =>
+    exportName === undefined ? [] : [[exportName, value]],
+  );
+  return new Map(named);
 }

@@ -1,6 +1,6 @@
 /**
- * The file that keeps stacks from one command to the next, and what lies beside it: the code of its functions
- * (`.code`), and the lock of the command that works on it (`.lock`).
+ * The state file, which keeps stacks from one command to the next. Beside it are a folder with the code of its
+ * functions (`.code`) and the lock of the command that is using it (`.lock`).
  */
 import {
   constants,
@@ -23,30 +23,30 @@ import { isRecord, jsonOrText, messageOf } from '../../json';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { findAsset } from '../assembly/function-code';
 import { StackStatus } from '../events/stack-event';
-import { membersOf } from '../template/value';
+import { toMembers } from '../template/value';
 
 /** Readable and writable by its owner alone. */
 const PRIVATE = 0o600;
 
-/** Where the code of a state file's functions is kept. */
-export function codeFolder(file: string): string {
-  return `${realFile(file)}.code`;
+/** Returns the folder that keeps the code of a state file's functions. */
+export function getCodeFolder(file: string): string {
+  return `${resolveFile(file)}.code`;
 }
 
-/** @throws for a file that `writeStateFile` of this or an earlier version has not written */
+/** @throws unless this or an earlier version of the package wrote the file */
 export function readStateFile(file: string): SavedState {
-  const fix = 'give the file that deploy has written: a new one knows nothing of what is deployed';
+  const fix = 'Specify the file that deploy wrote, because a new file would not contain the deployed stacks.';
   let state: SavedState | undefined;
   try {
-    state = stateOfText(readFileSync(file, 'utf8'), dirname(resolve(file)));
+    state = parseState(readFileSync(file, 'utf8'), dirname(resolve(file)));
   } catch (cause) {
-    throw new Error(`"${file}" cannot be read: ${messageOf(cause)}; ${fix}`, { cause });
+    throw new Error(`Cannot read "${file}" (${messageOf(cause)}). ${fix}`, { cause });
   }
   if (state !== undefined) return state;
-  throw new Error(`"${file}" holds no stacks, or those of a newer version of this package; ${fix}`);
+  throw new Error(`"${file}" is not a state file, or a newer version of this package wrote it. ${fix}`);
 }
 
-/** From each of these statuses a stack can be deployed, deleted or rolled back, with all that it holds. */
+/** The status that replaces an interrupted one. From each, the stack can be deployed, deleted or rolled back. */
 const AFTER_AN_INTERRUPTION: Partial<Record<StackStatus, StackStatus>> = {
   CREATE_IN_PROGRESS: 'ROLLBACK_FAILED',
   ROLLBACK_IN_PROGRESS: 'ROLLBACK_FAILED',
@@ -57,8 +57,8 @@ const AFTER_AN_INTERRUPTION: Partial<Record<StackStatus, StackStatus>> = {
   DELETE_IN_PROGRESS: 'DELETE_FAILED',
 };
 
-/** The stacks as they are if the operation that is under way never continues. */
-export function asInterrupted(stacks: readonly StackState[]): readonly StackState[] {
+/** Returns the stacks as they would be if the running operation never continued. */
+export function markInterrupted(stacks: readonly StackState[]): readonly StackState[] {
   // Under a root that is paused or whose rollback failed, a nested stack keeps waiting for its cleanup.
   const isUnderWay = ({ parentId, status }: StackState): boolean => {
     const parent = stacks.find(({ stackId }) => stackId === parentId);
@@ -69,22 +69,22 @@ export function asInterrupted(stacks: readonly StackState[]): readonly StackStat
   );
 }
 
-/** Whatever ends the process meanwhile, the file is the old one or the new one, and its code is there. */
+/** Writes atomically. If the process dies, the file has the old or the new state, and that state's code exists. */
 export function writeStateFile(file: string, state: SavedState): void {
-  const target = realFile(file);
-  const folder = codeFolder(file);
+  const target = resolveFile(file);
+  const folder = getCodeFolder(file);
   const kept = keepCode(state.stacks, folder);
-  const text = textOfState(state, dirname(resolve(file)));
-  replace(target, (draft) => writeFileSync(draft, text, { mode: PRIVATE }));
+  const json = serializeState(state, dirname(resolve(file)));
+  replace(target, (draft) => writeFileSync(draft, json, { mode: PRIVATE }));
   if (kept.size === 0) return rmSync(folder, { recursive: true, force: true });
   const others = readdirSync(folder).filter((name) => /^[.]?asset[.]/.test(name) && !kept.has(name));
   for (const name of others) rmSync(join(folder, name), { recursive: true });
 }
 
 /**
- * Copies the code of functions: an assembly may be removed and built anew, and a rollback runs the old code.
+ * Copies the code of functions, because the assembly may be rebuilt and a rollback needs the old code.
  *
- * @returns names of all that the stacks need
+ * @returns the names of the assets that the stacks need
  */
 function keepCode(stacks: readonly StackState[], folder: string): ReadonlySet<string> {
   const kept = new Set<string>();
@@ -98,7 +98,7 @@ function keepCode(stacks: readonly StackState[], folder: string): ReadonlySet<st
     properties: { Code: code },
     folder: { directory },
   } of things) {
-    const { S3Key: key } = membersOf(code);
+    const { S3Key: key } = toMembers(code);
     if (type !== 'AWS::Lambda::Function' || typeof key !== 'string') continue;
     const asset = findAsset(key, [directory, folder]);
     if (asset === undefined) continue;
@@ -123,13 +123,13 @@ function replace(target: string, write: (draft: string) => void): void {
 }
 
 /**
- * Keeps other commands from working on the same stacks. The lock of a process that has died is taken over.
+ * Prevents other commands from using the same stacks. It takes over the lock of a process that has died.
  *
- * @returns what ends it
- * @throws while another process holds it
+ * @returns a function that releases the lock
+ * @throws if another process holds the lock
  */
 export function lockStateFile(file: string): () => void {
-  const lock = `${realFile(file)}.lock`;
+  const lock = `${resolveFile(file)}.lock`;
   const holder = existsSync(lock) ? jsonOrText(readFileSync(lock, 'utf8')) : undefined;
   const isOurs = isRecord(holder) && holder.host === hostname();
   if (isOurs && !isRunning(Number(holder.process))) rmSync(lock, { force: true });
@@ -138,8 +138,8 @@ export function lockStateFile(file: string): () => void {
   } catch (cause) {
     if (!existsSync(lock)) throw cause;
     const { process: id, host }: Readonly<Record<string, unknown>> = isRecord(holder) ? holder : {};
-    const fix = `wait until it has ended; if it has, remove "${lock}"`;
-    throw new Error(`"${file}" is in use by process ${String(id)} on ${String(host)}: ${fix}`, { cause });
+    const fix = `Wait until it ends. If it has already ended, remove "${lock}".`;
+    throw new Error(`"${file}" is in use by process ${String(id)} on ${String(host)}. ${fix}`, { cause });
   }
   const unlock = (): void => {
     process.off('exit', unlock);
@@ -153,49 +153,49 @@ function isRunning(processId: number): boolean {
   try {
     return process.kill(processId, 0);
   } catch (error) {
-    // Somebody else's process.
+    // The process exists, but belongs to another user.
     return isRecord(error) && error.code === 'EPERM';
   }
 }
 
-/** A link stays a link. */
-function realFile(file: string): string {
+/** Resolves a symbolic link, so that replacing the file keeps the link. */
+function resolveFile(file: string): string {
   return existsSync(file) ? realpathSync(file) : resolve(file);
 }
 
-/** Another format is another name here, and a file beside state-version-2.ts that reads this one. */
+/** A new format needs a new name here, and a reader for this format beside state-version-2.ts. */
 const FORMAT = 'local-cloudformation/3';
 
 export interface SavedState {
-  /** Where the newest assembly is. */
+  /** The folder of the latest assembly. */
   readonly folder: AssemblyFolder;
   readonly stacks: readonly StackState[];
 }
 
-/** Names of what JSON does not have. */
+/** Keys that mark the types that JSON lacks. */
 const MAP = 'cdk-custom-resource-kit:Map';
 const SET = 'cdk-custom-resource-kit:Set';
 const FOLDER = 'cdk-custom-resource-kit:AssemblyFolder';
 
-/** @param place folder of the file: those of assemblies are written as seen from there */
-export function textOfState(state: SavedState, place: string): string {
+/** @param place the folder of the file. Assembly folders are stored relative to it. */
+export function serializeState(state: SavedState, baseFolder: string): string {
   return JSON.stringify({ format: FORMAT, ...state }, (_, value: unknown) => {
     if (value instanceof Map) return { [MAP]: [...value] };
     if (value instanceof Set) return { [SET]: [...value] };
-    return value instanceof AssemblyFolder ? { [FOLDER]: relative(place, value.directory) } : value;
+    return value instanceof AssemblyFolder ? { [FOLDER]: relative(baseFolder, value.directory) } : value;
   });
 }
 
-/** @returns undefined if the text is none of `textOfState`, or of a newer version */
-export function stateOfText(text: string, place: string): SavedState | undefined {
+/** @returns undefined if the JSON is not a saved state, or has a newer format */
+export function parseState(json: string, baseFolder: string): SavedState | undefined {
   // Some editors begin a file with a byte order mark.
-  const state: unknown = JSON.parse(text.replace(/^\uFEFF/, ''), (_, value: unknown) => {
+  const state: unknown = JSON.parse(json.replace(/^\uFEFF/, ''), (_, value: unknown) => {
     if (!isRecord(value)) return value;
     if (Array.isArray(value[MAP])) return new Map(value[MAP]);
     if (Array.isArray(value[SET])) return new Set(value[SET]);
-    return typeof value[FOLDER] === 'string' ? new AssemblyFolder(resolve(place, value[FOLDER])) : value;
+    return typeof value[FOLDER] === 'string' ? new AssemblyFolder(resolve(baseFolder, value[FOLDER])) : value;
   });
-  if (isStateVersion2(state)) return readStateVersion2(state, place);
+  if (isStateVersion2(state)) return readStateVersion2(state, baseFolder);
   const { format, folder, stacks } = isRecord(state) ? state : {};
   const isOurs = format === FORMAT && folder instanceof AssemblyFolder && Array.isArray(stacks);
   return isOurs ? { folder, stacks } : undefined;

@@ -1,9 +1,8 @@
 /**
- * Reads state files of version 2. They hold lists in the place of maps and sets, and repeat nothing of the
- * template.
+ * Reads state files of version 2. They store lists instead of maps and sets, and omit what the template implies.
  */
 import { resolve } from 'node:path';
-import { makePlan, Plan, PlannedResource } from './plan';
+import { createPlan, Plan, PlannedResource } from './plan';
 import { ResourceState, StackOutput, StackState, UnfinishedUpdate } from './stack-state';
 import { isRecord } from '../../json';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
@@ -30,7 +29,7 @@ interface OldRollback extends Record<'created' | 'changed' | 'failed' | 'restore
 }
 
 interface OldStack extends Omit<StackState, 'plan' | 'resources' | 'outputs' | 'update'> {
-  /** Left out until the stack was created. */
+  /** Absent until the stack has been created. */
   readonly plan?: OldPlan;
   readonly givenParameters: Readonly<Record<string, string>>;
   readonly resources: readonly OldResource[];
@@ -38,7 +37,7 @@ interface OldStack extends Omit<StackState, 'plan' | 'resources' | 'outputs' | '
   readonly rollback?: OldRollback;
 }
 
-/** All folders are written as seen from the file. */
+/** All folders are relative to the file. */
 export interface StateVersion2 {
   readonly assembly: string;
   readonly state: { readonly format: typeof FORMAT; readonly stacks: readonly OldStack[] };
@@ -48,51 +47,51 @@ export function isStateVersion2(value: unknown): value is StateVersion2 {
   return isRecord(value) && isRecord(value.state) && value.state.format === FORMAT;
 }
 
-/** @param place folder of the file */
-export function readStateVersion2({ assembly, state }: StateVersion2, place: string) {
-  const folderAt = (directory: string): AssemblyFolder => new AssemblyFolder(resolve(place, directory));
+/** @param place the folder of the file */
+export function readStateVersion2({ assembly, state }: StateVersion2, baseFolder: string) {
+  const toFolder = (directory: string): AssemblyFolder => new AssemblyFolder(resolve(baseFolder, directory));
   const noPlan: OldPlan = { template: { Resources: {} }, directory: assembly };
   const stacks = state.stacks.map(({ plan: oldPlan = noPlan, givenParameters, ...saved }): StackState => {
     const { resources, outputs, rollback, ...stack } = saved;
-    const planOf = ({ template, directory }: OldPlan): Plan =>
-      makePlan(stack, { template, folder: folderAt(directory), parameters: givenParameters });
-    const plan = planOf(oldPlan);
+    const toPlan = ({ template, directory }: OldPlan): Plan =>
+      createPlan(stack, { template, folder: toFolder(directory), parameters: givenParameters });
+    const plan = toPlan(oldPlan);
     return {
       ...stack,
       plan,
-      resources: resourcesOf(resources, plan, folderAt(oldPlan.directory)),
+      resources: toResources(resources, plan, toFolder(oldPlan.directory)),
       outputs: new Map(outputs),
-      update: rollback && unfinishedUpdate(rollback, planOf, folderAt(rollback.oldPlan.directory)),
+      update: rollback && toUnfinishedUpdate(rollback, toPlan, toFolder(rollback.oldPlan.directory)),
     };
   });
-  return { folder: folderAt(assembly), stacks };
+  return { folder: toFolder(assembly), stacks };
 }
 
-function unfinishedUpdate(
+function toUnfinishedUpdate(
   rollback: OldRollback,
-  planOf: (plan: OldPlan) => Plan,
+  toPlan: (plan: OldPlan) => Plan,
   folder: AssemblyFolder,
 ): UnfinishedUpdate {
-  const oldPlan = planOf(rollback.oldPlan);
+  const oldPlan = toPlan(rollback.oldPlan);
   return {
-    plan: planOf(rollback.plan),
+    plan: toPlan(rollback.plan),
     oldPlan,
-    before: resourcesOf(rollback.before, oldPlan, folder),
+    before: toResources(rollback.before, oldPlan, folder),
     outputs: new Map(rollback.outputs),
     created: new Set(rollback.created),
     changed: new Set(rollback.changed),
     failed: new Set(rollback.failed),
     restored: new Set(rollback.restored),
-    surplus: rollback.surplus.map((resource) => resourceOf(resource, oldPlan, folder)),
+    surplus: rollback.surplus.map((resource) => toResource(resource, oldPlan, folder)),
   };
 }
 
-function resourcesOf(resources: readonly OldResource[], plan: Plan, folder: AssemblyFolder) {
-  return new Map(resources.map((resource) => [resource.logicalId, resourceOf(resource, plan, folder)]));
+function toResources(resources: readonly OldResource[], plan: Plan, folder: AssemblyFolder) {
+  return new Map(resources.map((resource) => [resource.logicalId, toResource(resource, plan, folder)]));
 }
 
-/** @param folder that of the code of a function which the template does not hold any more */
-function resourceOf(resource: OldResource, plan: Plan, folder: AssemblyFolder): ResourceState {
+/** @param folder where to find the code of a function that is no longer in the template */
+function toResource(resource: OldResource, plan: Plan, folder: AssemblyFolder): ResourceState {
   const planned: Partial<PlannedResource> | undefined = plan.resources.get(resource.logicalId);
   return { attributesRead: [], folder, ...planned, ...resource, dependsOn: new Set(resource.dependsOn) };
 }

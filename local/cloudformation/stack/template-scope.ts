@@ -1,5 +1,5 @@
 /**
- * What a template may ask before anything exists: parameters, pseudo parameters and mappings.
+ * Resolves the references that need no resources: parameters, pseudo parameters and mappings.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-ref.html,
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-findinmap.html
@@ -7,9 +7,9 @@
 import { ParameterValues } from '../template/parameters';
 import { Scope } from '../template/scope';
 import { Template } from '../template/template';
-import { membersOf, NO_VALUE, NoValue, TemplateError, Value } from '../template/value';
+import { toMembers, NO_VALUE, NoValue, TemplateError, Value } from '../template/value';
 
-/** What tells a stack from every other. */
+/** The values that identify a stack. */
 export interface StackIdentity {
   readonly stackName: string;
   readonly stackId: string;
@@ -17,13 +17,13 @@ export interface StackIdentity {
   readonly accountId: string;
 }
 
-export function templateScope({ mappings }: Template, parameters: ParameterValues, stack: StackIdentity): Scope {
+export function createTemplateScope({ mappings }: Template, parameters: ParameterValues, stack: StackIdentity): Scope {
   return {
     region: stack.region,
     ref: (name, path) => parameters.get(name) ?? PSEUDO_PARAMETERS.get(name)?.(stack) ?? unresolved(name, path),
     attribute: (logicalId, _, path) => unresolved(logicalId, path),
     condition: (_, path) => unresolved('Fn::If', path),
-    mapping: (map, top, second) => membersOf(membersOf(mappings[map])[top])[second],
+    mapping: (map, top, second) => toMembers(toMembers(mappings[map])[top])[second],
     importedValue: (name, path) => unresolved(name, path),
     stackOutput: ({ stackName }, path) => unresolved(stackName, path),
   };
@@ -32,7 +32,7 @@ export function templateScope({ mappings }: Template, parameters: ParameterValue
 export function unresolved(name: string, path: string, block: 'Resources' | 'Outputs' = 'Resources'): never {
   throw new TemplateError(
     path,
-    `Template format error: Unresolved resource dependencies [${name}] in the ` + `${block} block of the template`,
+    `Template format error: Unresolved resource dependencies [${name}] in the ${block} block of the template`,
   );
 }
 

@@ -1,10 +1,10 @@
 /**
- * Updates a stack: new and changed resources first, then what is not needed any more.
+ * Updates a stack: it creates and updates resources first, then deletes those that are no longer needed.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
  */
-import { goForward } from './create-stack';
-import { cleanUp, inDeletionOrder, notHeld, retainsByPolicy, withoutRetained } from './delete-stack';
+import { applyPlan } from './create-stack';
+import { cleanUp, sortForDeletion, filterRemoved, retainsByPolicy, skipRetained } from './delete-stack';
 import { StackFailure, StackOperation, Step } from './operation';
 import { Plan } from './plan';
 import { rollBackUpdate } from './roll-back-update';
@@ -12,7 +12,7 @@ import { UnfinishedUpdate } from './stack-state';
 import { beginUpdate, createAgain, revertFailedUpdate } from './without-rollback';
 import { STACK_TYPE } from '../events/stack-event';
 
-/** @returns why it failed; undefined = it was updated */
+/** @returns the reason for the failure, or undefined if the stack was updated */
 export async function updateStack(operation: StackOperation, plan: Plan): Promise<string | undefined> {
   const { update, failure } = await updateResources(operation, plan, operation.settings.cancelled);
   if (failure === undefined) await cleanUpUpdate(operation, update);
@@ -22,10 +22,10 @@ export async function updateStack(operation: StackOperation, plan: Plan): Promis
 }
 
 /**
- * The way forward alone, as for a nested stack, whose parent decides what follows: the way back, or the clean-up.
+ * Updates the resources without a rollback or cleanup. For a nested stack, the parent decides which follows.
  *
- * @param cancelled the user or the parent gave up
- * @returns the update, and why it is to be rolled back
+ * @param cancelled aborted when the user or the parent stack cancels
+ * @returns the update, and the failure if it must be rolled back
  */
 export async function updateResources(
   operation: StackOperation,
@@ -37,21 +37,21 @@ export async function updateResources(
   stack.update = update;
   operation.stackStatus('UPDATE_IN_PROGRESS', 'User Initiated');
   const work = async (step: Step) => createOrUpdate(operation, update, step);
-  const failure = await goForward(operation, plan, work, cancelled);
+  const failure = await applyPlan(operation, plan, work, cancelled);
   if (failure !== undefined) return { update, failure };
   stack.plan = plan;
   operation.stackStatus('UPDATE_COMPLETE_CLEANUP_IN_PROGRESS');
   return { update };
 }
 
-/** What follows when all went well, in the nested stacks too: deletes what was replaced and what the template does not hold any more. */
+/** Deletes the replaced and the removed resources after a successful update, including in nested stacks. */
 export async function cleanUpUpdate(operation: StackOperation, update: UnfinishedUpdate): Promise<void> {
   const { stack } = operation;
   const { plan, oldPlan, before, surplus } = update;
   const removed = [...stack.resources.values()].filter(({ logicalId }) => !plan.resources.has(logicalId));
   for (const { logicalId } of removed) stack.resources.delete(logicalId);
-  const things = inDeletionOrder(notHeld(stack, [...before.values(), ...surplus, ...removed]), oldPlan);
-  const old = withoutRetained(operation, things, ({ logicalId, deletionPolicy, createFailed }) =>
+  const things = sortForDeletion(filterRemoved(stack, [...before.values(), ...surplus, ...removed]), oldPlan);
+  const old = skipRetained(operation, things, ({ logicalId, deletionPolicy, createFailed }) =>
     createFailed
       ? deletionPolicy === 'Retain'
       : retainsByPolicy(plan.resources.get(logicalId)?.updateReplacePolicy ?? deletionPolicy, logicalId),
@@ -64,7 +64,7 @@ export async function cleanUpUpdate(operation: StackOperation, update: Unfinishe
   );
 }
 
-/** @returns why it failed */
+/** @returns the reason if the resource failed */
 async function createOrUpdate(
   operation: StackOperation,
   update: UnfinishedUpdate,
@@ -96,7 +96,7 @@ async function createOrUpdate(
     !isNested &&
     (await revertFailedUpdate(operation, update, before));
   if (isReverted && !wasChanged) update.changed.delete(logicalId);
-  // The cleanup knows the things of the last stable state, but not what earlier attempts made of them.
+  // The cleanup covers the things of the last stable state, but not those that earlier attempts created or changed.
   const isReplaced = resources.get(logicalId)?.physicalId !== before.physicalId;
   if (isReplaced && (wasChanged || update.created.has(logicalId))) update.surplus.push(before);
   return reason;

@@ -9,7 +9,7 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/stack-failure-options.html
  */
-import { withoutRetained } from './delete-stack';
+import { skipRetained } from './delete-stack';
 import { StackOperation, Step } from './operation';
 import { Plan } from './plan';
 import { undoUpdate } from './roll-back-update';
@@ -38,7 +38,7 @@ export function beginUpdate(stack: StackState, plan: Plan): UnfinishedUpdate {
 /**
  * Retries a Create that failed in an earlier attempt. See `Variants.retriedCreate`.
  *
- * @returns why it failed
+ * @returns the reason if the retry failed
  */
 export async function createAgain(
   operation: StackOperation,
@@ -50,7 +50,7 @@ export async function createAgain(
     surplus.push(failed);
     return operation.create(step);
   }
-  const [due] = withoutRetained(operation, [failed], ({ deletionPolicy }) => deletionPolicy === 'Retain');
+  const [due] = skipRetained(operation, [failed], ({ deletionPolicy }) => deletionPolicy === 'Retain');
   const reason = due && (await operation.delete(due, 'cleanup'));
   if (reason !== undefined) return reason;
   operation.stack.resources.delete(failed.logicalId);

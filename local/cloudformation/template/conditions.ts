@@ -6,28 +6,28 @@
 import { evaluate } from './evaluate';
 import { Scope } from './scope';
 import { stringify } from './stringify';
-import { isList, isObject, NO_VALUE, sameValue, TemplateError, Value } from './value';
+import { isList, isObject, NO_VALUE, isSameValue, TemplateError, Value } from './value';
 
-/** Fewest and most operands of `Fn::And` and `Fn::Or`. */
-const LEAST_OPERANDS = 2;
-const MOST_OPERANDS = 10;
+/** The minimum and maximum number of operands of `Fn::And` and `Fn::Or`. */
+const MIN_OPERANDS = 2;
+const MAX_OPERANDS = 10;
 
 /**
  * Evaluates every condition.
  *
- * @param scope an object literal that answers parameters, pseudo parameters and mappings; its `condition` is not asked
+ * @param scope an object literal that resolves parameters, pseudo parameters and mappings. Its `condition` is not used.
  */
 export function evaluateConditions(conditions: ReadonlyMap<string, Value>, scope: Scope): ReadonlyMap<string, boolean> {
   const results = new Map<string, boolean>();
-  const underway = new Set<string>();
+  const inProgress = new Set<string>();
 
   const named = (name: string, path: string): boolean => {
     const known = results.get(name);
     if (known !== undefined) return known;
-    const definition = conditionOf(conditions, name, path);
-    if (underway.has(name))
+    const definition = getCondition(conditions, name, path);
+    if (inProgress.has(name))
       throw new TemplateError(path, `Template error: Found circular condition dependency: ${name}`);
-    underway.add(name);
+    inProgress.add(name);
     const result = condition(definition, { ...scope, condition: named }, `/Conditions/${name}`);
     results.set(name, result);
     return result;
@@ -36,13 +36,13 @@ export function evaluateConditions(conditions: ReadonlyMap<string, Value>, scope
   return results;
 }
 
-/** The result, or the definition, of the condition of that name. */
-export function conditionOf<T>(conditions: ReadonlyMap<string, T>, name: string, path: string): T {
+/** Returns the result or the definition of the named condition. */
+export function getCondition<T>(conditions: ReadonlyMap<string, T>, name: string, path: string): T {
   const found = conditions.get(name);
   if (found !== undefined) return found;
   throw new TemplateError(
     path,
-    `Template format error: Unresolved condition dependency ${name} in the ` + 'Conditions block of the template',
+    `Template format error: Unresolved condition dependency ${name} in the Conditions block of the template`,
   );
 }
 
@@ -55,11 +55,11 @@ function condition(value: Value, scope: Scope, path: string): boolean {
     );
   }
   const inside = `${path}/${name}`;
-  const operands = (least: number, most: number): boolean[] => {
-    if (!isList(argument) || argument.length < least || argument.length > most) {
+  const operands = (min: number, max: number): boolean[] => {
+    if (!isList(argument) || argument.length < min || argument.length > max) {
       throw new TemplateError(
         path,
-        `Template error: every ${name} object requires a list of ${least === most ? least : `${least} to ${most}`} conditions`,
+        `Template error: every ${name} object requires a list of ${min === max ? min : `${min} to ${max}`} conditions`,
       );
     }
     return argument.map((operand, index) => condition(operand, scope, `${inside}/${index}`));
@@ -70,11 +70,11 @@ function condition(value: Value, scope: Scope, path: string): boolean {
         throw new TemplateError(path, 'Template error: Condition requires the name of a condition');
       return scope.condition(argument, path);
     case 'Fn::Equals':
-      return equal(argument, scope, inside);
+      return evaluateEquals(argument, scope, inside);
     case 'Fn::And':
-      return operands(LEAST_OPERANDS, MOST_OPERANDS).every(Boolean);
+      return operands(MIN_OPERANDS, MAX_OPERANDS).every(Boolean);
     case 'Fn::Or':
-      return operands(LEAST_OPERANDS, MOST_OPERANDS).some(Boolean);
+      return operands(MIN_OPERANDS, MAX_OPERANDS).some(Boolean);
     case 'Fn::Not':
       return operands(1, 1).every((operand) => !operand);
     default:
@@ -82,7 +82,7 @@ function condition(value: Value, scope: Scope, path: string): boolean {
   }
 }
 
-function equal(argument: Value, scope: Scope, path: string): boolean {
+function evaluateEquals(argument: Value, scope: Scope, path: string): boolean {
   const sides =
     isList(argument) && argument.length === 2
       ? argument.map((side, index) => evaluate(side, scope, `${path}/${index}`))
@@ -90,5 +90,5 @@ function equal(argument: Value, scope: Scope, path: string): boolean {
   const [a, b] = sides;
   if (a === undefined || b === undefined)
     throw new TemplateError(path, 'Template error: every Fn::Equals object requires a list of 2 string parameters.');
-  return a === NO_VALUE || b === NO_VALUE ? a === b : sameValue(stringify(a), stringify(b));
+  return a === NO_VALUE || b === NO_VALUE ? a === b : isSameValue(stringify(a), stringify(b));
 }

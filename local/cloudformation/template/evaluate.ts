@@ -1,21 +1,21 @@
 /**
- * Evaluates a value of a template: intrinsic functions at any depth.
+ * Evaluates a value in a template, with intrinsic functions at any depth.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference.html
  */
-import { Intrinsic, intrinsicCall } from './functions/intrinsic';
+import { Intrinsic, parseIntrinsicCall } from './functions/intrinsic';
 import { listFunctions } from './functions/lists';
 import { lookupFunctions } from './functions/lookups';
-import { textFunctions } from './functions/texts';
+import { stringFunctions } from './functions/texts';
 import { Scope } from './scope';
 import { isList, isObject, NO_VALUE, NoValue, TemplateError, Value, ValueObject } from './value';
 
-const FUNCTIONS: ReadonlyMap<string, Intrinsic> = new Map([...lookupFunctions, ...textFunctions, ...listFunctions]);
+const FUNCTIONS: ReadonlyMap<string, Intrinsic> = new Map([...lookupFunctions, ...stringFunctions, ...listFunctions]);
 
-/** Functions that stand in the Conditions section only. */
+/** The functions that are allowed only in the Conditions section. */
 const CONDITION_FUNCTIONS = ['Fn::Equals', 'Fn::And', 'Fn::Or', 'Fn::Not'];
 
-/** Every function that this engine evaluates, the Conditions section's among them. */
+/** Every function that this engine evaluates, including the condition functions. */
 export const SUPPORTED_FUNCTIONS: readonly string[] = [...FUNCTIONS.keys(), ...CONDITION_FUNCTIONS];
 
 export function unsupported(name: string, path: string): never {
@@ -27,11 +27,11 @@ export function unsupported(name: string, path: string): never {
 }
 
 /**
- * The value with every function replaced by its result.
+ * Returns the value with every function replaced by its result.
  *
- * @returns `NO_VALUE` if the whole value is `AWS::NoValue`; inside objects and lists such members are left out
- * @throws TemplateError for a function that CloudFormation would refuse, naming its path
- * @throws UnavailableValueError for an attribute or export that is not there
+ * @returns `NO_VALUE` if the whole value is `AWS::NoValue`. In objects and lists, such members are omitted.
+ * @throws TemplateError with the path of a function that CloudFormation would reject
+ * @throws UnavailableValueError for a missing attribute or export
  */
 export function evaluate(value: Value, scope: Scope, path: string): Value | NoValue {
   if (isList(value)) {
@@ -40,7 +40,7 @@ export function evaluate(value: Value, scope: Scope, path: string): Value | NoVa
       .filter((member) => member !== NO_VALUE);
   }
   if (!isObject(value)) return value;
-  const call = intrinsicCall(value, path);
+  const call = parseIntrinsicCall(value, path);
   if (call === undefined) return evaluateMembers(value, scope, path);
   const intrinsic = FUNCTIONS.get(call.name) ?? unsupported(call.name, path);
   const inside = `${path}/${call.name}`;
@@ -51,14 +51,15 @@ export function evaluate(value: Value, scope: Scope, path: string): Value | NoVa
       evaluate: (nested, below = '') => evaluate(nested, scope, inside + below),
     });
   } catch (error) {
-    // A stand-in's attribute is a text, where the template may expect a list or a text of a certain form: the text stands for the result, too.
-    const madeUp = error instanceof TemplateError && scope.standIn?.(call.argument, inside);
-    if (madeUp === undefined || madeUp === false) throw error;
-    return madeUp;
+    // A stand-in's attribute is an arbitrary string, but the template may expect a list or a certain format. In that
+    // case, the string also stands in for the function's result.
+    const standIn = error instanceof TemplateError && scope.standIn?.(call.argument, inside);
+    if (standIn === undefined || standIn === false) throw error;
+    return standIn;
   }
 }
 
-/** The same for an object that is no function itself, such as a resource's `Properties`. */
+/** Evaluates an object that is not a function call itself, such as a resource's `Properties`. */
 export function evaluateMembers(value: ValueObject, scope: Scope, path: string): ValueObject {
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, member]) => {

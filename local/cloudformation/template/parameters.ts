@@ -3,7 +3,7 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/parameters-section-structure.html
  */
-import { scalarText } from './stringify';
+import { stringifyScalar } from './stringify';
 import { ParameterDefinition } from './template';
 import { isScalar, TemplateError, Value } from './value';
 
@@ -13,11 +13,11 @@ const SSM_TYPE = /^AWS::SSM::Parameter::Value<(?<inner>.+)>$/;
 export type ParameterValues = ReadonlyMap<string, Value>;
 
 /**
- * The value that `Ref` gives for each parameter.
+ * Returns the value of `Ref` for each parameter.
  *
- * @param given values by name; what is left out takes its default
- * @param ssm values of SSM parameters; what is left out becomes a dynamic reference
- * @throws TemplateError for a missing, unknown or not allowed value
+ * @param given values by name. An omitted parameter takes its default.
+ * @param ssm the values of SSM parameters. An omitted one becomes a dynamic reference.
+ * @throws TemplateError for a value that is missing, unknown or not allowed
  */
 export function resolveParameters(
   definitions: ReadonlyMap<string, ParameterDefinition>,
@@ -34,10 +34,10 @@ export function resolveParameters(
     throw new TemplateError('', `Parameters: [${missing.map(({ name }) => name).join(', ')}] must have values`);
   return new Map(
     [...definitions].map(([name, definition]) => {
-      const text = resolve(definition, given[name]);
+      const raw = resolve(definition, given[name]);
       const inner = SSM_TYPE.exec(definition.type)?.groups?.inner;
-      if (inner === undefined) return [name, typed(definition.type, text)];
-      return [name, typed(inner, ssm.get(text) ?? `{{resolve:ssm:${text}}}`)];
+      if (inner === undefined) return [name, convertToType(definition.type, raw)];
+      return [name, convertToType(inner, ssm.get(raw) ?? `{{resolve:ssm:${raw}}}`)];
     }),
   );
 }
@@ -46,18 +46,18 @@ function resolve(definition: ParameterDefinition, given: string | undefined): st
   const path = `/Parameters/${definition.name}`;
   const value = given ?? definition.default;
   if (!isScalar(value)) throw new TemplateError(path, 'Template format error: Every Default member must be a string.');
-  const text = scalarText(value);
-  const { allowedValues = [text] } = definition;
-  if (allowedValues.some((allowed) => isScalar(allowed) && scalarText(allowed) === text)) return text;
+  const raw = stringifyScalar(value);
+  const { allowedValues = [raw] } = definition;
+  if (allowedValues.some((allowed) => isScalar(allowed) && stringifyScalar(allowed) === raw)) return raw;
   throw new TemplateError(path, `Parameter '${definition.name}' must be one of AllowedValues`);
 }
 
-function typed(type: string, text: string): Value {
+function convertToType(type: string, raw: string): Value {
   const isListType = type === 'CommaDelimitedList' || type.startsWith('List<');
   return isListType
-    ? text
+    ? raw
         .split(',')
         .map((member) => member.trim())
         .filter((member) => member !== '')
-    : text;
+    : raw;
 }

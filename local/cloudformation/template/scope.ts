@@ -1,9 +1,9 @@
 import type { NoValue, Value } from './value';
 
 /**
- * What a template's functions may ask while a value is evaluated.
+ * Resolves the references of intrinsic functions while a value is evaluated.
  *
- * `path` is where in the template the question stands, for errors.
+ * Each `path` is the location of the reference in the template, for error messages.
  */
 export interface Scope {
   readonly region: string;
@@ -11,15 +11,15 @@ export interface Scope {
   ref(name: string, path: string): Value | NoValue;
   /** `Fn::GetAtt`. */
   attribute(logicalId: string, name: string, path: string): Value;
-  /** The first stand-in among the attributes that the value reads; absent = there can be none. */
+  /** Returns the first stand-in among the attributes that the value reads. Scopes without resources omit it. */
   standIn?(value: Value, path: string): Value | undefined;
   /** A named condition of the template. */
   condition(name: string, path: string): boolean;
-  /** `Fn::FindInMap`; undefined = no such entry. */
+  /** `Fn::FindInMap`: an entry of a mapping, or undefined if there is none. */
   mapping(map: string, topLevelKey: string, secondLevelKey: string): Value | undefined;
   /** `Fn::ImportValue`: an export of another stack. */
   importedValue(name: string, path: string): Value;
-  /** `Fn::GetStackOutput`: an output of another stack, of the account. */
+  /** `Fn::GetStackOutput`: an output of another stack in the account. */
   stackOutput(
     output: { readonly stackName: string; readonly outputName: string; readonly region: string },
     path: string,

@@ -1,4 +1,4 @@
-/** A template, parsed: its sections as maps, every member of a known type. */
+/** Parses a template into typed maps of its sections. */
 import { isList, isObject, TemplateError, toValueObject, Value, ValueObject } from './value';
 import { RESOURCE_TYPE } from '../../../src/wire';
 
@@ -30,7 +30,7 @@ export interface OutputDefinition {
 }
 
 export interface Template {
-  /** The template as it was given, for telling whether an update changes anything. */
+  /** The original template, used to detect whether an update changes anything. */
   readonly source: ValueObject;
   readonly parameters: ReadonlyMap<string, ParameterDefinition>;
   readonly mappings: ValueObject;
@@ -40,32 +40,32 @@ export interface Template {
 }
 
 /**
- * Parses a template. `Rules` and `Metadata` are left aside: they check what an account holds (`CheckBootstrapVersion`).
+ * Parses a template. `Rules` and `Metadata` are ignored, because they check a real account (`CheckBootstrapVersion`).
  *
- * @throws TemplateError for null values, an unnamed type, a member of the wrong kind
+ * @throws TemplateError for a null value, a missing type, or a member of the wrong type
  */
 export function parseTemplate(json: unknown): Template {
   const source = toValueObject(json);
-  const resources = section(source, 'Resources', parseResource);
+  const resources = parseSection(source, 'Resources', parseResource);
   if (resources.size === 0)
     throw new TemplateError('', 'Template format error: At least one Resources member must be defined.');
   return {
     source,
-    parameters: section(source, 'Parameters', parseParameter),
-    mappings: objectAt(source, 'Mappings', ''),
-    conditions: new Map(Object.entries(objectAt(source, 'Conditions', ''))),
+    parameters: parseSection(source, 'Parameters', parseParameter),
+    mappings: readObject(source, 'Mappings', ''),
+    conditions: new Map(Object.entries(readObject(source, 'Conditions', ''))),
     resources,
-    outputs: section(source, 'Outputs', parseOutput),
+    outputs: parseSection(source, 'Outputs', parseOutput),
   };
 }
 
-function section<T>(
+function parseSection<T>(
   template: ValueObject,
   name: string,
   parse: (name: string, definition: ValueObject, path: string) => T,
 ): ReadonlyMap<string, T> {
   return new Map(
-    Object.entries(objectAt(template, name, '')).map(([key, definition]) => {
+    Object.entries(readObject(template, name, '')).map(([key, definition]) => {
       const path = `/${name}/${key}`;
       if (!isObject(definition)) throw new TemplateError(path, 'Template format error: expected an object');
       return [key, parse(key, definition, path)];
@@ -74,7 +74,7 @@ function section<T>(
 }
 
 function parseResource(logicalId: string, definition: ValueObject, path: string): ResourceDefinition {
-  const type = stringAt(definition, 'Type', path);
+  const type = readString(definition, 'Type', path);
   if (type === undefined)
     throw new TemplateError(path, 'Template format error: Every Resources object must contain a Type member.');
   if (type.startsWith('Custom::') && !RESOURCE_TYPE.test(type)) {
@@ -83,16 +83,16 @@ function parseResource(logicalId: string, definition: ValueObject, path: string)
   return {
     logicalId,
     type,
-    properties: objectAt(definition, 'Properties', path),
+    properties: readObject(definition, 'Properties', path),
     dependsOn: dependsOn(definition, path),
-    condition: stringAt(definition, 'Condition', path),
-    deletionPolicy: policyAt(definition, 'DeletionPolicy', path),
-    updateReplacePolicy: policyAt(definition, 'UpdateReplacePolicy', path),
+    condition: readString(definition, 'Condition', path),
+    deletionPolicy: readPolicy(definition, 'DeletionPolicy', path),
+    updateReplacePolicy: readPolicy(definition, 'UpdateReplacePolicy', path),
   };
 }
 
 function parseParameter(name: string, definition: ValueObject, path: string): ParameterDefinition {
-  const type = stringAt(definition, 'Type', path);
+  const type = readString(definition, 'Type', path);
   if (type === undefined)
     throw new TemplateError(path, 'Template format error: Every Parameters object must contain a Type member.');
   const allowed = definition.AllowedValues;
@@ -111,24 +111,24 @@ function parseOutput(name: string, definition: ValueObject, path: string): Outpu
   return {
     name,
     value,
-    condition: stringAt(definition, 'Condition', path),
-    exportName: objectAt(definition, 'Export', path).Name,
+    condition: readString(definition, 'Condition', path),
+    exportName: readObject(definition, 'Export', path).Name,
   };
 }
 
 function dependsOn({ DependsOn: given = [] }: ValueObject, path: string): readonly string[] {
   const members = isList(given) ? given : [given];
   if (members.every((member) => typeof member === 'string')) return members;
-  const words = 'Template format error: Every DependsOn value must be a string or a list of strings';
-  throw new TemplateError(`${path}/DependsOn`, words);
+  const message = 'Template format error: Every DependsOn value must be a string or a list of strings';
+  throw new TemplateError(`${path}/DependsOn`, message);
 }
 
-function policyAt(
+function readPolicy(
   definition: ValueObject,
   key: 'DeletionPolicy' | 'UpdateReplacePolicy',
   path: string,
 ): DeletionPolicy {
-  const value = stringAt(definition, key, path) ?? 'Delete';
+  const value = readString(definition, key, path) ?? 'Delete';
   switch (value) {
     case 'Delete':
     case 'Retain':
@@ -140,14 +140,14 @@ function policyAt(
   }
 }
 
-function stringAt(definition: ValueObject, key: string, path: string): string | undefined {
+function readString(definition: ValueObject, key: string, path: string): string | undefined {
   const value = definition[key];
   if (value !== undefined && typeof value !== 'string')
     throw new TemplateError(`${path}/${key}`, `Template format error: ${key} must be a string`);
   return value;
 }
 
-function objectAt(definition: ValueObject, key: string, path: string): ValueObject {
+function readObject(definition: ValueObject, key: string, path: string): ValueObject {
   const value = definition[key] ?? {};
   if (!isObject(value)) throw new TemplateError(`${path}/${key}`, `Template format error: ${key} must be an object`);
   return value;

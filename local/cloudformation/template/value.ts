@@ -1,7 +1,7 @@
 /**
- * What a template is made of: JSON without null.
+ * The values of a template: JSON without null.
  *
- * Parsed once from `unknown`; everything after works on `Value`.
+ * They are parsed once from `unknown`, and all later code works on `Value`.
  */
 import { canonicalJson } from '../../../src/wire/hash';
 import { isRecord } from '../../json';
@@ -12,12 +12,12 @@ export interface ValueObject {
   readonly [key: string]: Value;
 }
 
-/** What `AWS::NoValue` evaluates to: the key or the list member that holds it is left out. */
+/** The result of `AWS::NoValue`. A key or list member with this value is omitted. */
 export const NO_VALUE = Symbol('AWS::NoValue');
 export type NoValue = typeof NO_VALUE;
 
 /** https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1378 */
-const NULL_REFUSED = "'null' values are not allowed in templates";
+const NULL_NOT_ALLOWED = "'null' values are not allowed in templates";
 
 export function isScalar(value: unknown): value is Scalar {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
@@ -31,15 +31,15 @@ export function isObject(value: Value): value is ValueObject {
   return typeof value === 'object' && !Array.isArray(value);
 }
 
-/** The members of a value; anything but an object has none. */
-export function membersOf(value: Value | undefined): ValueObject {
+/** Returns the value if it is an object, and otherwise an empty object. */
+export function toMembers(value: Value | undefined): ValueObject {
   return value !== undefined && isObject(value) ? value : {};
 }
 
 /**
  * Parses `value` to a `Value`.
  *
- * Null is refused wherever it stands, as CloudFormation does.
+ * Like CloudFormation, it rejects null at any depth.
  *
  * @throws TemplateError `[/Resources/Thing/Properties/Name] 'null' values are not allowed in templates`
  */
@@ -47,33 +47,39 @@ export function toValue(value: unknown, path = ''): Value {
   if (isScalar(value)) return value;
   if (Array.isArray(value)) return value.map((member: unknown, index) => toValue(member, `${path}/${index}`));
   if (isRecord(value)) return toValueObject(value, path);
-  if (value === null) throw new TemplateError(path, NULL_REFUSED);
-  throw new TemplateError(path, `expected a JSON value, got ${typeof value}`);
+  if (value === null) throw new TemplateError(path, NULL_NOT_ALLOWED);
+  throw new TemplateError(path, `The value must be JSON, got ${typeof value}.`);
 }
 
-/** The same for an object; `undefined` is an empty one, so that absent sections of a template need no special case. */
+/** Parses an object. `undefined` becomes an empty one, so that absent sections of a template need no special case. */
 export function toValueObject(value: unknown, path = ''): ValueObject {
   if (value === undefined) return {};
-  if (value === null) throw new TemplateError(path, NULL_REFUSED);
+  if (value === null) throw new TemplateError(path, NULL_NOT_ALLOWED);
   if (!isRecord(value))
-    throw new TemplateError(path, `expected an object, got ${Array.isArray(value) ? 'a list' : typeof value}`);
+    throw new TemplateError(
+      path,
+      `The value must be an object, got ${Array.isArray(value) ? 'a list' : typeof value}.`,
+    );
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, toValue(member, `${path}/${key}`)]));
 }
 
-/** Whether two values are the same; the order of keys does not count. */
-export function sameValue(a: Value | undefined, b: Value | undefined): boolean {
+/** Whether two values are equal, ignoring the order of keys. */
+export function isSameValue(a: Value | undefined, b: Value | undefined): boolean {
   return canonicalJson(a) === canonicalJson(b);
 }
 
 /**
- * A template that CloudFormation would refuse before it touches the stack.
+ * The error for a template that CloudFormation would reject before it changes the stack.
  *
- * The message is `[/path/in/the/template] ` and then CloudFormation's own words where they are known.
+ * The message starts with `[/path/in/the/template] `, followed by CloudFormation's own message where that is known.
  */
 export class TemplateError extends Error {
   public override readonly name = 'TemplateError';
 
-  /** @param path where in the template, for instance `/Resources/Thing/Properties/Name`; empty = the whole template */
+  /**
+   * @param path the location in the template, such as `/Resources/Thing/Properties/Name`, or empty for the whole
+   * template
+   */
   constructor(
     public readonly path: string,
     words: string,
@@ -83,9 +89,10 @@ export class TemplateError extends Error {
 }
 
 /**
- * A value that cannot be had while an operation runs: an attribute that a custom resource did not answer, a missing export.
+ * A value is unavailable during an operation, such as an attribute that a custom resource did not return, or a missing
+ * export.
  *
- * It fails the resource that asked for it, and so the stack.
+ * This fails the resource that refers to the value, and therefore the stack.
  */
 export class UnavailableValueError extends Error {
   public override readonly name = 'UnavailableValueError';

@@ -1,6 +1,5 @@
 /**
- * Custom resources that people have in their stacks: each is created, updated and destroyed, and the table in
- * docs/local.md tells so.
+ * Common custom resources. Each is created, updated and destroyed, and listed in a table in docs/local.md.
  */
 import { CustomResource, Duration, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Vpc } from 'aws-cdk-lib/aws-ec2';
@@ -14,10 +13,10 @@ import { Trigger } from 'aws-cdk-lib/triggers';
 export interface Case {
   readonly name: string;
 
-  /** Another version is an update. */
+  /** Adds the resource to the stack. A different version causes an update. */
   readonly add: (stack: Stack, version: number) => void;
 
-  /** Why it is a stand-in; undefined = it runs. */
+  /** Why the resource is a stand-in, or undefined if it runs. */
   readonly standIn?: string;
 }
 
@@ -92,7 +91,7 @@ export const OWN_CODE: readonly Case[] = [
         `const response = require('cfn-response');
         exports.handler = (event, context) => { response.send(event, context, response.SUCCESS, {}, 'thing'); };`,
       );
-      customResource(stack, 'Answered', handler.functionArn, version);
+      customResource(stack, 'Responding', handler.functionArn, version);
     },
   },
 ];
@@ -157,7 +156,7 @@ def handler(event, context):
     cfnresponse.send(event, context, cfnresponse.SUCCESS, {}, "thing")`,
         PYTHON,
       );
-      customResource(stack, 'Answered', handler.functionArn, version);
+      customResource(stack, 'Responding', handler.functionArn, version);
     },
   },
   {
@@ -177,7 +176,7 @@ def handler(event, context):
     helper(event, context)`,
         PYTHON,
       );
-      customResource(stack, 'Answered', handler.functionArn, version);
+      customResource(stack, 'Responding', handler.functionArn, version);
     },
   },
   {
@@ -192,7 +191,7 @@ def handler(event, context):
   },
 ];
 
-/** The table of docs/local.md. */
+/** Renders the table in docs/local.md. */
 export function table(): string {
   const rows = (cases: readonly Case[], needs: string): readonly string[] =>
     cases.map(({ name, standIn }) =>

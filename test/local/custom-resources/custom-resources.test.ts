@@ -16,19 +16,17 @@ describe('in a project without the AWS SDK', () => {
   beforeEach(() => process.chdir(tmpdir()));
   afterEach(() => process.chdir(directory));
 
-  test.each(OWN_CODE.slice(1, 3))('$name runs, too', async ({ add }) => {
+  test.each(OWN_CODE.slice(1, 3))('$name also runs', async ({ add }) => {
     expect((await lifeOf(add)).reason).toBeUndefined();
   });
 });
 
-test('without an emulator, a call of AWS fails at once and says what to do', async () => {
+test('without an emulator, a call to AWS fails at once and suggests --endpoint', async () => {
   const add: Case['add'] = (stack) => AWS_CALLS.find(({ name }) => name.includes('autoDeleteObjects'))?.add(stack, 1);
 
-  expect((await lifeOf(add)).reason).toMatch(
-    /s3\.us-east-1\.amazonaws\.com was called, and nothing plays AWS here: name an emulator by --endpoint URL/,
-  );
+  expect((await lifeOf(add)).reason).toMatch(/s3\.us-east-1\.amazonaws\.com.*--endpoint/);
 });
 
-test('docs/local.md has the table of what is tested', () => {
+test('docs/local.md lists the tested custom resources', () => {
   expect(readFileSync(join(__dirname, '../../../docs/local.md'), 'utf8')).toContain(`\n${table()}\n`);
 });

@@ -6,7 +6,7 @@ import { anApp } from '../../src/support';
 /**
  * Creates, updates and destroys a stack.
  *
- * @returns how each operation ended, as far as it came, and why it came no further
+ * @returns the final status of each operation up to the first failure, and the reason for that failure
  */
 export async function lifeOf(
   add: Case['add'],

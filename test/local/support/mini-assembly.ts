@@ -1,4 +1,4 @@
-/** Writes small cloud assemblies by hand: manifest, templates, asset manifest. */
+/** Writes small cloud assemblies without the CDK: a manifest, templates and an asset manifest. */
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
@@ -7,7 +7,7 @@ export interface MiniStack {
   readonly template: unknown;
   readonly environment?: string;
   readonly displayName?: string;
-  /** Names of other stacks. */
+  /** The names of the stacks that this one depends on. */
   readonly dependencies?: readonly string[];
 }
 

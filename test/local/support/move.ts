@@ -1,6 +1,6 @@
 /**
- * Plays a move of custom resources to another provider: before, a deployment that fails when all have been
- * moved, the same once more, and the end.
+ * Simulates a migration of custom resources to another provider. It deploys the old stack, fails a deployment after
+ * every resource has migrated, repeats that deployment, and destroys the stack.
  */
 import { CfnResource, CustomResource, Stack } from 'aws-cdk-lib';
 import { LocalCloudFormation, LocalCloudFormationOptions } from '../../../local';
@@ -9,8 +9,8 @@ import { anApp } from '../../src/support';
 type Add = (stack: Stack) => void;
 
 /**
- * A synthesized stack `Demo`, whose last resource is changed after all custom resources: where it fails, they
- * go back.
+ * Synthesizes the stack `Demo`. Its last resource is updated after all custom resources, so its failure rolls them
+ * back.
  */
 export function synthesized(add: Add, version: string) {
   const app = anApp();
@@ -26,7 +26,7 @@ export function synthesized(add: Add, version: string) {
 
 type Assembly = ReturnType<typeof synthesized>;
 
-/** The logical ids that the `ServiceToken`s name, by the resources' own, as one reads them in a template. */
+/** Returns the logical ID that each resource's `ServiceToken` refers to, by the resource's own logical ID. */
 export function functionsBehind(assembly: Assembly): Record<string, string> {
   const resources: Record<string, any> = assembly.getStackByName('Demo').template.Resources;
   const tokens = Object.entries(resources).map(([id, { Properties }]) => [
@@ -36,22 +36,22 @@ export function functionsBehind(assembly: Assembly): Record<string, string> {
   return Object.fromEntries(tokens.filter(([, logicalId]) => logicalId !== undefined));
 }
 
-/** @returns how each operation ended */
+/** @returns the final status of each operation */
 export async function move(
   before: Assembly,
   [after, ...later]: readonly Assembly[],
   options: LocalCloudFormationOptions = {},
 ): Promise<string[]> {
-  let isRefused = true;
+  let shouldFail = true;
   const cloudFormation = new LocalCloudFormation(before, {
     ...options,
     longestWaitSeconds: 30,
     failures: ({ logicalId, operation, phase }) =>
-      isRefused && `${phase} ${operation} ${logicalId}` === 'forward Update Last' ? 'refused' : undefined,
+      shouldFail && `${phase} ${operation} ${logicalId}` === 'forward Update Last' ? 'rejected' : undefined,
   });
   try {
     const results = [await cloudFormation.deploy(), await cloudFormation.deploy(undefined, { assembly: after })];
-    isRefused = false;
+    shouldFail = false;
     for (const assembly of [after, ...later]) {
       results.push(await cloudFormation.deploy(undefined, { assembly }));
     }

@@ -1,13 +1,12 @@
-/** A stack with one custom resource behind inline code. */
+/** A stack with one custom resource, whose provider has inline code. */
 import { writeAssembly } from './mini-assembly';
 
-/** An answer that never comes fails the resource after this many seconds. */
+/** Without a response, the resource fails after this many seconds. */
 const SERVICE_TIMEOUT_SECONDS = 20;
 
 /**
- * @param properties more of the function's
- *
- * @returns the assembly's folder; the stack's output `Sent` is the attribute of that name
+ * @param properties additional properties of the function
+ * @returns the assembly's folder. The stack's output `Sent` is the resource's attribute of that name.
  */
 export function oneResource(code: string, properties: Readonly<Record<string, unknown>> = {}): string {
   const handler = {

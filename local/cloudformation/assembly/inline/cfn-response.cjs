@@ -1,5 +1,5 @@
 /**
- * The module that CloudFormation lays beside inline code, with the behaviour that AWS documents.
+ * The module that CloudFormation provides for inline code, with the behavior that AWS documents.
  *
  * @see https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cfn-lambda-function-code-cfnresponsemodule.html
  */
@@ -22,7 +22,7 @@ exports.send = (event, context, status, data, physicalResourceId, noEcho) =>
     });
     const end = (error) => {
       console.log(error === undefined ? 'The response was sent' : `The response was not sent: ${error.message}`);
-      // Runtimes from nodejs24.x on have no `done`: there the handler awaits the promise.
+      // Runtimes from nodejs24.x on have no `done`. There, the handler awaits the promise.
       resolve(context.done?.(error));
     };
     const options = { method: 'PUT', headers: { 'content-type': '', 'content-length': Buffer.byteLength(body) } };

@@ -1,6 +1,6 @@
-"""The module that CloudFormation lays beside inline code, with the behaviour that AWS documents.
+"""The module that CloudFormation provides for inline code, with the behavior that AWS documents.
 
-AWS's own uses urllib3, which comes with boto3 in Lambda; this one needs nothing.
+AWS's module uses urllib3, which Lambda includes with boto3. This one needs only the standard library.
 
 https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cfn-lambda-function-code-cfnresponsemodule.html
 """

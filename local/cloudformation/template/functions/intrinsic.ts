@@ -1,14 +1,14 @@
 /**
- * What an intrinsic function is, and how one is told from an ordinary object.
+ * The interface of intrinsic functions, and how a call is distinguished from an ordinary object.
  *
- * Each has its page below
+ * Each function is documented under
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference.html
  */
 import { Scope } from '../scope';
-import { scalarText } from '../stringify';
+import { stringifyScalar } from '../stringify';
 import { isList, isScalar, NO_VALUE, NoValue, TemplateError, Value, ValueObject } from '../value';
 
-/** What a function may use: its place, and evaluation of what is nested in it. */
+/** The context of a function call: its path in the template, and a way to evaluate nested values. */
 export interface Call {
   readonly scope: Scope;
   readonly path: string;
@@ -18,11 +18,11 @@ export interface Call {
 export type Intrinsic = (argument: Value, call: Call) => Value | NoValue;
 
 /**
- * The function that an object calls, if it calls one: `Ref`, or a key that starts with `Fn::`.
+ * Returns the function that an object calls, if any: `Ref`, or a key that starts with `Fn::`.
  *
- * @throws TemplateError if a function's key has neighbours
+ * @throws TemplateError if the object has other keys beside the function
  */
-export function intrinsicCall(value: ValueObject, path: string): { name: string; argument: Value } | undefined {
+export function parseIntrinsicCall(value: ValueObject, path: string): { name: string; argument: Value } | undefined {
   const keys = Object.keys(value);
   const name =
     keys.find((key) => key.startsWith('Fn::')) ?? (keys.length === 1 && keys[0] === 'Ref' ? 'Ref' : undefined);
@@ -37,32 +37,32 @@ export function intrinsicCall(value: ValueObject, path: string): { name: string;
 }
 
 interface Expected {
-  /** What the error says was expected, when the argument is something else. */
-  readonly words: string;
-  /** Where the argument stands in the call, such as `/0`. */
+  /** The error message for an invalid argument. */
+  readonly message: string;
+  /** The argument's path within the call, such as `/0`. */
   readonly at?: string;
 }
 
-/** The text that an argument evaluates to. */
-export function textArgument(value: Value | undefined, call: Call, { words, at = '' }: Expected): string {
+/** Evaluates an argument that must be a string. */
+export function evaluateString(value: Value | undefined, call: Call, { message, at = '' }: Expected): string {
   const result = value === undefined ? undefined : call.evaluate(value, at);
-  if (!isScalar(result)) throw new TemplateError(call.path + at, words);
-  return scalarText(result);
+  if (!isScalar(result)) throw new TemplateError(call.path + at, message);
+  return stringifyScalar(result);
 }
 
-/** The list that an argument evaluates to. */
-export function listArgument(value: Value | undefined, call: Call, { words, at = '' }: Expected): readonly Value[] {
+/** Evaluates an argument that must be a list. */
+export function evaluateList(value: Value | undefined, call: Call, { message, at = '' }: Expected): readonly Value[] {
   const result = value === undefined ? NO_VALUE : call.evaluate(value, at);
-  if (result === NO_VALUE || !isList(result)) throw new TemplateError(call.path + at, words);
+  if (result === NO_VALUE || !isList(result)) throw new TemplateError(call.path + at, message);
   return result;
 }
 
-/** A function's own list of arguments, of one of the expected lengths. */
-export function argumentList(
+/** Returns a function's list of arguments, which must have one of the expected lengths. */
+export function parseArguments(
   argument: Value,
   call: Call,
-  { words, lengths }: { readonly words: string; readonly lengths: readonly number[] },
+  { message, lengths }: { readonly message: string; readonly lengths: readonly number[] },
 ): readonly Value[] {
-  if (!isList(argument) || !lengths.includes(argument.length)) throw new TemplateError(call.path, words);
+  if (!isList(argument) || !lengths.includes(argument.length)) throw new TemplateError(call.path, message);
   return argument;
 }

@@ -1,13 +1,13 @@
-/** Functions around lists: `Fn::Select`, `Fn::Split`, `Fn::GetAZs`, `Fn::Cidr`, `Fn::Length`. */
-import { argumentList, Intrinsic, listArgument, textArgument } from './intrinsic';
+/** The list functions: `Fn::Select`, `Fn::Split`, `Fn::GetAZs`, `Fn::Cidr` and `Fn::Length`. */
+import { parseArguments, Intrinsic, evaluateList, evaluateString } from './intrinsic';
 import { TemplateError } from '../value';
 
 const select: Intrinsic = (argument, call) => {
-  const words =
+  const message =
     'Template error: every Fn::Select object requires two parameters, the array index and the array to select from';
-  const [index, list] = argumentList(argument, call, { words, lengths: [2] });
-  const position = Number(textArgument(index, call, { words, at: '/0' }));
-  const member = listArgument(list, call, { words, at: '/1' })[position];
+  const [index, list] = parseArguments(argument, call, { message, lengths: [2] });
+  const position = Number(evaluateString(index, call, { message, at: '/0' }));
+  const member = evaluateList(list, call, { message, at: '/1' })[position];
   if (member === undefined)
     throw new TemplateError(
       call.path,
@@ -17,40 +17,44 @@ const select: Intrinsic = (argument, call) => {
 };
 
 const split: Intrinsic = (argument, call) => {
-  const words =
+  const message =
     'Template error: every Fn::Split object requires two parameters, ' +
     '(1) a string delimiter and (2) a string to be split or a function that returns a string to be split.';
-  const [delimiter, text] = argumentList(argument, call, { words, lengths: [2] });
-  if (typeof delimiter !== 'string') throw new TemplateError(call.path, words);
-  return textArgument(text, call, { words, at: '/1' }).split(delimiter);
+  const [delimiter, source] = parseArguments(argument, call, { message, lengths: [2] });
+  if (typeof delimiter !== 'string') throw new TemplateError(call.path, message);
+  return evaluateString(source, call, { message, at: '/1' }).split(delimiter);
 };
 
-/** Three zones in every region. https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-getavailabilityzones.html */
+/**
+ * Returns three zones for every region.
+ *
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-getavailabilityzones.html
+ */
 const getAZs: Intrinsic = (argument, call) => {
   const region =
-    textArgument(argument, call, {
-      words: 'Template error: Fn::GetAZs requires the name of a region or an empty string',
+    evaluateString(argument, call, {
+      message: 'Template error: Fn::GetAZs requires the name of a region or an empty string',
     }) || call.scope.region;
   return ['a', 'b', 'c'].map((zone) => region + zone);
 };
 
 const cidr: Intrinsic = (argument, call) => {
-  const words =
+  const message =
     'Template error: every Fn::Cidr object requires two or three parameters, an ipBlock, a count and cidrBits';
-  const [block, count, bits] = argumentList(argument, call, { words, lengths: [2, 3] });
-  const given = textArgument(block, call, { words, at: '/0' });
-  const blocks = cidrBlocks(
+  const [block, count, bits] = parseArguments(argument, call, { message, lengths: [2, 3] });
+  const given = evaluateString(block, call, { message, at: '/0' });
+  const blocks = allocateBlocks(
     given,
-    Number(textArgument(count, call, { words, at: '/1' })),
-    bits === undefined ? undefined : Number(textArgument(bits, call, { words, at: '/2' })),
+    Number(evaluateString(count, call, { message, at: '/1' })),
+    bits === undefined ? undefined : Number(evaluateString(bits, call, { message, at: '/2' })),
   );
   if (blocks === undefined)
-    throw new TemplateError(call.path, `Template error: Fn::Cidr cannot cut these blocks from ${given}`);
+    throw new TemplateError(call.path, `Template error: Fn::Cidr cannot allocate the requested blocks from ${given}`);
   return blocks;
 };
 
 const length: Intrinsic = (argument, call) =>
-  listArgument(argument, call, { words: 'Template error: Fn::Length requires a list' }).length;
+  evaluateList(argument, call, { message: 'Template error: Fn::Length requires a list' }).length;
 
 export const listFunctions: readonly [string, Intrinsic][] = [
   ['Fn::Select', select],
@@ -61,13 +65,13 @@ export const listFunctions: readonly [string, Intrinsic][] = [
 ];
 
 const ADDRESS_BITS = 32;
-/** Most blocks that one `Fn::Cidr` may ask for. */
+/** The maximum number of blocks that one `Fn::Cidr` may request. */
 const MAX_COUNT = 256;
-/** Host bits of each block when the template does not say: /24. */
+/** The number of host bits in each block if the template omits it, which gives /24 blocks. */
 const DEFAULT_HOST_BITS = 8;
 
-/** @returns the first `count` blocks with `hostBits` host bits; undefined = `block` holds not so many */
-function cidrBlocks(block: string, count: number, hostBits = DEFAULT_HOST_BITS): string[] | undefined {
+/** @returns the first `count` blocks with `hostBits` host bits, or undefined if they do not fit in `block` */
+function allocateBlocks(block: string, count: number, hostBits = DEFAULT_HOST_BITS): string[] | undefined {
   const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})\/(\d{1,2})$/.exec(block);
   const numbers = match?.slice(1).map(Number) ?? [];
   const prefix = numbers[4];
@@ -81,9 +85,9 @@ function cidrBlocks(block: string, count: number, hostBits = DEFAULT_HOST_BITS):
   const address = octets.reduce((sum, octet) => sum * 256 + octet, 0);
   const first = address - (address % 2 ** (ADDRESS_BITS - prefix));
   const suffix = `/${ADDRESS_BITS - hostBits}`;
-  return Array.from({ length: count }, (_, index) => dotted(first + index * size) + suffix);
+  return Array.from({ length: count }, (_, index) => formatAddress(first + index * size) + suffix);
 }
 
-function dotted(address: number): string {
+function formatAddress(address: number): string {
   return [2 ** 24, 2 ** 16, 2 ** 8, 1].map((unit) => Math.floor(address / unit) % 256).join('.');
 }

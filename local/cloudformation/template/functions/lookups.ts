@@ -1,6 +1,6 @@
-/** Functions that look something up: `Ref`, `Fn::GetAtt`, `Fn::FindInMap`, `Fn::ImportValue`, `Fn::GetStackOutput`, `Fn::If`. */
-import { argumentList, Intrinsic, textArgument } from './intrinsic';
-import { isList, isObject, membersOf, NO_VALUE, TemplateError, Value } from '../value';
+/** The lookup functions: `Ref`, `Fn::GetAtt`, `Fn::FindInMap`, `Fn::ImportValue`, `Fn::GetStackOutput` and `Fn::If`. */
+import { parseArguments, Intrinsic, evaluateString } from './intrinsic';
+import { isList, isObject, toMembers, NO_VALUE, TemplateError, Value } from '../value';
 
 const ref: Intrinsic = (argument, call) => {
   if (typeof argument !== 'string')
@@ -9,33 +9,33 @@ const ref: Intrinsic = (argument, call) => {
 };
 
 const getAtt: Intrinsic = (argument, call) => {
-  const { logicalId, attribute } = getAttTarget(argument, call.path);
+  const { logicalId, attribute } = parseGetAtt(argument, call.path);
   const name =
-    typeof attribute === 'string' ? attribute : textArgument(attribute, call, { words: GET_ATT_WORDS, at: '/1' });
+    typeof attribute === 'string' ? attribute : evaluateString(attribute, call, { message: GET_ATT_MESSAGE, at: '/1' });
   return call.scope.attribute(logicalId, name, call.path);
 };
 
-const GET_ATT_WORDS =
+const GET_ATT_MESSAGE =
   'Template error: every Fn::GetAtt object requires two non-empty parameters, the resource name and the resource attribute';
 
-export const splitAtFirstDot = (text: string): readonly string[] => text.split(/\.(.*)/s, 2);
+export const splitAtFirstDot = (name: string): readonly string[] => name.split(/\.(.*)/s, 2);
 
-/** Both forms: `["Thing", "Arn"]` and `"Thing.Arn"`; the attribute may hold dots. */
-export function getAttTarget(argument: Value, path: string): { logicalId: string; attribute: Value } {
+/** Accepts both `["Thing", "Arn"]` and `"Thing.Arn"`. The attribute's name may contain dots. */
+export function parseGetAtt(argument: Value, path: string): { logicalId: string; attribute: Value } {
   const parts = typeof argument === 'string' ? splitAtFirstDot(argument) : argument;
   const [logicalId, attribute = ''] = isList(parts) && parts.length === 2 ? parts : [];
   if (typeof logicalId === 'string' && logicalId !== '' && attribute !== '') return { logicalId, attribute };
-  throw new TemplateError(path, GET_ATT_WORDS);
+  throw new TemplateError(path, GET_ATT_MESSAGE);
 }
 
 const findInMap: Intrinsic = (argument, call) => {
-  const words =
+  const message =
     'Template error: every Fn::FindInMap object requires three parameters, the map name, map key and the attribute for return value';
-  const list = argumentList(argument, call, { words, lengths: [3, 4] });
-  const key = (index: number): string => textArgument(list[index], call, { words, at: `/${index}` });
+  const list = parseArguments(argument, call, { message, lengths: [3, 4] });
+  const key = (index: number): string => evaluateString(list[index], call, { message, at: `/${index}` });
   const [map, top, second] = [key(0), key(1), key(2)];
   // The language extension has a fourth argument.
-  const { DefaultValue: given } = membersOf(list[3]);
+  const { DefaultValue: given } = toMembers(list[3]);
   const fallback = () => (given === undefined ? NO_VALUE : call.evaluate(given, '/3/DefaultValue'));
   const found = call.scope.mapping(map, top, second) ?? fallback();
   if (found !== NO_VALUE) return found;
@@ -43,28 +43,28 @@ const findInMap: Intrinsic = (argument, call) => {
 };
 
 const importValue: Intrinsic = (argument, call) => {
-  const name = textArgument(argument, call, {
-    words: 'Template error: the attribute in Fn::ImportValue must be a string or a function that returns a string',
+  const name = evaluateString(argument, call, {
+    message: 'Template error: the attribute in Fn::ImportValue must be a string or a function that returns a string',
   });
   return call.scope.importedValue(name, call.path);
 };
 
 const getStackOutput: Intrinsic = (argument, call) => {
-  const words =
+  const message =
     'Template error: every Fn::GetStackOutput object requires StackName and OutputName, each a string or a function that returns a string';
-  if (!isObject(argument)) throw new TemplateError(call.path, words);
-  const text = (key: string): string => textArgument(argument[key], call, { words, at: `/${key}` });
-  const [stackName, outputName] = [text('StackName'), text('OutputName')];
-  const region = argument.Region === undefined ? call.scope.region : text('Region');
+  if (!isObject(argument)) throw new TemplateError(call.path, message);
+  const readString = (key: string): string => evaluateString(argument[key], call, { message, at: `/${key}` });
+  const [stackName, outputName] = [readString('StackName'), readString('OutputName')];
+  const region = argument.Region === undefined ? call.scope.region : readString('Region');
   return call.scope.stackOutput({ stackName, outputName, region }, call.path);
 };
 
 const ifElse: Intrinsic = (argument, call) => {
-  const [condition, whenTrue, whenFalse] = ifArguments(argument, call.path);
+  const [condition, whenTrue, whenFalse] = parseIf(argument, call.path);
   return call.scope.condition(condition, call.path) ? call.evaluate(whenTrue, '/1') : call.evaluate(whenFalse, '/2');
 };
 
-export function ifArguments(argument: Value, path: string): [condition: string, whenTrue: Value, whenFalse: Value] {
+export function parseIf(argument: Value, path: string): [condition: string, whenTrue: Value, whenFalse: Value] {
   const [condition, whenTrue, whenFalse] = isList(argument) && argument.length === 3 ? argument : [];
   if (typeof condition !== 'string' || whenTrue === undefined || whenFalse === undefined) {
     throw new TemplateError(path, 'Template error: Fn::If requires a list argument with three elements');

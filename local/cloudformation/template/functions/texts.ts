@@ -1,37 +1,37 @@
-/** Functions that make a text: `Fn::Join`, `Fn::Sub`, `Fn::Base64`, `Fn::ToJsonString`. */
-import { argumentList, Call, Intrinsic, listArgument, textArgument } from './intrinsic';
-import { scalarText, stringify } from '../stringify';
+/** The functions that return a string: `Fn::Join`, `Fn::Sub`, `Fn::Base64` and `Fn::ToJsonString`. */
+import { parseArguments, Call, Intrinsic, evaluateList, evaluateString } from './intrinsic';
+import { stringifyScalar, stringify } from '../stringify';
 import { isList, isObject, isScalar, NO_VALUE, TemplateError, Value, ValueObject } from '../value';
 
 const join: Intrinsic = (argument, call) => {
-  const words =
+  const message =
     'Template error: every Fn::Join object requires two parameters, ' +
     '(1) a string delimiter and (2) a list of strings to be joined or a function that returns a list of strings (such as Fn::GetAZs) to be joined.';
-  const [delimiter, list] = argumentList(argument, call, { words, lengths: [2] });
-  if (typeof delimiter !== 'string') throw new TemplateError(call.path, words);
-  return listArgument(list, call, { words, at: '/1' })
+  const [delimiter, list] = parseArguments(argument, call, { message, lengths: [2] });
+  if (typeof delimiter !== 'string') throw new TemplateError(call.path, message);
+  return evaluateList(list, call, { message, at: '/1' })
     .map((member) => {
-      if (!isScalar(member)) throw new TemplateError(call.path, words);
-      return scalarText(member);
+      if (!isScalar(member)) throw new TemplateError(call.path, message);
+      return stringifyScalar(member);
     })
     .join(delimiter);
 };
 
-/** `${Name}`, `${Thing.Attribute}`, `${!Literal}`; anything else with a dollar is text. */
+/** Matches `${Name}`, `${Thing.Attribute}` and `${!Literal}`. Any other dollar sign is literal. */
 const SUB_VARIABLE = /\$\{(!?)([^{}]*)\}/g;
 
 const sub: Intrinsic = (argument, call) => {
-  const { template, variables } = subArguments(argument, call.path);
+  const { template, variables } = parseSub(argument, call.path);
   return template.replace(SUB_VARIABLE, (_, bang: string, name: string) =>
-    bang === '!' ? `\${${name}}` : subVariable(name.trim(), variables, call),
+    bang === '!' ? `\${${name}}` : resolveSubVariable(name.trim(), variables, call),
   );
 };
 
-function subVariable(name: string, variables: ValueObject, call: Call): string {
+function resolveSubVariable(name: string, variables: ValueObject, call: Call): string {
   const own = Object.hasOwn(variables, name) ? variables[name] : undefined;
   if (own !== undefined) {
-    return textArgument(own, call, {
-      words: `Template error: the value of variable ${name} in Fn::Sub must be a string`,
+    return evaluateString(own, call, {
+      message: `Template error: the value of variable ${name} in Fn::Sub must be a string`,
       at: `/1/${name}`,
     });
   }
@@ -46,11 +46,11 @@ function subVariable(name: string, variables: ValueObject, call: Call): string {
       `Template error: variable ${name} in Fn::Sub expression does not resolve to a string`,
     );
   }
-  return scalarText(value);
+  return stringifyScalar(value);
 }
 
-/** Both forms: `"text"` and `["text", { variables }]`. */
-export function subArguments(argument: Value, path: string): { template: string; variables: ValueObject } {
+/** Accepts both `"string"` and `["string", { variables }]`. */
+export function parseSub(argument: Value, path: string): { template: string; variables: ValueObject } {
   if (typeof argument === 'string') return { template: argument, variables: {} };
   const [template, variables] = isList(argument) && argument.length === 2 ? argument : [];
   if (typeof template !== 'string' || variables === undefined || !isObject(variables)) {
@@ -63,9 +63,9 @@ export function subArguments(argument: Value, path: string): { template: string;
   return { template, variables };
 }
 
-/** Names that a `Fn::Sub` text asks of the template: everything but literals and its own variables. */
-export function subReferences(argument: Value, path: string): readonly string[] {
-  const { template, variables } = subArguments(argument, path);
+/** Lists the names that an `Fn::Sub` string refers to, except literals and its own variables. */
+export function listSubReferences(argument: Value, path: string): readonly string[] {
+  const { template, variables } = parseSub(argument, path);
   return [...template.matchAll(SUB_VARIABLE)]
     .filter(([, bang]) => bang !== '!')
     .map(([, , name = '']) => name.trim())
@@ -74,7 +74,9 @@ export function subReferences(argument: Value, path: string): readonly string[] 
 
 const base64: Intrinsic = (argument, call) =>
   Buffer.from(
-    textArgument(argument, call, { words: 'Template error: every Fn::Base64 object must have a String-typed value.' }),
+    evaluateString(argument, call, {
+      message: 'Template error: every Fn::Base64 object must have a String-typed value.',
+    }),
     'utf8',
   ).toString('base64');
 
@@ -85,7 +87,7 @@ const toJsonString: Intrinsic = (argument, call) => {
   return JSON.stringify(stringify(value));
 };
 
-export const textFunctions: readonly [string, Intrinsic][] = [
+export const stringFunctions: readonly [string, Intrinsic][] = [
   ['Fn::Join', join],
   ['Fn::Sub', sub],
   ['Fn::Base64', base64],

@@ -6,7 +6,7 @@ import { writeAssembly } from '../../support/mini-assembly';
 
 const TEMPLATE = { Resources: {} };
 
-test('stacks are found by name, by artifact and by path, in stages too', () => {
+test('finds stacks by name, artifact ID and construct path, including in stages', () => {
   const directory = writeAssembly({
     stacks: { One: { template: TEMPLATE, displayName: 'App/One', environment: 'aws://111122223333/eu-west-1' } },
   });
@@ -42,23 +42,33 @@ test('stacks are found by name, by artifact and by path, in stages too', () => {
   });
 });
 
-test('the name may be left out when there is one stack', () => {
+test('the name may be omitted if there is only one stack', () => {
   expect(findStack(writeAssembly({ stacks: { Only: { template: TEMPLATE } } }), undefined).stackName).toBe('Only');
 });
 
-describe('what is refused', () => {
+describe('findStack rejects', () => {
   const two = writeAssembly({ stacks: { One: { template: TEMPLATE }, Two: { template: TEMPLATE } } });
   const empty = mkdtempSync(join(tmpdir(), 'empty-'));
 
   test.each<[string, string, string | undefined, string]>([
-    ['no name among several', two, undefined, 'stackName: the assembly holds several stacks, name one of [One, Two]'],
-    ['an unknown name', two, 'Three', 'stackName: the assembly has no stack "Three", it holds [One, Two]'],
-    ['an assembly without stacks', writeAssembly({ stacks: {} }), undefined, 'the assembly holds no stack'],
     [
-      'a folder that is none',
+      'a missing name if there are several stacks',
+      two,
+      undefined,
+      'The cloud assembly contains several stacks. Specify one of [One, Two].',
+    ],
+    ['an unknown name', two, 'Three', 'The cloud assembly has no stack named "Three". Specify one of [One, Two].'],
+    [
+      'an assembly without stacks',
+      writeAssembly({ stacks: {} }),
+      undefined,
+      'The cloud assembly contains no stacks. Add a stack to the app.',
+    ],
+    [
+      'a folder that is not an assembly',
       empty,
       undefined,
-      `assembly: "${empty}" holds no manifest.json; give the folder that cdk synth writes`,
+      `"${empty}" contains no manifest.json. Specify the folder that cdk synth writes.`,
     ],
   ])('%s', (_, directory, name, message) => {
     expect(() => findStack(directory, name)).toThrow(new Error(message));

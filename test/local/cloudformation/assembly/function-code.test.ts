@@ -6,18 +6,18 @@ import { FunctionCode } from '../../../../local/cloudformation/assembly/function
 import { aZip } from '../../../fakes/zip';
 import { writeAssembly } from '../../support/mini-assembly';
 
-/** `index.js`, which says hello. */
+/** An archive with one file, `index.js`, which contains "hello". */
 const ZIP =
   'UEsDBBQAAAAAAAAAIQAgMDo2BgAAAAYAAAAIAAAAaW5kZXguanNoZWxsbwpQSwECFAMUAAAAAAAAACEAIDA6NgYAAAAGAAAACAAAAAAAAAAAAAAAgAEAAAAAaW5kZXguanNQSwUGAAAAAAEAAQA2AAAALAAAAAAA';
 
-test('code is the folder of the asset with the object key', () => {
+test('resolves an object key to the folder of its asset', () => {
   const code = mkdtempSync(join(tmpdir(), 'code-'));
   const directory = writeAssembly({ stacks: {}, assets: { abc: code, def: join(code, 'other') } });
 
   expect(new FunctionCode().folder({ S3Bucket: 'assets', S3Key: 'abc.zip' }, directory, 'nodejs22.x')).toBe(code);
 });
 
-test('a project of ES modules does not make one of a function: in Lambda no package.json lies above it', () => {
+test('a function does not inherit "type": "module" from the project, as in Lambda', () => {
   const project = mkdtempSync(join(tmpdir(), 'project-'));
   writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
   const assembly = join(project, 'cdk.out');
@@ -36,7 +36,7 @@ test('a project of ES modules does not make one of a function: in Lambda no pack
   ).toBe('object\n');
 });
 
-test('inline code becomes a file named index, and is removed at the end', () => {
+test('inline code becomes a file named index, which close removes', () => {
   const functionCode = new FunctionCode();
 
   const node = functionCode.folder({ ZipFile: 'exports.handler = 1' }, '', 'nodejs22.x');
@@ -48,7 +48,7 @@ test('inline code becomes a file named index, and is removed at the end', () => 
   expect([node, python].map(existsSync)).toEqual([false, false]);
 });
 
-test('a zip asset is unpacked, and what was unpacked goes at the end', () => {
+test('a zip asset is unpacked into a folder, which close removes', () => {
   const out = mkdtempSync(join(tmpdir(), 'out-'));
   writeFileSync(join(out, 'code.zip'), Buffer.from(ZIP, 'base64'));
   const functionCode = new FunctionCode();
@@ -64,7 +64,7 @@ test('a zip asset is unpacked, and what was unpacked goes at the end', () => {
   expect(existsSync(folder)).toBe(false);
 });
 
-test('names in every script and packed files come out of a zip asset; one outside of it is refused', () => {
+test('unpacks compressed files with Unicode names, and rejects an entry outside the archive', () => {
   const out = mkdtempSync(join(tmpdir(), 'out-'));
   const unpacked = (files: Readonly<Record<string, string>>): string => {
     writeFileSync(join(out, 'code.zip'), aZip(files));
@@ -78,10 +78,10 @@ test('names in every script and packed files come out of a zip asset; one outsid
   expect(
     readFileSync(join(unpacked({ 'lib/grüße/日本.js': 'hello '.repeat(1000) }), 'lib/grüße/日本.js'), 'utf8'),
   ).toBe('hello '.repeat(1000));
-  expect(() => unpacked({ '../../outside.js': '' })).toThrow('cannot be unpacked');
+  expect(() => unpacked({ '../../outside.js': '' })).toThrow('"code.zip"');
 });
 
-test('an asset that is neither folder nor zip file, and an unknown object, are refused', () => {
+test('rejects an asset that is neither a folder nor a zip file, and an unknown object key', () => {
   const folder = mkdtempSync(join(tmpdir(), 'zip-'));
   mkdirSync(join(folder, 'out'));
   writeFileSync(join(folder, 'out', 'code.zip'), '');
@@ -91,10 +91,13 @@ test('an asset that is neither folder nor zip file, and an unknown object, are r
   );
 
   expect(() => new FunctionCode().folder({ S3Key: 'abc.zip' }, directory, 'nodejs22.x')).toThrow(
-    /^Code: asset "code.zip" cannot be unpacked; give the CDK a zip file, or the folder itself$/,
+    new Error('Code: Cannot unpack the asset "code.zip". Give the CDK a zip file or a folder.'),
   );
   expect(() => new FunctionCode().folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x')).toThrow(
-    new Error(`Code: no asset manifest in "${directory}" has a file asset with the object key "xyz.zip"`),
+    new Error(
+      `Code: No asset manifest in "${directory}" has a file asset with the object key "xyz.zip". ` +
+        'Use an asset or inline code to run the function locally.',
+    ),
   );
 });
 
@@ -103,6 +106,6 @@ test('if the folder beside the state file has lost the code, too, the error name
   const code = Object.assign(new FunctionCode(), { kept: 'local.json.code' });
 
   expect(() => code.folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x')).toThrow(
-    '"xyz.zip", and "local.json.code" has lost its copy: restore it, or synthesize the deployed code',
+    'Its copy in "local.json.code" is missing too. Restore the copy, or synthesize the deployed code again.',
   );
 });

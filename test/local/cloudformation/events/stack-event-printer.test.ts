@@ -20,7 +20,7 @@ const EVENTS = [
   anEvent(3, { logicalId: 'Demo', type: 'AWS::CloudFormation::Stack', status: 'ROLLBACK_COMPLETE' }),
 ];
 
-test('columns are time, status, type and logical id, then how long it took, with the reason below', () => {
+test('prints the time, status, type, logical ID and duration, with the reason below', () => {
   expect(renderEvents(EVENTS)).toBe(
     [
       '12:00:00 | CREATE_IN_PROGRESS           | Custom::Thing                | Thing',
@@ -35,9 +35,9 @@ test('columns are time, status, type and logical id, then how long it took, with
   );
 });
 
-test('without `verbose` only what became of custom resources, what failed and a rollback are told', () => {
+test('without `verbose`, prints only results of custom resources, failures and the start of a rollback', () => {
   const lines: string[] = [];
-  const printer = new StackEventPrinter({ write: (text) => lines.push(text) });
+  const printer = new StackEventPrinter({ write: (output) => lines.push(output) });
   const rollback = anEvent(3, {
     logicalId: 'Demo',
     type: 'AWS::CloudFormation::Stack',
@@ -53,7 +53,7 @@ test('without `verbose` only what became of custom resources, what failed and a 
   ]);
 });
 
-describe('colours', () => {
+describe('colors', () => {
   const noColor = process.env.NO_COLOR;
   beforeEach(() => {
     delete process.env.NO_COLOR;
@@ -64,28 +64,28 @@ describe('colours', () => {
   });
 
   function printed(isTTY: boolean): string {
-    let text = '';
+    let output = '';
     const printer = new StackEventPrinter(
       {
         isTTY,
         write: (more) => {
-          text += more;
+          output += more;
         },
       },
       { verbose: true },
     );
     for (const event of EVENTS) printer.print(event);
-    return text;
+    return output;
   }
 
-  test('are used on a terminal: red for failures, yellow for rollbacks, blue for what is under way', () => {
-    const text = printed(true);
-    expect(text).toContain('\u001b[31mCREATE_FAILED               \u001b[39m');
-    expect(text).toContain('\u001b[33mROLLBACK_COMPLETE           \u001b[39m');
-    expect(text).toContain('\u001b[34mCREATE_IN_PROGRESS          \u001b[39m');
+  test('are used on a terminal: red for failures, yellow for rollbacks, blue for progress', () => {
+    const output = printed(true);
+    expect(output).toContain('\u001b[31mCREATE_FAILED               \u001b[39m');
+    expect(output).toContain('\u001b[33mROLLBACK_COMPLETE           \u001b[39m');
+    expect(output).toContain('\u001b[34mCREATE_IN_PROGRESS          \u001b[39m');
   });
 
-  test('are not used elsewhere, nor with NO_COLOR', () => {
+  test('are not used outside a terminal, or with NO_COLOR', () => {
     expect(printed(false)).toBe(renderEvents(EVENTS));
     process.env.NO_COLOR = '1';
     expect(printed(true)).toBe(renderEvents(EVENTS));

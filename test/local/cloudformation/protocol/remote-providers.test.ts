@@ -19,20 +19,20 @@ function aStack(remote: RemoteProviders, properties: Record<string, unknown> = {
   return cloudFormation;
 }
 
-/** Answers every request, unless it shall not; `waits` are the signals of those who wait. */
+/** Responds to every request, unless it is `silent`. `waits` collects the signal of each wait for a response. */
 function aProvider({ silent = false } = {}) {
   const sent: { readonly serviceToken: string; readonly request: CustomResourceRequest }[] = [];
   const waits: AbortSignal[] = [];
-  const answers = new Map<string, (answer: { body: string }) => void>();
+  const resolvers = new Map<string, (response: { body: string }) => void>();
   const remote: RemoteProviders = {
     openResponse: async (): Promise<PendingAnswer> => {
-      const url = `https://elsewhere.example/${answers.size}?secret`;
-      const answer = new Promise<{ body: string }>((resolve) => answers.set(url, resolve));
+      const url = `https://elsewhere.example/${resolvers.size}?secret`;
+      const response = new Promise<{ body: string }>((resolve) => resolvers.set(url, resolve));
       return {
         url,
         next: async (ended) => {
           waits.push(ended);
-          return answer;
+          return response;
         },
       };
     },
@@ -47,13 +47,13 @@ function aProvider({ silent = false } = {}) {
         LogicalResourceId,
         Data: { Url },
       });
-      if (!silent) answers.get(Url)?.({ body });
+      if (!silent) resolvers.get(Url)?.({ body });
     },
   };
   return { remote, sent, waits };
 }
 
-test('requests go there, and the answer is read where it was waited for', async () => {
+test('requests go to the remote provider, and responses are read from its URL', async () => {
   const { remote, sent, waits } = aProvider();
   const stack = aStack(remote);
 
@@ -83,7 +83,7 @@ test('a request that cannot be sent fails its resource with the reason', async (
   expect(result).toMatchObject({ failed: true, reason: 'no route to there' });
 });
 
-test('without an answer the wait ends with ServiceTimeout, and whoever looks for the answer is told', async () => {
+test('without a response, the wait ends at ServiceTimeout and its signal is aborted', async () => {
   const { remote, waits } = aProvider({ silent: true });
 
   const result = await aStack(remote, { ServiceTimeout: 1 }).deploy();

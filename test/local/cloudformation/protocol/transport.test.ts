@@ -16,7 +16,7 @@ function aTopicWith(subscription: Record<string, unknown>) {
   };
 }
 
-test('behind a topic the request is the Message of an SNS record', async () => {
+test('a topic delivers the request as the Message of an SNS record', async () => {
   const cloud = new ScriptedCloud();
 
   const result = await cloud.deploy(aTopicWith({}));
@@ -54,7 +54,7 @@ test('behind a topic the request is the Message of an SNS record', async () => {
   });
 });
 
-test('a topic that no function is subscribed to loses the request', async () => {
+test('a topic without a subscribed function loses the request', async () => {
   const cloud = new ScriptedCloud(undefined, { longestWaitSeconds: 0.005 });
 
   const result = await cloud.deploy(aTopicWith({ Protocol: 'email', Endpoint: 'a@example.com' }));
@@ -63,7 +63,7 @@ test('a topic that no function is subscribed to loses the request', async () => 
   expect(cloud.payloads).toEqual([]);
 });
 
-test('a subscription that left the template receives nothing any more', async () => {
+test('a subscription that was removed from the template receives no more requests', async () => {
   const cloud = new ScriptedCloud(undefined, { longestWaitSeconds: 0.005 });
   await cloud.deploy(aTopicWith({}));
 
@@ -94,7 +94,7 @@ test('a request that is too long for a topic fails at once', async () => {
   expect(cloud.payloads).toEqual([]);
 });
 
-test('a topic that is gone, as that of a provider whose stack went first, fails the request at once', async () => {
+test('a request fails at once if its topic was deleted with the stack of the provider', async () => {
   const cloud = new ScriptedCloud();
   await cloud.deploy(aTopicWith({}), {}, 'Provider');
   await cloud.deploy({ Resources: { Thing: aThing({ ServiceToken: TOPIC }) } }, {}, 'Consumer');
@@ -105,7 +105,7 @@ test('a topic that is gone, as that of a provider whose stack went first, fails 
   expect(result).toMatchObject({ status: 'DELETE_FAILED', reason: 'NotFound: Topic does not exist' });
 });
 
-test('a topic that was made elsewhere is known by the functions that are subscribed', async () => {
+test('a topic that was created elsewhere delivers to its subscribed functions', async () => {
   const cloud = new ScriptedCloud();
   const subscription = {
     Type: 'AWS::SNS::Subscription',
@@ -119,7 +119,7 @@ test('a topic that was made elsewhere is known by the functions that are subscri
   expect(result.status).toBe('CREATE_COMPLETE');
 });
 
-test('CloudFormation publishes to no FIFO topic', async () => {
+test('CloudFormation cannot publish to a FIFO topic', async () => {
   const cloud = new ScriptedCloud();
   const topic = { Type: 'AWS::SNS::Topic', Properties: { TopicName: 'requests.fifo', FifoTopic: true } };
 

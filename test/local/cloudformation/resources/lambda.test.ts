@@ -20,7 +20,7 @@ function aFunction(properties: Record<string, unknown> = {}): Record<string, unk
 }
 
 describe('AWS::Lambda::Function', () => {
-  test('is put with its code folder, evaluated environment and limits', async () => {
+  test('is created with its code folder, evaluated environment and limits', async () => {
     const cloud = new ScriptedCloud();
     const folder = mkdtempSync(join(tmpdir(), 'code-'));
 
@@ -71,7 +71,7 @@ describe('AWS::Lambda::Function', () => {
     expect(readFileSync(join(definition?.codePath ?? '', 'index.js'), 'utf8')).toBe('exports.handler = 1;');
   });
 
-  test('a generated name keeps within 64 characters', async () => {
+  test('a generated name has at most 64 characters', async () => {
     const cloud = new ScriptedCloud();
 
     await cloud.deploy(
@@ -85,7 +85,7 @@ describe('AWS::Lambda::Function', () => {
     expect(definition?.functionName).toMatch(/^S{25}-Px{24}-SUFFIX000001$/);
   });
 
-  test('changed code is put in place and sends the custom resource nothing', async () => {
+  test('changed code is updated in place, without a request to the custom resource', async () => {
     const cloud = new ScriptedCloud();
     const template = (source: string): unknown =>
       aTemplate(
@@ -99,7 +99,7 @@ describe('AWS::Lambda::Function', () => {
     expect(cloud.journal).toEqual(['put provider', 'Create Thing', 'put provider']);
   });
 
-  test('a changed name is a new function, the old one is removed in the clean-up', async () => {
+  test('a changed name creates a new function, and the cleanup removes the old one', async () => {
     const cloud = new ScriptedCloud();
     await cloud.deploy({ Resources: { Provider: aFunction() } });
 
@@ -125,21 +125,16 @@ describe('AWS::Lambda::Function', () => {
       'an image',
       { Code: { ImageUri: 'x' }, Runtime: { Ref: 'AWS::NoValue' }, PackageType: 'Image' },
       '',
-      'Runtime: expected a string; only functions with a zip package run locally',
+      'Runtime must be a string. Only functions with a zip package can run locally.',
     ],
     [
       'an image that names a runtime',
       { Code: { ImageUri: 'x' } },
       'nodejs22.x',
-      'Code: only S3Key and ZipFile can run locally, got [ImageUri]',
+      'Code must have S3Key or ZipFile to run locally, got [ImageUri].',
     ],
-    [
-      'code that is in no manifest',
-      { Code: { S3Key: 'other.zip' }, Runtime: 'java21' },
-      'java21',
-      'has a file asset with the object key "other.zip"',
-    ],
-  ])('%s is taken, to be refused when it is invoked', async (_, properties, runtime, refusal) => {
+    ['code that is in no manifest', { Code: { S3Key: 'other.zip' }, Runtime: 'java21' }, 'java21', '"other.zip"'],
+  ])('%s is deployed, and fails only when it is invoked', async (_, properties, runtime, refusal) => {
     const cloud = new ScriptedCloud();
 
     expect(await cloud.deploy({ Resources: { Provider: aFunction(properties) } })).toMatchObject({
@@ -149,11 +144,11 @@ describe('AWS::Lambda::Function', () => {
   });
 
   test.each([
-    ['a time-out that is no number', { Timeout: 'long' }, 'Timeout: expected a whole number, got "long"'],
+    ['a timeout that is not a number', { Timeout: 'long' }, 'Timeout must be an integer, got "long".'],
     [
       'a list in the environment',
       { Environment: { Variables: { A: ['b'] } } },
-      'Environment.Variables.A: expected a string',
+      'Environment.Variables.A must be a string.',
     ],
   ])('%s fails the function', async (_, properties, reason) => {
     const result = await new ScriptedCloud().deploy({ Resources: { Provider: aFunction(properties) } });
@@ -172,7 +167,7 @@ describe('AWS::Lambda::EventInvokeConfig', () => {
     },
   });
 
-  test('is put for the function, with its destinations', async () => {
+  test('configures the function, with its destinations', async () => {
     const cloud = new ScriptedCloud();
 
     await cloud.deploy(
@@ -204,7 +199,7 @@ describe('AWS::Lambda::EventInvokeConfig', () => {
     });
   });
 
-  test('is put for an alias, moves to another, and is removed with the stack', async () => {
+  test('configures an alias, moves to another, and is removed with the stack', async () => {
     const cloud = new ScriptedCloud();
 
     await cloud.deploy(config({ Qualifier: 'relay' }));
@@ -218,7 +213,7 @@ describe('AWS::Lambda::EventInvokeConfig', () => {
   });
 });
 
-test('an alias is a token: its Ref is the qualified ARN; versions are numbered', async () => {
+test('the Ref of an alias is a qualified ARN that works as a service token, and versions are numbered', async () => {
   const cloud = new ScriptedCloud();
 
   const result = await cloud.deploy({

@@ -17,7 +17,7 @@ const TEMPLATE = {
   },
 };
 
-test("other types have a name, plausible ARNs and stand-ins for every attribute, the same for the thing's life", async () => {
+test('a stand-in has a name, plausible ARNs and every attribute, which stay the same in an update', async () => {
   const cloud = new ScriptedCloud();
 
   const { outputs } = await cloud.deploy(TEMPLATE);
@@ -34,7 +34,7 @@ test("other types have a name, plausible ARNs and stand-ins for every attribute,
   expect(again.outputs).toEqual(outputs);
 });
 
-test("a stand-in's attribute fits wherever the template expects a list, or a text of a certain form", async () => {
+test("a stand-in's attribute is accepted where the template expects a list or a string in a certain format", async () => {
   const servers = { 'Fn::GetAtt': ['Zone', 'NameServers'] };
 
   const { status, outputs } = await new ScriptedCloud().deploy({
@@ -51,7 +51,7 @@ test("a stand-in's attribute fits wherever the template expects a list, or a tex
   expect(outputs).toEqual({ Joined: `${name}-NameServers`, Part: `${name}-NameServers`, Block: `${name}-Block` });
 });
 
-test('what a custom resource answers is taken as it is: a text is no list', async () => {
+test("a custom resource's string attribute is not accepted as a list", async () => {
   const cloud = new ScriptedCloud(() => ({ PhysicalResourceId: 'thing', Data: { Servers: 'a' } }));
 
   const { failed, reason } = await cloud.deploy({
@@ -65,7 +65,7 @@ test('what a custom resource answers is taken as it is: a text is no list', asyn
   });
 });
 
-test('a custom resource whose function lacks a layer is a stand-in, and its event says why', async () => {
+test('a custom resource whose function needs a layer is a stand-in, and its event gives the reason', async () => {
   const Reason = "[Errno 2] No such file or directory: '/opt/awscli/aws'";
   const failing = () => new ScriptedCloud(() => ({ Status: 'FAILED', Reason, PhysicalResourceId: 'thing' }));
   const aProvider = (properties: object) => ({
@@ -95,20 +95,20 @@ test('a custom resource whose function lacks a layer is a stand-in, and its even
   expect(
     cloud.events.find(({ logicalId, status: reached }) => logicalId === 'Thing' && reached === 'CREATE_COMPLETE')
       ?.reason,
-  ).toBe(`here: a stand-in, because its function needs a layer, and functions have none here: ${Reason}`);
+  ).toBe(`here: Using a stand-in. The function needs a layer, and layers are not supported locally: ${Reason}`);
 });
 
-test('what does nothing here says so', async () => {
+test('a wait condition without a handle is reported as a stand-in', async () => {
   const cloud = new ScriptedCloud();
 
   await cloud.deploy({ Resources: { Wait: { Type: 'AWS::CloudFormation::WaitCondition' } } });
 
   expect(cloud.events.flatMap(({ reason = '' }) => (reason.startsWith('here: ') ? reason : []))).toEqual([
-    'here: a stand-in, because nobody signals here',
+    'here: Using a stand-in. The wait condition cannot receive signals locally.',
   ]);
 });
 
-test('a failure rule is told of each operation with its phase and properties, custom resources excepted', async () => {
+test('a failure rule receives the phase and properties of each operation, except those of custom resources', async () => {
   const asked: string[] = [];
   const cloud = new ScriptedCloud(undefined, {
     failures: ({ operation, phase, stackName, logicalId, type, properties }) => {

@@ -18,7 +18,7 @@ function aTemplate(endpoints: readonly (string | undefined)[], topicName = 'requ
   };
 }
 
-test('functions that the topic subscribes by itself get its messages', async () => {
+test("functions in the topic's Subscription property receive its messages", async () => {
   const cloud = new ScriptedCloud();
 
   const result = await cloud.deploy(aTemplate([FIRST, SECOND]));
@@ -27,7 +27,7 @@ test('functions that the topic subscribes by itself get its messages', async () 
   expect(cloud.invoked).toEqual([FIRST, SECOND]);
 });
 
-test('an update of them takes and gives subscriptions', async () => {
+test('an update of that property adds and removes subscriptions', async () => {
   const cloud = new ScriptedCloud();
   await cloud.deploy(aTemplate([FIRST]));
 
@@ -36,7 +36,7 @@ test('an update of them takes and gives subscriptions', async () => {
   expect(cloud.invoked).toEqual([FIRST, SECOND]);
 });
 
-test('a loaded state has them still', async () => {
+test('a loaded state keeps those subscriptions', async () => {
   const cloud = new ScriptedCloud();
   await cloud.deploy(aTemplate([FIRST]));
   cloud.reload();
@@ -47,7 +47,7 @@ test('a loaded state has them still', async () => {
   expect(cloud.invoked).toEqual([FIRST, FIRST]);
 });
 
-test('another name is another topic: the old one, and its subscriptions, go in the end', async () => {
+test('a changed name creates a new topic, and the cleanup deletes the old one with its subscriptions', async () => {
   const cloud = new ScriptedCloud();
   const orders = (topicName: string) => ({
     Resources: { Topic: aTemplate([FIRST], topicName).Resources.Topic },

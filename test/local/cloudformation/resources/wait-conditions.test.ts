@@ -16,12 +16,15 @@ function signal(cloud: ScriptedCloud, content: Record<string, string>): void {
   cloud.signals.push({ body, bytes: Buffer.from(body), headers: {}, time: new Date() });
 }
 
-test('a wait condition is complete when enough signals have come; one that comes again counts once', async () => {
+test('a wait condition completes after enough signals, and a repeated signal counts once', async () => {
   const cloud = new ScriptedCloud();
   for (const UniqueId of ['a', 'a']) signal(cloud, { UniqueId, Data: 'first' });
-  setTimeout(() => signal(cloud, { UniqueId: 'b', Data: 'second' }), 200);
+  const deployment = cloud.deploy(template({ Count: 2, Timeout: '600' }));
+  // The engine uses no timer before the wait starts, so the condition has counted the first signals by now.
+  await new Promise(setImmediate);
 
-  const { status, outputs } = await cloud.deploy(template({ Count: 2 }));
+  signal(cloud, { UniqueId: 'b', Data: 'second' });
+  const { status, outputs } = await deployment;
 
   expect({ status, outputs }).toEqual({
     status: 'CREATE_COMPLETE',
@@ -29,7 +32,7 @@ test('a wait condition is complete when enough signals have come; one that comes
   });
 });
 
-test('without a signal it fails when its time is up, and says at once what it waits for', async () => {
+test('a wait condition reports what it waits for, and times out without a signal', async () => {
   const cloud = new ScriptedCloud();
 
   const { status, reason } = await cloud.deploy(template({}));
@@ -38,12 +41,12 @@ test('without a signal it fails when its time is up, and says at once what it wa
     status: 'ROLLBACK_COMPLETE',
     reason: 'WaitCondition timed out. Received 0 conditions when expecting 1',
   });
-  expect(cloud.events.find(({ logicalId, reason: told }) => logicalId === 'Wait' && told !== undefined)?.reason).toBe(
-    'here: only functions can signal here; signals needed within 1 s: 1',
+  expect(cloud.events.find((event) => event.logicalId === 'Wait' && event.reason !== undefined)?.reason).toBe(
+    'here: Waiting up to 1 s for 1 signal(s). Locally, only functions can send them.',
   );
 });
 
-test('a signal of a failure fails it with its reason', async () => {
+test('a FAILURE signal fails the wait condition with its reason', async () => {
   const cloud = new ScriptedCloud();
   signal(cloud, { Status: 'FAILURE', UniqueId: 'a', Reason: 'no disk' });
 

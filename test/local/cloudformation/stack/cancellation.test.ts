@@ -1,4 +1,4 @@
-/** What becomes of a custom resource whose request is under way when another resource fails. */
+/** What happens to a custom resource whose request is in flight when another resource fails. */
 import { aTemplate, aThing, CloudOptions, Script, ScriptedCloud, statuses } from '../../support/scripted-cloud';
 
 const SIBLING = { Type: 'AWS::SSM::Parameter', Properties: { Value: 'old' } };
@@ -33,7 +33,7 @@ test('resources that do not depend on each other are created at the same time', 
 });
 
 describe('when another resource fails during a Create', () => {
-  test('nobody waits for the answer, and the Delete carries an invented id', async () => {
+  test('CloudFormation stops waiting, and the Delete carries a placeholder ID', async () => {
     const cloud = new ScriptedCloud(silentCreate, failing('Create'));
 
     const result = await cloud.deploy(aTemplate({}, { Sibling: SIBLING }));
@@ -60,11 +60,11 @@ describe('when another resource fails during a Create', () => {
     );
   });
 
-  test('an answer that comes later changes nothing', async () => {
+  test('a late response changes nothing', async () => {
     const cloud = new ScriptedCloud(silentCreate, failing('Create'));
     const result = await cloud.deploy(aTemplate({}, { Sibling: SIBLING }));
 
-    cloud.answer(cloud.requests[0], { PhysicalResourceId: 'made-after-all' });
+    cloud.answer(cloud.requests[0], { PhysicalResourceId: 'created-late' });
     await new Promise(setImmediate);
 
     expect(result.status).toBe('ROLLBACK_COMPLETE');
@@ -72,7 +72,7 @@ describe('when another resource fails during a Create', () => {
     expect(cloud.events).toHaveLength(result.events.length);
   });
 
-  test('a failure rule that takes its time is cancelled too', async () => {
+  test('a pending failure rule is also cancelled', async () => {
     const cloud = new ScriptedCloud(
       ({ RequestType }) =>
         RequestType === 'Create'
@@ -91,7 +91,7 @@ describe('when another resource fails during a Create', () => {
     expect(cloud.sent()).toEqual(['Create', 'Delete half']);
   });
 
-  test('resources that were not begun stay untouched', async () => {
+  test('resources that have not started are not touched', async () => {
     const cloud = new ScriptedCloud(silentCreate, failing('Create'));
 
     await cloud.deploy(aTemplate({}, { Sibling: SIBLING, Later: aThing({}, { DependsOn: 'Sibling' }) }));
@@ -99,7 +99,7 @@ describe('when another resource fails during a Create', () => {
     expect(cloud.events.some(({ logicalId }) => logicalId === 'Later')).toBe(false);
   });
 
-  test('within an update of the stack the Delete comes with the clean-up', async () => {
+  test('in a stack update, the Delete is sent in the cleanup', async () => {
     const cloud = new ScriptedCloud(silentCreate, failing('Update'));
     await cloud.deploy({ Resources: { Sibling: SIBLING } });
 
@@ -113,7 +113,7 @@ describe('when another resource fails during a Create', () => {
   });
 });
 
-test('when another resource fails during an Update, the swapped Update follows at once, with the id before', async () => {
+test('when another resource fails during an Update, the reverse Update follows at once with the previous ID', async () => {
   const cloud = new ScriptedCloud(undefined, failing('Update'));
   await cloud.deploy(aTemplate({ Size: 1 }, { Sibling: SIBLING }));
   cloud.script = ({ ResourceProperties }) =>
@@ -130,20 +130,20 @@ test('when another resource fails during an Update, the swapped Update follows a
   ).toBe('Resource update cancelled');
 });
 
-describe('where requests in flight are waited for', () => {
+describe('with requestsInFlight: wait', () => {
   /** Resolves when the engine has nothing left to do but wait. */
-  const settled = async (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, 5));
+  const settled = async (): Promise<void> => new Promise(setImmediate);
 
-  test('a Create that succeeds is complete, and the rollback deletes it by its own id', async () => {
+  test('a Create that succeeds is complete, and the rollback deletes it by its own ID', async () => {
     const cloud = new ScriptedCloud(silentCreate, { ...failing('Create'), requestsInFlight: 'wait' });
     const deployment = cloud.deploy(aTemplate({}, { Sibling: SIBLING, Later: aThing({}, { DependsOn: 'Thing' }) }));
     await settled();
     expect(cloud.sent()).toEqual(['Create']);
 
-    cloud.answer(cloud.requests[0], { PhysicalResourceId: 'made-after-all' });
+    cloud.answer(cloud.requests[0], { PhysicalResourceId: 'created-late' });
     const result = await deployment;
 
-    expect(cloud.sent()).toEqual(['Create', 'Delete made-after-all']);
+    expect(cloud.sent()).toEqual(['Create', 'Delete created-late']);
     expect(statuses(result.events)).toEqual([
       'Demo CREATE_IN_PROGRESS',
       'Thing CREATE_IN_PROGRESS',
@@ -161,7 +161,7 @@ describe('where requests in flight are waited for', () => {
     );
   });
 
-  test("a Create that fails tells its own reason, and the first failure stays the stack's", async () => {
+  test('a failed Create reports its own reason, and the stack keeps the reason of the first failure', async () => {
     const cloud = new ScriptedCloud(silentCreate, { ...failing('Create'), requestsInFlight: 'wait' });
     const deployment = cloud.deploy(aTemplate({}, { Sibling: SIBLING }));
     await settled();
@@ -176,7 +176,7 @@ describe('where requests in flight are waited for', () => {
     ).toMatch(/^Received response status \[FAILED\] from custom resource\. Message returned: no \(RequestId: .+\)$/);
   });
 
-  test('a Create that is never answered ends with its ServiceTimeout, and an invented id', async () => {
+  test('a Create without a response times out and gets a placeholder ID', async () => {
     const cloud = new ScriptedCloud(silentCreate, {
       ...failing('Create'),
       requestsInFlight: 'wait',
@@ -191,7 +191,7 @@ describe('where requests in flight are waited for', () => {
     ).toMatch(/^CloudFormation did not receive a response from your Custom Resource\./);
   });
 
-  test('an Update that succeeds is rolled back from what it answered', async () => {
+  test('an Update that succeeds is rolled back from the ID that it returned', async () => {
     const cloud = new ScriptedCloud(undefined, { ...failing('Update'), requestsInFlight: 'wait' });
     await cloud.deploy(aTemplate({ Id: 'a' }, { Sibling: SIBLING }));
     cloud.script = ({ ResourceProperties, RequestType }) =>

@@ -14,7 +14,7 @@ async function stuck(): Promise<ScriptedCloud> {
   return cloud;
 }
 
-test('sends the swapped Update again, and the stack can be updated', async () => {
+test('sends the reverse Update again, after which the stack can be updated', async () => {
   const cloud = await stuck();
   cloud.script = () => ({ PhysicalResourceId: 'thing-1' });
 
@@ -35,7 +35,7 @@ test('sends the swapped Update again, and the stack can be updated', async () =>
   );
 });
 
-test('goes on from a saved state as well', async () => {
+test('also continues from a saved state', async () => {
   const cloud = await stuck();
   cloud.reload();
   cloud.script = () => ({ PhysicalResourceId: 'thing-1' });
@@ -65,7 +65,7 @@ test('leaves a skipped resource as it is, with the properties of the template', 
   expect(cloud.requests[0]?.ResourceProperties.Size).toBe('1');
 });
 
-test('is refused in any other status, and for a resource whose rollback did not fail', async () => {
+test('is rejected in any other status, and for a resource whose rollback did not fail', async () => {
   const cloud = new ScriptedCloud();
   await cloud.deploy(aTemplate());
   await expect(cloud.continueUpdateRollback()).rejects.toThrow(
@@ -73,23 +73,24 @@ test('is refused in any other status, and for a resource whose rollback did not 
   );
 
   await expect((await stuck()).continueUpdateRollback(['Sibling', 'Other'])).rejects.toThrow(
-    new Error('resourcesToSkip: only resources whose rollback failed can be skipped, got [Sibling, Other]'),
+    new Error('resourcesToSkip may list only resources whose rollback failed, got [Sibling, Other].'),
   );
 });
 
-test('a deletion that failed can leave resources behind', async () => {
+test('resources can be retained after a failed deletion', async () => {
   const cloud = new ScriptedCloud();
   await cloud.deploy(aTemplate());
   await expect(cloud.destroy('Demo', ['Thing'])).rejects.toThrow(
     new Error(
-      'retainResources: only a stack in DELETE_FAILED state can leave resources behind, Demo is in CREATE_COMPLETE',
+      'retainResources requires a stack in DELETE_FAILED state, but Demo is in CREATE_COMPLETE. ' +
+        'Delete the stack without it first.',
     ),
   );
   cloud.script = failing;
   await cloud.destroy();
   cloud.requests.length = 0;
   await expect(cloud.destroy('Demo', ['Thing', 'Thign'])).rejects.toThrow(
-    new Error('retainResources: expected logical ids of Demo, got [Thign]; it holds [Thing]'),
+    new Error('retainResources lists [Thign], which Demo does not contain. Its logical IDs are [Thing].'),
   );
 
   const result = await cloud.destroy('Demo', ['Thing']);

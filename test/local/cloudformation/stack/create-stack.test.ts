@@ -1,7 +1,7 @@
 import { aSibling, aTemplate, aThing, ScriptedCloud, statuses, TOKEN } from '../../support/scripted-cloud';
 
 describe('a Create', () => {
-  test('carries every field that CloudFormation documents, ServiceToken and ServiceTimeout among the properties, scalars as strings', async () => {
+  test('carries every documented field, with ServiceToken and ServiceTimeout as properties and scalars as strings', async () => {
     const cloud = new ScriptedCloud();
 
     await cloud.deploy(
@@ -74,16 +74,16 @@ describe('a Create', () => {
 });
 
 describe('a failed Create', () => {
-  test('is followed by a Delete with the id that the failure carried, and the stack rolls back', async () => {
+  test('is followed by a Delete with the ID that the failure carried, and the stack rolls back', async () => {
     const cloud = new ScriptedCloud(({ RequestType }) =>
       RequestType === 'Create'
-        ? { Status: 'FAILED', Reason: 'no room', PhysicalResourceId: 'half-made' }
+        ? { Status: 'FAILED', Reason: 'no room', PhysicalResourceId: 'half-created' }
         : { PhysicalResourceId: 'x' },
     );
 
     const result = await cloud.deploy(aTemplate());
 
-    expect(cloud.sent()).toEqual(['Create', 'Delete half-made']);
+    expect(cloud.sent()).toEqual(['Create', 'Delete half-created']);
     expect(result).toMatchObject({
       status: 'ROLLBACK_COMPLETE',
       failed: true,
@@ -105,16 +105,16 @@ describe('a failed Create', () => {
   });
 
   test.each([
-    ['an empty id', { PhysicalResourceId: '' }, 'Invalid PhysicalResourceId'],
-    ['no id', {}, 'Invalid PhysicalResourceId'],
-    ['an id that is no text', { PhysicalResourceId: 7 }, 'Invalid PhysicalResourceId'],
-    ['an id of 1,025 bytes', { PhysicalResourceId: `${'é'.repeat(512)}x` }, 'Invalid PhysicalResourceId'],
+    ['an empty ID', { PhysicalResourceId: '' }, 'Invalid PhysicalResourceId'],
+    ['no ID', {}, 'Invalid PhysicalResourceId'],
+    ['an ID that is not a string', { PhysicalResourceId: 7 }, 'Invalid PhysicalResourceId'],
+    ['an ID of 1,025 bytes', { PhysicalResourceId: `${'é'.repeat(512)}x` }, 'Invalid PhysicalResourceId'],
     [
       'a body that is too long',
       { PhysicalResourceId: 'thing-1', Data: { Text: 'x'.repeat(4096) } },
       'Response object is too long.',
     ],
-    ['a body that is no JSON', 'oops', 'Invalid response: the body is not a JSON object'],
+    ['a body that is not JSON', 'oops', 'Invalid response: the body is not a JSON object'],
     [
       'Data that is a list',
       { PhysicalResourceId: 'thing-1', Data: [1, 2] },
@@ -123,36 +123,36 @@ describe('a failed Create', () => {
     [
       'another RequestId',
       { PhysicalResourceId: 'thing-1', RequestId: 'other' },
-      "Invalid RequestId: the response must repeat the request's",
+      'Invalid RequestId: the response must repeat the value from the request',
     ],
     [
       'another StackId',
       { PhysicalResourceId: 'thing-1', StackId: 'other' },
-      "Invalid StackId: the response must repeat the request's",
+      'Invalid StackId: the response must repeat the value from the request',
     ],
     [
       'another LogicalResourceId',
       { PhysicalResourceId: 'thing-1', LogicalResourceId: 'other' },
-      "Invalid LogicalResourceId: the response must repeat the request's",
+      'Invalid LogicalResourceId: the response must repeat the value from the request',
     ],
     [
-      'a status that is none',
+      'an unknown status',
       { PhysicalResourceId: 'thing-1', Status: 'FAILURE' },
       'Invalid Status: must be SUCCESS or FAILED',
     ],
     [
       'FAILED without a reason',
       { PhysicalResourceId: 'thing-1', Status: 'FAILED' },
-      'Invalid Reason: a FAILED response must give one',
+      'Invalid Reason: a FAILED response must include a Reason',
     ],
     [
-      'a NoEcho that is no boolean',
+      'a NoEcho that is not a boolean',
       { PhysicalResourceId: 'thing-1', NoEcho: 'true' },
       'Invalid NoEcho: must be a boolean',
     ],
-  ])('%s is refused, and the Delete carries an invented id', async (_, answer, reason) => {
+  ])('%s is rejected, and the Delete carries a placeholder ID', async (_, response, reason) => {
     const cloud = new ScriptedCloud(({ RequestType }) =>
-      RequestType === 'Create' ? answer : { PhysicalResourceId: 'x' },
+      RequestType === 'Create' ? response : { PhysicalResourceId: 'x' },
     );
 
     const result = await cloud.deploy(aTemplate());
@@ -162,7 +162,7 @@ describe('a failed Create', () => {
     expect(result.status).toBe('ROLLBACK_COMPLETE');
   });
 
-  test('an id of exactly 1,024 bytes and a body of exactly 4,096 bytes are taken', async () => {
+  test('an ID of exactly 1,024 bytes and a body of exactly 4,096 bytes are accepted', async () => {
     const id = 'i'.repeat(1024);
     const cloud = new ScriptedCloud(({ RequestType, RequestId, StackId, LogicalResourceId }) => {
       if (RequestType === 'Delete') return { PhysicalResourceId: id };
@@ -174,7 +174,7 @@ describe('a failed Create', () => {
     expect((await cloud.deploy(aTemplate())).status).toBe('CREATE_COMPLETE');
   });
 
-  test('without an answer within ServiceTimeout the Delete carries an invented id', async () => {
+  test('without a response within ServiceTimeout, the Delete carries a placeholder ID', async () => {
     const cloud = new ScriptedCloud(
       ({ RequestType }) => (RequestType === 'Create' ? undefined : { PhysicalResourceId: 'x' }),
       { longestWaitSeconds: 0.01 },
@@ -196,7 +196,7 @@ describe('a failed Create', () => {
 
     const result = await cloud.deploy(aTemplate({ ServiceTimeout: timeout }));
 
-    expect(result.reason).toBe(`ServiceTimeout must be a whole number of seconds from 1 to 3600, got "${timeout}"`);
+    expect(result.reason).toBe(`ServiceTimeout must be a whole number of seconds from 1 to 3600, got "${timeout}".`);
     expect(cloud.sent()).toEqual([]);
   });
 
@@ -207,7 +207,7 @@ describe('a failed Create', () => {
       Resources: { Thing: { Type: 'Custom::Thing', Properties: { ServiceToken: 'provider' } } },
     });
 
-    expect(result.reason).toBe('ServiceToken: expected the ARN of a Lambda function or an SNS topic, got "provider"');
+    expect(result.reason).toBe('ServiceToken must be the ARN of a Lambda function or an SNS topic, got "provider".');
     expect(cloud.sent()).toEqual([]);
   });
 
@@ -225,7 +225,7 @@ describe('a failed Create', () => {
     expect(cloud.sent()).toEqual(['A Create', 'B Create', 'B Delete b', 'A Delete a']);
   });
 
-  test('a Delete that fails in the rollback leaves the stack in ROLLBACK_FAILED, with the thing and what it depends on', async () => {
+  test('a Delete that fails in the rollback ends in ROLLBACK_FAILED, and keeps the thing and its dependencies', async () => {
     const cloud = new ScriptedCloud(
       ({ RequestType }) =>
         RequestType === 'Create'
@@ -267,8 +267,8 @@ describe('a failed Create', () => {
   });
 });
 
-describe('what fails a stack besides a Create', () => {
-  test('a GetAtt of a key that Data lacks fails the resource that asks', async () => {
+describe('other failures of a creation', () => {
+  test('a GetAtt of a key that Data lacks fails the resource that reads it', async () => {
     const cloud = new ScriptedCloud(() => ({ PhysicalResourceId: 'thing-1', Data: { Arn: 'a', Gone: null } }));
 
     const result = await cloud.deploy(
@@ -324,8 +324,8 @@ describe('deletion policies in the rollback of a creation', () => {
   });
 });
 
-describe('what is shown', () => {
-  test('attributes of a NoEcho answer are masked, outputs are not', async () => {
+describe('secrets', () => {
+  test('attributes of a NoEcho response are masked, but outputs are not', async () => {
     const cloud = new ScriptedCloud(() => ({
       PhysicalResourceId: 'thing-1',
       NoEcho: true,
@@ -341,7 +341,7 @@ describe('what is shown', () => {
     expect(result.outputs).toEqual({ Password: 'hunter2' });
   });
 
-  test('the response URL stands in no event and no description', async () => {
+  test('the response URL appears in no event or description', async () => {
     const cloud = new ScriptedCloud(
       ({ RequestType }) => (RequestType === 'Create' ? undefined : { PhysicalResourceId: 'x' }),
       { longestWaitSeconds: 0.01 },

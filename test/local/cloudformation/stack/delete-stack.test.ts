@@ -1,7 +1,7 @@
 import { aTemplate, aThing, ScriptedCloud, statuses } from '../../support/scripted-cloud';
 
 describe('destroy', () => {
-  test('sends a Delete for each custom resource, before what it depends on', async () => {
+  test('sends a Delete for each custom resource, before its dependencies', async () => {
     const cloud = new ScriptedCloud(({ LogicalResourceId }) => ({
       PhysicalResourceId: LogicalResourceId.toLowerCase(),
     }));
@@ -16,7 +16,7 @@ describe('destroy', () => {
     expect(cloud.describe()).toMatchObject({ status: 'DELETE_COMPLETE', resources: {}, outputs: {} });
   });
 
-  test('a Delete that fails leaves the resource and what it depends on, and can be tried again', async () => {
+  test('a failed Delete keeps the resource and its dependencies, and can be retried', async () => {
     const cloud = new ScriptedCloud(({ LogicalResourceId, RequestType }) =>
       RequestType === 'Delete' && LogicalResourceId === 'B'
         ? { Status: 'FAILED', Reason: 'not empty', PhysicalResourceId: 'b' }
@@ -42,7 +42,7 @@ describe('destroy', () => {
     expect((await cloud.destroy()).status).toBe('DELETE_COMPLETE');
   });
 
-  test('an id that a Delete answers does not count', async () => {
+  test('the ID in the response to a Delete is ignored', async () => {
     const cloud = new ScriptedCloud(({ RequestType }) => ({
       PhysicalResourceId: RequestType === 'Delete' ? 'another' : 'thing-1',
     }));
@@ -66,7 +66,7 @@ describe('destroy', () => {
     ]);
   });
 
-  test('a stack that does not exist is deleted already', async () => {
+  test('a stack that does not exist counts as deleted', async () => {
     expect(await new ScriptedCloud().destroy()).toEqual({
       stackName: 'Demo',
       status: 'DELETE_COMPLETE',
@@ -76,7 +76,7 @@ describe('destroy', () => {
     });
   });
 
-  test('a deployment after it creates a new stack', async () => {
+  test('a later deployment creates a new stack', async () => {
     const cloud = new ScriptedCloud();
     await cloud.deploy(aTemplate());
     const first = cloud.describe().stackId;

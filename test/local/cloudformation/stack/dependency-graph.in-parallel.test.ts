@@ -1,6 +1,6 @@
 import { inParallel, ParallelWork } from '../../../../local/cloudformation/stack/dependency-graph';
 
-/** Work that ends when the test says so. */
+/** Parallel work whose items end when the test ends them. */
 class Bench {
   public readonly started: string[] = [];
   public readonly cancelled: string[] = [];
@@ -40,7 +40,7 @@ async function settled(): Promise<void> {
   await new Promise(setImmediate);
 }
 
-test('each starts when everything it waits for is done, in the given order', async () => {
+test('each item starts when its dependencies are done, in the given order', async () => {
   const bench = new Bench({ A: [], B: [], C: ['A'], D: ['A', 'B'] });
   await settled();
   expect(bench.started).toEqual(['A', 'B']);
@@ -55,7 +55,7 @@ test('each starts when everything it waits for is done, in the given order', asy
   expect(await bench.result).toEqual([]);
 });
 
-test('a failure cancels what runs and starts nothing more', async () => {
+test('a failure cancels the running work and starts no more', async () => {
   const bench = new Bench({ A: [], B: [], C: ['B'] });
   await settled();
 
@@ -67,7 +67,7 @@ test('a failure cancels what runs and starts nothing more', async () => {
   expect(bench.started).toEqual(['A', 'B']);
 });
 
-test('where others go on, only what waits for the failed one does not start', async () => {
+test("with 'go on', only the work that depends on the failure is skipped", async () => {
   const bench = new Bench({ A: [], B: [], C: ['A'], D: ['B'] }, { onFailure: 'go on' });
   await settled();
 
@@ -80,7 +80,7 @@ test('where others go on, only what waits for the failed one does not start', as
   expect(bench.cancelled).toEqual([]);
 });
 
-test('an error is thrown when nothing runs any more', async () => {
+test('an error is thrown after all running work has ended', async () => {
   const bench = new Bench({ A: [], B: [] });
   let rejected = false;
   const outcome = bench.result.catch((error: unknown) => {
@@ -96,7 +96,7 @@ test('an error is thrown when nothing runs any more', async () => {
   expect(await outcome).toEqual(new Error('closed'));
 });
 
-test('a cancellation from outside reaches what runs', async () => {
+test('a cancellation from outside reaches the running work', async () => {
   const outside = new AbortController();
   const bench = new Bench({ A: [], B: ['A'] }, { cancelled: outside.signal });
   await settled();
@@ -109,7 +109,7 @@ test('a cancellation from outside reaches what runs', async () => {
   expect(bench.started).toEqual(['A']);
 });
 
-test('any number may listen for the cancellation: Node.js would warn of more than ten', async () => {
+test('the signal allows any number of listeners, so Node.js prints no warning', async () => {
   const limits: unknown[] = [];
 
   await inParallel({

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { creationOrder, Dependencies } from '../../../../local/cloudformation/stack/dependency-graph';
+import { SEED } from '../../../support/fuzz';
 
 function graph(edges: Record<string, readonly string[]>): Dependencies {
   return new Map(Object.entries(edges).map(([id, dependencies]) => [id, new Set(dependencies)]));
@@ -27,6 +28,7 @@ test('each resource comes after everything it depends on, whatever the graph', (
         for (const other of needed) expect(order.indexOf(other)).toBeLessThan(order.indexOf(id));
       }
     }),
+    { seed: SEED },
   );
 });
 
@@ -37,6 +39,9 @@ test.each([
     graph({ Before: [], A: ['B', 'Before'], B: ['C'], C: ['A'], After: ['A'] }),
     'Circular dependency between resources: [A, B, C]',
   ],
-])('a cycle is refused with its members, not with what merely depends on it', (dependencies, message) => {
-  expect(() => creationOrder(dependencies)).toThrow(new Error(message));
-});
+])(
+  'the error for a cycle lists its members, but not the resources that merely depend on it',
+  (dependencies, message) => {
+    expect(() => creationOrder(dependencies)).toThrow(new Error(message));
+  },
+);

@@ -20,7 +20,7 @@ function aNested(template: Template, parameters?: Record<string, unknown>, attri
   };
 }
 
-/** A nested template with one custom resource of a size that the parent gives. */
+/** A nested template with one custom resource, whose size is a parameter. */
 function aChild(properties: Template = {}, more: Template = {}): Template {
   return {
     Parameters: { Size: { Type: 'String', Default: '0' } },
@@ -37,7 +37,7 @@ async function deploy(
   return cloud.deploy(template, parameters, 'Demo', {}, templates);
 }
 
-/** Events as `Stack/LogicalId STATUS`; generated suffixes and the stack's own name are left out. */
+/** Formats events as `Stack/LogicalId STATUS`, without generated suffixes or a repeated stack name. */
 function lines(events: readonly StackEvent[]): readonly string[] {
   const short = (name: string): string => name.replace(/-SUFFIX\d+/g, '');
   return events.map(
@@ -46,10 +46,7 @@ function lines(events: readonly StackEvent[]): readonly string[] {
   );
 }
 
-/**
- * Answers with the property `Id`, or with the logical id; fails where `Do` is `fail` or
- * `fail-<request type>`.
- */
+/** Responds with the property `Id` or the logical ID. It fails if `Do` is `fail-<request type>`. */
 const byProperties: Script = ({ LogicalResourceId, RequestType, ResourceProperties: { Id, Do }, ...rest }) => {
   const old = 'PhysicalResourceId' in rest ? rest.PhysicalResourceId : undefined;
   const id = RequestType === 'Delete' ? old : (Id ?? LogicalResourceId.toLowerCase());
@@ -59,7 +56,7 @@ const byProperties: Script = ({ LogicalResourceId, RequestType, ResourceProperti
 };
 
 describe('create', () => {
-  test('parameters come from the parent, outputs go to it; Ref is the id of a stack named after both', async () => {
+  test('passes parameters and outputs, and Ref is the ID of a stack named after its parent and logical ID', async () => {
     const cloud = new ScriptedCloud(byProperties);
     const result = await deploy(
       cloud,
@@ -107,7 +104,7 @@ describe('create', () => {
     });
   });
 
-  test('a failure inside fails the resource of the parent, whose rollback deletes the nested stack', async () => {
+  test('a failure in the nested stack fails the parent, whose rollback deletes the nested stack', async () => {
     const cloud = new ScriptedCloud(byProperties);
     const result = await deploy(cloud, { Resources: { Nested: aNested(aChild({ Do: 'fail-Create' })) } });
 
@@ -137,7 +134,7 @@ describe('create', () => {
     ]);
   });
 
-  test('a failure beside cancels what runs inside', async () => {
+  test('a failure in the parent cancels the work in the nested stack', async () => {
     const failing: Script = (request) =>
       request.ResourceProperties.Do === 'silent' && request.RequestType === 'Create'
         ? undefined
@@ -161,7 +158,7 @@ describe('create', () => {
     expect(cloud.describe('Demo-Nested-SUFFIX000001').status).toBe('DELETE_COMPLETE');
   });
 
-  test('RetainExceptOnCreate keeps nothing of a nested stack that a failed creation made', async () => {
+  test('RetainExceptOnCreate retains nothing in a nested stack that a failed creation added', async () => {
     const cloud = new ScriptedCloud(byProperties);
     const child = { Resources: { Thing: aThing({}, { DeletionPolicy: 'RetainExceptOnCreate' }) } };
     await deploy(cloud, {
@@ -171,7 +168,7 @@ describe('create', () => {
     expect(cloud.sent()).toEqual(['Create', 'Last Create', 'Last Delete last', 'Delete thing']);
   });
 
-  test('nested stacks nest', async () => {
+  test('a nested stack can contain another', async () => {
     const cloud = new ScriptedCloud(byProperties);
     const middle = {
       Resources: { Inner: aNested(aChild({ Id: 'deep' })) },
@@ -188,11 +185,12 @@ describe('create', () => {
 
   test.each<[string, Template, string]>([
     [
-      'a template that is no asset',
+      'a template that is not an asset',
       { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: 'https://example.com/other.json' } },
-      'TemplateURL: no asset manifest in ".*" has a file asset that is published as "https://example.com/other.json"; only templates of the assembly itself run locally',
+      'TemplateURL: No asset manifest in ".*" has a file asset that is published as "https://example.com/other.json". ' +
+        'Only templates in the cloud assembly can be deployed locally.',
     ],
-    ['no template', { Type: 'AWS::CloudFormation::Stack' }, 'TemplateURL: expected a string'],
+    ['no template', { Type: 'AWS::CloudFormation::Stack' }, 'TemplateURL must be a string.'],
     [
       'a parameter that the template lacks',
       aNested(aChild(), { Other: 'x' }),
@@ -201,9 +199,9 @@ describe('create', () => {
     [
       'a list as a parameter',
       aNested(aChild(), { Size: ['x'] }),
-      'Parameters.Size: expected a string; join the members of a list with commas',
+      'Parameters.Size must be a string. Join the members of a list with commas.',
     ],
-    ['an output that is not there', aNested({ ...aChild(), Outputs: {} }), "Output 'Id' not found in stack 'arn:.*'"],
+    ['a missing output', aNested({ ...aChild(), Outputs: {} }), "Output 'Id' not found in stack 'arn:.*'"],
   ])('%s fails the stack', async (_, Nested, reason) => {
     const cloud = new ScriptedCloud(byProperties);
     const After = aThing({ Of: { 'Fn::GetAtt': ['Nested', 'Outputs.Id'] } });
@@ -215,7 +213,7 @@ describe('create', () => {
 });
 
 describe('update', () => {
-  test('a parameter alone updates the nested stack, and what reads its outputs', async () => {
+  test('a changed parameter updates the nested stack and the resources that read its outputs', async () => {
     const cloud = new ScriptedCloud(byProperties);
     const template = (size: number): Template => ({
       Resources: {
@@ -231,7 +229,7 @@ describe('update', () => {
     expect(result.status).toBe('UPDATE_COMPLETE');
     expect(cloud.sent()).toEqual(['Update size-1', 'After Update after', 'Delete size-1']);
     expect(cloud.requests[1]).toMatchObject({ ResourceProperties: { Of: 'size-2' } });
-    // What the nested stack replaced is deleted in the clean-up of the root.
+    // What the nested stack replaced is deleted in the cleanup of the root.
     expect(lines(result.events)).toEqual([
       'Demo UPDATE_IN_PROGRESS',
       'Demo/Nested UPDATE_IN_PROGRESS',
@@ -251,7 +249,7 @@ describe('update', () => {
     ]);
   });
 
-  test('a nested stack that did not change is asked, and nothing in it is touched', async () => {
+  test('an unchanged nested stack is updated without touching its resources', async () => {
     const cloud = new ScriptedCloud(byProperties);
     await deploy(cloud, { Resources: { Nested: aNested(aChild()), Beside: aThing({ Size: 1 }) } });
     cloud.requests.length = 0;
@@ -267,7 +265,7 @@ describe('update', () => {
     ]);
   });
 
-  test('a failure beside rolls the nested stack back, old template, parameters and outputs', async () => {
+  test('a failure in the parent restores the template, parameters and outputs of the nested stack', async () => {
     const cloud = new ScriptedCloud(byProperties);
     const template = (size: number, more: Template = {}, last: Template = {}): Template => ({
       Resources: {
@@ -308,12 +306,12 @@ describe('update', () => {
       'Demo UPDATE_ROLLBACK_COMPLETE',
     ]);
 
-    // The template of the update that failed is a change again.
+    // The template of the failed update counts as a change again.
     cloud.script = byProperties;
     expect(await deploy(cloud, template(2))).toMatchObject({ status: 'UPDATE_COMPLETE', outputs: { Id: 'id-2' } });
   });
 
-  test('a failure inside rolls back both, inside first asked by the parent', async () => {
+  test('a failure in a nested stack rolls back that stack and its ancestors', async () => {
     const cloud = new ScriptedCloud(byProperties);
     const template = (size: number, fails?: string): Template => ({
       Resources: {
@@ -359,7 +357,7 @@ describe('update', () => {
     ]);
   });
 
-  test('a nested stack that the template drops is deleted in the clean-up', async () => {
+  test('a nested stack that is removed from the template is deleted in the cleanup', async () => {
     const cloud = new ScriptedCloud(byProperties);
     await deploy(cloud, {
       Resources: { Nested: aNested(aChild()), Beside: aSibling({ Value: 'a' }), Thing: aThing({ Id: 'mine' }) },
@@ -373,7 +371,7 @@ describe('update', () => {
     expect(cloud.describe('Demo-Nested-SUFFIX000001').status).toBe('DELETE_COMPLETE');
   });
 
-  test('what a nested stack drops is deleted after what the parent drops, if that depends on the nested stack', async () => {
+  test('the cleanup of a nested stack waits for the removed resources that depend on that stack', async () => {
     const cloud = new ScriptedCloud(byProperties);
     const Nested = aNested(aChild({}, { Old: aThing() }));
     await deploy(cloud, { Resources: { Nested, Dropped: aThing({}, { DependsOn: 'Nested' }) } });
@@ -385,7 +383,7 @@ describe('update', () => {
   });
 });
 
-describe('a rollback that fails inside', () => {
+describe('a rollback that fails in a nested stack', () => {
   const template = (size: number, fails?: string): Template => ({
     Resources: {
       Nested: aNested(aChild({ Id: `id-${size}` }), { Size: size }),
@@ -406,7 +404,7 @@ describe('a rollback that fails inside', () => {
     return cloud;
   }
 
-  test('is continued with the root, from a saved state too', async () => {
+  test('is continued through the root stack, even from a saved state', async () => {
     const cloud = await stuck();
     cloud.script = byProperties;
     cloud.reload();
@@ -420,14 +418,13 @@ describe('a rollback that fails inside', () => {
     });
   });
 
-  test("goes on without what is skipped by the nested stack's name", async () => {
+  test('skips a resource that is named as NestedStackName.LogicalId', async () => {
     const cloud = await stuck();
     await expect(cloud.continueUpdateRollback(['Nested'])).rejects.toThrow(
-      'resourcesToSkip: name what failed in the nested stack, as NestedStackName.LogicalId, got [Nested]',
+      'resourcesToSkip cannot list a nested stack, got [Nested]. ' +
+        'Specify the resource that failed in it, as NestedStackName.LogicalId.',
     );
-    await expect(cloud.continueUpdateRollback(['Other.Thing'])).rejects.toThrow(
-      'resourcesToSkip: only resources whose rollback failed can be skipped, got [Other.Thing]',
-    );
+    await expect(cloud.continueUpdateRollback(['Other.Thing'])).rejects.toThrow(/^resourcesToSkip .*\[Other\.Thing\]/);
 
     expect((await cloud.continueUpdateRollback(['Demo-Nested-SUFFIX000001.Thing'])).status).toBe(
       'UPDATE_ROLLBACK_COMPLETE',
@@ -438,7 +435,7 @@ describe('a rollback that fails inside', () => {
 });
 
 describe('delete', () => {
-  test('deletes the nested stack with its parent, from a saved state too', async () => {
+  test('deletes the nested stack with its parent, even from a saved state', async () => {
     const cloud = new ScriptedCloud(byProperties);
     await deploy(cloud, {
       Resources: { Nested: aNested(aChild(), { Size: 3 }), After: aThing({}, { DependsOn: 'Nested' }) },
@@ -457,7 +454,7 @@ describe('delete', () => {
     });
   });
 
-  test('a failure inside fails the resource of the parent, and can be tried again', async () => {
+  test('a failure in the nested stack fails the parent, and can be retried', async () => {
     const cloud = new ScriptedCloud(byProperties);
     await deploy(cloud, { Resources: { Nested: aNested(aChild({ Do: 'fail-Delete' })) } });
     const { stackId } = cloud.describe('Demo-Nested-SUFFIX000001');
@@ -483,7 +480,7 @@ describe('delete', () => {
   });
 });
 
-test('exports of a nested stack are exports of the account', async () => {
+test('other stacks can import the exports of a nested stack', async () => {
   const cloud = new ScriptedCloud(byProperties);
   const child = { ...aChild(), Outputs: { Id: { Value: { Ref: 'Thing' }, Export: { Name: 'shared' } } } };
   await deploy(cloud, { Resources: { Nested: aNested(child) } });

@@ -27,7 +27,7 @@ test('an export that another stack imports cannot be changed', async () => {
   });
 });
 
-test('nor removed', async () => {
+test('an export that another stack imports cannot be removed', async () => {
   const cloud = await coupled();
 
   expect(await cloud.deploy(exporter('one', 'other'), {}, 'Exporter')).toMatchObject({
@@ -36,7 +36,7 @@ test('nor removed', async () => {
   });
 });
 
-test('nor can its stack be deleted, until nobody imports it any more', async () => {
+test('a stack cannot be deleted while another stack imports its export', async () => {
   const cloud = await coupled();
   await expect(cloud.destroy('Exporter')).rejects.toThrow(
     new Error('Export shared cannot be deleted as it is in use by Importer'),
@@ -47,7 +47,7 @@ test('nor can its stack be deleted, until nobody imports it any more', async () 
   expect((await cloud.destroy('Exporter')).status).toBe('DELETE_COMPLETE');
 });
 
-test('an importer that was deleted holds nothing', async () => {
+test('a deleted stack no longer blocks the exports that it imported', async () => {
   const cloud = await coupled();
   await cloud.destroy('Importer');
 

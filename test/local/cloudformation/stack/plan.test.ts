@@ -1,6 +1,6 @@
 import { aTemplate, aThing, ScriptedCloud } from '../../support/scripted-cloud';
 
-describe('what is refused before anything happens', () => {
+describe('a template is rejected before any event for', () => {
   test.each<[string, Record<string, unknown>, string]>([
     [
       'a null',
@@ -14,24 +14,24 @@ describe('what is refused before anything happens', () => {
       '[/Resources/Thing] Template format error: Every Resources object must contain a Type member.',
     ],
     [
-      'a Ref to nothing',
-      aTemplate({ Name: { Ref: 'Nobody' } }),
-      '[/Resources/Thing/Properties/Name/Ref] Template format error: Unresolved resource dependencies [Nobody] in the Resources block of the template',
+      'a Ref to an undefined resource',
+      aTemplate({ Name: { Ref: 'Missing' } }),
+      '[/Resources/Thing/Properties/Name/Ref] Template format error: Unresolved resource dependencies [Missing] in the Resources block of the template',
     ],
     [
-      'a Ref to nothing in an output',
-      { ...aTemplate(), Outputs: { O: { Value: { Ref: 'Nobody' } } } },
-      '[/Outputs/O/Value/Ref] Template format error: Unresolved resource dependencies [Nobody] in the Outputs block of the template',
+      'a Ref to an undefined resource in an output',
+      { ...aTemplate(), Outputs: { O: { Value: { Ref: 'Missing' } } } },
+      '[/Outputs/O/Value/Ref] Template format error: Unresolved resource dependencies [Missing] in the Outputs block of the template',
     ],
     [
-      'a GetAtt of nothing',
-      aTemplate({ Name: { 'Fn::GetAtt': ['Nobody', 'Arn'] } }),
-      '[/Resources/Thing/Properties/Name/Fn::GetAtt] Template error: instance of Fn::GetAtt references undefined resource Nobody',
+      'a GetAtt of an undefined resource',
+      aTemplate({ Name: { 'Fn::GetAtt': ['Missing', 'Arn'] } }),
+      '[/Resources/Thing/Properties/Name/Fn::GetAtt] Template error: instance of Fn::GetAtt references undefined resource Missing',
     ],
     [
-      'a DependsOn nothing',
-      aTemplate({}, {}, { DependsOn: ['Nobody'] }),
-      '[/Resources/Thing/DependsOn] Template format error: Unresolved resource dependencies [Nobody] in the Resources block of the template',
+      'a DependsOn of an undefined resource',
+      aTemplate({}, {}, { DependsOn: ['Missing'] }),
+      '[/Resources/Thing/DependsOn] Template format error: Unresolved resource dependencies [Missing] in the Resources block of the template',
     ],
     [
       'a condition that does not exist',
@@ -80,7 +80,7 @@ describe('conditions', () => {
     Outputs: { Other: { Condition: 'Prod', Value: { Ref: 'Other' } } },
   });
 
-  test('a condition that does not hold leaves out the resource, the output and the branch that names them', async () => {
+  test('a false condition omits the resource, the output and the branch that refers to them', async () => {
     const cloud = new ScriptedCloud();
 
     const result = await cloud.deploy(template('test'));
@@ -90,7 +90,7 @@ describe('conditions', () => {
     expect(result.outputs).toEqual({});
   });
 
-  test('a parameter that changes a condition creates and deletes resources; its value is kept for later deployments', async () => {
+  test('a parameter that changes a condition creates and deletes resources, and later deployments keep its value', async () => {
     const cloud = new ScriptedCloud(({ LogicalResourceId }) => ({ PhysicalResourceId: LogicalResourceId }));
     await cloud.deploy(template('test'));
     cloud.requests.length = 0;
@@ -125,8 +125,8 @@ describe('exports', () => {
   });
 
   test('an export that does not exist fails the stack', async () => {
-    const result = await new ScriptedCloud().deploy(aTemplate({ Id: { 'Fn::ImportValue': 'Nobody:Id' } }));
+    const result = await new ScriptedCloud().deploy(aTemplate({ Id: { 'Fn::ImportValue': 'Missing:Id' } }));
 
-    expect(result).toMatchObject({ status: 'ROLLBACK_COMPLETE', reason: 'No export named Nobody:Id found.' });
+    expect(result).toMatchObject({ status: 'ROLLBACK_COMPLETE', reason: 'No export named Missing:Id found.' });
   });
 });

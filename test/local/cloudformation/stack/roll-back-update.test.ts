@@ -27,7 +27,7 @@ async function created(
 }
 
 describe('after a failed Update', () => {
-  test('another Update with the properties swapped is sent, with the id that the failure carried', async () => {
+  test('a reverse Update swaps the properties, and carries the ID from the failure', async () => {
     const cloud = await created({ Size: 1 }, {});
     cloud.script = (request) =>
       request.ResourceProperties.Size === '2'
@@ -91,7 +91,7 @@ describe('after a failed Update', () => {
     expect(cloud.describe().resources.Thing?.physicalId).toBe('log-stream-3');
   });
 
-  test("where a failed Update's id does not count, the swapped Update names the one before", async () => {
+  test('with failedUpdatePhysicalId: request, the reverse Update carries the previous ID', async () => {
     const cloud = await created({ Size: 1 }, { failedUpdatePhysicalId: 'request' });
     cloud.script = (request) =>
       request.ResourceProperties.Size === '2'
@@ -104,7 +104,7 @@ describe('after a failed Update', () => {
     expect(result.events.find(({ status }) => status === 'UPDATE_FAILED')?.physicalId).toBe('thing-1');
   });
 
-  test('a refused body or no answer keeps the id', async () => {
+  test('the ID stays the same if there is no response', async () => {
     const cloud = await created({ Size: 1 }, { longestWaitSeconds: 0.01 });
     cloud.script = (request) => (request.ResourceProperties.Size === '2' ? undefined : byId(request));
 
@@ -116,7 +116,7 @@ describe('after a failed Update', () => {
     expect(result.reason).toMatch(/^CloudFormation did not receive a response from your Custom Resource\./);
   });
 
-  test('a rollback that fails too ends in UPDATE_ROLLBACK_FAILED, which allows no deployment', async () => {
+  test('a failed rollback ends in UPDATE_ROLLBACK_FAILED, which allows no deployment', async () => {
     const cloud = await created({ Size: 1 }, {});
     cloud.script = () => ({ Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'thing-1' });
 
@@ -130,7 +130,7 @@ describe('after a failed Update', () => {
 });
 
 describe('after a finished update in place, when a sibling fails', () => {
-  test('the swapped Update restores the properties', async () => {
+  test('the reverse Update restores the properties', async () => {
     const cloud = await created({ Size: 1 }, FAILING_SIBLING);
 
     const result = await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'new' }) }));
@@ -146,7 +146,7 @@ describe('after a finished update in place, when a sibling fails', () => {
     );
   });
 
-  test('the next update starts from the properties before', async () => {
+  test('the next update starts from the previous properties', async () => {
     const cloud = await created({ Size: 1 }, FAILING_SIBLING);
     await cloud.deploy(aTemplate({ Size: 2 }, { Sibling: aSibling({ Value: 'new' }) }));
     cloud.requests.length = 0;
@@ -206,7 +206,7 @@ describe('after a finished replacement, when a sibling fails', () => {
     ['new', ['Update a', 'Update b', 'Delete b']],
     ['old', ['Update a', 'Update a', 'Delete b']],
   ] as const)(
-    'the Update carries the %s id, and what is not the thing any more is deleted',
+    'the reverse Update carries the %s ID, and the replacement is deleted',
     async (rollbackPhysicalId, sent) => {
       const cloud = await created({ Id: 'a' }, { ...FAILING_SIBLING, rollbackPhysicalId });
 
@@ -226,22 +226,22 @@ describe('after a finished replacement, when a sibling fails', () => {
     },
   );
 
-  test('a provider that makes a third thing loses both others', async () => {
+  test('a provider that creates a third thing gets a Delete for both of the others', async () => {
     const cloud = await created({ Id: 'a' }, { ...FAILING_SIBLING, rollbackPhysicalId: 'new' });
-    let made = 0;
+    let count = 0;
     cloud.script = (request) => ({
-      PhysicalResourceId: request.RequestType === 'Delete' ? 'x' : `made-${(made += 1)}`,
+      PhysicalResourceId: request.RequestType === 'Delete' ? 'x' : `created-${(count += 1)}`,
     });
 
     await cloud.deploy(aTemplate({ Id: 'b' }, { Sibling: aSibling({ Value: 'new' }) }));
 
-    expect(cloud.sent()).toEqual(['Update a', 'Update made-1', 'Delete a', 'Delete made-1']);
-    expect(cloud.describe().resources.Thing?.physicalId).toBe('made-2');
+    expect(cloud.sent()).toEqual(['Update a', 'Update created-1', 'Delete a', 'Delete created-1']);
+    expect(cloud.describe().resources.Thing?.physicalId).toBe('created-2');
   });
 });
 
 describe('functions in a rollback', () => {
-  test('old code is put back before the swapped Update is sent', async () => {
+  test('the old code is restored before the reverse Update is sent', async () => {
     const aFunction = (source: string): Record<string, unknown> => ({
       Type: 'AWS::Lambda::Function',
       Properties: {
@@ -274,7 +274,7 @@ describe('functions in a rollback', () => {
     expect(oldFolder).toBeDefined();
   });
 
-  test('a function that was replaced simply stands again, and the new one is removed', async () => {
+  test('a replaced function is used again, and its replacement is removed', async () => {
     const aFunction = (name: string): Record<string, unknown> => ({
       Type: 'AWS::Lambda::Function',
       Properties: { FunctionName: name, Runtime: 'nodejs22.x', Handler: 'index.handler', Code: { ZipFile: 'x' } },
@@ -294,7 +294,7 @@ describe('functions in a rollback', () => {
   });
 });
 
-test('a thing whose UpdateReplacePolicy retains is not deleted in the rollback either', async () => {
+test('UpdateReplacePolicy Retain also keeps the replacement in a rollback', async () => {
   const cloud = new ScriptedCloud(byId, FAILING_SIBLING);
   const template = (id: string, value: string): unknown =>
     aTemplate({ Id: id }, { Sibling: aSibling({ Value: value }) }, { UpdateReplacePolicy: 'Retain' });

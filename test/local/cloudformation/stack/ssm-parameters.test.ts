@@ -6,14 +6,14 @@ const parameter = (Name: string, Value: string) => ({
 });
 const reads = (name: string) => aTemplate({ Name: `{{resolve:ssm:${name}}}` });
 
-/** What the events say that CloudFormation would not. */
-function news(cloud: ScriptedCloud): readonly string[] {
+/** Lists the events that only the simulator reports. */
+function listLocalEvents(cloud: ScriptedCloud): readonly string[] {
   return cloud.events.flatMap(({ logicalId, status, reason = '' }) =>
     reason.startsWith('here: ') ? [`${logicalId} ${status} ${reason}`] : [],
   );
 }
 
-test('a custom resource gets the value that the emulator has, by a dynamic reference or a parameter of the template', async () => {
+test("a custom resource receives the emulator's value, through a dynamic reference or a template parameter", async () => {
   const values: Readonly<Record<string, string>> = {
     '/greeting': 'say "hello"',
     '/greeting:2': 'older',
@@ -40,7 +40,7 @@ test('a custom resource gets the value that the emulator has, by a dynamic refer
     Greeting: 'say "hello"',
     Second: 'b',
   });
-  expect(news(cloud)).toEqual([]);
+  expect(listLocalEvents(cloud)).toEqual([]);
 });
 
 test('without an emulator, the value is that of the stack that declares the parameter', async () => {
@@ -52,19 +52,20 @@ test('without an emulator, the value is that of the stack that declares the para
   expect(cloud.requests[0]?.ResourceProperties.Name).toBe('hello');
 });
 
-test('a value that nobody has is a stand-in, and the line of the resource says so, once for each time it is used', async () => {
+test('a missing value becomes a stand-in, which is reported once for each request that uses it', async () => {
   const cloud = new ScriptedCloud();
 
   await cloud.deploy(reads('/greeting'));
   await cloud.deploy({ ...reads('/greeting'), Description: 'newer' });
 
   expect(cloud.requests.map(({ ResourceProperties: { Name } }) => Name)).toEqual(['stand-in-for-/greeting']);
-  expect(news(cloud)).toEqual([
-    'Thing CREATE_IN_PROGRESS here: stand-ins for SSM parameters that neither a stack nor an emulator has: [/greeting]',
+  expect(listLocalEvents(cloud)).toEqual([
+    'Thing CREATE_IN_PROGRESS here: Neither a stack nor an emulator has the SSM parameters [/greeting], ' +
+      'so their values are stand-ins.',
   ]);
 });
 
-test('with strict, such a resource fails before its provider is asked', async () => {
+test('with strict, a missing value fails the resource before its provider is called', async () => {
   const cloud = new ScriptedCloud(undefined, { strict: true });
 
   const { failed, reason } = await cloud.deploy(reads('/greeting'));
@@ -73,7 +74,7 @@ test('with strict, such a resource fails before its provider is asked', async ()
   expect(cloud.requests).toEqual([]);
 });
 
-test('a parameter that only a condition or nobody reads is no news', async () => {
+test('a missing value that no resource reads is not reported', async () => {
   const cloud = new ScriptedCloud();
 
   await cloud.deploy({
@@ -83,5 +84,5 @@ test('a parameter that only a condition or nobody reads is no news', async () =>
     Resources: { Thing: aThing() },
   });
 
-  expect(news(cloud)).toEqual([]);
+  expect(listLocalEvents(cloud)).toEqual([]);
 });

@@ -27,7 +27,7 @@ test('an output of another stack is read without an export', async () => {
   expect(cloud.requests.at(-1)?.ResourceProperties.Value).toBe('one');
 });
 
-test('the reference is weak: the output changes, and its stack goes, without the other one, which hears of it in its next update', async () => {
+test('the reference is weak: the producer can change or be deleted, and the consumer follows in its next update', async () => {
   const cloud = new ScriptedCloud();
   await cloud.deploy(producer('one'), {}, 'Producer');
   await cloud.deploy(consumer(), {}, 'Consumer');
@@ -41,8 +41,8 @@ test('the reference is weak: the output changes, and its stack goes, without the
 });
 
 test.each<[string, Record<string, unknown>, string]>([
-  ['a stack that is not there', { StackName: 'Nobody' }, 'Stack Nobody of us-east-1 has no output named Out.'],
-  ['an output that is not there', { OutputName: 'Other' }, 'Stack Producer of us-east-1 has no output named Other.'],
+  ['a missing stack', { StackName: 'Missing' }, 'Stack Missing of us-east-1 has no output named Out.'],
+  ['a missing output', { OutputName: 'Other' }, 'Stack Producer of us-east-1 has no output named Other.'],
   ['another region', { Region: 'eu-west-1' }, 'Stack Producer of eu-west-1 has no output named Out.'],
 ])('%s fails the resource', async (_case, more, reason) => {
   const cloud = new ScriptedCloud();
@@ -54,7 +54,7 @@ test.each<[string, Record<string, unknown>, string]>([
 test.each<[string, () => App]>([
   ['no feature flags', () => new App()],
   ['the flags of a new app', anApp],
-])('stacks of the CDK that refer to each other deploy with %s', async (_flags, anAppWith) => {
+])('CDK stacks that refer to each other deploy with %s', async (_flags, anAppWith) => {
   const app = anAppWith();
   const topic = new Topic(new Stack(app, 'Producer'), 'Topic', { topicName: 'shared' });
   const stack = new Stack(app, 'Consumer');

@@ -8,10 +8,7 @@ import {
   statuses,
 } from '../../support/scripted-cloud';
 
-/**
- * The provider answers Update with the `Id` among the properties, so that a template says whether it
- * replaces.
- */
+/** Responds with the property `Id`, so that the template decides whether an Update is a replacement. */
 const byId: Script = ({ ResourceProperties: { Id: id = 'thing-1' } }) => ({
   PhysicalResourceId: String(id),
   Data: { Id: id },
@@ -31,7 +28,7 @@ async function created(
 }
 
 describe('an Update', () => {
-  test('carries new and old properties and the id, and the same id is an update in place', async () => {
+  test('carries the new and old properties and the ID, and updates in place if the ID stays', async () => {
     const cloud = await created({ Size: 1 });
 
     const result = await cloud.deploy(aTemplate({ Size: 2 }));
@@ -97,7 +94,7 @@ describe('an Update', () => {
     expect(cloud.describe().resources.Thing?.attributes).toEqual({ New: '2' });
   });
 
-  test('a changed ServiceToken is refused without a request, and nothing is left to roll back', async () => {
+  test('a changed ServiceToken is rejected without a request, and needs no rollback', async () => {
     const cloud = await created();
 
     const result = await cloud.deploy(
@@ -112,7 +109,7 @@ describe('an Update', () => {
     expect(cloud.sent()).toEqual([]);
   });
 
-  test('a changed type is refused before anything happens', async () => {
+  test('a changed type is rejected before the update starts', async () => {
     const cloud = await created();
 
     await expect(cloud.deploy({ Resources: { Thing: { ...aThing(), Type: 'Custom::Other' } } })).rejects.toThrow(
@@ -146,7 +143,7 @@ describe('a replacement', () => {
     expect(cloud.describe().resources.Thing?.physicalId).toBe('b');
   });
 
-  test('a clean-up Delete that fails is tried three times, then given up with the update complete', async () => {
+  test('a failing cleanup Delete is attempted three times, and the update still completes', async () => {
     const cloud = await created({ Id: 'a' });
     cloud.script = (request) =>
       request.RequestType === 'Delete' ? { Status: 'FAILED', Reason: 'busy', PhysicalResourceId: 'a' } : byId(request);
@@ -168,8 +165,8 @@ describe('a replacement', () => {
   });
 });
 
-describe('resources that come and go', () => {
-  test('a resource that left the template is deleted in the clean-up', async () => {
+describe('added and removed resources', () => {
+  test('a resource that left the template is deleted in the cleanup', async () => {
     const cloud = await created({}, {}, { Other: aThing() });
 
     const result = await cloud.deploy(aTemplate());
@@ -192,7 +189,7 @@ describe('resources that come and go', () => {
     expect(Object.keys(cloud.describe().resources)).toEqual(['Thing']);
   });
 
-  test("a resource that a failed update made is deleted in the rollback's clean-up", async () => {
+  test("a resource that a failed update created is deleted in the rollback's cleanup", async () => {
     const cloud = await created(
       {},
       { failures: ({ logicalId }) => (logicalId === 'Sibling' ? 'no capacity' : undefined) },
@@ -207,7 +204,7 @@ describe('resources that come and go', () => {
     expect(Object.keys(cloud.describe().resources)).toEqual(['Thing']);
   });
 
-  test("a Create that fails in an update is followed by its Delete in the rollback's clean-up", async () => {
+  test("a Create that fails in an update is followed by its Delete in the rollback's cleanup", async () => {
     const cloud = await created();
     cloud.script = (request) =>
       request.RequestType === 'Create' ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'half' } : byId(request);

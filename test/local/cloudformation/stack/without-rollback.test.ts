@@ -63,7 +63,7 @@ describe('a failed creation', () => {
     expect(cloud.sent()).toEqual(['Create']);
   });
 
-  test.each([1, 2])('is rolled back to nothing after %i attempts', async (attempts) => {
+  test.each([1, 2])('is rolled back to an empty stack after %i attempts', async (attempts) => {
     const cloud = await deployed(Array(attempts).fill(failing));
 
     expect(await cloud.rollback()).toMatchObject({ status: 'ROLLBACK_COMPLETE', failed: false });
@@ -165,7 +165,7 @@ describe('replacements in attempts that failed later', () => {
     expect(deletes.sort()).toEqual(['After Delete half', ...ids.map((id) => `Delete ${id}`)]);
   });
 
-  test('leave the old thing its changes in place, which the rollback takes back', async () => {
+  test('a rollback undoes the in-place changes to the replaced thing', async () => {
     const failing = (properties: Record<string, unknown>) => aTemplate(properties, { After: after(FAILS) });
     const cloud = await deployed([aTemplate({ Id: 'a' }), failing({ Id: 'a', Size: 2 }), failing({ Id: 'b' })]);
 
@@ -185,7 +185,7 @@ describe('replacements in attempts that failed later', () => {
   });
 });
 
-test('what only a failed attempt declared is deleted before what it depends on', async () => {
+test('resources that only a failed attempt declared are deleted before their dependencies', async () => {
   const more = { Base: aThing(), Top: aThing(FAILS, { DependsOn: 'Base' }) };
   const cloud = await deployed([aTemplate(), aTemplate({}, more)]);
 
@@ -199,7 +199,7 @@ test('what only a failed attempt declared is deleted before what it depends on',
   ]);
 });
 
-test('a type of AWS cannot be replaced', async () => {
+test('a resource of an AWS type cannot be replaced', async () => {
   const bucket = (BucketName: string) => ({
     Resources: { Bucket: { Type: 'AWS::S3::Bucket', Properties: { BucketName } } },
   });

@@ -32,7 +32,7 @@ test('Equals, And, Or, Not and Condition', () => {
   ).toEqual({ Later: true, Prod: true, Test: false, NotProd: false, Both: false, Either: true });
 });
 
-test('Equals compares scalars as texts', () => {
+test('Equals compares scalars as strings', () => {
   expect(results({ Same: { 'Fn::Equals': [1, '1'] }, Bool: { 'Fn::Equals': [true, 'true'] } })).toEqual({
     Same: true,
     Bool: true,
@@ -61,6 +61,6 @@ test.each([
     { A: 'Prod' },
     '[/Conditions/A] Template error: every Condition member must be an object with one condition function',
   ],
-])('refuses %j', (conditions, message) => {
+])('rejects %j', (conditions, message) => {
   expect(() => results(conditions)).toThrow(message);
 });

@@ -21,7 +21,7 @@ describe('intrinsic functions', () => {
   test.each<[string, unknown, unknown]>([
     ['Ref', { Ref: 'Bucket' }, 'ref-of-Bucket'],
     ['GetAtt as a list', { 'Fn::GetAtt': ['Thing', 'Endpoint.Host'] }, 'Endpoint.Host-of-Thing'],
-    ['GetAtt as a text', { 'Fn::GetAtt': 'Thing.Endpoint.Host' }, 'Endpoint.Host-of-Thing'],
+    ['GetAtt as a string', { 'Fn::GetAtt': 'Thing.Endpoint.Host' }, 'Endpoint.Host-of-Thing'],
     ['GetAtt with a Ref as the attribute', { 'Fn::GetAtt': ['Thing', { Ref: 'Name' }] }, 'ref-of-Name-of-Thing'],
     ['Join', { 'Fn::Join': ['-', ['a', { Ref: 'B' }, 7, true]] }, 'a-ref-of-B-7-true'],
     ["Join of a function's list", { 'Fn::Join': [',', { Ref: 'Zones' }] }, 'a,b'],
@@ -29,9 +29,9 @@ describe('intrinsic functions', () => {
     ['Sub', { 'Fn::Sub': 'arn:${AWS::Partition}:${Thing.Arn}' }, 'arn:ref-of-AWS::Partition:Arn-of-Thing'],
     ['Sub with variables', { 'Fn::Sub': ['${Own}/${Other}', { Own: { Ref: 'X' } }] }, 'ref-of-X/ref-of-Other'],
     ['Sub with a literal', { 'Fn::Sub': '${!Literal} $5 ${Name}' }, '${Literal} $5 ref-of-Name'],
-    ['Sub keeps a replacement pattern as text', { 'Fn::Sub': ['<${Own}>', { Own: '$&$1' }] }, '<$&$1>'],
+    ['Sub inserts a replacement pattern literally', { 'Fn::Sub': ['<${Own}>', { Own: '$&$1' }] }, '<$&$1>'],
     ['Select', { 'Fn::Select': [1, ['a', 'b']] }, 'b'],
-    ['Select with an index as text', { 'Fn::Select': ['0', { Ref: 'Zones' }] }, 'a'],
+    ['Select with an index as a string', { 'Fn::Select': ['0', { Ref: 'Zones' }] }, 'a'],
     ['Split', { 'Fn::Split': ['|', 'a||b'] }, ['a', '', 'b']],
     ['FindInMap', { 'Fn::FindInMap': ['Map', 'top', 'one'] }, 'first'],
     ['FindInMap of a list', { 'Fn::FindInMap': ['Map', 'top', 'list'] }, ['x', 'y']],
@@ -56,7 +56,7 @@ describe('intrinsic functions', () => {
     ['ToJsonString', { 'Fn::ToJsonString': { a: [1, { Ref: 'B' }] } }, '{"a":["1","ref-of-B"]}'],
     ['Cidr', { 'Fn::Cidr': ['192.168.0.0/24', 3, 5] }, ['192.168.0.0/27', '192.168.0.32/27', '192.168.0.64/27']],
     ['Cidr without bits', { 'Fn::Cidr': ['10.1.0.0/16', '2'] }, ['10.1.0.0/24', '10.1.1.0/24']],
-    ['nested ones', { 'Fn::Select': [0, { 'Fn::Split': ['.', { 'Fn::Join': ['.', ['x', 'y']] }] }] }, 'x'],
+    ['nested functions', { 'Fn::Select': [0, { 'Fn::Split': ['.', { 'Fn::Join': ['.', ['x', 'y']] }] }] }, 'x'],
   ])('%s', (_, value, expected) => {
     expect(evaluated(value)).toEqual(expected);
   });
@@ -71,7 +71,7 @@ describe('intrinsic functions', () => {
     ).toEqual({ b: ['x'], c: {} });
   });
 
-  test('an object with other keys is none: { Condition } and { Ref, more } stay as they are', () => {
+  test('{ Condition } and a Ref with other keys are ordinary objects', () => {
     expect(evaluated({ Condition: 'Yes', Nested: { Ref: 'a', more: 1 } })).toEqual({
       Condition: 'Yes',
       Nested: { Ref: 'a', more: 1 },
@@ -79,7 +79,7 @@ describe('intrinsic functions', () => {
   });
 });
 
-describe('what CloudFormation refuses, by path', () => {
+describe('an error names the path of', () => {
   test.each<[string, unknown, string]>([
     [
       'an unknown function',
@@ -112,7 +112,7 @@ describe('what CloudFormation refuses, by path', () => {
       '[/Resources/Thing/Properties/P/Fn::If] Template error: Fn::If requires a list argument with three elements',
     ],
     [
-      'a Ref that is no text',
+      'a Ref that is not a string',
       { Ref: 5 },
       '[/Resources/Thing/Properties/P/Ref] Template format error: Every Ref must be a string',
     ],
@@ -127,9 +127,9 @@ describe('what CloudFormation refuses, by path', () => {
       '[/Resources/Thing/Properties/P/Fn::Sub] Template error: variable Zones in Fn::Sub expression does not resolve to a string',
     ],
     [
-      'more blocks than there are',
+      'a Cidr with too many blocks',
       { 'Fn::Cidr': ['10.0.0.0/24', 3, 7] },
-      '[/Resources/Thing/Properties/P/Fn::Cidr] Template error: Fn::Cidr cannot cut these blocks from 10.0.0.0/24',
+      '[/Resources/Thing/Properties/P/Fn::Cidr] Template error: Fn::Cidr cannot allocate the requested blocks from 10.0.0.0/24',
     ],
   ])('%s', (_, value, message) => {
     expect(() => evaluated(value)).toThrow(message);
@@ -142,6 +142,6 @@ test.each([
     { Resources: { Thing: { Properties: { List: ['x', null] } } } },
     "[/Resources/Thing/Properties/List/1] 'null' values are not allowed in templates",
   ],
-])('a null is refused wherever it stands', (value, message) => {
+])('null is rejected at any depth', (value, message) => {
   expect(() => toValue(value)).toThrow(message);
 });

@@ -10,7 +10,7 @@ function values(
   return Object.fromEntries(resolveParameters(template.parameters, given, ssm));
 }
 
-test('given values win over defaults; numbers are texts, list types are lists', () => {
+test('given values override defaults, numbers become strings, and list types become lists', () => {
   expect(
     values(
       {
@@ -24,7 +24,7 @@ test('given values win over defaults; numbers are texts, list types are lists', 
   ).toEqual({ Given: 'y', Default: '5', List: ['a', 'b', 'c'], Subnets: [] });
 });
 
-test('an SSM parameter has its value; one without a value is left to be looked up', () => {
+test('an SSM parameter resolves to its value, or to a dynamic reference if the value is unknown', () => {
   const ssm = new Map([
     ['/aws/service/ami', 'ami-1'],
     ['/names', 'a, b'],
@@ -56,6 +56,6 @@ test.each<[string, Record<string, unknown>, Record<string, string>, string]>([
     { A: 'y' },
     "[/Parameters/A] Parameter 'A' must be one of AllowedValues",
   ],
-])('%s is refused', (_, parameters, given, message) => {
+])('%s is rejected', (_, parameters, given, message) => {
   expect(() => values(parameters, given)).toThrow(message);
 });

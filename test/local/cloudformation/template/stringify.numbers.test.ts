@@ -1,8 +1,9 @@
 import fc from 'fast-check';
-import { javaDouble, javaNumber } from '../../../../local/cloudformation/template/stringify';
+import { formatJavaDouble, formatJavaNumber } from '../../../../local/cloudformation/template/stringify';
+import { SEED } from '../../../support/fuzz';
 
 describe('Double.toString', () => {
-  // Examples of java.lang.Double's documentation, of public reports on CloudFormation, and of Java itself.
+  // The examples come from java.lang.Double's documentation, public reports about CloudFormation, and Java itself.
   test.each([
     [0, '0.0'],
     [-0, '-0.0'],
@@ -33,15 +34,16 @@ describe('Double.toString', () => {
     [Infinity, 'Infinity'],
     [-Infinity, '-Infinity'],
     [NaN, 'NaN'],
-  ])('%d', (value, text) => {
-    expect(javaDouble(value)).toBe(text);
+  ])('%d', (value, converted) => {
+    expect(formatJavaDouble(value)).toBe(converted);
   });
 
   test('reads back as the same number', () => {
     fc.assert(
       fc.property(fc.double({ noNaN: true }), (value) => {
-        expect(Number(javaDouble(value))).toBe(value);
+        expect(Number(formatJavaDouble(value))).toBe(value);
       }),
+      { seed: SEED },
     );
   });
 
@@ -50,18 +52,20 @@ describe('Double.toString', () => {
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
         const magnitude = Math.abs(value);
         const plain = magnitude === 0 || (magnitude >= 1e-3 && magnitude < 1e7);
-        expect(javaDouble(value)).toMatch(plain ? /^-?\d+\.\d+$/ : /^-?[1-9]\.\d+E-?\d+$/);
+        expect(formatJavaDouble(value)).toMatch(plain ? /^-?\d+\.\d+$/ : /^-?[1-9]\.\d+E-?\d+$/);
       }),
+      { seed: SEED },
     );
   });
 });
 
-describe('a number of a template', () => {
-  test("stays digits when it is whole and fits Java's int", () => {
+describe('a number in a template', () => {
+  test("keeps its digits if it fits Java's int", () => {
     fc.assert(
       fc.property(fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }), (value) => {
-        expect(javaNumber(value)).toBe(String(value));
+        expect(formatJavaNumber(value)).toBe(String(value));
       }),
+      { seed: SEED },
     );
   });
 
@@ -72,7 +76,7 @@ describe('a number of a template', () => {
     [12345678900, '1.23456789E10'],
     [1.5, '1.5'],
     [-0, '0'],
-  ])('%d', (value, text) => {
-    expect(javaNumber(value)).toBe(text);
+  ])('%d', (value, converted) => {
+    expect(formatJavaNumber(value)).toBe(converted);
   });
 });

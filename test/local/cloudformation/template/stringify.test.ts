@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { stringify } from '../../../../local/cloudformation/template/stringify';
 import { isList, isObject, Value } from '../../../../local/cloudformation/template/value';
+import { SEED } from '../../../support/fuzz';
 
 test('scalars become strings at every depth; keys, empty lists and empty objects stay', () => {
   expect(
@@ -9,7 +10,7 @@ test('scalars become strings at every depth; keys, empty lists and empty objects
       no: false,
       whole: 14,
       ratio: 0.0001,
-      text: 'as it is',
+      converted: 'as it is',
       list: [1, [2.5], { deep: false }],
       none: [],
       nothing: {},
@@ -20,7 +21,7 @@ test('scalars become strings at every depth; keys, empty lists and empty objects
     no: 'false',
     whole: '14',
     ratio: '1.0E-4',
-    text: 'as it is',
+    converted: 'as it is',
     list: ['1', ['2.5'], { deep: 'false' }],
     none: [],
     nothing: {},
@@ -39,13 +40,14 @@ const values: fc.Arbitrary<Value> = fc.letrec<{ value: Value }>((tie) => ({
   ),
 })).value;
 
-test('of any value only strings, lists and objects remain, and doing it again changes nothing', () => {
+test('leaves only strings, lists and objects, and is idempotent', () => {
   fc.assert(
     fc.property(values, (value) => {
-      const text = stringify(value);
-      expect(leaves(text).every((leaf) => typeof leaf === 'string')).toBe(true);
-      expect(stringify(text)).toEqual(text);
+      const converted = stringify(value);
+      expect(leaves(converted).every((leaf) => typeof leaf === 'string')).toBe(true);
+      expect(stringify(converted)).toEqual(converted);
     }),
+    { seed: SEED },
   );
 });
 

@@ -9,7 +9,7 @@ const WORKS: Readonly<Record<string, () => HandlerResult | Promise<HandlerResult
   'throw in a timer': async () =>
     new Promise(() => {
       setTimeout(() => {
-        throw new Error('nobody catches this');
+        throw new Error('thrown in a timer');
       });
     }),
   'never end': async () =>

@@ -1,4 +1,4 @@
-/** A thing that is a text in a file: `Text` is written after `Seconds`. */
+/** A thing that is the content of a file. `Text` is written after `Seconds`. */
 import { writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { defineHandler } from '../../../../lambda/runtime';
@@ -11,7 +11,7 @@ async function write({ Text, Seconds = 0 }: Readonly<Record<string, unknown>>): 
 export const handler = defineHandler({
   create: async ({ properties }) => write(properties),
   update: async ({ properties }) => {
-    if (properties.Text === 'refused') throw new Error('refused');
+    if (properties.Text === 'rejected') throw new Error('rejected');
     await write(properties);
   },
   delete: () => {},

@@ -1,4 +1,4 @@
-/** A thing with an ID from its service, which someone deletes as soon as it is created. */
+/** A thing with a service-assigned ID, which is deleted outside CloudFormation as soon as it is created. */
 import { defineHandler } from '../../../../lambda/runtime';
 
 export const handler = defineHandler({

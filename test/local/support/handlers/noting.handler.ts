@@ -1,4 +1,4 @@
-/** Notes each call in `FILE`. */
+/** Records each call in the file that `FILE` names. */
 import { appendFileSync } from 'node:fs';
 import { defineHandler } from '../../../../lambda/runtime';
 
@@ -12,7 +12,7 @@ export const handler = defineHandler({
   },
   update: ({ logicalResourceId, physicalResourceId, changed }) =>
     note(logicalResourceId, ['update', physicalResourceId, ...changed].join(' ')),
-  // Other people's things have no `Name`: `read` tells what it is.
+  // Things from other providers have no `Name` in their ID, so `read` returns it.
   read: ({ logicalResourceId, physicalResourceId, properties: { Name } }) => {
     note(logicalResourceId, `read ${physicalResourceId}`);
     return { outputs: {}, properties: { Name } };

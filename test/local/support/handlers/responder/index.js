@@ -1,4 +1,4 @@
-/** Gets Lambda's record of an event that was given up, and answers in the provider's place. */
+/** Receives Lambda's record of a failed invocation, and responds in place of the provider. */
 exports.handler = async ({ requestPayload: request, requestContext, responsePayload }) => {
   const { RequestId, StackId, LogicalResourceId, ResponseURL, PhysicalResourceId = 'unknown' } = request;
   const Reason = `${requestContext.condition}: ${responsePayload?.errorType ?? 'did not run'}`;

@@ -1,7 +1,7 @@
 /**
- * A provider written by hand: answers with the `Id` among the properties, or as `Do` says.
+ * A handwritten provider, which responds with the property `Id` unless the property `Do` selects a fault.
  *
- * `Do` may be fail (a FAILED answer), throw, exit, silent (no answer), or `fail-<request type>`.
+ * `Do` may be `fail` (a FAILED response), `throw`, `exit`, `silent` (no response), or `fail-<request type>`.
  */
 exports.handler = async (event) => {
   const request = event.Records ? JSON.parse(event.Records[0].Sns.Message) : event;
@@ -14,13 +14,13 @@ exports.handler = async (event) => {
   if (type !== 'Delete' && what === 'exit') process.exit(3);
   if (type !== 'Delete' && what === 'silent') return undefined;
   const fails = what === 'fail' ? type !== 'Delete' : what === `fail-${type}`;
-  await answer(
+  await respond(
     request,
     fails
       ? {
           Status: 'FAILED',
           Reason: 'geht nicht – ordered',
-          PhysicalResourceId: request.PhysicalResourceId ?? 'half-made',
+          PhysicalResourceId: request.PhysicalResourceId ?? 'half-created',
         }
       : {
           Status: 'SUCCESS',
@@ -31,7 +31,7 @@ exports.handler = async (event) => {
   );
 };
 
-async function answer({ RequestId, StackId, LogicalResourceId, ResponseURL }, fields) {
+async function respond({ RequestId, StackId, LogicalResourceId, ResponseURL }, fields) {
   const body = Buffer.from(JSON.stringify({ RequestId, StackId, LogicalResourceId, ...fields }));
   const response = await fetch(ResponseURL, { method: 'PUT', body });
   if (response.status !== 200) throw new Error(`PUT: ${response.status} ${await response.text()}`);

@@ -1,105 +1,93 @@
 /**
- * Writes api/: what the TypeScript-only entry points export, as one text per entry point: `tsx scripts/api-report.ts`, after `build:all`. A change of the API is a change of
- * these files, as one of the constructs is a change of API.md.
+ * Describes the TypeScript-only entry points, from their built declarations. Run `npx tsx scripts/api-report.ts` after
+ * `npm run build:all`. It writes two files for each entry point:
+ *
+ * - `api/<name>.d.ts.txt` has the signatures without comments, so that any change to the API shows in a diff.
+ * - `docs/reference/<name>.md` is the reference for users.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import * as ts from 'typescript';
+import { type Api, listDeclarations, printDeclaration, renderReference } from './reference';
 
 const ROOT = path.join(__dirname, '..');
 const SUBPATHS = ['contract', 'local', 'runtime', 'typed'];
+const CONSTRUCTS_ENTRY = path.join(ROOT, 'lib', 'index.d.ts');
 
-/** What one entry point shows: its exports, and what these name without exporting it. */
-interface Report {
-  readonly exported: ReadonlyMap<string, ts.Symbol>;
-  readonly named: ReadonlySet<ts.Symbol>;
-}
-
-function entryOf(subpath: string): string {
+function findEntry(subpath: string): string {
   const manifest: unknown = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8'));
-  const entry = member(member(member(member(manifest, 'typesVersions'), '*'), subpath), '0');
-  if (typeof entry !== 'string') throw new Error(`package.json: typesVersions must name the types of ${subpath}`);
+  const entry = ['typesVersions', '*', subpath, '0'].reduce(getMember, manifest);
+  if (typeof entry !== 'string') throw new Error(`package.json: typesVersions has no entry for "${subpath}". Add one.`);
   return path.join(ROOT, entry);
 }
 
-function member(value: unknown, key: string): unknown {
+function getMember(value: unknown, key: string): unknown {
   return typeof value === 'object' && value !== null ? new Map(Object.entries(value)).get(key) : undefined;
 }
 
-function own(declaration: ts.Declaration): boolean {
-  return (
-    /\/(lib|lib-node)\//.test(path.relative(ROOT, declaration.getSourceFile().fileName).replace(/^/, '/')) &&
-    !declaration.getSourceFile().fileName.includes('node_modules')
-  );
+function isInThisPackage(declaration: ts.Declaration): boolean {
+  return /^(lib|lib-node)[\\/]/.test(path.relative(ROOT, declaration.getSourceFile().fileName));
 }
 
-/** Behind imports and re-exports. */
-function target(checker: ts.TypeChecker, symbol: ts.Symbol): ts.Symbol {
+/** Whether this package declares the symbol at the top level of a file. */
+function isTopLevel({ declarations = [] }: ts.Symbol): boolean {
+  return declarations
+    .filter(isInThisPackage)
+    .some(({ parent }) => ts.isSourceFile(parent) || ts.isVariableDeclarationList(parent));
+}
+
+/** Follows imports and re-exports to the declared symbol. */
+function resolveAlias(checker: ts.TypeChecker, symbol: ts.Symbol): ts.Symbol {
   // eslint-disable-next-line no-bitwise -- the compiler keeps its flags in a bit field
   return (symbol.flags & ts.SymbolFlags.Alias) === 0 ? symbol : checker.getAliasedSymbol(symbol);
 }
 
-function reportOf(program: ts.Program, entry: string): Report {
+function listExports(program: ts.Program, entry: string): readonly ts.Symbol[] {
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(entry);
   const module = source && checker.getSymbolAtLocation(source);
-  if (module === undefined) throw new Error(`${entry} must be a module; run: npx projen build:all`);
-  const exported = new Map(checker.getExportsOfModule(module).map((symbol) => [symbol.name, target(checker, symbol)]));
-  const named = new Set<ts.Symbol>();
-  const look = (symbol: ts.Symbol) => symbol.declarations?.filter(own).forEach(visit);
-  const visit = (node: ts.Node): void => {
+  if (module === undefined) throw new Error(`${entry} is missing or is not a module. Run "npm run build:all" first.`);
+  return sortByName(checker.getExportsOfModule(module)).map((symbol) => resolveAlias(checker, symbol));
+}
+
+function readApi(program: ts.Program, subpath: string): Api {
+  const checker = program.getTypeChecker();
+  const exported = listExports(program, findEntry(subpath));
+  const referenced = new Set<ts.Symbol>();
+  const visitSymbol = (symbol: ts.Symbol) => symbol.declarations?.filter(isInThisPackage).forEach(visitNode);
+  const visitNode = (node: ts.Node): void => {
     const symbol = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
-    const found = symbol && target(checker, symbol);
-    if (found !== undefined && isTopLevel(found) && !named.has(found) && ![...exported.values()].includes(found)) {
-      named.add(found);
-      look(found);
+    const found = symbol && resolveAlias(checker, symbol);
+    if (found !== undefined && isTopLevel(found) && !referenced.has(found) && !exported.includes(found)) {
+      referenced.add(found);
+      visitSymbol(found);
     }
-    ts.forEachChild(node, visit);
+    ts.forEachChild(node, visitNode);
   };
-  exported.forEach(look);
-  return { exported, named };
+  exported.forEach(visitSymbol);
+  return { subpath, exported, referenced: sortByName([...referenced]) };
 }
 
-/** Declared in a file of ours, not in another declaration. */
-function isTopLevel(symbol: ts.Symbol): boolean {
-  return (
-    symbol.declarations?.some(
-      (declaration) =>
-        own(declaration) && (ts.isSourceFile(declaration.parent) || ts.isVariableDeclarationList(declaration.parent)),
-    ) === true
-  );
+function sortByName(symbols: readonly ts.Symbol[]): readonly ts.Symbol[] {
+  return [...symbols].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-const printer = ts.createPrinter({ removeComments: true });
-
-function text(symbol: ts.Symbol): string {
-  return (symbol.declarations ?? [])
-    .map((declaration) => (ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration))
-    .map((node) =>
-      printer
-        .printNode(ts.EmitHint.Unspecified, node, node.getSourceFile())
-        .replace(/^export /, '')
-        .replace(/^declare /, '')
-        .replace(/^ +private .*;\n/gm, ''),
-    )
-    .join('\n');
-}
-
-function written({ exported, named }: Report, subpath: string): string {
-  const byName = (a: readonly [string, unknown], b: readonly [string, unknown]) => (a[0] < b[0] ? -1 : 1);
-  const inside = [...named].map((symbol): [string, ts.Symbol] => [symbol.name, symbol]).sort(byName);
-  return [
+function renderReport({ subpath, exported, referenced }: Api): string {
+  const print = (symbol: ts.Symbol) => listDeclarations(symbol).map(printDeclaration).join('\n');
+  const blocks = [
     `// cdk-custom-resource-kit/${subpath}: written by scripts/api-report.ts, not to be edited`,
-    ...[...exported].sort(byName).map(([, symbol]) => `export ${text(symbol)}`),
-    ...(inside.length === 0
-      ? []
-      : ['// Not exported, but part of what is', ...inside.map(([, symbol]) => text(symbol))]),
-  ]
-    .join('\n\n')
-    .concat('\n');
+    ...exported.map((symbol) => `export ${print(symbol)}`),
+    ...(referenced.length === 0 ? [] : ['// Not exported, but part of what is', ...referenced.map(print)]),
+  ];
+  return `${blocks.join('\n\n')}\n`;
 }
 
-const entries = SUBPATHS.map(entryOf);
+function write(file: string, content: string): void {
+  mkdirSync(path.dirname(path.join(ROOT, file)), { recursive: true });
+  writeFileSync(path.join(ROOT, file), content);
+}
+
+const entries = [CONSTRUCTS_ENTRY, ...SUBPATHS.map(findEntry)];
 const program = ts.createProgram(entries, {
   module: ts.ModuleKind.Node16,
   moduleResolution: ts.ModuleResolutionKind.Node16,
@@ -107,8 +95,10 @@ const program = ts.createProgram(entries, {
   types: ['node'],
   skipLibCheck: true,
 });
-mkdirSync(path.join(ROOT, 'api'), { recursive: true });
-for (const [index, entry] of entries.entries()) {
-  const subpath = SUBPATHS[index] ?? '';
-  writeFileSync(path.join(ROOT, 'api', `${subpath}.d.ts.txt`), written(reportOf(program, entry), subpath));
+// Names, not symbols, because lib/ and lib-node/ each have a copy of the contract's declarations.
+const publicNames = new Set(entries.flatMap((entry) => listExports(program, entry)).map(({ name }) => name));
+for (const subpath of SUBPATHS) {
+  const api = readApi(program, subpath);
+  write(`api/${subpath}.d.ts.txt`, renderReport(api));
+  write(`docs/reference/${subpath}.md`, renderReference(api, publicNames));
 }

@@ -1,6 +1,4 @@
-/**
- * A project as a user has it after `cdk init` and `npm install`, with the code that the documentation shows.
- */
+/** A project in the state after `cdk init` and `npm install`, for the code samples of the manual. */
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +7,7 @@ import * as path from 'node:path';
 const ROOT = path.join(__dirname, '..', '..');
 const PACKAGES = ['aws-cdk-lib', 'constructs', 'esbuild', 'zod', 'pg', '@types', '@jest'];
 
-export interface Ended {
+export interface ProcessResult {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -36,14 +34,14 @@ export class UserProject {
     );
   }
 
-  write(name: string, text: string): void {
+  write(name: string, content: string): void {
     const file = path.join(this.folder, name);
     mkdirSync(path.dirname(file), { recursive: true });
-    writeFileSync(file, text);
+    writeFileSync(file, content);
   }
 
-  /** Runs a program of Node.js as a user does: not as a part of the test runner that runs this one. */
-  async run(args: readonly string[], environment: Readonly<Record<string, string>> = {}): Promise<Ended> {
+  /** Runs Node.js as a user would, without the options of the current test runner. */
+  async run(args: readonly string[], environment: Readonly<Record<string, string>> = {}): Promise<ProcessResult> {
     const { NODE_OPTIONS: _options, NODE_TEST_CONTEXT: _context, ...env } = { ...process.env, ...environment };
     return new Promise((resolve) => {
       const child = execFile(process.execPath, args, { cwd: this.folder, env }, (_error, stdout, stderr) => {

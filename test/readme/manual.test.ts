@@ -1,0 +1,122 @@
+/** The links, commands and quoted messages in README.md and docs/ match the repository. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+
+const ROOT = path.join(__dirname, '..', '..');
+const PAGES = ['README.md', ...listFiles('docs', '.md')];
+const { name, version, scripts } = JSON.parse(read('package.json'));
+
+/** The beginnings of quotations whose words come from AWS, Node.js, jsii or the TypeScript compiler. */
+const FOREIGN_QUOTES = [
+  'CREATE_IN_PROGRESS',
+  'UPDATE_IN_PROGRESS',
+  'DELETE_IN_PROGRESS',
+  'DELETE_FAILED',
+  'UPDATE_ROLLBACK_FAILED',
+  'CloudFormation did not receive a response',
+  'Received response status [FAILED]',
+  'Response object is too long.',
+  'Invalid PhysicalResourceId',
+  'CustomResource attribute error',
+  '…|$LATEST already exists',
+  'Modifying service token',
+  'Update of resource type',
+  'cdk deploy --hotswap',
+  'ENOENT',
+  'LocalResource is not a constructor',
+  'has no exported member',
+  "type object 'type' has no attribute",
+];
+
+function read(file: string): string {
+  return readFileSync(path.join(ROOT, file), 'utf8');
+}
+
+function listFiles(folder: string, extension: string): string[] {
+  return readdirSync(path.join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith(extension))
+    .map((file) => path.join(folder, file));
+}
+
+function listMatches(content: string, pattern: RegExp): string[] {
+  return [...content.matchAll(pattern)].map(([, group = '']) => group);
+}
+
+function readWithoutCodeBlocks(page: string): string {
+  return read(page).replace(/^ *```[\s\S]*?^ *```$/gm, '');
+}
+
+/** Returns a page's explicit anchors, and those that GitHub derives from its headings. */
+function listAnchors(page: string): string[] {
+  const content = readWithoutCodeBlocks(page);
+  const headings = listMatches(content, /^#+ (.*)$/gm).map((heading) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replace(/ /g, '-'),
+  );
+  return [...headings, ...listMatches(content, /<a id="(.*?)"/g)];
+}
+
+function isBroken(page: string, link: string): boolean {
+  const [file = '', anchor] = link.split('#');
+  const target = file === '' ? page : path.join(path.dirname(page), file);
+  if (!existsSync(path.join(ROOT, target))) return true;
+  return anchor !== undefined && !listAnchors(target).includes(anchor);
+}
+
+/** Returns the parts of a quotation that this package writes. `…` stands for a value or for omitted words. */
+function listOwnFragments(quote: string): string[] {
+  if (FOREIGN_QUOTES.some((beginning) => quote.startsWith(beginning))) return [];
+  // In a compiler error, only the expected type is ours.
+  const expectedType = listMatches(quote, /(?:assignable to|exist in) type '"?([\w ]+)/g);
+  return (expectedType.length > 0 ? expectedType : quote.split('…')).map((part) => part.trim());
+}
+
+test('every relative link leads to an existing file and anchor', () => {
+  const broken = PAGES.flatMap((page) =>
+    listMatches(readWithoutCodeBlocks(page).replace(/`.*?`/g, ''), /\]\((?!https?:)(.+?)\)/g)
+      .filter((link) => isBroken(page, link))
+      .map((link) => `${page}: ${link}`),
+  );
+
+  expect(broken).toEqual([]);
+});
+
+describe('the commands', () => {
+  const manual = PAGES.map(read).join('\n');
+
+  test('run only scripts that package.json has', () => {
+    expect(listMatches(manual, /npm run ([\w:-]+)/g).filter((script) => !(script in scripts))).toEqual([]);
+  });
+
+  test('install the version that package.json has', () => {
+    const versions = listMatches(manual, /cdk-custom-resource-kit[-:](\d+\.\d+\.\d+)/g);
+
+    expect(new Set(versions)).toEqual(new Set([version]));
+  });
+
+  test('do not install the package by name, because it is on no registry', () => {
+    expect(manual).not.toMatch(new RegExp(`(npm|pip) install( [\\w@/-]+)* ${name}(?![\\w-])`));
+  });
+});
+
+test('each message that a troubleshooting heading or table quotes occurs in the source', () => {
+  const source = ['src', 'lambda']
+    .flatMap((folder) => listFiles(folder, '.ts').map(read))
+    .join('\n')
+    .replace(/^ *(\/\/|\/?\*).*$/gm, '') // Comments are not messages.
+    .replace(/['"`] \+\s+['"`]/g, '') // Join strings that span several lines.
+    .replace(/\\`/g, '`');
+  const troubleshooting = readWithoutCodeBlocks('docs/troubleshooting.md');
+  const awsCallErrors = listMatches(read('docs/aws-call.md'), /^\| failure reason ([\s\S]*?)\n\n/gm).join('');
+  const quotes = [
+    ...listMatches(troubleshooting, /^## (.*)$/gm),
+    ...listMatches(troubleshooting + awsCallErrors, /^\| (`.*?`) \|/gm),
+  ].flatMap((line) => listMatches(line, /`(.+?)`/g));
+
+  const fragments = quotes.flatMap(listOwnFragments);
+
+  expect(fragments.length).toBeGreaterThan(10);
+  expect(fragments.filter((fragment) => !source.includes(fragment))).toEqual([]);
+});

@@ -196,7 +196,7 @@ export class Emulator {
     }).catch((cause: unknown) => {
       throw new Error(`No emulator responds at ${this.url}. Start it, or omit --endpoint.`, { cause });
     });
-    return response.scalar();
+    return response.text();
   }
 }
 

@@ -39,8 +39,8 @@ export class StackEngine {
 
   constructor(settings: StackEngineSettings) {
     const closed = new Promise<never>((_, reject) => {
-      settings.closing.addEventListener('LocalCloudFormation was closed during an operation.', () =>
-        reject(new Error('closed while an operation was under way')),
+      settings.closing.addEventListener('abort', () =>
+        reject(new Error('LocalCloudFormation was closed during an operation.')),
       );
     });
     // The engine may close while no operation awaits this promise.

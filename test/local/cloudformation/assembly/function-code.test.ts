@@ -91,7 +91,7 @@ test('rejects an asset that is neither a folder nor a zip file, and an unknown o
   );
 
   expect(() => new FunctionCode().folder({ S3Key: 'abc.zip' }, directory, 'nodejs22.x')).toThrow(
-    new Error('Code: Cannot unpack the asset "code.zip". Give the CDK a zip file or a folder.'),
+    'Code: Cannot unpack the asset "code.zip". Give the CDK a zip file or a folder.',
   );
   expect(() => new FunctionCode().folder({ S3Key: 'xyz.zip' }, directory, 'nodejs22.x')).toThrow(
     new Error(

@@ -1,5 +1,6 @@
-/** Makes the answer out of what a relayed function returned. The function may be in any language. */
-import { placeOf, type InvocationRecord } from './record';
+/** Builds the response from the return value of a relayed function, which may be written in any language. */
+import { appendSentence } from './cause';
+import { describeLogLocation, type InvocationRecord } from './record';
 import {
   type PlaceholderId,
   parsePlaceholderId,
@@ -17,145 +18,149 @@ import { formatError, failWith } from '../shared/reason';
 import { Secrets } from '../shared/secrets';
 import { countJsonBytes, isRecord, isNonEmptyString, toRecord, typeName } from '../shared/values';
 
-const EXPECTED = 'the function must return ' + '{ PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }';
+const EXPECTED = 'The function must return { PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }';
 
 /** Lambda's records hold at least 256 KB. Half is for the request, half for the result. */
 const MAX_RETURNED_BYTES = 131_072;
 
-/** Functions that once answered CloudFormation themselves return these, too. They have no effect. */
+/** A function that used to respond to CloudFormation itself may also return these members. They have no effect. */
 const REPEATED = ['RequestId', 'StackId', 'LogicalResourceId'];
 
-const KNOWN = ['PhysicalResourceId', 'Data', 'NoEcho', 'Status', 'Reason', 'Pending', ...REPEATED];
+const KNOWN_MEMBERS = ['PhysicalResourceId', 'Data', 'NoEcho', 'Status', 'Reason', 'Pending', ...REPEATED];
 
-export function relayedAnswer(record: InvocationRecord): Response {
+export function buildRelayedResponse(record: InvocationRecord): Response {
   const { request, result } = record;
   try {
     expectRequest(request);
-    return request.RequestType === 'Delete' ? deleted(request, result) : returned(request, result);
+    return request.RequestType === 'Delete'
+      ? buildDeleteResponse(request, result)
+      : buildCreateOrUpdateResponse(request, result);
   } catch (error) {
     const secrets = new Secrets();
     secrets.addUrl(request.ResponseURL);
-    const { physicalId, leftBehind } = whatIsLeft(request, result);
-    const message = formatError(error) + leftBehind;
-    return failed({ request, physicalId, message, place: placeOf(record), secrets });
+    const { physicalId, orphanedId } = findRemains(request, result);
+    const cause = formatError(error);
+    const message = orphanedId === undefined ? cause : appendSentence(cause, `"${orphanedId}" may be orphaned.`);
+    return failed({ request, physicalId, message, place: describeLogLocation(record), secrets });
   }
 }
 
-/** What a function returns for a Delete does not count, unless the Delete has failed or is pending. */
-function deleted(request: ReceivedRequest, result: unknown): Response {
+/** The return value for a Delete is ignored, unless it reports that the Delete has failed or is pending. */
+function buildDeleteResponse(request: ReceivedRequest, result: unknown): Response {
   const { PhysicalResourceId } = request;
   const { Pending } = toRecord(result);
-  refuseFailure(result);
-  if (!isNothing(Pending)) return pending(request, { PhysicalResourceId, Pending, Existed: true });
+  throwIfFailed(result);
+  if (!isAbsent(Pending)) return pending(request, { PhysicalResourceId, Pending, Existed: true });
   return succeeded({ request, physicalId: PhysicalResourceId });
 }
 
-function returned(request: ReceivedRequest, result: unknown): Response {
-  refuseFailure(result);
+function buildCreateOrUpdateResponse(request: ReceivedRequest, result: unknown): Response {
+  throwIfFailed(result);
   checkResult(result);
   const { PhysicalResourceId: id, Data, NoEcho, Pending } = toRecord(result);
   const noEcho = NoEcho ?? false;
-  if (typeof noEcho !== 'boolean') failWith(`NoEcho must be true or false, got ${JSON.stringify(NoEcho)}`);
-  const physicalId = isNothing(id) ? idWhenNoneIsReturned(request) : checkedId(id, request);
-  if (!isNothing(Pending)) {
+  if (typeof noEcho !== 'boolean') failWith(`NoEcho must be true or false, but is ${JSON.stringify(NoEcho)}.`);
+  const physicalId = isAbsent(id) ? chooseFallbackId(request) : validateId(id, request);
+  if (!isAbsent(Pending)) {
     const Existed = physicalId === request.PhysicalResourceId;
     return pending(request, { PhysicalResourceId: physicalId, Pending, Existed });
   }
-  return succeeded({ request, physicalId, noEcho, data: isNothing(Data) ? undefined : flatten(Data) });
+  return succeeded({ request, physicalId, noEcho, data: isAbsent(Data) ? undefined : flatten(Data) });
 }
 
-/** Some languages write null for a member that is left out. */
-function isNothing(value: unknown): boolean {
+/** Some languages serialize an omitted member as null. */
+function isAbsent(value: unknown): boolean {
   return value === undefined || value === null;
 }
 
-function refuseFailure(result: unknown): void {
+function throwIfFailed(result: unknown): void {
   const { Status = 'SUCCESS', Reason } = toRecord(result);
   if (Status !== 'FAILED') return;
-  failWith(isNonEmptyString(Reason) ? Reason : 'the function returned the Status FAILED without a Reason');
+  failWith(isNonEmptyString(Reason) ? Reason : 'The function returned the Status "FAILED" without a Reason.');
 }
 
 /**
- * @throws for anything but an object of known members, or `null`, which Lambda reports for a function that
+ * @throws unless the result is an object with known members, or `null`, which Lambda reports for a function that
  * returns nothing
  */
 function checkResult(result: unknown): void {
-  if (result === undefined) failWith(`${EXPECTED}, got more than Lambda passes on: return less`);
+  if (result === undefined)
+    failWith("The function's result was too large for Lambda's invocation record. Return less data.");
   const bytes = countJsonBytes(result);
   if (bytes >= MAX_RETURNED_BYTES) {
-    failWith(`the function must return less than ${MAX_RETURNED_BYTES} bytes, got ${bytes}`);
+    failWith(
+      `The function must return less than ${MAX_RETURNED_BYTES} bytes, but returned ${bytes}. Return less data.`,
+    );
   }
   if (result !== null && !isRecord(result)) {
-    failWith(`${EXPECTED}, got ${Array.isArray(result) ? '' : 'a '}${typeName(result)}`);
+    failWith(`${EXPECTED}, but returned ${Array.isArray(result) ? '' : 'a '}${typeName(result)}.`);
   }
   const { Status = 'SUCCESS', ...members } = toRecord(result);
-  const unknown = Object.keys(members).filter((name) => !KNOWN.includes(name));
+  const unknown = Object.keys(members).filter((name) => !KNOWN_MEMBERS.includes(name));
   if (unknown.length > 0) {
-    failWith(`${EXPECTED}, got ${unknown.join(', ')}; ${fixForMembers(unknown, OF_RELAYED_FUNCTIONS)}`);
+    failWith(`${EXPECTED}, but returned ${unknown.join(', ')}. ${fixForMembers(unknown, OF_RELAYED_FUNCTIONS)}`);
   }
   if (Status === 'SUCCESS' || Status === null) return;
-  failWith(`Status must be "SUCCESS" or "FAILED", got ${JSON.stringify(Status)}`);
+  failWith(`Status must be "SUCCESS" or "FAILED", but is ${JSON.stringify(Status)}.`);
 }
 
-/** @throws for an id that CloudFormation or this package cannot use */
-function checkedId(id: unknown, request: ReceivedRequest): string {
-  const text = JSON.stringify(id);
-  if (!isNonEmptyString(id)) failWith(`PhysicalResourceId must be a text, got ${text}`);
+/** @throws if CloudFormation or this package cannot use the ID */
+function validateId(id: unknown, request: ReceivedRequest): string {
+  const quoted = JSON.stringify(id);
+  if (!isNonEmptyString(id)) failWith(`PhysicalResourceId must be a non-empty string, but is ${quoted}.`);
   if (id === request.PhysicalResourceId) return id;
   if (Buffer.byteLength(id) > MAX_PHYSICAL_ID_BYTES) {
-    failWith(`PhysicalResourceId must be at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${text}`);
+    failWith(`PhysicalResourceId must be at most ${MAX_PHYSICAL_ID_BYTES} bytes long, but is ${quoted}.`);
   }
-  // `ref` of the construct ends at the separator, because ids of the runtime hold more after it.
-  if (id.includes(ID_SEPARATOR)) failWith(`PhysicalResourceId must not hold "${ID_SEPARATOR}", got ${text}`);
-  if (fateIn(id, request) !== undefined) {
-    failWith(`PhysicalResourceId must not be of the form of a failed Create's, got ${text}`);
+  // The construct's `ref` ends at the separator, because the runtime's IDs store their history after it.
+  if (id.includes(ID_SEPARATOR)) failWith(`PhysicalResourceId must not contain "${ID_SEPARATOR}", but is ${quoted}.`);
+  if (findPlaceholderId(id, request) !== undefined) {
+    failWith(`PhysicalResourceId must not match the placeholder ID of a failed Create, but is ${quoted}.`);
   }
   return id;
 }
 
-function idWhenNoneIsReturned(request: ReceivedRequest): string {
-  const { PhysicalResourceId: own, poll, StackId, LogicalResourceId } = request;
+function chooseFallbackId(request: ReceivedRequest): string {
+  const { PhysicalResourceId: currentId, poll, StackId, LogicalResourceId } = request;
   if (poll) return poll.PhysicalResourceId;
-  // After a failed Create there is no thing. An Update that succeeds has made it.
-  if (own !== '' && fateIn(own, request) === undefined) return own;
+  // No thing exists after a failed Create, so an Update that succeeds has created it and needs a new ID.
+  if (currentId !== '' && findPlaceholderId(currentId, request) === undefined) return currentId;
   return defaultIdOf({ stackId: StackId, logicalId: LogicalResourceId }, {});
 }
 
-interface Left {
-  /** The id in the answer. */
+interface Remains {
+  /** The ID for the response. */
   readonly physicalId: string;
-  /** Names a thing that nobody will delete. */
-  readonly leftBehind: string;
+  /** The ID of a thing that CloudFormation will not delete, if there is one. */
+  readonly orphanedId?: string;
 }
 
-/** What exists after a failure. */
-function whatIsLeft(request: ReceivedRequest, result: unknown): Left {
-  const { PhysicalResourceId: own, RequestType, poll } = request;
-  const begun = poll?.Existed === false ? poll.PhysicalResourceId : undefined;
-  const made = idIn(result, request) ?? begun;
-  if (own === '') return { physicalId: made ?? fateOfCreate(request, result), leftBehind: '' };
-  const isLeftBehind = RequestType !== 'Delete' && made !== undefined && made !== own;
-  return { physicalId: own, leftBehind: isLeftBehind ? `; "${made}" may be left behind` : '' };
+/** Determines what exists after a failure. */
+function findRemains(request: ReceivedRequest, result: unknown): Remains {
+  const { PhysicalResourceId: currentId, RequestType, poll } = request;
+  const pendingId = poll?.Existed === false ? poll.PhysicalResourceId : undefined;
+  const newId = findUsableId(result, request) ?? pendingId;
+  if (currentId === '') return { physicalId: newId ?? chooseFailedCreateId(request, result) };
+  const isOrphaned = RequestType !== 'Delete' && newId !== undefined && newId !== currentId;
+  return { physicalId: currentId, orphanedId: isOrphaned ? newId : undefined };
 }
 
-/** The id that the function returned, if CloudFormation can use it. A number counts as its text. */
-function idIn(result: unknown, request: ReceivedRequest): string | undefined {
+/** The ID that the function returned, if CloudFormation can use it. A number is converted to a string. */
+function findUsableId(result: unknown, request: ReceivedRequest): string | undefined {
   const { PhysicalResourceId: returnedId } = toRecord(result);
   const id = typeof returnedId === 'number' ? String(returnedId) : returnedId;
   if (!isNonEmptyString(id) || Buffer.byteLength(id) > MAX_PHYSICAL_ID_BYTES) return undefined;
-  return fateIn(id, request) === undefined ? id : undefined;
+  return findPlaceholderId(id, request) === undefined ? id : undefined;
 }
 
-/**
- * The id after a failed Create that has no other one. A function that fails without an id has made nothing.
- */
-function fateOfCreate(request: ReceivedRequest, result: unknown): string {
+/** The ID for a failed Create that returned no usable one. A function that fails without an ID has created nothing. */
+function chooseFailedCreateId(request: ReceivedRequest, result: unknown): string {
   const { PhysicalResourceId: id = null, Status } = toRecord(result);
   if (id !== null || result === undefined) return UNKNOWN;
-  return Status === 'FAILED' && request.poll === undefined ? NOTHING_MADE : idWhenNoneIsReturned(request);
+  return Status === 'FAILED' && request.poll === undefined ? NOTHING_MADE : chooseFallbackId(request);
 }
 
-/** What an id says if a failed Create left it. */
-function fateIn(id: string, { StackId, LogicalResourceId }: ReceivedRequest): PlaceholderId | undefined {
+/** The placeholder ID that an ID stands for, if a failed Create left it. */
+function findPlaceholderId(id: string, { StackId, LogicalResourceId }: ReceivedRequest): PlaceholderId | undefined {
   return parsePlaceholderId(id, StackId, LogicalResourceId);
 }

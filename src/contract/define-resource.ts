@@ -1,25 +1,23 @@
 /** `defineResource` declares a custom resource, for the stack and for the handler. */
 import { RESOURCE_TYPE } from '../wire';
 import { addOldMembers } from './compat/old-methods';
-import { AnyContract, Contract } from './contract';
-import { MEMBERS, TakenOutputName, TakenPropertyName } from './names';
-import { declarationsOf, OutputTable, Plain } from './outputs';
-import { TableIn, tableOfSchema } from './outputs-of-schema';
-import { InputOf, isStandardSchema, OutputOf, StandardSchema } from './standard-schema';
+import type { AnyContract, Contract } from './contract';
+import { MEMBERS, type TakenOutputName, type TakenPropertyName } from './names';
+import { listOutputs, type OutputTable, type Plain } from './outputs';
+import { type TableIn, toOutputTable } from './outputs-of-schema';
+import { type InputOf, isStandardSchema, type OutputOf, type StandardSchema } from './standard-schema';
 
-/**
- * The names of an object's members, of all alternatives if it is a union. The keys of a record do not count.
- */
+/** The names of an object's members, across all alternatives of a union. Index signatures are ignored. */
 type KeysOf<T> = T extends unknown
   ? keyof { [Key in keyof T as string extends Key ? never : Key]: never } & string
   : never;
 
-/** The compiler's error for a name that is taken; `unknown` if none is. */
+/** A compiler error for a reserved name, or `unknown` if no name is reserved. */
 type Free<Clash, What extends string> = [Clash] extends [never]
   ? unknown
   : `${What} "${Clash & string}" has a name that the construct or CloudFormation uses; rename it`;
 
-/** What `defineResource` takes. */
+/** The argument of `defineResource`. */
 export interface ResourceDefinition<
   Properties extends StandardSchema,
   Outputs extends OutputTable | StandardSchema,
@@ -28,7 +26,8 @@ export interface ResourceDefinition<
   /**
    * The resource's type in the template, such as `Custom::DatabaseUser`, or CloudFormation's generic type.
    *
-   * `Custom::` and at most 52 letters, digits, `_`, `@` or `-`. CloudFormation does not allow it to change.
+   * A custom type is `Custom::` followed by at most 52 letters, digits, `_`, `@` or `-`. CloudFormation does not allow
+   * the type of a deployed resource to change.
    */
   readonly resourceType: `Custom::${string}` | 'AWS::CloudFormation::CustomResource';
 
@@ -39,41 +38,41 @@ export interface ResourceDefinition<
   readonly properties: Properties & Free<KeysOf<InputOf<Properties>> & TakenPropertyName, 'property'>;
 
   /**
-   * The outputs that the handler returns and the stack reads, by name: `string`, `number`, `boolean` or
-   * `string[]`, with a `?` at the end if the output may be missing.
+   * The outputs that the handler returns and the stack reads, by name. Each has the type `string`, `number`, `boolean`
+   * or `string[]`, followed by `?` if the output is optional.
    *
-   * A name has letters, digits, `_`, `-` and dots. The outputs can also be a schema, as in earlier versions.
+   * A name consists of letters, digits, `_`, `-` and dots. As in earlier versions, you can also pass a schema.
    *
    * @default - the resource has no outputs
    */
   readonly outputs?: Outputs & Free<keyof TableIn<Outputs> & TakenOutputName, 'output'>;
 
   /**
-   * Properties that replace the thing if they change: the handler creates a new thing, and CloudFormation
-   * deletes the old one.
+   * The properties whose change replaces the thing: the handler creates a new thing, and CloudFormation deletes the old
+   * one.
    *
-   * It is no change to write a default explicitly. Such a property must not have a default that differs each
-   * time, such as a UUID, because ids are made of it.
+   * Setting a property to its default value does not count as a change. These properties must not have a default that
+   * differs each time, such as a UUID, because IDs are derived from them.
    *
    * @default - every Update changes the thing in place
    */
   readonly replaceOn?: readonly ReplaceOn[];
 
   /**
-   * Outputs that must not be shown. With any of them, every response is NoEcho.
+   * The outputs that must not be exposed. If there are any, every response sets `NoEcho`.
    *
-   * The runtime hides them in its log. It is an error at synth to use one in an Output, an export or
-   * Metadata, because CloudFormation shows those.
+   * The runtime masks them in its log. Using one in an Output, an export or Metadata fails synthesis, because
+   * CloudFormation does not mask those.
    *
-   * @default - all outputs may be shown
+   * @default - no output is secret
    */
   readonly secretOutputs?: readonly (keyof TableIn<Outputs> & string)[];
 
-  /** @deprecated without effect: the types of properties travel with them */
+  /** @deprecated has no effect, because the template records the types of the properties */
   readonly asSent?: readonly string[];
 }
 
-/** A definition in JavaScript, which the compiler does not check. */
+/** A definition as JavaScript may pass it, unchecked by the compiler. */
 interface UncheckedDefinition {
   readonly resourceType: string;
   readonly properties: StandardSchema;
@@ -83,10 +82,10 @@ interface UncheckedDefinition {
 }
 
 /**
- * Declares a custom resource. The construct's props and attributes get their types from it, and so do the
- * handler's properties and outputs.
+ * Declares a custom resource. The returned contract provides the types for the construct's props and attributes, and
+ * for the handler's properties and outputs.
  *
- * @throws for a wrong resource type, properties that are no schema, and outputs that the stack cannot read
+ * @throws if the resource type is invalid, `properties` is not a schema, or the stack could not read an output
  */
 export function defineResource<
   Properties extends StandardSchema,
@@ -96,33 +95,37 @@ export function defineResource<
   definition: ResourceDefinition<Properties, Outputs, ReplaceOn>,
 ): Contract<Plain<InputOf<Properties>>, Plain<OutputOf<Properties>>, TableIn<Outputs>, ReplaceOn>;
 export function defineResource(definition: UncheckedDefinition): AnyContract {
-  const { resourceType, properties, outputs: given = {}, replaceOn = [], secretOutputs = [] } = definition;
+  const { resourceType, properties, outputs: declared = {}, replaceOn = [], secretOutputs = [] } = definition;
   if (!RESOURCE_TYPE.test(resourceType)) {
     throw new Error(
-      'resourceType: expected "Custom::" and 1 to 52 letters, digits, "_", "@" or "-", got ' +
-        `${JSON.stringify(resourceType)}`,
+      'resourceType must be "Custom::" followed by 1 to 52 letters, digits, "_", "@" or "-", ' +
+        `but is ${JSON.stringify(resourceType)}.`,
     );
   }
   if (!isStandardSchema(properties)) {
     throw new Error(
-      `${resourceType}: properties must be a schema of a library that implements Standard Schema ` +
-        '(https://standardschema.dev), such as z.object({ … }) of zod 3.24 or later',
+      `${resourceType}: properties must be a schema from a library that implements Standard Schema ` +
+        '(https://standardschema.dev), such as z.object({ … }) from zod 3.24 or later.',
     );
   }
   for (const [name, list] of Object.entries({ replaceOn, secretOutputs })) {
     if (!Array.isArray(list)) {
-      throw new Error(`${resourceType}: ${name} must be a list of names, got ${JSON.stringify(list)}`);
+      throw new Error(`${resourceType}: ${name} must be a list of names, but is ${JSON.stringify(list)}.`);
     }
   }
-  const outputs = isStandardSchema(given) ? tableOfSchema(given) : given;
+  const outputs = isStandardSchema(declared) ? toOutputTable(declared) : declared;
   const members: readonly string[] = MEMBERS;
-  const taken = declarationsOf(outputs).find(({ name }) => members.includes(name));
+  const taken = listOutputs(outputs).find(({ name }) => members.includes(name));
   if (taken !== undefined) {
-    throw new Error(`${resourceType}: the output "${taken.name}" has the name of a construct's member; rename it`);
+    throw new Error(
+      `${resourceType}: The output "${taken.name}" has the same name as a member of the construct. Rename it.`,
+    );
   }
   const unknown = secretOutputs.find((name) => !Object.hasOwn(outputs, name));
   if (unknown !== undefined) {
-    throw new Error(`${resourceType}: secretOutputs names "${unknown}", which is not an output`);
+    throw new Error(
+      `${resourceType}: secretOutputs contains "${unknown}", which is not an output. Correct the name, or add it to outputs.`,
+    );
   }
   return addOldMembers({ resourceType, properties, outputs, replaceOn, secretOutputs });
 }

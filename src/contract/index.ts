@@ -1,6 +1,6 @@
 /**
- * `cdk-custom-resource-kit/contract`: declares a custom resource once, for the stack and for the handler.
- * Imports no CDK.
+ * `cdk-custom-resource-kit/contract` declares a custom resource once, for both the stack and the handler. It does not
+ * import the CDK.
  */
 export type { AnyContract, Contract, ContractInput, ContractOutputs, ContractProperties } from './contract';
 export type { ResourceDefinition } from './define-resource';

@@ -1,10 +1,10 @@
 /**
- * Names that properties and outputs cannot have. The compiler checks them, and `defineResource` those of
- * outputs.
+ * The names that properties and outputs cannot have. The compiler checks both, and `defineResource` also checks the
+ * names of outputs at run time.
  */
 import { RESERVED_PROPERTIES } from '../wire';
 
-/** Members of a construct. A getter for an output of the same name would break the construct. */
+/** The members of a construct. A getter for an output with the same name would break the construct. */
 export const MEMBERS = [
   'node',
   'stack',
@@ -47,7 +47,7 @@ export const MEMBERS = [
   '_generatedPhysicalName',
 ] as const;
 
-/** Props that every construct of a contract has beside the contract's properties. */
+/** The props that every construct of a contract has in addition to the contract's properties. */
 type CommonProp = 'provider' | 'serviceTimeout' | 'removalPolicy';
 
 /** A name that no property can have. */

@@ -1,6 +1,6 @@
-/** Makes a table of outputs (outputs.ts) from a schema, as in contracts of earlier versions. */
-import { OutputKind, OutputTable, Plain } from './outputs';
-import { StandardSchema } from './standard-schema';
+/** Derives a table of outputs (outputs.ts) from a schema, which is how earlier versions declared outputs. */
+import type { OutputKind, OutputTable, Plain } from './outputs';
+import type { StandardSchema } from './standard-schema';
 
 /** The types of outputs, by their names in JSON Schema. */
 const KINDS = new Map<unknown, OutputKind>([
@@ -26,7 +26,7 @@ type TableOf<Outputs> = Plain<{
     : KindOf<Outputs[Name]>;
 }>;
 
-/** The table of outputs, whether it is one or a schema. */
+/** The table of outputs, whether they are declared as a table or as a schema. */
 export type TableIn<Outputs> =
   Outputs extends StandardSchema<unknown, infer Declared>
     ? TableOf<Declared>
@@ -34,13 +34,15 @@ export type TableIn<Outputs> =
       ? Outputs
       : never;
 
-/** @throws if the library does not describe the schema by JSON Schema */
-export function tableOfSchema(schema: StandardSchema): OutputTable {
+/** @throws if the library cannot describe the schema as JSON Schema */
+export function toOutputTable(schema: StandardSchema): OutputTable {
   const { jsonSchema } = Object(schema['~standard']);
   const { properties, required = [] } = Object(jsonSchema?.output({ target: 'draft-2020-12' }));
   if (properties === undefined) {
-    const fix = "write { host: 'string', port: 'number' }";
-    throw new Error(`outputs: expected names and types, got a schema that does not tell them; ${fix}`);
+    throw new Error(
+      'Cannot determine the names and types of outputs from this schema. ' +
+        "Declare them as a table, such as { host: 'string', port: 'number' }.",
+    );
   }
   return Object.fromEntries(
     Object.entries(properties).map(([name, property]) => {

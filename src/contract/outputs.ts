@@ -1,5 +1,5 @@
 /** The outputs of a contract: a table of names and types for the compiler, the construct and the runtime. */
-import { Issue } from './issues';
+import type { Issue } from './issues';
 import { typeName } from './values';
 
 /** What the handler returns for each type of output. */
@@ -13,12 +13,12 @@ export interface OutputValues {
 /** The types that an output can have, because `Fn::GetAtt` can return them. */
 export type OutputKind = keyof OutputValues;
 
-/** Outputs by name. An output may be missing if its type ends in `?`. */
+/** The types of outputs, by name. An output is optional if its type ends in `?`. */
 export interface OutputTable {
   readonly [name: string]: OutputKind | `${OutputKind}?`;
 }
 
-/** Names of the outputs that are always there. */
+/** The names of the required outputs. */
 export type RequiredOutput<Table> = {
   [Name in keyof Table]: Table[Name] extends OutputKind ? Name : never;
 }[keyof Table];
@@ -29,7 +29,7 @@ type ValueOf<Type> = Type extends OutputKind
     ? OutputValues[Kind]
     : never;
 
-/** What the handler returns as outputs. */
+/** The outputs that the handler returns. */
 export type OutputsOf<Table> = [keyof Table] extends [never]
   ? { readonly [name: string]: never }
   : Plain<
@@ -38,7 +38,7 @@ export type OutputsOf<Table> = [keyof Table] extends [never]
       }
     >;
 
-/** An object type as its members, without the names of the types that made it. */
+/** Flattens an object type, so that editors show its members instead of the types that it was built from. */
 export type Plain<T> = T extends unknown ? { [Key in keyof T]: T[Key] } : never;
 
 /** One output of a table. */
@@ -50,13 +50,14 @@ export interface OutputDeclaration {
 
 const KINDS: readonly OutputKind[] = ['string', 'number', 'boolean', 'string[]'];
 
-/** @throws for a type that an output cannot have */
-export function declarationsOf(table: OutputTable): readonly OutputDeclaration[] {
+/** @throws if an output has an unsupported type */
+export function listOutputs(table: OutputTable): readonly OutputDeclaration[] {
   return Object.entries(table).map(([name, type]) => {
     const kind = KINDS.find((known) => type === known || type === `${known}?`);
     if (kind === undefined) {
       throw new Error(
-        `output "${name}": expected ${KINDS.join(', ')}, or one of these with "?", got ` + `${JSON.stringify(type)}`,
+        `The output "${name}" has the unsupported type ${JSON.stringify(type)}. ` +
+          `Use one of ${KINDS.join(', ')}, followed by "?" if the output is optional.`,
       );
     }
     return { name, kind, optional: type !== kind };
@@ -64,32 +65,31 @@ export function declarationsOf(table: OutputTable): readonly OutputDeclaration[]
 }
 
 /**
- * What is wrong with the outputs that a handler returned. Never shows their values, because they may be
- * secret.
+ * Describes the issues of the outputs that a handler returned. Values are never included, because they may be secret.
  */
 export function outputFaults(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly string[] {
   return findOutputIssues(table, returned).map(({ path, message }) => `${path}: ${message}`);
 }
 
-/** The same, as issues. */
+/** Compares the outputs that a handler returned with those that its contract declares. */
 export function findOutputIssues(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly Issue[] {
-  const wrong = declarationsOf(table).filter(({ name, kind, optional }) => !fits(returned[name], kind, optional));
+  const invalid = listOutputs(table).filter(({ name, kind, optional }) => !hasKind(returned[name], kind, optional));
   const undeclared = Object.keys(returned).filter(
     (name) => !Object.hasOwn(table, name) && returned[name] !== undefined,
   );
   return [
-    ...wrong.map(({ name, kind }) => ({
+    ...invalid.map(({ name, kind }) => ({
       path: name,
-      message: `expected ${kind}, got ${given(returned[name])}`,
+      message: `expected ${kind}, got ${describeValue(returned[name])}`,
     })),
     ...undeclared.map((path) => ({
       path,
-      message: 'not an output of the contract; declare it or leave it out',
+      message: 'the contract does not declare this output, so declare or omit it',
     })),
   ];
 }
 
-function fits(value: unknown, kind: OutputKind, optional: boolean): boolean {
+function hasKind(value: unknown, kind: OutputKind, optional: boolean): boolean {
   if (value === undefined || value === null) return optional;
   if (kind === 'string[]') {
     return Array.isArray(value) && value.every((element) => typeof element === 'string');
@@ -97,7 +97,7 @@ function fits(value: unknown, kind: OutputKind, optional: boolean): boolean {
   return typeof value === kind;
 }
 
-function given(value: unknown): string {
+function describeValue(value: unknown): string {
   if (value === undefined || value === null) return 'nothing';
   if (!Array.isArray(value)) return typeName(value);
   return `a list of ${[...new Set(value.map(typeName))].join(' and ')}`;

@@ -1,4 +1,4 @@
-/** `cdk-custom-resource-kit/typed`: constructs of contracts, for TypeScript. */
+/** `cdk-custom-resource-kit/typed` derives typed constructs from contracts. It is available only in TypeScript. */
 export type {
   AttributeOf,
   AttributesOf,

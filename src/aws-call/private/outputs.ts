@@ -8,7 +8,7 @@ import { misuse, spelled } from '../../private/checks';
 import { checkOutput, checkOutputNames, namesOf } from '../../private/outputs';
 import { whenComplete } from '../../private/when-complete';
 import { IResourceProvider } from '../../resource-provider-ref';
-import { secretsShown } from '../../typed/shown-secrets';
+import { findExposedSecrets } from '../../typed/shown-secrets';
 import { ownResource, TypedCustomResource } from '../../typed-custom-resource';
 import { KEPT_OUTPUT_TYPE, keepsOutputs, SentCalls, SentKeptOutput } from '../../wire/aws-call';
 
@@ -110,7 +110,7 @@ export class CallOutputs {
 
   private checkSecret(path: string): string[] {
     const resource = this.sources.get(path);
-    if (resource !== undefined) return secretsShown(resource, [path]);
+    if (resource !== undefined) return findExposedSecrets(resource, [path]);
     return [`${spelled('secretOutputs')} lists "${path}", which is not an output. Add it to outputs.`];
   }
 }

@@ -139,7 +139,7 @@ function applyToObject(schema: Schema, object: Schema, context: Context): Coerce
   return { value: members, fit: combineFits(results, nulls.length === missing.length) };
 }
 
-/** A wrong member spoils its parent's fit only partly, unless it tells alternatives apart. */
+/** An invalid member leaves its parent a partial fit, unless the member discriminates between alternatives. */
 function applyToChild(schemas: readonly unknown[], key: string, child: unknown, context: Context): Coerced {
   const inner = { ...context, path: [...context.path, key], references: [] };
   const { value, fit } = apply({ allOf: schemas }, child, inner);
@@ -179,11 +179,11 @@ function isSentAs(literal: unknown, sent: unknown): boolean {
  * The boolean or number that a string spells. `"007"` and `"9007199254740993"` spell none, because converting
  * them would change the digits.
  */
-function parseScalar(text: string): number | boolean | undefined {
-  if (text === 'true' || text === 'false') return text === 'true';
-  if (!/^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(text)) return undefined;
+function parseScalar(sent: string): number | boolean | undefined {
+  if (sent === 'true' || sent === 'false') return sent === 'true';
+  if (!/^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[+-]?\d+)?$/i.test(sent)) return undefined;
   const keepDigits = (printed: string): string => printed.replace(/e.*|\D/gi, '').replace(/^0+|0+$/g, '');
-  const [number, digits] = [Number(text), keepDigits(text)];
+  const [number, digits] = [Number(sent), keepDigits(sent)];
   if (digits === '') return 0;
   // Java prints some doubles with more digits than JavaScript does. `toPrecision` prints at most 100.
   const printings = [String(number), number.toPrecision(Math.min(digits.length, 100))];

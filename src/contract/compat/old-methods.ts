@@ -1,10 +1,10 @@
-/** The members that a contract had in version 6b3743b, as forwards to what the runtime does today. */
-import { Validated } from './old-names';
+/** The members that a contract had in version 6b3743b. They delegate to the current implementation. */
+import type { Validated } from './old-names';
 import { restoredProperties } from '../../wire/property-types';
 import type { AnyContract } from '../contract';
-import { issueWithoutValue } from '../issues';
+import { toRedactedIssue } from '../issues';
 import { findOutputIssues } from '../outputs';
-import { withScalars } from '../validate';
+import { convertScalars } from '../validate';
 
 type Values = Readonly<Record<string, unknown>>;
 
@@ -32,7 +32,7 @@ export function addOldMembers(contract: AnyContract): AnyContract {
     coerceProperties(sent) {
       const properties = restoredProperties(sent);
       const result = standard.validate(properties);
-      if (!('then' in result)) return withScalars(properties, result.issues ?? []);
+      if (!('then' in result)) return convertScalars(properties, result.issues ?? []);
       // An unhandled rejection would end the process.
       result.catch(() => undefined);
       return properties;
@@ -40,7 +40,7 @@ export function addOldMembers(contract: AnyContract): AnyContract {
     async validateProperties(coerced) {
       const result = await standard.validate(coerced);
       if (result.issues === undefined) return { valid: true, value: result.value };
-      return { valid: false, issues: result.issues.map((issue) => issueWithoutValue(issue, coerced)) };
+      return { valid: false, issues: result.issues.map((issue) => toRedactedIssue(issue, coerced)) };
     },
     async validateOutputs(returned) {
       const value: Values = Object(returned);

@@ -1,8 +1,8 @@
 /** Names of types from earlier versions. */
-import { AnyContract, ContractOutputs } from '../contract';
-import { Issue } from '../issues';
-import { OutputKind, OutputTable } from '../outputs';
-import { StandardSchema } from '../standard-schema';
+import type { AnyContract, ContractOutputs } from '../contract';
+import type { Issue } from '../issues';
+import type { OutputKind, OutputTable } from '../outputs';
+import type { StandardSchema } from '../standard-schema';
 
 /** @deprecated use `ContractOutputs` */
 export type ContractAttributes<C extends AnyContract> = ContractOutputs<C>;
@@ -10,12 +10,12 @@ export type ContractAttributes<C extends AnyContract> = ContractOutputs<C>;
 /** @deprecated use `StandardSchema` */
 export type ContractSchema<Input = unknown, Output = Input> = StandardSchema<Input, Output>;
 
-/** @deprecated leave `outputs` out */
+/** @deprecated omit `outputs` */
 export interface NoOutputs {
   readonly [name: string]: never;
 }
 
-/** @deprecated an output is declared by its type: `OutputTable` */
+/** @deprecated declare an output by its type, as in `OutputTable` */
 export interface OutputDeclaration {
   readonly kind: OutputKind;
   readonly required: boolean;

@@ -1,6 +1,6 @@
 /**
- * One contract in each schema library: a name that identifies, an integer with a default, a flag, nested
- * rules; a secret output.
+ * The same contract in each schema library. It has an identifying name, an integer with a default, a flag, nested rules
+ * and a secret output.
  */
 import * as v from 'valibot';
 import * as z from 'zod';
@@ -66,7 +66,7 @@ const valibotContract = defineResource({
   }),
 });
 
-/** The same type for all of them, so that one handler serves each. */
+/** All contracts have the same type, so that one handler can serve each of them. */
 export const CONTRACTS: [string, typeof zodContract][] = [
   ['zod', zodContract],
   ['zod 3', zod3Contract],

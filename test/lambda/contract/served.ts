@@ -1,15 +1,11 @@
-/** Handlers with contracts, against a real HTTP server in the place of S3, with a log that can be read. */
+/** Runs handlers that have a contract, with a readable log and a real HTTP server that stands in for S3. */
 import type { LambdaHandler } from '../../../lambda/runtime';
 import type { KindHandler } from '../../../lambda/runtime/define-handler';
 import { aRuntime, type TestRuntime } from '../../support/runtime';
 
-/** The runtime of what `defineHandler` made. */
+/** The runtime for a handler that `defineHandler` returned. */
 export function served(handler: LambdaHandler): TestRuntime {
   const { kind }: KindHandler = handler;
-  if (kind === undefined) throw new Error('not made by defineHandler');
+  if (kind === undefined) throw new Error('The handler was not created by defineHandler.');
   return aRuntime({}, { kindOf: () => kind });
 }
-
-/** The end of every reason: where the log is. */
-export const PLACE =
-  ' (log group /aws/lambda/provider, log stream 2026/11/30/[$LATEST]abcdef, request c6af9ac6-7b61-11e6-9a41-93e8deadbeef)';

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { define } from './define';
 import { defineResource } from '../../../src/contract';
 
-test('a contract is what was declared', () => {
+test('a contract holds what was declared', () => {
   const properties = z.object({ name: z.string() });
 
   const contract = defineResource({
@@ -43,7 +43,7 @@ test('a resource need not have outputs or properties', () => {
   ).toMatchObject({ outputs: {}, replaceOn: [], secretOutputs: [] });
 });
 
-describe('a definition is refused', () => {
+describe('a definition is rejected', () => {
   test.each([
     ['Custom::'],
     ['Thing'],
@@ -55,37 +55,37 @@ describe('a definition is refused', () => {
   ])('when the resource type is %j', (resourceType) => {
     expect(() => define({ resourceType })).toThrow(
       new Error(
-        `resourceType: expected "Custom::" and 1 to 52 letters, digits, "_", "@" or "-", got ${JSON.stringify(resourceType)}`,
+        `resourceType must be "Custom::" followed by 1 to 52 letters, digits, "_", "@" or "-", but is ${JSON.stringify(resourceType)}.`,
       ),
     );
   });
 
   test.each<[string, object, string]>([
     [
-      'properties are no schema',
+      'properties is not a schema',
       { properties: { name: 'string' } },
-      'Custom::Thing: properties must be a schema of a library that implements Standard Schema (https://standardschema.dev), such as z.object({ … }) of zod 3.24 or later',
+      'Custom::Thing: properties must be a schema from a library that implements Standard Schema (https://standardschema.dev), such as z.object({ … }) from zod 3.24 or later.',
     ],
-    ['a list is a text', { replaceOn: 'name' }, 'Custom::Thing: replaceOn must be a list of names, got "name"'],
+    ['a list is a string', { replaceOn: 'name' }, 'Custom::Thing: replaceOn must be a list of names, but is "name".'],
     [
-      'an output has another type',
+      'an output has an unsupported type',
       { outputs: { size: 'int' } },
-      'output "size": expected string, number, boolean, string[], or one of these with "?", got "int"',
+      'The output "size" has the unsupported type "int". Use one of string, number, boolean, string[], followed by "?" if the output is optional.',
     ],
     [
-      'outputs are a schema that does not tell them',
+      'outputs is a schema without JSON Schema',
       { outputs: { '~standard': { validate: () => ({}) } } },
-      "outputs: expected names and types, got a schema that does not tell them; write { host: 'string', port: 'number' }",
+      "Cannot determine the names and types of outputs from this schema. Declare them as a table, such as { host: 'string', port: 'number' }.",
     ],
     [
       "an output is a construct's member",
       { outputs: { ref: 'string' } },
-      'Custom::Thing: the output "ref" has the name of a construct\'s member; rename it',
+      'Custom::Thing: The output "ref" has the same name as a member of the construct. Rename it.',
     ],
     [
-      'secretOutputs names no output',
+      'secretOutputs contains an unknown name',
       { outputs: { a: 'string' }, secretOutputs: ['b'] },
-      'Custom::Thing: secretOutputs names "b", which is not an output',
+      'Custom::Thing: secretOutputs contains "b", which is not an output. Correct the name, or add it to outputs.',
     ],
   ])('when %s', (_name, definition, message) => {
     expect(() => define(definition)).toThrow(expect.objectContaining({ message }));

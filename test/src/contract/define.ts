@@ -1,10 +1,10 @@
-/** Builders of definitions, as a JavaScript file may write them: without the compiler's help. */
+/** Builds definitions as JavaScript may pass them, unchecked by the compiler. */
 import * as z from 'zod';
 import { AnyContract, defineResource } from '../../../src/contract';
 
 const untyped: (definition: never) => AnyContract = defineResource;
 
-/** A contract of `Custom::Thing` with these parts of its definition. */
+/** A contract for `Custom::Thing`, with these overrides. */
 export function define(overrides: object = {}): AnyContract {
   const definition: unknown = {
     resourceType: 'Custom::Thing',

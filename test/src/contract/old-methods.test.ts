@@ -39,7 +39,7 @@ test('validateOutputs reports missing and undeclared outputs', async () => {
   });
 });
 
-test('propertiesSchema is the JSON Schema of what the stack gives', () => {
+test('propertiesSchema is the JSON Schema of the properties that the stack passes', () => {
   expect(contract.propertiesSchema).toMatchObject({ type: 'object', required: ['name'] });
 });
 

@@ -1,9 +1,9 @@
-/** What a contract says of properties in a stack, where tokens stand for values that nobody knows yet. */
+/** Validation during synthesis, when tokens stand for values that are not yet known. */
 import { Aws, IResolvable, Lazy, Token } from 'aws-cdk-lib';
 import * as z from 'zod';
 import { StandardSchema } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
-import { issuesAtSynth } from '../../../src/typed/issues-at-synth';
+import { findIssuesAtSynth } from '../../../src/typed/issues-at-synth';
 import { messageOf } from '../support';
 
 const schema = z
@@ -16,13 +16,13 @@ const schema = z
   .refine(({ name, count }) => count !== name.length, { error: 'count must not be the length of name' });
 
 const aToken: IResolvable = Lazy.any({ produce: () => 'x' });
-const issues = (given: object, of: StandardSchema = schema) => issuesAtSynth(of, given).map(formatIssue);
-/** A schema that does nothing but this. */
+const issues = (given: object, of: StandardSchema = schema) => findIssuesAtSynth(of, given).map(formatIssue);
+/** A schema that consists of this function. */
 const validating = (validate: StandardSchema['~standard']['validate']): StandardSchema => ({
   '~standard': { version: 1, vendor: 'test', validate },
 });
 
-test('issues of literals count', () => {
+test('issues of literal values are reported', () => {
   expect(issues({ name: 'bob', count: 1.5, nested: {} })).toEqual([
     'count: Invalid input: expected int, received number',
     'nested.a: Invalid input: expected boolean, received undefined',
@@ -30,27 +30,27 @@ test('issues of literals count', () => {
 });
 
 test.each<[string, object]>([
-  ['text', { name: 'bob', list: Token.asList(aToken) }],
+  ['a list', { name: 'bob', list: Token.asList(aToken) }],
   ['an object', { name: aToken }],
   ['a number', { name: 'bob', count: Token.asNumber(aToken) }],
   ['something above the path', { name: 'bob', nested: aToken }],
   ['something below the path', { name: 'bob', list: ['a', Aws.REGION] }],
-])('an issue about a token does not: %s', (_name, given) => {
+])('an issue about a token is ignored: %s', (_name, given) => {
   expect(issues(given)).toEqual([]);
 });
 
-test('a token does not hide the faults of others', () => {
+test('a token does not hide the issues of other properties', () => {
   expect(issues({ name: aToken, nested: { a: 'yes' } })).toEqual([
     'nested.a: Invalid input: expected boolean, received string',
   ]);
 });
 
-test('an issue of the whole counts unless there is a token anywhere', () => {
+test('an issue about the whole object is reported unless it contains a token', () => {
   expect(issues({ name: 'bob', count: 3 })).toEqual(['count must not be the length of name']);
   expect(issues({ name: 'bob', count: 3, list: [Aws.REGION] })).toEqual([]);
 });
 
-test('members that are undefined are not there', () => {
+test('undefined members are omitted', () => {
   expect(
     issues(
       { a: undefined, b: { c: undefined } },
@@ -59,7 +59,7 @@ test('members that are undefined are not there', () => {
   ).toEqual(['["b"]']);
 });
 
-test('a schema that waits says nothing, and its failure is none', async () => {
+test('an asynchronous schema reports no issues, and its rejection is handled', async () => {
   expect(
     issues(
       { a: 'x' },
@@ -69,11 +69,13 @@ test('a schema that waits says nothing, and its failure is none', async () => {
   await new Promise((resolve) => setImmediate(resolve));
 });
 
-test('a throw is ignored while there is a token, and told otherwise', () => {
+test('an error that the schema throws is ignored if there is a token, and rethrown otherwise', () => {
   const fragile = validating(() => {
     throw new Error('no');
   });
 
   expect(issues({ a: 'x', b: Aws.REGION }, fragile)).toEqual([]);
-  expect(messageOf(() => issues({ a: 'x' }, fragile))).toBe('the schema threw instead of reporting an issue: no');
+  expect(messageOf(() => issues({ a: 'x' }, fragile))).toBe(
+    'The schema threw an error instead of reporting an issue: no',
+  );
 });

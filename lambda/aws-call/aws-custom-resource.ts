@@ -14,17 +14,17 @@ import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
 import type { Handlers, ResourceRequest } from '../runtime';
 import { isPlain, toRecord } from '../shared/values';
 
-const text = v.optional(v.string());
+const optionalString = v.optional(v.string());
 
 const schema = v.object({
   service: v.string(),
   action: v.string(),
   parameters: v.nullish(v.record(v.string(), v.unknown())),
-  region: text,
-  assumedRoleArn: text,
-  externalId: text,
-  ignoreErrorCodesMatching: text,
-  physicalResourceId: v.optional(v.object({ id: text, responsePath: text })),
+  region: optionalString,
+  assumedRoleArn: optionalString,
+  externalId: optionalString,
+  ignoreErrorCodesMatching: optionalString,
+  physicalResourceId: v.optional(v.object({ id: optionalString, responsePath: optionalString })),
   outputPaths: v.optional(v.array(v.string())),
 });
 

@@ -30,9 +30,9 @@ export function findFields(value: unknown, path: string): unknown[] {
   return [];
 }
 
-function parseJson(text: string): unknown {
+function parseJson(json: string): unknown {
   try {
-    return JSON.parse(text);
+    return JSON.parse(json);
   } catch {
     return undefined;
   }
@@ -57,10 +57,10 @@ export function fill(value: unknown, known: Known): unknown {
   );
 }
 
-function fillString(text: string, known: Known): unknown {
-  const [first] = text.matchAll(REFERENCE);
-  if (first?.[0] === text) return resolve(text, first[1], known);
-  return text.replace(REFERENCE, (reference: string, path?: string) => `${resolve(reference, path, known)}`);
+function fillString(template: string, known: Known): unknown {
+  const [first] = template.matchAll(REFERENCE);
+  if (first?.[0] === template) return resolve(template, first[1], known);
+  return template.replace(REFERENCE, (reference: string, path?: string) => `${resolve(reference, path, known)}`);
 }
 
 function resolve(reference: string, path: string | undefined, { id, token, fields }: Known): unknown {

@@ -117,7 +117,7 @@ function listReplaceOn({ thing, update, create = update }: SentCalls): string[] 
 }
 
 /**
- * Tells a new thing from an old one that has the same ID, as in another region. The stack never sees it,
+ * Distinguishes a new thing from an old one that has the same ID, as in another region. The stack never sees it,
  * because `ref` cuts the physical ID off at the first "~~", and the runtime appends that.
  */
 const TWIN = '~';

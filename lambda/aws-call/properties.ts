@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { MAP_ENTRIES, type SentCalls } from '../../src/wire/aws-call';
 import { isRecord, toRecord } from '../shared/values';
 
-const text = v.optional(v.string());
+const optionalString = v.optional(v.string());
 const flag = v.optional(v.boolean());
 const values = v.optional(v.array(v.unknown()));
 
@@ -11,18 +11,18 @@ const call = {
   service: v.string(),
   action: v.string(),
   parameters: v.optional(v.pipe(v.unknown(), v.transform(decodeMaps), v.record(v.string(), v.unknown()))),
-  region: text,
-  assumedRoleArn: text,
-  externalId: text,
-  ignoreErrorCodesMatching: text,
-  retryErrorCodesMatching: text,
+  region: optionalString,
+  assumedRoleArn: optionalString,
+  externalId: optionalString,
+  ignoreErrorCodesMatching: optionalString,
+  retryErrorCodesMatching: optionalString,
 };
-const check = { values, reasonPath: text };
+const check = { values, reasonPath: optionalString };
 const look = {
   ...call,
   ...check,
-  waiter: text,
-  path: text,
+  waiter: optionalString,
+  path: optionalString,
   failureValues: values,
   pendingValues: values,
   untilGone: flag,
@@ -32,7 +32,7 @@ const change = {
   expect: v.optional(v.array(v.object({ ...check, path: v.string(), empty: flag }))),
   waitFor: v.optional(v.object(look)),
 };
-const create = v.object({ ...change, physicalResourceId: text, physicalResourceIdPath: text });
+const create = v.object({ ...change, physicalResourceId: optionalString, physicalResourceIdPath: optionalString });
 const outputs = { outputPaths: v.optional(v.array(v.string())), noEcho: flag };
 
 const calls: v.GenericSchema<unknown, SentCalls> = v.object({

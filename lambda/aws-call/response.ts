@@ -54,7 +54,7 @@ export function toOutput(field: unknown): unknown {
   return [value].flat().some((one) => typeof one === 'object') ? JSON.stringify(value) : value;
 }
 
-/** Binary data becomes its text if it is valid UTF-8, and base64 otherwise. */
+/** Binary data is decoded to a string if it is valid UTF-8, and base64 otherwise. */
 function toJson(value: unknown): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'base64');
   if (value instanceof Date) return value.toISOString();

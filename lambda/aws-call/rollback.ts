@@ -1,5 +1,5 @@
 /**
- * Tells a rollback from a deployment. CloudFormation does not label it, and it must succeed even if the same
+ * Distinguishes a rollback from a deployment. CloudFormation does not label it, and it must succeed even if the same
  * change would be rejected in a deployment.
  */
 import { findFields } from './fields';

@@ -44,10 +44,10 @@ async function observeField(call: SentLook, run: Run): Promise<Observation> {
   const path = String(fill(call.path, run));
   const fields = findFields(response, path);
   const isDone = (field: unknown): boolean =>
-    values === undefined ? field !== undefined && !untilGone : isOneOf(field, values, run);
+    values === undefined ? field !== undefined && !untilGone : matchesAny(field, values, run);
   const isUnexpected = (field: unknown): boolean =>
-    pendingValues !== undefined && !isEmpty(field) && !isDone(field) && !isOneOf(field, pendingValues, run);
-  const failure = fields.find((field) => isOneOf(field, failureValues, run) || isUnexpected(field));
+    pendingValues !== undefined && !isEmpty(field) && !isDone(field) && !matchesAny(field, pendingValues, run);
+  const failure = fields.find((field) => matchesAny(field, failureValues, run) || isUnexpected(field));
   if (failure !== undefined) {
     const expected = values === undefined ? '' : `, expected ${values.join(' or ')}`;
     const observed = `${describeCall(call)} reports that ${path} is ${quote(failure)}${expected}.`;
@@ -98,7 +98,7 @@ export function checkResponse(call: SentChange, response: unknown, run: Run): vo
     const fields = findFields(response, String(fill(path, run)));
     const isMet = (field: unknown): boolean => {
       if (empty) return isEmpty(field);
-      return values === undefined ? field !== undefined : isOneOf(field, values, run);
+      return values === undefined ? field !== undefined : matchesAny(field, values, run);
     };
     const unmet = (fields.length === 0 ? [undefined] : fields).filter((field) => !isMet(field));
     if (unmet.length === 0) continue;
@@ -109,7 +109,7 @@ export function checkResponse(call: SentChange, response: unknown, run: Run): vo
 }
 
 /** A list matches if it contains one of the values. */
-function isOneOf(field: unknown, values: readonly unknown[], run: Run): boolean {
+function matchesAny(field: unknown, values: readonly unknown[], run: Run): boolean {
   const wanted = values.map((value) => String(fill(value, run)));
   return field !== undefined && [field].flat().some((value) => wanted.includes(String(toOutput(value))));
 }

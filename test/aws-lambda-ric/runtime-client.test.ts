@@ -1,4 +1,4 @@
-/** Amazon's runtime client, installed as users install it; `with.sh` of this folder does that. */
+/** Tests Amazon's runtime client, which `with.sh` installs the same way that users do. */
 import { findRuntimeClient } from '../../local/lambda/runtimes/node/node-program';
 import { aFunction, aHost } from '../local/lambda/fixture';
 

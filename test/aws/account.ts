@@ -1,21 +1,22 @@
-/** The account that is asked, or an engine that plays it: makes things there, finds them and deletes them. */
+/** The account under test, or an engine that emulates one. Creates, finds and deletes stacks and buckets. */
 import { devNull } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import * as cfn from '@aws-sdk/client-cloudformation';
 import { IAMClient, ListRolesCommand } from '@aws-sdk/client-iam';
 import * as s3 from '@aws-sdk/client-s3';
 
-/** Names of all runs begin with it. It is short because CloudFormation cuts the names of functions. */
+/** The prefix of every run's name. It is short because CloudFormation truncates the names of functions. */
 export const PREFIX = 'resource-kit-test-';
 export const TAG = { Key: 'cdk-custom-resource-kit', Value: 'npm run test:aws' };
 
-/** Rounds of deleting, since CloudFormation deletes no bucket that holds something. */
+/** Cleanup takes several rounds, because CloudFormation cannot delete a bucket that is not empty. */
 const ROUNDS = 3;
 
-/** From now on clients, and the cdk command, find this endpoint alone, and no credentials of this machine. */
+/** Restricts SDK clients and the cdk command to this endpoint, and hides this machine's credentials from them. */
 export function useOnly(endpoint: string): void {
-  // Clients take an empty one for none, and would go to AWS.
-  if (!/^https?:\/\/./.test(endpoint)) throw new Error(`--endpoint: expected http://…, got "${endpoint}"`);
+  // Clients ignore an empty endpoint, and would connect to AWS.
+  if (!/^https?:\/\/./.test(endpoint))
+    throw new Error(`--endpoint must be an HTTP or HTTPS URL, but is "${endpoint}".`);
   for (const name of Object.keys(process.env)) if (/^AWS_|_PROXY$/i.test(name)) delete process.env[name];
   Object.assign(process.env, {
     AWS_ENDPOINT_URL: endpoint,
@@ -33,14 +34,14 @@ export class Account {
   private readonly cloudFormation = new cfn.CloudFormationClient({ maxAttempts: 10 });
   private readonly pauseMs = process.env.AWS_ENDPOINT_URL === undefined ? 5000 : 300;
 
-  /** @param stopped nothing is made afterwards; deleting goes on */
+  /** @param stopped once this signal fires, nothing more is created, but deletion continues */
   constructor(private readonly stopped: AbortSignal) {}
 
   async region(): Promise<string> {
     return this.cloudFormation.config.region();
   }
 
-  /** The account's number, from the name of any role: every account has some of AWS's own. */
+  /** Reads the account ID from the ARN of any role. Every account has some service-linked roles. */
   async id(): Promise<string> {
     const { Roles: [role] = [] } = await new IAMClient().send(new ListRolesCommand({ MaxItems: 1 }));
     return role?.Arn?.split(':')[4] ?? 'unknown';
@@ -52,16 +53,16 @@ export class Account {
     await this.s3.send(new s3.PutBucketTaggingCommand({ Bucket: name, Tagging: { TagSet: [TAG] } }));
   }
 
-  /** Creates or updates the stack, and waits for the end of it. */
+  /** Creates or updates the stack, and waits for the operation to finish. */
   async deploy(name: string, template: string, { rollback = true } = {}): Promise<cfn.Stack> {
-    const isThere = (await this.stack(name)) !== undefined;
+    const exists = (await this.stack(name)) !== undefined;
     this.stopped.throwIfAborted();
-    const about = { StackName: name, TemplateBody: template, DisableRollback: !rollback, Tags: [TAG] };
-    const input: cfn.CreateStackInput & cfn.UpdateStackInput = { ...about, Capabilities: ['CAPABILITY_IAM'] };
-    const command = isThere ? new cfn.UpdateStackCommand(input) : new cfn.CreateStackCommand(input);
+    const settings = { StackName: name, TemplateBody: template, DisableRollback: !rollback, Tags: [TAG] };
+    const input: cfn.CreateStackInput & cfn.UpdateStackInput = { ...settings, Capabilities: ['CAPABILITY_IAM'] };
+    const command = exists ? new cfn.UpdateStackCommand(input) : new cfn.CreateStackCommand(input);
     await this.cloudFormation.send(command);
-    const stack = await this.settled(name, this.stopped);
-    if (stack === undefined) throw new Error(`somebody deleted the stack ${name}`);
+    const stack = await this.waitUntilSettled(name, this.stopped);
+    if (stack === undefined) throw new Error(`The stack ${name} was deleted during the deployment.`);
     return stack;
   }
 
@@ -69,7 +70,7 @@ export class Account {
     await delay(seconds * 1000, undefined, { signal: this.stopped });
   }
 
-  /** Events of the stack, oldest first. */
+  /** The stack's events, oldest first. */
   async events(name: string): Promise<readonly cfn.StackEvent[]> {
     const events: cfn.StackEvent[] = [];
     const pages = cfn.paginateDescribeStackEvents({ client: this.cloudFormation }, { StackName: name });
@@ -77,7 +78,7 @@ export class Account {
     return events.reverse();
   }
 
-  /** The stack, if it is there. */
+  /** The stack, if it exists. */
   async stack(name: string): Promise<cfn.Stack | undefined> {
     try {
       const command = new cfn.DescribeStacksCommand({ StackName: name });
@@ -89,12 +90,12 @@ export class Account {
     }
   }
 
-  /** Names of all stacks and buckets that begin so. */
+  /** The names of all stacks and buckets that have this prefix. */
   async find(prefix: string) {
     const stacks: string[] = [];
     for await (const { Stacks = [] } of cfn.paginateDescribeStacks({ client: this.cloudFormation }, {})) {
-      const there = Stacks.filter(({ StackStatus }) => StackStatus !== 'DELETE_COMPLETE');
-      stacks.push(...there.map(({ StackName = '' }) => StackName));
+      const existing = Stacks.filter(({ StackStatus }) => StackStatus !== 'DELETE_COMPLETE');
+      stacks.push(...existing.map(({ StackName = '' }) => StackName));
     }
     const ours = { Prefix: prefix, BucketRegion: await this.region() };
     const { Buckets = [] } = await this.s3.send(new s3.ListBucketsCommand(ours));
@@ -102,29 +103,29 @@ export class Account {
     return { stacks: stacks.filter(isOurs), buckets: Buckets.map(({ Name = '' }) => Name).filter(isOurs) };
   }
 
-  /** Deletes all stacks and buckets whose names begin so. @returns what is left, each with the reason */
+  /** Deletes all stacks and buckets that have this prefix. @returns those that remain, each with the reason */
   async clean(prefix: string): Promise<readonly string[]> {
     let left: readonly string[] = [];
     for (let round = 0; round < ROUNDS; round++) {
       const { stacks, buckets } = await this.find(prefix);
       if (stacks.length + buckets.length === 0) return [];
-      left = await failuresOf(stacks, async (name) => this.deleteStack(name));
-      left = [...left, ...(await failuresOf(buckets, async (name) => this.deleteBucket(name)))];
+      left = await collectFailures(stacks, async (name) => this.deleteStack(name));
+      left = [...left, ...(await collectFailures(buckets, async (name) => this.deleteBucket(name)))];
     }
     return left;
   }
 
-  /** Waits for what is under way: otherwise functions could be deleted before what they make. */
+  /** Waits for any operation in progress first, so that functions are not deleted before the things they create. */
   private async deleteStack(name: string): Promise<void> {
-    const stack = await this.settled(name);
-    const RetainResources = stack?.StackStatus === 'DELETE_FAILED' ? await this.stuck(name) : undefined;
+    const stack = await this.waitUntilSettled(name);
+    const RetainResources = stack?.StackStatus === 'DELETE_FAILED' ? await this.listStuckResources(name) : undefined;
     await this.cloudFormation.send(new cfn.DeleteStackCommand({ StackName: name, RetainResources }));
-    const left = await this.settled(name);
+    const left = await this.waitUntilSettled(name);
     if (left !== undefined) throw new Error(left.StackStatusReason ?? left.StackStatus);
   }
 
-  /** Custom resources whose Delete failed. What they made lies in the stack's tables and buckets. */
-  private async stuck(name: string): Promise<string[]> {
+  /** The custom resources whose Delete failed. Their things are inside the stack's own tables and buckets. */
+  private async listStuckResources(name: string): Promise<string[]> {
     const command = new cfn.DescribeStackResourcesCommand({ StackName: name });
     const { StackResources = [] } = await this.cloudFormation.send(command);
     const failed = StackResources.filter(({ ResourceStatus }) => ResourceStatus === 'DELETE_FAILED');
@@ -140,8 +141,8 @@ export class Account {
     await this.s3.send(new s3.DeleteBucketCommand({ Bucket: name }));
   }
 
-  /** The stack when nothing is in progress any more; undefined when it is gone. */
-  private async settled(name: string, signal?: AbortSignal): Promise<cfn.Stack | undefined> {
+  /** Returns the stack once no operation is in progress, or undefined if it no longer exists. */
+  private async waitUntilSettled(name: string, signal?: AbortSignal): Promise<cfn.Stack | undefined> {
     while (true) {
       await delay(this.pauseMs, undefined, { signal });
       const stack = await this.stack(name);
@@ -150,13 +151,13 @@ export class Account {
   }
 }
 
-/** Works on all of them at once. @returns `name: why` of those that failed */
-async function failuresOf(names: string[], work: (name: string) => Promise<void>): Promise<string[]> {
-  const tried = names.map(async (name) =>
+/** Processes all names concurrently. @returns `name: error` for each one that failed */
+async function collectFailures(names: string[], work: (name: string) => Promise<void>): Promise<string[]> {
+  const attempts = names.map(async (name) =>
     work(name).then(
       () => [],
       (error) => [`${name}: ${error}`],
     ),
   );
-  return (await Promise.all(tried)).flat();
+  return (await Promise.all(attempts)).flat();
 }

@@ -1,4 +1,4 @@
-/** Examples that need nothing but an account, deployed by the cdk command, as their users do it. */
+/** The examples that need only an account, deployed with the cdk command as users deploy them. */
 import { spawn } from 'node:child_process';
 import * as path from 'node:path';
 import * as cdk from 'aws-cdk-lib';
@@ -15,20 +15,22 @@ import { OutputType, RelayProvider, TypedCustomResource } from 'cdk-custom-resou
 const ROOT = path.join(__dirname, '../..');
 const CDK = path.join(ROOT, 'test/e2e/cdk/node_modules/aws-cdk/bin/cdk');
 
-/** Only returns, and is not done at once: destinations, the responder and Step Functions carry its answer. */
+/**
+ * A relayed function that needs a poll, so its response passes through destinations, Step Functions and the responder.
+ */
 const SLOW = `exports.handler = async ({ RequestType }) => {
   if (RequestType === 'Poll') return { Data: { Done: 'yes' } };
   if (RequestType !== 'Delete') return { PhysicalResourceId: 'slow', Pending: 'begun' };
 };`;
 
-function longWork(app: cdk.App, name: string): cdk.Stack {
+function createLongWorkStack(app: cdk.App, name: string): cdk.Stack {
   const stack = new cdk.Stack(app, name);
   const handler = new lambda.Function(stack, 'Function', {
     code: lambda.Code.fromInline(SLOW),
     handler: 'index.handler',
     runtime: lambda.Runtime.NODEJS_22_X,
     logGroup: new LogGroup(stack, 'Logs'),
-    // With the right to write logs, Lambda could make the log group anew after the stack has deleted it.
+    // With permission to write logs, Lambda could recreate the log group after the stack has deleted it.
     role: new Role(stack, 'Role', { assumedBy: new ServicePrincipal('lambda.amazonaws.com') }),
   });
   const provider = new RelayProvider(stack, 'Provider', { handler, totalTimeout: cdk.Duration.seconds(30) });
@@ -38,11 +40,11 @@ function longWork(app: cdk.App, name: string): cdk.Stack {
   return stack;
 }
 
-/** By what the names of their stacks end in. */
+/** The stacks, by the suffix of their names. */
 const STACKS: Readonly<Record<string, (app: cdk.App, name: string) => cdk.Stack>> = {
   'table-rows': (app, name) => new PlansStack(app, name, { plans: { pro: { projects: 50, support: true } } }),
   'website-config': (app, name) => new WebsiteConfigStack(app, name, { title: 'Shop', timeoutSeconds: 10 }),
-  'long-work': longWork,
+  'long-work': createLongWorkStack,
 };
 
 /** @param deployed what `deployExamples` returned */
@@ -62,14 +64,14 @@ export function examples(deployed: Promise<void>): readonly Question[] {
   }));
 }
 
-/** Deploys all of them. Their code goes through the run's own bucket: nothing need be bootstrapped. */
+/** Deploys all examples. Their assets go to the run's own bucket, so the account need not be bootstrapped. */
 export async function deployExamples(run: string, outdir: string, stopped: AbortSignal): Promise<void> {
   const defaultStackSynthesizer = new cdk.CliCredentialsStackSynthesizer({ fileAssetsBucketName: run });
   const app = new cdk.App({ outdir, analyticsReporting: false, defaultStackSynthesizer });
-  for (const [id, make] of Object.entries(STACKS)) make(app, `${run}-${id}`);
+  for (const [id, createStack] of Object.entries(STACKS)) createStack(app, `${run}-${id}`);
   cdk.Tags.of(app).add(TAG.Key, TAG.Value);
   cdk.RemovalPolicies.of(app).destroy();
-  cdk.Aspects.of(app).add({ visit: leadToEndpoint });
+  cdk.Aspects.of(app).add({ visit: pointAtEndpoint });
   app.synth();
 
   const options = ['--method', 'direct', '--concurrency', '3', '--require-approval', 'never', '--no-notices'];
@@ -83,10 +85,10 @@ export async function deployExamples(run: string, outdir: string, stopped: Abort
   await new Promise((resolve) => command.on('error', resolve).on('exit', resolve));
 }
 
-function leadToEndpoint(node: IConstruct): void {
+function pointAtEndpoint(node: IConstruct): void {
   const endpoint = process.env.AWS_ENDPOINT_URL;
   if (endpoint === undefined || !(node instanceof lambda.Function)) return;
   node.addEnvironment('AWS_ENDPOINT_URL', endpoint);
-  // An engine's Lambda brings no AWS SDK with it.
+  // An engine's Lambda does not include the AWS SDK.
   node.addEnvironment('NODE_PATH', path.join(ROOT, 'node_modules'));
 }

@@ -1,31 +1,31 @@
-/** Custom resources whose function does what their properties say. It has nothing of this package. */
+/** Custom resources whose properties control what their function does. It uses none of this package's code. */
 import type { Stack, StackEvent } from '@aws-sdk/client-cloudformation';
 import { PREFIX, type Account } from './account';
 
-/** What the function of a resource does. Values are text, since CloudFormation makes text of them. */
+/** What the function does for a resource. The values are strings, because CloudFormation sends only strings. */
 export interface Thing {
-  /** Start of the physical id. That of an Update tells which id the request named: `two after one`. */
+  /** The start of the physical ID. After an Update, the ID also shows that of the request: `two after one`. */
   readonly Id?: string;
   /** An Update returns the ID of its request instead. */
   readonly KeepsId?: 'yes';
-  /** Requests that are answered `FAILED`. */
+  /** The type of request that gets a `FAILED` response. */
   readonly Fails?: 'Create' | 'Update' | '';
-  /** Seconds before the answer. */
+  /** How many seconds to wait before responding. */
   readonly Seconds?: string;
-  /** Answers only if no answer is there, and tries that again after so many seconds: `0 10` for twice. */
+  /** Responds with a conditional PUT, and repeats it after each of these pauses in seconds, such as `0 10`. */
   readonly Again?: string;
-  /** Throws, so that Lambda sends a record of the invocation to a second function, which answers. */
+  /** Throws, so that Lambda sends the invocation record to a second function, which responds. */
   readonly Throws?: string;
-  /** Anything: `told` returns it as it arrived. */
+  /** Any value. `probe` returns it as it arrived. */
   readonly Value?: unknown;
   /** Makes the request large. */
   readonly Filler?: unknown;
-  /** The function, unless another name of it is given. */
+  /** Overrides the function's ARN, for example with that of an alias. */
   readonly ServiceToken?: unknown;
   readonly DependsOn?: string;
 }
 
-/** By logical id. */
+/** By logical ID. */
 type Things = Readonly<Record<string, Thing>>;
 
 /** A request to the resource `Thing`. */
@@ -39,15 +39,15 @@ export interface Received {
   readonly to: string;
 }
 
-/** What the function says in an answer. */
-interface Told {
+/** What the function reports in a response. */
+interface Report {
   readonly Value?: unknown;
-  /** What S3 said to each conditional answer of earlier requests. */
+  /** S3's status for each conditional PUT of earlier requests. */
   readonly statuses: readonly number[];
   readonly received: readonly Received[];
 }
 
-/** Runs in Lambda, and rides in the template: at most 4,096 characters. */
+/** The function's code. It is inlined in the template, so it may have at most 4,096 characters. */
 const CODE = `
 const statuses = [];
 const received = [];
@@ -60,7 +60,7 @@ exports.handler = async (event) => {
   const isDelete = RequestType === 'Delete';
   const from = request.OldResourceProperties?.Id;
   if (LogicalResourceId === 'Thing') received.push({ type: RequestType, id: old, from, to: Id });
-  if (Throws && !isDelete && request === event) throw new Error('as told');
+  if (Throws && !isDelete && request === event) throw new Error('as requested');
   if (!isDelete) await pause(Seconds);
 
   const put = async (headers) => {
@@ -69,7 +69,7 @@ exports.handler = async (event) => {
       Reason: JSON.stringify({ RequestId }),
       PhysicalResourceId: old === undefined ? Id : isDelete || KeepsId ? old : Id + ' after ' + old,
       RequestId, StackId, LogicalResourceId,
-      Data: isDelete ? undefined : { Told: JSON.stringify({ Value, statuses, received }) },
+      Data: isDelete ? undefined : { Report: JSON.stringify({ Value, statuses, received }) },
     });
     return (await fetch(request.ResponseURL, { method: 'PUT', headers, body: Buffer.from(body) })).status;
   };
@@ -83,13 +83,13 @@ exports.handler = async (event) => {
   }
 };`;
 
-/** In seconds. No function works longer than 20 before it answers. */
+/** In seconds. No function takes longer than 20 seconds to respond. */
 const SERVICE_TIMEOUT = 30;
 
-/** Bytes of the parameter that `filler` repeats. */
+/** The size in bytes of the parameter that `filler` repeats. */
 const BLOCK = 4000;
 
-/** A text of so many KB, in a template that stays small. */
+/** Builds a string of this size, while the template stays small. */
 export function filler(kilobytes: number): unknown {
   const blocks = Math.ceil((kilobytes * 1024) / BLOCK);
   return { 'Fn::Join': ['', Array.from({ length: blocks }, () => ({ Ref: 'Block' }))] };
@@ -110,11 +110,11 @@ export class ProbeStack {
 
   /** Creates or updates it with these things. */
   async deploy(things: Things, options?: { readonly rollback: boolean }): Promise<Stack> {
-    return this.account.deploy(this.name, templateOf(things), options);
+    return this.account.deploy(this.name, buildTemplate(things), options);
   }
 
-  /** Deploys one thing, and returns what its function says. */
-  async told(thing: Thing): Promise<Told> {
+  /** Deploys one thing, and returns what its function reports. */
+  async probe(thing: Thing): Promise<Report> {
     return this.read('Thing', { Thing: thing });
   }
 
@@ -125,11 +125,11 @@ export class ProbeStack {
    */
   async received(things: Things): Promise<readonly Received[]> {
     const { received } = await this.read('Witness', { ...things, Witness: {} });
-    if (received[0]?.type !== 'Create') throw new Error('Lambda used a second process: try again');
+    if (received[0]?.type !== 'Create') throw new Error('Lambda used a second execution environment. Try again.');
     return received;
   }
 
-  private async read(logicalId: string, things: Things): Promise<Told> {
+  private async read(logicalId: string, things: Things): Promise<Report> {
     const { Outputs = [] } = await this.deploy(things);
     const output = Outputs.find(({ OutputKey }) => OutputKey === logicalId);
     if (output?.OutputValue === undefined) throw new Error(await this.firstFailure());
@@ -152,7 +152,7 @@ export class ProbeStack {
   }
 }
 
-function templateOf(things: Things): string {
+function buildTemplate(things: Things): string {
   const common = { ServiceToken: { 'Fn::GetAtt': ['Function', 'Arn'] }, ServiceTimeout: SERVICE_TIMEOUT };
   const needsRecords = Object.values(things).some(({ Throws }) => Throws !== undefined);
   const resources = Object.entries(things).map(([id, { DependsOn = [], ...properties }]) => [
@@ -163,24 +163,24 @@ function templateOf(things: Things): string {
       Properties: { ...common, ...properties },
     },
   ]);
-  const outputs = Object.keys(things).map((id) => [id, { Value: { 'Fn::GetAtt': [id, 'Told'] } }]);
+  const outputs = Object.keys(things).map((id) => [id, { Value: { 'Fn::GetAtt': [id, 'Report'] } }]);
   return JSON.stringify({
     Parameters: { Block: { Type: 'String', Default: 'x'.repeat(BLOCK) } },
     Resources: {
-      ...functionAndItsParts(),
-      ...(needsRecords ? destination() : {}),
+      ...buildFunctionResources(),
+      ...(needsRecords ? buildDestination() : {}),
       ...Object.fromEntries(resources),
     },
     Outputs: Object.fromEntries(outputs),
   });
 }
 
-function functionAndItsParts() {
-  // Not the whole name of the stack: CloudFormation cuts it where a function's name would be too long.
+function buildFunctionResources() {
+  // The ARN has only the prefix of the stack's name, because CloudFormation truncates long function names.
   const arns = `arn:\${AWS::Partition}:lambda:\${AWS::Region}:\${AWS::AccountId}:function:${PREFIX}*`;
   const allow = (what: object) => ({ Version: '2012-10-17', Statement: [{ Effect: 'Allow', ...what }] });
   const Principal = { Service: 'lambda.amazonaws.com' };
-  // No right to write logs: with it, Lambda could make the log group anew after the stack has deleted it.
+  // The role may not write logs, or Lambda could recreate the log group after the stack has deleted it.
   const invoke = allow({ Action: 'lambda:InvokeFunction', Resource: { 'Fn::Sub': arns } });
   return {
     Logs: { Type: 'AWS::Logs::LogGroup', Properties: { RetentionInDays: 1 } },
@@ -191,23 +191,23 @@ function functionAndItsParts() {
         Policies: [{ PolicyName: 'Destination', PolicyDocument: invoke }],
       },
     },
-    Function: lambdaFunction(),
-    Alias: ofFunction('Alias', { FunctionVersion: '$LATEST', Name: 'latest' }),
+    Function: buildFunction(),
+    Alias: buildSubresource('Alias', { FunctionVersion: '$LATEST', Name: 'latest' }),
   };
 }
 
-function destination() {
-  const DestinationConfig = { OnFailure: { Destination: { 'Fn::GetAtt': ['Answerer', 'Arn'] } } };
+function buildDestination() {
+  const DestinationConfig = { OnFailure: { Destination: { 'Fn::GetAtt': ['Responder', 'Arn'] } } };
   const settings = { Qualifier: '$LATEST', MaximumRetryAttempts: 0, DestinationConfig };
-  return { Answerer: lambdaFunction(), Destination: ofFunction('EventInvokeConfig', settings) };
+  return { Responder: buildFunction(), Destination: buildSubresource('EventInvokeConfig', settings) };
 }
 
-function lambdaFunction() {
+function buildFunction() {
   const code = { Runtime: 'nodejs22.x', Handler: 'index.handler', Code: { ZipFile: CODE }, Timeout: 40 };
   const parts = { Role: { 'Fn::GetAtt': ['Role', 'Arn'] }, LoggingConfig: { LogGroup: { Ref: 'Logs' } } };
   return { Type: 'AWS::Lambda::Function', Properties: { ...code, ...parts } };
 }
 
-function ofFunction(type: string, properties: object) {
+function buildSubresource(type: string, properties: object) {
   return { Type: `AWS::Lambda::${type}`, Properties: { FunctionName: { Ref: 'Function' }, ...properties } };
 }

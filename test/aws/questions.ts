@@ -1,22 +1,24 @@
-/** What no page of AWS tells. `ask` deploys something, and reads in CloudFormation's events what AWS did. */
+/**
+ * Questions that AWS's documentation does not answer. `ask` deploys a stack, and reads from its events what AWS did.
+ */
 import { PutBucketPolicyCommand, PutObjectCommand } from '@aws-sdk/client-s3';
 import { filler, type ProbeStack } from './probe';
 import { ROLLBACK_QUESTIONS } from './rollback-questions';
 import { DEFAULT_VARIANTS } from '../../local/cloudformation/protocol/variants';
 
 export interface Answer {
-  /** What was seen. */
+  /** What was observed. */
   readonly did: string;
-  /** Name of the reading that it confirms; undefined if the question could not be answered. */
+  /** The name of the reading that it confirms, or undefined if the question could not be answered. */
   readonly reading?: string;
 }
 
 export interface Question {
-  /** Names the stack, and the answer in the file for `local/`. */
+  /** Names the stack, and the entry in the file that `local/` reads. */
   readonly id: string;
   readonly question: string;
   readonly readings: Readonly<Record<string, string>>;
-  /** The reading that `local/` follows; undefined where it plays nothing of the kind. */
+  /** The reading that `local/` follows, or undefined if it does not simulate this behaviour. */
   readonly local?: string;
   ask(stack: ProbeStack): Promise<Answer>;
 }
@@ -25,24 +27,24 @@ export const QUESTIONS: readonly Question[] = [
   ...ROLLBACK_QUESTIONS,
   {
     id: 'requestsInFlight',
-    question: 'Another resource fails while a Create is under way: does CloudFormation wait for its answer?',
-    readings: { cancel: 'no: its Delete names an invented id', wait: "yes: its Delete names the answer's" },
+    question: 'Another resource fails while a Create is in progress. Does CloudFormation wait for its response?',
+    readings: { cancel: 'no: its Delete has a generated ID', wait: 'yes: its Delete has the ID of the response' },
     local: DEFAULT_VARIANTS.requestsInFlight,
     ask: async (stack) => {
-      await stack.deploy({ Slow: { Id: 'made', Seconds: '20' }, Other: { Fails: 'Create', Seconds: '5' } });
+      await stack.deploy({ Slow: { Id: 'created', Seconds: '20' }, Other: { Fails: 'Create', Seconds: '5' } });
       const events = await stack.events();
-      const texts = events.map((event) => `${event.LogicalResourceId} ${event.ResourceStatus}`);
-      const at = (text: string) => texts.indexOf(text);
+      const summaries = events.map((event) => `${event.LogicalResourceId} ${event.ResourceStatus}`);
+      const at = (summary: string) => summaries.indexOf(summary);
       const id = events[at('Slow DELETE_IN_PROGRESS')]?.PhysicalResourceId;
       const done = at('Slow CREATE_COMPLETE');
       const isOneByOne = done >= 0 && done < at('Other CREATE_FAILED');
-      if (isOneByOne || id === undefined) return { did: 'made one after the other, or sent no Delete' };
-      return { did: `sent a Delete for "${id}"`, reading: id === 'made' ? 'wait' : 'cancel' };
+      if (isOneByOne || id === undefined) return { did: 'created one after the other, or sent no Delete' };
+      return { did: `sent a Delete for "${id}"`, reading: id === 'created' ? 'wait' : 'cancel' };
     },
   },
   {
     id: 'retriedRequestId',
-    question: 'Does a deployment that is tried again repeat the RequestId of the one that failed?',
+    question: 'Does a retried deployment repeat the RequestId of the one that failed?',
     readings: { repeated: 'yes', new: 'no' },
     local: 'new',
     ask: async (stack) => {
@@ -52,56 +54,56 @@ export const QUESTIONS: readonly Question[] = [
       const reasons = (await stack.events()).map(({ ResourceStatusReason = '' }) => ResourceStatusReason);
       const ids = reasons.flatMap((reason) => reason.match(/(?<="RequestId":")[^"]+/) ?? []);
       const distinct = new Set(ids).size;
-      const did = `sent ${ids.length} failing requests with ${distinct} ids`;
+      const did = `sent ${ids.length} failing requests with ${distinct} IDs`;
       return ids.length === 4 ? { did, reading: distinct < 4 ? 'repeated' : 'new' } : { did };
     },
   },
   {
-    id: 'conditionalAnswer',
+    id: 'conditionalResponse',
     question: 'Does a ResponseURL obey `If-None-Match: *`?',
-    readings: { obeyed: 'yes', ignored: 'no: it takes a second answer', refused: 'no: it takes no answer' },
+    readings: { obeyed: 'yes', ignored: 'no: it accepts a second response', rejected: 'no: it accepts no response' },
     local: 'obeyed',
     ask: async (stack) => {
       const {
         did,
         statuses: [first = 0, second = 0],
-      } = await answeredThrice(stack);
-      return { did, reading: first >= 300 ? 'refused' : second >= 300 ? 'obeyed' : 'ignored' };
+      } = await respondThreeTimes(stack);
+      return { did, reading: first >= 300 ? 'rejected' : second >= 300 ? 'obeyed' : 'ignored' };
     },
   },
   {
-    id: 'oldAnswer',
-    question: 'Is an answer still stored 10 seconds after it was given?',
+    id: 'oldResponse',
+    question: 'Is a response still stored 10 seconds after it was sent?',
     readings: { stored: 'yes', gone: 'no' },
     local: 'stored',
     ask: async (stack) => {
       const {
         did,
         statuses: [, second, third],
-      } = await answeredThrice(stack);
-      // Without the condition nothing tells.
+      } = await respondThreeTimes(stack);
+      // If S3 ignores the condition, the statuses reveal nothing.
       return second === 412 ? { did, reading: third === 412 ? 'stored' : 'gone' } : { did };
     },
   },
   {
     id: 'latestAlias',
     question: 'May an alias that points to $LATEST be a ServiceToken?',
-    readings: { accepted: 'yes', refused: 'no' },
+    readings: { accepted: 'yes', rejected: 'no' },
     local: 'accepted',
     ask: async (stack) => {
       const { StackStatus } = await stack.deploy({ Thing: { ServiceToken: { Ref: 'Alias' } } });
       if (StackStatus === 'CREATE_COMPLETE') return { did: 'created the resource', reading: 'accepted' };
-      return { did: await stack.firstFailure(), reading: 'refused' };
+      return { did: await stack.firstFailure(), reading: 'rejected' };
     },
   },
   {
     id: 'emptyValues',
-    question: 'Do `[]`, `{}` and an empty text arrive?',
+    question: 'Do `[]`, `{}` and an empty string arrive?',
     readings: { kept: 'as they are', changed: 'not all of them' },
     local: 'kept',
     ask: async (stack) => {
       const sent = { list: [], map: {}, text: '' };
-      const arrived = JSON.stringify((await stack.told({ Value: sent })).Value);
+      const arrived = JSON.stringify((await stack.probe({ Value: sent })).Value);
       return { did: `sent ${arrived}`, reading: arrived === JSON.stringify(sent) ? 'kept' : 'changed' };
     },
   },
@@ -109,7 +111,7 @@ export const QUESTIONS: readonly Question[] = [
     id: 'policyWildcard',
     question: 'What does one "?" of a policy stand for in a key such as 𠮷?',
     readings: { character: 'a character', unit: 'a UTF-16 unit', byte: 'a byte of UTF-8' },
-    ask: wildcardOf,
+    ask: probeWildcard,
   },
   {
     id: 'largeRecord',
@@ -139,17 +141,18 @@ export const QUESTIONS: readonly Question[] = [
   },
 ];
 
-/** Answers a request three times on condition, last after 10 seconds. The next request tells what S3 said. */
-async function answeredThrice(stack: ProbeStack) {
+/** Responds with three conditional PUTs, the last after 10 seconds. The next request reports S3's statuses. */
+async function respondThreeTimes(stack: ProbeStack) {
   await stack.deploy({ Thing: { Again: '0 10' } });
   await stack.account.wait(12);
-  const { statuses } = await stack.told({ Id: 'next' });
-  if (statuses.length < 3) throw new Error('Lambda ran the second request in another process: try again');
-  return { did: `answered ${statuses.join(', ')}`, statuses };
+  const { statuses } = await stack.probe({ Id: 'next' });
+  if (statuses.length < 3)
+    throw new Error('Lambda ran the second request in another execution environment. Try again.');
+  return { did: `replied ${statuses.join(', ')}`, statuses };
 }
 
-/** Denies keys of one, two and four "?". One of them is 𠮷: a character, two UTF-16 units, four bytes. */
-async function wildcardOf({ account, run: Bucket }: ProbeStack): Promise<Answer> {
+/** Denies the keys that match one, two and four "?". 𠮷 is one character, two UTF-16 units and four bytes. */
+async function probeWildcard({ account, run: Bucket }: ProbeStack): Promise<Answer> {
   const patterns = Object.entries({ character: '?', unit: '??', byte: '????' });
   const Resource = patterns.map(([reading, pattern]) => `arn:aws:s3:::${Bucket}/${reading}/${pattern}`);
   const Statement = [{ Effect: 'Deny', Principal: '*', Action: 's3:PutObject', Resource }];
@@ -164,12 +167,12 @@ async function wildcardOf({ account, run: Bucket }: ProbeStack): Promise<Answer>
     );
     return error instanceof Error && error.name === 'AccessDenied';
   };
-  // A policy counts after some seconds.
+  // A policy takes a few seconds to take effect.
   for (let tries = 0; tries < 5; tries++) {
     for (const [reading, pattern] of patterns) {
-      if (await isDenied(`${reading}/𠮷`)) return { did: `took "${pattern}" for it`, reading };
+      if (await isDenied(`${reading}/𠮷`)) return { did: `matched it with "${pattern}"`, reading };
     }
     await account.wait(1);
   }
-  return { did: 'obeyed no policy for it' };
+  return { did: 'matched it with no pattern' };
 }

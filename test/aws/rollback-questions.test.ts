@@ -1,4 +1,4 @@
-/** The simulator stands in for the account: each question must recognize the variant that it plays. */
+/** The simulator stands in for the account: each question must recognize the variant that is simulated. */
 import type { Stack, StackEvent } from '@aws-sdk/client-cloudformation';
 import { Account } from './account';
 import { ProbeStack } from './probe';

@@ -129,11 +129,11 @@ async function retryUpdate(stack: ProbeStack): Promise<readonly Received[]> {
   return stack.received(fixed);
 }
 
-/** @throws if the stack was rolled back all the same, as by an engine that ignores the option */
+/** @throws if the stack was rolled back anyway, as by an engine that ignores the option */
 async function pause(stack: ProbeStack, things: Parameters<ProbeStack['deploy']>[0]): Promise<void> {
   const { StackStatus } = await stack.deploy(things, WITHOUT_ROLLBACK);
   if (StackStatus === 'CREATE_FAILED' || StackStatus === 'UPDATE_FAILED') return;
-  throw new Error(`the deployment without rollback ended in ${StackStatus}`);
+  throw new Error(`The deployment without rollback ended in ${StackStatus}.`);
 }
 
 function list(received: readonly Received[]): string {

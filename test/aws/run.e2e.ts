@@ -13,7 +13,7 @@ import { logGroups } from '../e2e/support/logs';
 
 const ENDPOINT = process.env.AWS_ENDPOINT_URL ?? '';
 
-/** Loaded into every process of a run: notes where it connects to, and refuses what is not the endpoint. */
+/** Loaded into every process of a run. It records each connection, and rejects all but those to the endpoint. */
 const GUARD = `const { Socket } = require('node:net');
 const { connect } = Socket.prototype;
 Socket.prototype.connect = function (...args) {
@@ -31,13 +31,13 @@ const guard = path.join(workspace, 'guard.cjs');
 writeFileSync(guard, GUARD);
 afterAll(() => rmSync(workspace, { recursive: true }));
 
-/** Starts the command with an environment that leads to somebody's account. */
+/** Starts the command with an environment that points at an unrelated account. */
 function start(...args: string[]) {
   const others = Object.entries(process.env).filter(([name]) => !name.startsWith('AWS_'));
   const log = path.join(workspace, `${args.length}.log`);
   const env = {
     ...Object.fromEntries(others),
-    AWS_PROFILE: 'somebody',
+    AWS_PROFILE: 'unrelated',
     AWS_REGION: 'eu-west-1',
     NODE_OPTIONS: `--require=${guard}`,
     ONLY: ENDPOINT,
@@ -51,23 +51,23 @@ function start(...args: string[]) {
     ended: new Promise<number | null>((resolve) => command.on('close', resolve)),
     printed: () => printed,
     connections: () => new Set(readFileSync(log, 'utf8').trim().split('\n')),
-    /** What the names of all that it makes begin with. */
+    /** The prefix of the names of all resources that the run creates. */
     run: async () => eventually(async () => /resource-kit-test-[0-9a-f]{6}/.exec(printed)?.[0]),
-    /** As Ctrl-C does it: the processes that it started get the signal, too. */
+    /** Signals the whole process group, as Ctrl-C does. */
     kill: (signal: NodeJS.Signals) => process.kill(-(command.pid ?? 0), signal),
   };
 }
 
-/** Every name on the engine that tells this run. */
-async function namesOf(run: string): Promise<readonly string[]> {
+/** The names of all resources in the engine that belong to this run. */
+async function listResourceNames(run: string): Promise<readonly string[]> {
   const { Stacks = [] } = await new CloudFormationClient().send(new DescribeStacksCommand({}));
   const { Buckets = [] } = await new S3Client().send(new ListBucketsCommand({}));
   const { Functions = [] } = await new LambdaClient().send(new ListFunctionsCommand({}));
   const { Roles = [] } = await new IAMClient().send(new ListRolesCommand({}));
   const { TableNames = [] } = await new DynamoDBClient().send(new ListTablesCommand({}));
-  const there = Stacks.filter(({ StackStatus }) => StackStatus !== 'DELETE_COMPLETE');
+  const existing = Stacks.filter(({ StackStatus }) => StackStatus !== 'DELETE_COMPLETE');
   const names = [
-    ...there.map(({ StackName }) => StackName),
+    ...existing.map(({ StackName }) => StackName),
     ...Buckets.map(({ Name }) => Name),
     ...Functions.map(({ FunctionName }) => FunctionName),
     ...Roles.map(({ RoleName }) => RoleName),
@@ -77,15 +77,15 @@ async function namesOf(run: string): Promise<readonly string[]> {
   return names.filter((name) => name !== undefined).filter((name) => name.includes(run));
 }
 
-async function inTheMiddle(run: string): Promise<void> {
-  await eventually(async () => ((await namesOf(run)).length > 20 ? true : undefined));
+async function waitUntilDeploying(run: string): Promise<void> {
+  await eventually(async () => ((await listResourceNames(run)).length > 20 ? true : undefined));
 }
 
-test.concurrent('answers what the engine can answer, and goes nowhere else', async () => {
+test.concurrent('answers what the engine can answer, and connects to nothing else', async () => {
   const pins = path.join(workspace, 'seen.ts');
   const { run, ended, printed, connections } = start('--pins', pins);
 
-  expect([await ended, printed()]).toEqual([0, expect.stringContaining('Nothing is left behind.')]);
+  expect([await ended, printed()]).toEqual([0, expect.stringContaining('All test resources were deleted.')]);
 
   for (const line of [
     '| Does the example table-rows deploy? | created its stack | works: yes | works |',
@@ -97,30 +97,33 @@ test.concurrent('answers what the engine can answer, and goes nowhere else', asy
   expect(printed()).toMatch(/\| called no destination at all: .* \| not answered here \| cut \|/);
   expect(readFileSync(pins, 'utf8')).toContain("  emptyValues: 'kept',\n");
   expect(connections()).toEqual(new Set([`run.ts ${ENDPOINT}`, `cdk ${ENDPOINT}`]));
-  expect(await namesOf(await run())).toEqual([]);
+  expect(await listResourceNames(await run())).toEqual([]);
 });
 
-test.concurrent.each(['SIGINT', 'SIGTERM'] as const)('after %s it deletes all that it made', async (signal) => {
-  const { run, kill, ended, printed } = start();
-  const name = await run();
-  await inTheMiddle(name);
+test.concurrent.each(['SIGINT', 'SIGTERM'] as const)(
+  'after %s it deletes everything that it created',
+  async (signal) => {
+    const { run, kill, ended, printed } = start();
+    const name = await run();
+    await waitUntilDeploying(name);
 
-  kill(signal);
+    kill(signal);
 
-  expect([await ended, printed()]).toEqual([130, expect.stringContaining('Nothing is left behind.')]);
-  expect(await namesOf(name)).toEqual([]);
-});
+    expect([await ended, printed()]).toEqual([130, expect.stringContaining('All test resources were deleted.')]);
+    expect(await listResourceNames(name)).toEqual([]);
+  },
+);
 
 let killed = '';
 test.concurrent('a killed run can delete nothing', async () => {
   const { run, kill, ended } = start();
   killed = await run();
-  await inTheMiddle(killed);
+  await waitUntilDeploying(killed);
 
   kill('SIGKILL');
 
   await ended;
-  expect(await namesOf(killed)).not.toEqual([]);
+  expect(await listResourceNames(killed)).not.toEqual([]);
 });
 
 test('--clean deletes what a killed run left', async () => {
@@ -128,12 +131,15 @@ test('--clean deletes what a killed run left', async () => {
 
   expect([await ended, printed()]).toEqual([0, expect.stringContaining(killed)]);
 
-  expect(await namesOf(killed)).toEqual([]);
+  expect(await listResourceNames(killed)).toEqual([]);
 });
 
-test.each(['', 'localhost:4566'])('clients could not use the endpoint "%s": it is refused', async (endpoint) => {
-  const { ended, printed } = start('--endpoint', endpoint);
+test.each(['', 'localhost:4566'])(
+  'the endpoint "%s" is rejected, because clients could not use it',
+  async (endpoint) => {
+    const { ended, printed } = start('--endpoint', endpoint);
 
-  const message = `--endpoint: expected http://…, got "${endpoint}"`;
-  expect([await ended, printed()]).toEqual([1, expect.stringContaining(message)]);
-});
+    const message = `--endpoint must be an HTTP or HTTPS URL, but is "${endpoint}".`;
+    expect([await ended, printed()]).toEqual([1, expect.stringContaining(message)]);
+  },
+);

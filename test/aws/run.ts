@@ -1,4 +1,4 @@
-/** `npm run test:aws`: asks an account what no page of AWS tells, and leaves nothing behind. */
+/** `npm run test:aws` asks an account the questions that AWS's documentation does not answer, and then cleans up. */
 import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,11 +14,11 @@ import { QUESTIONS, type Answer, type Question } from './questions';
 type Row = Question & Answer;
 const NOT_ANSWERED = 'not answered here';
 const SEEN = path.join(__dirname, '../../local/cloudformation/protocol/seen-on-aws.ts');
-/** What shells take for "ended by Ctrl-C". */
+/** The exit status that shells use for a command that Ctrl-C interrupted. */
 const INTERRUPTED = 130;
 
 const stopping = new AbortController();
-setMaxListeners(0, stopping.signal); // every stack that is waited for listens
+setMaxListeners(0, stopping.signal); // Every wait for a stack adds a listener.
 
 main().then(
   (status) => process.exit(status),
@@ -34,7 +34,7 @@ async function main(): Promise<number> {
   } = parseArgs({
     options: {
       endpoint: { type: 'string' },
-      /** The file for the answers, which those of an engine need not have. */
+      /** The file to write the answers to. By default, the answers of an engine are not saved. */
       pins: { type: 'string' },
       yes: { type: 'boolean' },
       clean: { type: 'boolean' },
@@ -43,19 +43,19 @@ async function main(): Promise<number> {
   if (endpoint !== undefined) useOnly(endpoint);
   const account = new Account(stopping.signal);
   const where = endpoint ?? `account ${await account.id()}, region ${await account.region()}`;
-  const mayGoOn = async (text: string) => {
-    console.log(`${where}: ${text}`);
-    return yes === true || endpoint !== undefined || agrees();
+  const confirm = async (action: string) => {
+    console.log(`${where}: ${action}`);
+    return yes === true || endpoint !== undefined || askForConsent();
   };
 
   if (clean === true) {
     const { stacks, buckets } = await account.find(PREFIX);
     const names = [...stacks, ...buckets].join(', ') || 'nothing';
-    return (await mayGoOn(`deletes what earlier runs left, which is ${names}`)) ? cleanUp(account, PREFIX) : 1;
+    return (await confirm(`This deletes what earlier runs left: ${names}.`)) ? cleanUp(account, PREFIX) : 1;
   }
   const run = `${PREFIX}${randomBytes(3).toString('hex')}`;
-  const plan = `makes 18 stacks and a bucket named ${run}…, and deletes them in the end`;
-  if (!(await mayGoOn(`${plan}. It takes ten minutes, and costs a few cents`))) return 1;
+  const plan = `This creates 18 stacks and a bucket named ${run}…, and deletes them afterwards`;
+  if (!(await confirm(`${plan}. It takes ten minutes and costs a few cents.`))) return 1;
   deleteWhenStopped();
   let rows: readonly Row[] = [];
   let status = 1;
@@ -66,17 +66,18 @@ async function main(): Promise<number> {
   }
   if (stopping.signal.aborted) return INTERRUPTED;
 
-  console.log(tableOf(rows));
+  console.log(formatTable(rows));
   const file = pins ?? (endpoint === undefined ? SEEN : undefined);
-  if (file !== undefined) writeFileSync(file, pinsOf(rows, `${run} in ${where}`));
+  if (file !== undefined) writeFileSync(file, formatPins(rows, `${run} in ${where}`));
   return status;
 }
 
-async function agrees(): Promise<boolean> {
-  if (!process.stdin.isTTY) throw new Error('nobody can be asked here: add --yes to agree beforehand');
-  // As a terminal it would keep Ctrl-C to itself.
+async function askForConsent(): Promise<boolean> {
+  if (!process.stdin.isTTY)
+    throw new Error('Cannot ask for confirmation without a terminal. Add --yes to confirm in advance.');
+  // With `terminal: true`, readline would swallow Ctrl-C.
   const terminal = createInterface({ input: process.stdin, output: process.stdout, terminal: false });
-  const answer = await terminal.question('Go on? (y/N) ');
+  const answer = await terminal.question('Continue? (y/N) ');
   terminal.close();
   return /^y(es)?$/i.test(answer.trim());
 }
@@ -84,8 +85,8 @@ async function agrees(): Promise<boolean> {
 function deleteWhenStopped(): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(signal, () => {
-      if (stopping.signal.aborted) return; // npm passes on what the terminal has sent already
-      console.error(`${signal}: deletes what was made, which takes a few minutes`);
+      if (stopping.signal.aborted) return; // npm forwards a signal that the terminal has already sent.
+      console.error(`${signal}: Deleting the test resources, which takes a few minutes.`);
       stopping.abort(new Error(`stopped by ${signal}`));
     });
   }
@@ -111,13 +112,13 @@ async function askAll(account: Account, run: string): Promise<readonly Row[]> {
 
 /** @returns the exit status */
 async function cleanUp(account: Account, prefix: string): Promise<number> {
-  const left = await account.clean(prefix).catch((error: unknown) => [`what is named ${prefix}…: ${error}`]);
-  if (left.length === 0) console.log('Nothing is left behind.');
-  else console.error(`Could not be deleted (try "npm run test:aws -- --clean"):\n${left.join('\n')}`);
+  const left = await account.clean(prefix).catch((error: unknown) => [`${prefix}…: ${error}`]);
+  if (left.length === 0) console.log('All test resources were deleted.');
+  else console.error(`These resources could not be deleted. Try "npm run test:aws -- --clean".\n${left.join('\n')}`);
   return left.length === 0 ? 0 : 1;
 }
 
-function tableOf(rows: readonly Row[]): string {
+function formatTable(rows: readonly Row[]): string {
   const lines = rows.map(({ question, did, reading, readings, local = '–' }) => {
     const holds = reading === undefined ? NOT_ANSWERED : `${reading}: ${readings[reading]}`;
     const cells = [question, did, holds, local];
@@ -128,7 +129,7 @@ function tableOf(rows: readonly Row[]): string {
 }
 
 /** The file that `local/` reads, with these answers. */
-function pinsOf(rows: readonly Row[], seenBy: string): string {
+function formatPins(rows: readonly Row[], seenBy: string): string {
   const answered = rows.filter(({ id, reading }) => reading !== undefined && /^\w+$/.test(id)); // no examples
   const lines = answered.map(({ id, reading }) => `  ${id}: '${reading}',\n`);
   return readFileSync(SEEN, 'utf8')

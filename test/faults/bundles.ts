@@ -1,12 +1,9 @@
-/**
- * The bundles of a run, each built once: the author's code in each of the ways it is deployed, and the
- * responder.
- */
+/** Builds each bundle once per run: the author's code in each form in which it is deployed, and the responder. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
-import { countedWork } from './work-module';
+import { buildCountedWork } from './work-module';
 
 const ROOT = join(__dirname, '..', '..');
 
@@ -20,14 +17,14 @@ const BUNDLE: BuildOptions = {
   logLevel: 'error',
 };
 
-/** The author's code behind `defineHandler`. */
+/** The author's code, wrapped in `defineHandler`. */
 const WITH_RUNTIME = `
   import { defineHandler } from ${JSON.stringify(join(ROOT, 'lambda', 'runtime'))};
   const method = (requestType) => ({ physicalResourceId }) => work({ requestType, physicalResourceId });
   const poll = (request) => work(request);
   export const handler = defineHandler({ create: method('Create'), update: method('Update'), delete: method('Delete'), poll });`;
 
-/** The author's code as a function of its own. */
+/** The author's code as a plain Lambda function, without the runtime. */
 const PLAIN = `
   export const handler = async ({ RequestType, PhysicalResourceId, Poll = {}, Request = { RequestType } }) => {
     const result = await work({ requestType: Request.RequestType, physicalResourceId: PhysicalResourceId ?? Poll.PhysicalResourceId, pending: Poll.Pending });
@@ -39,25 +36,25 @@ let root: string | undefined;
 const bundles = new Map<string, Promise<string>>();
 
 /** @returns the folder to deploy, whose `index.js` exports `handler` */
-export async function handlerBundle(work: string, wrapping: 'runtime' | 'plain'): Promise<string> {
-  const { contents, ...rest } = countedWork(work);
+export async function bundleHandler(work: string, wrapping: 'runtime' | 'plain'): Promise<string> {
+  const { contents, ...rest } = buildCountedWork(work);
   const wrapper = wrapping === 'runtime' ? WITH_RUNTIME : PLAIN;
   return bundle(`${work}-${wrapping}`, { stdin: { contents: contents + wrapper, ...rest } });
 }
 
-export async function responderBundle(): Promise<string> {
+export async function bundleResponder(): Promise<string> {
   return bundle('responder', { entryPoints: [join(ROOT, 'lambda', 'responder', 'index.ts')] });
 }
 
 async function bundle(name: string, options: BuildOptions): Promise<string> {
-  const folder = join(temporaryRoot(), name);
+  const folder = join(ensureRoot(), name);
   const built =
     bundles.get(name) ?? build({ ...BUNDLE, ...options, outfile: join(folder, 'index.js') }).then(() => folder);
   bundles.set(name, built);
   return built;
 }
 
-function temporaryRoot(): string {
+function ensureRoot(): string {
   if (root !== undefined) return root;
   const folder = mkdtempSync(join(tmpdir(), 'faults-bundles-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));

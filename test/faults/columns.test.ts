@@ -1,11 +1,15 @@
-/** Which cells of the matrix exist, and what they are judged by. */
-import { expectationIn, type Column } from './columns';
+/** Which cells of the matrix exist, and what each expects. */
+import { findExpectation, type Column } from './columns';
 import type { Scenario } from './scenario';
 import { aCreate } from '../support/requests';
 
-const SUCCESS = { status: 'SUCCESS', mostRuns: 0 } as const;
+const SUCCESS = { status: 'SUCCESS', maxRuns: 0 } as const;
 
-function inCell(placement: Column['placement'], transport: Column['transport'], scenario: Partial<Scenario> = {}) {
+function findCellExpectation(
+  placement: Column['placement'],
+  transport: Column['transport'],
+  scenario: Partial<Scenario> = {},
+) {
   const column: Column = {
     title: '',
     placement,
@@ -14,7 +18,7 @@ function inCell(placement: Column['placement'], transport: Column['transport'], 
     node: '',
     nodeMajor: 24,
   };
-  return expectationIn(column, {
+  return findExpectation(column, {
     name: '',
     work: 'ok',
     request: (url) => aCreate({ ResponseURL: url }),
@@ -23,13 +27,16 @@ function inCell(placement: Column['placement'], transport: Column['transport'], 
   });
 }
 
-test('a relay behind SNS is no case', () => {
-  expect(inCell('relay', 'sns')).toBe('a relay has no topic: CloudFormation calls its function, by the alias');
+test('there is no case for a relay behind SNS', () => {
+  expect(findCellExpectation('relay', 'sns')).toEqual(expect.stringContaining('topic'));
 });
 
-test('what differs for a relay counts there alone', () => {
-  expect(inCell('relay', 'lambda', { relayed: { mostRuns: 1 } })).toEqual({ status: 'SUCCESS', mostRuns: 1 });
-  expect(inCell('relay', 'lambda', { relayed: 'why not' })).toBe('why not');
-  expect(inCell('relay', 'lambda')).toEqual(SUCCESS);
-  expect(inCell('VPC', 'lambda', { relayed: { mostRuns: 1 } })).toEqual(SUCCESS);
+test('the overrides for a relay apply only to relays', () => {
+  expect(findCellExpectation('relay', 'lambda', { relayed: { maxRuns: 1 } })).toEqual({
+    status: 'SUCCESS',
+    maxRuns: 1,
+  });
+  expect(findCellExpectation('relay', 'lambda', { relayed: 'why not' })).toBe('why not');
+  expect(findCellExpectation('relay', 'lambda')).toEqual(SUCCESS);
+  expect(findCellExpectation('VPC', 'lambda', { relayed: { maxRuns: 1 } })).toEqual(SUCCESS);
 });

@@ -1,6 +1,4 @@
-/**
- * The columns of this package's fault matrix: how requests arrive, where the function runs, on which Node.js.
- */
+/** The columns of the fault matrix: how requests arrive, where the function runs, and on which version of Node.js. */
 import { deployKit, deployKitInVpc, deployRelay } from './kit-function';
 import type { Deploy } from './run-scenario';
 import type { Expectation, Scenario } from './scenario';
@@ -21,8 +19,8 @@ const PLACEMENTS = [
   ['relay', deployRelay],
 ] as const;
 
-/** Every combination, those that do not exist among them. */
-export function allColumns(): readonly Column[] {
+/** Lists every combination, including those that cannot be deployed. */
+export function listColumns(): readonly Column[] {
   return (['lambda', 'sns'] as const).flatMap((transport) =>
     PLACEMENTS.flatMap(([placement, deploy]) =>
       NODE_MAJORS.map(
@@ -39,13 +37,13 @@ export function allColumns(): readonly Column[] {
   );
 }
 
-/** What a scenario has to come to in a column; or, as a text, why there is no such case. */
-export function expectationIn(
+/** Returns the expected result of a scenario in a column, or a string that explains why the case does not exist. */
+export function findExpectation(
   { placement, transport }: Column,
   { expect, relayed = {} }: Scenario,
 ): Expectation | string {
   if (placement === 'relay' && transport === 'sns') {
-    return 'a relay has no topic: CloudFormation calls its function, by the alias';
+    return 'A relay has no topic. CloudFormation invokes its function through the alias.';
   }
   if (placement !== 'relay') return expect;
   return typeof relayed === 'string' ? relayed : { ...expect, ...relayed };

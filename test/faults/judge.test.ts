@@ -1,4 +1,4 @@
-/** The oracle of the fault matrix: right answers pass, and each wrong one is named. */
+/** The oracle of the fault matrix accepts correct responses, and describes each incorrect one. */
 import { judge } from './judge';
 import type { Observation, ObservedPut } from './observation';
 import { RAN, type Expectation, type Reply } from './scenario';
@@ -35,30 +35,30 @@ const FAILED: Expectation = { status: 'FAILED' };
 const event = aCreate({ ResponseURL: URL });
 const update = anUpdate({ ResponseURL: URL, PhysicalResourceId: 'thing-1' });
 
-test('an answer as expected is right, and told with its time', () => {
+test('an expected response passes, and its time is reported', () => {
   expect(verdict(SUCCESS, event, [aPut(event)])).toEqual({ right: true, reason: 'SUCCESS', answeredAfter: 20 });
 });
 
 test.each<[string, Expectation, RequestEvent, ObservedPut[], Partial<Observation>]>([
-  ['no answer', SUCCESS, event, [], {}],
-  ['no answer was taken: 1 tried', SUCCESS, event, [aPut(event, {}, 503)], {}],
+  ['no response', SUCCESS, event, [], {}],
+  ['no response was accepted: 1 sent', SUCCESS, event, [aPut(event, {}, 503)], {}],
   ['FAILED', SUCCESS, event, [aPut(event, { Status: 'FAILED', Reason: 'no' })], {}],
-  ['an answer was sent', { status: 'none', mostRuns: 0 }, event, [aPut(event)], { log: '' }],
+  ['a response was sent', { status: 'none', maxRuns: 0 }, event, [aPut(event)], { log: '' }],
   ['not JSON', SUCCESS, event, [{ ...aPut(event), body: '{"Status":"SUC' }], {}],
   ['SUCCESS of 4097 B', SUCCESS, event, [{ ...aPut(event), bytes: 4097 }], {}],
   ["RequestId is not the request's", SUCCESS, event, [aPut(event, { RequestId: 'other' })], {}],
   ['FAILED without a Reason', FAILED, event, [aPut(event, { Status: 'FAILED' })], {}],
-  ['SUCCESS, id ""', SUCCESS, event, [aPut(event, { PhysicalResourceId: '' })], {}],
-  ['SUCCESS, id "None" names nothing', SUCCESS, event, [aPut(event, { PhysicalResourceId: 'None' })], {}],
+  ['SUCCESS, ID ""', SUCCESS, event, [aPut(event, { PhysicalResourceId: '' })], {}],
+  ['SUCCESS, ID "None" identifies nothing', SUCCESS, event, [aPut(event, { PhysicalResourceId: 'None' })], {}],
   [
-    'FAILED, id "thing-2" is not the request\'s',
+    'FAILED, ID "thing-2" is not the request\'s',
     FAILED,
     update,
     [aPut(update, { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'thing-2' })],
     {},
   ],
   [
-    'SUCCESS, id "thing-2" means a replacement',
+    'SUCCESS, ID "thing-2" means a replacement',
     { status: 'SUCCESS', physicalId: 'thing-1' },
     update,
     [aPut(update, { PhysicalResourceId: 'thing-2' })],
@@ -68,38 +68,44 @@ test.each<[string, Expectation, RequestEvent, ObservedPut[], Partial<Observation
   ['the secret is in the log', { status: 'SUCCESS', secret: 'horse' }, event, [aPut(event)], { log: 'a horse' }],
   ["the author's code ran 2 times", SUCCESS, event, [aPut(event)], { log: `${RAN} Create\n${RAN} Create` }],
   [
-    'a second answer says FAILED, id "thing-1"',
+    'a second response has FAILED, ID "thing-1"',
     SUCCESS,
     event,
     [aPut(event), aPut(event, { Status: 'FAILED', Reason: 'no' })],
     {},
   ],
-  ['taken for delivered', { status: 'SUCCESS', undeliverable: true }, event, [aPut(event, {}, 403)], { log: '' }],
-])('wrong: %s', (reason, expectation, request, puts, rest) => {
+  [
+    'the failed delivery was not reported',
+    { status: 'SUCCESS', undeliverable: true },
+    event,
+    [aPut(event, {}, 403)],
+    { log: '' },
+  ],
+])('fails: %s', (reason, expectation, request, puts, rest) => {
   expect(verdict(expectation, request, puts, rest)).toMatchObject({ right: false, reason });
 });
 
-test('a failed create may say by any id that nothing was made', () => {
+test('a failed Create may use any ID to report that nothing was created', () => {
   expect(
     verdict(FAILED, event, [aPut(event, { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'nothing-made' })]),
   ).toMatchObject({ right: true });
 });
 
-test('an answer that was taken counts, though nobody was told', () => {
-  const taken = aPut(event, {}, 'taken-unanswered');
+test('a response that S3 stored counts, even if its reply was lost', () => {
+  const stored = aPut(event, {}, 'stored-without-reply');
 
-  expect(verdict(SUCCESS, event, [taken, aPut(event)])).toMatchObject({ right: true });
-  expect(verdict(SUCCESS, event, [taken, aPut(event, { Status: 'FAILED', Reason: 'no' })])).toMatchObject({
+  expect(verdict(SUCCESS, event, [stored, aPut(event)])).toMatchObject({ right: true });
+  expect(verdict(SUCCESS, event, [stored, aPut(event, { Status: 'FAILED', Reason: 'no' })])).toMatchObject({
     right: false,
-    reason: 'a second answer says FAILED, id "thing-1"',
+    reason: 'a second response has FAILED, ID "thing-1"',
   });
 });
 
-test('the same answer a second time is right', () => {
+test('the same response may be sent twice', () => {
   expect(verdict(SUCCESS, event, [aPut(event), aPut(event)])).toMatchObject({ right: true });
 });
 
-test('an answer that S3 refuses for ever is right when it tells the truth and someone is told', () => {
+test('a response that S3 always rejects passes if it is correct and the failure is reported', () => {
   expect(
     verdict({ status: 'SUCCESS', undeliverable: true }, event, [aPut(event, {}, 403)], { invocationFailed: true }),
   ).toMatchObject({ right: true });

@@ -1,8 +1,5 @@
-/**
- * This package on the stage, as its constructs deploy it: a function, and the responder behind both
- * destinations.
- */
-import { handlerBundle, responderBundle } from './bundles';
+/** Deploys this package as its constructs do: a function, with the responder as both of its destinations. */
+import { bundleHandler, bundleResponder } from './bundles';
 import type { Deploy, Deployment, Stage } from './run-scenario';
 import { MEMORY_MB } from './scenario';
 import { StateMachine } from './state-machine';
@@ -15,25 +12,24 @@ const FUNCTION_NAME = 'provider';
 const RESPONDER_NAME = 'responder';
 const ALIAS_ARN = `${ARN}${FUNCTION_NAME}:${RELAY_ALIAS_PREFIX}0123456789abcdef`;
 
-/** The responder's own time-out: it waits before it speaks for the dead, and tries for long. */
+/** The responder's timeout. It pauses before it responds for a crashed function, and retries for a long time. */
 const RESPONDER_TIMEOUT_SECONDS = 90;
 
-/** The most that the default provider lets an event wait. */
+/** The longest that an event may wait for a provider with default settings. */
 const MAXIMUM_EVENT_AGE_SECONDS = 900;
 
-/** `ResourceProvider`: the runtime sends its answers itself. */
+/** `ResourceProvider`: the runtime sends its responses itself. */
 export const deployKit: Deploy = async (stage) => {
-  const codePath = await handlerBundle(stage.scenario.work, 'runtime');
+  const codePath = await bundleHandler(stage.scenario.work, 'runtime');
   put(stage, { functionName: FUNCTION_NAME, codePath, timeoutSeconds: stage.timeoutSeconds });
-  return answeredBy(stage, `${ARN}${FUNCTION_NAME}`);
+  return attachResponder(stage, `${ARN}${FUNCTION_NAME}`);
 };
 
 /**
- * `ResourceProvider` in a VPC without a route to S3: the runtime returns its answers, the responder sends
- * them.
+ * `ResourceProvider` in a VPC without a route to S3: the runtime returns its responses, and the responder sends them.
  */
 export const deployKitInVpc: Deploy = async (stage) => {
-  const codePath = await handlerBundle(stage.scenario.work, 'runtime');
+  const codePath = await bundleHandler(stage.scenario.work, 'runtime');
   put(stage, {
     functionName: FUNCTION_NAME,
     codePath,
@@ -41,31 +37,28 @@ export const deployKitInVpc: Deploy = async (stage) => {
     environment: { [DELIVERY_VARIABLE]: DELIVERY_RETURN },
     network: { routes: { [`127.0.0.1:${stage.storePort}`]: 'nowhere' } },
   });
-  return answeredBy(stage, `${ARN}${FUNCTION_NAME}`);
+  return attachResponder(stage, `${ARN}${FUNCTION_NAME}`);
 };
 
-/** `RelayProvider`: a function that holds nothing of this package, behind an alias. */
+/** `RelayProvider`: a function that contains none of this package's code, behind an alias. */
 export const deployRelay: Deploy = async (stage) => {
-  const codePath = await handlerBundle(stage.scenario.work, 'plain');
+  const codePath = await bundleHandler(stage.scenario.work, 'plain');
   put(stage, { functionName: FUNCTION_NAME, codePath, timeoutSeconds: stage.timeoutSeconds });
-  return answeredBy(stage, ALIAS_ARN);
+  return attachResponder(stage, ALIAS_ARN);
 };
 
-/**
- * What hosts have for all that is deployed there, as stacks have it: the responder, and the state machine
- * that it starts.
- */
+/** Like a stack, each host has one responder and one state machine for all of its providers. */
 const stateMachines = new WeakMap<LambdaHost, StateMachine>();
 
-/** Makes the responder both destinations of what CloudFormation calls. */
-async function answeredBy(stage: Stage, functionArn: string): Promise<Deployment> {
+/** Sets the responder as both destinations of the function that CloudFormation invokes. */
+async function attachResponder(stage: Stage, functionArn: string): Promise<Deployment> {
   const stateMachine = stateMachines.get(stage.host) ?? (await StateMachine.start(stage.host));
   if (!stateMachines.has(stage.host)) {
     stateMachines.set(stage.host, stateMachine);
     const { environment } = stateMachine;
     put(stage, {
       functionName: RESPONDER_NAME,
-      codePath: await responderBundle(),
+      codePath: await bundleResponder(),
       timeoutSeconds: RESPONDER_TIMEOUT_SECONDS,
       environment,
     });

@@ -1,13 +1,13 @@
-/** What was seen of one request: every PUT that reached S3, every line of the logs. */
+/** What was observed for one request: every PUT that reached S3, and every log line. */
 import type { Reply } from './scenario';
 import type { RequestEvent } from '../support/requests';
 
 export interface ObservedPut {
-  /** Since the request was sent, in ms. */
+  /** Milliseconds since the request was sent. */
   readonly at: number;
   readonly method: string;
   readonly contentType: string | undefined;
-  /** As it came over the wire, decoded as UTF-8. */
+  /** The body as received, decoded as UTF-8. */
   readonly body: string;
   readonly bytes: number;
   /** What S3 did with it. */
@@ -17,21 +17,21 @@ export interface ObservedPut {
 export interface Observation {
   readonly event: RequestEvent;
   readonly puts: readonly ObservedPut[];
-  /** Everything that the functions wrote, author's code included. */
+  /** Everything that the functions logged, including the author's code. */
   readonly log: string;
-  /** Whether an invocation of the function failed, so that Lambda's metrics and destinations tell. */
+  /** Whether an invocation of the function failed, which Lambda's metrics and destinations would show. */
   readonly invocationFailed: boolean;
 }
 
-/** The answers that S3 took: CloudFormation reads the first. */
-export function accepted(puts: readonly ObservedPut[]): readonly ObservedPut[] {
+/** The responses that S3 accepted. CloudFormation reads the first. */
+export function listAccepted(puts: readonly ObservedPut[]): readonly ObservedPut[] {
   return puts.filter(
-    ({ reply }) => reply === 'taken-unanswered' || (typeof reply === 'number' && reply >= 200 && reply < 300),
+    ({ reply }) => reply === 'stored-without-reply' || (typeof reply === 'number' && reply >= 200 && reply < 300),
   );
 }
 
-/** CloudFormation has read an answer by then, and looks at no other one. */
-export const ANSWER_IS_READ_MS = 20_000;
+/** After this time, CloudFormation has read a response and ignores any other. */
+export const RESPONSE_IS_READ_MS = 20_000;
 
 /** The body of a PUT if it is one JSON object. */
 export function parseBody(body: string): Readonly<Record<string, unknown>> | undefined {

@@ -1,26 +1,29 @@
 /**
- * The rows of the fault matrix beyond what peers are compared by: Lambda's and SNS's own ways, and what one
- * request leaves to the next.
+ * The rows of the fault matrix that other libraries are not compared on: the behaviour of Lambda and SNS, and the
+ * effects of one request on the next.
  */
 import type { Scenario } from './scenario';
-import { create, DATA, MADE, remove, removeAgain, update } from './scenarios';
+import { create, DATA, THING_ID, remove, removeAgain, TIMEOUT, update } from './scenarios';
 import { UNKNOWN } from '../../src/wire';
 
-const MADE_WELL = { status: 'SUCCESS', physicalId: MADE, data: DATA } as const;
+const CREATED = { status: 'SUCCESS', physicalId: THING_ID, data: DATA } as const;
 
-/** Ends of the process, and of the code before it runs. */
-const ENDS: Scenario[] = [
+/** Matches a reason that reports this exit status. */
+const exitStatus = (status: number) => new RegExp(`(?:status|code) ${status}\\b`);
+
+/** The process crashes or times out, or the code fails to load. */
+const CRASHES: Scenario[] = [
   {
     name: 'update: process.exit',
     work: 'exits',
     request: update,
-    expect: { status: 'FAILED', physicalId: MADE, reason: /exit status 3/ },
+    expect: { status: 'FAILED', physicalId: THING_ID, reason: exitStatus(3) },
   },
   {
     name: 'delete: process.exit',
     work: 'exits',
     request: remove,
-    expect: { status: 'FAILED', physicalId: MADE, reason: /exit status 3/ },
+    expect: { status: 'FAILED', physicalId: THING_ID, reason: exitStatus(3) },
   },
   {
     name: 'killed by a signal',
@@ -41,9 +44,9 @@ const ENDS: Scenario[] = [
     request: create,
     expect: { status: 'FAILED', reason: /Maximum call stack/ },
   },
-  { name: 'rejection that nobody handles', work: 'unhandled', request: create, expect: { status: 'FAILED' } },
+  { name: 'unhandled rejection', work: 'unhandled', request: create, expect: { status: 'FAILED' } },
   {
-    name: 'module that is missing',
+    name: 'missing module',
     work: 'module-missing',
     request: create,
     expect: { status: 'FAILED', reason: /Runtime\.ImportModuleError.*no-such-module/ },
@@ -52,7 +55,7 @@ const ENDS: Scenario[] = [
     name: 'process.exit while loading',
     work: 'load-exits',
     request: create,
-    expect: { status: 'FAILED', reason: /exit status 4/ },
+    expect: { status: 'FAILED', reason: exitStatus(4) },
   },
   {
     name: 'loading never ends',
@@ -60,47 +63,47 @@ const ENDS: Scenario[] = [
     request: create,
     timeoutSeconds: 2,
     initTimeoutMs: 500,
-    expect: { status: 'FAILED', reason: /timed out/ },
+    expect: { status: 'FAILED', reason: TIMEOUT },
   },
   {
     name: 'update: never resolves',
     work: 'never',
     request: update,
     timeoutSeconds: 3,
-    expect: { status: 'FAILED', physicalId: MADE, reason: /timed out/ },
+    expect: { status: 'FAILED', physicalId: THING_ID, reason: TIMEOUT },
   },
   {
     name: "ServiceTimeout before the function's",
     work: 'never',
     request: (url) => ({ ...create(url), ResourceProperties: { ServiceTimeout: '8' } }),
     timeoutSeconds: 14,
-    expect: { status: 'FAILED', reason: /raise serviceTimeout/ },
-    relayed: { reason: /timed out/ },
+    expect: { status: 'FAILED', reason: /serviceTimeout/ },
+    relayed: { reason: TIMEOUT },
   },
 ];
 
-/** What is thrown and returned without being what it should be. */
+/** The handler throws or returns an invalid value. */
 const VALUES: Scenario[] = [
   { name: 'throws undefined', work: 'throws-undefined', request: create, expect: { status: 'FAILED' } },
   { name: 'throws an object', work: 'throws-object', request: create, expect: { status: 'FAILED' } },
-  { name: 'throws what cannot be read', work: 'throws-unreadable', request: create, expect: { status: 'FAILED' } },
-  { name: 'returns no object', work: 'returns-text', request: create, expect: { status: 'FAILED' } },
+  { name: 'throws an unreadable value', work: 'throws-unreadable', request: create, expect: { status: 'FAILED' } },
+  { name: 'returns no object', work: 'returns-string', request: create, expect: { status: 'FAILED' } },
   {
-    name: 'NoEcho that is no boolean',
-    work: 'no-echo-text',
+    name: 'NoEcho that is not a boolean',
+    work: 'no-echo-string',
     request: create,
-    expect: { status: 'FAILED', physicalId: MADE },
+    expect: { status: 'FAILED', physicalId: THING_ID },
   },
-  // The runtime has deleted the thing by the time it answers; a relayed function is asked to.
+  // The runtime deletes the thing before it responds. A relayed function gets a Delete instead.
   {
-    name: 'id of a failed create',
-    work: 'id-marker',
+    name: 'placeholder ID',
+    work: 'id-placeholder',
     request: create,
     expect: { status: 'FAILED' },
     relayed: { physicalId: UNKNOWN },
   },
   {
-    name: 'update: another id',
+    name: 'update: another ID',
     work: 'id-other',
     request: update,
     expect: { status: 'SUCCESS', physicalId: 'thing-2' },
@@ -109,7 +112,7 @@ const VALUES: Scenario[] = [
     name: 'update: Data of 5,000 B',
     work: 'data-large',
     request: update,
-    expect: { status: 'FAILED', physicalId: MADE, reason: /Large/ },
+    expect: { status: 'FAILED', physicalId: THING_ID, reason: /Large/ },
   },
 ];
 
@@ -120,22 +123,22 @@ const QUEUE: Scenario[] = [
     work: 'ok',
     request: create,
     faults: { throttledSeconds: ({ functionName }) => (functionName === 'provider' ? 3_600 : 0) },
-    expect: { status: 'FAILED', mostRuns: 0, reason: /waited too long/ },
+    expect: { status: 'FAILED', maxRuns: 0, reason: /concurrency/ },
   },
   {
     name: 'throttled for a moment',
     work: 'ok',
     request: create,
     faults: { throttledSeconds: () => 0.3 },
-    expect: MADE_WELL,
+    expect: CREATED,
   },
-  { name: 'function inactive', work: 'ok', request: create, inactiveMs: 300, expect: MADE_WELL },
+  { name: 'function inactive', work: 'ok', request: create, inactiveMs: 300, expect: CREATED },
   {
     name: 'delivered twice at the same time',
     work: 'ok',
     request: create,
     faults: { duplicates: ({ functionName }) => (functionName === 'provider' ? 1 : 0) },
-    expect: { ...MADE_WELL, mostRuns: 2 },
+    expect: { ...CREATED, maxRuns: 2 },
   },
   {
     name: 'process.exit, its record delivered twice',
@@ -149,12 +152,12 @@ const QUEUE: Scenario[] = [
     work: 'ok',
     request: create,
     ageMs: 7_200_000,
-    expect: { status: 'none', mostRuns: 0 },
-    relayed: { status: 'either', mostRuns: 1 },
+    expect: { status: 'none', maxRuns: 0 },
+    relayed: { status: 'either', maxRuns: 1 },
   },
 ];
 
-/** What a request leaves to the next one. */
+/** The effects of one request on the next. */
 const AFTERWARDS: Scenario[] = [
   {
     name: 'delete after an uncaught error',
@@ -164,7 +167,7 @@ const AFTERWARDS: Scenario[] = [
     expect: { status: 'SUCCESS' },
   },
   {
-    name: 'delete after a time-out',
+    name: 'delete after a timeout',
     work: 'never-on-create',
     before: create,
     request: removeAgain,
@@ -183,50 +186,50 @@ const AFTERWARDS: Scenario[] = [
     work: 'uncaught-on-create',
     before: create,
     request: update,
-    expect: { status: 'SUCCESS', physicalId: MADE },
+    expect: { status: 'SUCCESS', physicalId: THING_ID },
   },
   {
-    name: 'update after a time-out',
+    name: 'update after a timeout',
     work: 'never-on-create',
     before: create,
     request: update,
     timeoutSeconds: 3,
-    expect: { status: 'SUCCESS', physicalId: MADE },
+    expect: { status: 'SUCCESS', physicalId: THING_ID },
   },
   {
-    name: 'exit left behind by the request before',
+    name: 'exit scheduled by the previous request',
     work: 'exits-later',
     before: create,
     request: update,
-    expect: { status: 'FAILED', physicalId: MADE, reason: /exit status 5/ },
+    expect: { status: 'FAILED', physicalId: THING_ID, reason: exitStatus(5) },
   },
 ];
 
-/** Whether the answer arrived is seen by S3 alone. */
+/** Only S3 knows whether the response arrived. */
 const DELIVERY: Scenario[] = [
-  { name: 'PUT 403 once, then 200', work: 'ok', request: create, replies: [403, 200], expect: MADE_WELL },
+  { name: 'PUT 403 once, then 200', work: 'ok', request: create, replies: [403, 200], expect: CREATED },
   {
-    name: 'PUT taken, its reply lost',
+    name: 'PUT stored, its reply lost',
     work: 'ok',
     request: create,
     timeoutSeconds: 20,
-    replies: ['taken-unanswered', 200],
-    expect: MADE_WELL,
+    replies: ['stored-without-reply', 200],
+    expect: CREATED,
   },
   {
-    name: 'process.exit after the answer',
+    name: 'process.exit after the response',
     work: 'exits-after',
     request: create,
-    replies: ['taken-unanswered', 200],
-    expect: MADE_WELL,
+    replies: ['stored-without-reply', 200],
+    expect: CREATED,
   },
   {
-    name: 'process.exit after the answer, older signature',
+    name: 'process.exit after the response, older signature',
     work: 'exits-after',
     request: create,
     signature: 'v2',
-    replies: ['taken-unanswered', 200],
-    expect: MADE_WELL,
+    replies: ['stored-without-reply', 200],
+    expect: CREATED,
   },
   {
     name: 'process.exit, older signature',
@@ -237,71 +240,76 @@ const DELIVERY: Scenario[] = [
   },
 ];
 
-/** A deployment that is tried again repeats its `RequestId`, and with it the key of the answer. */
-const TRIED_AGAIN = (
+/** A retried deployment repeats its `RequestId`, and therefore the S3 key of the response. */
+const RETRIED = (
   [
-    { name: 'create ok', work: 'ok', request: create, expect: MADE_WELL },
-    { name: 'returns nothing', work: 'nothing', request: update, expect: { status: 'SUCCESS', physicalId: MADE } },
+    { name: 'create ok', work: 'ok', request: create, expect: CREATED },
+    { name: 'returns nothing', work: 'nothing', request: update, expect: { status: 'SUCCESS', physicalId: THING_ID } },
     { name: 'throws', work: 'throws-error', request: create, expect: { status: 'FAILED', reason: /no such subnet/ } },
     { name: 'module missing', work: 'module-missing', request: create, expect: { status: 'FAILED' } },
     { name: 'process.exit', work: 'exits', request: create, expect: { status: 'FAILED', physicalId: UNKNOWN } },
-    { name: 'pending, then done', work: 'slow', request: create, expect: MADE_WELL },
+    { name: 'pending, then done', work: 'slow', request: create, expect: CREATED },
   ] satisfies Scenario[]
-).map((scenario): Scenario => ({ ...scenario, name: `tried again: ${scenario.name}`, hasOldAnswer: true }));
+).map((scenario): Scenario => ({ ...scenario, name: `retried: ${scenario.name}`, hasOldResponse: true }));
 
-/** Work that goes on after the function returned, and is asked after. */
+/** Work that continues after the function has returned, and is polled. */
 const PENDING: Scenario[] = [
-  { name: 'pending, then done', work: 'slow', request: create, expect: MADE_WELL },
-  { name: 'update pending, then done', work: 'slow', request: update, expect: MADE_WELL },
-  { name: 'delete pending, then done', work: 'slow', request: remove, expect: { status: 'SUCCESS', physicalId: MADE } },
+  { name: 'pending, then done', work: 'slow', request: create, expect: CREATED },
+  { name: 'update pending, then done', work: 'slow', request: update, expect: CREATED },
+  {
+    name: 'delete pending, then done',
+    work: 'slow',
+    request: remove,
+    expect: { status: 'SUCCESS', physicalId: THING_ID },
+  },
   {
     name: 'pending, then throws',
     work: 'slow-throws',
     request: create,
-    expect: { status: 'FAILED', physicalId: MADE, reason: /no such subnet/ },
+    expect: { status: 'FAILED', physicalId: THING_ID, reason: /no such subnet/ },
   },
   {
     name: 'pending, then process.exit',
     work: 'slow-exits',
     request: create,
-    expect: { status: 'FAILED', physicalId: MADE, reason: /exit status 3/ },
+    expect: { status: 'FAILED', physicalId: THING_ID, reason: exitStatus(3) },
   },
   {
     name: 'pending for too long',
-    work: 'slow-for-ever',
+    work: 'slow-forever',
     request: (url) => ({ ...create(url), ResourceProperties: { ServiceTimeout: '8' } }),
-    expect: { status: 'FAILED', physicalId: MADE, reason: /timed out after .* pending 1: raise totalTimeout/ },
+    expect: { status: 'FAILED', physicalId: THING_ID, reason: /\b1\b(?!\.\d).*totalTimeout/ },
   },
   {
     name: 'pending, function throttled',
     work: 'slow',
     request: create,
     throttledCalls: { provider: 4 },
-    expect: MADE_WELL,
+    expect: CREATED,
   },
   {
     name: 'pending, responder throttled',
     work: 'slow',
     request: create,
     throttledCalls: { responder: 4 },
-    expect: MADE_WELL,
+    expect: CREATED,
   },
   {
     name: 'pending, its record delivered twice',
     work: 'slow',
     request: create,
     faults: { duplicates: ({ functionName }) => (functionName === 'responder' ? 1 : 0) },
-    expect: MADE_WELL,
+    expect: CREATED,
   },
-  { name: 'pending, deployment tried again', work: 'slow', before: create, request: create, expect: MADE_WELL },
+  { name: 'pending, deployment retried', work: 'slow', before: create, request: create, expect: CREATED },
 ];
 
 export const OWN_SCENARIOS: readonly Scenario[] = [
-  ...ENDS,
+  ...CRASHES,
   ...VALUES,
   ...QUEUE,
   ...AFTERWARDS,
   ...DELIVERY,
-  ...TRIED_AGAIN,
+  ...RETRIED,
   ...PENDING,
 ];

@@ -1,12 +1,12 @@
 /**
- * Runs one scenario against one library: real child processes under the local Lambda host, a real HTTP server
- * in the place of S3.
+ * Runs one scenario against one library, with real child processes under the local Lambda host and a real HTTP server
+ * that stands in for S3.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { judge, type Verdict } from './judge';
-import { accepted, parseBody, type Observation } from './observation';
+import { listAccepted, parseBody, type Observation } from './observation';
 import { DEFAULT_TIMEOUT_SECONDS, type Scenario } from './scenario';
 import { startStore, type Store } from './store';
 import { WatchedHost } from './watched-host';
@@ -14,28 +14,28 @@ import { parseFunctionArn } from '../../local/lambda/function-definition';
 import type { LambdaHost } from '../../local/lambda/lambda-host';
 import { anOldSignedUrl, anSnsEvent, aSignedUrl, type RequestEvent } from '../support/requests';
 
-/** Where a library's functions are put. */
+/** The environment in which a library's functions are deployed. */
 export interface Stage {
   readonly host: LambdaHost;
-  /** Empty, and removed afterwards. */
+  /** An empty folder that is removed afterwards. */
   readonly folder: string;
   readonly scenario: Scenario;
   readonly storePort: number;
-  /** Lambda's name of the runtime, such as `nodejs22.x`. */
+  /** Lambda's identifier for the runtime, such as `nodejs22.x`. */
   readonly runtime: string;
   readonly timeoutSeconds: number;
 }
 
-/** What CloudFormation would call. */
+/** The function that CloudFormation would invoke. */
 export interface Deployment {
   readonly functionArn: string;
-  /** Where signed URLs point to. @default - the stand-in, by HTTP */
+  /** The origin of the signed URLs. @default - the stand-in for S3, over HTTP */
   readonly origin?: string;
-  /** Resolves when nothing goes on any more. @default - when the host is idle */
+  /** Resolves when all work has finished. @default - when the host is idle */
   idle?(): Promise<void>;
 }
 
-/** One library: puts its functions on the stage. */
+/** Deploys the functions of one library. */
 export type Deploy = (stage: Stage) => Promise<Deployment>;
 
 export interface RunOptions {
@@ -47,9 +47,9 @@ export interface RunOptions {
 }
 
 /**
- * @param scenario judged by its own expectation
- * @param shared the host of earlier scenarios, whose responder is warm; unused where the scenario sets one up
- * in its own way
+ * @param scenario the scenario, which is judged by its own expectation
+ * @param shared the host of earlier scenarios, whose responder is warm. It is not used if the scenario needs a host
+ * with special settings.
  */
 export async function runScenario(
   scenario: Scenario,
@@ -60,7 +60,7 @@ export async function runScenario(
   const store = await startStore();
   const folder = await mkdtemp(join(tmpdir(), 'faults-'));
   const watched =
-    shared !== undefined && !needsOwnHost(scenario) ? shared : new WatchedHost(hostOptions(scenario, options));
+    shared !== undefined && !needsOwnHost(scenario) ? shared : new WatchedHost(toHostOptions(scenario, options));
   const { host } = watched;
   try {
     const deployment = await deploy({
@@ -82,7 +82,7 @@ export async function runScenario(
       host.deactivate(parseFunctionArn(deployment.functionArn).functionName, scenario.inactiveMs);
     }
     watched.forget();
-    store.expectPuts(scenario.replies ?? [200], scenario.hasOldAnswer);
+    store.expectPuts(scenario.replies ?? [200], scenario.hasOldResponse);
     const sign = scenario.signature === 'v2' ? anOldSignedUrl : aSignedUrl;
     const event = scenario.request(sign(origin, Date.now() - (scenario.ageMs ?? 0)), previousId);
     for (let delivery = 0; delivery < (scenario.deliveries ?? 1); delivery += 1) await send(event);
@@ -96,18 +96,18 @@ export async function runScenario(
   }
 }
 
-/** The host that scenarios without wishes of their own may share, one after the other. */
-export function sharedHost(options: RunOptions): WatchedHost {
-  return new WatchedHost(hostOptions({}, options));
+/** Creates a host that scenarios without special settings can share, one at a time. */
+export function createSharedHost(options: RunOptions): WatchedHost {
+  return new WatchedHost(toHostOptions({}, options));
 }
 
-type HostWishes = Pick<Scenario, 'faults' | 'initTimeoutMs'>;
+type HostRequirements = Pick<Scenario, 'faults' | 'initTimeoutMs'>;
 
-function needsOwnHost({ faults, initTimeoutMs }: HostWishes): boolean {
+function needsOwnHost({ faults, initTimeoutMs }: HostRequirements): boolean {
   return faults !== undefined || initTimeoutMs !== undefined;
 }
 
-function hostOptions({ faults, initTimeoutMs }: HostWishes, { node }: RunOptions) {
+function toHostOptions({ faults, initTimeoutMs }: HostRequirements, { node }: RunOptions) {
   return {
     ...(node !== undefined && { node }),
     ...(faults !== undefined && { faults }),
@@ -115,7 +115,7 @@ function hostOptions({ faults, initTimeoutMs }: HostWishes, { node }: RunOptions
   };
 }
 
-/** @returns the physical id that CloudFormation knows afterwards */
+/** @returns the physical ID that CloudFormation knows afterwards */
 async function sendBefore(
   scenario: Scenario,
   origin: string,
@@ -124,6 +124,6 @@ async function sendBefore(
 ): Promise<string> {
   if (scenario.before === undefined) return '';
   await send(scenario.before(aSignedUrl(origin)));
-  const [answer] = accepted(store.puts);
-  return String(parseBody(answer?.body ?? '')?.PhysicalResourceId ?? '');
+  const [response] = listAccepted(store.puts);
+  return String(parseBody(response?.body ?? '')?.PhysicalResourceId ?? '');
 }

@@ -1,22 +1,22 @@
 /**
- * `npm run test:faults`: every fault, over every transport, on every Node.js that Lambda offers; the table,
- * and `N passed, N failed`.
+ * `npm run test:faults` runs every fault over every transport, on every version of Node.js that Lambda offers. It
+ * prints the table, followed by `N passed, N failed`.
  */
 import { parseArgs } from 'node:util';
-import { allColumns, expectationIn, type Column } from './columns';
+import { listColumns, findExpectation, type Column } from './columns';
 import type { Verdict } from './judge';
-import { ANSWER_IS_READ_MS } from './observation';
+import { RESPONSE_IS_READ_MS } from './observation';
 import { OWN_SCENARIOS } from './own-scenarios';
-import { runScenario, sharedHost } from './run-scenario';
+import { runScenario, createSharedHost } from './run-scenario';
 import type { Scenario } from './scenario';
 import { SCENARIOS } from './scenarios';
 import type { WatchedHost } from './watched-host';
 import { markdownTable } from '../../bench/support/table';
 
-/** For each column: the cells mostly wait. */
+/** The number of concurrent cells per column. Cells spend most of their time waiting. */
 const DEFAULT_JOBS = '2';
 
-/** In the table, for a case that does not exist; the reasons stand below. */
+/** Marks a case that does not exist. The reasons are listed below the table. */
 const NO_CASE = '–';
 
 type Cell = { readonly verdict: Verdict } | { readonly noCase: string };
@@ -33,18 +33,21 @@ async function main(): Promise<boolean> {
     ({ name }) => values.only?.some((part) => name.includes(part)) ?? true,
   );
   const columns = await Promise.all(
-    allColumns()
+    listColumns()
       .filter(({ title }) => title.includes(values.column ?? ''))
       .map(async (column) => ({ ...column, cells: await runColumn(column, scenarios, Number(values.jobs)) })),
   );
 
-  const rows = scenarios.map((scenario) => [scenario.name, ...columns.map(({ cells }) => shown(cells.get(scenario)))]);
+  const rows = scenarios.map((scenario) => [
+    scenario.name,
+    ...columns.map(({ cells }) => formatCell(cells.get(scenario))),
+  ]);
   process.stdout.write(`${markdownTable(['fault', ...columns.map(({ title }) => title)], rows)}\n\n`);
   const cells = columns.flatMap((column) => [...column.cells.values()]);
   const reasons = new Set(cells.flatMap((cell) => ('noCase' in cell ? cell.noCase : [])));
   for (const reason of reasons) process.stdout.write(`${NO_CASE} ${reason}\n`);
-  for (const { title, cells: ofColumn } of columns) {
-    for (const [{ name }, cell] of ofColumn)
+  for (const { title, cells: columnCells } of columns) {
+    for (const [{ name }, cell] of columnCells)
       if ('verdict' in cell && !cell.verdict.right)
         process.stdout.write(`✗ ${name}, ${title}: ${cell.verdict.reason}\n`);
   }
@@ -54,18 +57,18 @@ async function main(): Promise<boolean> {
   return passed === verdicts.length && passed > 0;
 }
 
-/** On hosts of its own, each for one scenario after the other, so that not every one starts a responder. */
+/** Runs a column. Each job reuses one host for its scenarios, so that they do not all start a responder. */
 async function runColumn(
   column: Column,
   scenarios: readonly Scenario[],
   jobs: number,
 ): Promise<ReadonlyMap<Scenario, Cell>> {
   const cells = new Map<Scenario, Cell>();
-  // Those that wait longest begin first, so that none of them is waited for in the end.
-  const queue = [...scenarios].sort((a, b) => waits(b) - waits(a));
+  // The slowest scenarios start first, so that none of them delays the end of the run.
+  const queue = [...scenarios].sort((a, b) => estimateSeconds(b) - estimateSeconds(a));
   await Promise.all(
     Array.from({ length: jobs }, async () => {
-      const shared = sharedHost(column);
+      const shared = createSharedHost(column);
       for (let scenario = queue.shift(); scenario !== undefined; scenario = queue.shift()) {
         cells.set(scenario, await run(scenario, column, shared));
       }
@@ -76,17 +79,17 @@ async function runColumn(
 }
 
 async function run(scenario: Scenario, column: Column, shared: WatchedHost): Promise<Cell> {
-  const expect = expectationIn(column, scenario);
+  const expect = findExpectation(column, scenario);
   if (typeof expect === 'string') return { noCase: expect };
   return { verdict: (await runScenario({ ...scenario, expect }, column.deploy, column, shared)).verdict };
 }
 
-/** Where S3 is slow the function has time; else it has as much as it takes to run out of it. */
-function waits({ timeoutSeconds = 0, replies = [], hasOldAnswer = false }: Scenario): number {
-  return timeoutSeconds + replies.length + (hasOldAnswer ? ANSWER_IS_READ_MS / 1000 : 0);
+/** Roughly how long a scenario takes. Only those that time out or wait for S3 set `timeoutSeconds`. */
+function estimateSeconds({ timeoutSeconds = 0, replies = [], hasOldResponse = false }: Scenario): number {
+  return timeoutSeconds + replies.length + (hasOldResponse ? RESPONSE_IS_READ_MS / 1000 : 0);
 }
 
-function shown(cell: Cell | undefined): string {
+function formatCell(cell: Cell | undefined): string {
   if (cell === undefined || 'noCase' in cell) return NO_CASE;
   const { right, reason, answeredAfter } = cell.verdict;
   return `${right ? '✓' : '✗'} ${reason}${answeredAfter === undefined ? '' : ` ${(answeredAfter / 1000).toFixed(1)} s`}`;

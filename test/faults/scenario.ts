@@ -1,22 +1,19 @@
 /**
- * What one row of the fault matrix is made of. A scenario knows no library: it says what the author's code
- * does and what must come of it.
+ * One row of the fault matrix. A scenario is independent of any library: it describes what the author's code does, and
+ * what the result must be.
  */
 import type { LambdaFaults } from '../../local/lambda/lambda-host-options';
 import type { RequestEvent } from '../support/requests';
 
-/** What the author's code is asked. */
+/** The request that the author's code receives. */
 export interface WorkRequest {
   readonly requestType: string;
   readonly physicalResourceId?: string;
-  /** What it told as pending, when it is asked again. */
+  /** In a poll, the value that the code returned as `pending`. */
   readonly pending?: number;
 }
 
-/**
- * What the author's code returns, in the words of this package; other libraries' own words are left to
- * adapters.
- */
+/** What the author's code returns, in this package's format. Adapters convert it for other libraries. */
 export interface WorkResult {
   readonly physicalResourceId?: string;
   readonly outputs?: Readonly<Record<string, unknown>>;
@@ -24,58 +21,62 @@ export interface WorkResult {
   readonly pending?: number;
 }
 
-/** The author's code: what a file of `works/` exports as `work`. */
+/** The author's code, which each file in `works/` exports as `work`. */
 export type Work = (request: WorkRequest) => WorkResult | void | Promise<WorkResult | void>;
 
 /**
- * What S3 does with a PUT: a status, a cut connection, nothing at all, ever; or it takes it, and its reply is
- * lost.
+ * How S3 handles a PUT: it replies with a status, resets the connection, hangs, or stores the body and never replies.
  */
-export type Reply = number | 'reset' | 'hang' | 'taken-unanswered';
+export type Reply = number | 'reset' | 'hang' | 'stored-without-reply';
 
-/** What CloudFormation must get, and what may not happen on the way. */
+/** What CloudFormation must receive, and what must not happen along the way. */
 export interface Expectation {
-  /** `either` where the protocol leaves the choice; `none` where nothing can be sent. */
+  /** `either` if the protocol allows both statuses, and `none` if no response can be sent. */
   readonly status: 'SUCCESS' | 'FAILED' | 'either' | 'none';
-  /**
-   * @default - any id that CloudFormation accepts; an Update that fails and a Delete keep the request's in
-   * any case
-   */
+  /** @default - any ID that CloudFormation accepts. A failed Update and a Delete must always keep the request's ID. */
   readonly physicalId?: string;
-  /** @default - not looked at */
+  /** @default - not checked */
   readonly data?: Readonly<Record<string, unknown>>;
   /** Whether the outputs must be masked. @default false */
   readonly noEcho?: boolean;
-  /** What the reason must tell. @default - any text that is not empty */
+  /**
+   * What the reason must contain. Match error names, identifiers and numbers instead of whole sentences.
+   *
+   * @default - any string that is not blank
+   */
   readonly reason?: RegExp;
-  /** How often the author's code may be asked what the request asks. @default 1 */
-  readonly mostRuns?: 0 | 1 | 2;
-  /** What no log may hold. @default - nothing */
+  /** How many times the author's code may be called for the request. @default 1 */
+  readonly maxRuns?: 0 | 1 | 2;
+  /** A string that must not appear in any log. @default - none */
   readonly secret?: string;
-  /** S3 refuses for ever: every try must tell the truth, and someone must be told. @default false */
+  /**
+   * Whether S3 rejects every PUT. Each attempt must still be correct, and the failure must be reported.
+   *
+   * @default false
+   */
   readonly undeliverable?: boolean;
 }
 
 export interface Scenario {
   readonly name: string;
-  /** File of `works/`, without its extension. */
+  /** The name of a file in `works/`, without its extension. */
   readonly work: string;
-  /** What CloudFormation sends first, its answer left unjudged. @default - nothing */
+  /** A request that CloudFormation sends first, whose response is not judged. @default - none */
   readonly before?: (url: string) => RequestEvent;
   /**
-   * @param url        signed, fresh
-   * @param previousId the physical id in the answer to `before`
+   * @param url a newly signed response URL
+   * @param previousId the physical ID in the response to `before`
    */
   readonly request: (url: string, previousId: string) => RequestEvent;
-  /** How often the request is delivered, one delivery after the other. @default 1 */
+  /** How many times the request is delivered, in sequence. @default 1 */
   readonly deliveries?: number;
-  /** Wrapped by SNS, whatever the transport of the run. @default false */
+  /** Whether the request is wrapped in an SNS event, regardless of the run's transport. @default false */
   readonly sns?: boolean;
-  /** What goes wrong between callers and functions. @default - nothing */
+  /** Faults that Lambda injects between callers and functions. @default - none */
   readonly faults?: LambdaFaults;
-  /** How many of the state machine's first calls of each function Lambda refuses. @default - none */
+  /** How many of the state machine's first invocations of each function are throttled. @default - none */
   readonly throttledCalls?: { readonly provider?: number; readonly responder?: number };
-  /** The function was idle for so long that its activation takes this, in ms. @default - it is active */
+  /** How long the function takes to reactivate after a long idle period, in ms. @default - it is active */
   readonly inactiveMs?: number;
   /**
    * How long the code may load before it is loaded again within the invocation, in ms.
@@ -85,31 +86,31 @@ export interface Scenario {
   readonly initTimeoutMs?: number;
   /** How the URL is signed. @default 'v4' */
   readonly signature?: 'v4' | 'v2';
-  /** How long before now the request was made, in ms. @default 0 */
+  /** The age of the request, in ms. @default 0 */
   readonly ageMs?: number;
-  /** The function's time-out, in seconds. @default 10 */
+  /** The function's timeout, in seconds. @default 10 */
   readonly timeoutSeconds?: number;
-  /** What the next PUTs get, one each; the last one stays. @default [200] */
+  /** The replies to successive PUTs. The last one repeats. @default [200] */
   readonly replies?: readonly Reply[];
   /**
-   * Whether S3 still holds the answer of an earlier try of the deployment: it has the same key.
+   * Whether S3 still holds the response from an earlier attempt at the deployment, which has the same key.
    *
    * @default false
    */
-  readonly hasOldAnswer?: boolean;
+  readonly hasOldResponse?: boolean;
   readonly expect: Expectation;
   /**
-   * What else must come of it where no runtime stands around the author's code; or why there is no such case.
+   * Overrides of the expectation for a relayed function, or a string that explains why the case does not exist.
    *
-   * @default - the same
+   * @default - the same expectation
    */
   readonly relayed?: Partial<Expectation> | string;
 }
 
 export const DEFAULT_TIMEOUT_SECONDS = 10;
 
-/** The function's memory, in MB: least that Lambda has. */
+/** The function's memory in MB, which is Lambda's minimum. */
 export const MEMORY_MB = 128;
 
-/** The author's code says this and what it is asked when it is called, on a line of its own. */
+/** Each call of the author's code logs a line with this prefix and the request type. */
 export const RAN = "the author's code runs:";

@@ -1,7 +1,4 @@
-/**
- * The state machine of a stack on the stage, and Step Functions around it: pauses pass in a hundredth of
- * their time.
- */
+/** A stack's state machine in a local Step Functions, in which pauses take a hundredth of their real time. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Scenario } from './scenario';
 import { AwsEndpoint } from '../../local/aws-endpoint';
@@ -21,9 +18,9 @@ export class StateMachine {
     return machine;
   }
 
-  /** What the responder finds it by. */
+  /** The environment variables with which the responder finds the state machine. */
   environment: Readonly<Record<string, string>> = {};
-  private readonly refusals = new Map<string, number>();
+  private readonly remainingThrottles = new Map<string, number>();
   private readonly stepFunctions: StepFunctions;
 
   private constructor(private readonly host: LambdaHost) {
@@ -31,8 +28,8 @@ export class StateMachine {
       sleep: async (ms) => delay(ms * PAUSE_SCALE),
       invoke: async (functionArn, payload) => {
         const name = functionArn.split(':')[6] ?? '';
-        const left = this.refusals.get(name) ?? 0;
-        this.refusals.set(name, left - 1);
+        const left = this.remainingThrottles.get(name) ?? 0;
+        this.remainingThrottles.set(name, left - 1);
         if (left > 0)
           return {
             payload: { errorType: 'Lambda.TooManyRequestsException', errorMessage: 'Rate Exceeded.' },
@@ -46,11 +43,11 @@ export class StateMachine {
   }
 
   throttle({ throttledCalls = {} }: Scenario): void {
-    this.refusals.clear();
-    for (const [name, calls] of Object.entries(throttledCalls)) this.refusals.set(name, calls);
+    this.remainingThrottles.clear();
+    for (const [name, calls] of Object.entries(throttledCalls)) this.remainingThrottles.set(name, calls);
   }
 
-  /** Resolves when neither functions nor executions run. */
+  /** Resolves when no function or execution is running. */
   async idle(): Promise<void> {
     await this.host.idle();
     await this.stepFunctions.idle();

@@ -1,9 +1,7 @@
-/**
- * S3's side of the signed URL: a real HTTP server that replies as the scenario says and keeps S3's own rules.
- */
+/** S3's side of the signed URL: a real HTTP server that follows S3's rules, and otherwise the scenario's replies. */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { accepted, type ObservedPut } from './observation';
+import { listAccepted, type ObservedPut } from './observation';
 import type { Reply } from './scenario';
 import { listen } from '../fakes/response-server';
 
@@ -15,11 +13,11 @@ export interface Store {
   readonly port: number;
   readonly puts: readonly ObservedPut[];
   /**
-   * Forgets what came, and counts time from now.
+   * Clears the recorded PUTs, and restarts the clock.
    *
-   * @param hasOldAnswer whether an answer is there that nobody waits for
+   * @param hasOldResponse whether a stale response already exists
    */
-  expectPuts(replies: readonly Reply[], hasOldAnswer?: boolean): void;
+  expectPuts(replies: readonly Reply[], hasOldResponse?: boolean): void;
   close(): Promise<void>;
 }
 
@@ -27,18 +25,18 @@ export async function startStore(): Promise<Store> {
   let puts: ObservedPut[] = [];
   let replies: readonly Reply[] = [CREATED];
   let since = Date.now();
-  let hadAnswer = false;
+  let hadResponse = false;
   const sockets = new Set<Socket>();
 
   /**
-   * S3 refuses chunked transfer, and a conditional PUT of what is there; such refusals use up no reply. Over
-   * HTTPS, for which this server stands, it takes a condition under either signature:
-   * https://docs.aws.amazon.com/AmazonS3/latest/userguide/conditional-writes.html
+   * S3 rejects chunked transfer encoding, and a conditional PUT of an existing object. These rejections do not consume
+   * a scenario's reply. This server stands in for HTTPS, over which S3 accepts a condition with either signature
+   * version: https://docs.aws.amazon.com/AmazonS3/latest/userguide/conditional-writes.html
    */
   const ownReply = (request: IncomingMessage): number | undefined => {
     if (request.headers['transfer-encoding'] !== undefined) return NO_CHUNKS;
-    const isThere = hadAnswer || accepted(puts).length > 0;
-    return request.headers['if-none-match'] === '*' && isThere ? ALREADY_THERE : undefined;
+    const exists = hadResponse || listAccepted(puts).length > 0;
+    return request.headers['if-none-match'] === '*' && exists ? ALREADY_THERE : undefined;
   };
   let used = 0;
   const nextReply = (): Reply => replies[Math.min(used++, replies.length - 1)] ?? CREATED;
@@ -70,9 +68,9 @@ export async function startStore(): Promise<Store> {
     get puts() {
       return puts;
     },
-    expectPuts(next, hasOldAnswer = false) {
+    expectPuts(next, hasOldResponse = false) {
       puts = [];
-      hadAnswer = hasOldAnswer;
+      hadResponse = hasOldResponse;
       replies = next;
       used = 0;
       since = Date.now();
@@ -85,7 +83,7 @@ export async function startStore(): Promise<Store> {
 }
 
 function send(request: IncomingMessage, response: ServerResponse, reply: Reply): void {
-  if (reply === 'hang' || reply === 'taken-unanswered') return;
+  if (reply === 'hang' || reply === 'stored-without-reply') return;
   if (reply === 'reset') return void request.socket.destroy();
   response.writeHead(reply);
   response.end();

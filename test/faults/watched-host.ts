@@ -1,8 +1,8 @@
-/** The local Lambda host, and what was seen of it since it was last told to forget. */
+/** The local Lambda host, with what has been observed since the last call of `forget`. */
 import { LambdaHost } from '../../local/lambda/lambda-host';
 import type { LambdaHostOptions } from '../../local/lambda/lambda-host-options';
 
-/** Lambda waits a minute and then two between the attempts at a failed event; the matrix need not. */
+/** Lambda waits one and then two minutes before it retries a failed event. The matrix does not need to. */
 const RETRY_DELAYS_MS = [200, 200];
 
 export class WatchedHost {
@@ -21,7 +21,7 @@ export class WatchedHost {
     });
   }
 
-  /** Everything that functions wrote. */
+  /** Everything that the functions logged. */
   get log(): string {
     return this.lines.join('\n');
   }

@@ -1,13 +1,12 @@
-/** Bundles a file of `works/` so that each call of the author's code leaves a line in the log. */
+/** Bundles a file from `works/` so that each call of the author's code writes a line to the log. */
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { RAN } from './scenario';
 
-/** Where `works/` lies. */
 const WORKS = join(__dirname, 'works');
 
 /** An ES module that exports the counted `work`, to be resolved from `works/`. */
-export function countedWork(work: string): {
+export function buildCountedWork(work: string): {
   readonly contents: string;
   readonly resolveDir: string;
   readonly loader: 'ts';
@@ -23,5 +22,12 @@ export function countedWork(work: string): {
 
 /** Writes the counted `work` as a CommonJS module. */
 export async function writeWorkModule(work: string, outfile: string): Promise<void> {
-  await build({ stdin: countedWork(work), outfile, bundle: true, platform: 'node', target: 'node20', format: 'cjs' });
+  await build({
+    stdin: buildCountedWork(work),
+    outfile,
+    bundle: true,
+    platform: 'node',
+    target: 'node20',
+    format: 'cjs',
+  });
 }

@@ -1,12 +1,13 @@
 /**
- * The Node.js majors that Lambda offers, as npm packages:
- * https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtimes.html
+ * The major versions of Node.js that Lambda offers, installed as npm packages.
+ *
+ * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtimes.html
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import * as path from 'node:path';
 
-/** By major; pinned, so that every run is of the same Node.js. */
+/** The versions are pinned, so that every run uses the same Node.js. */
 const VERSIONS = { 22: '22.22.3', 24: '24.22.3' } as const;
 
 export type NodeMajor = keyof typeof VERSIONS;
@@ -15,7 +16,7 @@ export const NODE_MAJORS: readonly NodeMajor[] = [22, 24];
 
 const CACHE = path.join(__dirname, '..', '..', 'node_modules', '.cache');
 
-/** Path of the executable; installed at the first call. */
+/** Returns the path of the executable. The first call installs it. */
 export function nodeExecutable(major: NodeMajor): string {
   const version = VERSIONS[major];
   const folder = path.join(CACHE, `node-${version}`);

@@ -1,4 +1,4 @@
-/** Proxies are Node.js' to obey, in the versions that Lambda offers: the PUT runs in a process of each. */
+/** Node.js itself handles proxies, so the PUT runs in a process of each version that Lambda offers. */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
@@ -9,7 +9,7 @@ import { NODE_MAJORS, nodeExecutable } from './node-versions';
 import { listen, startResponseServer, type ResponseServer } from '../fakes/response-server';
 import { aSignedUrl, SIGNATURE } from '../support/requests';
 
-/** The versions are installed once: archives of 50 MB. */
+/** The first run installs the versions, each from an archive of 50 MB. */
 const INSTALL_MS = 300_000;
 
 let server: ResponseServer;
@@ -55,11 +55,14 @@ beforeEach(() => {
   status = 200;
 });
 
+/** Keeps a PUT that bypasses the proxy on this machine. IP addresses need no lookup, so loopback still works. */
+const WITHOUT_DNS = "require('node:dns').lookup = (host, options, done) => done(new Error('no DNS for ' + host));";
+
 /** @returns the status of the PUT, or its error */
-async function putBy(node: string, url: string, env: Readonly<Record<string, string>>): Promise<string> {
+async function putInChildProcess(node: string, url: string, env: Readonly<Record<string, string>>): Promise<string> {
   writeFileSync(
     path.join(folder, 'host.js'),
-    `require('./put.js').put(${JSON.stringify(url)}, { body: '{}', timeoutMs: 5000 }).then(console.log, (error) => console.log(error.message));`,
+    `${WITHOUT_DNS} require('./put.js').put(${JSON.stringify(url)}, { body: '{}', timeoutMs: 5000 }).then(console.log, (error) => console.log(error.message));`,
   );
   const child = spawn(node, ['host.js'], { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
@@ -69,14 +72,16 @@ async function putBy(node: string, url: string, env: Readonly<Record<string, str
   await new Promise((resolve) => child.on('close', resolve));
   return output.trim();
 }
-const S3 = aSignedUrl('https://bucket.s3.eu-west-1.amazonaws.com');
-const CONNECT = { path: 'bucket.s3.eu-west-1.amazonaws.com:443', authorization: undefined, firstByte: 0x16 }; // a TLS handshake
+const HOST = 'bucket.s3.example.invalid';
+const S3 = aSignedUrl(`https://${HOST}`);
+const CONNECT = { path: `${HOST}:443`, authorization: undefined, firstByte: 0x16 }; // a TLS handshake
 
 describe.each(NODE_MAJORS)('Node.js %d', (major) => {
-  const put = async (url: string, env: Readonly<Record<string, string>>) => putBy(nodeExecutable(major), url, env);
+  const put = async (url: string, env: Readonly<Record<string, string>>) =>
+    putInChildProcess(nodeExecutable(major), url, env);
 
   test.each(['HTTPS_PROXY', 'https_proxy'])(
-    '%s: a connection to the host of the URL is opened with CONNECT, and TLS spoken over it',
+    '%s: CONNECT opens a tunnel to the host of the URL, which then carries TLS',
     async (name) => {
       await put(S3, { [name]: `http://${origin}` });
 
@@ -84,33 +89,32 @@ describe.each(NODE_MAJORS)('Node.js %d', (major) => {
     },
   );
 
-  test('the proxy is told its credentials', async () => {
+  test('the proxy receives its credentials', async () => {
     await put(S3, { HTTPS_PROXY: `http://user:p%40ss@${origin}` });
 
     expect(connects).toEqual([{ ...CONNECT, authorization: `Basic ${Buffer.from('user:p@ss').toString('base64')}` }]);
   });
 
-  test.each(['bucket.s3.eu-west-1.amazonaws.com', '.amazonaws.com', '*.amazonaws.com', '*'])(
-    'NO_PROXY=%s leaves the proxy out',
-    async (list) => {
-      await put(S3, { HTTPS_PROXY: `http://${origin}`, NO_PROXY: list });
+  test.each([HOST, '.example.invalid', '*.example.invalid', '*'])('NO_PROXY=%s bypasses the proxy', async (list) => {
+    const error = await put(S3, { HTTPS_PROXY: `http://${origin}`, NO_PROXY: list });
 
-      expect(connects).toEqual([]);
-    },
-  );
-
-  test('HTTP_PROXY is for http URLs only', async () => {
-    await put(S3, { HTTP_PROXY: `http://${origin}` });
-
+    expect(error).toContain(`no DNS for ${HOST}`);
     expect(connects).toEqual([]);
   });
 
-  test('without a proxy the answer goes straight to the host', async () => {
+  test('HTTP_PROXY is for http URLs only', async () => {
+    const error = await put(S3, { HTTP_PROXY: `http://${origin}` });
+
+    expect(error).toContain(`no DNS for ${HOST}`);
+    expect(connects).toEqual([]);
+  });
+
+  test('without a proxy the response goes directly to the host', async () => {
     expect(await put(server.url, {})).toBe('200');
     expect(server.puts).toHaveLength(1);
   });
 
-  test('a proxy that refuses is an error that names its status, and no secret', async () => {
+  test('if the proxy rejects the tunnel, the error includes its status and no secret', async () => {
     status = 407;
 
     const error = await put(S3, { HTTPS_PROXY: `http://${origin}` });

@@ -28,16 +28,16 @@ const look: AwsStateCall = {
 };
 
 /** The properties of a call in a stack of its own. */
-function propertiesOf(props: AwsCallProps): Record<string, any> {
+function synthProperties(props: AwsCallProps): Record<string, any> {
   const stack = aStack();
   new AwsCall(stack, 'Call', props);
   return theOne(stack, props.resourceType ?? 'Custom::AwsCall')[1];
 }
 
-const errorOf = (props: AwsCallProps) => messageOf(() => new AwsCall(aStack(), 'Call', props));
+const captureError = (props: AwsCallProps) => messageOf(() => new AwsCall(aStack(), 'Call', props));
 
 /** The actions and resources that the function is granted for its calls. */
-function rightsIn(stack: Stack): [unknown, unknown][] {
+function listPermissions(stack: Stack): [unknown, unknown][] {
   return Object.values(Template.fromStack(stack).findResources('AWS::IAM::ManagedPolicy'))
     .flatMap(({ Properties }) => Properties.PolicyDocument.Statement)
     .filter(({ Action }) => Action !== 'cloudformation:DescribeStacks')
@@ -56,7 +56,7 @@ test('the function may read the status of its own stack, and of no other', () =>
 
 describe('a secret output', () => {
   const secret = { outputs: { ARN: OutputType.STRING }, secretOutputs: ['ARN'] };
-  const warningsOf = (props: AwsCallProps): string => {
+  const listWarnings = (props: AwsCallProps): string => {
     const stack = aStack();
     new AwsCall(stack, 'Call', props);
     return JSON.stringify(Annotations.fromStack(stack).findWarning('*', Match.anyValue()));
@@ -69,14 +69,14 @@ describe('a secret output', () => {
   });
 
   test('that onRead returns after a wait gets a warning', () => {
-    expect(warningsOf({ onCreate: { ...rotate, waitFor: look }, onRead: look, ...secret })).toContain(
+    expect(listWarnings({ onCreate: { ...rotate, waitFor: look }, onRead: look, ...secret })).toContain(
       'secretInExecution',
     );
   });
 
   test('that is not declared as one gets a warning', () => {
     const onCreate = { service: 'IAM', action: 'createAccessKey', resources: ['*'] };
-    expect(warningsOf({ onCreate, outputs: { 'AccessKey.SecretAccessKey': OutputType.STRING } })).toContain(
+    expect(listWarnings({ onCreate, outputs: { 'AccessKey.SecretAccessKey': OutputType.STRING } })).toContain(
       'unmaskedOutput',
     );
   });
@@ -99,7 +99,7 @@ test.each([
   ['secrets-manager', 'RotateSecret'],
   ['@aws-sdk/client-secrets-manager', 'RotateSecretCommand'],
 ])('the template names a service and an action as the SDK does, however they are written: %s %s', (service, action) => {
-  expect(propertiesOf({ onCreate: { ...rotate, service, action } }).create).toEqual({
+  expect(synthProperties({ onCreate: { ...rotate, service, action } }).create).toEqual({
     service: 'secrets-manager',
     action: 'RotateSecret',
     parameters: { SecretId: 'db' },
@@ -107,7 +107,7 @@ test.each([
 });
 
 test('old names of services and actions that end in "Command" are known', () => {
-  const { create, update } = propertiesOf({
+  const { create, update } = synthProperties({
     onCreate: { service: 'StepFunctions', action: 'startExecution', resources: ['*'] },
     onUpdate: { service: 'SSM', action: 'sendCommand', resources: ['*'] },
   });
@@ -121,7 +121,7 @@ test('old names of services and actions that end in "Command" are known', () => 
 test('parameters keep their types, and may hold tokens and references', () => {
   const references = { Id: new PhysicalResourceIdReference(), Token: AwsCall.IDEMPOTENCY_TOKEN };
   const parameters = { Days: 30, Enabled: false, Where: Aws.REGION, ...references };
-  const { update, PropertyTypes } = propertiesOf({
+  const { update, PropertyTypes } = synthProperties({
     onUpdate: { service: 'SSM', action: 'x', parameters, resources: ['*'] },
   });
 
@@ -135,11 +135,13 @@ test('parameters keep their types, and may hold tokens and references', () => {
   expect(JSON.parse(PropertyTypes)).toEqual({ update: { parameters: { Days: 0, Enabled: false } } });
 });
 
-test('another id, or another value of a parameter that cannot be changed, makes another thing', () => {
-  expect(propertiesOf({ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of('db') } }).thing).toBe('db');
-  expect(propertiesOf({ onCreate: rotate, replaceOn: ['SecretId'] }).thing).toEqual({ SecretId: 'db' });
+test('a new ID, or a new value of an immutable parameter, replaces the thing', () => {
+  expect(synthProperties({ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.of('db') } }).thing).toBe(
+    'db',
+  );
+  expect(synthProperties({ onCreate: rotate, replaceOn: ['SecretId'] }).thing).toEqual({ SecretId: 'db' });
   expect(
-    propertiesOf({ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.fromResponse('ARN') } }).thing,
+    synthProperties({ onCreate: { ...rotate, physicalResourceId: PhysicalResourceId.fromResponse('ARN') } }).thing,
   ).toBeUndefined();
 });
 
@@ -151,7 +153,7 @@ test('the function may send exactly these calls, for these ARNs', () => {
     resources: ['arn:db'],
   });
 
-  expect(rightsIn(stack)).toEqual(
+  expect(listPermissions(stack)).toEqual(
     expect.arrayContaining([
       ['secretsmanager:RotateSecret', 'arn:db'],
       ['secretsmanager:DescribeSecret', '*'],
@@ -195,7 +197,7 @@ describe('a call whose IAM actions are unknown', () => {
   const statement = new iam.PolicyStatement({ actions: ['tomorrow:Start'], resources: ['*'] });
 
   test('is an error', () => {
-    expect(messageOf(() => propertiesOf({ onCreate: { ...onCreate, service: 'SecretManager' } }))).toContain(
+    expect(messageOf(() => synthProperties({ onCreate: { ...onCreate, service: 'SecretManager' } }))).toContain(
       'onCreate requires iamActions, because the IAM actions of secretmanager:Start are unknown. Look them up in the AWS Service Authorization Reference. Did you mean secrets-manager?',
     );
   });
@@ -220,7 +222,7 @@ describe('a call whose IAM actions are unknown', () => {
   ])('takes its permission from %s', (_name, declare) => {
     const stack = aStack();
     declare(stack);
-    expect(rightsIn(stack)).toEqual([['tomorrow:Start', '*']]);
+    expect(listPermissions(stack)).toEqual([['tomorrow:Start', '*']]);
   });
 });
 
@@ -363,20 +365,20 @@ describe('it is an error', () => {
       'rerunOn requires onUpdate or onRead, because onCreate runs only once.',
     ],
   ])('%s', (_name, props, message) => {
-    expect(errorOf(props)).toBe(`Stack/Call: ${message}`);
+    expect(captureError(props)).toBe(`Stack/Call: ${message}`);
   });
 
-  test.each([{ onRead: look }, { onCreate: rotate }])('to show a secret output (%#)', (calls) => {
+  test.each([{ onRead: look }, { onCreate: rotate }])('to expose a secret output (%#)', (calls) => {
     const stack = aStack();
     const call = new AwsCall(stack, 'Call', { ...calls, outputs: { ARN: OutputType.STRING }, secretOutputs: ['ARN'] });
     stack.exportValue(call.getAttString('ARN'), { name: 'Arn' });
 
-    expect(messageOf(() => Template.fromStack(stack))).toContain('output "ARN" is secret, but the export');
+    expect(messageOf(() => Template.fromStack(stack))).toMatch(/"ARN".* export /);
   });
 });
 
 test('the timeout is that of the whole request', () => {
-  expect(propertiesOf({ onCreate: rotate })).toMatchObject({ ServiceTimeout: 3600 });
+  expect(synthProperties({ onCreate: rotate })).toMatchObject({ ServiceTimeout: 3600 });
   const timeout = Duration.minutes(2);
-  expect(propertiesOf({ onCreate: rotate, timeout })).toMatchObject({ ServiceTimeout: 120 });
+  expect(synthProperties({ onCreate: rotate, timeout })).toMatchObject({ ServiceTimeout: 120 });
 });

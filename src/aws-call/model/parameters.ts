@@ -56,11 +56,11 @@ const FIRST_MILLISECONDS = 1e11;
 
 /** Each `convert` returns undefined for a value that does not fit. */
 const SCALARS = {
-  string: { expected: 'a string', convert: toText },
+  string: { expected: 'a string', convert: stringifyScalar },
   number: { expected: 'a number', convert: toNumber },
   boolean: {
     expected: 'true or false',
-    convert: (value: unknown) => [true, false].find((one) => toText(value) === String(one)),
+    convert: (value: unknown) => [true, false].find((one) => stringifyScalar(value) === String(one)),
   },
   timestamp: {
     expected: 'a timestamp, such as 2030-01-02T03:04:05Z',
@@ -68,7 +68,7 @@ const SCALARS = {
       const epoch = toNumber(value);
       const time =
         epoch === undefined
-          ? Date.parse(toText(value) ?? '')
+          ? Date.parse(stringifyScalar(value) ?? '')
           : epoch * (Math.abs(epoch) < FIRST_MILLISECONDS ? 1000 : 1);
       return Number.isNaN(time) ? undefined : new Date(time);
     },
@@ -76,19 +76,19 @@ const SCALARS = {
   blob: {
     expected: 'a string or binary data',
     convert: (value: unknown) => {
-      const text = toText(value);
-      if (text?.startsWith(BINARY_PREFIX)) return Buffer.from(text.slice(BINARY_PREFIX.length), 'base64');
-      return text === undefined ? undefined : Buffer.from(text);
+      const encoded = stringifyScalar(value);
+      if (encoded?.startsWith(BINARY_PREFIX)) return Buffer.from(encoded.slice(BINARY_PREFIX.length), 'base64');
+      return encoded === undefined ? undefined : Buffer.from(encoded);
     },
   },
 };
 
-function toText(value: unknown): string | undefined {
+function stringifyScalar(value: unknown): string | undefined {
   return typeof value === 'object' ? undefined : String(value);
 }
 
 function toNumber(value: unknown): number | undefined {
-  return NUMBER.test(toText(value) ?? '') ? Number(value) : undefined;
+  return NUMBER.test(stringifyScalar(value) ?? '') ? Number(value) : undefined;
 }
 
 /** Leaves out the value itself, because failure reasons are widely readable. */

@@ -58,9 +58,9 @@ function findProblem(call: SentLook & SentCreate): string | undefined {
   return undefined;
 }
 
-function isPattern(text = ''): boolean {
+function isPattern(pattern = ''): boolean {
   try {
-    return Token.isUnresolved(text) || new RegExp(text) instanceof RegExp;
+    return Token.isUnresolved(pattern) || new RegExp(pattern) instanceof RegExp;
   } catch {
     return false;
   }

@@ -1,6 +1,6 @@
 import type { Work } from '../scenario';
 
-/** Ends the process when its answer has been taken, and nobody knows yet. */
+/** Exits after S3 has stored the response, but before the sender knows that. */
 export const work: Work = () => {
   setTimeout(() => process.exit(7), 1_500);
   return { physicalResourceId: 'thing-1', outputs: { Arn: 'arn:aws:thing:1' } };

@@ -2,7 +2,7 @@ import type { Work } from '../scenario';
 
 let calls = 0;
 
-/** Leaves something behind that ends the process as soon as it runs again, in the next request. */
+/** Schedules an exit that happens when the process resumes for the next request. */
 export const work: Work = async () => {
   calls += 1;
   if (calls === 1) setInterval(() => calls > 1 && process.exit(5), 20);

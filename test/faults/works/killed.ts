@@ -1,6 +1,6 @@
 import type { Work } from '../scenario';
 
-/** As the sandbox ends a process. */
+/** Kills the process the way the sandbox does. */
 export const work: Work = async () => {
   process.kill(process.pid, 'SIGKILL');
   return new Promise(() => void setInterval(() => undefined, 1_000));

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import type { Work } from '../scenario';
 
-// As it comes out of a bundler that was told to leave the module out.
+// This is what a bundler emits for a module that is marked as external.
 createRequire(__filename)('no-such-module');
 
 export const work: Work = () => undefined;

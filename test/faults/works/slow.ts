@@ -1,6 +1,6 @@
 import type { Work } from '../scenario';
 
-/** Done at the second look. */
+/** Finishes at the second poll. */
 export const work: Work = ({ pending = 0 }) =>
   pending < 2
     ? { physicalResourceId: 'thing-1', pending: pending + 1 }

@@ -1,6 +1,6 @@
 import type { Work } from '../scenario';
 
-/** Rejects where nobody waits, and never settles. */
+/** Causes an unhandled rejection, and never settles. */
 export const work: Work = async () => {
   void Promise.reject(new Error('no such subnet'));
   return new Promise(() => void setInterval(() => undefined, 1_000));

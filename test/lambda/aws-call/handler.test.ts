@@ -26,7 +26,7 @@ const rotation = {
   },
 };
 
-test('a thing is created, changed, and deleted; an error that counts as done is none', async () => {
+test('a thing is created, updated and deleted, and an ignored error counts as success', async () => {
   const resource = aResource();
 
   succeeded(await resource.create(alias('acme')));
@@ -41,7 +41,7 @@ test('a thing is created, changed, and deleted; an error that counts as done is 
   ]);
 });
 
-test('it waits until a field has the value, at a path that the answer before has told', async () => {
+test('it waits until a field has the value, at a path that depends on the previous response', async () => {
   let looks = 0;
   aws.answer = ({ action }) => {
     if (action === 'RotateSecret') return { VersionId: 'v2' };
@@ -69,7 +69,7 @@ test('a state that means failure fails the resource, and names the call', async 
   expect(reason).toContain('secrets-manager:DescribeSecret reports that OwningService is "failed", expected done');
 });
 
-test('a state that is never reached ends with a reason that names the call, and what it said last', async () => {
+test('a state that is never reached ends with a reason that names the call, and its last value', async () => {
   aws.answer = ({ action }) => (action === 'DescribeSecret' ? { OwningService: 'in-progress' } : {});
   const waitFor = { ...secret('DescribeSecret'), path: 'OwningService', values: ['done'] };
 
@@ -79,7 +79,7 @@ test('a state that is never reached ends with a reason that names the call, and 
   expect(reason).toContain('"state":"in-progress"');
 });
 
-test("one of AWS's own waiters looks once in each poll", async () => {
+test("one of AWS's own waiters checks once in each poll", async () => {
   const states = ['Pending', 'Pending', 'Active'];
   aws.answer = ({ action }) => (/GET .*configuration/.test(action) ? { State: states.shift() } : {});
   const parameters = { FunctionName: 'worker' };
@@ -90,8 +90,8 @@ test("one of AWS's own waiters looks once in each poll", async () => {
   expect(aws.calls).toHaveLength(4);
 });
 
-describe('a call is sent again', () => {
-  /** Answers an error so many times. */
+describe('a call is retried', () => {
+  /** Responds with an error this many times. */
   const failing = (times: number, error: string, message?: string) => () =>
     (times -= 1) >= 0 ? { error, message } : {};
 
@@ -114,7 +114,7 @@ describe('a call is sent again', () => {
     expect(aws.calls).toHaveLength(4);
   });
 
-  test('while a new right settles', async () => {
+  test('while a new permission propagates', async () => {
     aws.answer = failing(5, 'AccessDeniedException');
     succeeded(await aResource().create({ create: secret('RotateSecret') }));
     expect(aws.calls).toHaveLength(6);
@@ -128,7 +128,7 @@ describe('a call is sent again', () => {
     expect(aws.calls).toHaveLength(6);
   });
 
-  test('an update or a deletion for up to an hour, when the service is not ready for it: a rollback may come while the change before is under way', async () => {
+  test('for up to an hour in an update or deletion, because a rollback may arrive while the previous change is in progress', async () => {
     const resource = aResource();
     const props = (Name: string) => ({
       update: {
@@ -144,7 +144,7 @@ describe('a call is sent again', () => {
     expect(aws.calls.length).toBe(32);
   });
 
-  test('but not when something denies it explicitly, or for longer than a right takes to settle', async () => {
+  test('but not after an explicit deny, or for longer than a permission takes to propagate', async () => {
     aws.answer = failing(1, 'AccessDeniedException', 'with an explicit deny in a service control policy');
     const { reason } = await aResource().create({ create: secret('RotateSecret') });
     expect(reason).toContain('secrets-manager:RotateSecret is denied. Check the ARNs in resources');
@@ -156,7 +156,7 @@ describe('a call is sent again', () => {
   });
 });
 
-test('outputs are the declared fields of what finds the thing, after an update as well; an answer may have a megabyte', async () => {
+test('outputs are the declared fields of the read call, also after an update, and its response may be a megabyte long', async () => {
   const read = {
     ...secret('DescribeSecret'),
     outputPaths: ['ARN', 'RotationRules.AutomaticallyAfterDays', 'Tags.0.Value'],
@@ -191,7 +191,7 @@ test('secret outputs are masked', async () => {
   expect(JSON.stringify(created.logs)).not.toContain('hunter2');
 });
 
-test('the id of an answer is used by later calls, also within a text', async () => {
+test('the ID from a response is used by later calls, also inside a string', async () => {
   aws.answer = ({ action }) => (action === 'CreateSecret' ? { ARN: 'arn:db' } : {});
   const resource = aResource();
   const calls = (name: string) => ({
@@ -213,7 +213,7 @@ test('the id of an answer is used by later calls, also within a text', async () 
   ]);
 });
 
-test('a failed update is taken back by the same call with the old parameters', async () => {
+test('a failed update is rolled back by the same call with the old parameters', async () => {
   const resource = aResource();
   succeeded(await resource.create(alias('acme')));
   aws.answer = ({ parameters }) => (parameters.AccountAlias === 'taken' ? { error: 'EntityAlreadyExists' } : {});

@@ -1,4 +1,4 @@
-/** What the function makes of responses: failures in them, waits and outputs. */
+/** How the function interprets responses: embedded failures, waits and outputs. */
 import { aResource, secret, useSimulatedAws } from './support';
 import { succeeded } from '../../../local';
 
@@ -91,7 +91,7 @@ describe('a wait', () => {
       'FAILED',
     ],
     [
-      'with a waiter goes on while the thing is not visible',
+      'with a waiter continues while the thing is not visible',
       { waiter: 'TableExists' },
       [notFound, status('ACTIVE')],
       'SUCCESS',

@@ -1,4 +1,4 @@
-/** The bundle that ships, through the lives of whole stacks. */
+/** The bundle that ships, through the lifecycles of whole stacks. */
 import { setTimeout } from 'node:timers/promises';
 import { App, CfnOutput, CfnResource, Duration, Stack } from 'aws-cdk-lib';
 import {
@@ -57,7 +57,7 @@ function aCloudFormation(first: CloudAssembly, variants: Partial<Variants> = {})
   });
 }
 
-test('a thing is made, waited for, changed, and deleted; its outputs are read', async () => {
+test('a thing is created, waited for, updated and deleted, and its outputs are read', async () => {
   let looks = 0;
   aws.answer = ({ action }) =>
     action === 'DescribeSecret' ? { ARN: 'arn:db', RotationEnabled: (looks += 1) > 2 } : {};
@@ -80,8 +80,8 @@ test('a thing is made, waited for, changed, and deleted; its outputs are read', 
   }
 
   const changes = aws.calls.filter(({ action }) => action !== 'DescribeSecret');
-  const daysOf = ({ parameters }: SimulatedCall) => parameters.RotationRules?.AutomaticallyAfterDays;
-  expect(changes.map((call) => [call.action, daysOf(call)])).toEqual([
+  const readRotationDays = ({ parameters }: SimulatedCall) => parameters.RotationRules?.AutomaticallyAfterDays;
+  expect(changes.map((call) => [call.action, readRotationDays(call)])).toEqual([
     ['RotateSecret', 30],
     ['RotateSecret', 7],
     ['CancelRotateSecret', undefined],
@@ -92,7 +92,7 @@ test.each([
   [true, ['CreateSecret', 'DeleteSecret']],
   [undefined, ['CreateSecret']],
 ])(
-  'when a sibling fails while the thing is waited for, it is deleted only if nobody else can have its name: %s',
+  'when a sibling fails while the thing is waited for, it is deleted only if no other resource can have its name: %s',
   async (deleteUnknown, changes) => {
     aws.answer = () => ({ RotationEnabled: false });
     const waitFor = { ...secret('describeSecret'), path: 'RotationEnabled', values: ['true'] };

@@ -1,0 +1,2 @@
+/** Returns a value that the types do not allow. */
+export const work = () => 'done';

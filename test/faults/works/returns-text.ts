@@ -1,2 +1,0 @@
-/** Returns what no type allows. */
-export const work = () => 'done';

@@ -1,4 +1,4 @@
-/** Texts of `--help` and `--version`. */
+/** The output of `--help` and `--version`. */
 import { createRequire } from 'node:module';
 import { isRecord } from '../json';
 import { CommandName, COMMANDS, OptionDefinition, OptionName, OPTIONS } from './arguments/options';
@@ -6,43 +6,44 @@ import { CommandName, COMMANDS, OptionDefinition, OptionName, OPTIONS } from './
 export const PROGRAM = 'cdk-custom-resource-kit';
 
 const EXIT_CODES = `Exit codes:
-  0  complete
-  1  the stack failed, rolled back or not; the invoked function failed or answered FAILED
-  2  wrong usage, or a file that cannot be used: no resource was touched
+  0  The command succeeded.
+  1  The stack failed, even if it rolled back, or the invoked function failed or responded with FAILED.
+  2  An argument or a file is invalid. No resource was changed.
 `;
 
-/** Widest option with its value, and a gap. */
+/** The width of the longest option with its value, plus a gap. */
 const OPTION_WIDTH = 28;
 
-export function version(): string {
+export function readVersion(): string {
   const manifest: unknown = createRequire(__filename)(`${PROGRAM}/package.json`);
   return isRecord(manifest) ? String(manifest.version) : 'unknown';
 }
 
-function overview(): string {
+function formatOverview(): string {
   const commands = Object.values(COMMANDS)
     .map(({ usage, summary }) => `  ${usage.padEnd(57)}${summary}\n`)
     .join('');
-  return `Runs the stacks of a CDK app on this machine: functions as child processes, custom resources by CloudFormation's rules.\n
+  return `Runs the stacks of a CDK app locally. Functions run as child processes, and custom resources follow
+CloudFormation's rules.\n
 Usage: npx ${PROGRAM} <command>\n
-Commands; <cdk.out> is the folder that cdk synth writes:
+Commands (<cdk.out> is the folder that cdk synth writes):
 ${commands}
-npx ${PROGRAM} <command> --help shows the options of a command, --version the version of this package.\n
+Run npx ${PROGRAM} <command> --help for a command's options, or --version for the version.\n
 ${EXIT_CODES}`;
 }
 
-export function helpText(command?: CommandName): string {
-  if (command === undefined) return overview();
+export function formatHelp(command?: CommandName): string {
+  if (command === undefined) return formatOverview();
   const { usage, summary, options } = COMMANDS[command];
   return `Usage: npx ${PROGRAM} ${usage} [options]\n
-${summary.charAt(0).toUpperCase()}${summary.slice(1)}.\n
+${summary}\n
 Options:
-${options.map(optionHelp).join('')}
+${options.map(formatOption).join('')}
 ${EXIT_CODES}`;
 }
 
-function optionHelp(name: OptionName): string {
-  const { value, text }: OptionDefinition = OPTIONS[name];
+function formatOption(name: OptionName): string {
+  const { value, help }: OptionDefinition = OPTIONS[name];
   const head = `--${name}${value === undefined ? '' : ` ${value}`}`;
-  return text.map((line, index) => `  ${(index === 0 ? head : '').padEnd(OPTION_WIDTH)}${line}\n`).join('');
+  return help.map((line, index) => `  ${(index === 0 ? head : '').padEnd(OPTION_WIDTH)}${line}\n`).join('');
 }

@@ -1,24 +1,24 @@
-/** From the command line to an exit code. */
+/** Runs a command line and returns its exit code. */
 import { CommandLine, parseCommandLine } from './arguments/command-line';
 import { invoke } from './commands/invoke';
 import { list } from './commands/list';
 import { runOperation } from './commands/run-operation';
-import { helpText, PROGRAM, version } from './help';
+import { formatHelp, PROGRAM, readVersion } from './help';
 import { mask } from './output/mask';
 import { Io } from './output/screen';
 import { ExitCode, UsageError } from './usage-error';
 import { refuseOldNode } from '../../lambda/shared/refuse-old-node';
 import { messageOf, unreachable } from '../json';
 
-/** @param words what follows the program's name */
-export async function run(words: readonly string[], io: Io): Promise<ExitCode> {
+/** @param args the arguments after the program's name */
+export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
   try {
     refuseOldNode();
-    return await execute(parseCommandLine(words), io);
+    return await execute(parseCommandLine(args), io);
   } catch (error) {
     const hint =
       error instanceof UsageError
-        ? `see npx ${PROGRAM} ${error.command === undefined ? '' : `${error.command} `}--help\n`
+        ? `For usage, run npx ${PROGRAM} ${error.command === undefined ? '' : `${error.command} `}--help\n`
         : '';
     io.stderr.write(mask(`${PROGRAM}: ${messageOf(error)}\n${hint}`));
     return ExitCode.USAGE;
@@ -40,9 +40,9 @@ async function execute(line: CommandLine, io: Io): Promise<ExitCode> {
     case 'invoke':
       return invoke(line, io);
     case 'help':
-      return print(helpText(line.of), io);
+      return print(formatHelp(line.of), io);
     case 'version':
-      return print(`${version()}\n`, io);
+      return print(`${readVersion()}\n`, io);
     default:
       return unreachable(line);
   }

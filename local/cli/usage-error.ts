@@ -1,8 +1,8 @@
 import { CommandName } from './arguments/options';
 
-/** The command line is wrong, or names something that cannot be used. */
+/** An argument is invalid, or names a file or stack that cannot be used. */
 export class UsageError extends Error {
-  /** @param command whose help shows what is allowed */
+  /** @param command the command whose help the error refers to */
   constructor(
     message: string,
     public readonly command?: CommandName,
@@ -12,15 +12,15 @@ export class UsageError extends Error {
   }
 }
 
-/** What the process tells a CI job. */
+/** The exit codes of the CLI. */
 export const ExitCode = {
-  /** The operation is complete; for `invoke`: the function did what it was asked. */
+  /** The operation succeeded. For `invoke`, the function succeeded. */
   COMPLETE: 0,
-  /** The stack failed, rolled back or not; for `invoke`: the function failed, or answered `FAILED`. */
+  /** The stack failed, even if it rolled back. For `invoke`, the function failed or responded with `FAILED`. */
   FAILED: 1,
-  /** Wrong usage, or a file that cannot be used: no resource was touched. */
+  /** An argument or a file is invalid. No resource was changed. */
   USAGE: 2,
-  /** Ctrl+C, as shells report it. */
+  /** The user pressed Ctrl+C. Shells report the same code. */
   INTERRUPTED: 130,
 } as const;
 

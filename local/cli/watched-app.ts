@@ -7,20 +7,20 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Operation } from './arguments/command-line';
 import { Io } from './output/screen';
 
-/** Files are looked at this often, because containers and network drives send no notice of changes. */
-const LOOK_MS = 500;
+/** How often files are polled. Containers and network drives do not send change notifications. */
+const POLL_INTERVAL_MS = 500;
 
 const STDERR = 2;
 
-/** Files, with the time of their last change. */
+/** Modification times, by path. */
 type Times = ReadonlyMap<string, number>;
 
 export class WatchedApp {
   private readonly assembly: string;
-  /** What this command itself writes. */
+  /** The paths that this command writes. */
   private readonly ignored: ReadonlySet<string>;
   private times: Times;
-  /** What the app writes when it is synthesized, such as compiled code. */
+  /** The files that the app writes during synthesis, such as compiled code. */
   private generated: readonly string[] | undefined;
 
   constructor(
@@ -30,13 +30,13 @@ export class WatchedApp {
     this.assembly = assembly;
     const written = [assembly, state, `${state}.code`, `${state}.lock`, report];
     this.ignored = new Set(written.map((path) => resolve(path)));
-    this.times = this.timesIn(process.cwd());
+    this.times = this.readTimes(process.cwd());
   }
 
-  /** Resolves when a file has changed and the app was synthesized without an error. */
+  /** Resolves when a file has changed and the app has been synthesized successfully. */
   async nextSynthesis(): Promise<void> {
     do {
-      this.io.stderr.write('\nwaiting for a change of the app; Ctrl+C ends\n');
+      this.io.stderr.write('\nWatching for changes. Press Ctrl+C to stop.\n');
       const file = await this.nextChange();
       this.io.stderr.write(`${relative(process.cwd(), file)} changed\n\n`);
     } while (!(await this.synthesize()));
@@ -45,20 +45,24 @@ export class WatchedApp {
   private async nextChange(): Promise<string> {
     for (;;) {
       const before = this.times;
-      this.times = this.timesIn(process.cwd());
-      const [changed] = changesBetween(before, this.times);
+      this.times = this.readTimes(process.cwd());
+      const [changed] = listChanges(before, this.times);
       if (changed !== undefined) return changed;
-      await delay(LOOK_MS);
+      await delay(POLL_INTERVAL_MS);
     }
   }
 
-  /** @returns whether it went well; compilers tell their errors on the standard output */
+  /**
+   * Runs `cdk synth`. Its standard output is shown too, because compilers print their errors there.
+   *
+   * @returns whether it succeeded
+   */
   async synthesize(): Promise<boolean> {
-    const words = ['cdk', 'synth', '--quiet', '--output', this.assembly];
-    const [code] = await once(spawn('npx', words, { stdio: ['ignore', STDERR, STDERR] }), 'close');
-    const now = this.timesIn(process.cwd());
-    // A file that is saved during a later synthesis still counts as changed; what the app writes does not.
-    this.generated ??= changesBetween(this.times, now);
+    const args = ['cdk', 'synth', '--quiet', '--output', this.assembly];
+    const [code] = await once(spawn('npx', args, { stdio: ['ignore', STDERR, STDERR] }), 'close');
+    const now = this.readTimes(process.cwd());
+    // A file that is saved during a later synthesis still counts as changed, unless the app itself writes it.
+    this.generated ??= listChanges(this.times, now);
     this.times = new Map([
       ...this.times,
       ...this.generated.map((file): [string, number] => [file, now.get(file) ?? 0]),
@@ -66,19 +70,19 @@ export class WatchedApp {
     return code === 0;
   }
 
-  /** Without dependencies and hidden files. */
-  private timesIn(folder: string): Times {
+  /** Skips `node_modules` and hidden files. */
+  private readTimes(folder: string): Times {
     const files = readdirSync(folder, { withFileTypes: true }).flatMap((entry): [string, number][] => {
       const path = join(folder, entry.name);
       if (entry.name === 'node_modules' || entry.name.startsWith('.') || this.ignored.has(path)) return [];
-      if (entry.isDirectory()) return [...this.timesIn(path)];
+      if (entry.isDirectory()) return [...this.readTimes(path)];
       return [[path, statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0]];
     });
     return new Map(files);
   }
 }
 
-function changesBetween(before: Times, after: Times): string[] {
+function listChanges(before: Times, after: Times): string[] {
   const files = new Set([...before.keys(), ...after.keys()]);
   return [...files].filter((file) => (before.get(file) ?? 0) !== (after.get(file) ?? 0));
 }

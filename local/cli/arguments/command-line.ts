@@ -1,18 +1,18 @@
-/** What the user asks for. */
+/** Parses the command line into a typed command. */
 import * as check from './check-values';
 import { CommandName, COMMANDS, isCommandName } from './options';
 import { ReadOptions, readOptions } from './read-options';
 import { unreachable } from '../../json';
 import { UsageError } from '../usage-error';
 
-/** What every command takes that works on stacks. */
-export type StackCommand = ReturnType<typeof stackCommand>;
-export type Operation = ReturnType<typeof operation>;
+/** The arguments that all commands on stacks share. */
+export type StackCommand = ReturnType<typeof parseStackCommand>;
+export type Operation = ReturnType<typeof parseOperation>;
 export type OperationCommand = ReturnType<
-  typeof deployment | typeof destruction | typeof rollingBack | typeof continuation
+  typeof parseDeploy | typeof parseDestroy | typeof parseRollback | typeof parseContinueUpdateRollback
 >;
-export type ListCommand = ReturnType<typeof listing>;
-export type InvokeCommand = ReturnType<typeof invocation>;
+export type ListCommand = ReturnType<typeof parseList>;
+export type InvokeCommand = ReturnType<typeof parseInvoke>;
 
 export type CommandLine =
   | OperationCommand
@@ -21,120 +21,123 @@ export type CommandLine =
   | { readonly command: 'help'; readonly of?: CommandName }
   | { readonly command: 'version' };
 
-/** @param words what follows the program's name @throws UsageError */
-export function parseCommandLine([name, ...words]: readonly string[]): CommandLine {
+/**
+ * @param words the arguments after the program's name
+ * @throws UsageError if the arguments are invalid
+ */
+export function parseCommandLine([name, ...args]: readonly string[]): CommandLine {
   if (name === '--help' || name === '-h' || name === 'help') return { command: 'help' };
   if (name === '--version') return { command: 'version' };
   if (name === undefined || !isCommandName(name)) {
-    throw new UsageError(
-      `expected a command of ${Object.keys(COMMANDS).join(', ')}, got ${name === undefined ? 'nothing' : JSON.stringify(name)}`,
-    );
+    const problem = name === undefined ? 'A command is required' : `Unknown command ${JSON.stringify(name)}`;
+    throw new UsageError(`${problem}. Use one of: ${Object.keys(COMMANDS).join(', ')}.`);
   }
-  const options = readOptions(name, words);
+  const options = readOptions(name, args);
   if (options.has('help')) return { command: 'help', of: name };
   switch (name) {
     case 'deploy':
-      return deployment(options);
+      return parseDeploy(options);
     case 'destroy':
-      return destruction(options);
+      return parseDestroy(options);
     case 'rollback':
-      return rollingBack(options);
+      return parseRollback(options);
     case 'continue-update-rollback':
-      return continuation(options);
+      return parseContinueUpdateRollback(options);
     case 'list':
-      return listing(options);
+      return parseList(options);
     case 'invoke':
-      return invocation(options);
+      return parseInvoke(options);
     default:
       return unreachable(name);
   }
 }
 
-function operation(options: ReadOptions) {
-  const { settings, ...command } = stackCommand(options);
+function parseOperation(options: ReadOptions) {
+  const { settings, ...command } = parseStackCommand(options);
   return {
     ...command,
     settings: {
       ...settings,
-      emulator: options.text('endpoint'),
+      emulator: options.value('endpoint'),
       strict: options.has('strict'),
-      longestWaitSeconds: check.timeout(options.text('timeout')),
+      longestWaitSeconds: check.timeout(options.value('timeout')),
     },
     stack: options.positionals[1],
     verbose: options.has('verbose'),
     logs: options.has('logs'),
-    report: check.report(options.text('report')),
+    report: check.report(options.value('report')),
   };
 }
 
-function deployment(options: ReadOptions) {
-  const { settings, ...common } = operation(options);
+function parseDeploy(options: ReadOptions) {
+  const { settings, ...common } = parseOperation(options);
   const watch = options.has('watch');
-  const parameters = check.parameters(options.texts('parameters'));
+  const parameters = check.parameters(options.values('parameters'));
   const command = 'deploy' as const;
   const rollback = !options.has('no-rollback');
   const all = { ...settings, updateUnchanged: watch };
   return { command, ...common, settings: all, parameters, watch, rollback };
 }
 
-function destruction(options: ReadOptions) {
+function parseDestroy(options: ReadOptions) {
   const command = 'destroy' as const;
-  const retainResources = check.logicalIds('retain-resources', options.texts('retain-resources'));
+  const retainResources = check.checkLogicalIds('retain-resources', options.values('retain-resources'));
   if (retainResources.length > 0 && !options.has('state')) {
-    throw new UsageError('--retain-resources: needs --state, the file of a deletion that failed', command);
+    throw new UsageError('--retain-resources requires --state. Pass the state file of the failed deletion.', command);
   }
-  return { command, ...operation(options), retainResources };
+  return { command, ...parseOperation(options), retainResources };
 }
 
-function rollingBack(options: ReadOptions) {
-  return { command: 'rollback' as const, ...operation(options) };
+function parseRollback(options: ReadOptions) {
+  return { command: 'rollback' as const, ...parseOperation(options) };
 }
 
-function continuation(options: ReadOptions) {
+function parseContinueUpdateRollback(options: ReadOptions) {
   const command = 'continue-update-rollback' as const;
   if (!options.has('state'))
-    throw new UsageError('--state: missing; give the file of the update whose rollback failed', command);
-  const resourcesToSkip = check.logicalIds('resources-to-skip', options.texts('resources-to-skip'));
-  return { command, ...operation(options), resourcesToSkip };
+    throw new UsageError('--state is required. Pass the state file of the update whose rollback failed.', command);
+  const resourcesToSkip = check.checkLogicalIds('resources-to-skip', options.values('resources-to-skip'));
+  return { command, ...parseOperation(options), resourcesToSkip };
 }
 
-function listing(options: ReadOptions) {
+function parseList(options: ReadOptions) {
   const command = 'list' as const;
-  const state = options.text('state');
-  if (state === undefined) throw new UsageError('--state: missing; give the file that deploy wrote', command);
+  const state = options.value('state');
+  if (state === undefined)
+    throw new UsageError('--state is required. Pass the file that deploy --state wrote.', command);
   return { command, state, json: options.has('json') };
 }
 
-function invocation(options: ReadOptions) {
+function parseInvoke(options: ReadOptions) {
   const command = 'invoke' as const;
-  const event = options.text('event');
+  const event = options.value('event');
   if (event === undefined) {
+    throw new UsageError('--event is required. Pass a JSON file, or - to read standard input.', command);
+  }
+  if (options.has('state') && options.has('parameters')) {
     throw new UsageError(
-      '--event: missing; give a file that holds the event as JSON, or - for the standard input',
+      '--parameters conflicts with --state, whose stack already has parameters. Pass only one of them.',
       command,
     );
   }
-  if (options.has('state') && options.has('parameters')) {
-    throw new UsageError('--parameters: the stack in --state has its own, give one of the two options', command);
-  }
   const [, stack = '', logicalId = ''] = options.positionals;
-  const parameters = check.parameters(options.texts('parameters'));
-  return { command, ...stackCommand(options), stack, logicalId, event, parameters };
+  const parameters = check.parameters(options.values('parameters'));
+  return { command, ...parseStackCommand(options), stack, logicalId, event, parameters };
 }
 
-function stackCommand(options: ReadOptions) {
+function parseStackCommand(options: ReadOptions) {
   const [assembly = ''] = options.positionals;
   return {
     assembly,
-    state: check.fileToWrite('state', options.text('state')),
+    state: check.fileToWrite('state', options.value('state')),
     json: options.has('json'),
     settings: {
-      region: check.region(options.text('region')),
-      accountId: check.account(options.text('account')),
+      region: check.region(options.value('region')),
+      accountId: check.account(options.value('account')),
       lambda: {
-        environment: check.environment(options.texts('env'), options.text('endpoint')),
-        node: check.executable('node', options.text('node')),
-        python: check.executable('python', options.text('python')),
+        environment: check.environment(options.values('env'), options.value('endpoint')),
+        node: check.executable('node', options.value('node')),
+        python: check.executable('python', options.value('python')),
       },
     },
   };

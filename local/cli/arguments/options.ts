@@ -1,18 +1,20 @@
-/** Every command and option, once: what is parsed is what the help shows. */
+/** Defines every command and option. The parser and the help both read these definitions. */
 export type CommandName = 'deploy' | 'destroy' | 'rollback' | 'continue-update-rollback' | 'list' | 'invoke';
 
 export interface OptionDefinition {
-  /** What stands for the value in the help; absent = the option takes none. */
+  /** The placeholder for the option's value in the help. It is absent if the option takes no value. */
   readonly value?: string;
   readonly repeatable?: true;
-  /** Takes every word up to the next option, as lists do in the AWS CLI; repeatable, too. */
+  /**
+   * Whether the option takes every argument up to the next option, as lists do in the AWS CLI. It is then repeatable.
+   */
   readonly list?: true;
-  /** Lines of the help. */
-  readonly text: readonly string[];
+  /** The lines of the option's description in the help. */
+  readonly help: readonly string[];
 }
 
 export interface CommandDefinition {
-  /** With its positionals, `<required>` and `[optional]`: so many are taken. */
+  /** The usage line. Its `<required>` and `[optional]` placeholders determine how many arguments are accepted. */
   readonly usage: string;
   readonly summary: string;
   readonly options: readonly OptionName[];
@@ -21,102 +23,102 @@ export interface CommandDefinition {
 export const OPTIONS = {
   state: {
     value: 'FILE',
-    text: ['where stacks are kept from one command to the next; without it a stack lives', 'as long as the command'],
+    help: ['Keep stacks in this file between commands. Without it, a stack is forgotten', 'when the command exits.'],
   },
   endpoint: {
     value: 'URL',
-    text: [
-      'emulator of AWS, such as http://localhost:4566: makes other resources, and is',
-      'called by functions; without it their calls of AWS fail at once',
+    help: [
+      'Use an AWS emulator, such as http://localhost:4566, for other resources and',
+      "for the functions' calls. Without it, their calls to AWS fail immediately.",
     ],
   },
   env: {
     value: 'NAME=VALUE',
     repeatable: true,
-    text: ['one more environment variable of every function, over its own; repeatable'],
+    help: ['Set or override an environment variable in every function. Repeatable.'],
   },
-  parameters: { value: 'NAME=VALUE', repeatable: true, text: ['value of a parameter of the template; repeatable'] },
-  region: { value: 'NAME', text: ["region of the stack; default: the stack's own, else us-east-1"] },
-  account: { value: 'ID', text: ["account of the stack, 12 digits; default: the stack's own, else 123456789012"] },
-  node: { value: 'PATH', text: ['Node.js that runs functions; default: the one that runs this command'] },
+  parameters: { value: 'NAME=VALUE', repeatable: true, help: ['Set a template parameter. Repeatable.'] },
+  region: { value: 'NAME', help: ["Deploy to this region. Default: the stack's region, or us-east-1."] },
+  account: { value: 'ID', help: ["Deploy to this 12-digit account. Default: the stack's account, or 123456789012."] },
+  node: { value: 'PATH', help: ['Run functions with this Node.js. Default: the one that runs this command.'] },
   python: {
     value: 'PATH',
-    text: [
-      'Python that runs functions; default: the first of python3.13, as the runtime is',
-      'named, python3 and python',
+    help: [
+      "Run functions with this Python. Default: the runtime's version (such as",
+      'python3.13), then python3, then python.',
     ],
   },
   timeout: {
     value: 'SECONDS',
-    text: [
-      'longest that a custom resource may take to answer, 1 to 3600; default: its',
-      'ServiceTimeout, which is an hour unless it is declared',
+    help: [
+      "Wait at most this long for a custom resource's response, from 1 to 3600.",
+      'Default: its ServiceTimeout, or one hour if it has none.',
     ],
   },
-  strict: { text: ['fail where something cannot be made here and a stand-in would take its place'] },
+  strict: { help: ['Fail if a resource cannot be created locally, instead of using a stand-in.'] },
   'retain-resources': {
     value: 'ID ...',
     list: true,
-    text: ['logical ids of resources that leave the stack without a Delete; after a deletion', 'that failed'],
+    help: ['After a failed deletion, remove these logical IDs from the stack without', 'deleting the resources.'],
   },
   'resources-to-skip': {
     value: 'ID ...',
     list: true,
-    text: [
-      'logical ids of resources whose rollback failed, to be taken for rolled back;',
-      'NestedStackName.ID for one of a nested stack',
+    help: [
+      'Treat these logical IDs as rolled back, although their rollback failed.',
+      'For a resource in a nested stack, write NestedStackName.ID.',
     ],
   },
   'no-rollback': {
-    text: ['after a failure, keep what succeeded, as cdk deploy --no-rollback does'],
+    help: ['After a failure, keep what succeeded, as cdk deploy --no-rollback does.'],
   },
-  watch: { text: ['after each change of the app: synthesize it, deploy it, and call its handlers'] },
-  event: { value: 'FILE', text: ['the event, as JSON; - reads the standard input'] },
-  verbose: { text: ['print every event, not only what became of custom resources and what failed'] },
-  logs: { text: ['print what functions write'] },
-  report: { value: 'FILE', text: ['write what failed, and a timeline, as a page: a file that ends in .html'] },
-  json: { text: ['print one JSON object a line, for programs'] },
-  help: { text: ['show this help'] },
-  version: { text: ['show the version of this package'] },
+  watch: { help: ['After each change to the app, synthesize it, deploy it and run its handlers.'] },
+  event: { value: 'FILE', help: ['Read the event from this JSON file. Use - for standard input.'] },
+  verbose: { help: ['Print every event, not only failures and the results of custom resources.'] },
+  logs: { help: ["Print the functions' logs."] },
+  report: { value: 'FILE', help: ['Write the failures and a timeline to this .html file.'] },
+  json: { help: ['Print one JSON object per line.'] },
+  help: { help: ['Show this help.'] },
+  version: { help: ['Show the version of this package.'] },
 } as const satisfies Readonly<Record<string, OptionDefinition>>;
 
 export type OptionName = keyof typeof OPTIONS;
 
-const EVERYWHERE = ['state', 'endpoint', 'env', 'region', 'account', 'node', 'python'] as const;
+const STACK_OPTIONS = ['state', 'endpoint', 'env', 'region', 'account', 'node', 'python'] as const;
 
-/** Options of the commands that work on a whole stack. */
-const OF_OPERATIONS = [...EVERYWHERE, 'timeout', 'strict', 'verbose', 'logs', 'report', 'json', 'help'] as const;
+/** The options of the commands that operate on a whole stack. */
+const OPERATION_OPTIONS = [...STACK_OPTIONS, 'timeout', 'strict', 'verbose', 'logs', 'report', 'json', 'help'] as const;
 
 export const COMMANDS: Readonly<Record<CommandName, CommandDefinition>> = {
   deploy: {
     usage: 'deploy <cdk.out> [stack]',
-    summary: 'create the stack, or update it; without a name, all stacks',
-    options: ['parameters', 'no-rollback', 'watch', ...OF_OPERATIONS],
+    summary: 'Create or update a stack. Default: all stacks.',
+    options: ['parameters', 'no-rollback', 'watch', ...OPERATION_OPTIONS],
   },
   destroy: {
     usage: 'destroy <cdk.out> [stack] --state FILE',
-    summary: 'delete the stack; without a name, all stacks',
-    options: ['retain-resources', ...OF_OPERATIONS],
+    summary: 'Delete a stack. Default: all stacks.',
+    options: ['retain-resources', ...OPERATION_OPTIONS],
   },
   rollback: {
     usage: 'rollback <cdk.out> [stack] --state FILE',
-    summary: 'roll back a deployment that failed with --no-rollback',
-    options: OF_OPERATIONS,
+    summary: 'Roll back a deployment that failed with --no-rollback.',
+    options: OPERATION_OPTIONS,
   },
   'continue-update-rollback': {
     usage: 'continue-update-rollback <cdk.out> [stack] --state FILE',
-    summary: 'go on with a rollback that failed',
-    options: ['resources-to-skip', ...OF_OPERATIONS],
+    summary: 'Resume a failed rollback.',
+    options: ['resources-to-skip', ...OPERATION_OPTIONS],
   },
   list: {
     usage: 'list --state FILE',
-    summary: 'show the stacks in a state file, and what they hold',
+    summary: 'List the stacks and resources in a state file.',
     options: ['state', 'json', 'help'],
   },
   invoke: {
     usage: 'invoke <cdk.out> <stack> <logical id> --event FILE',
-    summary: 'run one function with an event of yours',
-    options: ['event', 'parameters', ...EVERYWHERE, 'json', 'help'],
+    summary: 'Invoke one function with your own event.',
+    options: ['event', 'parameters', ...STACK_OPTIONS, 'json', 'help'],
   },
 };
 

@@ -1,4 +1,4 @@
-/** From the words of the command line to options and positionals, checked against what the command takes. */
+/** Splits the arguments into options and positionals, and checks them against the command's definition. */
 import { parseArgs } from 'node:util';
 import { CommandName, COMMANDS, OptionDefinition, OptionName, OPTIONS } from './options';
 import { UsageError } from '../usage-error';
@@ -6,9 +6,9 @@ import { UsageError } from '../usage-error';
 export interface ReadOptions {
   readonly positionals: readonly string[];
   has(name: OptionName): boolean;
-  /** The value of an option that may stand once. */
-  text(name: OptionName): string | undefined;
-  texts(name: OptionName): readonly string[];
+  /** Returns the value of an option that is not repeatable. */
+  value(name: OptionName): string | undefined;
+  values(name: OptionName): readonly string[];
 }
 
 /** One option as it was written. */
@@ -24,10 +24,10 @@ const TYPES = {
   help: { type: 'boolean', short: 'h' } as const,
 };
 
-/** @param words what follows the command's name */
-export function readOptions(command: CommandName, words: readonly string[]): ReadOptions {
-  // Not strict: its errors do not say what is allowed.
-  const { tokens } = parseArgs({ args: [...words], options: TYPES, strict: false, tokens: true });
+/** @param args the arguments after the command's name */
+export function readOptions(command: CommandName, args: readonly string[]): ReadOptions {
+  // Strict mode is off, because its errors do not list the allowed options.
+  const { tokens } = parseArgs({ args: [...args], options: TYPES, strict: false, tokens: true });
   const values = new Map<OptionName, readonly string[]>();
   const positionals: string[] = [];
   let list: OptionName | undefined;
@@ -39,55 +39,54 @@ export function readOptions(command: CommandName, words: readonly string[]): Rea
     }
     list = undefined;
     if (token.kind !== 'option') continue;
-    const name = checkedName(command, token);
+    const name = checkName(command, token);
     const { list: isList, repeatable }: OptionDefinition = OPTIONS[name];
     const before = values.get(name) ?? [];
     const isTwice = before.length > 0 && !repeatable && !isList;
-    if (isTwice) throw new UsageError(`--${name}: given twice, give it once`, command);
-    values.set(name, [...before, checkedValue(command, name, token)]);
+    if (isTwice) throw new UsageError(`--${name} appears twice. Pass it only once.`, command);
+    values.set(name, [...before, checkValue(command, name, token)]);
     if (isList) list = name;
   }
-  // Who asks for help need not know yet what else there must be.
+  // A request for help does not need the required arguments.
   if (!values.has('help')) checkPositionals(command, positionals);
   return {
     positionals,
     has: (name) => values.has(name),
-    text: (name) => values.get(name)?.[0],
-    texts: (name) => values.get(name) ?? [],
+    value: (name) => values.get(name)?.[0],
+    values: (name) => values.get(name) ?? [],
   };
 }
 
-function checkedName(command: CommandName, { name, rawName }: OptionToken): OptionName {
+function checkName(command: CommandName, { name, rawName }: OptionToken): OptionName {
   const { options } = COMMANDS[command];
   const found = options.find((option) => option === name);
   if (found !== undefined) return found;
   const known = options.map((option) => `--${option}`).join(', ');
-  throw new UsageError(`unknown option "${rawName}"; ${command} takes ${known}`, command);
+  throw new UsageError(`Unknown option "${rawName}". The options of ${command} are: ${known}.`, command);
 }
 
-function checkedValue(command: CommandName, name: OptionName, { value, inlineValue }: OptionToken): string {
+function checkValue(command: CommandName, name: OptionName, { value, inlineValue }: OptionToken): string {
   const { value: wanted }: OptionDefinition = OPTIONS[name];
-  const got = value === undefined ? 'nothing' : JSON.stringify(value);
+  const got = value === undefined ? '' : ` Got ${JSON.stringify(value)}.`;
   if (wanted === undefined) {
-    if (value !== undefined) throw new UsageError(`--${name}: takes no value, got ${got}`, command);
+    if (value !== undefined) throw new UsageError(`--${name} does not take a value.${got}`, command);
     return '';
   }
-  // "--region --json" forgot the region; a value that starts like an option can follow "=".
+  // In "--region --json", the region is missing. A value that starts with "--" can be passed after "=".
   if (value === undefined || value === '' || (inlineValue !== true && value.startsWith('--'))) {
-    throw new UsageError(`--${name}: expected a value, got ${got}; write --${name} ${wanted}`, command);
+    throw new UsageError(`--${name} requires a value, as in "--${name} ${wanted}".${got}`, command);
   }
   return value;
 }
 
 function checkPositionals(command: CommandName, given: readonly string[]): void {
   const { usage } = COMMANDS[command];
-  const least = usage.split('<').length - 1;
-  const most = usage.split(/[<[]/).length - 1;
+  const min = usage.split('<').length - 1;
+  const max = usage.split(/[<[]/).length - 1;
   const excess = given
-    .slice(most)
+    .slice(max)
     .map((word) => JSON.stringify(word))
     .join(', ');
-  if (excess !== '') throw new UsageError(`expected ${usage}, got one too many: ${excess}`, command);
-  const got = given.length === 0 ? 'no arguments' : given.join(' ');
-  if (given.length < least) throw new UsageError(`expected ${usage}, got ${got}`, command);
+  if (excess !== '') throw new UsageError(`Too many arguments: ${excess}. Usage: ${usage}`, command);
+  if (given.length < min) throw new UsageError(`An argument is missing. Usage: ${usage}`, command);
 }

@@ -1,21 +1,21 @@
-/** Shows what a state file holds. */
+/** The `list` command, which prints the stacks in a state file. */
 import { describe, StackDescription } from '../../cloudformation/stack/descriptions';
 import { ListCommand } from '../arguments/command-line';
-import { checkStateExists, heldStacks } from '../open-cloudformation';
+import { checkStateExists, listDeployedStacks } from '../open-cloudformation';
 import { Io } from '../output/screen';
 import { ExitCode } from '../usage-error';
 
 export async function list(command: ListCommand, io: Io): Promise<ExitCode> {
   checkStateExists(command);
-  const held = (await heldStacks(command.state)).map(describe);
+  const held = (await listDeployedStacks(command.state)).map(describe);
   for (const stack of held) {
-    io.stdout.write(command.json ? `${JSON.stringify({ record: 'stack', ...stack })}\n` : textOf(stack));
+    io.stdout.write(command.json ? `${JSON.stringify({ record: 'stack', ...stack })}\n` : formatStack(stack));
   }
-  if (held.length === 0 && !command.json) io.stdout.write('no stacks\n');
+  if (held.length === 0 && !command.json) io.stdout.write('The state file has no stacks.\n');
   return ExitCode.COMPLETE;
 }
 
-function textOf({ stackName, status, resources }: StackDescription): string {
+function formatStack({ stackName, status, resources }: StackDescription): string {
   const held = Object.values(resources);
   const rows = held.map(({ logicalId, type, physicalId }) => [logicalId, type, physicalId]);
   const widths = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));

@@ -1,4 +1,4 @@
-/** One operation on a stack: a local CloudFormation, told live, reported, and always closed. */
+/** Runs an operation on stacks: opens a local CloudFormation, prints its events, and always closes it again. */
 import { writeFileSync } from 'node:fs';
 import { AssemblyStack } from '../../cloudformation/assembly/cloud-assembly';
 import { StackEvent } from '../../cloudformation/events/stack-event';
@@ -8,50 +8,57 @@ import { isRecord, jsonOrText, messageOf } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { OperationCommand } from '../arguments/command-line';
-import { checkStateExists, heldStacks, openCloudFormation, stackOf, stacksOf, usable } from '../open-cloudformation';
+import {
+  checkStateExists,
+  listDeployedStacks,
+  openCloudFormation,
+  loadStack,
+  loadStacks,
+  asUsageError,
+} from '../open-cloudformation';
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
 import { renderReport } from '../report/render-report';
 import { ExitCode, UsageError } from '../usage-error';
 import { WatchedApp } from '../watched-app';
 
-/** How often the progress line counts on. */
+/** How often the progress line is updated. */
 const TICK_MS = 1000;
 
 type Work = (cloudFormation: LocalCloudFormation, stackName: string) => Promise<StackResult>;
 
 export async function runOperation(operation: OperationCommand, io: Io, work: Work): Promise<ExitCode> {
   const { command, state } = operation;
-  // Only a deployment can begin without a stack.
+  // Only a deployment can start without an existing stack.
   if (command !== 'deploy') checkStateExists(operation);
   if (state === undefined) {
-    if (command === 'deploy') return runAlone(operation, io, work);
-    throw new UsageError('--state is missing: give the file that deploy --state wrote', command);
+    if (command === 'deploy') return runExclusively(operation, io, work);
+    throw new UsageError('--state is required. Pass the file that deploy --state wrote.', command);
   }
-  const unlock = await usable('--state', () => lockStateFile(state));
+  const unlock = await asUsageError('--state', () => lockStateFile(state));
   try {
-    const code = await runAlone(operation, io, work);
+    const code = await runExclusively(operation, io, work);
     const isForAll = command === 'destroy' && operation.stack === undefined;
-    if (isForAll && code === ExitCode.COMPLETE) await tellWhatStays(state, io);
+    if (isForAll && code === ExitCode.COMPLETE) await warnOfRemainingStacks(state, io);
     return code;
   } finally {
     unlock();
   }
 }
 
-/** Stacks that the app has renamed, or has no more. */
-async function tellWhatStays(state: string, io: Io): Promise<void> {
-  const roots = (await heldStacks(state)).filter(({ parentId }) => parentId === undefined);
+/** Warns of stacks that are in the state file, but were renamed or removed in the app. */
+async function warnOfRemainingStacks(state: string, io: Io): Promise<void> {
+  const roots = (await listDeployedStacks(state)).filter(({ parentId }) => parentId === undefined);
   for (const { stackName } of roots) {
-    io.stderr.write(`${stackName} stays, as the app has no such stack: destroy it by its name\n`);
+    io.stderr.write(`${stackName} was not deleted, because the app no longer has it. Pass its name to destroy.\n`);
   }
 }
 
-async function runAlone(operation: OperationCommand, io: Io, work: Work): Promise<ExitCode> {
+async function runExclusively(operation: OperationCommand, io: Io, work: Work): Promise<ExitCode> {
   const app = operation.command === 'deploy' && operation.watch ? new WatchedApp(operation, io) : undefined;
   if (app !== undefined && !(await app.synthesize())) await app.nextSynthesis();
-  // Before anything is started.
-  await chosenStacks(operation);
+  // Validate the stack's name before anything is started.
+  await selectStacks(operation);
   const screen = new Screen(io.stdout);
   const reporter: Reporter = operation.json ? new JsonReporter(screen) : new TextReporter(screen, operation);
   const events: StackEvent[] = [];
@@ -60,7 +67,7 @@ async function runAlone(operation: OperationCommand, io: Io, work: Work): Promis
     lambda: {
       ...operation.settings.lambda,
       log: (line) => {
-        const shown = operation.logs || !('functionName' in line) ? line : warningIn(line);
+        const shown = operation.logs || !('functionName' in line) ? line : findWarning(line);
         if (shown !== undefined) reporter.log(shown);
       },
     },
@@ -78,8 +85,8 @@ async function runAlone(operation: OperationCommand, io: Io, work: Work): Promis
     if (isWorking && !isInterrupted) {
       isInterrupted = true;
       const rollsBack = operation.command === 'deploy' && operation.rollback;
-      const next = rollsBack ? 'rolling back' : 'stopping after this stack';
-      io.stderr.write(`${next}; press Ctrl+C again to stop at once, whatever is left behind\n`);
+      const next = rollsBack ? 'Rolling back' : 'Stopping after this stack';
+      io.stderr.write(`${next}. Press Ctrl+C again to exit immediately, which may orphan resources.\n`);
       return cloudFormation.cancel();
     }
     if (state !== undefined) await cloudFormation.saveNow(state);
@@ -88,13 +95,13 @@ async function runAlone(operation: OperationCommand, io: Io, work: Work): Promis
   process.on('SIGINT', interrupt);
   try {
     const once = async (): Promise<ExitCode> => {
-      // Each time, since a change of the app may add stacks.
-      for (const { stackName } of await chosenStacks(operation)) {
+      // Select the stacks on every run, because a change to the app may add some.
+      for (const { stackName } of await selectStacks(operation)) {
         isWorking = true;
         const result = await work(cloudFormation, stackName).finally(() => {
           isWorking = false;
         });
-        // Failed or not: a rollback that failed is a state, too.
+        // Save after a failure, too, so that the next command can continue from it.
         if (state !== undefined) await cloudFormation.save(state);
         reporter.result(result);
         if (isInterrupted) return ExitCode.INTERRUPTED;
@@ -104,7 +111,7 @@ async function runAlone(operation: OperationCommand, io: Io, work: Work): Promis
     };
     if (app === undefined) return await once();
     for (;;) {
-      // What CloudFormation would refuse is mended in the app, like everything else.
+      // Keep watching if CloudFormation rejects the deployment. The next change to the app may fix it.
       await once().catch((error: unknown) => io.stderr.write(`${messageOf(error)}\n`));
       if (isInterrupted) return ExitCode.INTERRUPTED;
       await app.nextSynthesis();
@@ -120,20 +127,20 @@ async function runAlone(operation: OperationCommand, io: Io, work: Work): Promis
 
 type Named = Pick<AssemblyStack, 'stackName'>;
 
-/** The stack that is named; without a name all of the app, in the order of the command. */
-async function chosenStacks(operation: OperationCommand): Promise<readonly Named[]> {
+/** Selects the named stack, or else all stacks of the app in the order that the command needs. */
+async function selectStacks(operation: OperationCommand): Promise<readonly Named[]> {
   const { command, assembly, stack, state } = operation;
-  if (command === 'deploy') return stacksOf(assembly, stack);
-  const deployed = stack === undefined || state === undefined ? [] : await heldStacks(state);
+  if (command === 'deploy') return loadStacks(assembly, stack);
+  const deployed = stack === undefined || state === undefined ? [] : await listDeployedStacks(state);
   const named = deployed.filter(({ stackName }) => stackName === stack);
   if (named.length > 0) return named;
-  // Resources can be left behind in one stack only.
+  // --retain-resources applies to a single stack.
   const isForAll = command === 'destroy' && operation.retainResources.length === 0;
-  return isForAll ? [...(await stacksOf(assembly, stack))].reverse() : [await stackOf(assembly, stack)];
+  return isForAll ? [...(await loadStacks(assembly, stack))].reverse() : [await loadStack(assembly, stack)];
 }
 
-/** What a handler warns of, or the runtime around it, as of a thing left behind: shown in any case. */
-function warningIn(line: LogLine): LogLine | undefined {
+/** Extracts a warning of the handler or the runtime from a log line. Warnings are printed even without `--logs`. */
+function findWarning(line: LogLine): LogLine | undefined {
   const entry = jsonOrText(line.message);
   return isRecord(entry) && entry.level === 'warn' ? { ...line, message: String(entry.message) } : undefined;
 }

@@ -1,17 +1,17 @@
-/** Hides signed URLs in the output, because anybody who has one can answer its request. */
+/** Masks signed URLs in the output, because anyone who has one can respond to its request. */
 import { withoutSignedUrls } from '../../../lambda/shared/secrets';
 import { escapeXml } from '../../store/refusal';
 
 export { withoutSignedUrls as mask };
 
-/** The value as one line of JSON, without the signed URLs in its texts. */
-export function maskedJson(value: unknown): string | undefined {
+/** Serializes a value as one line of JSON, with the signed URLs in its strings masked. */
+export function toMaskedJson(value: unknown): string | undefined {
   return JSON.stringify(value, (_, member: unknown) =>
     typeof member === 'string' ? withoutSignedUrls(member) : member,
   );
 }
 
-/** Text as it may stand in contents and attributes of HTML; its secrets are masked. */
-export function escape(text: string): string {
-  return escapeXml(withoutSignedUrls(text)).replaceAll('"', '&quot;').replaceAll("'", '&#39;');
+/** Masks signed URLs, and escapes the string for HTML content and attributes. */
+export function escape(value: string): string {
+  return escapeXml(withoutSignedUrls(value)).replaceAll('"', '&quot;').replaceAll("'", '&#39;');
 }

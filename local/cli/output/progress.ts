@@ -1,27 +1,27 @@
-/** Knows what an operation waits for. */
+/** Tracks the resources that an operation is waiting for. */
 import { HERE, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
 import { PendingWork } from '../../step-functions/step-functions';
 
-/** Shorter waits show no progress: a line that flashes tells nothing. */
+/** Shorter waits show no progress, because the line would only flash. */
 const LONG_MS = 2000;
 
-/** Silence before the first line that stays. Each line doubles it, up to the longest silence. */
+/** How long the output is silent before the first permanent line. Each line doubles this, up to the maximum. */
 const FIRST_SILENCE_MS = 5000;
-const LONGEST_SILENCE_MS = 25_000;
+const MAX_SILENCE_MS = 25_000;
 
-/** For a wait of 15 seconds without any news. */
-const ADVICE = { afterMs: 15_000, text: '; stuck? Ctrl+C, then use --logs --timeout 20' };
+/** Advice that is shown after a wait of 15 seconds without news. */
+const ADVICE = { afterMs: 15_000, message: '. If it is stuck, press Ctrl+C and rerun with --logs --timeout 20.' };
 
 interface Waiting {
   readonly logicalId: string;
   readonly status: StackEvent['status'];
   readonly since: number;
-  /** What was told last: what its function calls pending, or what went wrong. */
+  /** The latest news: the function's `pending` value, or an error. */
   news?: string;
 }
 
 export class Progress {
-  /** What is waited for, by stack and logical id; a map keeps the oldest first. */
+  /** The resources in progress, by stack and logical ID. A map keeps them in order, oldest first. */
   private readonly waiting = new Map<string, Waiting>();
   private silentSince = 0;
   private silenceMs = FIRST_SILENCE_MS;
@@ -42,22 +42,25 @@ export class Progress {
     if (waiting !== undefined) waiting.news = `pending ${JSON.stringify(pending)}`;
   }
 
-  /** Such as `Thing CREATE_IN_PROGRESS for 12 s, pending "restoring" (and 2 more)`; empty = nothing has taken long. */
-  text(now: number): string {
+  /**
+   * Returns a line such as `Thing CREATE_IN_PROGRESS for 12 s, pending "restoring" (and 2 more)`, or an empty string if
+   * nothing has taken long.
+   */
+  formatLine(now: number): string {
     const [oldest, ...others] = [...this.waiting.values()].filter(({ since }) => now - since >= LONG_MS);
     if (oldest === undefined) return '';
-    const advice = now - oldest.since < ADVICE.afterMs ? '' : ADVICE.text;
+    const advice = now - oldest.since < ADVICE.afterMs ? '' : ADVICE.message;
     const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
     const end = oldest.news === undefined ? more + advice : `, ${oldest.news}${more}`;
     return `${oldest.logicalId} ${oldest.status} for ${Math.floor((now - oldest.since) / 1000)} s${end}`;
   }
 
-  /** The same for outputs where a line stays: empty most of the time. */
-  textAfterSilence(now: number): string {
-    const text = this.text(now);
-    if (text === '' || now - this.silentSince < this.silenceMs) return '';
+  /** Returns the same line for output that cannot be overwritten, but only after a silence. Otherwise it is empty. */
+  formatLineAfterSilence(now: number): string {
+    const line = this.formatLine(now);
+    if (line === '' || now - this.silentSince < this.silenceMs) return '';
     this.silentSince = now;
-    this.silenceMs = Math.min(this.silenceMs * 2, LONGEST_SILENCE_MS);
-    return text;
+    this.silenceMs = Math.min(this.silenceMs * 2, MAX_SILENCE_MS);
+    return line;
   }
 }

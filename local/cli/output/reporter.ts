@@ -1,5 +1,5 @@
-/** How an operation is told: lines for people, or JSON lines for programs. */
-import { maskedJson } from './mask';
+/** Prints an operation, as text for people or as JSON lines for programs. */
+import { toMaskedJson } from './mask';
 import { Progress } from './progress';
 import { Screen } from './screen';
 import { stripIdSuffix } from '../../../src/wire';
@@ -16,13 +16,13 @@ export interface Reporter {
   event(event: StackEvent): void;
   log(line: LogLine | HostMessage): void;
   result(result: StackResult): void;
-  /** Called every now and then while an operation runs. */
+  /** Called periodically while an operation runs. */
   tick(now: number): void;
 }
 
 type TextOptions = StackEventPrinterOptions & Readonly<{ logs?: boolean; watch?: boolean; state?: string }>;
 
-/** What became of custom resources, or every event, as the CDK's command line shows them; logs between them, outputs at the end. */
+/** Prints events as the CDK CLI does, with logs between them and the stack's outputs at the end. */
 export class TextReporter implements Reporter {
   private readonly printer: StackEventPrinter;
   public readonly progress = new Progress();
@@ -49,7 +49,7 @@ export class TextReporter implements Reporter {
     this.screen.write(
       message
         .split('\n')
-        .map((text) => `${head}${text}\n`)
+        .map((row) => `${head}${row}\n`)
         .join(''),
     );
   }
@@ -58,70 +58,71 @@ export class TextReporter implements Reporter {
     const { stackName, status, failed, reason, events, outputs } = result;
     this.screen.showStatus('');
     const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
-    if (isUnknown) return this.screen.write(`\n${stackName}: no deployment is known, nothing to do\n`);
-    const hint = hintFor(result, this.options);
+    if (isUnknown) return this.screen.write(`\n${stackName} is not deployed, so there is nothing to do.\n`);
+    const hint = findHint(result, this.options);
     if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
       this.screen.write(`\nOutputs:\n${entries.map(([name, value]) => `${stackName}.${name} = ${value}\n`).join('')}`);
     const why = reason === undefined ? '' : `: ${ownWords(reason)}`;
-    const end = failed ? `failed${why}` : events.length === 0 ? 'nothing to do' : 'complete';
-    this.screen.write(`\n${stackName}: ${status}, ${end}\n`);
+    const detail = failed ? `, failed${why}` : events.length === 0 ? ', nothing to do' : '';
+    this.screen.write(`\n${stackName}: ${status}${detail}\n`);
   }
 
   tick(now: number): void {
-    if (this.screen.isTTY) return this.screen.showStatus(this.progress.text(now));
-    const text = this.progress.textAfterSilence(now);
-    if (text !== '') this.screen.write(`waiting: ${text}\n`);
+    if (this.screen.isTTY) return this.screen.showStatus(this.progress.formatLine(now));
+    const row = this.progress.formatLineAfterSilence(now);
+    if (row !== '') this.screen.write(`waiting: ${row}\n`);
   }
 }
 
-function hintFor(result: StackResult, { logs, watch, state }: TextOptions): string | undefined {
+function findHint(result: StackResult, { logs, watch, state }: TextOptions): string | undefined {
   const { status, failed, reason = '', events } = result;
-  if (/No module named 'boto(3|core)'/.test(reason)) return 'Lambda brings boto3; here, pip install boto3';
+  if (/No module named 'boto(3|core)'/.test(reason))
+    return 'Lambda provides boto3. To use it locally, run pip install boto3.';
   const [, output] = /Vendor response doesn't contain (\S+) attribute/.exec(reason) ?? [];
-  if (output) return `Create and Update must both return ${output}: in outputs, or in Data if relayed`;
+  if (output) return `Create and Update must both return ${output} in outputs, or in Data with a RelayProvider.`;
   if (status === 'DELETE_FAILED') {
-    return 'destroy runs the deployed code, as AWS does; --retain-resources ID leaves a resource behind';
+    return 'As on AWS, destroy runs the deployed code. To skip a resource, pass --retain-resources ID.';
   }
   if (state !== undefined && (status === 'CREATE_FAILED' || status === 'UPDATE_FAILED')) {
-    return 'deploy --no-rollback retries from here; rollback returns to the last stable state';
+    return 'Run deploy --no-rollback to retry from here, or rollback to return to the last stable state.';
   }
-  const saysExists = /already exists|exists already/i.test(reason);
+  const alreadyExists = /already exists|exists already/i.test(reason);
   const hasFailedCreate = events.some((event) => event.status === 'CREATE_FAILED');
-  if (status === 'UPDATE_ROLLBACK_COMPLETE' && hasFailedCreate && saysExists) {
-    return 'if you have renamed the construct, keep its old logical ID with overrideLogicalId';
+  if (status === 'UPDATE_ROLLBACK_COMPLETE' && hasFailedCreate && alreadyExists) {
+    return 'If you have renamed the construct, keep its old logical ID with overrideLogicalId.';
   }
   const wasHandlerCalled = events.some(({ type }) => isCustomResource(type));
-  if (failed) return wasHandlerCalled && !logs ? '--logs shows what the functions have logged' : undefined;
-  const why = state === undefined ? 'there is no --state FILE' : `${state} had no stack to update`;
-  if (status === 'CREATE_COMPLETE' && events.length > 0) return `this is a new stack, because ${why}`;
-  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return hintOfRename(events);
-  if (events.length === 0) return 'if you have changed the app, run cdk synth first';
+  if (failed) return wasHandlerCalled && !logs ? "Use --logs to see the functions' logs." : undefined;
+  const why = state === undefined ? 'you did not pass --state FILE' : `${state} had no stack to update`;
+  if (status === 'CREATE_COMPLETE' && events.length > 0) return `This is a new stack, because ${why}.`;
+  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return findRenameHint(events);
+  if (events.length === 0) return 'If you have changed the app, run cdk synth first.';
   if (status !== 'UPDATE_COMPLETE') return undefined;
-  return 'handlers run only if a property changes; deploy --watch runs them after each change';
+  return 'Handlers run only if a property changes. Use deploy --watch to run them after every change.';
 }
 
-/** A renamed construct is a new resource. If it has the old one's id, the old one's Delete may delete it. */
-function hintOfRename(events: readonly StackEvent[]): string | undefined {
+/** A renamed construct is a new resource. If it has the same physical ID, the old resource's Delete may delete it. */
+function findRenameHint(events: readonly StackEvent[]): string | undefined {
   const things = events
     .filter(({ type }) => isCustomResource(type))
     .map((event) => ({ ...event, id: stripIdSuffix(event.physicalId ?? '') }));
   for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {
-    const heir = things.find(
-      (made) =>
-        made.status === 'CREATE_COMPLETE' && made.type === type && made.id === id && made.logicalId !== logicalId,
+    const successor = things.find(
+      (other) =>
+        other.status === 'CREATE_COMPLETE' && other.type === type && other.id === id && other.logicalId !== logicalId,
     );
-    if (heir === undefined) continue;
+    if (successor === undefined) continue;
     return (
-      `${logicalId} was deleted, and ${heir.logicalId} has the same physical ID "${id}". Unless delete ` +
-      'checks the ownership mark, that thing is gone: keep the logical ID when you rename a construct'
+      `${logicalId} was deleted, and ${successor.logicalId} has the same physical ID "${id}". Unless delete ` +
+      'checks the ownership mark, that thing is gone. Keep the logical ID when you rename a construct.'
     );
   }
   return undefined;
 }
 
-/** One object a line; `record` says which kind it is. */
+/** Prints one JSON object per line. Its `record` field identifies the kind of object. */
 export class JsonReporter implements Reporter {
   public readonly progress = new Progress();
 
@@ -136,17 +137,17 @@ export class JsonReporter implements Reporter {
     this.line({ record: 'log', ...line });
   }
 
-  /** Without the events: each has had its line. */
+  /** Omits the events, which have already been printed. */
   result({ stackName, status, failed, reason, outputs }: StackResult): void {
     this.line({ record: 'result', stackName, status, failed, reason, outputs });
   }
 
   tick(now: number): void {
-    const message = this.progress.textAfterSilence(now);
+    const message = this.progress.formatLineAfterSilence(now);
     if (message !== '') this.line({ record: 'waiting', message });
   }
 
   private line(record: object): void {
-    this.screen.write(`${maskedJson(record)}\n`);
+    this.screen.write(`${toMaskedJson(record)}\n`);
   }
 }

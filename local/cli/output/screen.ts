@@ -1,4 +1,4 @@
-/** The standard output: masks what is written, and keeps a progress line below it on a terminal. */
+/** Wraps standard output. It masks signed URLs and, on a terminal, keeps a progress line at the bottom. */
 import { mask } from './mask';
 import { EventOutput } from '../../cloudformation/events/stack-event-printer';
 
@@ -6,7 +6,7 @@ export interface TerminalStream extends EventOutput {
   readonly columns?: number;
 }
 
-/** The width of a terminal that does not tell it. */
+/** The width to assume if the terminal does not report one. */
 const DEFAULT_COLUMNS = 80;
 /** Moves the cursor to the start of the line, and clears the line. */
 const CLEAR_LINE = '\r\u001b[2K';
@@ -27,10 +27,10 @@ export class Screen implements EventOutput {
     this.showStatus(status);
   }
 
-  /** Replaces the progress line on a terminal. An empty text removes the line. */
+  /** Replaces the progress line on a terminal. An empty string removes the line. */
   showStatus(text: string): void {
     if (!this.isTTY || text === this.status) return;
-    // 0 is how some terminals say that they do not know.
+    // Some terminals report 0 if their width is unknown.
     const { columns = 0 } = this.stream;
     const width = (columns > 0 ? columns : DEFAULT_COLUMNS) - 1;
     // A line that wraps could not be cleared.
@@ -42,10 +42,10 @@ export class Screen implements EventOutput {
   }
 }
 
-/** What a command sees of the process it runs in. */
+/** The standard streams of the process that runs a command. */
 export interface Io {
   readonly stdout: TerminalStream;
   readonly stderr: { write(text: string): unknown };
-  /** All of the standard input. */
+  /** Reads all of standard input. */
   readStdin(): Promise<string>;
 }

@@ -1,29 +1,29 @@
-/** The report as a page that needs nothing else: no script, no font, no other file. */
+/** Renders the report as a self-contained page, without scripts, fonts or other files. */
 import { STYLE } from './style';
-import { axisOf, Bar, failuresOf, Row, seconds, timelineOf } from './timeline';
+import { buildAxis, Bar, listFailures, Row, formatSeconds, buildTimeline } from './timeline';
 import { isCustomResource, outcomeOf, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
 import { AROUND_THE_MESSAGE } from '../../cloudformation/protocol/texts';
 import { escape } from '../output/mask';
 
-/** The policy keeps even a fault of this page from running or loading anything. */
+/** This policy prevents the page from running or loading anything, even if the escaping has a bug. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
-/** Characters at the end of an id that are always shown: the hash that the CDK adds, and some of the name before it. */
+/** How many characters at the end of a logical ID are always shown: the CDK's hash and the end of the name. */
 const END_OF_ID = 14;
 
-/** @param events of one operation, oldest first */
+/** @param events the events of one operation, oldest first */
 export function renderReport(events: readonly StackEvent[]): string {
   const stack = events.filter(({ type }) => type === STACK_TYPE).at(-1);
   if (stack === undefined) return renderPage('Nothing changed', '<h1>Nothing changed</h1>');
 
-  const { start, durationMs, rows } = timelineOf(events);
+  const { start, durationMs, rows } = buildTimeline(events);
   const comesFirst = ({ type }: Row): boolean => type === STACK_TYPE || isCustomResource(type);
   const others = rows.filter((row) => !comesFirst(row));
-  const failures = failuresOf(events);
+  const failures = listFailures(events);
   return renderPage(
     `${stack.stackName}: ${stack.status}`,
     `
 <h1>${escape(stack.stackName)} <mark class="${outcomeOf(stack.status)}">${stack.status}</mark></h1>
-<small>${start.toISOString().slice(0, 19).replace('T', ' ')} UTC, took ${seconds(durationMs)}</small>
+<small>${start.toISOString().slice(0, 19).replace('T', ' ')} UTC, took ${formatSeconds(durationMs)}</small>
 ${failures.length === 0 ? '' : '<h2>What failed</h2>'}
 ${failures.map((failure) => renderFailure(failure, start)).join('\n')}
 <h2>Timeline</h2>
@@ -31,7 +31,7 @@ ${renderTimeline(rows.filter(comesFirst), durationMs)}
 ${others.length === 0 ? '' : `<details><summary>Other resources (${others.length})</summary>${renderTimeline(others, durationMs)}</details>`}
 <details><summary>Events (${events.length})</summary>
 <table>
-<thead><tr><th>Resource</th><th>Status</th><th>At</th><th>Physical id, reason</th></tr></thead>
+<thead><tr><th>Resource</th><th>Status</th><th>At</th><th>Physical ID, reason</th></tr></thead>
 <tbody>
 ${events.map((event) => renderEvent(event, start)).join('\n')}
 </tbody>
@@ -64,7 +64,7 @@ function renderFailure({ logicalId, type, status, timestamp, reason = '' }: Stac
 }
 
 function renderTimeline(rows: readonly Row[], durationMs: number): string {
-  const { stepMs, labels } = axisOf(durationMs);
+  const { stepMs, labels } = buildAxis(durationMs);
   return `<table style="--step:${percent(stepMs, durationMs)}">
 <thead><tr><th>Resource</th><th>Status</th><th>Took</th><th class="time">${labels.map((label) => `<span>${label}</span>`).join('')}</th></tr></thead>
 ${rows.map((row) => renderRow(row, durationMs)).join('\n')}
@@ -76,7 +76,10 @@ function renderRow({ logicalId, type, bars }: Row, durationMs: number): string {
   return `<tbody>${bars.map((bar, index) => `<tr>${index === 0 ? name : ''}${renderBar(bar, durationMs)}</tr>`).join('')}</tbody>`;
 }
 
-/** The style hides the middle of an id that is too long for its column. The whole id stays in the page: it can be searched, copied and read out. */
+/**
+ * The style sheet hides the middle of an ID that is too long for its column. The page still contains the whole ID, so
+ * it can be searched, copied and read by a screen reader.
+ */
 function renderId(id: string): string {
   return `<span class="id" title="${escape(id)}"><span>${escape(id.slice(0, -END_OF_ID))}</span>${escape(id.slice(-END_OF_ID))}</span>`;
 }
@@ -84,8 +87,8 @@ function renderId(id: string): string {
 function renderBar({ from, to, status, outcome }: Bar, durationMs: number): string {
   const place = `--from:${percent(from, durationMs)};--took:${percent(to - from, durationMs)}`;
   return (
-    `<td class="${outcome}">${breakable(status)}${outcome === 'cancelled' ? ' <small>cancelled</small>' : ''}</td><td>${seconds(to - from)}</td>` +
-    `<td class="time"><i class="${outcome}" style="${place}" role="img" title="from ${seconds(from)} to ${seconds(to)}"></i></td>`
+    `<td class="${outcome}">${breakable(status)}${outcome === 'cancelled' ? ' <small>cancelled</small>' : ''}</td><td>${formatSeconds(to - from)}</td>` +
+    `<td class="time"><i class="${outcome}" style="${place}" role="img" title="from ${formatSeconds(from)} to ${formatSeconds(to)}"></i></td>`
   );
 }
 
@@ -99,13 +102,13 @@ function renderEvent(
   );
 }
 
-/** Statuses such as `UPDATE_COMPLETE_CLEANUP_IN_PROGRESS` are longer than their column. */
+/** Allows line breaks in statuses such as `UPDATE_COMPLETE_CLEANUP_IN_PROGRESS`, which are wider than their column. */
 function breakable(status: StackEvent['status']): string {
   return status.replaceAll('_', '_<wbr>');
 }
 
 function since(start: Date, time: Date): string {
-  return seconds(time.getTime() - start.getTime());
+  return formatSeconds(time.getTime() - start.getTime());
 }
 
 function percent(ms: number, durationMs: number): string {

@@ -1,4 +1,4 @@
-/** How the report looks: wide or on a phone, by day or by night. */
+/** The report's style sheet, for wide and narrow screens and for light and dark mode. */
 export const STYLE = `
 :root {
   color-scheme: light dark;

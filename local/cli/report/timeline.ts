@@ -1,15 +1,15 @@
-/** What a report shows, read off an operation's events alone: the same events are the same report. */
+/** Computes the contents of a report. They depend only on the operation's events. */
 import { Outcome, outcomeOf, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
 import { CREATION_CANCELLED, UPDATE_CANCELLED } from '../../cloudformation/protocol/texts';
 
-/** One operation on one thing. */
+/** One operation on one resource. */
 export interface Bar {
   /** Milliseconds since the first event. */
   readonly from: number;
   readonly to: number;
-  /** The last that was told of the operation. */
+  /** The last status that was reported for the operation. */
   readonly status: StackEvent['status'];
-  /** `cancelled` = it failed only because something else had failed. */
+  /** `cancelled` means that the operation failed only because another one had failed. */
   readonly outcome: Outcome | 'cancelled';
 }
 
@@ -17,35 +17,40 @@ export interface Bar {
 export interface Row {
   readonly logicalId: string;
   readonly type: string;
-  /** More than one when what was created, or changed, was changed back or deleted. */
+  /** There are several bars if a creation or an update was rolled back. */
   readonly bars: readonly Bar[];
 }
 
-/** Rows stand in the order in which the operation came to them. @param events of one operation, oldest first */
-export function timelineOf(events: readonly StackEvent[]) {
+/**
+ * Builds one row per resource, in the order in which the operation reached them.
+ *
+ * @param events the events of one operation, oldest first
+ */
+export function buildTimeline(events: readonly StackEvent[]) {
   const start = events[0]?.timestamp ?? new Date(0);
   const durationMs = (events.at(-1)?.timestamp ?? start).getTime() - start.getTime();
-  const things = new Map<string, StackEvent[]>();
-  for (const event of events) things.set(keyOf(event), [...(things.get(keyOf(event)) ?? []), event]);
-  const rows = [...things.values()].map((own): Row => {
+  const resources = new Map<string, StackEvent[]>();
+  for (const event of events)
+    resources.set(toResourceKey(event), [...(resources.get(toResourceKey(event)) ?? []), event]);
+  const rows = [...resources.values()].map((own): Row => {
     const { logicalId = '', type = '' } = own[0] ?? {};
-    return { logicalId, type, bars: barsOf(own, start, durationMs) };
+    return { logicalId, type, bars: buildBars(own, start, durationMs) };
   });
   return { start, durationMs, rows };
 }
 
-/** The events that tell why something failed. */
-export function failuresOf(events: readonly StackEvent[]): readonly StackEvent[] {
+/** Returns the events that explain a failure. */
+export function listFailures(events: readonly StackEvent[]): readonly StackEvent[] {
   const failures = events.filter(
-    (event) => ['failed', 'rolled-back'].includes(outcomeOf(event.status)) && tellsWhy(event),
+    (event) => ['failed', 'rolled-back'].includes(outcomeOf(event.status)) && explainsFailure(event),
   );
-  // A deletion is tried several times: its last failure stands for all.
-  return [...new Map(failures.map((event) => [`${keyOf(event)}|${event.status}`, event])).values()];
+  // A deletion is attempted several times. Only its last failure is shown.
+  return [...new Map(failures.map((event) => [`${toResourceKey(event)}|${event.status}`, event])).values()];
 }
 
-function tellsWhy({ type, reason }: StackEvent): boolean {
+function explainsFailure({ type, reason }: StackEvent): boolean {
   if (reason === undefined || isCancellation(reason)) return false;
-  // A stack's own reason often only lists the resources that failed, each of which has told why.
+  // A stack's reason often just lists the failed resources, which have their own events.
   return type !== STACK_TYPE || !/^User Initiated$|The following resource\(s\) failed to /.test(reason);
 }
 
@@ -53,18 +58,18 @@ function isCancellation(reason: string | undefined): boolean {
   return reason === CREATION_CANCELLED || reason === UPDATE_CANCELLED;
 }
 
-function keyOf({ stackId, type, logicalId }: StackEvent): string {
+function toResourceKey({ stackId, type, logicalId }: StackEvent): string {
   return `${stackId}|${type}|${logicalId}`;
 }
 
-function barsOf(events: readonly StackEvent[], start: Date, durationMs: number): readonly Bar[] {
+function buildBars(events: readonly StackEvent[], start: Date, durationMs: number): readonly Bar[] {
   const bars: Bar[] = [];
   let open: { from: number; status: StackEvent['status'] } | undefined;
   for (const { status, timestamp, reason } of events) {
     const now = timestamp.getTime() - start.getTime();
     if (status.endsWith('_IN_PROGRESS')) {
       if (open?.status === status) continue;
-      if (open !== undefined) bars.push({ ...open, to: now, outcome: turned(open.status, status) });
+      if (open !== undefined) bars.push({ ...open, to: now, outcome: inferOutcome(open.status, status) });
       open = { from: now, status };
     } else {
       bars.push({
@@ -80,25 +85,25 @@ function barsOf(events: readonly StackEvent[], start: Date, durationMs: number):
   return bars;
 }
 
-/** How a stack's operation ended that turned into another: `UPDATE_IN_PROGRESS` into a rollback, or into the clean-up. */
-function turned(status: StackEvent['status'], next: StackEvent['status']): Outcome {
+/** Infers the outcome of a stack's phase from the next one, such as a rollback or the cleanup after an update. */
+function inferOutcome(status: StackEvent['status'], next: StackEvent['status']): Outcome {
   if (next.includes('ROLLBACK') && !status.includes('ROLLBACK')) return 'failed';
   if (next.includes('CLEANUP')) return status.includes('ROLLBACK') ? 'rolled-back' : 'complete';
   return 'unfinished';
 }
 
-/** Steps that people count in, in seconds. */
+/** Round intervals for the time axis, in seconds. */
 const STEPS_SECONDS = [
   0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200,
 ] as const;
-/** A phone has room for so many labels. */
-const MOST_TICKS = 5;
+/** The number of labels that fit on a phone. */
+const MAX_TICKS = 5;
 const MS_PER_SECOND = 1000;
 
-/** @returns how long a step is, and what stands at the end of each */
-export function axisOf(durationMs: number) {
+/** Returns the interval of the time axis, and the label at the end of each interval. */
+export function buildAxis(durationMs: number) {
   const stepMs =
-    STEPS_SECONDS.map((step) => step * MS_PER_SECOND).find((step) => durationMs / step <= MOST_TICKS) ?? durationMs;
+    STEPS_SECONDS.map((step) => step * MS_PER_SECOND).find((step) => durationMs / step <= MAX_TICKS) ?? durationMs;
   const labels = Array.from(
     { length: Math.floor(durationMs / stepMs) },
     (_, index) => `${((index + 1) * stepMs) / MS_PER_SECOND} s`,
@@ -106,7 +111,7 @@ export function axisOf(durationMs: number) {
   return { stepMs, labels };
 }
 
-/** `2.30 s`: as many digits as any other duration, so that a column of them can be compared. */
-export function seconds(ms: number): string {
+/** Formats a duration as `2.30 s`. It always has two decimals, so that a column of durations is easy to compare. */
+export function formatSeconds(ms: number): string {
   return `${(ms / MS_PER_SECOND).toFixed(2)} s`;
 }

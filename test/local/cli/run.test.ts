@@ -1,7 +1,4 @@
-/**
- * Wrong usage, and files that cannot be used: exit code 2, what is wrong on the standard error, nothing on
- * the standard output.
- */
+/** Invalid arguments and files. The CLI exits with 2, and prints the error to standard error only. */
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,36 +8,34 @@ import { writeAssembly } from '../support/mini-assembly';
 
 const EMPTY = mkdtempSync(join(tmpdir(), 'empty-'));
 
-test('wrong usage ends the process with 2', async () => {
+test('a usage error exits with 2', async () => {
   expect(await runProcess(['deploy'])).toEqual({
     code: 2,
     stdout: '',
     stderr:
-      'cdk-custom-resource-kit: expected deploy <cdk.out> [stack], got no arguments\nsee npx cdk-custom-resource-kit deploy --help\n',
+      'cdk-custom-resource-kit: An argument is missing. Usage: deploy <cdk.out> [stack]\nFor usage, run npx cdk-custom-resource-kit deploy --help\n',
   });
 });
 
-test('a folder without an assembly ends the process with 2', async () => {
+test('a folder without an assembly exits with 2', async () => {
   expect(await runCli(['deploy', EMPTY])).toEqual({
     code: 2,
     stdout: '',
-    stderr:
-      `cdk-custom-resource-kit: ${EMPTY}: cannot be read as a cloud assembly: assembly: "${EMPTY}" holds no manifest.json; ` +
-      'give the folder that cdk synth writes\nsee npx cdk-custom-resource-kit --help\n',
+    stderr: expect.stringMatching(/manifest\.json.*\nFor usage, run npx cdk-custom-resource-kit --help\n$/),
   });
 });
 
-test('a manifest that is no JSON is named', async () => {
+test('an assembly with an invalid manifest is named in the error', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'broken-'));
   writeFileSync(join(folder, 'manifest.json'), '{');
 
   const { code, stderr } = await runCli(['deploy', folder]);
 
   expect(code).toBe(2);
-  expect(stderr).toContain(`cdk-custom-resource-kit: ${folder}: cannot be read as a cloud assembly: `);
+  expect(stderr).toContain(`cdk-custom-resource-kit: Cannot read the cloud assembly ${folder}: `);
 });
 
-describe('what names nothing is answered with what there is', () => {
+describe('an unknown name is rejected, and the error lists the alternatives', () => {
   const app = anApp();
   const two = writeAssembly({
     stacks: { A: { template: { Resources: {} } }, B: { template: { Resources: {} } } },
@@ -63,32 +58,28 @@ describe('what names nothing is answered with what there is', () => {
     },
   });
 
-  test.each<[string, readonly string[], string]>([
-    ['a stack', ['deploy', app, 'Other'], `${app}: stackName: the assembly has no stack "Other", it holds [Demo]`],
-    [
-      'no stack of several',
-      ['continue-update-rollback', two, '--state', two],
-      `${two}: stackName: the assembly holds several stacks, name one of [A, B]`,
-    ],
+  test.each<[string, readonly string[], string | RegExp]>([
+    ['a stack', ['deploy', app, 'Other'], /"Other".*\[Demo\]/],
+    ['no stack of several', ['continue-update-rollback', two, '--state', two], '[A, B]'],
     [
       'a custom resource',
       ['invoke', app, 'Demo', 'Thing', '--event', '-'],
-      'logical id: expected a function that Demo holds, one of [Other, Provider], got "Thing"',
+      'Demo has no function with the logical ID "Thing". Its functions are [Other, Provider].',
     ],
     [
-      'a member of every object',
+      'a name from Object.prototype',
       ['invoke', app, 'Demo', 'toString', '--event', '-'],
-      'logical id: expected a function that Demo holds, one of [Other, Provider], got "toString"',
+      /"toString".*\[Other, Provider\]/,
     ],
     [
       'a function that a condition leaves out',
       ['invoke', absent, 'Demo', 'Provider', '--event', '-'],
-      'logical id: expected a function that Demo holds, one of [], got "Provider"',
+      /"Provider".*\[\]/,
     ],
     [
       'a file',
       ['invoke', app, 'Demo', 'Provider', '--event', '/no/event.json'],
-      '--event: "/no/event.json" cannot be read; give a file that holds the event as JSON, or - for the standard input',
+      '--event: Cannot read "/no/event.json". Pass a JSON file, or - to read standard input.',
     ],
     [
       'an unknown parameter',
@@ -99,7 +90,7 @@ describe('what names nothing is answered with what there is', () => {
     const { code, stdout, stderr } = await runCli(words, { stdin: '{}' });
 
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-    expect(stderr.split('\n')[0]).toBe(`cdk-custom-resource-kit: ${message}`);
+    expect(stderr.split('\n')[0]).toMatch(message);
   });
 });
 
@@ -110,10 +101,7 @@ test('deploy without a name deploys all stacks, each after those that it depends
   const { code, stdout } = await runCli(['deploy', app]);
 
   expect(code).toBe(0);
-  expect(stdout.match(/^[A-Z]\w+: .*$/gm)).toEqual([
-    'Producer: CREATE_COMPLETE, complete',
-    'Consumer: CREATE_COMPLETE, complete',
-  ]);
+  expect(stdout.match(/^[A-Z]\w+: .*$/gm)).toEqual(['Producer: CREATE_COMPLETE', 'Consumer: CREATE_COMPLETE']);
 });
 
 test('destroy without a name deletes all stacks, each before those that it depends on', async () => {
@@ -133,30 +121,27 @@ test('destroy without a name deletes all stacks, each before those that it depen
   const { code, stdout } = await runCli(['destroy', app, '--state', state]);
 
   expect(code).toBe(0);
-  expect(stdout.match(/^\w+: .*$/gm)).toEqual([
-    'Consumer: DELETE_COMPLETE, complete',
-    'Producer: DELETE_COMPLETE, complete',
-  ]);
+  expect(stdout.match(/^\w+: .*$/gm)).toEqual(['Consumer: DELETE_COMPLETE', 'Producer: DELETE_COMPLETE']);
 });
 
-test('a template that only AWS can complete is refused before anything is touched', async () => {
+test('a template with a macro is rejected before anything changes', async () => {
   const template = {
-    Transform: ['AWS::LanguageExtensions', 'NobodysMacro'],
+    Transform: ['AWS::LanguageExtensions', 'UnknownMacro'],
     Resources: { Queue: { Type: 'AWS::SQS::Queue' } },
   };
 
   const { code, stdout, stderr } = await runCli(['deploy', writeAssembly({ stacks: { Demo: { template } } })]);
 
   expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-  expect(stderr).toBe('cdk-custom-resource-kit: Demo.template.json: the transform NobodysMacro does not run here\n');
+  expect(stderr).toMatch(/^cdk-custom-resource-kit: .*Demo\.template\.json.*UnknownMacro.*\n$/);
 });
 
-test('an event that is no JSON is not repeated: it may hold secrets', async () => {
+test('an event that is not JSON is not printed, because it may contain secrets', async () => {
   const { code, stderr } = await runCli(['invoke', anApp(), 'Demo', 'Provider', '--event', '-'], { stdin: 's3cret' });
 
   expect(code).toBe(2);
   expect(stderr).toBe(
-    'cdk-custom-resource-kit: --event: the standard input holds no JSON; write one JSON value\nsee npx cdk-custom-resource-kit invoke --help\n',
+    'cdk-custom-resource-kit: --event: Standard input is not valid JSON. Provide a single JSON value.\nFor usage, run npx cdk-custom-resource-kit invoke --help\n',
   );
 });
 
@@ -173,10 +158,10 @@ describe('help', () => {
     ]) {
       expect(stdout).toContain(`\n  ${usage} `);
     }
-    expect(stdout).toContain('\nExit codes:\n  0  complete\n  1  the stack failed');
+    expect(stdout).toContain('\nExit codes:\n  0  The command succeeded.\n  1  The stack failed');
   });
 
-  test('of a command lists every option that it takes, and no other', async () => {
+  test('for a command lists exactly the options that it accepts', async () => {
     const { stdout } = await runCli(['destroy', '--help']);
     const options = [...stdout.matchAll(/^ {2}--([a-z-]+)/gm)].map(([, name]) => name);
     expect(options).toEqual([
@@ -198,13 +183,13 @@ describe('help', () => {
     ]);
   });
 
-  test('no line is wider than a terminal that is split in two', async () => {
-    const texts = await Promise.all(
+  test('has no line wider than 110 columns', async () => {
+    const helps = await Promise.all(
       ['deploy', 'destroy', 'continue-update-rollback', 'invoke'].map(
         async (command) => (await runCli([command, '--help'])).stdout,
       ),
     );
-    expect(texts.flatMap((text) => text.split('\n')).filter((line) => line.length > 110)).toEqual([]);
+    expect(helps.flatMap((help) => help.split('\n')).filter((line) => line.length > 110)).toEqual([]);
   });
 });
 

@@ -1,4 +1,4 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseCommandLine } from '../../../../local/cli/arguments/command-line';
@@ -7,8 +7,9 @@ import { UsageError } from '../../../../local/cli/usage-error';
 const FOLDER = mkdtempSync(join(tmpdir(), 'command-line-'));
 const EVERY_DEPLOY_OPTION =
   '--parameters, --no-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --timeout, --strict, --verbose, --logs, --report, --json, --help';
+afterAll(() => rmSync(FOLDER, { recursive: true }));
 
-function refusal(words: readonly string[]): string {
+function captureUsageError(words: readonly string[]): string {
   try {
     return `accepted: ${JSON.stringify(parseCommandLine(words))}`;
   } catch (error) {
@@ -16,169 +17,165 @@ function refusal(words: readonly string[]): string {
   }
 }
 
-describe('what is refused says what was got, what is allowed and what to do', () => {
+describe('a usage error gives the cause and the fix', () => {
   test.each<[string, readonly string[], string]>([
     [
       'no command',
       [],
-      'expected a command of deploy, destroy, rollback, continue-update-rollback, list, invoke, got nothing',
+      'A command is required. Use one of: deploy, destroy, rollback, continue-update-rollback, list, invoke.',
     ],
     [
       'an unknown command',
       ['synth'],
-      'expected a command of deploy, destroy, rollback, continue-update-rollback, list, invoke, got "synth"',
+      'Unknown command "synth". Use one of: deploy, destroy, rollback, continue-update-rollback, list, invoke.',
     ],
     [
-      'a name that every object has',
+      'a name from Object.prototype',
       ['toString'],
-      'expected a command of deploy, destroy, rollback, continue-update-rollback, list, invoke, got "toString"',
+      'Unknown command "toString". Use one of: deploy, destroy, rollback, continue-update-rollback, list, invoke.',
     ],
-    ['no assembly', ['deploy'], 'expected deploy <cdk.out> [stack], got no arguments'],
+    ['no assembly', ['deploy'], 'An argument is missing. Usage: deploy <cdk.out> [stack]'],
     [
       'one argument too many',
       ['destroy', 'cdk.out', 'A', 'B'],
-      'expected destroy <cdk.out> [stack] --state FILE, got one too many: "B"',
+      'Too many arguments: "B". Usage: destroy <cdk.out> [stack] --state FILE',
     ],
     [
       'an unknown option',
       ['deploy', 'cdk.out', '--wait'],
-      `unknown option "--wait"; deploy takes ${EVERY_DEPLOY_OPTION}`,
+      `Unknown option "--wait". The options of deploy are: ${EVERY_DEPLOY_OPTION}.`,
     ],
     [
       'an option of another command',
       ['deploy', 'cdk.out', '--event', 'x'],
-      `unknown option "--event"; deploy takes ${EVERY_DEPLOY_OPTION}`,
+      `Unknown option "--event". The options of deploy are: ${EVERY_DEPLOY_OPTION}.`,
     ],
     [
       'an unknown short option',
       ['deploy', 'cdk.out', '-x'],
-      `unknown option "-x"; deploy takes ${EVERY_DEPLOY_OPTION}`,
+      `Unknown option "-x". The options of deploy are: ${EVERY_DEPLOY_OPTION}.`,
     ],
+    ['a missing value', ['deploy', 'cdk.out', '--region'], '--region requires a value, as in "--region NAME".'],
     [
-      'a missing value',
-      ['deploy', 'cdk.out', '--region'],
-      '--region: expected a value, got nothing; write --region NAME',
-    ],
-    [
-      'an option for a value',
+      'an option instead of a value',
       ['deploy', 'cdk.out', '--region', '--json'],
-      '--region: expected a value, got "--json"; write --region NAME',
+      '--region requires a value, as in "--region NAME". Got "--json".',
     ],
-    ['an empty value', ['deploy', 'cdk.out', '--region='], '--region: expected a value, got ""; write --region NAME'],
-    ['a value where none is taken', ['deploy', 'cdk.out', '--json=yes'], '--json: takes no value, got "yes"'],
+    ['an empty value', ['deploy', 'cdk.out', '--region='], '--region requires a value, as in "--region NAME". Got "".'],
+    ['a value for a flag', ['deploy', 'cdk.out', '--json=yes'], '--json does not take a value. Got "yes".'],
     [
       'an option twice',
       ['deploy', 'cdk.out', '--region', 'eu-west-1', '--region', 'eu-west-2'],
-      '--region: given twice, give it once',
+      '--region appears twice. Pass it only once.',
     ],
     [
-      'a variable without "="',
+      'a variable without "=", which is not repeated because it may be a secret',
       ['deploy', 'cdk.out', '--env', 's3cret'],
-      '--env: expected NAME=VALUE, got no "="; an empty value is written NAME=',
+      '--env must have the form NAME=VALUE. For an empty value, write "NAME=".',
     ],
     [
       'a variable without a name',
       ['deploy', 'cdk.out', '--env', '=x'],
-      '--env: expected a name of letters, digits and _, got ""',
+      '--env requires a name that consists of letters, digits and underscores. Got "".',
     ],
     [
       'a variable twice',
       ['deploy', 'cdk.out', '--env', 'A=1', '--env', 'A=2'],
-      '--env: A is given twice, give it once',
+      '--env sets A twice. Set it only once.',
     ],
     [
-      'a variable of Lambda',
+      'a variable that Lambda reserves',
       ['deploy', 'cdk.out', '--env', 'AWS_LAMBDA_FUNCTION_NAME=x'],
-      '--env: AWS_LAMBDA_FUNCTION_NAME is set by Lambda and cannot be given',
+      '--env cannot set AWS_LAMBDA_FUNCTION_NAME, because Lambda reserves that name.',
     ],
     [
       'a parameter with a bad name',
       ['deploy', 'cdk.out', '--parameters', 'My-Size=1'],
-      '--parameters: expected a name of letters and digits, got "My-Size"',
+      '--parameters requires a name that consists of letters and digits. Got "My-Size".',
     ],
     [
       'an endpoint without a scheme',
       ['deploy', 'cdk.out', '--endpoint', 'localhost:4566'],
-      '--endpoint: expected a URL that starts with http:// or https://, got "localhost:4566"',
+      '--endpoint must be a URL that starts with http:// or https://. Got "localhost:4566".',
     ],
     [
       'two endpoints',
       ['deploy', 'cdk.out', '--endpoint', 'http://a', '--env', 'AWS_ENDPOINT_URL=http://b'],
-      '--endpoint: --env gives AWS_ENDPOINT_URL as well, give one of them',
+      '--endpoint conflicts with --env AWS_ENDPOINT_URL. Pass only one of them.',
     ],
     [
-      'a region that is none',
+      'an invalid region',
       ['deploy', 'cdk.out', '--region', 'Ireland'],
-      '--region: expected a name such as eu-west-1, got "Ireland"',
+      '--region must be the name of a region, such as eu-west-1. Got "Ireland".',
     ],
-    ['an account that is none', ['deploy', 'cdk.out', '--account', '42'], '--account: expected 12 digits, got "42"'],
+    ['an invalid account', ['deploy', 'cdk.out', '--account', '42'], '--account must have 12 digits. Got "42".'],
     [
-      'a time that is none',
+      'an invalid timeout',
       ['deploy', 'cdk.out', '--timeout', '2m'],
-      '--timeout: expected whole seconds from 1 to 3600, got "2m"',
+      '--timeout must be a whole number of seconds from 1 to 3600. Got "2m".',
     ],
     [
-      'a Node.js that is not there',
+      'a Node.js that does not exist',
       ['deploy', 'cdk.out', '--node', '/no/node'],
-      '--node: expected the path of a Node.js executable, got "/no/node", which cannot be run',
+      '--node must be the path of a Node.js executable, but "/no/node" cannot be run.',
     ],
     [
-      'a Python that is none',
+      'a program that is not Python',
       ['deploy', 'cdk.out', '--python', '/bin/echo'],
-      '--python: expected the path of a Python executable, got "/bin/echo", which does not answer --version as Python does',
+      '--python must be the path of a Python executable, but "/bin/echo" does not print a Python version for --version.',
     ],
     [
-      'a program that is no Node.js',
+      'a program that is not Node.js',
       ['deploy', 'cdk.out', '--node', '/bin/echo'],
-      '--node: expected the path of a Node.js executable, got "/bin/echo", which does not answer --version as Node.js does',
+      '--node must be the path of a Node.js executable, but "/bin/echo" does not print a Node.js version for --version.',
     ],
     [
-      'a report of another kind',
+      'a report that is not HTML',
       ['deploy', 'cdk.out', '--report', 'out.pdf'],
-      '--report: expected a file that ends in .html, got "out.pdf"',
+      '--report must be a file whose name ends in .html. Got "out.pdf".',
     ],
     [
-      'a report in no folder',
+      'a report in a missing folder',
       ['deploy', 'cdk.out', '--report', join(FOLDER, 'no', 'r.html')],
-      `--report: there is no folder "${join(FOLDER, 'no')}"; make it first`,
+      `--report is in the folder "${join(FOLDER, 'no')}", which does not exist. Create the folder first.`,
     ],
     [
-      'resources to retain of no failed deletion',
+      'resources to retain without a state file',
       ['destroy', 'cdk.out', '--retain-resources', 'Thing'],
-      '--retain-resources: needs --state, the file of a deletion that failed',
+      '--retain-resources requires --state. Pass the state file of the failed deletion.',
     ],
     [
       'no resource to retain',
       ['destroy', 'cdk.out', '--retain-resources', '--state', 'x'],
-      '--retain-resources: expected a value, got "--state"; write --retain-resources ID ...',
+      '--retain-resources requires a value, as in "--retain-resources ID ...". Got "--state".',
     ],
     [
       'resources with commas',
       ['destroy', 'cdk.out', '--retain-resources', 'A,B', '--state', 'x'],
-      '--retain-resources: expected logical ids, which are letters and digits, with spaces between them, got "A,B"',
+      '--retain-resources requires alphanumeric logical IDs, separated by spaces. Got "A,B".',
     ],
     [
-      'a rollback of nothing',
+      'a rollback without a state file',
       ['continue-update-rollback', 'cdk.out'],
-      '--state: missing; give the file of the update whose rollback failed',
+      '--state is required. Pass the state file of the update whose rollback failed.',
     ],
     [
       'no event',
       ['invoke', 'cdk.out', 'Demo', 'Provider'],
-      '--event: missing; give a file that holds the event as JSON, or - for the standard input',
+      '--event is required. Pass a JSON file, or - to read standard input.',
     ],
-    ['no file to list', ['list'], '--state: missing; give the file that deploy wrote'],
+    ['no file to list', ['list'], '--state is required. Pass the file that deploy --state wrote.'],
     [
-      'no logical id',
+      'no logical ID',
       ['invoke', 'cdk.out', 'Demo', '--event', '-'],
-      'expected invoke <cdk.out> <stack> <logical id> --event FILE, got cdk.out Demo',
+      'An argument is missing. Usage: invoke <cdk.out> <stack> <logical id> --event FILE',
     ],
   ])('%s', (_, words, message) => {
-    expect(refusal(words)).toBe(message);
+    expect(captureUsageError(words)).toBe(message);
   });
 });
 
-test('a list takes every word up to the next option, and may stand again', () => {
+test('a list takes every argument up to the next option, and may be repeated', () => {
   expect(
     parseCommandLine([
       'destroy',
@@ -216,11 +213,7 @@ test('a list takes every word up to the next option, and may stand again', () =>
   expect(parseCommandLine(['destroy', 'cdk.out'])).toMatchObject({ retainResources: [] });
 });
 
-test('a variable that lacks its "=" is not repeated: it may be a secret', () => {
-  expect(refusal(['deploy', 'cdk.out', '--env', 's3cret'])).not.toContain('s3cret');
-});
-
-test('deploy reads everything it takes, options before, between and after its arguments', () => {
+test('deploy accepts all its options, before, between and after its arguments', () => {
   expect(
     parseCommandLine([
       'deploy',
@@ -275,7 +268,7 @@ test('deploy reads everything it takes, options before, between and after its ar
   });
 });
 
-test('without options there is nothing but the assembly', () => {
+test('options have defaults', () => {
   expect(parseCommandLine(['destroy', 'cdk.out'])).toEqual({
     command: 'destroy',
     assembly: 'cdk.out',
@@ -287,7 +280,7 @@ test('without options there is nothing but the assembly', () => {
   });
 });
 
-test('invoke takes its event from the standard input or a file', () => {
+test('invoke reads its event from standard input or a file', () => {
   const file = join(FOLDER, 'event.json');
   writeFileSync(file, '{}');
 
@@ -306,6 +299,6 @@ test.each<[readonly string[], object]>([
   [['deploy', '--help'], { command: 'help', of: 'deploy' }],
   [['invoke', '-h'], { command: 'help', of: 'invoke' }],
   [['--version'], { command: 'version' }],
-])('%j asks for a text', (words, expected) => {
+])('%j asks for the help or the version', (words, expected) => {
   expect(parseCommandLine(words)).toEqual(expected);
 });

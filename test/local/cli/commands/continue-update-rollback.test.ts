@@ -8,7 +8,7 @@ function aStateFile(): string {
   return join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
 }
 
-/** A state whose stack failed to update, and to roll back. */
+/** Returns a state file whose stack failed both its update and its rollback. */
 async function stuck(): Promise<string> {
   const state = aStateFile();
   await runCli(['deploy', anApp({ Do: 'fail-Update' }), '--state', state]);
@@ -24,7 +24,7 @@ async function stuck(): Promise<string> {
   return state;
 }
 
-test('a rollback that fails again ends the process with 1; with the resource skipped it is complete', async () => {
+test('a rollback that fails again exits with 1, and succeeds if the resource is skipped', async () => {
   const state = await stuck();
 
   const again = await runCli(['continue-update-rollback', anApp(), '--state', state]);
@@ -39,7 +39,7 @@ test('a rollback that fails again ends the process with 1; with the resource ski
   ]);
 
   expect(again.code).toBe(1);
-  expect(again.stdout).toContain('Demo: UPDATE_ROLLBACK_FAILED, failed: no <answer>');
+  expect(again.stdout).toContain('Demo: UPDATE_ROLLBACK_FAILED, failed: no <room>');
   expect(skipped.code).toBe(0);
   expect(records(skipped.stdout).at(-1)).toMatchObject({
     record: 'result',
@@ -48,7 +48,7 @@ test('a rollback that fails again ends the process with 1; with the resource ski
   });
 });
 
-test('where nothing is to be gone on with the process ends with 2', async () => {
+test('continue-update-rollback exits with 2 if there is no failed rollback', async () => {
   const state = aStateFile();
   const app = anApp();
   await runCli(['deploy', app, '--state', state]);
@@ -62,6 +62,6 @@ test('where nothing is to be gone on with the process ends with 2', async () => 
   );
   expect([missing.code, missing.stderr.split('\n')[0]]).toEqual([
     2,
-    'cdk-custom-resource-kit: --state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it',
+    'cdk-custom-resource-kit: --state: The file "/tmp/no-such-state.json" does not exist. Run deploy --state to create it.',
   ]);
 });

@@ -7,7 +7,7 @@ import { records, runCli, runProcess } from '../support/run-cli';
 const FOLDER = mkdtempSync(join(tmpdir(), 'deploy-'));
 const SECRET = /X-Amz-Signature=(?!\*\*\*)|cloudformation-custom-resource-response/;
 
-test('a stack that is created: exit code 0, events, outputs; parameters and environment reach the functions', async () => {
+test('a successful deployment exits with 0 and prints events and outputs, which depend on parameters and variables', async () => {
   const { code, stdout, stderr } = await runProcess([
     'deploy',
     anApp(),
@@ -21,13 +21,13 @@ test('a stack that is created: exit code 0, events, outputs; parameters and envi
   expect(stdout).toMatch(/CREATE_COMPLETE +\| Custom::Thing +\| Thing \([\d.]+ s\)\n/);
   expect(
     stdout.endsWith(
-      '\nOutputs:\nDemo.Arn = arn:thing-big\nDemo.Endpoint = http://localhost:4566\n\nDemo: CREATE_COMPLETE, complete\n',
+      '\nOutputs:\nDemo.Arn = arn:thing-big\nDemo.Endpoint = http://localhost:4566\n\nDemo: CREATE_COMPLETE\n',
     ),
   ).toBe(true);
   expect(stdout).not.toMatch(/INFO|\u001b/);
 });
 
-test('a stack that rolls back: exit code 1, its own words at the end, and a page that shows it', async () => {
+test("a deployment that rolls back exits with 1, and shows the handler's message at the end and in the report", async () => {
   const report = join(FOLDER, 'report.html');
 
   const { code, stdout, stderr } = await runCli([
@@ -40,15 +40,15 @@ test('a stack that rolls back: exit code 1, its own words at the end, and a page
   ]);
 
   expect({ code, stderr }).toEqual({ code: 1, stderr: '' });
-  expect(stdout).toMatch(/\nDemo: ROLLBACK_COMPLETE, failed: no <answer> & \[signed URL\]\n$/);
+  expect(stdout).toMatch(/\nDemo: ROLLBACK_COMPLETE, failed: no <room> & \[signed URL\]\n$/);
   expect(stdout).not.toContain('Outputs:');
   const page = readFileSync(report, 'utf8');
   expect(page).toContain('<title>Demo: ROLLBACK_COMPLETE</title>');
-  expect(page).toContain('no &lt;answer&gt; &amp; [signed URL]');
+  expect(page).toContain('no &lt;room&gt; &amp; [signed URL]');
   expect(`${stdout}${page}`).not.toMatch(SECRET);
 });
 
-test('--timeout ends the wait for an answer: exit code 1', async () => {
+test('--timeout ends the wait for a response, and exits with 1', async () => {
   const { code, stdout } = await runCli(['deploy', anApp({ Do: 'silent' }), '--timeout', '1']);
 
   expect(code).toBe(1);
@@ -81,7 +81,7 @@ test('--json prints events, logs and the result as JSON lines', async () => {
     stackName: 'Demo',
     status: 'ROLLBACK_COMPLETE',
     failed: true,
-    reason: expect.stringContaining('no <answer>'),
+    reason: expect.stringContaining('no <room>'),
     outputs: {},
   });
   expect(stdout).not.toMatch(SECRET);
@@ -106,7 +106,7 @@ test('region, account and environment reach the functions, which the given Node.
   expect(records(stdout).at(-1)).toMatchObject({ outputs: { Endpoint: 'http://a' } });
 });
 
-test('an output that nobody reads any longer ends nothing half-way', async () => {
+test('the deployment finishes even if the reader closes the pipe', async () => {
   const report = join(FOLDER, 'unread.html');
 
   const { code, stderr } = await runProcess(['deploy', anApp(), '--report', report], { readsLittle: true });

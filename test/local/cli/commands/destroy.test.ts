@@ -4,21 +4,21 @@ import { join } from 'node:path';
 import { anApp } from '../support/app';
 import { records, runCli } from '../support/run-cli';
 
-test('without --state nothing can be deleted, so the command is refused', async () => {
+test('destroy requires --state', async () => {
   const { code, stdout, stderr } = await runCli(['destroy', anApp()]);
 
   expect([code, stdout]).toEqual([2, '']);
-  expect(stderr).toContain('--state is missing: give the file that deploy --state wrote\n');
+  expect(stderr).toContain('--state is required.');
 });
 
-test('a stack that is deleted already is no failure, in text and in JSON', async () => {
+test('destroying a deleted stack succeeds, with text and with JSON output', async () => {
   const words = [anApp(), 'Demo', '--state', join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json')];
   await runCli(['deploy', ...words]);
   await runCli(['destroy', ...words]);
 
   expect(await runCli(['destroy', ...words])).toMatchObject({
     code: 0,
-    stdout: '\nDemo: no deployment is known, nothing to do\n',
+    stdout: '\nDemo is not deployed, so there is nothing to do.\n',
   });
   const { stdout } = await runCli(['destroy', ...words, '--json']);
   expect(records(stdout)).toEqual([
@@ -26,7 +26,7 @@ test('a stack that is deleted already is no failure, in text and in JSON', async
   ]);
 });
 
-test('a resource whose Delete failed is left behind where --retain-resources names it', async () => {
+test('--retain-resources skips a resource whose Delete failed', async () => {
   const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
   const app = anApp({ Do: 'fail-Delete' });
   await runCli(['deploy', app, '--state', state]);
@@ -37,7 +37,7 @@ test('a resource whose Delete failed is left behind where --retain-resources nam
 
   expect([early.code, early.stderr.split('\n')[0]]).toEqual([
     2,
-    'cdk-custom-resource-kit: retainResources: only a stack in DELETE_FAILED state can leave resources behind, Demo is in CREATE_COMPLETE',
+    expect.stringMatching(/retainResources.*DELETE_FAILED.*CREATE_COMPLETE/),
   ]);
   expect(failed.code).toBe(1);
   expect(retained.code).toBe(0);

@@ -1,4 +1,4 @@
-import { exitCodeOf, invocationReport, InvocationReport, reportText } from '../../../../local/cli/commands/invoke';
+import { toExitCode, createReport, InvocationReport, formatReport } from '../../../../local/cli/commands/invoke';
 import { ResponseStore } from '../../../../local/store/response-store';
 
 function aReport(overrides: Partial<InvocationReport> = {}): InvocationReport {
@@ -11,20 +11,20 @@ describe('exit code', () => {
     [0, 'a SUCCESS that was sent', aReport({ response: { Status: 'SUCCESS' } })],
     [
       0,
-      'a SUCCESS that was sent again after a refusal',
+      'a SUCCESS that was sent again after a rejection',
       aReport({ response: { Status: 'SUCCESS' }, refused: ['503 SlowDown'] }),
     ],
     [1, 'a function that failed', aReport({ functionError: 'Unhandled' })],
     [1, 'a FAILED that was sent', aReport({ response: { Status: 'FAILED' } })],
     [1, 'a FAILED that was returned', aReport({ payload: { Status: 'FAILED' } })],
     [1, 'a FAILED that was returned for a responder', aReport({ payload: { answer: { Status: 'FAILED' } } })],
-    [1, 'an answer that was refused', aReport({ refused: ['501 NotImplemented'] })],
+    [1, 'a response that was rejected', aReport({ refused: ['501 NotImplemented'] })],
   ])('%i for %s', (code, _, report) => {
-    expect(exitCodeOf(report)).toBe(code);
+    expect(toExitCode(report)).toBe(code);
   });
 });
 
-test('the last accepted PUT and every refused one are told', async () => {
+test('the report has the last accepted PUT and every rejected one', async () => {
   const store = await ResponseStore.start();
   try {
     const pending = store.open();
@@ -32,7 +32,7 @@ test('the last accepted PUT and every refused one are told', async () => {
     await fetch(pending.url, { method: 'PUT', body: Buffer.from('{"Status":"SUCCESS"}') });
     await fetch(pending.url, { method: 'PUT', body: Buffer.from('no JSON') });
 
-    const report = invocationReport({ payload: 3, logs: [] }, pending);
+    const report = createReport({ payload: 3, logs: [] }, pending);
 
     expect(report).toEqual({
       payload: 3,
@@ -40,8 +40,8 @@ test('the last accepted PUT and every refused one are told', async () => {
       response: 'no JSON',
       refused: ['501 NotImplemented'],
     });
-    expect(reportText(report)).toBe(
-      '\nReturned:\n3\n\nPUT to the ResponseURL was refused: 501 NotImplemented\n\nSent to the ResponseURL:\n"no JSON"\n',
+    expect(formatReport(report)).toBe(
+      '\nReturned:\n3\n\nA PUT to the ResponseURL was rejected: 501 NotImplemented\n\nSent to the ResponseURL:\n"no JSON"\n',
     );
   } finally {
     await store.close();

@@ -13,7 +13,7 @@ const CREATE = {
   ResponseURL: 'https://real.example/key?X-Amz-Signature=abc',
 };
 
-test('the function gets the event as it is, with its environment, and no custom resource is asked', async () => {
+test('the function gets the unchanged event and its environment, and no custom resource is called', async () => {
   writeFileSync(FILE, '{"a":[1,"b"]}');
 
   const { code, stdout, stderr } = await runCli([
@@ -51,7 +51,7 @@ test('an event file may begin with a byte order mark', async () => {
   expect(records(stdout).at(-1)).toMatchObject({ payload: { echo: { a: 1 } } });
 });
 
-test('a request is answered here, never at the ResponseURL of the event', async () => {
+test('the response goes to a local URL, never to the ResponseURL in the event', async () => {
   const { code, stdout } = await runCli(['invoke', anApp(), 'Demo', 'Provider', '--event', '-'], {
     stdin: JSON.stringify({ ...CREATE, ResourceProperties: { Size: 'big' } }),
   });
@@ -63,7 +63,7 @@ test('a request is answered here, never at the ResponseURL of the event', async 
   expect(stdout).not.toMatch(/real\.example|cloudformation-custom-resource-response/);
 });
 
-test('a request that came by SNS is answered here as well', async () => {
+test('the response to a request in an SNS message also goes to a local URL', async () => {
   const event = {
     Records: [{ Sns: { Message: JSON.stringify({ ...CREATE, ResourceProperties: { Size: 'small' } }) } }],
   };
@@ -76,16 +76,16 @@ test('a request that came by SNS is answered here as well', async () => {
   expect(records(stdout).at(-1)).toMatchObject({ response: { Status: 'SUCCESS', PhysicalResourceId: 'thing-small' } });
 });
 
-test('a FAILED answer: exit code 1', async () => {
+test('a FAILED response exits with 1', async () => {
   const { code, stdout } = await runCli(['invoke', anApp(), 'Demo', 'Provider', '--event', '-'], {
     stdin: JSON.stringify({ ...CREATE, ResourceProperties: { Do: 'fail' } }),
   });
 
   expect(code).toBe(1);
-  expect(stdout).toContain('"Reason": "no <answer> & [signed URL]"');
+  expect(stdout).toContain('"Reason": "no <room> & [signed URL]"');
 });
 
-test('a function that throws: exit code 1', async () => {
+test('a function that throws exits with 1', async () => {
   const { code, stdout } = await runCli(['invoke', anApp(), 'Demo', 'Provider', '--event', '-'], {
     stdin: JSON.stringify({ ...CREATE, ResourceProperties: { Do: 'throw' } }),
   });

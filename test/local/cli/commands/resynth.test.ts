@@ -7,7 +7,7 @@ import { records, runCli } from '../support/run-cli';
 
 const LOUD = join(__dirname, '..', 'support', 'handlers', 'loud');
 
-/** As `cdk synth` into the same folder: code by its hash beside what was there, manifests overwritten. */
+/** Imitates `cdk synth` into an existing folder: it adds the code under its hash, and overwrites the manifests. */
 function synthInto(folder: string, hash: string, thing: Record<string, unknown>): void {
   cpSync(LOUD, join(folder, `asset.${hash}`), { recursive: true });
   const template: unknown = JSON.parse(JSON.stringify(aTemplate(thing, {})).replace('loud.zip', `${hash}.zip`));
@@ -15,9 +15,9 @@ function synthInto(folder: string, hash: string, thing: Record<string, unknown>)
 }
 
 test.each([
-  ['synthesized anew into the same folder', () => undefined],
-  ['synthesized anew after its folder was removed', (folder: string) => rmSync(folder, { recursive: true })],
-])('an app that was %s updates the stack, and rolls back to the code before', async (_, prepare) => {
+  ['synthesized again into the same folder', () => undefined],
+  ['synthesized again after its folder was removed', (folder: string) => rmSync(folder, { recursive: true })],
+])('an app that was %s updates the stack, and rolls back to the previous code', async (_, prepare) => {
   const folder = mkdtempSync(join(tmpdir(), 'cdk-out-'));
   const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
   synthInto(folder, 'aaa', {});

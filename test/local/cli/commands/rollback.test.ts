@@ -16,9 +16,9 @@ test('--no-rollback pauses a stack in the state file, for a retry or for rollbac
   const rolledBack = await cli('rollback', good);
 
   expect([created, rejected, retried, updated, rolledBack].map(({ code }) => code)).toEqual([1, 2, 0, 1, 0]);
-  expect(created.stdout).toContain('hint: deploy --no-rollback retries from here');
+  expect(created.stdout).toContain('hint: Run deploy --no-rollback to retry');
   expect(created.stdout).toContain('Demo: CREATE_FAILED, failed');
-  expect(retried.stdout).toContain('Demo: UPDATE_COMPLETE, complete');
+  expect(retried.stdout).toContain('Demo: UPDATE_COMPLETE\n');
   expect(updated.stdout).toContain('Demo: UPDATE_FAILED, failed');
-  expect(rolledBack.stdout).toContain('Demo: UPDATE_ROLLBACK_COMPLETE, complete');
+  expect(rolledBack.stdout).toContain('Demo: UPDATE_ROLLBACK_COMPLETE\n');
 }, 30_000);

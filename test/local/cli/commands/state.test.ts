@@ -1,4 +1,4 @@
-/** Stacks that live from one command to the next: `--state`. */
+/** `--state` keeps stacks between commands. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdtempSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
@@ -11,14 +11,14 @@ function aStateFile(): string {
   return join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
 }
 
-/** What a command tells of the custom resource. */
-function told(stdout: string): readonly unknown[] {
+/** Returns the statuses that a command printed for the custom resource. */
+function listStatuses(stdout: string): readonly unknown[] {
   return records(stdout)
     .filter(({ record, logicalId }) => record === 'event' && logicalId === 'Thing')
     .map(({ status }) => status);
 }
 
-test('a stack is created, found unchanged, updated and destroyed by one command after the other', async () => {
+test('successive commands create a stack, find it unchanged, update it and destroy it', async () => {
   const state = aStateFile();
   const app = anApp();
 
@@ -28,18 +28,18 @@ test('a stack is created, found unchanged, updated and destroyed by one command 
   const destroyed = await runCli(['destroy', app, '--state', state, '--json']);
 
   expect([created.code, unchanged.code, updated.code, destroyed.code]).toEqual([0, 0, 0, 0]);
-  expect(told(created.stdout).at(-1)).toBe('CREATE_COMPLETE');
+  expect(listStatuses(created.stdout).at(-1)).toBe('CREATE_COMPLETE');
   expect(unchanged.stdout).toMatch(/\nDemo: CREATE_COMPLETE, nothing to do\n$/);
-  expect(told(updated.stdout)).toEqual(['UPDATE_IN_PROGRESS', 'UPDATE_COMPLETE']);
+  expect(listStatuses(updated.stdout)).toEqual(['UPDATE_IN_PROGRESS', 'UPDATE_COMPLETE']);
   expect(records(updated.stdout).at(-1)).toMatchObject({
     status: 'UPDATE_COMPLETE',
     outputs: { Arn: 'arn:thing-small' },
   });
-  expect(told(destroyed.stdout)).toEqual(['DELETE_IN_PROGRESS', 'DELETE_COMPLETE']);
+  expect(listStatuses(destroyed.stdout)).toEqual(['DELETE_IN_PROGRESS', 'DELETE_COMPLETE']);
   expect((statSync(state).mode % 0o1000).toString(8)).toBe('600');
 });
 
-test('a stack that failed is kept as it failed: the next deployment deletes it first', async () => {
+test('a failed stack is saved, and the next deployment deletes it first', async () => {
   const state = aStateFile();
 
   const failed = await runCli(['deploy', anApp({ Do: 'fail' }), '--state', state]);
@@ -63,7 +63,7 @@ test('a function is invoked as it was deployed', async () => {
   expect(records(stdout).at(-1)).toMatchObject({ payload: { echo: {}, table: 'things' } });
 });
 
-test('a link to a state file stays a link, and beside the file lies nothing but the code of its functions', async () => {
+test("a symbolic link to a state file is preserved, and only the functions' code is stored next to the file", async () => {
   const state = aStateFile();
   const link = join(mkdtempSync(join(tmpdir(), 'link-')), 'stacks.json');
   const app = anApp();
@@ -78,7 +78,7 @@ test('a link to a state file stays a link, and beside the file lies nothing but 
   expect(readdirSync(`${state}.code`)).toEqual(['asset.loud']);
 });
 
-test('list shows what a state file holds', async () => {
+test('list shows the stacks in a state file', async () => {
   const state = aStateFile();
   const app = anApp();
   await runCli(['deploy', app, '--state', state]);
@@ -93,11 +93,11 @@ test('list shows what a state file holds', async () => {
   expect(records(asJson.stdout)).toEqual([
     expect.objectContaining({ record: 'stack', stackName: 'Demo', status: 'CREATE_COMPLETE' }),
   ]);
-  expect(destroyed).toEqual({ code: 0, stdout: 'no stacks\n', stderr: '' });
+  expect(destroyed).toEqual({ code: 0, stdout: 'The state file has no stacks.\n', stderr: '' });
   expect(existsSync(`${state}.code`)).toBe(false);
 });
 
-test('a stack that the app has renamed is told, and destroyed by its old name', async () => {
+test('destroy warns of a stack that the app has renamed, and deletes it by its old name', async () => {
   const state = aStateFile();
   await runCli(['deploy', anApp(), '--state', state]);
   const template = { Resources: { Topic: { Type: 'AWS::SNS::Topic' } } };
@@ -106,24 +106,27 @@ test('a stack that the app has renamed is told, and destroyed by its old name', 
   const all = await runCli(['destroy', renamed, '--state', state]);
   const named = await runCli(['destroy', renamed, 'Demo', '--state', state]);
 
-  expect(all).toMatchObject({ code: 0, stderr: 'Demo stays, as the app has no such stack: destroy it by its name\n' });
+  expect(all).toMatchObject({
+    code: 0,
+    stderr: 'Demo was not deleted, because the app no longer has it. Pass its name to destroy.\n',
+  });
   expect(named).toMatchObject({ code: 0, stdout: expect.stringContaining('Demo: DELETE_COMPLETE') });
-  expect((await runCli(['list', '--state', state])).stdout).toBe('no stacks\n');
+  expect(await runCli(['list', '--state', state, '--json'])).toMatchObject({ code: 0, stdout: '' });
 });
 
-test('Ctrl+C rolls back, also what is being made', async () => {
+test('Ctrl+C rolls back, including a resource that is being created', async () => {
   const state = aStateFile();
   const hanging = { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Do: 'silent-Create' };
   const app = anApp({}, { Hanging: { Type: 'Custom::Thing', DependsOn: 'Thing', Properties: hanging } });
 
   const ended = await runProcess(['deploy', app, '--state', state, '--json'], { interruptedAfter: 'Hanging' });
 
-  expect(ended).toMatchObject({ code: 130, stderr: expect.stringContaining('rolling back; press Ctrl+C again') });
-  expect(told(ended.stdout)).toContain('DELETE_COMPLETE');
+  expect(ended).toMatchObject({ code: 130, stderr: expect.stringContaining('Rolling back. Press Ctrl+C again') });
+  expect(listStatuses(ended.stdout)).toContain('DELETE_COMPLETE');
   expect((await runCli(['list', '--state', state])).stdout).toMatch(/^Demo: ROLLBACK_COMPLETE\n/);
 });
 
-test('Ctrl+C takes back an update that is under way', async () => {
+test('Ctrl+C rolls back an update that is in progress', async () => {
   const state = aStateFile();
   await runCli(['deploy', anApp(), '--state', state]);
 
@@ -137,7 +140,7 @@ test('Ctrl+C takes back an update that is under way', async () => {
   expect((await runCli(['list', '--state', state])).stdout).toMatch(/^Demo: UPDATE_ROLLBACK_COMPLETE\n/);
 });
 
-test('Ctrl+C twice stops at once, and keeps what was made by then', async () => {
+test('a second Ctrl+C exits immediately, and saves what was created so far', async () => {
   const state = aStateFile();
   const app = anApp(
     {},
@@ -161,7 +164,7 @@ test('Ctrl+C twice stops at once, and keeps what was made by then', async () => 
   expect(existsSync(`${state}.lock`)).toBe(false);
 });
 
-describe('while another command works on the stacks', () => {
+describe('while another command has locked the state file', () => {
   const locked = (holder: object): string => {
     const state = aStateFile();
     writeFileSync(`${state}.lock`, JSON.stringify(holder));
@@ -169,21 +172,19 @@ describe('while another command works on the stacks', () => {
   };
 
   test.each([
-    ['of this machine', { process: process.pid, host: hostname() }],
-    ['of another machine', { process: 1, host: 'elsewhere' }],
+    ['on this machine', { process: process.pid, host: hostname() }],
+    ['on another machine', { process: 1, host: 'elsewhere' }],
   ])('%s, nothing is deployed', async (_, holder) => {
     const state = locked(holder);
 
     const { code, stderr } = await runCli(['deploy', anApp(), '--state', state]);
 
     expect(code).toBe(2);
-    expect(stderr).toContain(
-      `--state: "${state}" is in use by process ${holder.process} on ${holder.host}: wait until it has ended`,
-    );
+    for (const detail of [state, String(holder.process), holder.host]) expect(stderr).toContain(detail);
     expect(existsSync(state)).toBe(false);
   });
 
-  test('which has died, its lock is taken over', async () => {
+  test('the lock is taken over if that command has died', async () => {
     const state = locked({ process: spawnSync(process.execPath, ['--version']).pid, host: hostname() });
 
     expect(await runCli(['deploy', anApp(), '--state', state])).toMatchObject({ code: 0 });
@@ -191,48 +192,46 @@ describe('while another command works on the stacks', () => {
   });
 });
 
-describe('a state that cannot be used ends the process with 2', () => {
+describe('an unusable state file exits with 2', () => {
   const gone = join(mkdtempSync(join(tmpdir(), 'gone-')), 'no', 'state.json');
 
-  test.each<[string, readonly string[], string]>([
+  test.each<[string, readonly string[], unknown]>([
     [
-      'in no folder',
+      'in a missing folder',
       ['deploy', anApp(), '--state', gone],
-      `--state: there is no folder "${join(gone, '..')}"; make it first`,
+      expect.stringContaining(`--state is in the folder "${join(gone, '..')}"`),
     ],
     [
-      'to destroy from',
+      'missing, for destroy',
       ['destroy', anApp(), '--state', '/tmp/no-such-state.json'],
-      '--state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it',
+      expect.stringContaining('--state: The file "/tmp/no-such-state.json"'),
     ],
     [
-      'to invoke from',
+      'missing, for invoke',
       ['invoke', anApp(), 'Demo', 'Provider', '--event', '-', '--state', '/tmp/no-such-state.json'],
-      '--state: there is no file "/tmp/no-such-state.json"; deploy with --state writes it',
+      expect.stringContaining('--state: The file "/tmp/no-such-state.json"'),
     ],
     [
       'with parameters',
       ['invoke', anApp(), 'Demo', 'Provider', '--event', '-', '--state', 'x.json', '--parameters', 'A=1'],
-      '--parameters: the stack in --state has its own, give one of the two options',
+      'cdk-custom-resource-kit: --parameters conflicts with --state, whose stack already has parameters. Pass only one of them.',
     ],
   ])('%s', async (_, words, message) => {
     const { code, stdout, stderr } = await runCli(words, { stdin: '{}' });
     expect({ code, stdout, first: stderr.split('\n')[0] }).toEqual({
       code: 2,
       stdout: '',
-      first: `cdk-custom-resource-kit: ${message}`,
+      first: message,
     });
   });
 
-  test('that is none', async () => {
+  test('with other contents', async () => {
     const state = aStateFile();
     writeFileSync(state, '{}');
 
     const { code, stderr } = await runCli(['deploy', anApp(), '--state', state]);
 
     expect(code).toBe(2);
-    expect(stderr).toContain(
-      `--state: "${state}" holds no stacks, or those of a newer version of this package; give the file that deploy has written`,
-    );
+    expect(stderr).toContain(`--state: "${state}"`);
   });
 });

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
-import { mask, maskedJson } from '../../../../local/cli/output/mask';
+import { mask, toMaskedJson } from '../../../../local/cli/output/mask';
+import { SEED } from '../../../support/fuzz';
 import { presignedPath } from '../../../../local/store/pending-response';
 
 const NOW = new Date('2026-01-02T03:04:05Z');
@@ -9,7 +10,7 @@ const V2 = `https://bucket.s3.amazonaws.com${presignedPath('v2', NOW)}`;
 describe.each([
   ['Signature Version 4', V4],
   ['the older form', V2],
-])('a pre-signed URL of %s', (_, url) => {
+])('a presigned URL of %s', (_, url) => {
   test.each<[string, string, string]>([
     ['in a sentence', `PUT ${url} failed`, 'PUT [signed URL] failed'],
     ['as Node.js prints an object', `{ ResponseURL: '${url}' }`, "{ ResponseURL: '[signed URL]' }"],
@@ -21,11 +22,11 @@ describe.each([
     ],
     ['encoded for a query', `next=${encodeURIComponent(url)} ok`, 'next=[signed URL] ok'],
     ['with its & escaped', `{"url":"${url.replaceAll('&', '\\u0026')}"}`, '{"url":"[signed URL]"}'],
-  ])('is taken out: %s', (__, text, expected) => {
+  ])('is masked: %s', (__, text, expected) => {
     expect(mask(text)).toBe(expected);
   });
 
-  test('is of no use without its host either', () => {
+  test('is masked even without its host', () => {
     const { pathname, search } = new URL(url);
 
     const masked = mask(`path: '${pathname}${search}'`);
@@ -35,22 +36,23 @@ describe.each([
     expect(masked).not.toContain(signature);
   });
 
-  test('is taken out wherever it stands', () => {
+  test('is masked wherever it appears', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (before, after) => {
         expect(mask(`${before} ${url} ${after}`)).not.toContain(url.slice(-30));
       }),
+      { seed: SEED },
     );
   });
 });
 
-test('other URLs stay', () => {
+test('other URLs are unchanged', () => {
   const text = 'see https://docs.aws.amazon.com/lambda?a=b&c=d and http://localhost:4566/';
   expect(mask(text)).toBe(text);
 });
 
-test('a line of JSON stays JSON, whatever its texts hold', () => {
-  expect(maskedJson({ message: `{"url":"${V4}"}`, list: [V2, 3] })).toBe(
+test('a masked line of JSON is still valid JSON', () => {
+  expect(toMaskedJson({ message: `{"url":"${V4}"}`, list: [V2, 3] })).toBe(
     '{"message":"{\\"url\\":\\"[signed URL]\\"}","list":["[signed URL]",3]}',
   );
 });

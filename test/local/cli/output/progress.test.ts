@@ -10,7 +10,7 @@ function anEvent(logicalId: string, status: StackEvent['status'], afterMs: numbe
 function progress(events: readonly StackEvent[], afterMs: number): string {
   const observer = new Progress();
   for (const event of events) observer.observe(event);
-  return observer.text(START + afterMs);
+  return observer.formatLine(START + afterMs);
 }
 
 test('the oldest operation that takes long is named, the others are counted', () => {
@@ -24,14 +24,14 @@ test('the oldest operation that takes long is named, the others are counted', ()
   expect(progress(events, 12_900)).toBe('First CREATE_IN_PROGRESS for 12 s (and 1 more)');
 });
 
-test('what a function told as pending is shown until the operation ends', () => {
+test("a function's pending value is shown until the operation ends", () => {
   const observer = new Progress();
   observer.observe(anEvent('Domain', 'CREATE_IN_PROGRESS', 0));
   observer.observePending({ stackId: 'arn:demo', logicalId: 'Domain', pending: 'restoring' });
-  expect(observer.text(START + 12_000)).toBe('Domain CREATE_IN_PROGRESS for 12 s, pending "restoring"');
+  expect(observer.formatLine(START + 12_000)).toBe('Domain CREATE_IN_PROGRESS for 12 s, pending "restoring"');
 
   observer.observe(anEvent('Domain', 'DELETE_IN_PROGRESS', 13_000));
-  expect(observer.text(START + 16_000)).toBe('Domain DELETE_IN_PROGRESS for 3 s');
+  expect(observer.formatLine(START + 16_000)).toBe('Domain DELETE_IN_PROGRESS for 3 s');
 });
 
 test('"Resource creation Initiated" does not start the count again', () => {
@@ -46,32 +46,32 @@ test('another operation on the same resource counts from its own start', () => {
   ).toBe('Thing DELETE_IN_PROGRESS for 3 s');
 });
 
-test('a long wait without news tells what to do', () => {
+test('a long wait without news shows advice', () => {
   expect(progress([anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 15_000)).toBe(
-    'Thing CREATE_IN_PROGRESS for 15 s; stuck? Ctrl+C, then use --logs --timeout 20',
+    'Thing CREATE_IN_PROGRESS for 15 s. If it is stuck, press Ctrl+C and rerun with --logs --timeout 20.',
   );
 });
 
 test('the advice follows the number of other resources', () => {
   const events = ['First', 'Second'].map((name) => anEvent(name, 'CREATE_IN_PROGRESS', 0));
 
-  expect(progress(events, 15_000)).toContain('for 15 s (and 1 more); stuck?');
+  expect(progress(events, 15_000)).toContain('for 15 s (and 1 more). If it');
 });
 
 test('a long wait prints a line at least every 25 seconds', () => {
   const observer = new Progress();
   observer.observe(anEvent('Thing', 'CREATE_IN_PROGRESS', 0));
 
-  const lines = [1, 2, 3, 4, 5, 6].map((count) => observer.textAfterSilence(START + count * 25_000));
+  const lines = [1, 2, 3, 4, 5, 6].map((count) => observer.formatLineAfterSilence(START + count * 25_000));
 
   expect(lines).not.toContain('');
 });
 
-test('where a line stays there is one after five seconds without an event, then more seldom', () => {
+test('a permanent line appears after five seconds without an event, and then less often', () => {
   const observer = new Progress();
   const secondsWithLine = (from: number, to: number): readonly number[] =>
     Array.from({ length: to - from }, (_, index) => from + index).filter(
-      (second) => observer.textAfterSilence(START + second * 1000) !== '',
+      (second) => observer.formatLineAfterSilence(START + second * 1000) !== '',
     );
 
   observer.observe(anEvent('Thing', 'CREATE_IN_PROGRESS', 0));
@@ -88,7 +88,7 @@ test.each<[string, readonly StackEvent[], number]>([
     [anEvent('Thing', 'CREATE_IN_PROGRESS', 0), anEvent('Thing', 'CREATE_FAILED', 5000)],
     10_000,
   ],
-  ['what runs began just now', [anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 1999],
-])('there is none while %s', (_, events, afterMs) => {
+  ['the operation has just started', [anEvent('Thing', 'CREATE_IN_PROGRESS', 0)], 1999],
+])('there is no progress line while %s', (_, events, afterMs) => {
   expect(progress(events, afterMs)).toBe('');
 });

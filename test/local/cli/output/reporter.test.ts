@@ -12,17 +12,17 @@ const EVENT: StackEvent = {
   status: 'CREATE_IN_PROGRESS',
 };
 
-/** What is written when six seconds pass after an event. */
+/** Returns what is written in the six seconds after an event. */
 function writtenLater(isTTY: boolean, reporterOn: (screen: Screen) => Reporter): string {
-  const texts: string[] = [];
-  const reporter = reporterOn(new Screen({ isTTY, write: (text) => texts.push(text) }));
+  const chunks: string[] = [];
+  const reporter = reporterOn(new Screen({ isTTY, write: (chunk) => chunks.push(chunk) }));
   reporter.event(EVENT);
-  texts.length = 0;
+  chunks.length = 0;
   for (let second = 1; second <= 6; second += 1) reporter.tick(START + second * 1000);
-  return texts.join('');
+  return chunks.join('');
 }
 
-test('what is waited for is said on every kind of output', () => {
+test('every kind of output shows what the operation is waiting for', () => {
   expect(writtenLater(false, (screen) => new TextReporter(screen))).toBe('waiting: Thing CREATE_IN_PROGRESS for 5 s\n');
   expect(writtenLater(false, (screen) => new JsonReporter(screen))).toBe(
     '{"record":"waiting","message":"Thing CREATE_IN_PROGRESS for 5 s"}\n',
@@ -31,9 +31,9 @@ test('what is waited for is said on every kind of output', () => {
 });
 
 test.each([
-  ['has the same id is told', 'bob~~0c4d9f12', true],
-  ['has another id is no mistake', 'alice', false],
-])('a deleted resource whose successor %s', (_case, physicalId, isTold) => {
+  ['has the same ID gets a hint', 'bob~~0c4d9f12', true],
+  ['has another ID gets no hint', 'alice', false],
+])('a deleted resource whose successor %s', (_case, physicalId, hasHint) => {
   let printed = '';
   const events: StackEvent[] = [
     { ...EVENT, logicalId: 'BobUser', status: 'CREATE_COMPLETE', physicalId },
@@ -41,12 +41,12 @@ test.each([
   ];
   const hint =
     'hint: Bob was deleted, and BobUser has the same physical ID "bob". Unless delete checks the ' +
-    'ownership mark, that thing is gone: keep the logical ID when you rename a construct\n';
+    'ownership mark, that thing is gone. Keep the logical ID when you rename a construct.\n';
 
   new TextReporter(
     new Screen({
-      write: (text) => {
-        printed += text;
+      write: (chunk) => {
+        printed += chunk;
       },
     }),
   ).result({
@@ -57,20 +57,20 @@ test.each([
     outputs: {},
   });
 
-  expect(printed).toBe(`${isTold ? hint : ''}\nDemo: UPDATE_COMPLETE, complete\n`);
+  expect(printed).toBe(`${hasHint ? hint : ''}\nDemo: UPDATE_COMPLETE\n`);
 });
 
 test.each([
-  ['CREATE_FAILED', 'if you have renamed the construct, keep its old logical ID with overrideLogicalId'],
-  ['UPDATE_FAILED', '--logs shows what the functions have logged'],
+  ['CREATE_FAILED', 'If you have renamed the construct, keep its old logical ID with overrideLogicalId.'],
+  ['UPDATE_FAILED', "Use --logs to see the functions' logs."],
 ] as const)('an update that ends with %s because the thing exists gets the hint "%s"', (status, hint) => {
   let printed = '';
   const failure = { failed: true, reason: 'role "bob" already exists', events: [{ ...EVENT, status }] };
 
   new TextReporter(
     new Screen({
-      write: (text) => {
-        printed += text;
+      write: (chunk) => {
+        printed += chunk;
       },
     }),
   ).result({
@@ -89,8 +89,8 @@ test('a stack trace in a log entry is printed line by line', () => {
 
   new TextReporter(
     new Screen({
-      write: (text) => {
-        printed += text;
+      write: (chunk) => {
+        printed += chunk;
       },
     }),
   ).log({ time: new Date(0), message });

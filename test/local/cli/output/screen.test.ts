@@ -3,12 +3,12 @@ import { Screen } from '../../../../local/cli/output/screen';
 const CLEAR = '\r\u001b[2K';
 
 function written(isTTY: boolean, columns: number, work: (screen: Screen) => void): readonly string[] {
-  const texts: string[] = [];
-  work(new Screen({ isTTY, columns, write: (text) => texts.push(text) }));
-  return texts;
+  const chunks: string[] = [];
+  work(new Screen({ isTTY, columns, write: (chunk) => chunks.push(chunk) }));
+  return chunks;
 }
 
-test('on a terminal the progress line makes way for what is written, and comes back below', () => {
+test('on a terminal, the progress line is cleared before other output and redrawn below it', () => {
   expect(
     written(true, 80, (screen) => {
       screen.showStatus('Thing for 3 s');
@@ -32,6 +32,6 @@ test('a progress line never wraps, and moves no cursor', () => {
   expect(written(true, 10, (screen) => screen.showStatus('ab\u001b[Adefghijklm'))).toEqual([`${CLEAR}ab?[Adefg`]);
 });
 
-test('a terminal that does not know its width is taken for one of 80 columns', () => {
+test('a terminal of unknown width is assumed to have 80 columns', () => {
   expect(written(true, 0, (screen) => screen.showStatus('x'.repeat(100)))).toEqual([`${CLEAR}${'x'.repeat(79)}`]);
 });

@@ -1,11 +1,11 @@
-/** Histories for pictures. */
+/** Stack events for the tests of the report. */
 import { StackEvent, STACK_TYPE } from '../../../../local/cloudformation/events/stack-event';
 
 const START = Date.parse('2026-01-02T03:04:05Z');
 
 type Line = readonly [afterMs: number, logicalId: string, status: StackEvent['status'], reason?: string];
 
-/** Lines whose logical id is `Demo` are the stack's own. */
+/** Builds events. The logical ID `Demo` is the stack itself. */
 export function history(lines: readonly Line[], type = 'Custom::Thing'): readonly StackEvent[] {
   return lines.map(([afterMs, logicalId, status, reason]) => ({
     timestamp: new Date(START + afterMs),

@@ -1,8 +1,8 @@
 import { history, ROLLED_BACK } from './events';
 import { renderReport } from '../../../../local/cli/report/render-report';
 
-/** What a reader sees of a part of the page, one line for each row or paragraph. */
-function textOf(html: string, part: RegExp): readonly string[] {
+/** Returns the visible text of a part of the page, with one line for each row or paragraph. */
+function extractLines(html: string, part: RegExp): readonly string[] {
   const [found = ''] = part.exec(html) ?? [];
   return found
     .replaceAll('<wbr>', '')
@@ -17,7 +17,7 @@ function textOf(html: string, part: RegExp): readonly string[] {
 }
 
 test('what failed comes first, with the whole reason', () => {
-  expect(textOf(renderReport(ROLLED_BACK), /<h1.*<h2>Timeline/s)).toEqual([
+  expect(extractLines(renderReport(ROLLED_BACK), /<h1.*<h2>Timeline/s)).toEqual([
     'Demo ROLLBACK_COMPLETE',
     '2026-01-02 03:04:05 UTC, took 2.00 s What failed',
     'Thing Custom::Thing, CREATE_FAILED at 1.30 s',
@@ -26,14 +26,14 @@ test('what failed comes first, with the whole reason', () => {
   ]);
 });
 
-test('where nothing failed, nothing is said of failures', () => {
+test('the report has no failure section if nothing failed', () => {
   expect(renderReport(history([[0, 'Demo', 'CREATE_COMPLETE']]))).not.toContain('What failed');
 });
 
-test('the stack and its custom resources are seen at once, the others are folded', () => {
+test('the stack and its custom resources are visible, and other resources are collapsed', () => {
   const html = renderReport([...ROLLED_BACK, ...history([[2000, 'Queue', 'DELETE_COMPLETE']], 'AWS::SQS::Queue')]);
 
-  expect(textOf(html, /<h2>Timeline.*?<details>/s)).toEqual([
+  expect(extractLines(html, /<h2>Timeline.*?<details>/s)).toEqual([
     'Timeline',
     'Resource Status Took 0.5 s 1 s 1.5 s 2 s',
     'Demo AWS::CloudFormation::Stack CREATE_IN_PROGRESS 1.30 s',
@@ -42,7 +42,7 @@ test('the stack and its custom resources are seen at once, the others are folded
     'DELETE_COMPLETE 0.50 s',
     'Thing Custom::Thing CREATE_FAILED 1.00 s',
   ]);
-  expect(textOf(html, /<details><summary>Other.*?<\/details>/s)).toEqual([
+  expect(extractLines(html, /<details><summary>Other.*?<\/details>/s)).toEqual([
     'Other resources (1)',
     'Resource Status Took 0.5 s 1 s 1.5 s 2 s',
     'Queue AWS::SQS::Queue DELETE_COMPLETE 0.00 s',
@@ -55,13 +55,13 @@ test('a bar is placed by time and coloured by outcome', () => {
   );
 });
 
-test('every event is there, with its physical id and reason', () => {
+test('every event is listed with its physical ID and reason', () => {
   const [event] = history([[0, 'Demo', 'UPDATE_COMPLETE', 'because']]);
   if (event === undefined) throw new Error('expected an event');
 
-  expect(textOf(renderReport([{ ...event, physicalId: 'arn:demo' }]), /<summary>Events.*<\/details>/s)).toEqual([
+  expect(extractLines(renderReport([{ ...event, physicalId: 'arn:demo' }]), /<summary>Events.*<\/details>/s)).toEqual([
     'Events (1)',
-    'Resource Status At Physical id, reason',
+    'Resource Status At Physical ID, reason',
     'Demo AWS::CloudFormation::Stack UPDATE_COMPLETE 0.00 s arn:demo because',
   ]);
 });

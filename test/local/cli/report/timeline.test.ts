@@ -1,7 +1,7 @@
 import { history, ROLLED_BACK } from './events';
-import { failuresOf, timelineOf } from '../../../../local/cli/report/timeline';
+import { listFailures, buildTimeline } from '../../../../local/cli/report/timeline';
 
-test('a rolled-back creation: one row a resource, each operation a bar with its outcome', () => {
+test('a rolled-back creation has one row per resource, and one bar per operation with its outcome', () => {
   const bar = (from: number, to: number, status: string, outcome: string): object => ({
     from,
     to,
@@ -9,7 +9,7 @@ test('a rolled-back creation: one row a resource, each operation a bar with its 
     outcome,
   });
 
-  expect(timelineOf(ROLLED_BACK)).toEqual({
+  expect(buildTimeline(ROLLED_BACK)).toEqual({
     start: new Date('2026-01-02T03:04:05Z'),
     durationMs: 2000,
     rows: [
@@ -28,8 +28,8 @@ test('a rolled-back creation: one row a resource, each operation a bar with its 
   });
 });
 
-test('an update with clean-up is complete when the clean-up begins', () => {
-  const [stack] = timelineOf(
+test('an update is complete when its cleanup begins', () => {
+  const [stack] = buildTimeline(
     history([
       [0, 'Demo', 'UPDATE_IN_PROGRESS'],
       [5, 'Demo', 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS'],
@@ -40,8 +40,8 @@ test('an update with clean-up is complete when the clean-up begins', () => {
   expect(stack?.bars.map(({ outcome }) => outcome)).toEqual(['complete', 'complete']);
 });
 
-test('a rollback with clean-up stays a rollback', () => {
-  const [stack] = timelineOf(
+test('a rollback with a cleanup is still shown as a rollback', () => {
+  const [stack] = buildTimeline(
     history([
       [0, 'Demo', 'UPDATE_IN_PROGRESS'],
       [3, 'Demo', 'UPDATE_ROLLBACK_IN_PROGRESS'],
@@ -55,7 +55,7 @@ test('a rollback with clean-up stays a rollback', () => {
 
 test.each<[string, Parameters<typeof history>[0], object]>([
   [
-    'no event tells the end of is unfinished until the last event',
+    'without a final event is unfinished until the last event',
     [
       [0, 'Thing', 'CREATE_IN_PROGRESS'],
       [50, 'Other', 'CREATE_IN_PROGRESS'],
@@ -63,45 +63,45 @@ test.each<[string, Parameters<typeof history>[0], object]>([
     { from: 0, to: 50, outcome: 'unfinished' },
   ],
   [
-    'another operation follows is unfinished',
+    'that another one interrupts is unfinished',
     [
       [0, 'Thing', 'CREATE_IN_PROGRESS'],
       [20, 'Thing', 'DELETE_IN_PROGRESS'],
     ],
     { from: 0, to: 20, outcome: 'unfinished' },
   ],
-  ['is retained is kept', [[7, 'Thing', 'DELETE_SKIPPED']], { from: 0, to: 0, outcome: 'kept' }],
-])('what %s', (_, lines, expected) => {
-  expect(timelineOf(history(lines)).rows[0]?.bars[0]).toMatchObject(expected);
+  ['that retains its resource is shown as kept', [[7, 'Thing', 'DELETE_SKIPPED']], { from: 0, to: 0, outcome: 'kept' }],
+])('an operation %s', (_, lines, expected) => {
+  expect(buildTimeline(history(lines)).rows[0]?.bars[0]).toMatchObject(expected);
 });
 
-test('the same logical id in two stacks is two rows', () => {
+test('the same logical ID in two stacks has two rows', () => {
   const [event] = history([[0, 'Thing', 'CREATE_COMPLETE']]);
   if (event === undefined) throw new Error('expected an event');
 
-  expect(timelineOf([event, { ...event, stackId: 'arn:other' }]).rows).toHaveLength(2);
+  expect(buildTimeline([event, { ...event, stackId: 'arn:other' }]).rows).toHaveLength(2);
 });
 
-test('what was cancelled did not fail by itself', () => {
+test('a cancelled operation is not listed as a failure', () => {
   const events = history([[0, 'Thing', 'CREATE_FAILED', 'Resource creation cancelled']]);
 
-  expect(timelineOf(events).rows[0]?.bars[0]?.outcome).toBe('cancelled');
-  expect(failuresOf(events)).toEqual([]);
+  expect(buildTimeline(events).rows[0]?.bars[0]?.outcome).toBe('cancelled');
+  expect(listFailures(events)).toEqual([]);
 });
 
-test("a stack's own reason counts where it does more than list the resources that failed", () => {
+test("a stack's reason is shown if it does more than list the failed resources", () => {
   const reason = 'Template error: Fn::GetAtt: no attribute "Arn"';
 
-  expect(failuresOf(ROLLED_BACK).map(({ logicalId }) => logicalId)).toEqual(['Thing']);
-  expect(failuresOf(history([[0, 'Demo', 'ROLLBACK_IN_PROGRESS', reason]])).map((event) => event.reason)).toEqual([
+  expect(listFailures(ROLLED_BACK).map(({ logicalId }) => logicalId)).toEqual(['Thing']);
+  expect(listFailures(history([[0, 'Demo', 'ROLLBACK_IN_PROGRESS', reason]])).map((event) => event.reason)).toEqual([
     reason,
   ]);
 });
 
-test('a deletion that is tried again and again failed once, with the last reason', () => {
+test('a retried deletion is listed once, with the last reason', () => {
   const events = history([
     [0, 'Thing', 'DELETE_FAILED', 'in use (1)'],
     [5, 'Thing', 'DELETE_FAILED', 'in use (2)'],
   ]);
-  expect(failuresOf(events).map(({ reason }) => reason)).toEqual(['in use (2)']);
+  expect(listFailures(events).map(({ reason }) => reason)).toEqual(['in use (2)']);
 });

@@ -1,12 +1,10 @@
-/**
- * A synthesized app for the command line: a provider of real code, a custom resource behind it, a sibling.
- */
+/** A synthesized app for the CLI's tests, with a real provider, its custom resource and some other resources. */
 import { join } from 'node:path';
 import { writeAssembly } from '../../support/mini-assembly';
 
 const HANDLERS = join(__dirname, 'handlers');
 
-/** @param thing properties of the custom resource */
+/** @param thing the custom resource's properties */
 export function anApp(
   thing: Readonly<Record<string, unknown>> = {},
   more: Readonly<Record<string, unknown>> = {},

@@ -1,7 +1,4 @@
-/**
- * Stands for the CDK's command line in a test: `cdk synth --output FOLDER` of an app that is one handler,
- * `handler/index.js`.
- */
+/** Imitates `cdk synth --output FOLDER` for an app that has one handler, `handler/index.js`. */
 import { createHash } from 'node:crypto';
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

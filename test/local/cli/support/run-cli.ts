@@ -1,7 +1,4 @@
-/**
- * The command line: in this process, since loading it takes longer than most of its work, or in one of its
- * own, as users run it.
- */
+/** Runs the CLI, either in this process, which avoids its startup time, or in its own process, as users do. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -35,9 +32,9 @@ export async function runCli(words: readonly string[], { stdin = '' } = {}): Pro
 }
 
 /**
- * @param readsLittle stops reading the standard output after its first piece
- * @param interruptedAfter text in the standard output after which Ctrl+C is pressed
- * @param isImpatient presses it again, as soon as the command says what that does
+ * @param readsLittle closes standard output after its first chunk
+ * @param interruptedAfter the output after which Ctrl+C is pressed
+ * @param isImpatient presses Ctrl+C again as soon as the CLI has reacted to the first one
  */
 export async function runProcess(
   words: readonly string[],
@@ -56,14 +53,14 @@ export async function runProcess(
     stream.on('data', look);
   };
   if (interruptedAfter !== '') interruptOnce(child.stdout, interruptedAfter);
-  if (isImpatient) interruptOnce(child.stderr, 'again');
+  if (isImpatient) interruptOnce(child.stderr, 'Ctrl+C');
   const closed = new Promise<number | null>((resolve) => child.once('close', resolve));
   const output = readsLittle ? Promise.resolve('') : text(child.stdout);
   const [stdout, stderr, code] = await Promise.all([output, text(child.stderr), closed]);
   return { code, stdout, stderr };
 }
 
-/** The lines of `--json`. */
+/** Parses the output of `--json`. */
 export function records(stdout: string): readonly Readonly<Record<string, unknown>>[] {
   return stdout
     .trimEnd()

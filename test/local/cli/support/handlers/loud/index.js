@@ -1,5 +1,6 @@
 /**
- * A provider that does what none should: logs its whole event. `Do` may be throw, fail, or silent; the latter two also as `fail-<request type>`.
+ * A provider that logs its whole event, which a real one must not do. The property `Do` may be `throw`, `fail` or
+ * `silent`. The last two accept a request type, as in `fail-Delete`.
  */
 exports.handler = async (event) => {
   const request = event.Records ? JSON.parse(event.Records[0].Sns.Message) : event;
@@ -11,13 +12,13 @@ exports.handler = async (event) => {
   if (properties.Do === 'throw') throw new Error('thrown by the handler');
   if (['silent', `silent-${type}`].includes(properties.Do)) return undefined;
   const fails = properties.Do === `fail-${type}` || (properties.Do === 'fail' && type !== 'Delete');
-  await answer(
+  await respond(
     request,
     fails
       ? {
           Status: 'FAILED',
-          Reason: properties.Reason ?? `no <answer> & ${request.ResponseURL}`,
-          PhysicalResourceId: request.PhysicalResourceId ?? 'half-made',
+          Reason: properties.Reason ?? `no <room> & ${request.ResponseURL}`,
+          PhysicalResourceId: request.PhysicalResourceId ?? 'half-created',
         }
       : {
           Status: 'SUCCESS',
@@ -28,7 +29,7 @@ exports.handler = async (event) => {
   return undefined;
 };
 
-async function answer({ RequestId, StackId, LogicalResourceId, ResponseURL }, fields) {
+async function respond({ RequestId, StackId, LogicalResourceId, ResponseURL }, fields) {
   const body = Buffer.from(JSON.stringify({ RequestId, StackId, LogicalResourceId, ...fields }));
   const response = await fetch(ResponseURL, { method: 'PUT', body });
   if (response.status !== 200) throw new Error(`PUT: ${response.status} ${await response.text()}`);

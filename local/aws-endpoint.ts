@@ -1,14 +1,14 @@
 /**
- * Answers what functions ask of Lambda and Step Functions, by HTTP, as the services do.
+ * Serves the HTTP APIs of Lambda and Step Functions to local functions.
  *
- * What is not on this machine is passed on to the emulator that the functions' other calls go to.
+ * Requests for resources that are not local are forwarded to the emulator that receives the functions' other calls.
  */
 import { once } from 'node:events';
 import { createServer, IncomingMessage, request as httpRequest, Server } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { buffer } from 'node:stream/consumers';
 import { LambdaHost } from './lambda/lambda-host';
-import { addressOf, listenOnLoopback } from './loopback';
+import { formatAddress, listenOnLoopback } from './loopback';
 import { StepFunctions } from './step-functions/step-functions';
 
 /** https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html, and API_GetFunction.html */
@@ -20,17 +20,21 @@ export interface AwsEndpointOptions {
   readonly lambda: LambdaHost;
   readonly stepFunctions: StepFunctions;
 
-  /** For functions that ask CloudFormation. @returns XML; undefined for a query that is not local */
+  /**
+   * Handles the functions' queries to CloudFormation.
+   *
+   * @returns XML, or undefined if the query is not about a local stack
+   */
   readonly queryStacks?: (query: URLSearchParams) => string | undefined;
 
   /** Whether functions have a local S3 server, even if they have no emulator. */
   readonly hasLocalS3?: boolean;
 
-  /** URL; absent = what is not on this machine is refused. */
+  /** The emulator's URL. Without it, requests for resources that are not local are rejected. */
   readonly emulator?: string;
 }
 
-interface Answer {
+interface HttpResponse {
   /** @default 200 */
   readonly status?: number;
   readonly headers?: IncomingMessage['headers'];
@@ -38,30 +42,34 @@ interface Answer {
 }
 
 export class AwsEndpoint {
-  /** Starts on a free port of 127.0.0.1; it keeps no process alive. */
+  /** Starts on a free port of 127.0.0.1. The server does not keep the process alive. */
   public static async start(options: AwsEndpointOptions): Promise<AwsEndpoint> {
     const server = createServer();
     await listenOnLoopback(server);
     return new AwsEndpoint(server, options);
   }
 
-  /** With these variables every AWS SDK calls this endpoint: https://docs.aws.amazon.com/sdkref/latest/guide/feature-ss-endpoints.html */
+  /**
+   * The environment variables that direct every AWS SDK to this endpoint.
+   *
+   * @see https://docs.aws.amazon.com/sdkref/latest/guide/feature-ss-endpoints.html
+   */
   public readonly environment: Readonly<Record<string, string>>;
 
   private constructor(
     private readonly server: Server,
     private readonly options: AwsEndpointOptions,
   ) {
-    const url = `http://${addressOf(server)}`;
+    const url = `http://${formatAddress(server)}`;
     this.environment = {
       AWS_ENDPOINT_URL_LAMBDA: url,
       AWS_ENDPOINT_URL_SFN: url,
       ...(options.emulator && { AWS_ENDPOINT_URL: options.emulator }),
-      // The S3 constructs ask about their stack.
+      // The S3 constructs query their stack.
       ...((options.emulator || options.hasLocalS3) && { AWS_ENDPOINT_URL_CLOUDFORMATION: url }),
     };
     server.on('request', async (request, response) => {
-      const { status = 200, headers, body } = await this.answerOf(request).catch(refusal);
+      const { status = 200, headers, body } = await this.handle(request).catch(toErrorResponse);
       response.writeHead(status, headers).end(body instanceof Buffer ? body : JSON.stringify(body));
     });
   }
@@ -71,13 +79,13 @@ export class AwsEndpoint {
     this.server.closeAllConnections();
   }
 
-  private async answerOf(request: IncomingMessage): Promise<Answer> {
+  private async handle(request: IncomingMessage): Promise<HttpResponse> {
     const body = await buffer(request);
-    return (await this.answer(request, body.toString('utf8'))) ?? this.passOn(request, body);
+    return (await this.handleLocally(request, body.toString('utf8'))) ?? this.forward(request, body);
   }
 
-  /** @returns undefined for what is not on this machine */
-  private async answer(request: IncomingMessage, body: string): Promise<Answer | undefined> {
+  /** @returns undefined if the resource is not local */
+  private async handleLocally(request: IncomingMessage, body: string): Promise<HttpResponse | undefined> {
     const { url = '', method, headers } = request;
     const { lambda, stepFunctions } = this.options;
     if (headers['x-amz-target'] === START_EXECUTION) {
@@ -90,7 +98,7 @@ export class AwsEndpoint {
     const named = decodeURIComponent(qualifier === '' ? name : `${name}:${qualifier}`);
     const functionArn = lambda.findFunction(named);
     if (functionArn === undefined) return undefined;
-    // Who waits for a function to be active need not wait here.
+    // Callers that wait for a function to become active can continue immediately.
     const active = { body: { Configuration: { FunctionArn: functionArn, State: 'Active' } } };
     if (invocation === undefined) return method === 'GET' ? active : undefined;
     const event: unknown = body === '' ? {} : JSON.parse(body);
@@ -102,14 +110,14 @@ export class AwsEndpoint {
     return { headers: functionError && { 'X-Amz-Function-Error': functionError }, body: payload };
   }
 
-  private async passOn({ url = '', method = '', headers }: IncomingMessage, body: Buffer): Promise<Answer> {
+  private async forward({ url = '', method = '', headers }: IncomingMessage, body: Buffer): Promise<HttpResponse> {
     const { emulator } = this.options;
     if (emulator === undefined) {
       const asked = String(headers['x-amz-target'] ?? `${method} ${decodeURIComponent(url)}`);
       const reason =
-        `${asked}: there is no such thing on this machine, and no emulator to ask: ` +
-        'name one by --endpoint URL (AWS_ENDPOINT_URL)';
-      // AWS's SDK would wait for minutes until a function is there.
+        `Cannot serve ${asked}. The resource does not exist locally, and no emulator is configured. ` +
+        'Pass --endpoint URL, or set AWS_ENDPOINT_URL.';
+      // After a "not found" error, the AWS SDK would wait for minutes for the function to appear.
       const isAwaited = method === 'GET' && FUNCTION_PATH.test(url);
       if (isAwaited) return { body: { Configuration: { State: 'Failed', StateReason: reason } } };
       const name = asked === START_EXECUTION ? 'StateMachineDoesNotExist' : 'ResourceNotFoundException';
@@ -125,8 +133,12 @@ export class AwsEndpoint {
   }
 }
 
-/** As both services tell errors: https://smithy.io/2.0/aws/protocols/aws-restjson1-protocol.html */
-function refusal(error: unknown): Answer {
+/**
+ * Formats an error as both services do.
+ *
+ * @see https://smithy.io/2.0/aws/protocols/aws-restjson1-protocol.html
+ */
+function toErrorResponse(error: unknown): HttpResponse {
   const { name, message } = error instanceof Error ? error : new Error(String(error));
   const headers = { 'Content-Type': 'application/json', 'X-Amzn-ErrorType': name };
   return { status: 400, headers, body: { __type: name, message, Message: message } };

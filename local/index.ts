@@ -1,4 +1,4 @@
-/** What runs stacks, functions and custom resources on your own machine. */
+/** Runs stacks, functions and custom resources locally. */
 export { LocalCloudFormation } from './local-cloudformation';
 export type {
   ContinueUpdateRollbackOptions,

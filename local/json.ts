@@ -1,21 +1,21 @@
 export { isRecord, toRecord as membersOf } from '../lambda/shared/values';
 
-/** What an error says, also one of another realm, as test runners make them; anything can be thrown. */
+/** Returns the message of any thrown value, including errors from another realm, which test runners create. */
 export function messageOf(error: unknown): string {
   const { message }: { readonly message?: unknown } = Object(error);
   return typeof message === 'string' ? message : String(error);
 }
 
-/** The JSON that a text holds; a text that holds none is kept as it is. */
-export function jsonOrText(text: string): unknown {
+/** Parses a string as JSON, or returns it unchanged if it is not JSON. */
+export function jsonOrText(json: string): unknown {
   try {
-    return JSON.parse(text);
+    return JSON.parse(json);
   } catch {
-    return text;
+    return json;
   }
 }
 
-/** Stands where a closed set has no other member: the compiler sees to it. */
+/** Makes the compiler check that a `switch` is exhaustive. */
 export function unreachable(value: never): never {
-  throw new Error(`unexpected value ${JSON.stringify(value)}`);
+  throw new Error(`Unexpected value: ${JSON.stringify(value)}`);
 }

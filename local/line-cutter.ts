@@ -1,11 +1,11 @@
-/** Cuts a stream of text into lines; the last one may lack its line break. */
-export class LineCutter {
+/** Splits a stream into lines. The last line does not need a line break. */
+export class LineSplitter {
   private rest = '';
 
-  public constructor(private readonly line: (text: string) => void) {}
+  public constructor(private readonly line: (chunk: string) => void) {}
 
-  public add(text: string): void {
-    const lines = (this.rest + text).split('\n');
+  public add(chunk: string): void {
+    const lines = (this.rest + chunk).split('\n');
     this.rest = lines.pop() ?? '';
     for (const line of lines) this.line(line);
   }

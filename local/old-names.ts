@@ -1,4 +1,4 @@
-/** What tests of earlier versions name: each is one forward to today's name. */
+/** Deprecated names from earlier versions. Each one forwards to the current name. */
 import { DeleteEvent, EventOverrides, UpdateEvent } from './in-process/raw-events';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../src/wire';
 
@@ -8,17 +8,17 @@ export type UpdateEventOverrides = EventOverrides<UpdateEvent>;
 /** @deprecated use `EventOverrides<DeleteEvent>` */
 export type DeleteEventOverrides = EventOverrides<DeleteEvent>;
 
-/** Options of `LocalCloudFormation`. */
+/** The deprecated options of `LocalCloudFormation`. */
 export interface OldCloudFormationOptions {
   /**
-   * Real seconds for each second of the longest wait.
+   * The number of real seconds for each second of the longest wait.
    *
    * @deprecated use `longestWaitSeconds`
    */
   readonly serviceTimeoutScale?: number;
 }
 
-/** The options by today's names. */
+/** Converts deprecated options to the current ones. */
 export function withTodaysNames<Options extends OldCloudFormationOptions>(options: Options): Options {
   if (options.serviceTimeoutScale === undefined) return options;
   return { longestWaitSeconds: MAX_SERVICE_TIMEOUT_SECONDS * options.serviceTimeoutScale, ...options };

@@ -3,15 +3,16 @@ import { StackResult } from './cloudformation/stack/descriptions';
 import { LocalResourceResult } from './in-process/result';
 
 /**
- * The same result, of an operation that has to go well: a test that fails says why.
+ * Returns the result if the operation succeeded, and otherwise throws, so that a failing test shows the reason.
  *
  *     const created = succeeded(await user.create({ name: 'bob' }));
  *
- * @throws when the operation failed: an error with the reason, caused by what the handler threw
+ * @throws if the operation failed. The message has the reason, and `cause` is the error that the handler threw.
  */
 export function succeeded<Result extends LocalResourceResult | StackResult>(result: Result): Result {
-  // JavaScript, and test runners that check no types, take a promise for a success.
-  if ('then' in result) throw new Error('succeeded: expected a result, got a promise; write succeeded(await …)');
+  // Without type checks, as in JavaScript and some test runners, a promise would pass for a success.
+  if ('succeeded() received a promise instead of a result. Write succeeded(await …).' in result)
+    throw new Error('succeeded: expected a result, got a promise; write succeeded(await …)');
   if ('requestType' in result) {
     const { requestType, status, reason, error: cause } = result;
     if (status === 'FAILED') throw new Error(`${requestType} failed: ${ownWords(reason ?? '')}`, { cause });

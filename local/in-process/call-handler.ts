@@ -1,21 +1,21 @@
-/** Calls a handler as Lambda's Node.js runtime does, and tells how that ended. */
+/** Calls a handler as Lambda's Node.js runtime does, and reports how the call ended. */
 import { StringDecoder } from 'node:string_decoder';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { outOfScope, runInScope } from './call-scope';
 import { LambdaContext } from './lambda-context';
 import { isRecord, jsonOrText } from '../json';
-import { LineCutter } from '../line-cutter';
+import { LineSplitter } from '../line-cutter';
 
 const MS_PER_SECOND = 1000;
 
-/** A function that Lambda can invoke: `(event, context)`, or with the callback of older runtimes. */
+/** A function that Lambda can invoke. It takes `(event, context)` and, in older runtimes, a callback. */
 export type LambdaFunction = (event: never, context: never, callback: never) => unknown;
 
 export type CallEnd =
   | { readonly kind: 'returned'; readonly value: unknown }
   | { readonly kind: 'threw'; readonly error: unknown }
   | { readonly kind: 'exited'; readonly status: number }
-  /** The time was over first. The handler goes on: nothing can end it within this process. */
+  /** The timeout expired first. The handler keeps running, because nothing can stop it within this process. */
   | { readonly kind: 'running'; readonly seconds: number };
 
 export interface HandlerCall {
@@ -23,18 +23,18 @@ export interface HandlerCall {
   readonly context: LambdaContext;
   /** How long the handler may run. */
   readonly seconds: number;
-  /** Settles when an answer arrived: the end of a handler that returns no promise and calls nobody back. */
-  readonly answered: Promise<unknown>;
+  /** Resolves when a response arrives. This ends the call if the handler neither returns a promise nor calls back. */
+  readonly responded: Promise<unknown>;
   onLog(entry: LocalLogEntry): void;
 }
 
-/** One line that a handler wrote to stdout: a JSON object as it is, any other line as its `message`. */
+/** One line that a handler wrote to stdout. A JSON object is parsed, and any other line becomes the `message`. */
 export type LocalLogEntry = Readonly<Record<string, unknown>>;
 
 /** Never rejects. */
 export async function callHandler(handler: LambdaFunction, call: HandlerCall): Promise<CallEnd> {
   const decoder = new StringDecoder('utf8');
-  const lines = new LineCutter((line) => {
+  const lines = new LineSplitter((line) => {
     const value = jsonOrText(line);
     if (line.trim() !== '') outOfScope(() => call.onLog(isRecord(value) ? value : { message: line }));
   });
@@ -47,7 +47,7 @@ export async function callHandler(handler: LambdaFunction, call: HandlerCall): P
       onOutput: (chunk: Buffer) => lines.add(decoder.write(chunk)),
       onExit: (status: number) => resolve({ kind: 'exited', status }),
     };
-    runInScope(scope, async () => settled(handler, call)).then(
+    runInScope(scope, async () => awaitResult(handler, call)).then(
       (value) => resolve({ kind: 'returned', value }),
       (error: unknown) => resolve({ kind: 'threw', error }),
     );
@@ -58,11 +58,11 @@ export async function callHandler(handler: LambdaFunction, call: HandlerCall): P
 }
 
 /**
- * What the handler returned or told back.
+ * Resolves with the value that the handler returns or passes to its callback.
  *
  * https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html
  */
-async function settled(handler: LambdaFunction, { event, context, answered }: HandlerCall): Promise<unknown> {
+async function awaitResult(handler: LambdaFunction, { event, context, responded }: HandlerCall): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const callback = (error?: unknown, result?: unknown) => {
       if (error === undefined || error === null) resolve(result);
@@ -70,7 +70,7 @@ async function settled(handler: LambdaFunction, { event, context, answered }: Ha
     };
     const older = { done: callback, fail: reject, succeed: resolve };
     const returned: unknown = Reflect.apply(handler, undefined, [event, { ...context, ...older }, callback]);
-    // Without a value at once, the answer is still to come: by a callback, or by a PUT that was begun.
-    resolve(returned ?? answered);
+    // If the handler returned nothing, it will still respond, through the callback or a PUT that is in flight.
+    resolve(returned ?? responded);
   });
 }

@@ -1,21 +1,20 @@
 /**
- * What a handler does to its process while it runs: in Lambda the process is its own, here it is the test
- * runner's.
+ * Intercepts stdout and `process.exit` while a handler runs. In Lambda the handler has its own process, but here it
+ * shares the test runner's.
  *
- * Calls may overlap, so each is told apart by its asynchronous context; who is in none meets the process as
- * it was.
+ * Calls may overlap, so each is identified by its asynchronous context. Code outside any call is not affected.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { setImmediate } from 'node:timers';
 
 export interface CallScope {
-  /** Told instead of writing to stdout. */
+  /** Called instead of writing to stdout. */
   onOutput(chunk: Buffer): void;
-  /** Told instead of ending the process. */
+  /** Called instead of exiting the process. */
   onExit(status: number): void;
 }
 
-/** Thrown by `process.exit`, since what stands behind it must not run. */
+/** Thrown by `process.exit`, because the code after that call must not run. */
 class ExitCalled extends Error {
   public override readonly name = 'ExitCalled';
 }
@@ -23,30 +22,30 @@ class ExitCalled extends Error {
 type Done = (error?: Error | null) => void;
 
 const scopes = new AsyncLocalStorage<CallScope | undefined>();
-/** Wrappers of ours, so that none is wrapped again. */
+/** The wrappers that this module has installed, so that none is wrapped again. */
 const ours = new WeakSet<object>();
-let callsUnderWay = 0;
+let runningCalls = 0;
 let unguardStdout: () => void = () => undefined;
 
-/** Runs `call`; its output is the scope's until what `call` returns has settled. */
+/** Runs `call`, and sends its output to the scope until its result has settled. */
 export async function runInScope(scope: CallScope, call: () => unknown): Promise<unknown> {
   guardExit();
-  if (callsUnderWay === 0) unguardStdout = guardStdout();
-  callsUnderWay += 1;
+  if (runningCalls === 0) unguardStdout = guardStdout();
+  runningCalls += 1;
   try {
     return await scopes.run(scope, call);
   } finally {
-    callsUnderWay -= 1;
-    if (callsUnderWay === 0) unguardStdout();
+    runningCalls -= 1;
+    if (runningCalls === 0) unguardStdout();
   }
 }
 
-/** Runs `work` as nobody's call: what it writes is shown. */
+/** Runs `work` outside any call, so that its output is printed. */
 export function outOfScope(work: () => void): void {
   scopes.run(undefined, work);
 }
 
-/** Stays for good: a handler that was given up may still want to end the process later. */
+/** The guard is never removed, because an abandoned handler may still call `process.exit` later. */
 function guardExit(): void {
   if (ours.has(process.exit)) return;
   const exit = process.exit.bind(process);

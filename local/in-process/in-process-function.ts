@@ -1,4 +1,4 @@
-/** A handler of this process as CloudFormation sees a function: it gets requests, and ends with or without an answer. */
+/** Presents an in-process handler to CloudFormation as a function, which may or may not respond to each request. */
 import { CallEnd, callHandler, LambdaFunction, LocalLogEntry } from './call-handler';
 import { lambdaContext } from './lambda-context';
 import { DEFAULT_TIMEOUT_SECONDS, LocalResourceOptions } from './options';
@@ -16,28 +16,31 @@ import { Activity } from '../lambda/activity';
 import { PendingResponse } from '../store/pending-response';
 import { ResponseStore } from '../store/response-store';
 
-/** The real one: a test may set the global clock, but handlers that were loaded before still read this one, and would find their URL expired. */
+/**
+ * The real clock. A test may fake the global one, but a handler that was loaded earlier still reads the real one, and
+ * would consider its URL expired.
+ */
 const realNow = Date.now;
 
 /** What the handler did with one request. */
 export interface Invocation {
   readonly pending: PendingResponse;
   readonly logs: LocalLogEntry[];
-  /** Undefined while it runs. */
+  /** Undefined while the handler is running. */
   end?: CallEnd;
-  /** What a method threw, if the runtime of this package has answered for it. */
+  /** The error that a method threw, if this package's runtime caught it and responded. */
   error?: unknown;
-  /** The answer, when it was returned instead of sent. */
+  /** The response, if the handler returned it instead of sending it. */
   returned?: { readonly body: string };
 }
 
-type Answer = Readonly<Record<string, unknown>>;
+type ResponseBody = Readonly<Record<string, unknown>>;
 
 export class InProcessFunction {
-  /** By `ResponseURL`. */
+  /** The invocations, by `ResponseURL`. */
   private readonly invocations = new Map<string, Invocation>();
   private readonly notes = new RuntimeNotes();
-  /** It keeps no process alive. */
+  /** The store does not keep the process alive, so it is never closed. */
   private store: Promise<ResponseStore> | undefined;
   private lastRequest: CustomResourceRequest | undefined;
 
@@ -56,39 +59,39 @@ export class InProcessFunction {
   }
 
   /**
-   * Resolves when the handler has ended, or its time is over.
+   * Resolves when the handler has finished or timed out.
    *
-   * @param onGivenUp told, with the reason, when there was no answer
+   * @param onGivenUp called with the reason if the handler did not respond
    */
   async invoke(request: CustomResourceRequest, onGivenUp: (reason: string) => void): Promise<void> {
     this.lastRequest = request;
     const invocation = this.invocation(request);
     const { pending } = invocation;
     if (this.options.deliverTwice === true) await this.run(request, invocation);
-    const { end, answer } = await this.run(request, invocation);
+    const { end, response } = await this.run(request, invocation);
     invocation.end = end;
     if (pending.puts.length > 0) return;
-    const refusals = pending.refused.map(({ method, status, why }) => `${method} refused: ${status} ${why}`);
-    const reason = [howItEnded(end), ...refusals].join('; ').replaceAll(pending.url, '[ResponseURL]');
-    if (answer === undefined) onGivenUp(reason);
-    else invocation.returned = { body: JSON.stringify(answer) };
+    const rejections = pending.refused.map(({ method, status, why }) => `S3 rejected a ${method}: ${status} ${why}`);
+    const reason = [describeEnd(end), ...rejections].join('; ').replaceAll(pending.url, '[ResponseURL]');
+    if (response === undefined) onGivenUp(reason);
+    else invocation.returned = { body: JSON.stringify(response) };
   }
 
-  /** Delivers the last request once more. @returns what the handler answers now */
-  async answerLastAgain(): Promise<{ readonly status: 'SUCCESS' | 'FAILED'; readonly reason?: string }> {
-    if (this.lastRequest === undefined) throw new Error('no request was sent');
+  /** Delivers the last request again, and returns the handler's new response. */
+  async redeliverLast(): Promise<{ readonly status: 'SUCCESS' | 'FAILED'; readonly reason?: string }> {
+    if (this.lastRequest === undefined) throw new Error('No request has been sent yet.');
     const request = this.lastRequest;
     const invocation = this.invocation(request);
-    // In an operation, CloudFormation's wait keeps the process alive. Here there is none.
-    const { answer } = await new Activity().track(async () => this.run(request, invocation));
-    const { Status, Reason } = answer ?? JSON.parse(invocation.pending.puts.at(-1)?.body ?? '{}');
+    // During an operation, CloudFormation's timer keeps the process alive. No operation is running here.
+    const { response } = await new Activity().track(async () => this.run(request, invocation));
+    const { Status, Reason } = response ?? JSON.parse(invocation.pending.puts.at(-1)?.body ?? '{}');
     return Status === 'SUCCESS' ? { status: Status, reason: undefined } : { status: 'FAILED', reason: String(Reason) };
   }
 
-  /** What became of a request that was sent here. */
+  /** Returns the invocation for a request that was sent to this function. */
   invocation({ ResponseURL: url }: CustomResourceRequest): Invocation {
     const invocation = this.invocations.get(url);
-    if (invocation === undefined) throw new Error('the request has a ResponseURL of somebody else');
+    if (invocation === undefined) throw new Error("The request's ResponseURL does not belong to this function.");
     return invocation;
   }
 
@@ -97,18 +100,21 @@ export class InProcessFunction {
     return this.store;
   }
 
-  /** What is pending is asked again at once. In the place of the pause the request gets older, by its signature, so that its time is over as soon as it would be. */
+  /**
+   * Calls the handler, and polls without pauses while the result is pending. Instead of pausing, it backdates the
+   * request's signature, so that the request times out after as many polls as it would with pauses.
+   */
   private async run(
     request: CustomResourceRequest,
     invocation: Invocation,
-  ): Promise<{ readonly end: CallEnd; readonly answer?: Answer }> {
+  ): Promise<{ readonly end: CallEnd; readonly response?: ResponseBody }> {
     let event: object = request;
     let ageMs = 0;
     for (let Attempt = 1; ; Attempt += 1) {
       const end = await this.notes.provide(request, async () => this.call(event, invocation));
-      const answer = returnedAnswer(end, request);
-      if (answer?.Status !== PENDING) return { end, answer };
-      const { PhysicalResourceId, Pending, Existed } = answer;
+      const response = findReturnedResponse(end, request);
+      if (response?.Status !== PENDING) return { end, response };
+      const { PhysicalResourceId, Pending, Existed } = response;
       const now = realNow();
       const time = waitingTimeOf(parseRequest(event), now);
       ageMs += pauseBeforePoll(time, now);
@@ -126,15 +132,15 @@ export class InProcessFunction {
     const { timeout = DEFAULT_TIMEOUT_SECONDS, context: given, onLog } = this.options;
     const context = lambdaContext({ timeout, ...given });
     const onError = (message: unknown): void => {
-      const { lambdaContext: told, error }: Partial<PublishedError> = Object(message);
-      if (isRecord(told) && told.awsRequestId === context.awsRequestId) invocation.error ??= error;
+      const { lambdaContext: publisher, error }: Partial<PublishedError> = Object(message);
+      if (isRecord(publisher) && publisher.awsRequestId === context.awsRequestId) invocation.error ??= error;
     };
     lastingChannel(ERRORS).subscribe(onError);
     const end = await callHandler(this.handler, {
       event: JSON.parse(JSON.stringify(event)),
       context,
       seconds: timeout,
-      answered: pending.next(),
+      responded: pending.next(),
       onLog: (entry) => {
         logs.push(entry);
         onLog?.(entry);
@@ -145,14 +151,14 @@ export class InProcessFunction {
   }
 }
 
-/** How functions answer whose VPC has no route to S3: they return the answer, and a responder delivers it. */
-function returnedAnswer(end: CallEnd, request: CustomResourceRequest): Answer | undefined {
-  const answer = end.kind === 'returned' && isRecord(end.value) ? end.value.answer : undefined;
-  const candidates: readonly unknown[] = Array.isArray(answer) ? answer : [answer];
+/** Finds a response that the handler returned for the responder to deliver, as it does if it cannot reach S3. */
+function findReturnedResponse(end: CallEnd, request: CustomResourceRequest): ResponseBody | undefined {
+  const response = end.kind === 'returned' && isRecord(end.value) ? end.value.answer : undefined;
+  const candidates: readonly unknown[] = Array.isArray(response) ? response : [response];
   return candidates.filter(isRecord).find(({ RequestId }) => RequestId === request.RequestId);
 }
 
-function howItEnded(end: CallEnd): string {
+function describeEnd(end: CallEnd): string {
   switch (end.kind) {
     case 'returned':
       return 'the handler returned';

@@ -2,30 +2,30 @@
 import { randomUUID } from 'node:crypto';
 import { newLogStreamName } from '../lambda/invocation';
 
-/** What Lambda tells a Node.js handler about its function and the invocation. */
+/** The context object that Lambda passes to a Node.js handler. */
 export interface LambdaContext {
   readonly callbackWaitsForEmptyEventLoop: boolean;
   readonly functionName: string;
   readonly functionVersion: string;
   readonly invokedFunctionArn: string;
-  /** In MB, as text. */
+  /** The function's memory in MB, as a string. */
   readonly memoryLimitInMB: string;
   readonly awsRequestId: string;
   readonly logGroupName: string;
   readonly logStreamName: string;
-  /** Milliseconds until Lambda ends the invocation; 0 when that is over. */
+  /** Returns the milliseconds until the invocation times out, or 0 after that. */
   getRemainingTimeInMillis(): number;
   done(error?: Error, result?: unknown): void;
   fail(error: Error | string): void;
   succeed(result: unknown): void;
 }
 
-/** What of a context a test decides itself. */
+/** The context fields that a test sets. */
 export interface LambdaContextOverrides extends Partial<LambdaContext> {
   /**
-   * Seconds until Lambda ends the invocation, from now on.
+   * The number of seconds from now until the invocation times out.
    *
-   * @default 3 - as Lambda itself
+   * @default 3 - the same as Lambda's default
    */
   readonly timeout?: number;
 }
@@ -34,9 +34,9 @@ export interface LambdaContextOverrides extends Partial<LambdaContext> {
 const LAMBDA_DEFAULT_TIMEOUT_SECONDS = 3;
 
 /**
- * A context to call a handler with by hand. The time that remains is real.
+ * Creates a context for calling a handler directly. The remaining time counts down in real time.
  *
- * `done`, `fail` and `succeed` do nothing, unless they are given.
+ * `done`, `fail` and `succeed` do nothing unless you override them.
  */
 export function lambdaContext({
   timeout = LAMBDA_DEFAULT_TIMEOUT_SECONDS,

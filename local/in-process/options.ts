@@ -1,28 +1,31 @@
-/** How `LocalResource` plays CloudFormation and Lambda. */
+/** The options of `LocalResource`, and their validation. */
 import { LocalLogEntry } from './call-handler';
 import { LambdaContext } from './lambda-context';
 import { MAX_SERVICE_TIMEOUT_SECONDS, RESOURCE_TYPE } from '../../src/wire';
 import { Variants } from '../cloudformation/protocol/variants';
 import { PutAttempt, StoreFault } from '../store/response-store';
 
+/** Options for `LocalResource`. */
 export interface LocalResourceOptions extends Partial<Variants> {
   /**
-   * `Custom::Name` or `AWS::CloudFormation::CustomResource`. A handler of several types goes by it.
+   * The resource type: `Custom::Name` or `AWS::CloudFormation::CustomResource`. A handler that serves several types
+   * dispatches on it.
    *
-   * @default - the type of the handler's contract, else `Custom::Resource`
+   * @default - the type in the handler's contract, or else `Custom::Resource`
    */
   readonly resourceType?: string;
 
   /**
-   * Name of the resource in its template: 1 to 255 letters and digits.
+   * The resource's logical ID, which has 1 to 255 letters and digits.
    *
    * @default Resource
    */
   readonly logicalResourceId?: string;
 
   /**
-   * Name of the stack: letters, digits and hyphens, a letter first, at most 128. Every `LocalResource` has a
-   * stack of its own.
+   * The stack's name. It starts with a letter, and has at most 128 letters, digits and hyphens.
+   *
+   * Every `LocalResource` has its own stack.
    *
    * @default LocalStack
    */
@@ -31,7 +34,7 @@ export interface LocalResourceOptions extends Partial<Variants> {
   /**
    * The resource's `ServiceTimeout`, in whole seconds from 1 to 3600. It is sent with the properties.
    *
-   * @default - none is sent, which means an hour
+   * @default - the property is not sent, which means one hour
    */
   readonly serviceTimeout?: number;
 
@@ -46,40 +49,41 @@ export interface LocalResourceOptions extends Partial<Variants> {
   readonly rollback?: boolean;
 
   /**
-   * Lambda's time-out in seconds, for each invocation: greater than 0, at most 1,800; a fraction makes a test
-   * of time-outs fast.
+   * Lambda's timeout for each invocation, in seconds. It must be greater than 0 and at most 1,800.
    *
-   * @default 4 - below the 5 seconds that Jest and Vitest give a test
+   * Use a fraction to test timeouts quickly.
+   *
+   * @default 4 - less than the default test timeout of 5 seconds in Jest and Vitest
    */
   readonly timeout?: number;
 
   /**
-   * Whether every request is delivered twice, as Lambda and SNS sometimes do: nothing may be made twice. The
-   * first answer counts.
+   * Whether to deliver every request twice, as Lambda and SNS sometimes do.
+   *
+   * Use it to check that the handler creates nothing twice. Only the first response counts.
    *
    * @default false
    */
   readonly deliverTwice?: boolean;
 
   /**
-   * Members of the context object that the handler gets.
+   * Overrides for the context object that the handler receives.
    *
-   * @default - plausible ones
+   * @default - plausible values
    */
   readonly context?: Partial<LambdaContext>;
 
   /**
-   * What happens to a PUT instead of S3's proper answer: an error status, a connection that breaks or hangs,
-   * a delay.
+   * Injects a fault into a PUT of the response: an error status, a connection that resets or hangs, or a delay.
    *
-   * @default - every proper PUT is stored
+   * @default - every valid PUT is stored
    */
   readonly responseFault?: (attempt: PutAttempt) => StoreFault | undefined;
 
   /**
-   * Told of each line that the handler writes to stdout, when it does: `console.log` shows them.
+   * Called for each line as the handler writes it to stdout. Pass `console.log` to print the lines.
    *
-   * @default - nobody is told: the lines are not printed, results hold them
+   * @default - the lines are not printed, but each result has them in `logs`
    */
   readonly onLog?: (entry: LocalLogEntry) => void;
 }
@@ -92,13 +96,15 @@ const LOGICAL_ID = /^[A-Za-z0-9]{1,255}$/;
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_CreateStack.html */
 const STACK_NAME = /^[A-Za-z][A-Za-z0-9-]{0,127}$/;
 
-/** @throws for an option that AWS would refuse */
+/** @throws if AWS would reject an option */
 export function checkOptions(options: LocalResourceOptions): void {
   const { resourceType, logicalResourceId, stackName, timeout, serviceTimeout } = options;
-  const types = 'Custom::Name or AWS::CloudFormation::CustomResource, at most 60 characters';
+  const types = 'Custom::Name or AWS::CloudFormation::CustomResource, with at most 60 characters';
   check({ resourceType }, types, (type) => RESOURCE_TYPE.test(type));
   check({ logicalResourceId }, '1 to 255 letters and digits', (id) => LOGICAL_ID.test(id));
-  check({ stackName }, 'at most 128 letters, digits and hyphens, a letter first', (name) => STACK_NAME.test(name));
+  check({ stackName }, 'at most 128 letters, digits and hyphens, starting with a letter', (name) =>
+    STACK_NAME.test(name),
+  );
   check(
     { timeout },
     `greater than 0 and at most ${MAX_TIMEOUT_SECONDS} seconds`,
@@ -106,7 +112,7 @@ export function checkOptions(options: LocalResourceOptions): void {
   );
   check(
     { serviceTimeout },
-    `whole seconds from 1 to ${MAX_SERVICE_TIMEOUT_SECONDS}`,
+    `a whole number of seconds from 1 to ${MAX_SERVICE_TIMEOUT_SECONDS}`,
     (seconds) => Number.isInteger(seconds) && seconds >= 1 && seconds <= MAX_SERVICE_TIMEOUT_SECONDS,
   );
 }
@@ -119,6 +125,6 @@ function check<T>(
   for (const [name, value] of Object.entries(named)) {
     if (value === undefined || isValid(value)) continue;
     const got = typeof value === 'string' ? `"${value}"` : String(value);
-    throw new Error(`LocalResource: ${name} must be ${allowed}, got ${got}`);
+    throw new Error(`LocalResource: ${name} must be ${allowed}. Got ${got}.`);
   }
 }

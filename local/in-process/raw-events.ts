@@ -1,5 +1,5 @@
 /**
- * CloudFormation's requests as events, for tests that call a handler by hand.
+ * Builds CloudFormation's requests, for tests that call a handler directly.
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref-requests.html
  */
@@ -11,16 +11,23 @@ import { stringifyObject } from '../cloudformation/template/stringify';
 import { toValueObject, ValueObject } from '../cloudformation/template/value';
 import { presignedPath } from '../store/pending-response';
 
-/** Reserved for names that never resolve: no test answers to a bucket of somebody. https://www.rfc-editor.org/rfc/rfc2606 */
+/**
+ * `.invalid` never resolves, so a test cannot respond to a real bucket.
+ *
+ * @see https://www.rfc-editor.org/rfc/rfc2606
+ */
 const NO_HOST = 'cloudformation-custom-resource-response-useast1.invalid';
 const PHYSICAL_ID = 'Resource-1';
 export const SERVICE_TOKEN = 'arn:aws:lambda:us-east-1:123456789012:function:LocalResource';
 
+/** A Create request, as a handler receives it. */
 export type CreateEvent = CreateRequest & { readonly ResourceProperties: SentProperties };
+/** An Update request, as a handler receives it. */
 export type UpdateEvent = UpdateRequest & {
   readonly ResourceProperties: SentProperties;
   readonly OldResourceProperties: SentProperties;
 };
+/** A Delete request, as a handler receives it. */
 export type DeleteEvent = DeleteRequest & { readonly ResourceProperties: SentProperties };
 
 interface Declared {
@@ -28,39 +35,40 @@ interface Declared {
   readonly OldResourceProperties?: object;
 }
 
-/** Fields of an event that a test decides itself. Numbers and booleans in its properties become text, as CloudFormation sends them. */
+/** The event fields that a test sets. Numbers and booleans in properties become strings, as in CloudFormation. */
 export type EventOverrides<Event = CreateEvent> = Partial<Omit<Event, 'RequestType' | keyof Declared>> &
   Pick<Declared, keyof Declared & keyof Event>;
 
 /**
- * The event of a Create; fields that are not given are plausible ones.
+ * Builds a Create event. Fields that you omit get plausible values.
  *
- * Give it the `ResponseURL` of a `ResponseStore` to get the answer: its own names a host that does not exist.
+ * The default `ResponseURL` names a host that does not exist. To receive the response, pass a URL from a
+ * `ResponseStore`.
  */
 export function createEvent(overrides: EventOverrides<CreateEvent> = {}): CreateEvent {
-  return { ...common(overrides), RequestType: 'Create' };
+  return { ...buildCommonFields(overrides), RequestType: 'Create' };
 }
 
-/** The event of an Update. */
+/** Builds an Update event. Fields that you omit get plausible values. */
 export function updateEvent({
   OldResourceProperties = {},
   ...overrides
 }: EventOverrides<UpdateEvent> = {}): UpdateEvent {
-  const fields = common(overrides);
+  const fields = buildCommonFields(overrides);
   return {
     PhysicalResourceId: PHYSICAL_ID,
     ...fields,
     RequestType: 'Update',
-    OldResourceProperties: sentProperties(OldResourceProperties, fields.ServiceToken),
+    OldResourceProperties: toSentProperties(OldResourceProperties, fields.ServiceToken),
   };
 }
 
-/** The event of a Delete. */
+/** Builds a Delete event. Fields that you omit get plausible values. */
 export function deleteEvent(overrides: EventOverrides<DeleteEvent> = {}): DeleteEvent {
-  return { PhysicalResourceId: PHYSICAL_ID, ...common(overrides), RequestType: 'Delete' };
+  return { PhysicalResourceId: PHYSICAL_ID, ...buildCommonFields(overrides), RequestType: 'Delete' };
 }
 
-function common({
+function buildCommonFields({
   ServiceToken = SERVICE_TOKEN,
   ResourceProperties = {},
   ...given
@@ -73,7 +81,7 @@ function common({
     LogicalResourceId: 'Resource',
     ...given,
     ServiceToken,
-    ResourceProperties: sentProperties(ResourceProperties, ServiceToken),
+    ResourceProperties: toSentProperties(ResourceProperties, ServiceToken),
   };
 }
 
@@ -81,34 +89,33 @@ function common({
 export type SentProperties = ValueObject & { readonly ServiceToken: string };
 
 /**
- * Every scalar as text, and their types, as `TypedCustomResource` tells them; members that are undefined are
- * left out.
+ * Converts every scalar to a string and records its type, as `TypedCustomResource` does. Undefined fields are omitted.
  *
- * @throws for what a template cannot hold: functions, instances of classes, NaN
+ * @throws if a value cannot appear in a template, such as a function, a class instance or NaN
  */
-export function sentProperties(properties: object, serviceToken: string): SentProperties {
+export function toSentProperties(properties: object, serviceToken: string): SentProperties {
   const types = typesOf(properties);
   return {
-    ...stringifyObject(toValueObject(plain(properties, 'properties'), '/properties')),
+    ...stringifyObject(toValueObject(toPlain(properties, 'properties'), '/properties')),
     ...(types === undefined ? {} : { PropertyTypes: types }),
     ServiceToken: serviceToken,
   };
 }
 
-function plain(value: unknown, path: string): unknown {
+function toPlain(value: unknown, path: string): unknown {
   if (typeof value === 'number' && !Number.isFinite(value)) {
-    throw new Error(`${path}: ${value} cannot stand in a template`);
+    throw new Error(`${path} is ${value}, which a template cannot contain. Use a finite number.`);
   }
-  if (Array.isArray(value)) return value.map((member: unknown, index) => plain(member, `${path}[${index}]`));
+  if (Array.isArray(value)) return value.map((member: unknown, index) => toPlain(member, `${path}[${index}]`));
   if (value === null) return 'null';
   if (typeof value !== 'object') return value;
   if (!isPlain(value)) {
     const got = `an instance of ${value.constructor.name}`;
-    throw new Error(`${path}: expected text, numbers, booleans, lists or plain objects, got ${got}`);
+    throw new Error(`${path} must be a string, number, boolean, list or plain object. Got ${got}.`);
   }
   return Object.fromEntries(
     Object.entries(value)
       .filter(([, member]) => member !== undefined)
-      .map(([key, member]) => [key, plain(member, `${path}.${key}`)]),
+      .map(([key, member]) => [key, toPlain(member, `${path}.${key}`)]),
   );
 }

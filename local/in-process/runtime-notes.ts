@@ -1,7 +1,7 @@
 /**
- * The runtime keeps a file about each resource in the temporary folder, which in Lambda ends with the
- * execution environment. In a test the folder is the machine's, so the file lies there only while the handler
- * runs. Changing `TMPDIR` instead would also change it for the test, which shares the process.
+ * The runtime keeps a file for each resource in the temporary folder, which Lambda discards with the execution
+ * environment. A test uses the machine's temporary folder, so the file exists there only while the handler runs.
+ * Changing `TMPDIR` instead would also affect the test, which shares the process.
  */
 import { sha256 } from '../../src/wire/hash';
 import { CustomResourceRequest } from '../cloudformation/protocol/request';

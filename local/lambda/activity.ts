@@ -1,4 +1,4 @@
-/** Knows whether a host has work, and keeps this process alive exactly that long. */
+/** Tracks a host's work, and keeps the process alive while there is any. */
 
 /** The timer only has to exist, so it should never fire. */
 const KEEP_ALIVE_MS = 2 ** 30;
@@ -6,7 +6,7 @@ const KEEP_ALIVE_MS = 2 ** 30;
 export class Activity {
   private readonly running = new Set<Promise<unknown>>();
 
-  /** Counts as work until it settles. */
+  /** Runs `work`, and tracks it until it settles. */
   public async track<T>(work: () => Promise<T>): Promise<T> {
     const started = work();
     const keepAlive = setInterval(() => undefined, KEEP_ALIVE_MS);

@@ -1,12 +1,13 @@
 /**
- * Asynchronous events, and what their destinations are told of them.
+ * Asynchronous events, and the records that their destinations receive.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html
  */
+import { Attempt, AttemptReport } from './attempt';
 import { AsyncInvokeConfiguration, LATEST } from './function-definition';
-import { Attempt, AttemptReport } from './function-runner';
+import { DestinationCondition } from './invocation';
 
-/** Lambda's own settings for a function, version or alias that has no configuration: two more attempts, within six hours. */
+/** Lambda's defaults for a function, version or alias without a configuration: two retries within six hours. */
 export const DEFAULT_ASYNC_CONFIGURATION: AsyncInvokeConfiguration = {
   maximumRetryAttempts: 2,
   maximumEventAgeSeconds: 21_600,
@@ -17,50 +18,48 @@ export const DEFAULT_RETRY_DELAYS_MS: readonly number[] = [60_000, 120_000];
 
 /** An event in the queue. */
 export interface AsyncEvent extends Attempt {
-  /** With a version or alias, `$LATEST` when the caller gave none. */
+  /** The qualified ARN. It ends in `$LATEST` if the caller gave no version or alias. */
   readonly functionArn: string;
 
-  /** Told, with the reason, when the event was given up and nobody hears of it: there is no destination, or that was given up, too. */
+  /** Called with the reason if the event is discarded, and there is no destination or the destination failed too. */
   readonly onGivenUp?: (reason: string) => void;
   readonly onRetry?: OnRetry;
 }
 
-/** Told, with the reason, when a function failed and is tried again after so many milliseconds. */
+/** Called with the reason and the delay when a function has failed and will be retried. */
 export type OnRetry = (reason: string, delayMs: number) => void;
 
-/** Why an event is done with, and its record sent. */
-export type DestinationCondition = 'Success' | 'RetriesExhausted' | 'EventAgeExceeded';
-
-/** How an event was done with. */
+/** How the processing of an event ended. */
 export interface End {
   readonly condition: DestinationCondition;
-  /** How often the function has run. */
+  /** How many times the function ran. */
   readonly invokeCount: number;
-  /** What became of the last run; undefined when there was none. */
+  /** The report of the last attempt, or undefined if there was none. */
   readonly report?: AttemptReport;
 }
 
-/** The error, as Lambda tells it. */
+/** Describes the error as Lambda reports it. */
 export function describe({ report, condition }: End): string {
   const { errorType = condition, errorMessage = '' }: Readonly<Record<string, unknown>> = Object(report?.payload);
   return `${String(errorType)}: ${String(errorMessage)}`;
 }
 
 /**
- * Most that the two payloads may take together, in bytes: 256 KB.
+ * The limit for the request and response payloads together: 256 KB.
  *
- * AWS says so of topics. Of functions it says nothing, and events may have 1 MB: so the least is taken.
+ * AWS documents this limit for topics. It documents none for functions, whose events may have 1 MB, so the lower value
+ * is assumed.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/api/API_OnFailure.html
  */
 const MAX_RECORD_PAYLOAD_BYTES = 262_144;
 
 /**
- * What a destination receives; payloads that are too large together are left out.
+ * Builds the record for a destination. The payloads are omitted if they are too large together.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-retain-records.html
  */
-export function destinationRecord(event: AsyncEvent, { condition, invokeCount, report }: End) {
+export function buildDestinationRecord(event: AsyncEvent, { condition, invokeCount, report }: End) {
   const { requestId, functionArn, payload } = event;
   const responseBytes = report === undefined ? 0 : Buffer.byteLength(JSON.stringify(report.payload) ?? '');
   const fits = Buffer.byteLength(payload) + responseBytes <= MAX_RECORD_PAYLOAD_BYTES;

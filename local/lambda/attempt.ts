@@ -1,24 +1,34 @@
 /**
- * Turns how an execution environment ended an event into what Lambda reports of it, in its own words.
+ * Converts the end of an attempt into the result that Lambda reports, in Lambda's own wording.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/troubleshooting-invocation.html
  */
 import { AttemptEnd, PhaseEnd } from './execution-environment';
 import { ProcessExit } from './function-process';
 import { InvocationOutcome, InvocationRecord } from './invocation';
-import { MAX_RESPONSE_PAYLOAD_BYTES } from './runtime-api';
+import { MAX_RESPONSE_PAYLOAD_BYTES, RuntimeInvocation } from './runtime-api';
 import { isRecord, jsonOrText, unreachable } from '../json';
 
-/** What became of one attempt. */
+/** One event to run. */
+export type Attempt = Pick<RuntimeInvocation, 'requestId' | 'invokedFunctionArn' | 'payload'>;
+
+/** The result of one attempt. */
 export type AttemptResult = Pick<InvocationRecord, 'outcome' | 'payload' | 'errorType'>;
 
-/** An answer stands, even if the process ended after it. */
-export function attemptResult(requestId: string, timeoutSeconds: number, { end, answer }: AttemptEnd): AttemptResult {
-  switch (answer?.kind) {
+/** The result of one attempt, with its duration and execution environment. */
+export type AttemptReport = AttemptResult & Pick<InvocationRecord, 'durationMs' | 'coldStart' | 'logStreamName'>;
+
+/** The runtime's response takes precedence, even if the process exited after sending it. */
+export function toAttemptResult(
+  requestId: string,
+  timeoutSeconds: number,
+  { end, response }: AttemptEnd,
+): AttemptResult {
+  switch (response?.kind) {
     case 'response':
-      return { outcome: 'success', payload: jsonOrText(answer.body) };
+      return { outcome: 'success', payload: jsonOrText(response.body) };
     case 'error':
-      return reported('error', answer.body);
+      return reported('error', response.body);
     case 'too-large':
       return failed(
         'error',
@@ -26,14 +36,14 @@ export function attemptResult(requestId: string, timeoutSeconds: number, { end, 
         `Response payload size exceeded maximum allowed payload size (${MAX_RESPONSE_PAYLOAD_BYTES} bytes).`,
       );
     case undefined:
-      return phaseResult(requestId, timeoutSeconds, end);
+      return toPhaseResult(requestId, timeoutSeconds, end);
     default:
-      return unreachable(answer);
+      return unreachable(response);
   }
 }
 
-/** An attempt that ended without an answer, or whose handler could not be loaded. */
-function phaseResult(requestId: string, timeoutSeconds: number, end: PhaseEnd): AttemptResult {
+/** Returns the result of an attempt that ended without a response, or whose handler could not be loaded. */
+function toPhaseResult(requestId: string, timeoutSeconds: number, end: PhaseEnd): AttemptResult {
   const error = `RequestId: ${requestId} Error: `;
   const timeout = `Task timed out after ${timeoutSeconds.toFixed(2)} seconds`;
   switch (end.kind) {
@@ -42,12 +52,12 @@ function phaseResult(requestId: string, timeoutSeconds: number, end: PhaseEnd): 
     case 'not-started':
       return failed('init-error', 'Runtime.InvalidEntrypoint', error + end.reason);
     case 'exit':
-      return failed('crash', 'Runtime.ExitError', error + exitReason(end.exit));
+      return failed('crash', 'Runtime.ExitError', error + describeExit(end.exit));
     case 'memory':
-      return failed('out-of-memory', 'Runtime.OutOfMemory', error + exitReason(end.exit));
+      return failed('out-of-memory', 'Runtime.OutOfMemory', error + describeExit(end.exit));
     case 'deadline':
       return failed('timeout', 'Sandbox.Timedout', error + timeout);
-    // A runtime that asks for the next event has, by Lambda's reckoning, dealt with this one: it answers nothing.
+    // If the runtime asks for the next event, Lambda considers this one handled, with a null result.
     case 'next':
       return { outcome: 'success', payload: null };
     default:
@@ -59,14 +69,14 @@ function failed(outcome: InvocationOutcome, errorType: string, errorMessage: str
   return { outcome, payload: { errorType, errorMessage }, errorType };
 }
 
-/** An error in the runtime's own words. */
+/** Wraps an error that the runtime reported. */
 function reported(outcome: InvocationOutcome, body: string): AttemptResult {
   const payload = jsonOrText(body);
   const { errorType } = isRecord(payload) ? payload : {};
   return { outcome, payload, errorType: typeof errorType === 'string' ? errorType : 'Runtime.Unknown' };
 }
 
-/** Names of signals as the service prints them. */
+/** The names of signals, as Lambda prints them. */
 const SIGNAL_NAMES: Partial<Record<NodeJS.Signals, string>> = {
   SIGABRT: 'aborted',
   SIGBUS: 'bus error',
@@ -80,7 +90,7 @@ const SIGNAL_NAMES: Partial<Record<NodeJS.Signals, string>> = {
   SIGTRAP: 'trace/breakpoint trap',
 };
 
-function exitReason({ status, signal }: ProcessExit): string {
+function describeExit({ status, signal }: ProcessExit): string {
   if (signal !== null) return `Runtime exited with error: signal: ${SIGNAL_NAMES[signal] ?? signal}`;
   if (status === 0) return 'Runtime exited without providing a reason';
   return `Runtime exited with error: exit status ${status}`;

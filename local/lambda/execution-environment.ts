@@ -1,5 +1,5 @@
 /**
- * One execution environment: a child process with its Runtime API, frozen whenever it waits for an event.
+ * An execution environment is a child process with its own Runtime API. It is frozen while it waits for an event.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtime-environment.html
  */
@@ -7,10 +7,10 @@ import { FunctionDefinition, LATEST, parseFunctionArn } from './function-definit
 import { FunctionProcess, ProcessEnd, ProcessExit } from './function-process';
 import { LogLine, newLogStreamName } from './invocation';
 import { Processes, removeFolder } from './processes';
-import { RuntimeAnswer, RuntimeApi, RuntimeInvocation } from './runtime-api';
+import { RuntimeResponse, RuntimeApi, RuntimeInvocation } from './runtime-api';
 import { Programs } from './runtimes/programs';
 
-/** What every environment of a host needs. */
+/** The dependencies that all execution environments of a host share. */
 export interface EnvironmentDependencies {
   readonly programs: Programs;
   readonly environment: Readonly<Record<string, string>>;
@@ -28,20 +28,20 @@ export type PhaseEnd =
 /** How an attempt ended. */
 export interface AttemptEnd {
   readonly end: PhaseEnd;
-  readonly answer?: RuntimeAnswer;
+  readonly response?: RuntimeResponse;
 }
 
-/** Printed by V8 when it gives up for want of memory. */
+/** The message that V8 prints when it runs out of memory. */
 const HEAP_EXHAUSTED = 'JavaScript heap out of memory';
 
 const KILLED: ProcessExit = { status: null, signal: 'SIGKILL' };
 
 export class ExecutionEnvironment {
   /**
-   * Starts the process, and with it the Init phase: see `endOfPhase`.
+   * Starts the process and its Init phase. Use `endOfPhase` to wait for that phase.
    *
-   * @param temporaryFolder stands for `/tmp`
-   * @throws when the host is closed
+   * @param temporaryFolder the local equivalent of `/tmp`
+   * @throws if the host is closed
    */
   public static async start(
     definition: FunctionDefinition,
@@ -60,7 +60,7 @@ export class ExecutionEnvironment {
   public readonly logStreamName = newLogStreamName();
   public readonly process: FunctionProcess;
   private requestId: string | undefined;
-  private answer: RuntimeAnswer | undefined;
+  private response: RuntimeResponse | undefined;
   private heapExhausted = false;
   private endPhase?: (end: PhaseEnd) => void;
   private phase: Promise<PhaseEnd>;
@@ -74,51 +74,51 @@ export class ExecutionEnvironment {
     const { programs, environment, processes } = dependencies;
     api.listener = {
       next: () => {
-        // What the handler left running stops here and goes on in the next invocation.
+        // Work that the handler left running pauses here, and resumes in the next invocation.
         this.process.signal('SIGSTOP');
         this.endPhase?.({ kind: 'next' });
       },
-      // The first answer counts.
-      answered: (answer) => {
-        this.answer ??= answer;
+      // Only the first response counts.
+      responded: (response) => {
+        this.response ??= response;
       },
       initFailed: (body) => this.endPhase?.({ kind: 'init-error', body }),
     };
     const own = { logStreamName: this.logStreamName, runtimeApi: api.endpoint, temporaryFolder };
     this.process = processes.start({
-      program: programs.of(definition),
+      program: programs.select(definition),
       folder: definition.codePath,
-      environment: childEnvironment(definition, own, environment),
-      onLine: (stream, text) => this.onLine(stream, text),
+      environment: buildEnvironment(definition, own, environment),
+      onLine: (stream, line) => this.onLine(stream, line),
     });
     void this.process.ended.then(() => api.close());
     this.phase = this.newPhase();
   }
 
-  /** Ends the process and removes the temporary folder. */
+  /** Kills the process and removes the temporary folder. */
   public async end(): Promise<void> {
     await this.process.kill();
     await removeFolder(this.temporaryFolder);
   }
 
-  /** Runs one event; a process that did not come back for the next one has been killed. */
+  /** Runs one event. The process is killed unless it then asks for the next event. */
   public async invoke(invocation: RuntimeInvocation): Promise<AttemptEnd> {
     this.requestId = invocation.requestId;
-    this.answer = undefined;
+    this.response = undefined;
     this.phase = this.newPhase();
     this.process.signal('SIGCONT');
     this.api.send(invocation);
     const end = await this.endOfPhase(invocation.deadlineMs);
     this.requestId = undefined;
-    return { end, answer: this.answer };
+    return { end, response: this.response };
   }
 
-  /** The end of the process ends every phase, those too that begin after it. */
+  /** If the process exits, the current phase ends, and so does any later one. */
   private newPhase(): Promise<PhaseEnd> {
     return Promise.race([this.process.ended, new Promise<PhaseEnd>((resolve) => (this.endPhase = resolve))]);
   }
 
-  /** After the Init phase it is `next` when the handler was loaded. */
+  /** Waits for the current phase to end. The Init phase ends with `next` if the handler was loaded. */
   public async endOfPhase(deadlineMs: number): Promise<PhaseEnd> {
     const { process, definition } = this;
     const leftMs = Math.max(0, deadlineMs - Date.now());
@@ -134,32 +134,32 @@ export class ExecutionEnvironment {
     return this.heapExhausted && end.kind === 'exit' ? { kind: 'memory', exit: end.exit } : end;
   }
 
-  private onLine(stream: 'stdout' | 'stderr', text: string): void {
+  private onLine(stream: 'stdout' | 'stderr', line: string): void {
     const {
       definition: { functionName },
       logStreamName,
       requestId,
     } = this;
-    if (stream === 'stderr' && text.includes(HEAP_EXHAUSTED)) this.heapExhausted = true;
-    // Lambda's runtimes write a message of several lines as one, with carriage returns.
-    const message = text.replaceAll('\r', '\n');
+    if (stream === 'stderr' && line.includes(HEAP_EXHAUSTED)) this.heapExhausted = true;
+    // Lambda's runtimes write a multi-line message as one line, with carriage returns.
+    const message = line.replaceAll('\r', '\n');
     this.dependencies.onLog({ functionName, logStreamName, stream, requestId, time: new Date(), message });
   }
 }
 
 /**
- * The environment variables of a function's process. Later members win: the function's own variables, then
- * region and credentials, which no function may declare, then `extra` (whoever runs a stack locally decides
- * where its database is), then what only Lambda can know.
+ * Builds the environment variables of a function's process. Later entries take precedence: the function's own
+ * variables, then the region and credentials, which a function may not declare, then `extra`, so that a local run can
+ * point to its own database, and last the variables that Lambda reserves.
  *
- * Every local stand-in for AWS accepts the credentials, and nothing else does. Each environment keeps a
- * session token of its own for life, as in Lambda: a stand-in that denies a token plays the warm environment
- * whose permissions are stale (https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot.html, "Changes that I
- * make are not always immediately visible").
+ * Local emulators accept the credentials, and nothing else does. As in Lambda, each execution environment keeps one
+ * session token for its lifetime. A fake service can deny that token to simulate a warm environment with stale
+ * permissions.
  *
+ * @see https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot.html (changes are not always immediately visible)
  * @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html
  */
-function childEnvironment(
+function buildEnvironment(
   definition: FunctionDefinition,
   own: Readonly<Record<'logStreamName' | 'runtimeApi' | 'temporaryFolder', string>>,
   extra: Readonly<Record<string, string>>,
@@ -167,7 +167,7 @@ function childEnvironment(
   const { logStreamName, runtimeApi, temporaryFolder } = own;
   const { region } = parseFunctionArn(definition.functionArn);
   return {
-    PATH: process.env.PATH ?? '/usr/local/bin:/usr/bin:/bin', // a function may start this machine's tools
+    PATH: process.env.PATH ?? '/usr/local/bin:/usr/bin:/bin', // A function may run local tools.
     LANG: 'en_US.UTF-8',
     TZ: ':UTC',
     TMPDIR: temporaryFolder,

@@ -1,37 +1,37 @@
-/** What the local Lambda host knows of a function: what a template declares, with its code as a folder on this machine. */
+/** The definition of a local function: what the template declares, with the code in a local folder. */
 import { statSync } from 'node:fs';
 
 /** A function as `AWS::Lambda::Function` declares it. */
 export interface FunctionDefinition {
-  /** Name within the account, 1 to 64 characters. */
+  /** The function's name, which has 1 to 64 characters. */
   readonly functionName: string;
 
   /** `arn:aws:lambda:REGION:ACCOUNT:function:NAME`, without a version or alias. */
   readonly functionArn: string;
 
-  /** Folder that holds the code, as the function would find it in `LAMBDA_TASK_ROOT`. */
+  /** The folder that contains the code. The function sees it as `LAMBDA_TASK_ROOT`. */
   readonly codePath: string;
 
-  /** Module and export, such as `index.handler`. */
+  /** The module and export, such as `index.handler`. */
   readonly handler: string;
 
-  /** Lambda's name of the runtime, such as `nodejs22.x`. */
+  /** Lambda's identifier for the runtime, such as `nodejs22.x`. */
   readonly runtime: string;
 
   /** The function's own environment variables. */
   readonly environment: Readonly<Record<string, string>>;
 
-  /** How long one invocation may take, in seconds; Lambda allows 1 to 1,800. */
+  /** The timeout of one invocation, in seconds from 1 to 1,800. */
   readonly timeoutSeconds: number;
 
-  /** Memory of one execution environment, in MB; Lambda allows 128 to 10,240. */
+  /** The memory of one execution environment, in MB from 128 to 10,240. */
   readonly memorySizeMb: number;
 
-  /** Log group that `context.logGroupName` names. */
+  /** The value of `context.logGroupName`. */
   readonly logGroupName: string;
 
   /**
-   * How many environments the function may have at the same time; 0 throttles every invocation.
+   * The maximum number of concurrent execution environments. With 0, every invocation is throttled.
    *
    * @default - as many as the host allows
    * @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-concurrency.html
@@ -39,65 +39,65 @@ export interface FunctionDefinition {
   readonly reservedConcurrency?: number;
 
   /**
-   * Why nothing on this machine can run its code: its invocations are refused with this text.
+   * The reason why the code cannot run locally. Invocations are rejected with this message.
    *
-   * @default - it can be run, if the runtime can
+   * @default - the function can run if its runtime is supported
    */
   readonly refusal?: string;
 
   /**
-   * Where its connections lead; only functions in Node.js and in Python obey it.
+   * How the function's connections are routed. Routes apply only to Node.js and Python functions.
    *
-   * @default - where they lead on this machine
+   * @default - connections are not rerouted
    */
   readonly network?: Network;
 }
 
 /**
- * How asynchronous invocations of a function, version or alias are handled, as `AWS::Lambda::EventInvokeConfig` declares it.
+ * The settings for asynchronous invocation of a function, version or alias, as in `AWS::Lambda::EventInvokeConfig`.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/api/API_PutFunctionEventInvokeConfig.html
  */
 export interface AsyncInvokeConfiguration {
-  /** How often a failed invocation is tried again, 0 to 2. */
+  /** How many times a failed invocation is retried, from 0 to 2. */
   readonly maximumRetryAttempts: number;
 
-  /** How old an event may be when it is tried, in seconds, 60 to 21,600. */
+  /** The maximum age of an event at the start of an attempt, in seconds from 60 to 21,600. */
   readonly maximumEventAgeSeconds: number;
 
   /**
-   * ARN of the function that receives a record of each success.
+   * The ARN of the function that receives a record of each success.
    *
    * @default - successes are not recorded
    */
   readonly onSuccess?: string;
 
   /**
-   * ARN of the function that receives a record of each event that was given up.
+   * The ARN of the function that receives a record of each discarded event.
    *
-   * @default - events that were given up are not recorded
+   * @default - discarded events are not recorded
    */
   readonly onFailure?: string;
 }
 
-/** More than any account has. */
-const MOST_CONCURRENCY = 1_000_000;
+/** This is higher than any account's quota. */
+const MAX_RESERVED_CONCURRENCY = 1_000_000;
 
 /** @see https://docs.aws.amazon.com/lambda/latest/api/API_CreateFunction.html */
 export function checkDefinition(definition: FunctionDefinition): void {
-  const where = `function ${definition.functionName}`;
+  const where = `Function ${definition.functionName}`;
   const { functionArn, functionName } = parseFunctionArn(definition.functionArn);
   if (functionArn !== definition.functionArn || functionName !== definition.functionName) {
     throw new Error(
-      `${where}: functionArn must end in the function's name, without a version or alias, got ${JSON.stringify(definition.functionArn)}`,
+      `${where}: functionArn must end in the function's name, without a version or alias. Got ${JSON.stringify(definition.functionArn)}.`,
     );
   }
   const { timeoutSeconds, memorySizeMb, reservedConcurrency = 0 } = definition;
   expectWithin(where, { timeoutSeconds }, 1, 1_800);
   expectWithin(where, { memorySizeMb }, 128, 10_240);
-  expectWithin(where, { reservedConcurrency }, 0, MOST_CONCURRENCY);
+  expectWithin(where, { reservedConcurrency }, 0, MAX_RESERVED_CONCURRENCY);
   if (!statSync(definition.codePath, { throwIfNoEntry: false })?.isDirectory()) {
-    throw new Error(`${where}: codePath must be a folder that exists, got ${JSON.stringify(definition.codePath)}`);
+    throw new Error(`${where}: codePath must be an existing folder. Got ${JSON.stringify(definition.codePath)}.`);
   }
 }
 
@@ -108,14 +108,14 @@ export function checkAsyncConfiguration(functionArn: string, configuration: Asyn
   expectWithin(functionArn, { maximumEventAgeSeconds }, 60, 21_600);
 }
 
-function expectWithin(where: string, named: Readonly<Record<string, number>>, least: number, most: number): void {
+function expectWithin(where: string, named: Readonly<Record<string, number>>, min: number, max: number): void {
   for (const [name, value] of Object.entries(named)) {
-    if (Number.isInteger(value) && value >= least && value <= most) continue;
-    throw new Error(`${where}: ${name} must be a whole number from ${least} to ${most}, got ${value}`);
+    if (Number.isInteger(value) && value >= min && value <= max) continue;
+    throw new Error(`${where}: ${name} must be a whole number from ${min} to ${max}. Got ${value}.`);
   }
 }
 
-/** The version that a function without a published one runs. */
+/** The unpublished version of a function. */
 export const LATEST = '$LATEST';
 
 const FUNCTION_ARN =
@@ -124,42 +124,42 @@ const FUNCTION_ARN =
 type FunctionReference = Readonly<Record<'functionArn' | 'qualifiedArn' | 'functionName' | 'region', string>>;
 
 /**
- * The parts of a function ARN; an ARN without a version or alias means `$LATEST`.
+ * Parses a function's ARN. An ARN without a version or alias refers to `$LATEST`.
  *
- * @throws when the text is not the ARN of a Lambda function
+ * @throws if the string is not the ARN of a Lambda function
  * @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-versions.html
  */
 export function parseFunctionArn(arn: string): FunctionReference {
   const [, functionArn, region, functionName, qualifier = LATEST] = FUNCTION_ARN.exec(arn) ?? [];
   if (functionArn === undefined || region === undefined || functionName === undefined) {
     const expected = 'arn:aws:lambda:REGION:ACCOUNT:function:NAME, with or without a version or alias';
-    throw new Error(`functionArn: expected ${expected}, got ${JSON.stringify(arn)}`);
+    throw new Error(`functionArn must have the form ${expected}. Got ${JSON.stringify(arn)}.`);
   }
-  // The first is the key of the function, the second that of an asynchronous configuration.
+  // `functionArn` identifies a function, and `qualifiedArn` identifies an asynchronous configuration.
   return { functionArn, qualifiedArn: `${functionArn}:${qualifier}`, functionName, region };
 }
 
 /**
- * What a function's process finds at addresses that this machine plays, or has no way to.
+ * Routes a function's connections to local servers, or makes addresses unreachable.
  *
- * The process itself is told (`runtimes/node/network.cjs`, `runtimes/python/network.py`): that needs no privileges, and leaves every other process and
- * the settings of this machine alone.
+ * The function's own process applies the routes (`runtimes/node/network.cjs`, `runtimes/python/network.py`). This needs
+ * no privileges, and affects neither other processes nor the machine's settings.
  */
 export interface Network {
-  /** By `host:port`: the address on this machine that stands for it, or `nowhere`, where a connection is begun and never answered. */
+  /** The local address for each `host:port`. With `nowhere`, connections hang until they time out. */
   readonly routes: Readonly<Record<string, string>>;
 
   /**
-   * Certificate, in PEM, that is good for the hosts of `routes`.
+   * A certificate for the hosts in `routes`, in PEM format.
    *
-   * @default - those that the process trusts anyway
+   * @default - the process trusts only its usual certificates
    */
   readonly certificate?: string;
 
   /**
-   * For functions with a runtime of their own, which cannot be told: what takes the place of the beginning of a URL in their events.
+   * URL prefixes to replace in the events of functions with a custom runtime, which cannot apply `routes`.
    *
-   * @default - events are as they are
+   * @default - events are not changed
    */
   readonly replacedUrls?: Readonly<Record<string, string>>;
 }

@@ -1,19 +1,19 @@
-/** A child process that runs a function, with everything that it starts. */
+/** Manages the child process that runs a function, and every process that it starts. */
 import { ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { isRecord } from '../json';
-import { LineCutter } from '../line-cutter';
+import { LineSplitter } from '../line-cutter';
 
-/** What is started to run a function. */
+/** The program that runs a function. */
 export interface Program {
-  /** Name or path of the executable. */
+  /** The name or path of the executable. */
   readonly command: string;
   readonly args: readonly string[];
 
-  /** Variables that the language wants; the function's own win over them. */
+  /** Environment variables that the language needs. The function's variables take precedence. */
   readonly environment?: Readonly<Record<string, string>>;
 }
 
@@ -21,14 +21,14 @@ export interface ProcessSettings {
   readonly program: Program;
   readonly folder: string;
 
-  /** Wins over the program's own. */
+  /** These variables take precedence over the program's. */
   readonly environment: Readonly<Record<string, string>>;
 
-  /** Told of every line that the process writes. */
-  readonly onLine: (stream: 'stdout' | 'stderr', text: string) => void;
+  /** Called for every line that the process writes. */
+  readonly onLine: (stream: 'stdout' | 'stderr', line: string) => void;
 }
 
-/** How a process ended that was started: one of the two is set. */
+/** How a process exited. Exactly one of the two fields is set. */
 export interface ProcessExit {
   readonly status: number | null;
   readonly signal: NodeJS.Signals | null;
@@ -37,23 +37,23 @@ export interface ProcessExit {
 export type ProcessEnd =
   { readonly kind: 'exit'; readonly exit: ProcessExit } | { readonly kind: 'not-started'; readonly reason: string };
 
-/** A process that was killed has closed its output by then; what it started may hold it open. */
+/** How long to wait for a killed process's output to close. Its own children may keep the output open. */
 const CLOSE_GRACE_MS = 250;
 
 const KB_PER_MB = 1024;
 
-/** Often enough that a runaway loop does not swamp this machine, seldom enough to cost nothing. */
+/** This is often enough to stop a runaway loop before it exhausts the machine's memory, and still cheap. */
 const MEMORY_INTERVAL_MS = 20;
 
 export class FunctionProcess {
-  /** Whoever waits for anything of the process waits for this, too. It never rejects. */
+  /** Resolves when the process ends, and never rejects. Any wait for the process must also wait for this. */
   public readonly ended: Promise<ProcessEnd>;
 
   private readonly child: ChildProcess;
   private readonly outputClosed: Promise<void>;
-  private readonly cutters: readonly LineCutter[];
+  private readonly splitters: readonly LineSplitter[];
   private killed = false;
-  /** After the exit, another process may get the id. */
+  /** After the exit, the PID may be reused by another process. */
   private exited = false;
 
   public constructor({
@@ -65,7 +65,7 @@ export class FunctionProcess {
     this.child = spawn(command, args, {
       cwd: folder,
       env: { ...wanted, ...environment },
-      // A process group of its own: frozen, resumed and killed with everything it starts, and not interrupted from the terminal.
+      // In its own process group, it can be frozen, resumed and killed with its children, and Ctrl+C does not reach it.
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
     });
@@ -74,25 +74,25 @@ export class FunctionProcess {
     this.ended = new Promise((resolve) => {
       this.child.once('error', (error) => resolve({ kind: 'not-started', reason: error.message }));
       this.child.once('exit', (status, signal) => {
-        // What it started in the background ends with it.
+        // Kill any processes that it started in the background.
         this.signal('SIGKILL');
         this.exited = true;
         resolve({ kind: 'exit', exit: { status, signal } });
       });
     });
     const { stdout, stderr } = this.child;
-    this.cutters = [
-      readLines(stdout, (text) => onLine('stdout', text)),
-      readLines(stderr, (text) => onLine('stderr', text)),
+    this.splitters = [
+      readLines(stdout, (line) => onLine('stdout', line)),
+      readLines(stderr, (line) => onLine('stderr', line)),
     ];
   }
 
-  /** Undefined when it could not be started. */
+  /** The PID, or undefined if the process could not be started. */
   public get pid(): number | undefined {
     return this.child.pid;
   }
 
-  /** Whether it can still do anything. */
+  /** Whether the process has started, and has neither exited nor been killed. */
   public get alive(): boolean {
     return !this.killed && this.pid !== undefined && !this.exited;
   }
@@ -103,12 +103,12 @@ export class FunctionProcess {
     try {
       process.kill(-this.pid, signal);
     } catch (error) {
-      // ESRCH: all are gone; EPERM is how macOS says that only the dead are left.
+      // ESRCH means that all processes are gone. macOS reports EPERM if only zombies are left.
       if (!isRecord(error) || (error.code !== 'ESRCH' && error.code !== 'EPERM')) throw error;
     }
   }
 
-  /** Ends the process with everything it started. Resolves when it is gone and its output was read. */
+  /** Kills the process and its children. Resolves when it has exited and its output has been read. */
   public async kill(): Promise<void> {
     this.killed = true;
     this.signal('SIGKILL');
@@ -120,10 +120,10 @@ export class FunctionProcess {
   }
 
   /**
-   * Calls back while the process uses more memory than that. Only Linux tells; elsewhere the limit of the
-   * language's own heap alone holds, which sees no buffers.
+   * Calls `exceeded` while the process uses more memory than the limit. This works only on Linux. Elsewhere, only the
+   * language's heap limit applies, which does not count buffers.
    *
-   * @returns what ends the watch
+   * @returns a function that stops watching
    */
   public watchMemory(megabytes: number, exceeded: () => void): () => void {
     const timer = setInterval(() => {
@@ -132,22 +132,22 @@ export class FunctionProcess {
     return () => clearInterval(timer);
   }
 
-  /** What the process wrote before it was frozen is in the pipe: two turns of the event loop read it. */
+  /** Reads what the process wrote before it was frozen. That output is in the pipe, and takes two event loop turns. */
   public async outputRead(): Promise<void> {
     await turn();
     await turn();
-    for (const cutter of this.cutters) cutter.end();
+    for (const splitter of this.splitters) splitter.end();
   }
 }
 
-function readLines(output: Readable | null, onLine: (text: string) => void): LineCutter {
-  const cutter = new LineCutter(onLine);
-  output?.setEncoding('utf8').on('data', (text: string) => cutter.add(text));
+function readLines(output: Readable | null, onLine: (line: string) => void): LineSplitter {
+  const splitter = new LineSplitter(onLine);
+  output?.setEncoding('utf8').on('data', (line: string) => splitter.add(line));
   if (output instanceof Socket) output.unref();
-  return cutter;
+  return splitter;
 }
 
-/** What the process allocated, without the files that it maps and shares with others; 0 = nothing tells. */
+/** Returns the memory that the process has allocated, without shared file mappings, or 0 if it is unknown. */
 function usedKilobytes(pid: number | undefined): number {
   try {
     return Number(/^RssAnon:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0);

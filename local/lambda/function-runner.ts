@@ -1,15 +1,13 @@
 /**
- * Runs one function: as many execution environments as it needs at the same time, each for one event at a time, used again when free.
+ * Runs one function in a pool of execution environments. Each handles one event at a time, and is then reused.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-concurrency.html
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtime-environment.html (failures, and /tmp)
  */
-import { AttemptResult, attemptResult } from './attempt';
+import { Attempt, AttemptReport, toAttemptResult } from './attempt';
 import { EnvironmentDependencies, ExecutionEnvironment, PhaseEnd } from './execution-environment';
 import { FunctionDefinition } from './function-definition';
-import { InvocationRecord } from './invocation';
 import { LambdaHostOptions } from './lambda-host-options';
-import { RuntimeInvocation } from './runtime-api';
 
 const MS_PER_SECOND = 1000;
 
@@ -20,25 +18,19 @@ const MS_PER_SECOND = 1000;
  */
 const INIT_TIMEOUT_MS = 10_000;
 
-/** The concurrency of a new AWS account; a laptop does not start more processes well. */
-const MAXIMUM_CONCURRENCY = 10;
-
-/** One event to run. */
-export type Attempt = Pick<RuntimeInvocation, 'requestId' | 'invokedFunctionArn' | 'payload'>;
-
-/** What became of it, and where. */
-export type AttemptReport = AttemptResult & Pick<InvocationRecord, 'durationMs' | 'coldStart' | 'logStreamName'>;
+/** The concurrency quota of a new AWS account. More processes would also overload a typical local machine. */
+const DEFAULT_MAX_CONCURRENCY = 10;
 
 export class FunctionRunner {
-  /** Also those whose process has ended: the next process starts with their temporary folder. */
+  /** The free environments. This includes those whose process has exited, because the next one reuses their folder. */
   private readonly idle: ExecutionEnvironment[] = [];
-  /** Those that have a process, idle or not. */
+  /** The environments that have a process, idle or busy. */
   private readonly all = new Set<ExecutionEnvironment>();
   private readonly queue: (() => void)[] = [];
   private running = 0;
   private removed = false;
   private activationMs = 0;
-  /** Time in milliseconds; infinite until an event begins the activation. */
+  /** When the function becomes active, in milliseconds since 1970. It is infinite until an event starts activation. */
   private activeAt = 0;
 
   public constructor(
@@ -47,13 +39,13 @@ export class FunctionRunner {
     private readonly options: LambdaHostOptions,
   ) {}
 
-  /** Later events run the new definition; environments of the old one end after what they run. */
+  /** Later events use the new definition. Environments of the old one end after their current invocation. */
   public async replace(definition: FunctionDefinition): Promise<void> {
     this.definition = definition;
     await this.endIdle();
   }
 
-  /** Environments end after what they run. */
+  /** Environments end after their current invocation. */
   public async remove(): Promise<void> {
     this.removed = true;
     await this.endIdle();
@@ -63,19 +55,23 @@ export class FunctionRunner {
     return this.running > 0;
   }
 
-  /** Whether every invocation is refused. */
+  /** Whether every invocation is throttled. */
   public get throttled(): boolean {
     return this.definition.reservedConcurrency === 0;
   }
 
-  /** Kills the processes as if they had crashed; what they run ends accordingly. @returns how many there were */
+  /**
+   * Kills the processes, so that running invocations end as crashes.
+   *
+   * @returns the number of processes
+   */
   public kill(): number {
     const alive = [...this.all].filter(({ process }) => process.alive);
     for (const { process } of alive) void process.kill();
     return alive.length;
   }
 
-  /** Makes the function inactive until an event has come, and this time has passed. */
+  /** Deactivates the function. It becomes active again `activationMs` after the next event arrives. */
   public async deactivate(activationMs: number): Promise<void> {
     this.activationMs = activationMs;
     this.activeAt = Infinity;
@@ -86,7 +82,7 @@ export class FunctionRunner {
     return Date.now() < this.activeAt;
   }
 
-  /** How long an event has to wait for its first attempt; the first one begins the activation. */
+  /** Returns how long an event must wait for its first attempt. The first call starts the activation. */
   public waitMs(): number {
     if (this.throttled) return Infinity;
     if (this.activeAt === Infinity) this.activeAt = Date.now() + this.activationMs;
@@ -99,9 +95,9 @@ export class FunctionRunner {
   }
 
   /**
-   * Runs an event when an environment is free or may be started; resolves when the environment is free again or gone.
+   * Runs an event as soon as an environment is available. Resolves when that environment is free again or has ended.
    *
-   * @throws when the host is closed
+   * @throws if the host is closed
    */
   public async run(attempt: Attempt): Promise<AttemptReport> {
     while (this.running >= this.concurrency()) await new Promise<void>((resolve) => this.queue.push(resolve));
@@ -114,9 +110,9 @@ export class FunctionRunner {
     }
   }
 
-  /** At least one: what was taken before the function was throttled still runs. */
+  /** The limit is at least 1, so that events that were accepted before the function was throttled still run. */
   private concurrency(): number {
-    const { maximumConcurrency = MAXIMUM_CONCURRENCY } = this.options;
+    const { maximumConcurrency = DEFAULT_MAX_CONCURRENCY } = this.options;
     return Math.max(1, Math.min(maximumConcurrency, this.definition.reservedConcurrency ?? Infinity));
   }
 
@@ -136,16 +132,16 @@ export class FunctionRunner {
     const started = Date.now();
     const deadlineMs = started + timeoutSeconds * MS_PER_SECOND;
     if (init.kind !== 'next') {
-      // A failed Init phase runs again within the invocation, for as long as the function may run.
+      // Lambda retries a failed Init phase within the invocation, under the function's timeout.
       environment = await this.start(definition, folder);
       init = await environment.endOfPhase(deadlineMs);
     }
-    const payload = reachable(definition, attempt.payload);
+    const payload = replaceUrls(definition, attempt.payload);
     const ended = init.kind === 'next' ? await environment.invoke({ ...attempt, payload, deadlineMs }) : { end: init };
     const { logStreamName } = environment;
     if (definition === this.definition && !this.removed) this.idle.push(environment);
     else await environment.end();
-    const result = attemptResult(attempt.requestId, timeoutSeconds, ended);
+    const result = toAttemptResult(attempt.requestId, timeoutSeconds, ended);
     return { ...result, durationMs: Date.now() - started, logStreamName, coldStart: warm === undefined };
   }
 
@@ -157,8 +153,8 @@ export class FunctionRunner {
   }
 }
 
-/** Nobody can lead the connections of a runtime of the function's own: events name addresses on this machine. */
-function reachable({ runtime, network }: FunctionDefinition, event: string): string {
+/** A custom runtime's connections cannot be rerouted, so the URLs in its events are replaced with local ones. */
+function replaceUrls({ runtime, network }: FunctionDefinition, event: string): string {
   const urls = runtime.startsWith('provided') ? Object.entries(network?.replacedUrls ?? {}) : [];
-  return urls.reduce((text, [url, onThisMachine]) => text.replaceAll(url, onThisMachine), event);
+  return urls.reduce((json, [url, localUrl]) => json.replaceAll(url, localUrl), event);
 }

@@ -1,25 +1,28 @@
-/** What the host tells of invocations: to the caller, to an observer, in its logs. */
+/** What the host reports about invocations: results, records and log lines. */
 import { randomBytes } from 'node:crypto';
 
 /**
  * How one attempt ended.
  *
- * `success` and `error` are answers of the handler; `init-error` is a module that could not be loaded; in `timeout`, `crash` and
- * `out-of-memory` the process ended without an answer.
+ * `success` and `error` are results of the handler. `init-error` means that its module could not be loaded. With
+ * `timeout`, `crash` and `out-of-memory`, the process ended without a result.
  */
 export type InvocationOutcome = 'success' | 'error' | 'init-error' | 'timeout' | 'crash' | 'out-of-memory';
 
-/** `Event` is asynchronous: queued, tried again, recorded at its destinations. */
+/** Why a destination receives the record of an event. */
+export type DestinationCondition = 'Success' | 'RetriesExhausted' | 'EventAgeExceeded';
+
+/** How a function is invoked. An `Event` is asynchronous: it is queued, retried and reported to destinations. */
 export type InvocationType = 'Event' | 'RequestResponse';
 
-/** One attempt to run a function, told when it ended. */
+/** The record of one finished attempt to run a function. */
 export interface InvocationRecord {
   readonly functionName: string;
 
-  /** With the version or alias that was invoked. */
+  /** The ARN, with the version or alias that was invoked. */
   readonly functionArn: string;
 
-  /** The same for every attempt at one event. */
+  /** The request ID, which is the same for all attempts of one event. */
   readonly requestId: string;
 
   readonly invocationType: InvocationType;
@@ -29,23 +32,23 @@ export interface InvocationRecord {
 
   readonly outcome: InvocationOutcome;
 
-  /** Lambda's name of the error, such as `Sandbox.Timedout`; undefined after a success. */
+  /** Lambda's error type, such as `Sandbox.Timedout`. It is undefined after a success. */
   readonly errorType?: string;
 
   /** What the handler returned, or Lambda's description of the error. */
   readonly payload: unknown;
 
-  /** From the start of the invocation until the environment was free again, without a successful cold start. */
+  /** The time from the start of the invocation until the environment was free, excluding a successful cold start. */
   readonly durationMs: number;
 
   /** Whether the attempt had to start its execution environment. */
   readonly coldStart: boolean;
 
-  /** Names the execution environment: equal for two invocations that shared one. */
+  /** Identifies the execution environment. Invocations that shared one have the same value. */
   readonly logStreamName: string;
 }
 
-/** What a synchronous invocation answers. */
+/** The result of a synchronous invocation. */
 export interface InvocationResult {
   /** What the handler returned, or Lambda's description of the error. */
   readonly payload: unknown;
@@ -53,7 +56,7 @@ export interface InvocationResult {
   /** `Unhandled` when the function failed, as in the `X-Amz-Function-Error` header. */
   readonly functionError?: 'Unhandled';
 
-  /** What the invocation wrote. */
+  /** The lines that the invocation wrote. */
   readonly logs: readonly LogLine[];
 }
 
@@ -62,19 +65,19 @@ export interface LogLine {
   readonly time: Date;
   readonly functionName: string;
 
-  /** Names the execution environment that wrote it. */
+  /** Identifies the execution environment that wrote the line. */
   readonly logStreamName: string;
 
   readonly stream: 'stdout' | 'stderr';
 
-  /** The invocation that ran when the line was written; undefined while the environment started. */
+  /** The invocation that was running when the line was written. It is undefined during the Init phase. */
   readonly requestId?: string;
 
-  /** The line; a message of several lines that a runtime wrote as one keeps its line breaks. */
+  /** The line. A multi-line message that the runtime wrote as one entry keeps its line breaks. */
   readonly message: string;
 }
 
-/** `2026/01/31/[$LATEST]` and a number of its own, as Lambda names log streams. */
+/** Generates a log stream name as Lambda does: `2026/01/31/[$LATEST]` followed by a random ID. */
 export function newLogStreamName(): string {
   const date = new Date().toISOString().slice(0, 10).replaceAll('-', '/');
   return `${date}/[$LATEST]${randomBytes(16).toString('hex')}`;

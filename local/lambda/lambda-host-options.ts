@@ -1,128 +1,139 @@
-/** How a local Lambda host is set up, and what it has to say. */
-import { DestinationCondition } from './async-invocation';
-import { InvocationRecord, LogLine } from './invocation';
-import { RuntimeClientName } from './runtimes/node/node-program';
+/** The options of the local Lambda host, and the types that its callbacks receive. */
+import { DestinationCondition, InvocationRecord, LogLine } from './invocation';
 
-/** How functions run on this machine. */
+/** Either Amazon's runtime client, or this package's small client, which needs no compiler to install. */
+export type RuntimeClientName = 'aws-lambda-ric' | 'bootstrap';
+
+/** Options for running functions locally. */
 export interface LambdaHostOptions {
   /**
-   * The Node.js executable that runs functions, whatever their runtime says.
+   * The Node.js executable that runs Node.js functions, regardless of the version in their runtime.
    *
-   * @default - the one that runs this process
+   * @default - the executable that runs this process
    */
   readonly node?: string;
 
   /**
-   * The Python executable that runs functions of Python runtimes, whatever their version; 3.8 or later.
+   * The Python executable that runs Python functions, regardless of the version in their runtime. It must be 3.8 or
+   * later.
    *
-   * @default - the first of `python3.13` (as the runtime is named), `python3` and `python` that this machine has; looked for when such a function is invoked
+   * @default - the runtime's version (such as `python3.13`), then `python3`, then `python`, looked up on the first
+   * invocation
    */
   readonly python?: string;
 
   /**
-   * What plays Lambda's runtime in the child processes: Amazon's own clients (npm's `aws-lambda-ric`, PyPI's `awslambdaric`), or small ones of this package's.
+   * The runtime client in the child processes: Amazon's (`aws-lambda-ric` on npm, `awslambdaric` on PyPI), or this
+   * package's `bootstrap`.
    *
-   * @default - Amazon's own client if it is installed, for Node.js as seen from the working directory or this package, for Python as that Python sees it;
-   * else `bootstrap`
+   * @default - Amazon's client if it is installed, or else `bootstrap`. The Node.js client is resolved from the working
+   * directory or this package, and the Python client by the interpreter. Node.js runtimes up to 22 use `bootstrap`.
    */
   readonly runtimeClient?: RuntimeClientName;
 
   /**
-   * More variables for every function, such as `AWS_ENDPOINT_URL`; they win over the functions' own, not over those that Lambda reserves.
+   * Additional environment variables for every function, such as `AWS_ENDPOINT_URL`.
    *
-   * @default - none: functions see nothing of this process's environment but `PATH`
+   * They override the function's own variables, but not those that Lambda reserves.
+   *
+   * @default - functions inherit only `PATH` from this process
    */
   readonly environment?: Readonly<Record<string, string>>;
 
   /**
-   * How long a failed event waits before its second and its third attempt, in milliseconds.
+   * The delays before the second and third attempts of a failed event, in milliseconds.
    *
    * @default [60000, 120000]
    */
   readonly retryDelaysMs?: readonly number[];
 
   /**
-   * How long a function may take to load before it is started again within the invocation, in milliseconds.
+   * How long a function may take to load, in milliseconds. After that, it is restarted within the invocation.
    *
    * @default 10000
    */
   readonly initTimeoutMs?: number;
 
   /**
-   * How many execution environments one function may have at the same time; more events wait.
+   * The maximum number of concurrent execution environments for each function. Further events wait.
    *
    * @default 10
    */
   readonly maximumConcurrency?: number;
 
   /**
-   * What goes wrong between callers and functions on purpose: duplicate deliveries, throttling, destinations that may not be called.
+   * Faults to inject: duplicate deliveries, throttling and denied destinations.
    *
-   * @default - nothing
+   * @default - no faults
    */
   readonly faults?: LambdaFaults;
 
   /**
-   * Told of every attempt when it has ended.
+   * Called after every attempt.
    *
-   * @default - nobody is told
+   * @default - attempts are not reported
    */
   readonly observe?: (record: InvocationRecord) => void;
 
   /**
-   * Told of every line that functions write, and of events that the host had to drop.
+   * Called for every line that a function writes, and for the host's own messages, such as a dropped event.
    *
-   * @default - nobody is told; `logs` keeps the lines
+   * @default - nothing is printed, but `logs` returns the functions' lines
    */
   readonly log?: (line: LogLine | HostMessage) => void;
 }
 
-/** What the host itself has to say, such as a destination that does not exist. */
+/** A message from the host itself, for example about a destination that does not exist. */
 export interface HostMessage {
   readonly time: Date;
   readonly message: string;
 }
 
-/** An asynchronous event, as a fault may look at it. */
+/** An asynchronous event. Fault callbacks receive it. */
 export interface QueuedEvent {
   readonly functionName: string;
   readonly requestId: string;
 
-  /** The event; it may hold a `ResponseURL`, which is a secret. */
+  /** The event. It may contain a `ResponseURL`, which is a secret. */
   readonly payload: unknown;
 }
 
-/** A record on its way to a destination, as a fault may look at it. */
+/** A record that is being delivered to a destination. Fault callbacks receive it. */
 export interface DestinationDelivery {
   readonly functionName: string;
   readonly destinationArn: string;
   readonly condition: DestinationCondition;
 }
 
-/** Each is asked once for each event or record. */
+/** Faults to inject into Lambda. Each callback is called once for each event or record. */
 export interface LambdaFaults {
   /**
-   * How often an asynchronous event is delivered besides the first time: Lambda's queue delivers at least once. Every delivery carries the
-   * same request id and has attempts and a destination record of its own.
+   * Returns the number of additional deliveries of an asynchronous event.
    *
-   * @default - once is enough
+   * Lambda's queue delivers at least once. Every delivery has the same request ID, but its own attempts and destination
+   * record.
+   *
+   * @default - each event is delivered once
    * @see https://docs.aws.amazon.com/lambda/latest/dg/invocation-async.html
    */
   readonly duplicates?: (event: QueuedEvent) => number;
 
   /**
-   * How long the function is throttled for an event, in seconds. The event waits; one that would get older than its function allows
-   * (`MaximumEventAgeInSeconds`) is given up at once, without having run, and its record says `EventAgeExceeded`.
+   * Returns how many seconds an event waits because the function is throttled.
    *
-   * @default - only functions whose reserved concurrency is 0 are throttled, for good
+   * An event that would exceed `MaximumEventAgeInSeconds` is discarded immediately without running, and its record has
+   * the condition `EventAgeExceeded`.
+   *
+   * @default - only functions with a reserved concurrency of 0 are throttled, permanently
    * @see https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html
    */
   readonly throttledSeconds?: (event: QueuedEvent) => number;
 
   /**
-   * Whether Lambda may not (yet) call a destination, as after a policy that has not spread through IAM: the record is lost.
+   * Returns whether Lambda is denied access to a destination, as it is before an IAM policy has propagated. The record
+   * is then lost.
    *
-   * @default - every destination may be called
+   * @default - every destination is allowed
    * @see https://docs.aws.amazon.com/lambda/latest/dg/monitoring-metrics-types.html (`DestinationDeliveryFailures`)
    */
   readonly destinationDenied?: (delivery: DestinationDelivery) => boolean;

@@ -1,4 +1,4 @@
-/** Lambda on this machine: functions as child processes, synchronous and asynchronous invocations, destinations. */
+/** Simulates Lambda: functions as child processes, synchronous and asynchronous invocations, and destinations. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Activity } from './activity';
@@ -7,10 +7,11 @@ import {
   DEFAULT_ASYNC_CONFIGURATION,
   DEFAULT_RETRY_DELAYS_MS,
   describe,
-  destinationRecord,
+  buildDestinationRecord,
   End,
   OnRetry,
 } from './async-invocation';
+import { AttemptReport } from './attempt';
 import { EnvironmentDependencies } from './execution-environment';
 import {
   AsyncInvokeConfiguration,
@@ -19,7 +20,7 @@ import {
   FunctionDefinition,
   parseFunctionArn,
 } from './function-definition';
-import { AttemptReport, FunctionRunner } from './function-runner';
+import { FunctionRunner } from './function-runner';
 import { InvocationRecord, InvocationResult, LogLine } from './invocation';
 import { LambdaHostOptions, QueuedEvent } from './lambda-host-options';
 import { Processes } from './processes';
@@ -29,10 +30,11 @@ import { Programs } from './runtimes/programs';
 const MS_PER_SECOND = 1000;
 
 /**
- * Runs Lambda functions in child processes, as Lambda would.
+ * Runs Lambda functions locally, in child processes.
  *
- * Limits: functions in Node.js, in Python, or with an executable named `bootstrap` (Go, Rust), on Linux and macOS; no layers, extensions, versions or
- * response streaming; an alias runs `$LATEST`; destinations are functions of the same host.
+ * Limits: it runs on Linux and macOS, and supports Node.js, Python and executables named `bootstrap` (such as Go or
+ * Rust). It does not support layers, extensions, versions or response streaming. An alias runs `$LATEST`, and a
+ * destination must be a function of the same host.
  */
 export class LambdaHost {
   private readonly runners = new Map<string, FunctionRunner>();
@@ -44,9 +46,11 @@ export class LambdaHost {
 
   public constructor(private readonly options: LambdaHostOptions = {}) {
     if (process.platform === 'win32')
-      throw new Error('LambdaHost: functions are frozen by signals that Windows lacks; run it on Linux, macOS or WSL');
+      throw new Error(
+        'LambdaHost freezes functions with signals that Windows does not support. Use Linux, macOS or WSL.',
+      );
     this.dependencies = {
-      programs: new Programs(options, (message) => this.say(message)),
+      programs: new Programs(options, (message) => this.log(message)),
       environment: options.environment ?? {},
       processes: new Processes(),
       onLog: (line) => {
@@ -57,11 +61,12 @@ export class LambdaHost {
   }
 
   /**
-   * Adds a function, or replaces one: its environments end after the invocation that they run.
+   * Adds or replaces a function. The environments of a replaced function end after their current invocation.
    *
-   * A function whose runtime this machine cannot run is taken, too: stacks hold functions that nobody invokes here. Its invocations throw.
+   * A function whose runtime cannot run locally is accepted, because many functions in a stack are never invoked.
+   * Invoking it throws.
    *
-   * @throws when the ARN, a limit or the code's folder cannot be used
+   * @throws if the ARN, a limit or the code's folder is invalid
    */
   public putFunction(definition: FunctionDefinition): void {
     this.assertOpen();
@@ -71,7 +76,9 @@ export class LambdaHost {
     this.runners.set(definition.functionArn, new FunctionRunner(definition, this.dependencies, this.options));
   }
 
-  /** Removes a function; what it runs ends in peace, events that wait for another attempt are dropped. Unknown ones are ignored. */
+  /**
+   * Removes a function, if it exists. Running invocations finish, and events that are waiting for a retry are dropped.
+   */
   public removeFunction(functionArn: string): void {
     const reference = parseFunctionArn(functionArn);
     const runner = this.runners.get(reference.functionArn);
@@ -80,26 +87,27 @@ export class LambdaHost {
   }
 
   /**
-   * Configures asynchronous invocation of a function, or of one of its aliases only.
+   * Configures asynchronous invocation for a function, or for one of its aliases.
    *
-   * @throws when the number of attempts or the age is out of range
+   * @throws if the number of retries or the maximum age is out of range
    */
   public putAsyncConfiguration(functionArn: string, configuration: AsyncInvokeConfiguration): void {
     checkAsyncConfiguration(functionArn, configuration);
     this.configurations.set(parseFunctionArn(functionArn).qualifiedArn, configuration);
   }
 
-  /** Returns a function or alias to Lambda's own settings. */
+  /** Resets a function or alias to Lambda's default settings for asynchronous invocation. */
   public removeAsyncConfiguration(functionArn: string): void {
     this.configurations.delete(parseFunctionArn(functionArn).qualifiedArn);
   }
 
   /**
-   * Queues an event and returns at once, as `InvocationType: Event` does.
+   * Queues an event and returns immediately, as `InvocationType: Event` does.
    *
-   * @param onGivenUp told, with the reason, when the event was given up and nobody hears of it
-   * @param onRetry told, with the reason, when the function failed and is tried again after so many milliseconds
-   * @throws for an unknown function, for one that this machine cannot run, and for a payload that JSON cannot hold
+   * @param onGivenUp called with the reason if the event is discarded and no destination handles the failure
+   * @param onRetry called with the reason and the delay in milliseconds when the function has failed and will be
+   * retried
+   * @throws if the function does not exist or cannot run locally, or if the payload cannot be serialized as JSON
    */
   public invokeAsync(
     functionArn: string,
@@ -107,16 +115,16 @@ export class LambdaHost {
     onGivenUp?: (reason: string) => void,
     onRetry?: OnRetry,
   ): void {
-    this.runnableRunner(functionArn);
+    this.requireRunner(functionArn);
     const queued = { ...newEvent(functionArn, payload), onGivenUp, onRetry };
-    const deliveries = 1 + (this.options.faults?.duplicates?.(asSeen(queued)) ?? 0);
+    const deliveries = 1 + (this.options.faults?.duplicates?.(toQueuedEvent(queued)) ?? 0);
     for (let left = deliveries; left > 0; left -= 1) this.inBackground(() => this.process(queued));
   }
 
   /**
-   * Resolves when a function has no running invocation, but after `mostMs` at the latest.
+   * Resolves when a function has no running invocation, or after `mostMs` at the latest.
    *
-   * @param arn of a function. For any other ARN, such as a topic's, all functions count
+   * @param arn the function's ARN. With any other ARN, such as a topic's, it waits for all functions.
    */
   public async waitWhileBusy(arn: string, mostMs: number): Promise<void> {
     const all = [...this.runners];
@@ -125,29 +133,29 @@ export class LambdaHost {
     for (const end = Date.now() + mostMs; isBusy() && Date.now() < end; ) await delay(10);
   }
 
-  /** Runs an event until it is done with: again after errors, for as long as its function allows. */
+  /** Processes an event, and retries it after errors as often as the function's configuration allows. */
   private async process(event: AsyncEvent): Promise<void> {
     const { retryDelaysMs = DEFAULT_RETRY_DELAYS_MS } = this.options;
     const { signal } = this.closing;
     const queuedAt = Date.now();
-    // An event that will be too old at its next attempt is given up at once: Lambda would do so when its age
-    // is reached, with the same record.
+    // An event that will be too old at its next attempt is discarded immediately. Lambda would discard it later, with
+    // the same record.
     const isTooOld = (waitMs: number): boolean =>
-      Date.now() + waitMs > queuedAt + this.configurationOf(event).maximumEventAgeSeconds * MS_PER_SECOND;
+      Date.now() + waitMs > queuedAt + this.getConfiguration(event).maximumEventAgeSeconds * MS_PER_SECOND;
     const waitMs = this.waitMs(event);
     if (isTooOld(waitMs)) return this.settle(event, { condition: 'EventAgeExceeded', invokeCount: 0 });
     if (waitMs > 0) await delay(waitMs, undefined, { signal });
     for (let attempt = 1; ; attempt += 1) {
       const runner = this.runners.get(parseFunctionArn(event.functionArn).functionArn);
       if (runner === undefined) {
-        return this.say(`event ${event.requestId} dropped: its function ${event.functionArn} was removed`);
+        return this.log(`Event ${event.requestId} was dropped, because ${event.functionArn} was removed.`);
       }
       const report = await this.run(runner, event, { invocationType: 'Event', attempt });
       const end = (condition: End['condition']): End => ({ condition, invokeCount: attempt, report });
       if (report.outcome === 'success') return this.settle(event, end('Success'));
-      // A module that is missing now is missing in two minutes: nobody gains from waiting.
+      // A missing module will still be missing in two minutes, so a retry is pointless.
       const isHopeless = report.errorType === 'Runtime.ImportModuleError';
-      const isLast = isHopeless || attempt > this.configurationOf(event).maximumRetryAttempts;
+      const isLast = isHopeless || attempt > this.getConfiguration(event).maximumRetryAttempts;
       if (isLast) return this.settle(event, end('RetriesExhausted'));
       const delayMs = retryDelaysMs[attempt - 1] ?? retryDelaysMs.at(-1) ?? 0;
       if (isTooOld(delayMs)) return this.settle(event, end('EventAgeExceeded'));
@@ -157,18 +165,20 @@ export class LambdaHost {
   }
 
   /**
-   * Runs a function and waits for its answer, as `InvocationType: RequestResponse` does; a function that fails is an answer too.
+   * Invokes a function and waits for its result, as `InvocationType: RequestResponse` does. A function error is a
+   * result, too.
    *
-   * @throws for an unknown function, for one that this machine cannot run, for a payload that JSON cannot hold, and when the host is closed meanwhile
+   * @throws if the function does not exist or cannot run locally, if the payload cannot be serialized as JSON, or if
+   * the host closes during the invocation
    */
   public async invoke(functionArn: string, payload: unknown): Promise<InvocationResult> {
-    const runner = this.runnableRunner(functionArn);
+    const runner = this.requireRunner(functionArn);
     const event = newEvent(functionArn, payload);
     const { functionName } = runner.definition;
     if (runner.throttled)
-      throw new Error(`TooManyRequestsException: function ${functionName} is throttled: its reserved concurrency is 0`);
+      throw new Error(`TooManyRequestsException: Function ${functionName} has a reserved concurrency of 0.`);
     if (runner.inactive)
-      throw new Error(`ResourceNotReadyException: function ${functionName} is inactive, it was idle for too long`);
+      throw new Error(`ResourceNotReadyException: Function ${functionName} is inactive after being idle.`);
     const report = await this.activity.track(() =>
       this.run(runner, event, { invocationType: 'RequestResponse', attempt: 1 }),
     );
@@ -180,10 +190,10 @@ export class LambdaHost {
   }
 
   /**
-   * The ARN of a function, with the version or alias that was named.
+   * Returns a function's ARN, including any version or alias in `name`.
    *
-   * @param name any that Lambda's API takes: a name, an ARN, or its end
-   * @returns undefined if the host has no such function
+   * @param name a name, ARN or partial ARN, as in Lambda's API
+   * @returns undefined if the function does not exist
    */
   public findFunction(name: string): string | undefined {
     const [, unqualified = name, qualifier] = /^((?:.*:function:)?[^:]+)(?::([^:]+))?$/.exec(name) ?? [];
@@ -192,50 +202,54 @@ export class LambdaHost {
   }
 
   /**
-   * Makes a function inactive, as Lambda does after weeks without an invocation: its environments end, synchronous invocations are refused,
-   * and the next asynchronous one waits until the function is active again.
+   * Deactivates a function, as Lambda does after weeks without an invocation.
    *
-   * @param activationMs how long that takes, in milliseconds; in AWS up to a minute and more for a function in a VPC
+   * Its environments end, and synchronous invocations are rejected. The next asynchronous invocation waits until the
+   * function is active again.
+   *
+   * @param activationMs how long reactivation takes. On AWS, a function in a VPC can take a minute or more.
    * @see https://docs.aws.amazon.com/lambda/latest/dg/functions-states.html
    */
   public deactivate(functionName: string, activationMs: number): void {
-    for (const runner of this.runnersOf(functionName)) this.inBackground(() => runner.deactivate(activationMs));
+    for (const runner of this.findRunners(functionName)) this.inBackground(() => runner.deactivate(activationMs));
   }
 
   /**
-   * Kills the function's processes in the middle of whatever they do: invocations that run end as a crash does.
+   * Kills the function's processes immediately. Running invocations end as crashes.
    *
-   * @returns how many processes there were; 0 if the function has none, or there is no such function
+   * @returns the number of processes, which is 0 if the function has none or does not exist
    */
   public kill(functionName: string): number {
-    return this.runnersOf(functionName).reduce((killed, runner) => killed + runner.kill(), 0);
+    return this.findRunners(functionName).reduce((killed, runner) => killed + runner.kill(), 0);
   }
 
-  /** Everything that the function's processes wrote, in order; kept when the function is removed. */
+  /** Returns every line that the function has written, in order. The lines are kept after the function is removed. */
   public logs(functionName: string): readonly LogLine[] {
     return this.lines.filter((line) => line.functionName === functionName);
   }
 
-  /** Resolves when no invocation runs or waits, those of destinations included. */
+  /** Resolves when no invocation is running or queued, including those of destinations. */
   public idle(): Promise<void> {
     return this.activity.idle();
   }
 
-  /** Kills every child and drops what waits; may be called again. */
+  /** Kills every child process and drops queued events. It is safe to call again. */
   public async close(): Promise<void> {
-    // All work waits for a time or for a process, and both end here.
+    // All work is waiting for either a timer or a process, and both end here.
     this.closing.abort();
     await this.activity.track(() => this.dependencies.processes.close());
     await this.activity.idle();
   }
 
-  private runnersOf(functionName: string): readonly FunctionRunner[] {
+  private findRunners(functionName: string): readonly FunctionRunner[] {
     return [...this.runners.values()].filter(({ definition }) => definition.functionName === functionName);
   }
 
   private waitMs(event: AsyncEvent): number {
     const runner = this.runners.get(parseFunctionArn(event.functionArn).functionArn);
-    return (runner?.waitMs() ?? 0) + MS_PER_SECOND * (this.options.faults?.throttledSeconds?.(asSeen(event)) ?? 0);
+    return (
+      (runner?.waitMs() ?? 0) + MS_PER_SECOND * (this.options.faults?.throttledSeconds?.(toQueuedEvent(event)) ?? 0)
+    );
   }
 
   private async run(
@@ -245,73 +259,73 @@ export class LambdaHost {
   ): Promise<AttemptReport> {
     const { requestId, functionArn } = event;
     const report = await runner.run(event);
-    // An attempt that the end of the host cut off says nothing about the function.
+    // An attempt that was interrupted by `close` is not the function's failure, so it is not reported.
     if (this.closing.signal.aborted) return report;
     const { functionName } = runner.definition;
     this.options.observe?.({ functionName, functionArn, requestId, ...about, ...report });
     return report;
   }
 
-  /** As it is now: it may change while the event waits. */
-  private configurationOf({ functionArn }: AsyncEvent): AsyncInvokeConfiguration {
+  /** Returns the current configuration, which may change while the event waits. */
+  private getConfiguration({ functionArn }: AsyncEvent): AsyncInvokeConfiguration {
     return this.configurations.get(functionArn) ?? DEFAULT_ASYNC_CONFIGURATION;
   }
 
-  /** Tells the event's destination; without one, whoever asked to hear of failures. */
+  /** Sends the event's record to its destination. Without a destination, a failure goes to `onGivenUp`. */
   private settle(event: AsyncEvent, end: End): void {
     const { condition } = end;
-    const { onSuccess, onFailure } = this.configurationOf(event);
+    const { onSuccess, onFailure } = this.getConfiguration(event);
     const destinationArn = condition === 'Success' ? onSuccess : onFailure;
     if (destinationArn === undefined && condition !== 'Success') event.onGivenUp?.(describe(end));
     if (destinationArn === undefined || this.closing.signal.aborted) return;
     const { functionArn, requestId, onGivenUp } = event;
-    const record = (of: string): string => `record of event ${requestId} for ${of} dropped:`;
+    const dropped = (source: string): string => `The record of event ${requestId} for ${source} was dropped, because`;
     const { functionName } = parseFunctionArn(functionArn);
     if (this.options.faults?.destinationDenied?.({ functionName, destinationArn, condition }) === true) {
-      return this.say(`${record(functionName)} ${destinationArn} may not be called`);
+      return this.log(`${dropped(functionName)} access to ${destinationArn} was denied.`);
     }
     if (destinationArn.startsWith('arn:') && this.findFunction(destinationArn) !== undefined) {
-      return this.invokeAsync(destinationArn, destinationRecord(event, end), onGivenUp);
+      return this.invokeAsync(destinationArn, buildDestinationRecord(event, end), onGivenUp);
     }
-    this.say(`${record(functionArn)} its destination ${destinationArn} is no function of this host`);
+    this.log(`${dropped(functionArn)} its destination ${destinationArn} is not a local function.`);
   }
 
   private inBackground(work: () => Promise<void>): void {
     this.activity.track(work).catch((error: unknown) => {
-      if (!this.closing.signal.aborted) this.say(messageOf(error));
+      if (!this.closing.signal.aborted) this.log(messageOf(error));
     });
   }
 
-  private say(message: string): void {
+  private log(message: string): void {
     this.options.log?.({ time: new Date(), message });
   }
 
-  private runnableRunner(functionArn: string): FunctionRunner {
+  private requireRunner(functionArn: string): FunctionRunner {
     this.assertOpen();
     const runner = this.runners.get(parseFunctionArn(functionArn).functionArn);
     if (runner !== undefined) {
-      this.dependencies.programs.of(runner.definition); // throws if this machine cannot run it
+      this.dependencies.programs.select(runner.definition); // Throws if the function cannot run locally.
       return runner;
     }
     const names = [...this.runners.values()].map(({ definition }) => definition.functionName);
     throw new Error(
-      `function not found: ${functionArn}; ${names.length === 0 ? 'the host has none' : `the host has ${names.join(', ')}`}`,
+      `Function not found: ${functionArn}. ${names.length === 0 ? 'The host has no functions' : `The host has: ${names.join(', ')}`}.`,
     );
   }
 
   private assertOpen(): void {
-    if (this.closing.signal.aborted) throw new Error('the Lambda host is closed');
+    if (this.closing.signal.aborted) throw new Error('The Lambda host is closed.');
   }
 }
 
-function asSeen({ functionArn, requestId, payload }: AsyncEvent): QueuedEvent {
+function toQueuedEvent({ functionArn, requestId, payload }: AsyncEvent): QueuedEvent {
   const content: unknown = JSON.parse(payload);
   return { functionName: parseFunctionArn(functionArn).functionName, requestId, payload: content };
 }
 
 function newEvent(invokedFunctionArn: string, payload: unknown): AsyncEvent {
   const json = JSON.stringify(payload);
-  if (json === undefined) throw new Error(`payload: expected a value that JSON can hold, got ${typeof payload}`);
+  if (json === undefined) throw new Error(`payload must be serializable as JSON. Got ${typeof payload}.`);
   return {
     requestId: randomUUID(),
     invokedFunctionArn,

@@ -1,9 +1,8 @@
 /**
- * Owns the child processes of one host and their temporary folders: they begin here, and end here, however
- * this process ends.
+ * Owns a host's child processes and their temporary folders, and cleans them up however this process exits.
  *
- * A frozen child cannot notice that its parent is gone, and SIGKILL leaves the parent no time: a tiny shell
- * keeps the list of children on a pipe and kills them when the pipe closes.
+ * A frozen child cannot notice that its parent is gone, and SIGKILL gives the parent no time to clean up. So a small
+ * shell script, the keeper, reads the list of children from a pipe and kills them when the pipe closes.
  */
 import { ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
@@ -13,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { FunctionProcess, ProcessSettings } from './function-process';
 
-/** Each line is the whole list; the end of the input is the end of the parent. `$1` is the host's folder. */
+/** Each input line is the whole list of PIDs. The input ends when the parent exits. `$1` is the host's folder. */
 const KEEPER = `trap '' INT TERM HUP
 pids=
 while read -r line; do pids=$line; done
@@ -26,21 +25,25 @@ export class Processes {
   private folder: string | undefined;
   private closed = false;
 
-  /** @throws when the host is closed: nothing starts any more */
+  /** @throws if the host is closed */
   public start(settings: ProcessSettings): FunctionProcess {
     this.open();
     const started = new FunctionProcess(settings);
     this.running.add(started);
-    this.tellKeeper();
+    this.updateKeeper();
     void started.ended.then(() => {
-      // Its id may be given to another process.
+      // The PID may now be reused by another process.
       this.running.delete(started);
-      this.tellKeeper();
+      this.updateKeeper();
     });
     return started;
   }
 
-  /** The `/tmp` of one execution environment. @throws when the host is closed */
+  /**
+   * Creates the `/tmp` of one execution environment.
+   *
+   * @throws if the host is closed
+   */
   public createFolder(): string {
     return mkdtempSync(join(this.open(), '/'));
   }
@@ -54,27 +57,27 @@ export class Processes {
     this.keeper = undefined;
   }
 
-  /** @returns the folder that holds those of the environments; a short path, as sockets need it */
+  /** @returns the parent of the environments' folders. Its path is short, because socket paths have a length limit. */
   private open(): string {
-    if (this.closed) throw new Error('the Lambda host is closed');
+    if (this.closed) throw new Error('The Lambda host is closed.');
     this.folder ??= mkdtempSync(resolve(tmpdir(), 'lambda-'));
     this.keeper ??= startKeeper(this.folder);
     return this.folder;
   }
 
-  private tellKeeper(): void {
+  private updateKeeper(): void {
     this.keeper?.stdin?.write(`${[...this.running].flatMap(({ pid }) => pid ?? []).join(' ')}\n`);
   }
 }
 
-/** A function may leave what cannot be removed, such as a read-only folder. That fails no invocation. */
+/** Ignores errors. A function may leave files that cannot be removed, and that must not fail an invocation. */
 export async function removeFolder(folder: string): Promise<void> {
   await rm(folder, { recursive: true, force: true }).catch(() => undefined);
 }
 
 function startKeeper(folder: string): ChildProcess {
-  // A group of its own: an interrupt from the terminal must not end it before its work is done.
-  // It gets no variables, because `TMOUT` would make it kill the children early.
+  // The keeper has its own process group, so that Ctrl+C does not stop it before it has cleaned up. It gets no
+  // environment variables, because `TMOUT` would make it kill the children early.
   const options = { detached: true, env: {} };
   const args = ['-c', KEEPER, 'keeper', folder];
   const keeper = spawn('/bin/sh', args, { ...options, stdio: ['pipe', 'ignore', 'ignore'] });

@@ -1,59 +1,59 @@
 /**
- * The Runtime API of one execution environment: how the runtime in the child process gets events and gives answers.
+ * The Runtime API of one execution environment. The runtime in the child process uses it to get events and respond.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/runtimes-api.html
  */
 import { randomBytes } from 'node:crypto';
 import { createServer, IncomingMessage, Server, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { addressOf, listenOnLoopback } from '../loopback';
+import { formatAddress, listenOnLoopback } from '../loopback';
 
 const VERSION = '/2018-06-01/runtime';
 
 /**
- * Most that a function may answer, in bytes: 6 MB and room for what the service adds.
+ * The limit for a function's response: 6 MB, plus room for what the service adds.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html
  */
 export const MAX_RESPONSE_PAYLOAD_BYTES = 6_291_556;
 
-/** The runtime client sends an error a second time as a header, for X-Ray: whole, however long its message is. */
+/** The runtime client repeats the whole error in a header for X-Ray, however long its message is. */
 const MAX_HEADER_BYTES = 2 ** 20;
 
 /** One event for the runtime. */
 export interface RuntimeInvocation {
   readonly requestId: string;
 
-  /** As the caller gave it, with or without a version or alias. */
+  /** The ARN as the caller gave it, with or without a version or alias. */
   readonly invokedFunctionArn: string;
 
-  /** When the invocation is cut off, in milliseconds since 1970. */
+  /** When the invocation times out, in milliseconds since 1970. */
   readonly deadlineMs: number;
 
   /** The event as JSON. */
   readonly payload: string;
 }
 
-/** What the runtime answered to an event; a response that was larger than Lambda's limit was refused. */
-export type RuntimeAnswer =
+/** The runtime's response to an event. A response that exceeds Lambda's limit is rejected as `too-large`. */
+export type RuntimeResponse =
   { readonly kind: 'response' | 'error'; readonly body: string } | { readonly kind: 'too-large' };
 
-/** What the runtime does; bodies are as the runtime sent them. */
+/** Receives the runtime's calls. Bodies are passed on unparsed. */
 export interface RuntimeListener {
-  /** It is ready for an event, and the environment may be frozen. */
+  /** The runtime is ready for an event, so the environment can be frozen. */
   next(): void;
 
-  /** It answered the current event. */
-  answered(answer: RuntimeAnswer): void;
+  /** The runtime has responded to the current event. */
+  responded(response: RuntimeResponse): void;
 
-  /** It could not be started. */
+  /** The runtime failed to initialize. */
   initFailed(body: string): void;
 }
 
-/** An HTTP server on the loopback interface; it keeps no process alive. */
+/** An HTTP server on the loopback interface. It does not keep the process alive. */
 export class RuntimeApi {
   public static async start(): Promise<RuntimeApi> {
-    // An idle runtime holds its request for the next event as long as it lives.
+    // An idle runtime keeps its request for the next event open indefinitely.
     const server = createServer({ maxHeaderSize: MAX_HEADER_BYTES, keepAliveTimeout: 0, requestTimeout: 0 });
     await listenOnLoopback(server);
     return new RuntimeApi(server);
@@ -67,9 +67,9 @@ export class RuntimeApi {
   private current: RuntimeInvocation | undefined;
 
   private constructor(private readonly server: Server) {
-    this.endpoint = addressOf(server);
+    this.endpoint = formatAddress(server);
     server.on('request', (request: IncomingMessage, response: ServerResponse) => {
-      // A request breaks off only when the runtime is gone, so it needs no answer.
+      // A request is aborted only if the runtime has exited, so it needs no response.
       buffer(request).then(
         (body) => this.handle(request, body, response),
         () => undefined,
@@ -77,9 +77,9 @@ export class RuntimeApi {
     });
   }
 
-  /** Answers the runtime's waiting request for the next event. */
+  /** Responds to the runtime's open request for the next event. */
   public send(invocation: RuntimeInvocation): void {
-    if (this.waiting === undefined) throw new Error('Runtime API: the runtime has not asked for an event');
+    if (this.waiting === undefined) throw new Error('The runtime has not requested an event from the Runtime API.');
     const response = this.waiting;
     this.waiting = undefined;
     this.current = invocation;
@@ -108,25 +108,25 @@ export class RuntimeApi {
     const [, requestId, kind] = /^\/2018-06-01\/runtime\/invocation\/([^/]+)\/(response|error)$/.exec(path) ?? [];
     if (method === 'POST' && requestId !== undefined && (kind === 'response' || kind === 'error')) {
       const isCurrent = this.current?.requestId === decodeURIComponent(requestId);
-      if (isCurrent) return this.handleAnswer(kind, body, response);
+      if (isCurrent) return this.handleResponse(kind, body, response);
       return reply(response, 400, { errorType: 'InvalidRequestID', errorMessage: 'Invalid request ID' });
     }
     if (method === 'POST' && path === `${VERSION}/init/error`) {
       reply(response, 202, { status: 'OK' });
       return this.listener?.initFailed(body.toString('utf8'));
     }
-    reply(response, 404, { errorType: 'NotFound', errorMessage: `no ${method} ${path} in the Runtime API` });
+    reply(response, 404, { errorType: 'NotFound', errorMessage: `The Runtime API has no ${method} ${path}.` });
   }
 
-  private handleAnswer(kind: 'response' | 'error', body: Buffer, response: ServerResponse): void {
+  private handleResponse(kind: 'response' | 'error', body: Buffer, response: ServerResponse): void {
     if (kind === 'response' && body.length > MAX_RESPONSE_PAYLOAD_BYTES) {
-      this.listener?.answered({ kind: 'too-large' });
+      this.listener?.responded({ kind: 'too-large' });
       return reply(response, 413, {
         errorType: 'RequestEntityTooLarge',
         errorMessage: `Exceeded maximum allowed payload size (${MAX_RESPONSE_PAYLOAD_BYTES} bytes).`,
       });
     }
-    this.listener?.answered({ kind, body: body.toString('utf8') });
+    this.listener?.responded({ kind, body: body.toString('utf8') });
     return reply(response, 202, { status: 'OK' });
   }
 }

@@ -1,97 +1,102 @@
 /**
- * Topics on this machine: what is published to one is handed to every function that is subscribed.
+ * Simulates SNS topics. A published message is delivered to every subscribed function.
  *
  * https://docs.aws.amazon.com/sns/latest/api/API_Publish.html
  */
 import { messageOf } from '../json';
 
-/** Most bytes of a message. */
+/** SNS's limit for the size of a message. */
 const MAX_MESSAGE_BYTES = 262_144;
 
-/** A message on its way to a subscribed function, as a fault may look at it. */
+/** A message that is being delivered to a subscribed function. Fault callbacks receive it. */
 export interface TopicDelivery {
   readonly topicArn: string;
   readonly subscriptionArn: string;
   readonly functionArn: string;
 
-  /** The same for every subscription, and every delivery, of one message. */
+  /** The message's ID, which is the same for all subscriptions and deliveries. */
   readonly messageId: string;
 
-  /** The message; a request of CloudFormation holds a `ResponseURL`, which is a secret. */
+  /** The message. A request from CloudFormation contains a `ResponseURL`, which is a secret. */
   readonly message: string;
 }
 
-/** What goes wrong between a topic and a function. */
+/** Faults to inject between a topic and a function. */
 export interface TopicFaults {
   /**
-   * When a message is delivered besides the first time, each in milliseconds after it: SNS delivers at least
-   * once. Every delivery carries the same message id, and is an invocation of its own.
+   * Returns the delays of additional deliveries, in milliseconds after the first one.
    *
-   * @default - once is enough
+   * SNS delivers at least once. Each delivery is a separate invocation with the same message ID.
+   *
+   * @default - each message is delivered once
    * @see https://docs.aws.amazon.com/sns/latest/dg/http-notification-json.html (`MessageId`)
    */
   readonly redeliveries?: (delivery: TopicDelivery) => readonly number[];
 
   /**
-   * How an attempt to hand the message to Lambda fails. `server-error` = Lambda is not available: SNS tries
-   * again, in its own time. `client-error` = the function is gone, or SNS may not invoke it any more: SNS
-   * gives the message up. `attempt` is 1 at first.
+   * Returns how an attempt to deliver the message to Lambda fails. `attempt` starts at 1.
    *
-   * @default - Lambda takes every message, except for a function that does not exist, which is a client error
+   * `server-error` means that Lambda is unavailable, so SNS retries after a delay. `client-error` means that the
+   * function is gone or SNS may no longer invoke it, so SNS discards the message.
+   *
+   * @default - delivery succeeds, except that a missing function is a client error
    * @see https://docs.aws.amazon.com/sns/latest/dg/sns-dead-letter-queues.html
    */
   readonly failure?: (delivery: TopicDelivery, attempt: number) => 'client-error' | 'server-error' | undefined;
 }
 
-/** How topics are played. */
+/** Options for local SNS topics. */
 export interface TopicOptions {
   /**
-   * How long a message waits after each server error, in milliseconds; it is given up when they are used up.
+   * The delay after each server error, in milliseconds. The message is discarded after the last retry.
    *
-   * @default - SNS's own policy for Lambda: three times at once, twice after a second, ten times after 1 to
-   * 20 seconds, then every 20 seconds for 23 days
+   * @default - SNS's policy for Lambda: three immediate retries, two after 1 second, ten after 1 to 20 seconds, then
+   * one every 20 seconds for 23 days
    * @see https://docs.aws.amazon.com/sns/latest/dg/sns-message-delivery-retries.html
    */
   readonly retryDelaysMs?: Iterable<number>;
 
   /**
-   * What goes wrong between topics and functions on purpose.
+   * Faults to inject between topics and functions.
    *
-   * @default - nothing
+   * @default - no faults
    */
   readonly faults?: TopicFaults;
 
   /**
-   * Told of every message that is given up, and why. Who waits for its effect waits in vain: there is no
-   * dead-letter queue.
+   * Called with the reason for every message that is discarded. There is no dead-letter queue, so the message is lost.
    *
-   * @default - nobody is told
+   * @default - discarded messages are not reported
    */
   readonly onGivenUp?: (delivery: TopicDelivery, reason: string) => void;
 }
 
-/** What topics need of their surroundings. */
+/** The dependencies of `Topics`. */
 export interface TopicDependencies {
   readonly options: TopicOptions;
   now(): Date;
   uuid(): string;
 
-  /** Queues an event for a function. @throws when there is no such function */
+  /**
+   * Queues an event for a function.
+   *
+   * @throws if the function does not exist
+   */
   invokeAsync(functionArn: string, event: unknown): void;
 
-  /** Rejects when everything closes. */
+  /** Rejects when the simulator closes. */
   sleep(ms: number): Promise<void>;
 }
 
 export class Topics {
-  /** Subscriptions that are part of the topic itself, by its ARN: their ARNs by function. */
+  /** The subscriptions that a topic declares inline, by topic ARN and then by function ARN. */
   private readonly topics = new Map<string, ReadonlyMap<string, string>>();
-  /** Function ARN by subscription ARN. */
+  /** The ARNs of the subscribed functions, by subscription ARN. */
   private readonly subscriptions = new Map<string, string>();
 
   constructor(private readonly deps: TopicDependencies) {}
 
-  /** Makes the topic, or changes which functions it subscribes by itself. */
+  /** Creates the topic, or updates its inline subscriptions. */
   put(topicArn: string, functionArns: readonly string[] = []): void {
     const before = this.topics.get(topicArn) ?? new Map<string, string>();
     const now = new Map(
@@ -106,13 +111,16 @@ export class Topics {
     this.topics.set(topicArn, now);
   }
 
-  /** Every subscription goes with it. */
+  /** Deletes the topic and all its subscriptions. */
   delete(topicArn: string): void {
     this.topics.delete(topicArn);
     for (const [subscriptionArn] of this.subscribedTo(topicArn)) this.unsubscribe(subscriptionArn);
   }
 
-  /** @param arn that the subscription has in a loaded state @returns the one that it has */
+  /**
+   * @param arn the subscription's ARN, if it is restored from a saved state
+   * @returns the subscription's ARN
+   */
   subscribe(topicArn: string, functionArn: string, arn = `${topicArn}:${this.deps.uuid()}`): string {
     this.subscriptions.set(arn, functionArn);
     return arn;
@@ -123,13 +131,13 @@ export class Topics {
   }
 
   /**
-   * Hands the message to every function that is subscribed; without one it is lost, as in AWS.
+   * Delivers the message to every subscribed function. As on AWS, it is lost if there is none.
    *
-   * @throws what SNS refuses: a topic that does not exist, a FIFO topic, a message that is too long
+   * @throws if SNS would reject it: the topic does not exist or is a FIFO topic, or the message is too long
    */
   publish(topicArn: string, subject: string, message: string): void {
     const subscribed = this.subscribedTo(topicArn);
-    // A topic that was made elsewhere is known by its subscriptions.
+    // A topic that was created elsewhere is known only through its subscriptions.
     if (!this.topics.has(topicArn) && subscribed.length === 0) throw new Error('NotFound: Topic does not exist');
     if (topicArn.endsWith('.fifo'))
       throw new Error('InvalidParameter: Invalid parameter: The MessageGroupId parameter is required for FIFO topics');
@@ -138,26 +146,29 @@ export class Topics {
     const [messageId, publishedAt] = [this.deps.uuid(), this.deps.now()];
     for (const [subscriptionArn, functionArn] of subscribed) {
       const delivery: TopicDelivery = { topicArn, subscriptionArn, functionArn, messageId, message };
-      const invoke = () => this.deps.invokeAsync(functionArn, notification(delivery, subject, publishedAt));
-      // What still waits when everything closes is dropped.
+      const invoke = () => this.deps.invokeAsync(functionArn, buildNotification(delivery, subject, publishedAt));
+      // Deliveries that are still waiting when the simulator closes are dropped.
       deliver(delivery, { ...this.deps.options, invoke, sleep: this.deps.sleep }).catch(() => undefined);
     }
   }
 
   private subscribedTo(topicArn: string): readonly (readonly [subscriptionArn: string, functionArn: string])[] {
-    // The ARN of a subscription is that of its topic, and an id.
+    // A subscription's ARN is its topic's ARN followed by an ID.
     return [...this.subscriptions].filter(([arn]) => arn.slice(0, arn.lastIndexOf(':')) === topicArn);
   }
 }
 
 export interface DeliveryDependencies extends TopicOptions, Pick<TopicDependencies, 'sleep'> {
-  /** Hands the message to Lambda. @throws when the function does not exist */
+  /**
+   * Passes the message to Lambda.
+   *
+   * @throws if the function does not exist
+   */
   invoke(delivery: TopicDelivery): void;
 }
 
 /**
- * Every delivery of a message to a function: the first one, and those that come again. Resolves when all are
- * done with.
+ * Delivers a message to a function, including any redeliveries. Resolves when all of them have finished.
  *
  * https://docs.aws.amazon.com/sns/latest/dg/sns-message-delivery-retries.html
  */
@@ -167,11 +178,11 @@ export async function deliver(delivery: TopicDelivery, deps: DeliveryDependencie
   await Promise.all([attempt(delivery, deps), ...again.map(later)]);
 }
 
-/** The first try is made at once, within this call. */
+/** Makes one delivery, with retries. The first attempt is synchronous. */
 async function attempt(delivery: TopicDelivery, deps: DeliveryDependencies): Promise<void> {
   const delays = (deps.retryDelaysMs ?? policyForLambda())[Symbol.iterator]();
   for (let tries = 1; ; tries += 1) {
-    const failure = deps.faults?.failure?.(delivery, tries) ?? handOver(delivery, deps);
+    const failure = deps.faults?.failure?.(delivery, tries) ?? tryInvoke(delivery, deps);
     if (failure === undefined) return;
     if (failure !== 'server-error') return deps.onGivenUp?.(delivery, failure);
     const next = delays.next();
@@ -180,8 +191,8 @@ async function attempt(delivery: TopicDelivery, deps: DeliveryDependencies): Pro
   }
 }
 
-/** @returns why Lambda does not take the message: the error is the sender's, and would be the same again */
-function handOver(delivery: TopicDelivery, { invoke }: DeliveryDependencies): string | undefined {
+/** @returns the reason if Lambda rejects the message. That is a client error, so a retry would fail too. */
+function tryInvoke(delivery: TopicDelivery, { invoke }: DeliveryDependencies): string | undefined {
   try {
     invoke(delivery);
     return undefined;
@@ -190,21 +201,21 @@ function handOver(delivery: TopicDelivery, { invoke }: DeliveryDependencies): st
   }
 }
 
-/** What SNS waits between tries, without its jitter, in milliseconds. */
+/** Yields SNS's delays between attempts, in milliseconds and without jitter. */
 export function* policyForLambda(): Generator<number, void> {
   yield* [0, 0, 0, 1000, 1000];
-  // From 1 to 20 seconds, each longer by the same factor.
+  // The delays grow exponentially from 1 to 20 seconds.
   for (let tries = 0; tries < 10; tries += 1) yield Math.round(1000 * 20 ** (tries / 9));
   for (let tries = 0; tries < 100_000; tries += 1) yield 20_000;
 }
 
 /**
- * What a subscribed function gets: one record, since SNS hands messages over one by one.
+ * Builds the event for a subscribed function. It has one record, because SNS delivers messages one at a time.
  *
- * https://docs.aws.amazon.com/lambda/latest/dg/with-sns.html (the event),
- * https://docs.aws.amazon.com/sns/latest/dg/http-notification-json.html (its members)
+ * @see https://docs.aws.amazon.com/lambda/latest/dg/with-sns.html (the event)
+ * @see https://docs.aws.amazon.com/sns/latest/dg/http-notification-json.html (its fields)
  */
-function notification(delivery: TopicDelivery, subject: string, publishedAt: Date): object {
+function buildNotification(delivery: TopicDelivery, subject: string, publishedAt: Date): object {
   const { topicArn, subscriptionArn, messageId, message } = delivery;
   const [, partition = 'aws', , region = ''] = topicArn.split(':');
   const endpoint = `https://sns.${region}.amazonaws.com${partition === 'aws-cn' ? '.cn' : ''}`;
@@ -217,7 +228,7 @@ function notification(delivery: TopicDelivery, subject: string, publishedAt: Dat
         Sns: {
           SignatureVersion: '1',
           Timestamp: publishedAt.toISOString(),
-          // There is no key of SNS on this machine.
+          // The message cannot be signed without SNS's key.
           Signature: 'EXAMPLE',
           SigningCertUrl: `${endpoint}/SimpleNotificationService-00000000000000000000000000000000.pem`,
           MessageId: messageId,

@@ -1,21 +1,21 @@
-/** One pre-signed URL and what was sent to it: an object of S3 as CloudFormation watches it. */
+/** A presigned URL and the requests that were sent to it. It represents the S3 object that CloudFormation watches. */
 import { randomBytes } from 'node:crypto';
 import { IncomingHttpHeaders } from 'node:http';
-import { expired, notImplemented, PRECONDITION_FAILED, Refusal, SIGNATURE_DOES_NOT_MATCH } from './refusal';
+import { expired, notImplemented, PRECONDITION_FAILED, S3Error, SIGNATURE_DOES_NOT_MATCH } from './refusal';
 
 const MS_PER_SECOND = 1000;
 
-/** `v4` is Signature Version 4; `v2` the older form, which some regions still hand out. */
+/** `v4` is Signature Version 4. `v2` is the older format, which some regions still issue. */
 export type SignatureVersion = 'v4' | 'v2';
 
-/** How long a URL of CloudFormation's lives, in seconds. */
+/** How long CloudFormation's URLs are valid. */
 const URL_LIFETIME_SECONDS = 7200;
 
 const REGION = 'us-east-1';
 const ACCESS_KEY_ID = 'AKIALOCALRESPONSES00';
 
 /**
- * Where CloudFormation waits for answers, a bucket in each region.
+ * The host of the bucket in which CloudFormation expects responses. Each region has one.
  *
  * https://github.com/binxio/cfn-secret-provider/issues/3
  */
@@ -25,17 +25,17 @@ export const RESPONSE_HOST = `cloudformation-custom-resource-response-useast1.s3
 export interface StoredPut {
   readonly body: string;
 
-  /** What was sent, undecoded: CloudFormation's limit counts bytes. */
+  /** The raw body. CloudFormation's size limit counts bytes. */
   readonly bytes: Buffer;
   readonly headers: IncomingHttpHeaders;
   readonly time: Date;
 }
 
-/** A request that was refused; a fault that the test ordered counts as well. */
+/** A request that was rejected, including by an injected fault. */
 export interface RefusedPut {
   readonly method: string;
 
-  /** The HTTP status; 0 when the connection ended without an answer. */
+  /** The HTTP status, or 0 if the connection ended without a response. */
   readonly status: number;
 
   /** S3's error code, or what happened to the connection. */
@@ -43,16 +43,17 @@ export interface RefusedPut {
   readonly time: Date;
 }
 
-/** The answer that one request waits for. */
+/** The destination for the response to one request. */
 export interface PendingResponse {
-  /** Whoever holds it can answer: it is never logged. */
+  /** The presigned URL. Anyone who has it can respond, so it is never logged. */
   readonly url: string;
-  /** Accepted PUTs, in order; each overwrites the one before. */
+  /** The accepted PUTs, in order. Each one overwrites the previous one. */
   readonly puts: readonly StoredPut[];
+  /** The rejected requests, in order. */
   readonly refused: readonly RefusedPut[];
-  /** Told of every request that is refused. */
+  /** Called for every rejected request. */
   onRefused?: (refused: RefusedPut) => void;
-  /** Resolves with the first accepted PUT, at once if there was one. */
+  /** Resolves with the first accepted PUT, immediately if there already is one. */
   next(): Promise<StoredPut>;
 }
 
@@ -61,7 +62,7 @@ export class StoredObject implements PendingResponse {
   public readonly refused: RefusedPut[] = [];
   public onRefused?: (refused: RefusedPut) => void;
 
-  /** Counted before anything is checked. */
+  /** The number of requests, including invalid ones. */
   public attempts = 0;
 
   private readonly expiresAt: Date;
@@ -83,23 +84,23 @@ export class StoredObject implements PendingResponse {
   }
 
   /**
-   * What the signature and the headers forbid; undefined when the PUT may go on.
+   * Checks the signature and the headers. Returns the error, or undefined if the PUT is allowed.
    *
    * @see https://docs.aws.amazon.com/AmazonS3/latest/userguide/using-presigned-url.html
    * @see https://docs.aws.amazon.com/AmazonS3/latest/userguide/conditional-writes.html
    */
-  public check(headers: IncomingHttpHeaders, now: Date): Refusal | undefined {
+  public check(headers: IncomingHttpHeaders, now: Date): S3Error | undefined {
     if (now > this.expiresAt) return expired(this.expiresAt, now);
-    // The older signature covers the content type, which is empty; Signature Version 4 covers `host` alone.
+    // The older signature covers the content type, which is empty. Signature Version 4 covers only `host`.
     if (this.signature === 'v2' && (headers['content-type'] ?? '') !== '') return SIGNATURE_DOES_NOT_MATCH;
-    // Conditional writes need Signature Version 4 and know `*` only.
+    // Conditional writes require Signature Version 4, and support only `*`.
     const { 'if-none-match': ifNoneMatch } = headers;
     if (ifNoneMatch === undefined) return undefined;
     if (this.signature === 'v2' || ifNoneMatch !== '*') return notImplemented('If-None-Match');
     return this.puts.length > 0 ? PRECONDITION_FAILED : undefined;
   }
 
-  public refuse(refused: RefusedPut): void {
+  public reject(refused: RefusedPut): void {
     this.refused.push(refused);
     this.onRefused?.(refused);
   }
@@ -111,9 +112,9 @@ export class StoredObject implements PendingResponse {
 }
 
 /**
- * `/<account and stack, URL-encoded>?<signature>`
+ * Builds a path of the form `/<account and stack, URL-encoded>?<signature>`.
  *
- * The signature is random: the store knows its URLs, and nobody else could check one.
+ * The signature is random. The store recognizes its own URLs, and nothing else verifies them.
  *
  * @see https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-query-string-auth.html
  * @see https://docs.aws.amazon.com/AmazonS3/latest/API/RESTAuthentication.html

@@ -1,72 +1,72 @@
 /**
- * What S3 refuses, in its own words.
+ * The errors with which S3 rejects a request, in S3's own wording.
  *
  * @see https://docs.aws.amazon.com/AmazonS3/latest/API/ErrorResponses.html
  */
 
-/** An error of S3: the status and what the body says. */
-export interface Refusal {
+/** An S3 error: its HTTP status and the contents of its body. */
+export interface S3Error {
   readonly status: number;
   readonly code: string;
   readonly message: string;
 
-  /** More elements of the body, such as the header that cannot be honoured. */
+  /** Additional elements of the body, such as the unsupported header. */
   readonly details?: Readonly<Record<string, string>>;
 }
 
-function refusal(status: number, code: string, message: string, details?: Refusal['details']): Refusal {
+function createError(status: number, code: string, message: string, details?: S3Error['details']): S3Error {
   return { status, code, message, details };
 }
 
-export const SIGNATURE_DOES_NOT_MATCH = refusal(
+export const SIGNATURE_DOES_NOT_MATCH = createError(
   403,
   'SignatureDoesNotMatch',
   'The request signature we calculated does not match the signature you provided. ' +
     'Check your key and signing method.',
 );
 
-export const METHOD_NOT_ALLOWED = refusal(
+export const METHOD_NOT_ALLOWED = createError(
   405,
   'MethodNotAllowed',
   'The specified method is not allowed against this resource.',
 );
 
-export const MISSING_CONTENT_LENGTH = refusal(
+export const MISSING_CONTENT_LENGTH = createError(
   411,
   'MissingContentLength',
   'You must provide the Content-Length HTTP header.',
 );
 
-export const INCOMPLETE_BODY = refusal(
+export const INCOMPLETE_BODY = createError(
   400,
   'IncompleteBody',
   'You did not provide the number of bytes specified by the Content-Length HTTP header',
 );
 
-export const PRECONDITION_FAILED = refusal(
+export const PRECONDITION_FAILED = createError(
   412,
   'PreconditionFailed',
   'At least one of the pre-conditions you specified did not hold',
   { Condition: 'If-None-Match' },
 );
 
-export function notImplemented(header: string): Refusal {
+export function notImplemented(header: string): S3Error {
   const message = 'A header you provided implies functionality that is not implemented';
-  return refusal(501, 'NotImplemented', message, { Header: header });
+  return createError(501, 'NotImplemented', message, { Header: header });
 }
 
-export function expired(expiresAt: Date, now: Date): Refusal {
+export function expired(expiresAt: Date, now: Date): S3Error {
   const details = { Expires: expiresAt.toISOString(), ServerTime: now.toISOString() };
-  return refusal(403, 'AccessDenied', 'Request has expired', details);
+  return createError(403, 'AccessDenied', 'Request has expired', details);
 }
 
-/** The body of an error answer. */
-export function refusalBody({ code, message, details = {} }: Refusal, requestId: string): string {
+/** Builds the XML body of an error response. */
+export function formatErrorBody({ code, message, details = {} }: S3Error, requestId: string): string {
   const elements = { Code: code, Message: message, ...details, RequestId: requestId, HostId: requestId };
-  const lines = Object.entries(elements).map(([name, text]) => `<${name}>${escapeXml(text)}</${name}>`);
+  const lines = Object.entries(elements).map(([name, value]) => `<${name}>${escapeXml(value)}</${name}>`);
   return `<?xml version="1.0" encoding="UTF-8"?>\n<Error>${lines.join('')}</Error>`;
 }
 
-export function escapeXml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+export function escapeXml(value: string): string {
+  return value.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -1,40 +1,41 @@
-/** S3's side of a custom resource's answer: hands out pre-signed URLs and takes what is PUT there, as strictly as S3 does. */
+/** Simulates the S3 bucket that receives responses. It issues presigned URLs, and checks PUTs as strictly as S3. */
 import { createHash, randomBytes } from 'node:crypto';
 import { createServer, IncomingMessage, Server, ServerResponse } from 'node:http';
 import { Server as NetServer } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createServer as createTlsServer } from 'node:tls';
-import { certificateFor } from './certificate';
+import { createCertificate } from './certificate';
 import { PendingResponse, presignedPath, RESPONSE_HOST, SignatureVersion, StoredObject } from './pending-response';
 import {
   INCOMPLETE_BODY,
   METHOD_NOT_ALLOWED,
   MISSING_CONTENT_LENGTH,
   notImplemented,
-  Refusal,
-  refusalBody,
+  S3Error,
+  formatErrorBody,
   SIGNATURE_DOES_NOT_MATCH,
 } from './refusal';
-import { addressOf, listenOnLoopback } from '../loopback';
+import { formatAddress, listenOnLoopback } from '../loopback';
 
+/** Options for `ResponseStore.start`. */
 export interface ResponseStoreOptions {
   /**
-   * The clock, in milliseconds since 1970: URLs live for two hours of it.
+   * The clock, in milliseconds since 1970. URLs expire after two hours on this clock.
    *
    * @default Date.now
    */
   readonly now?: () => number;
 
   /**
-   * Whether URLs have CloudFormation's own host; whoever connects to it must be led to `entrance`.
+   * Whether URLs use CloudFormation's real host name. Connections to that host must then be routed to `entrance`.
    *
-   * @default false - they begin with http://127.0.0.1, and a port
+   * @default false - URLs start with http://127.0.0.1 and a port
    */
   readonly likeAws?: boolean;
 }
 
-/** A request as a fault may look at it. */
+/** A request to the store. Fault callbacks receive it. */
 export interface PutAttempt {
   readonly url: string;
 
@@ -42,18 +43,19 @@ export interface PutAttempt {
   readonly attempt: number;
   readonly method: string;
 
-  /** As it arrived; `fault` is asked when the whole of it is there. */
+  /** The body as it was received. `fault` is called after the whole body has arrived. */
   readonly body: string;
 }
 
 /**
- * What happens instead of S3's proper answer: an error status, a connection that breaks, one that never answers, or a late proper answer.
- * `stored` stores the body before it fails: the sender cannot know.
+ * A fault to inject: an error status, a connection that resets or hangs, or a delay before the normal response.
+ *
+ * With `stored`, the body is stored despite the error status, which the sender cannot detect.
  */
 export type StoreFault =
   { readonly status: number; readonly stored?: boolean } | 'reset' | 'hang' | { readonly delayMs: number };
 
-/** A store on the loopback interface; it keeps no process alive. */
+/** Receives responses on the loopback interface, as S3 would. It does not keep the process alive. */
 export class ResponseStore {
   /** Starts on a free port of 127.0.0.1. */
   public static async start(options: ResponseStoreOptions = {}): Promise<ResponseStore> {
@@ -61,24 +63,26 @@ export class ResponseStore {
     await listenOnLoopback(server);
     const now = options.now ?? Date.now;
     if (options.likeAws !== true) return new ResponseStore(server, now);
-    const { key, cert } = certificateFor(RESPONSE_HOST);
+    const { key, cert } = createCertificate(RESPONSE_HOST);
     const secure = createTlsServer({ key, cert }, (socket) => server.emit('connection', socket));
     await listenOnLoopback(secure);
     return new ResponseStore(server, now, {
       server: secure,
       host: RESPONSE_HOST,
-      endpoint: addressOf(secure),
+      endpoint: formatAddress(secure),
       certificate: cert,
     });
   }
 
-  /** Asked for each request to a known URL; set it to see how a sender bears S3's bad days. Nothing answers wrongly without it. */
+  /**
+   * Called for each request to a known URL. Set it to test how a sender handles S3 failures. By default, none occur.
+   */
   public fault?: (attempt: PutAttempt) => StoreFault | undefined;
 
-  /** `host:port` that takes plain HTTP. */
+  /** The `host:port` that accepts plain HTTP. */
   public readonly endpoint: string;
 
-  /** What every URL begins with. */
+  /** The origin of every URL. */
   private readonly origin: string;
   private readonly objects = new Map<string, StoredObject>();
   private closed: Promise<void> | undefined;
@@ -88,23 +92,23 @@ export class ResponseStore {
     private readonly now: () => number,
     public readonly entrance?: Entrance,
   ) {
-    this.endpoint = addressOf(server);
+    this.endpoint = formatAddress(server);
     this.origin = entrance === undefined ? `http://${this.endpoint}` : `https://${entrance.host}`;
     server.on('request', (request, response) => void this.receive(request, response));
   }
 
-  /** A URL for the answer to one request, good for two hours from `issuedAt` (default: now). */
+  /** Issues a URL for the response to one request. It is valid for two hours from `issuedAt`, which defaults to now. */
   public open(options: { readonly signature?: SignatureVersion; readonly issuedAt?: Date } = {}): PendingResponse {
-    if (this.closed !== undefined) throw new Error('the response store is closed');
+    if (this.closed !== undefined) throw new Error('The response store is closed.');
     const signature = options.signature ?? 'v4';
     const issuedAt = options.issuedAt ?? new Date(this.now());
     const path = presignedPath(signature, issuedAt);
     const object = new StoredObject(`${this.origin}${path}`, signature, issuedAt);
-    this.objects.set(keyOf(path), object);
+    this.objects.set(toKey(path), object);
     return object;
   }
 
-  /** Ends every connection; may be called again. Who waits in `next` waits forever. */
+  /** Closes every connection. It is safe to call again. Calls to `next` that are still waiting never resolve. */
   public close(): Promise<void> {
     this.closed ??= new Promise((resolve) => {
       this.entrance?.server.close();
@@ -116,17 +120,17 @@ export class ResponseStore {
 
   private async receive(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { url = '', method = '' } = request;
-    const object = this.objects.get(keyOf(url));
-    const note = ({ status, code }: Pick<Refusal, 'status' | 'code'>): void => {
-      object?.refuse({ method, status, why: code, time: new Date(this.now()) });
+    const object = this.objects.get(toKey(url));
+    const note = ({ status, code }: Pick<S3Error, 'status' | 'code'>): void => {
+      object?.reject({ method, status, why: code, time: new Date(this.now()) });
     };
-    const refuse = (refusal: Refusal): void => {
-      note(refusal);
-      sendRefusal(response, refusal);
+    const reject = (error: S3Error): void => {
+      note(error);
+      sendError(response, error);
     };
     const bytes = await buffer(request).catch(() => undefined);
     if (bytes === undefined) return note(INCOMPLETE_BODY);
-    if (object === undefined) return refuse(SIGNATURE_DOES_NOT_MATCH);
+    if (object === undefined) return reject(SIGNATURE_DOES_NOT_MATCH);
 
     object.attempts += 1;
     const fault = this.fault?.({ url: object.url, attempt: object.attempts, method, body: bytes.toString() });
@@ -135,15 +139,15 @@ export class ResponseStore {
     if (fault !== undefined && !('delayMs' in fault)) {
       const { status, stored } = fault;
       if (stored === true) object.store(this.stored(request, bytes));
-      return refuse({ status, code: FAULT_CODES.get(status) ?? 'Fault', message: 'ordered by the test' });
+      return reject({ status, code: FAULT_CODES.get(status) ?? 'Fault', message: 'The test injected this fault.' });
     }
     if (fault !== undefined) await delay(fault.delayMs, undefined, { ref: false });
 
-    const refusal = this.check(object, request);
-    if (refusal !== undefined) return refuse(refusal);
+    const error = this.check(object, request);
+    if (error !== undefined) return reject(error);
     object.store(this.stored(request, bytes));
     const eTag = `"${createHash('md5').update(bytes).digest('hex')}"`;
-    response.writeHead(200, { ...headersOfS3(), ETag: eTag, 'Content-Length': 0 }).end();
+    response.writeHead(200, { ...createS3Headers(), ETag: eTag, 'Content-Length': 0 }).end();
   }
 
   private stored(request: IncomingMessage, bytes: Buffer) {
@@ -151,11 +155,11 @@ export class ResponseStore {
   }
 
   /**
-   * The order in which S3 looks: what it cannot do, the signature, then the conditions.
+   * Checks a request in the same order as S3: unsupported features, the signature, then the conditions.
    *
    * @see https://docs.aws.amazon.com/AmazonS3/latest/API/API_PutObject.html
    */
-  private check(object: StoredObject, request: IncomingMessage): Refusal | undefined {
+  private check(object: StoredObject, request: IncomingMessage): S3Error | undefined {
     if (!METHODS.has(request.method ?? '')) return METHOD_NOT_ALLOWED;
     if (request.method !== 'PUT' || `${this.origin}${request.url}` !== object.url) return SIGNATURE_DOES_NOT_MATCH;
     if (request.headers['transfer-encoding'] !== undefined) return notImplemented('Transfer-Encoding');
@@ -164,18 +168,18 @@ export class ResponseStore {
   }
 }
 
-function sendRefusal(response: ServerResponse, refusal: Refusal): void {
-  const headers = { ...headersOfS3(), 'Content-Type': 'application/xml' };
-  const body = response.req.method === 'HEAD' ? '' : refusalBody(refusal, headers['x-amz-request-id']);
-  response.writeHead(refusal.status, { ...headers, 'Content-Length': Buffer.byteLength(body) }).end(body);
+function sendError(response: ServerResponse, error: S3Error): void {
+  const headers = { ...createS3Headers(), 'Content-Type': 'application/xml' };
+  const body = response.req.method === 'HEAD' ? '' : formatErrorBody(error, headers['x-amz-request-id']);
+  response.writeHead(error.status, { ...headers, 'Content-Length': Buffer.byteLength(body) }).end(body);
 }
 
-/** Takes HTTPS for CloudFormation's own host. */
+/** The listener that accepts HTTPS for CloudFormation's real host name. */
 export interface Entrance {
   readonly server: NetServer;
   readonly host: string;
 
-  /** `host:port` on this machine. */
+  /** The local `host:port`. */
   readonly endpoint: string;
 
   /** The certificate for `host`, in PEM. */
@@ -188,15 +192,15 @@ const FAULT_CODES = new Map([
   [503, 'SlowDown'],
 ]);
 
-/** Methods that S3 has for an object; the others are not allowed, whatever the signature. */
+/** The methods that S3 supports for an object. It rejects others regardless of the signature. */
 const METHODS = new Set(['GET', 'HEAD', 'PUT', 'POST', 'DELETE']);
 
-/** The path alone: a URL with another query is still a try at that object. */
-function keyOf(path: string): string {
+/** Removes the query, because a request with a different query is still an attempt on the same object. */
+function toKey(path: string): string {
   return path.split('?')[0] ?? '';
 }
 
-function headersOfS3(): Record<'Server' | 'x-amz-request-id' | 'x-amz-id-2', string> {
+function createS3Headers(): Record<'Server' | 'x-amz-request-id' | 'x-amz-id-2', string> {
   const id = randomBytes(8).toString('hex').toUpperCase();
   return { Server: 'AmazonS3', 'x-amz-request-id': id, 'x-amz-id-2': randomBytes(32).toString('base64') };
 }

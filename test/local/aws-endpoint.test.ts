@@ -1,4 +1,4 @@
-/** What functions ask of Lambda and Step Functions is answered here, asked with AWS's own clients. */
+/** The local endpoint for Lambda and Step Functions, called with the AWS SDK's clients. */
 import { CloudFormation } from '@aws-sdk/client-cloudformation';
 import { InvokeCommand, LambdaClient, waitUntilFunctionActiveV2 } from '@aws-sdk/client-lambda';
 import { SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
@@ -40,14 +40,17 @@ beforeAll(async () => {
   sfn = new SFNClient({ ...SETTINGS, endpoint: endpoint.environment.AWS_ENDPOINT_URL_SFN });
   cloudFormation = new CloudFormation({ ...SETTINGS, endpoint: endpoint.environment.AWS_ENDPOINT_URL_SFN });
 });
-afterAll(() => endpoint.close());
+afterAll(() => {
+  for (const client of [lambda, sfn, cloudFormation]) client.destroy();
+  endpoint.close();
+});
 
 test.each([
   ['its name', echo.functionName, undefined, echo.functionArn],
   ['its ARN', echo.functionArn, undefined, echo.functionArn],
   ['the end of its ARN', echo.functionArn.split(':').slice(4).join(':'), undefined, echo.functionArn],
   ['an alias in the ARN', `${echo.functionArn}:live`, undefined, `${echo.functionArn}:live`],
-  ['an alias besides', echo.functionName, 'live', `${echo.functionArn}:live`],
+  ['a separate qualifier', echo.functionName, 'live', `${echo.functionArn}:live`],
 ])('a function is invoked by %s', async (_, FunctionName, Qualifier, invokedFunctionArn) => {
   const { StatusCode, FunctionError, Payload } = await lambda.send(
     new InvokeCommand({ FunctionName, Qualifier, Payload: '{"a":1}' }),
@@ -57,7 +60,7 @@ test.each([
   expect(JSON.parse(Payload?.transformToString() ?? '')).toEqual({ event: { a: 1 }, invokedFunctionArn });
 });
 
-test('an error of a function is told as Lambda tells it', async () => {
+test("a function error is reported in Lambda's format", async () => {
   const { FunctionError, Payload } = await lambda.send(
     new InvokeCommand({ FunctionName: echo.functionName, Payload: '{"fail":true}' }),
   );
@@ -120,8 +123,8 @@ test('an execution is started', async () => {
   expect(seen.at(-1)?.payload).toMatchObject({ event: { b: 2 } });
 });
 
-test('what is not here is refused at once, also to those who wait for it', async () => {
-  const reason = /there is no such thing on this machine, and no emulator to ask: name one by --endpoint URL/;
+test('a request for an unknown resource is rejected immediately, even for a waiter', async () => {
+  const reason = /does not exist locally, and no emulator is configured\. Pass --endpoint URL/;
 
   await expect(lambda.send(new InvokeCommand({ FunctionName: 'other' }))).rejects.toThrow(reason);
   await expect(
@@ -130,7 +133,7 @@ test('what is not here is refused at once, also to those who wait for it', async
   await expect(sfn.send(new StartExecutionCommand({ stateMachineArn: `${stateMachineArn}2` }))).rejects.toThrow(reason);
 });
 
-test('what is not here is asked of the emulator, if there is one', async () => {
+test('a request for an unknown resource is forwarded to the emulator, if there is one', async () => {
   const empty = new StepFunctions({
     invoke: async () => ({ payload: null, logs: [] }),
     sleep: async () => undefined,
@@ -146,6 +149,7 @@ test('what is not here is asked of the emulator, if there is one', async () => {
       /:waiter:second$/,
     );
   } finally {
+    client.destroy();
     emulated.close();
   }
 });

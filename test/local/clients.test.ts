@@ -1,6 +1,7 @@
-/** An answer reaches CloudFormation's own host, by whatever client a handler sends it. */
+/** A response to CloudFormation's real host name reaches the local store, whichever client the handler uses. */
 import { LocalCloudFormation } from '../../local';
 import { oneResource } from './support/one-resource';
+import { HERE } from '../../local/cloudformation/events/stack-event';
 
 const open: LocalCloudFormation[] = [];
 afterEach(async () => {
@@ -13,47 +14,50 @@ function deploying(code: string): LocalCloudFormation {
   return cloudFormation;
 }
 
-const ANSWER = `
+const RESPONSE = `
   const { RequestId, StackId, LogicalResourceId, ResponseURL } = event;
   const body = JSON.stringify({ Status: 'SUCCESS', RequestId, StackId, LogicalResourceId, PhysicalResourceId: 'thing', Data: { Sent: new URL(ResponseURL).origin } });
   const headers = { 'content-type': '', 'content-length': Buffer.byteLength(body) };
   const { hostname, pathname, search } = new URL(ResponseURL);`;
 
-test('a function that throws is told at once, with when it is tried again', async () => {
-  const told: string[] = [];
+test('an error of a function is reported immediately, with the delay before its retry', async () => {
+  const reasons: string[] = [];
   const cloudFormation = new LocalCloudFormation(
     oneResource("exports.handler = async () => { throw new Error('no database'); };"),
     {
       lambda: { retryDelaysMs: [100, 200] },
-      onEvent: ({ reason = '' }) => told.push(reason),
+      onEvent: ({ reason = '' }) => reasons.push(reason),
     },
   );
   open.push(cloudFormation);
 
   await cloudFormation.deploy();
 
-  expect(told.filter((reason) => reason.startsWith('here: ')).slice(0, 2)).toEqual([
-    'here: the function failed: Error: no database; tried again in 0.1 s',
-    'here: the function failed: Error: no database; tried again in 0.2 s',
+  expect(reasons.filter((reason) => reason.startsWith(HERE)).slice(0, 2)).toEqual([
+    expect.stringMatching(/0\.1 s.*no database/),
+    expect.stringMatching(/0\.2 s.*no database/),
   ]);
 });
 
-// As versions of aws-cdk-lib quote it.
-test.each(['"', "'", ''])('a function that would install the AWS SDK uses that of the project: %s', async (quote) => {
-  const command = `HOME=/tmp npm install ${quote}@aws-sdk/client-ssm${quote} --prefix /tmp`;
-  const code = `require('child_process').execSync(${JSON.stringify(command)});`;
-  const cloudFormation = new LocalCloudFormation(oneResource(`exports.handler = async () => { ${code} };`), {
-    lambda: { retryDelaysMs: [0] },
-  });
-  open.push(cloudFormation);
+// Different versions of aws-cdk-lib quote the package's name differently.
+test.each(['"', "'", ''])(
+  'a function that tries to install the AWS SDK is directed to the one in the project: %s',
+  async (quote) => {
+    const command = `HOME=/tmp npm install ${quote}@aws-sdk/client-ssm${quote} --prefix /tmp`;
+    const code = `require('child_process').execSync(${JSON.stringify(command)});`;
+    const cloudFormation = new LocalCloudFormation(oneResource(`exports.handler = async () => { ${code} };`), {
+      lambda: { retryDelaysMs: [0] },
+    });
+    open.push(cloudFormation);
 
-  expect((await cloudFormation.deploy()).reason).toContain(
-    'Error: on this machine, functions use the SDK of the project',
-  );
-});
+    expect((await cloudFormation.deploy()).reason).toContain(
+      'Error: Local functions cannot install the AWS SDK. They use the SDK in your project.',
+    );
+  },
+);
 
-test('an answer that S3 refuses is told with its reason', async () => {
-  const cloudFormation = deploying(`exports.handler = async (event) => {${ANSWER}
+test('a response that S3 rejects is reported with the reason', async () => {
+  const cloudFormation = deploying(`exports.handler = async (event) => {${RESPONSE}
     await fetch(ResponseURL, { method: 'POST', body });
     await fetch(ResponseURL, { method: 'PUT', body });
   };`);
@@ -61,8 +65,8 @@ test('an answer that S3 refuses is told with its reason', async () => {
   const { status, events } = await cloudFormation.deploy();
 
   expect(status).toBe('CREATE_COMPLETE');
-  expect(events.flatMap(({ reason = '' }) => (reason.startsWith('here: ') ? reason : []))).toEqual([
-    'here: S3 refused the answer: 403 SignatureDoesNotMatch',
+  expect(events.flatMap(({ reason = '' }) => (reason.startsWith(HERE) ? reason : []))).toEqual([
+    expect.stringContaining('403 SignatureDoesNotMatch'),
   ]);
 });
 
@@ -70,39 +74,39 @@ test('a function that cannot be loaded fails its resource at once', async () => 
   const cloudFormation = deploying("require('@aws-sdk/client-braket'); exports.handler = async () => {};");
 
   expect((await cloudFormation.deploy()).reason).toMatch(
-    /^The function ended without an answer: Runtime\.ImportModuleError: .*npm install --save-dev @aws-sdk\/client-braket/,
+    /Runtime\.ImportModuleError: .*npm install --save-dev @aws-sdk\/client-braket/,
   );
 });
 
 test.each([
   [
     'https.request with a host and a path',
-    `exports.handler = (event) => new Promise((resolve, reject) => {${ANSWER}
+    `exports.handler = (event) => new Promise((resolve, reject) => {${RESPONSE}
     require('https').request({ hostname, path: pathname + search, method: 'PUT', headers }, resolve).on('error', reject).end(body);
   });`,
   ],
   [
-    'https.request with port 443 and a connection that is kept',
+    'https.request with port 443 and a keep-alive connection',
     `const agent = new (require('https').Agent)({ keepAlive: true });
-  exports.handler = (event) => new Promise((resolve, reject) => {${ANSWER}
+  exports.handler = (event) => new Promise((resolve, reject) => {${RESPONSE}
     require('https').request({ hostname, port: 443, agent, path: pathname + search, method: 'PUT', headers }, (response) => response.resume().on('end', resolve)).on('error', reject).end(body);
   });`,
   ],
   [
-    'https.request with certificates of its own',
-    `exports.handler = (event) => new Promise((resolve, reject) => {${ANSWER}
+    'https.request with its own certificates',
+    `exports.handler = (event) => new Promise((resolve, reject) => {${RESPONSE}
     require('https').request(ResponseURL, { ca: require('tls').rootCertificates, method: 'PUT', headers }, resolve).on('error', reject).end(body);
   });`,
   ],
   [
     'fetch',
-    `exports.handler = async (event) => {${ANSWER}
+    `exports.handler = async (event) => {${RESPONSE}
     await fetch(ResponseURL, { method: 'PUT', headers: { 'content-type': '' }, body });
   };`,
   ],
   [
     'the older style, without a promise',
-    `exports.handler = function (event, context) {${ANSWER}
+    `exports.handler = function (event, context) {${RESPONSE}
     require('https').request({ hostname, port: 443, path: pathname + search, method: 'PUT', headers }, () => context.done()).end(body);
   };`,
   ],

@@ -1,28 +1,33 @@
-/** `close()` at any moment: of a function's start, of a request, of a rollback. */
+/** `close()` works at any moment: while a function starts, during a request, or during a rollback. */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import * as fc from 'fast-check';
 import { writeAssembly } from './support/mini-assembly';
+import { oneResource } from './support/one-resource';
 import { LocalCloudFormation } from '../../local';
+import { SEED } from '../support/fuzz';
 
-/** `MOMENTS=200` for a thorough run. */
+/** Set `MOMENTS=200` for a thorough run. */
 const MOMENTS = Number(process.env.MOMENTS ?? 20);
-const AT_THE_SAME_TIME = 4;
 
-/** A deployment is over by then. */
-const LATEST_MS = 200;
+/** A moment is a delay after a stack event, so that a slow machine also reaches the late phases of a deployment. */
+const moment = fc.record({ event: fc.integer({ min: 1, max: 12 }), delayMs: fc.nat(60) });
 
-/** Far from any time-out of a function, with room for a busy machine. */
-const AT_ONCE_MS = 30_000;
+/** This is far longer than a test may run, so a `close()` that waits for a function's timeout fails the test. */
+const FUNCTION_TIMEOUT_SECONDS = 900;
 
-/** A custom resource that fails, so that its function is called on the way back, too. */
+const CLOSED = { message: expect.stringContaining('closed') };
+
+/** The custom resource fails, so that its function is also called during the rollback. */
 function anAssembly(): string {
   const Provider = {
     Type: 'AWS::Lambda::Function',
     Properties: {
+      FunctionName: 'provider',
       Code: { S3Bucket: 'assets', S3Key: 'thing.zip' },
       Handler: 'index.handler',
       Runtime: 'nodejs22.x',
-      Timeout: 90,
+      Timeout: FUNCTION_TIMEOUT_SECONDS,
     },
   };
   const Thing = {
@@ -35,42 +40,62 @@ function anAssembly(): string {
   });
 }
 
-/** @returns how long `close()` took, in milliseconds */
-async function closeAfter(assembly: string, delayMs: number): Promise<number> {
-  const cloudFormation = new LocalCloudFormation(assembly, { lambda: { runtimeClient: 'bootstrap' } });
-  const deployment = cloudFormation.deploy().catch(() => undefined);
-  await delay(delayMs);
-  const begun = performance.now();
-  await cloudFormation.close();
-  const tookMs = performance.now() - begun;
-  await deployment;
-  return tookMs;
+/** Returns a promise, and the function that resolves it. */
+function aSignal(): readonly [Promise<void>, () => void] {
+  let fire = (): void => undefined;
+  const fired = new Promise<void>((resolve) => {
+    fire = resolve;
+  });
+  return [fired, fire];
 }
 
-test(`returns at once at ${MOMENTS} random moments of a deployment`, async () => {
-  const assembly = anAssembly();
-  const moments = Array.from({ length: MOMENTS }, () => Math.random() * LATEST_MS);
-  const slow: string[] = [];
+const assembly = anAssembly();
 
-  const closeOneByOne = async (): Promise<void> => {
-    for (let delayMs = moments.pop(); delayMs !== undefined; delayMs = moments.pop()) {
-      const tookMs = await closeAfter(assembly, delayMs);
-      if (tookMs > AT_ONCE_MS) slow.push(`after ${delayMs} ms it took ${tookMs} ms`);
-    }
-  };
-  await Promise.all(Array.from({ length: AT_THE_SAME_TIME }, closeOneByOne));
+test.concurrent.each(fc.sample(moment, { seed: SEED, numRuns: MOMENTS, unbiased: true }))(
+  '$delayMs ms after event $event, close() ends the deployment and its processes',
+  async ({ event, delayMs }) => {
+    const [reached, reach] = aSignal();
+    let events = 0;
+    const cloudFormation = new LocalCloudFormation(assembly, {
+      lambda: { runtimeClient: 'bootstrap' },
+      onEvent: () => {
+        events += 1;
+        if (events === event) reach();
+      },
+    });
+    const deployment = cloudFormation.deploy().then(
+      ({ status }) => status,
+      (error: unknown) => String(error),
+    );
+    await Promise.race([reached, deployment]);
+    await delay(delayMs);
 
-  expect(slow).toEqual([]);
-}, 120_000);
+    await cloudFormation.close();
 
-test('returns although a failure rule of the test never does', async () => {
-  const cloudFormation = new LocalCloudFormation(anAssembly(), {
-    failures: async () => new Promise(() => undefined),
+    expect(cloudFormation.lambda.kill('provider')).toBe(0);
+    expect(await deployment).toMatch(/^ROLLBACK_COMPLETE$|closed/);
+  },
+);
+
+test('close() does not wait for a function that never returns', async () => {
+  const [started, start] = aSignal();
+  const code = 'exports.handler = () => new Promise(() => { console.log("started"); setInterval(() => {}, 1000); });';
+  const cloudFormation = new LocalCloudFormation(oneResource(code, { Timeout: FUNCTION_TIMEOUT_SECONDS }), {
+    lambda: { log: ({ message }) => message.endsWith('started') && start() },
   });
-  const deployment = expect(cloudFormation.deploy()).rejects.toThrow(
-    new Error('closed while an operation was under way'),
-  );
-  while (cloudFormation.events.length < 2) await delay(1);
+  const deployment = expect(cloudFormation.deploy()).rejects.toMatchObject(CLOSED);
+  await started;
+
+  await cloudFormation.close();
+
+  await deployment;
+});
+
+test('close() does not wait for a failure rule that never returns', async () => {
+  const [called, call] = aSignal();
+  const cloudFormation = new LocalCloudFormation(assembly, { failures: async () => new Promise(() => call()) });
+  const deployment = expect(cloudFormation.deploy()).rejects.toMatchObject(CLOSED);
+  await called;
 
   await cloudFormation.close();
 

@@ -1,9 +1,9 @@
-import { answering, Event } from './in-process/plain-handler';
+import { respondingWith, Event } from './in-process/plain-handler';
 import { LocalResource, LocalResourceOptions } from '../../local';
 
 /** Fails every Create and Update with `size: 0`. */
 function aResource(options: LocalResourceOptions) {
-  const { handler, events } = answering(({ RequestType, ResourceProperties, PhysicalResourceId }) =>
+  const { handler, events } = respondingWith(({ RequestType, ResourceProperties, PhysicalResourceId }) =>
     RequestType !== 'Delete' && ResourceProperties.size === '0'
       ? { Status: 'FAILED', Reason: 'no', PhysicalResourceId: PhysicalResourceId ?? 'half' }
       : { PhysicalResourceId: PhysicalResourceId ?? 'a' },
@@ -20,7 +20,7 @@ describe('with rollback: false', () => {
     const { resource, sent } = aResource({ rollback: false });
 
     expect(await resource.create({ size: 0 })).toMatchObject({ status: 'FAILED', rollback: undefined });
-    await expect(resource.update({ size: 1 })).rejects.toThrow('the resource was not created');
+    await expect(resource.update({ size: 1 })).rejects.toThrow('not created');
     await resource.delete();
 
     expect(sent()).toEqual(['Create 0', 'Delete half 0']);
@@ -36,7 +36,7 @@ describe('with rollback: false', () => {
 
     expect(retried).toMatchObject({ status: 'SUCCESS', cleanup: { physicalResourceId: 'half' } });
     expect(sent()).toEqual(['Create 0', 'Create 1', 'Delete half 0', 'Update a 1 2']);
-    await expect(resource.create()).rejects.toThrow('the resource exists');
+    await expect(resource.create()).rejects.toThrow('already exists');
   });
 
   test('nothing follows a failed Update, and later requests have the last good properties', async () => {

@@ -1,19 +1,19 @@
 /**
- * The provider's processes are killed at random moments while stacks are created, updated and deleted;
- * provider and responder are the bundles that ship.
+ * Kills the provider's processes at random moments while stacks are created, updated and deleted. The provider and the
+ * responder are bundled as they are for release.
  *
- * `KILL_RUNS` = how many deployments (10 unless given; continuous integration runs 200), `KILL_SEED` =
- * repeats a run's templates.
+ * `KILL_RUNS` sets the number of deployments. The default is 10, and CI runs 200. `FUZZ_SEED` repeats a run's
+ * templates.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { Bundles, Left, liveAndDie, Random } from './random-kills/doomed-stack';
+import { Bundles, LifecycleResult, runLifecycle, Random } from './random-kills/doomed-stack';
+import { SEED } from '../support/fuzz';
 
 const RUNS = Number(process.env.KILL_RUNS ?? 10);
-const SEED = Number(process.env.KILL_SEED ?? 20_261_130);
-/** Deployments of one stack, and stacks that live at the same time. */
+/** The number of deployments of each stack, and of stacks that run concurrently. */
 const DEPLOYMENTS_PER_STACK = 5;
 const STACKS_AT_A_TIME = 4;
 /** Every killed invocation costs the two seconds that the responder waits. */
@@ -24,7 +24,7 @@ const bundles: Bundles = {
   provider: mkdtempSync(join(tmpdir(), 'provider-')),
   responder: mkdtempSync(join(tmpdir(), 'responder-')),
 };
-const lives: Left[] = [];
+const lifecycles: LifecycleResult[] = [];
 
 beforeAll(async () => {
   await Promise.all([
@@ -35,7 +35,7 @@ beforeAll(async () => {
   await Promise.all(
     Array.from({ length: STACKS_AT_A_TIME }, async () => {
       for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
-        lives.push(await liveAndDie(DEPLOYMENTS_PER_STACK, randomFrom(seed), bundles));
+        lifecycles.push(await runLifecycle(DEPLOYMENTS_PER_STACK, randomFrom(seed), bundles));
       }
     }),
   );
@@ -45,32 +45,32 @@ afterAll(() => {
   for (const folder of Object.values(bundles)) rmSync(folder, { recursive: true });
 });
 
-test('the provider was killed at all', () => {
-  expect(lives.reduce((sum, { kills }) => sum + kills, 0)).toBeGreaterThan(0);
+test('the provider was killed at least once', () => {
+  expect(lifecycles.reduce((sum, { kills }) => sum + kills, 0)).toBeGreaterThan(0);
 });
 
-test('no request stays without an answer', () => {
-  const unanswered = lives.flatMap(({ events }) =>
+test('every request gets a response', () => {
+  const unanswered = lifecycles.flatMap(({ events }) =>
     events.filter(({ reason }) => reason?.startsWith('CloudFormation did not receive a response')),
   );
 
   expect(unanswered).toEqual([]);
 });
 
-test('every answer is one that CloudFormation takes', () => {
-  const refused = lives.flatMap(({ events }) =>
+test('CloudFormation accepts every response', () => {
+  const rejected = lifecycles.flatMap(({ events }) =>
     events.filter(({ reason }) => /^(Invalid |Response object|Value of property)/.test(reason ?? '')),
   );
 
-  expect(refused).toEqual([]);
+  expect(rejected).toEqual([]);
 });
 
 test('every stack can be deleted in the end', () => {
-  expect(lives.map(({ results }) => results.at(-1)?.status)).toEqual(lives.map(() => 'DELETE_COMPLETE'));
+  expect(lifecycles.map(({ results }) => results.at(-1)?.status)).toEqual(lifecycles.map(() => 'DELETE_COMPLETE'));
 });
 
-test('nothing that a Create made is left behind without a call of delete for it', () => {
-  expect(lives.flatMap(({ forgotten }) => forgotten)).toEqual([]);
+test('delete is called for everything that a Create has created', () => {
+  expect(lifecycles.flatMap(({ forgotten }) => forgotten)).toEqual([]);
 });
 
 async function bundle(entry: string, folder: string): Promise<void> {
@@ -80,12 +80,12 @@ async function bundle(entry: string, folder: string): Promise<void> {
   });
 }
 
-/** Park and Miller's generator: small, and the same everywhere. */
+/** The Park-Miller generator, which is small and gives the same numbers everywhere. */
 const MULTIPLIER = 48_271;
 const MODULUS = 2 ** 31 - 1;
 
 function randomFrom(seed: number): Random {
-  let state = seed % MODULUS;
+  let state = seed % MODULUS || 1;
   return () => {
     state = (state * MULTIPLIER) % MODULUS;
     return state / MODULUS;

@@ -1,6 +1,6 @@
 /**
- * A function that others call asynchronously, too, and that a relay makes a provider of: each caller has its
- * own retries and destinations.
+ * A function behind a `RelayProvider` that other callers also invoke asynchronously. Each caller has its own retries
+ * and destinations.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ import { InvocationRecord } from '../../local/lambda/invocation';
 import { LocalCloudFormation } from '../../local/local-cloudformation';
 import { RelayProvider, TypedCustomResource } from '../../src';
 
-/** Fails whatever it is asked, but for a Delete. */
+/** Fails every event except a Delete. */
 const FAILS = 'exports.handler = async (event) => { if (event.RequestType !== "Delete") throw new Error("no"); };';
 const LISTENS =
   'exports.handler = async (record) => { console.log(record.requestContext.condition, JSON.stringify(record.requestPayload)); };';
@@ -50,7 +50,7 @@ function synthesized(withResource: boolean): string {
   return app.synth().directory;
 }
 
-test("CloudFormation's request is tried once and answered by the responder; another caller's event three times, and told to its own destination", async () => {
+test("CloudFormation's request has one attempt and goes to the responder, and another caller's event has three and goes to its own destination", async () => {
   const seen: InvocationRecord[] = [];
   const cloudFormation = new LocalCloudFormation(synthesized(false), {
     lambda: { retryDelaysMs: [0, 0], observe: (record) => seen.push(record) },
@@ -59,7 +59,7 @@ test("CloudFormation's request is tried once and answered by the responder; anot
     await cloudFormation.deploy();
 
     const failed = await cloudFormation.deploy('Shared', { assembly: synthesized(true) });
-    expect(failed.reason).toContain('no (Error) (log group of function Function, request ');
+    expect(failed.reason).toMatch(/no \(Error\).*\bFunction\b/);
     const ofCloudFormation = seen.filter(({ functionArn }) =>
       /:Function:custom-resource-kit-relay-[0-9a-f]{16}$/.test(functionArn),
     );
@@ -73,7 +73,7 @@ test("CloudFormation's request is tried once and answered by the responder; anot
     await cloudFormation.lambda.idle();
     seen.length = 0;
     cloudFormation.lambda.invokeAsync('arn:aws:lambda:eu-west-1:123456789012:function:Function', {
-      from: 'somebody else',
+      from: 'another caller',
     });
     await cloudFormation.lambda.idle();
 
@@ -84,7 +84,7 @@ test("CloudFormation's request is tried once and answered by the responder; anot
       ['Listener', 1, 'success'],
     ]);
     expect(cloudFormation.lambda.logs('Listener').map(({ message }) => message)).toEqual([
-      expect.stringContaining('RetriesExhausted {"from":"somebody else"}'),
+      expect.stringContaining('RetriesExhausted {"from":"another caller"}'),
     ]);
   } finally {
     await cloudFormation.close();

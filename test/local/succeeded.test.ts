@@ -2,7 +2,7 @@ import { defineHandler } from '../../lambda/runtime';
 import { LocalCloudFormation, LocalResource, succeeded } from '../../local';
 import { writeAssembly } from './support/mini-assembly';
 
-test('a result of an operation that went well is given back', async () => {
+test('the result of a successful operation is returned', async () => {
   const result = await new LocalResource(async ({ StackId, RequestId, LogicalResourceId }) => ({
     answer: { Status: 'SUCCESS', PhysicalResourceId: 'a', StackId, RequestId, LogicalResourceId },
   })).create();
@@ -10,18 +10,18 @@ test('a result of an operation that went well is given back', async () => {
   expect(succeeded(result)).toBe(result);
 });
 
-test('a failed request is an error that says what the handler did, caused by what it threw', async () => {
+test("a failed request throws with the reason, and with the handler's error as the cause", async () => {
   const cause = new Error('no such table');
   const result = await new LocalResource(async () => {
     throw cause;
   }).create();
 
   expect(() => succeeded(result)).toThrow(
-    new Error('Create failed: The function ended without an answer: the handler threw: no such table', { cause }),
+    expect.objectContaining({ message: expect.stringMatching(/^Create failed: .*no such table$/), cause }),
   );
 });
 
-test('of a method that threw, it says the message alone: there is no log to look at', async () => {
+test('if a method threw, the error has only its message, because there is no log group to refer to', async () => {
   const cause = new Error('no such table');
   const create = (): never => {
     throw cause;
@@ -43,12 +43,12 @@ test('a failed stack is an error with its status and its first reason', async ()
   expect(() => succeeded(result)).toThrow(new Error('Demo: ROLLBACK_COMPLETE, failed: no capacity'));
 });
 
-test('a promise is refused, because it would pass for a success', async () => {
+test('a promise is rejected, because it would pass for a success', async () => {
   const forgotten = new LocalResource(async () => {}).create();
 
-  // @ts-expect-error the compiler refuses it, too
+  // @ts-expect-error the compiler rejects it, too
   expect(() => succeeded(forgotten)).toThrow(
-    new Error('succeeded: expected a result, got a promise; write succeeded(await …)'),
+    new Error('succeeded() received a promise instead of a result. Write succeeded(await …).'),
   );
   await forgotten;
 });

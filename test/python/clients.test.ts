@@ -1,26 +1,26 @@
-/** An answer reaches CloudFormation's own host from Python, too, by whatever client a handler sends it. */
+/** A response from Python to CloudFormation's real host name reaches the local store, whichever client sends it. */
 import { PYTHON } from './support';
 import { LocalCloudFormation } from '../../local';
 import { oneResource } from '../local/support/one-resource';
 
-const ANSWER = `
+const RESPONSE = `
     url = event["ResponseURL"]
     host = url.split("/")[2]
-    answer = {key: event[key] for key in ["RequestId", "StackId", "LogicalResourceId"]}
-    body = json.dumps({**answer, "Status": "SUCCESS", "PhysicalResourceId": "thing", "Data": {"Sent": host}}).encode()
+    ids = {key: event[key] for key in ["RequestId", "StackId", "LogicalResourceId"]}
+    body = json.dumps({**ids, "Status": "SUCCESS", "PhysicalResourceId": "thing", "Data": {"Sent": host}}).encode()
     headers = {"Content-Type": ""}`;
 
 test.each([
   [
     'urllib.request',
     `import json, urllib.request
-def handler(event, context):${ANSWER}
+def handler(event, context):${RESPONSE}
     urllib.request.urlopen(urllib.request.Request(url, data=body, method="PUT", headers=headers))`,
   ],
   [
     'http.client',
     `import json, http.client
-def handler(event, context):${ANSWER}
+def handler(event, context):${RESPONSE}
     connection = http.client.HTTPSConnection(host)
     connection.request("PUT", url.split(host)[1], body, headers)
     connection.getresponse()`,
@@ -28,13 +28,13 @@ def handler(event, context):${ANSWER}
   [
     'urllib3',
     `import json, urllib3
-def handler(event, context):${ANSWER}
+def handler(event, context):${RESPONSE}
     urllib3.PoolManager().request("PUT", url, headers=headers, body=body)`,
   ],
   [
     'requests',
     `import json, requests
-def handler(event, context):${ANSWER}
+def handler(event, context):${RESPONSE}
     requests.put(url, data=body, headers=headers)`,
   ],
   [
@@ -72,14 +72,14 @@ def work(event, context):
   }
 });
 
-test("without an emulator, AWS's own client fails at once and says why", async () => {
+test('without an emulator, boto3 fails immediately and the error explains why', async () => {
   const code = 'import boto3\ndef handler(event, context):\n    boto3.client("s3").list_buckets()';
   const cloudFormation = new LocalCloudFormation(oneResource(code, { Runtime: 'python3.13' }), {
     lambda: { python: PYTHON, retryDelaysMs: [0] },
   });
   try {
     expect((await cloudFormation.deploy()).reason).toMatch(
-      /^The function ended without an answer: .*: s3\.\S+ was called, and nothing plays AWS here: name an emulator by --endpoint URL/,
+      /The function called s3\.\S+, but no emulator is configured\. Pass --endpoint URL/,
     );
   } finally {
     await cloudFormation.close();

@@ -2,7 +2,7 @@ import { PYTHON } from './support';
 import { IN_PYTHON } from '../local/custom-resources/cases';
 import { lifeOf } from '../local/custom-resources/life';
 
-test.each(IN_PYTHON)('$name ends as the table of docs/local.md tells', async ({ add }) => {
+test.each(IN_PYTHON)('$name ends as the table in docs/local.md describes', async ({ add }) => {
   const { statuses, reason } = await lifeOf(add, { lambda: { python: PYTHON } });
 
   expect({ statuses, reason }).toEqual({

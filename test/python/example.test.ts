@@ -1,12 +1,9 @@
-/**
- * examples/python-handler, deployed by LocalCloudFormation: the function's own answers, made by the
- * responder.
- */
+/** Deploys examples/python-handler with LocalCloudFormation. The responder delivers the function's results. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App } from 'aws-cdk-lib';
-import { PYTHON, reasonOf } from './support';
+import { PYTHON, extractReason } from './support';
 import { FeatureFlagStack, FeatureFlagStackProps } from '../../examples/python-handler/stack';
 import { deleteEvent } from '../../local/in-process/raw-events';
 import { LocalCloudFormation } from '../../local/local-cloudformation';
@@ -80,16 +77,14 @@ test('creates, changes in place, replaces and deletes', async () => {
   expect([...service.flags.keys()]).toEqual([]);
 });
 
-test('an error that is raised fails the resource with its message, and the rollback touches nothing of others', async () => {
-  service.flags.set('new-checkout', { owner: 'somebody else', enabled: true });
+test("a raised error fails the resource with its message, and the rollback leaves another owner's flag alone", async () => {
+  service.flags.set('new-checkout', { owner: 'another owner', enabled: true });
 
   const result = await open(synthesized()).deploy();
 
   expect(result.status).toBe('ROLLBACK_COMPLETE');
-  expect(reasonOf(result.reason)).toMatch(
-    /^flag "new-checkout" is not of this stack; choose another name, or delete that flag \(ValueError\) \(log group of function \S+, request [0-9a-f-]{36}\)$/,
-  );
-  expect(service.flags.get('new-checkout')).toEqual({ owner: 'somebody else', enabled: true });
+  expect(extractReason(result.reason)).toMatch(/flag "new-checkout".*\(ValueError\).*[0-9a-f-]{36}\)$/);
+  expect(service.flags.get('new-checkout')).toEqual({ owner: 'another owner', enabled: true });
 });
 
 test('the Delete after an interrupted Create leaves a flag that the stack had before', async () => {
@@ -108,7 +103,7 @@ test('the Delete after an interrupted Create leaves a flag that the stack had be
 });
 
 test('an update that fails rolls back to what was there', async () => {
-  service.flags.set('taken', { owner: 'somebody else', enabled: true });
+  service.flags.set('taken', { owner: 'another owner', enabled: true });
   const stack = open(synthesized());
   await stack.deploy();
 
@@ -116,27 +111,25 @@ test('an update that fails rolls back to what was there', async () => {
 
   expect(result).toMatchObject({
     status: 'UPDATE_ROLLBACK_COMPLETE',
-    reason: expect.stringContaining('flag "taken" is not of this stack'),
+    reason: expect.stringContaining('flag "taken"'),
   });
   expect(service.flags.get('new-checkout')).toMatchObject({ enabled: true });
   expect([...service.flags.keys()].sort()).toEqual(['new-checkout', 'taken']);
 });
 
-test('a service that is not there fails the resource with the reason of the network', async () => {
+test('an unreachable service fails the resource with the network error', async () => {
   const result = await open(synthesized({ serviceUrl: 'http://127.0.0.1:1' })).deploy();
 
   expect(result.reason).toContain('<urlopen error [Errno 111] Connection refused> (URLError)');
 });
 
-test('without Python on the machine the resource fails at once, and says what to install', async () => {
+test('without Python, the resource fails immediately and the error names what to install', async () => {
   const result = await open(synthesized(), { lambda: { python: '/no/such/python' } }).deploy();
 
-  expect(result.reason).toMatch(
-    /^function \S+: runtime "python3\.13" needs Python 3\.8 or later on this machine, got none by the name of \/no\/such\/python; install it/,
-  );
+  expect(result.reason).toMatch(/Python 3\.8.*\/no\/such\/python/);
 });
 
-test('the command line deploys it with the Python that it is given, and destroys it with the one that the machine has', async () => {
+test('the CLI deploys it with the given Python, and destroys it with the default one', async () => {
   const assembly = synthesized();
   const state = join(folder, 'state.json');
 

@@ -1,6 +1,6 @@
 /**
- * Moving functions in Python that answer by themselves: the function stays, its ARN too, and returns its
- * answers from then on.
+ * Migrates Python functions that send their own responses. The function and its ARN stay the same, and it returns its
+ * results from then on.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

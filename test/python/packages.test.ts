@@ -1,4 +1,4 @@
-/** Packages that the laptop has, and Lambda would not. */
+/** Packages that are installed locally, but would be missing in Lambda. */
 import { aPythonFunction, PYTHON } from './support';
 import { aHost } from '../local/lambda/fixture';
 
@@ -6,7 +6,7 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
   const lines: string[] = [];
   const { host } = aHost({ python: PYTHON, runtimeClient, log: ({ message }) => lines.push(message) });
 
-  async function warningsOf(imports: string, files: Record<string, string> = {}): Promise<unknown[]> {
+  async function collectWarnings(imports: string, files: Record<string, string> = {}): Promise<unknown[]> {
     lines.length = 0;
     const code = `import ${imports}\ndef handler(event, context):\n    return "done"`;
     const definition = aPythonFunction(code, { timeoutSeconds: 30 }, files);
@@ -15,14 +15,14 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
     return lines.filter((line) => line.includes('"warn"')).map((line) => JSON.parse(line).message);
   }
 
-  test('a package of this machine is named, and not those that it needs', async () => {
-    expect(await warningsOf('requests')).toEqual([
-      "requests is not in the function's code: install it into the function's folder " +
-        '(pip install --target), unless a layer has it',
+  test('a warning names the locally installed package, but not its dependencies', async () => {
+    expect(await collectWarnings('requests')).toEqual([
+      "requests is not in the function's code. Unless a layer provides it, install it into the function's folder " +
+        'with pip install --target.',
     ]);
   });
 
   test("the standard library, the AWS SDK and packages in the function's folder are fine", async () => {
-    expect(await warningsOf('uuid, boto3, requests', { 'requests/__init__.py': '' })).toEqual([]);
+    expect(await collectWarnings('uuid, boto3, requests', { 'requests/__init__.py': '' })).toEqual([]);
   });
 });

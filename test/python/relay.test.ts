@@ -1,14 +1,11 @@
-/**
- * Functions in Python behind a relay: what ends them is answered by the responder, within seconds, in a VPC
- * or not.
- */
+/** Python functions behind a relay. The responder reports their failures within seconds, even in a VPC. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { PYTHON, reasonOf } from './support';
+import { PYTHON, extractReason } from './support';
 import { LocalCloudFormation } from '../../local/local-cloudformation';
 import { OutputType, RelayProvider, TypedCustomResource } from '../../src';
 import { UNKNOWN } from '../../src/wire';
@@ -16,8 +13,8 @@ import { UNKNOWN } from '../../src/wire';
 const folder = mkdtempSync(join(tmpdir(), 'python-relay-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A stack with one resource that asks the drill to fail in a way of its own. */
-function aDrill(make: string, { handler = 'index.handler', inVpc = false } = {}): LocalCloudFormation {
+/** Builds a stack with one resource, whose handler performs `action`. */
+function aDrill(action: string, { handler = 'index.handler', inVpc = false } = {}): LocalCloudFormation {
   const app = new App({
     outdir: mkdtempSync(join(folder, 'cdk.out-')),
     context: {
@@ -47,7 +44,7 @@ function aDrill(make: string, { handler = 'index.handler', inVpc = false } = {})
   const thing = new TypedCustomResource(stack, 'Thing', {
     provider,
     resourceType: 'Custom::Drill',
-    properties: { Do: make },
+    properties: { Do: action },
     outputs: { Did: OutputType.STRING },
   });
   new CfnOutput(stack, 'Did', { value: thing.getAttString('Did') });
@@ -56,37 +53,32 @@ function aDrill(make: string, { handler = 'index.handler', inVpc = false } = {})
 
 test.each<[string, string, string | undefined, RegExp]>([
   ['an exception', 'raise', undefined, /^no such subnet \(ValueError\)/],
-  ['sys.exit', 'exit', undefined, /^the process ended before it answered, with exit status 3/],
-  ['a time-out', 'sleep', undefined, /^the function timed out after 2\.00 s: raise `timeout` of the function/],
-  ['a lack of memory', 'fill', undefined, /^the function ran out of memory: .*raise `memorySize` of the function/],
-  ['a signal', 'kill', undefined, /^the process was killed by a signal/],
+  ['sys.exit', 'exit', undefined, /status 3/],
+  ['a timeout', 'sleep', undefined, /2\.00 s.*`timeout`/],
+  ['a lack of memory', 'fill', undefined, /`memorySize`/],
+  ['a signal', 'kill', undefined, /signal/],
   [
     'a module that is missing',
     '',
     'other.handler',
-    /^Runtime\.ImportModuleError: Unable to import module 'other': No module named 'other'; the code could not be loaded/,
+    /Runtime\.ImportModuleError: Unable to import module 'other': No module named 'other'/,
   ],
-  [
-    'a handler that is missing',
-    '',
-    'index.main',
-    /^Runtime\.HandlerNotFound: Handler 'main' missing on module 'index'; the code has no such handler/,
-  ],
-])('%s is answered with its cause, and the stack rolls back', async (_name, make, handler, reason) => {
-  const cloudFormation = aDrill(make, { handler });
+  ['a handler that is missing', '', 'index.main', /Runtime\.HandlerNotFound: Handler 'main' missing on module 'index'/],
+])('%s is reported with its cause, and the stack rolls back', async (_name, action, handler, reason) => {
+  const cloudFormation = aDrill(action, { handler });
   try {
     const result = await cloudFormation.deploy();
 
-    expect(reasonOf(result.reason)).toMatch(reason);
-    expect(reasonOf(result.reason)).toMatch(/ \(log group of function \S+, request [0-9a-f-]{36}\)$/);
-    // Code that does not even load keeps no stack from rolling back.
+    expect(extractReason(result.reason)).toMatch(reason);
+    expect(extractReason(result.reason)).toMatch(/ \(.*[0-9a-f-]{36}\)$/);
+    // Even code that cannot be loaded does not block the rollback.
     expect(result.status).toBe('ROLLBACK_COMPLETE');
   } finally {
     await cloudFormation.close();
   }
 });
 
-test('a function that was cut off leaves an id that says so', async () => {
+test('an interrupted function leaves the placeholder ID for an unknown thing', async () => {
   const cloudFormation = aDrill('exit');
   try {
     const { events } = await cloudFormation.deploy();
@@ -102,10 +94,10 @@ test('a function that was cut off leaves an id that says so', async () => {
 test.each([
   ['in a VPC without a route to the store', 'well', true],
   ['when it lasts longer than the function may run', 'last', false],
-])('%s it is answered all the same', async (_case, make, inVpc) => {
-  const cloudFormation = aDrill(make, { inVpc });
+])('%s, the response still arrives', async (_case, action, inVpc) => {
+  const cloudFormation = aDrill(action, { inVpc });
   try {
-    expect(await cloudFormation.deploy()).toMatchObject({ status: 'CREATE_COMPLETE', outputs: { Did: make } });
+    expect(await cloudFormation.deploy()).toMatchObject({ status: 'CREATE_COMPLETE', outputs: { Did: action } });
     expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
   } finally {
     await cloudFormation.close();

@@ -1,4 +1,4 @@
-/** How functions in Python end, on both runtime clients: in Lambda's words. */
+/** How invocations of Python functions end, in Lambda's wording, with both runtime clients. */
 import { readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { aPythonFunction, PYTHON, withoutPackages } from './support';
@@ -28,7 +28,7 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
     expect(seen.at(-1)).toMatchObject({ outcome: 'success', coldStart: true });
   });
 
-  test('a handler without a return value answers null', async () => {
+  test('a handler without a return value responds with null', async () => {
     expect(await run(aPythonFunction('def handler(event, context):\n    pass'))).toMatchObject({ payload: null });
   });
 
@@ -119,7 +119,7 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
   });
 
   test.each(['time.sleep(60)', 'while True: pass'])(
-    'a function that runs for too long (%s) is killed at its time-out',
+    'a function that runs for too long (%s) is killed at its timeout',
     async (line) => {
       const { payload, requestId } = await run(
         aPythonFunction(`import time\ndef handler(event, context):\n    ${line}`, { timeoutSeconds: 1 }),
@@ -198,7 +198,7 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
     });
   });
 
-  test('the context says what Lambda says', async () => {
+  test('the context has the same fields as in Lambda', async () => {
     const { payload, requestId } = await run(
       aPythonFunction(
         `
@@ -238,18 +238,18 @@ def handler(event, context):
     const first = await run(definition, { text: 'one' });
     const second = await host.invoke(definition.functionArn, { text: 'two' });
 
-    const texts = (result: InvocationResult, stream: string) =>
+    const lines = (result: InvocationResult, stream: string) =>
       result.logs.flatMap((line) => (line.stream === stream ? [line.message] : []));
-    expect(texts(first, 'stdout')).toEqual([
+    expect(lines(first, 'stdout')).toEqual([
       'one',
       expect.stringMatching(new RegExp(`^\\[WARNING\\]\\t\\S+Z\\t${first.requestId}\\tcareful: one$`)),
     ]);
-    expect(texts(first, 'stderr')).toEqual(['raw']);
-    expect(texts(second, 'stdout')[0]).toBe('two');
+    expect(lines(first, 'stderr')).toEqual(['raw']);
+    expect(lines(second, 'stdout')[0]).toBe('two');
     expect(host.logs(definition.functionName)[0]).toMatchObject({ requestId: undefined, message: 'loaded' });
   });
 
-  test('what a function left running is frozen, and goes on in the next invocation', async () => {
+  test('background work is frozen, and resumes in the next invocation', async () => {
     const definition = aPythonFunction(`
 import threading, time
 ticks = []
@@ -267,7 +267,7 @@ def handler(event, context):
     expect((await host.invoke(definition.functionArn, {})).payload).toBeGreaterThan(0.35);
   });
 
-  test('the folder of the code stays as it is', async () => {
+  test("the code's folder is not modified", async () => {
     const definition = aPythonFunction(
       'import other\ndef handler(event, context):\n    return other.__name__',
       {},
@@ -278,7 +278,7 @@ def handler(event, context):
     expect(readdirSync(definition.codePath).sort()).toEqual(['index.js', 'index.py', 'other.py']);
   });
 
-  test('an address without a route never answers, others do', async () => {
+  test('an address without a route never responds, but others do', async () => {
     const server = createServer((_, response) => response.end('ok'));
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const address = server.address();
@@ -309,7 +309,7 @@ def handler(event, context):
   });
 });
 
-test('without a wish, the client is the one that the interpreter has, and else the bootstrap', async () => {
+test("by default, Amazon's client is used if the interpreter has it, and the bootstrap otherwise", async () => {
   const bare = withoutPackages();
   const results: unknown[] = [];
   for (const python of [PYTHON, bare]) {
@@ -324,12 +324,12 @@ test('without a wish, the client is the one that the interpreter has, and else t
   expect(results).toEqual([true, false]);
 });
 
-test('the client that is asked for must be installed', async () => {
+test('a requested client must be installed', async () => {
   const { host } = aHost({ python: withoutPackages(), runtimeClient: 'aws-lambda-ric' });
   const definition = aPythonFunction('');
   host.putFunction(definition);
 
   await expect(host.invoke(definition.functionArn, {})).rejects.toThrow(
-    /^runtimeClient: awslambdaric is not installed for (\S+); install it with \1 -m pip install awslambdaric, or leave the choice to the host$/,
+    /^runtimeClient is "aws-lambda-ric", but awslambdaric is not installed for (\S+)\. Run \1 -m pip install awslambdaric, or omit runtimeClient\.$/,
   );
 });

@@ -1,51 +1,51 @@
-/** Chooses, by Lambda's name of the runtime, the program that runs a function on this machine. */
+/** Chooses the local program that runs a function, based on its runtime. */
 import { resolve } from 'node:path';
 import { FunctionDefinition } from '../function-definition';
 import { Program } from '../function-process';
 import { LambdaHostOptions } from '../lambda-host-options';
-import { nodeProgram } from './node/node-program';
-import { findPython, Python, pythonProgram } from './python/python-program';
+import { createNodeProgram } from './node/node-program';
+import { findPython, Python, createPythonProgram } from './python/python-program';
 
-/** Runtimes that run on this machine. */
+/** The runtimes that can run locally. */
 const RUNNABLE = /^(nodejs\d+\.x|python3\.\d+|provided(\.\w+)?)$/;
 
 export class Programs {
-  /** By runtime: looking for one starts processes. */
+  /** The interpreters are cached by runtime, because finding one starts processes. */
   private readonly pythons = new Map<string, Python>();
   private readonly foreignNodes = new Set<string>();
 
-  /** @param say told once for each runtime that another Node.js stands for */
+  /** @param warn called once for each runtime that runs on a different major version of Node.js */
   public constructor(
     private readonly options: LambdaHostOptions,
-    private readonly say: (message: string) => void,
+    private readonly warn: (message: string) => void,
   ) {}
 
-  /** @throws when functions of this runtime cannot run on this machine */
-  public of(definition: FunctionDefinition): Program {
+  /** @throws if the function cannot run locally */
+  public select(definition: FunctionDefinition): Program {
     const { functionName, runtime, refusal, codePath } = definition;
-    // The language comes first, because other refusals follow from it.
+    // Check the runtime first, because an unsupported runtime is often the cause of the other problems.
     const isImage = runtime === '' && refusal !== undefined;
     if (!isImage && !RUNNABLE.test(runtime)) {
-      const why = 'functions of nodejs, python and provided (an executable named bootstrap) runtimes can';
-      throw new Error(`function ${functionName}: runtime "${runtime}" cannot run on this machine; ${why}`);
+      const supported = 'Only nodejs, python and provided (an executable named bootstrap) runtimes are supported.';
+      throw new Error(`Function ${functionName}: The runtime "${runtime}" cannot run locally. ${supported}`);
     }
-    if (refusal !== undefined) throw new Error(`function ${functionName}: ${refusal}`);
-    if (runtime.startsWith('python')) return pythonProgram(definition, this.python(functionName, runtime));
-    // A missing executable fails the invocation as in Lambda: `Runtime.InvalidEntrypoint`.
+    if (refusal !== undefined) throw new Error(`Function ${functionName}: ${refusal}`);
+    if (runtime.startsWith('python')) return createPythonProgram(definition, this.python(functionName, runtime));
+    // As in Lambda, a missing executable fails the invocation with `Runtime.InvalidEntrypoint`.
     if (runtime.startsWith('provided')) return { command: resolve(codePath, 'bootstrap'), args: [] };
     if (this.options.node === undefined) this.compareNode(runtime);
-    return nodeProgram(definition, this.options);
+    return createNodeProgram(definition, this.options);
   }
 
   private compareNode(runtime: string): void {
     const { node } = process.versions;
     if (runtime === `nodejs${parseInt(node)}.x` || this.foreignNodes.has(runtime)) return;
     this.foreignNodes.add(runtime);
-    this.say(`functions of ${runtime} run on Node.js ${node} here; --node PATH runs them on another one`);
+    this.warn(`Functions for ${runtime} are running on Node.js ${node}. To use another version, pass --node PATH.`);
   }
 
   private python(functionName: string, runtime: string): Python {
-    const found = this.pythons.get(runtime) ?? findPython(`function ${functionName}`, runtime, this.options);
+    const found = this.pythons.get(runtime) ?? findPython(`Function ${functionName}`, runtime, this.options);
     this.pythons.set(runtime, found);
     return found;
   }

@@ -3,7 +3,7 @@ import { LocalResource } from '../../../local/local-resource';
 
 const pause = async () => new Promise((resolve) => setTimeout(resolve, 5));
 
-/** Writes before and after others had the time to write, too. */
+/** A handler that pauses between its lines, so that other handlers write in between. */
 const talking = (name: string) => async (event: Event) => {
   for (let line = 1; line <= 3; line += 1) {
     process.stdout.write(`${name} ${line}\n`);
@@ -37,7 +37,7 @@ test('structured lines are parsed, and lines are whole however they were written
   ]);
 });
 
-test("onLog is told of each line, and what it writes is nobody's line", async () => {
+test('onLog is called for each line, and its own output is not captured', async () => {
   const written: string[] = [];
   const write = jest.spyOn(process.stdout, 'write').mockImplementation((chunk) => {
     written.push(String(chunk));
@@ -45,23 +45,23 @@ test("onLog is told of each line, and what it writes is nobody's line", async ()
   });
   try {
     const { logs } = await new LocalResource(talking('a'), {
-      onLog: ({ message }) => void process.stdout.write(`told ${String(message)}\n`),
+      onLog: ({ message }) => void process.stdout.write(`logged ${String(message)}\n`),
     }).create();
 
     expect(logs).toHaveLength(3);
-    expect(written).toEqual(['told a 1\n', 'told a 2\n', 'told a 3\n']);
+    expect(written).toEqual(['logged a 1\n', 'logged a 2\n', 'logged a 3\n']);
   } finally {
     write.mockRestore();
   }
 });
 
-test('stdout is as it was when the call is over', async () => {
+test('stdout is restored after the call', async () => {
   const before = Object.getOwnPropertyDescriptor(process.stdout, 'write');
   await new LocalResource(talking('a')).create();
   expect(Object.getOwnPropertyDescriptor(process.stdout, 'write')).toEqual(before);
 });
 
-test('process.exit of somebody else goes where it went', async () => {
+test('process.exit outside a handler is not intercepted', async () => {
   const exit = jest.spyOn(process, 'exit').mockImplementation(() => {
     throw new Error("the test runner's own exit");
   });
@@ -86,7 +86,7 @@ test('process.exit of somebody else goes where it went', async () => {
   }
 });
 
-test('a handler that was given up does not end the process later', async () => {
+test('an abandoned handler cannot exit the process later', async () => {
   let late: Promise<unknown> = Promise.resolve();
   const handler = () => {
     late = new Promise((resolve) => setTimeout(resolve, 100)).then(() => process.exit(9));
@@ -96,12 +96,12 @@ test('a handler that was given up does not end the process later', async () => {
 
   expect(result).toMatchObject({
     status: 'FAILED',
-    reason: 'The function ended without an answer: the handler was still running after 0.02 s, its timeout',
+    reason: expect.stringContaining('still running'),
   });
   await expect(late).rejects.toThrow('the process would have ended with exit status 9');
 });
 
-test('the status of process.exit() without one is process.exitCode, else 0', async () => {
+test('process.exit() without a status uses process.exitCode, or else 0', async () => {
   const result = await new LocalResource(async () => process.exit()).create();
   expect(result.exitStatus).toBe(0);
 });

@@ -1,4 +1,4 @@
-/** Handlers as people write them without a framework: they PUT their answer themselves. */
+/** Handlers without a framework, which PUT their own response. */
 import { request } from 'node:http';
 
 export interface Event {
@@ -28,14 +28,14 @@ export async function put(event: Event, body: string, headers: Readonly<Record<s
   });
 }
 
-/** A success, with the members that a test wants otherwise; undefined leaves a member out. */
+/** Builds a SUCCESS response with the given overrides. A field that is undefined is omitted. */
 export function bodyFor(event: Event, members: Readonly<Record<string, unknown>> = {}): string {
   const { RequestId, StackId, LogicalResourceId, PhysicalResourceId = 'thing' } = event;
   return JSON.stringify({ Status: 'SUCCESS', RequestId, StackId, LogicalResourceId, PhysicalResourceId, ...members });
 }
 
-/** Answers every request with a success and these members, and keeps the events. */
-export function answering(members: (event: Event) => Readonly<Record<string, unknown>> = () => ({})) {
+/** Builds a handler that records its events, and responds with SUCCESS and the given overrides. */
+export function respondingWith(members: (event: Event) => Readonly<Record<string, unknown>> = () => ({})) {
   const events: Event[] = [];
   const handler = async (event: Event): Promise<void> => {
     events.push(event);

@@ -1,4 +1,4 @@
-/** What goes wrong on purpose between callers and functions. */
+/** Faults that tests can inject into the Lambda host. */
 import { createServer } from 'node:http';
 import { aFunction, aHost } from './fixture';
 import { LambdaFaults } from '../../../local/lambda/lambda-host-options';
@@ -8,26 +8,26 @@ const DESTINATION = 'exports.handler = async (event) => { console.log("RECORD " 
 const FAIL = 'exports.handler = async () => { throw new Error("no"); };';
 
 function withDestination(code: string, faults: LambdaFaults = {}, overrides: Parameters<typeof aFunction>[1] = {}) {
-  const made = aHost({ faults, retryDelaysMs: [0] });
+  const fixture = aHost({ faults, retryDelaysMs: [0] });
   const definition = aFunction(code, overrides);
   const destination = aFunction(DESTINATION);
-  made.host.putFunction(definition);
-  made.host.putFunction(destination);
-  made.host.putAsyncConfiguration(definition.functionArn, {
+  fixture.host.putFunction(definition);
+  fixture.host.putFunction(destination);
+  fixture.host.putAsyncConfiguration(definition.functionArn, {
     maximumRetryAttempts: 0,
     maximumEventAgeSeconds: 60,
     onFailure: destination.functionArn,
   });
   const records = (): unknown[] =>
-    made.host
+    fixture.host
       .logs(destination.functionName)
       .flatMap(({ message }) =>
         message.includes('RECORD ') ? [JSON.parse(message.slice(message.indexOf('RECORD ') + 7))] : [],
       );
-  return { ...made, definition, destination, records };
+  return { ...fixture, definition, destination, records };
 }
 
-test('an event that is delivered twice runs twice, with the same request id', async () => {
+test('an event that is delivered twice runs twice, with the same request ID', async () => {
   const { host, seen, definition } = withDestination(ECHO, { duplicates: () => 1 });
 
   host.invokeAsync(definition.functionArn, { a: 1 });
@@ -37,7 +37,7 @@ test('an event that is delivered twice runs twice, with the same request id', as
   expect(new Set(seen.map(({ requestId }) => requestId)).size).toBe(1);
 });
 
-test('an event that is throttled for longer than its age is given up without having run', async () => {
+test('an event that is throttled beyond its maximum age is discarded without running', async () => {
   const { host, seen, definition, records } = withDestination(ECHO, {
     throttledSeconds: ({ payload }) => (Object(payload).wait === true ? 61 : 0),
   });
@@ -61,7 +61,7 @@ test('an event that is throttled for longer than its age is given up without hav
   ]);
 });
 
-test('an event that is throttled for less runs after it', async () => {
+test('an event that is throttled briefly runs afterwards', async () => {
   const { host, seen, definition } = withDestination(ECHO, { throttledSeconds: () => 0.05 });
 
   host.invokeAsync(definition.functionArn, {});
@@ -70,7 +70,7 @@ test('an event that is throttled for less runs after it', async () => {
   expect(seen).toHaveLength(1);
 });
 
-test('a reserved concurrency of 0 throttles for good', async () => {
+test('a reserved concurrency of 0 throttles permanently', async () => {
   const { host, definition, records } = withDestination(ECHO, {}, { reservedConcurrency: 0 });
 
   host.invokeAsync(definition.functionArn, {});
@@ -80,24 +80,22 @@ test('a reserved concurrency of 0 throttles for good', async () => {
     expect.objectContaining({ requestContext: expect.objectContaining({ condition: 'EventAgeExceeded' }) }),
   ]);
   await expect(host.invoke(definition.functionArn, {})).rejects.toThrow(
-    new Error(
-      `TooManyRequestsException: function ${definition.functionName} is throttled: its reserved concurrency is 0`,
-    ),
+    new Error(`TooManyRequestsException: Function ${definition.functionName} has a reserved concurrency of 0.`),
   );
 });
 
-test('a destination that may not be called loses its record', async () => {
+test('the record for a denied destination is lost', async () => {
   let denials = 1;
-  const { host, said, definition, destination, records } = withDestination(FAIL, {
+  const { host, messages, definition, destination, records } = withDestination(FAIL, {
     destinationDenied: ({ condition }) => condition === 'RetriesExhausted' && (denials -= 1) >= 0,
   });
 
   host.invokeAsync(definition.functionArn, {});
   await host.idle();
   expect(records()).toEqual([]);
-  expect(said.at(-1)).toMatch(
+  expect(messages.at(-1)).toMatch(
     new RegExp(
-      `^record of event \\S+ for ${definition.functionName} dropped: ${destination.functionArn} may not be called$`,
+      `^The record of event \\S+ for ${definition.functionName} was dropped, because access to ${destination.functionArn} was denied\\.$`,
     ),
   );
 
@@ -106,13 +104,13 @@ test('a destination that may not be called loses its record', async () => {
   expect(records()).toHaveLength(1);
 });
 
-test('an inactive function refuses synchronous invocations until an event has made it active', async () => {
+test('an inactive function rejects synchronous invocations until an event has reactivated it', async () => {
   const { host, seen, definition } = withDestination(ECHO);
   await host.invoke(definition.functionArn, {});
 
   host.deactivate(definition.functionName, 20);
   await expect(host.invoke(definition.functionArn, {})).rejects.toThrow(
-    new Error(`ResourceNotReadyException: function ${definition.functionName} is inactive, it was idle for too long`),
+    new Error(`ResourceNotReadyException: Function ${definition.functionName} is inactive after being idle.`),
   );
   host.invokeAsync(definition.functionArn, {});
   await host.idle();
@@ -122,10 +120,10 @@ test('an inactive function refuses synchronous invocations until an event has ma
 });
 
 describe('processes', () => {
-  test('killing a function ends what it runs as a crash does', async () => {
+  test('killing a function ends its invocation as a crash', async () => {
     const { host, seen } = aHost();
     const definition = aFunction(
-      'exports.handler = async () => { console.log("up"); await new Promise((resolve) => setTimeout(resolve, 8000)); };',
+      'exports.handler = async () => { console.log("up"); await new Promise(() => setInterval(() => {}, 1000)); };',
     );
     host.putFunction(definition);
 
@@ -143,7 +141,7 @@ describe('processes', () => {
     expect(host.kill('unknown')).toBe(0);
   });
 
-  test('an address without a route never answers, others do', async () => {
+  test('an address without a route never responds, but others do', async () => {
     const server = createServer((_, response) => response.end('ok'));
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const address = server.address();
@@ -153,7 +151,7 @@ describe('processes', () => {
       const http = require('node:http');
       const get = (host, timeout) => new Promise((resolve) => {
         const request = http.get({ host, port: ${port}, timeout }, (response) => { response.resume(); resolve(response.statusCode); });
-        request.on('timeout', () => { request.destroy(); resolve('no answer'); });
+        request.on('timeout', () => { request.destroy(); resolve('no response'); });
         request.on('error', (error) => resolve(error.message));
       });
       exports.handler = async ({ patienceMs }) => [
@@ -168,7 +166,7 @@ describe('processes', () => {
 
     try {
       expect((await host.invoke(isolated.functionArn, { patienceMs: 300 })).payload).toEqual([
-        'no answer',
+        'no response',
         `connect ECONNREFUSED 127.0.0.2:${port}`,
         'TimeoutError',
       ]);
@@ -184,7 +182,7 @@ describe('processes', () => {
   });
 });
 
-test('every environment has a session token of its own, for life', async () => {
+test('every environment keeps its own session token for its lifetime', async () => {
   const { host } = aHost();
   const definition = aFunction('exports.handler = async () => process.env.AWS_SESSION_TOKEN;');
   host.putFunction(definition);

@@ -1,4 +1,4 @@
-/** Functions for the tests of the Lambda host: real code in real folders, gone after the test file. */
+/** Builds functions for the tests of the Lambda host. Their code is in real folders, which are removed afterwards. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -11,7 +11,7 @@ const root = mkdtempSync(join(tmpdir(), 'lambda-host-'));
 const hosts: LambdaHost[] = [];
 let functions = 0;
 
-/** A definition whose `index.js` is the given code; `files` adds more, by path within the folder. */
+/** Builds a definition whose `index.js` is `code`. `files` adds more files, by relative path. */
 export function aFunction(
   code: string,
   overrides: Partial<FunctionDefinition> = {},
@@ -20,9 +20,9 @@ export function aFunction(
   functions += 1;
   const functionName = overrides.functionName ?? `function-${functions}`;
   const codePath = join(root, `${functions}`);
-  for (const [path, text] of Object.entries({ 'index.js': code, ...files })) {
+  for (const [path, content] of Object.entries({ 'index.js': code, ...files })) {
     mkdirSync(dirname(join(codePath, path)), { recursive: true });
-    writeFileSync(join(codePath, path), text);
+    writeFileSync(join(codePath, path), content);
   }
   return {
     functionName,
@@ -38,25 +38,25 @@ export function aFunction(
   };
 }
 
-/** A host that tells what it saw, closed after the test file. */
+/** Builds a host that records its invocations and its own messages. It is closed after the test file. */
 export function aHost(options: LambdaHostOptions = {}): {
   host: LambdaHost;
   seen: InvocationRecord[];
-  said: string[];
+  messages: string[];
 } {
   const seen: InvocationRecord[] = [];
-  const said: string[] = [];
+  const messages: string[] = [];
   const host = new LambdaHost({
-    // Another Node.js than the one that runs the tests, such as one of Lambda's: FUNCTION_NODE=/path/to/node.
+    // Set FUNCTION_NODE=/path/to/node to run functions with another Node.js, such as one of Lambda's.
     node: process.env.FUNCTION_NODE,
     observe: (record) => seen.push(record),
     log: (line) => {
-      if (!('stream' in line)) said.push(line.message);
+      if (!('stream' in line)) messages.push(line.message);
     },
     ...options,
   });
   hosts.push(host);
-  return { host, seen, said };
+  return { host, seen, messages };
 }
 
 afterAll(async () => {

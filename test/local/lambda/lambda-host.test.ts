@@ -1,6 +1,5 @@
 /**
- * What the host does with functions and events. `test/aws-lambda-ric/` runs the same with Amazon's runtime
- * client.
+ * How the host handles functions and events. `test/aws-lambda-ric/` runs the same tests with Amazon's runtime client.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,7 +14,7 @@ const FAIL = 'exports.handler = async () => { throw new Error("no"); };';
 const DESTINATION = 'exports.handler = async (event) => { console.log("RECORD " + JSON.stringify(event)); };';
 
 describe('environments', () => {
-  test('a free environment is used again and keeps its memory', async () => {
+  test('a free environment is reused and keeps its memory', async () => {
     const { host, seen } = aHost();
     const definition = aFunction('let count = 0; exports.handler = async () => (count += 1);');
     host.putFunction(definition);
@@ -26,7 +25,7 @@ describe('environments', () => {
     expect(seen[0]?.logStreamName).toBe(seen[1]?.logStreamName);
   });
 
-  test('what a handler left running is frozen, and goes on in the next invocation', async () => {
+  test('background work is frozen, and resumes in the next invocation', async () => {
     const { host } = aHost();
     const definition = aFunction(`
       let ticks = 0;
@@ -47,7 +46,7 @@ describe('environments', () => {
     expect(Reflect.get(Object(payload), 'after')).toBeGreaterThan(Reflect.get(Object(payload), 'before'));
   });
 
-  test('events at the same time run in environments of their own', async () => {
+  test('concurrent events run in separate environments', async () => {
     const { host, seen } = aHost();
     const definition = aFunction(`
       const fs = require('node:fs');
@@ -67,7 +66,7 @@ describe('environments', () => {
     expect(new Set(seen.map(({ logStreamName }) => logStreamName)).size).toBe(2);
   });
 
-  test('a function sees what Lambda sets and what it declares, nothing of this process', async () => {
+  test("a function sees Lambda's variables and its own, but none from this process", async () => {
     process.env.SECRET_OF_THE_PARENT = 'leak';
     const { host } = aHost({ environment: { AWS_ENDPOINT_URL: 'http://127.0.0.1:1', PGHOST: 'local' } });
     const definition = aFunction(
@@ -105,7 +104,7 @@ describe('environments', () => {
 });
 
 describe('asynchronous invocation', () => {
-  const { host, seen, said } = aHost({ retryDelaysMs: [10, 20] });
+  const { host, seen, messages } = aHost({ retryDelaysMs: [10, 20] });
   const destination = aFunction(DESTINATION);
   host.putFunction(destination);
 
@@ -117,7 +116,7 @@ describe('asynchronous invocation', () => {
       .filter((json) => json !== undefined)
       .map((json) => JSON.parse(json));
 
-  test('a failed event is tried twice more under one request id, then recorded', async () => {
+  test('a failed event is retried twice with the same request ID, and then recorded', async () => {
     const definition = aFunction(FAIL);
     host.putFunction(definition);
     host.putAsyncConfiguration(definition.functionArn, {
@@ -150,7 +149,7 @@ describe('asynchronous invocation', () => {
     });
   });
 
-  test('a time-out and a crash are recorded in the words of Lambda', async () => {
+  test("a timeout and a crash are recorded in Lambda's wording", async () => {
     const definition = aFunction('exports.handler = async ({ exit }) => { if (exit) process.exit(86); for (;;); };', {
       timeoutSeconds: 1,
     });
@@ -198,7 +197,7 @@ describe('asynchronous invocation', () => {
     expect(records().at(-1)).not.toHaveProperty('responseContext.functionError');
   });
 
-  test('a configuration holds for the alias that it was made for, and only for it', async () => {
+  test('a configuration applies only to its own alias', async () => {
     const definition = aFunction(FAIL);
     host.putFunction(definition);
     host.putAsyncConfiguration(`${definition.functionArn}:relay`, {
@@ -223,7 +222,7 @@ describe('asynchronous invocation', () => {
     ]);
   });
 
-  test('an event that would be too old at its next attempt is given up', async () => {
+  test('an event that would be too old at its next attempt is discarded', async () => {
     const late = aHost({ retryDelaysMs: [61_000] });
     const definition = aFunction(FAIL);
     const recorder = aFunction(DESTINATION);
@@ -242,7 +241,7 @@ describe('asynchronous invocation', () => {
     );
   });
 
-  test('who waits for an event is told when its destination fails for good, too', async () => {
+  test('onGivenUp is called if the destination also fails permanently', async () => {
     const [definition, broken] = [aFunction(FAIL), aFunction("throw new Error('does not load');")];
     for (const one of [definition, broken]) host.putFunction(one);
     host.putAsyncConfiguration(definition.functionArn, {
@@ -274,7 +273,7 @@ describe('asynchronous invocation', () => {
     expect(records().at(-1)).toHaveProperty('responseContext.statusCode', 200);
   });
 
-  test('a destination that the host does not have is told, without the payload', async () => {
+  test('an unknown destination is logged, without the payload', async () => {
     const definition = aFunction(ECHO);
     host.putFunction(definition);
     host.putAsyncConfiguration(definition.functionArn, {
@@ -285,8 +284,8 @@ describe('asynchronous invocation', () => {
     host.invokeAsync(definition.functionArn, { secret: 'hush' });
     await host.idle();
 
-    expect(said.at(-1)).toBe(
-      `record of event ${seen.at(-1)?.requestId} for ${definition.functionArn}:$LATEST dropped: its destination arn:aws:sqs:eu-west-1:111122223333:queue is no function of this host`,
+    expect(messages.at(-1)).toBe(
+      `The record of event ${seen.at(-1)?.requestId} for ${definition.functionArn}:$LATEST was dropped, because its destination arn:aws:sqs:eu-west-1:111122223333:queue is not a local function.`,
     );
   });
 
@@ -300,14 +299,16 @@ describe('asynchronous invocation', () => {
     removing.host.invokeAsync(definition.functionArn, {});
     await removing.host.idle();
 
-    expect(removing.said.at(-1)).toMatch(/^event [0-9a-f-]{36} dropped: its function arn:aws:.*:\$LATEST was removed$/);
+    expect(removing.messages.at(-1)).toMatch(
+      /^Event [0-9a-f-]{36} was dropped, because arn:aws:.*:\$LATEST was removed\.$/,
+    );
   });
 });
 
 describe('definitions', () => {
   const { host } = aHost();
 
-  test('a replaced function runs the new code, and its old environment ends after what it runs', async () => {
+  test('a replaced function runs the new code, and its running invocation finishes with the old code', async () => {
     const old = aFunction(
       'exports.handler = async () => { await new Promise((resolve) => setTimeout(resolve, 200)); return "old"; };',
       { functionName: 'replaced' },
@@ -324,7 +325,7 @@ describe('definitions', () => {
     expect((await host.invoke(old.functionArn, {})).payload).toBe('new');
   });
 
-  test('more events than environments wait for their turn', async () => {
+  test('events wait if all environments are busy', async () => {
     const narrow = aHost({ maximumConcurrency: 1 });
     const definition = aFunction(
       'let running = 0; exports.handler = async () => { running += 1; await null; return running--; };',
@@ -337,18 +338,18 @@ describe('definitions', () => {
   });
 
   test.each([
-    [{ timeoutSeconds: 1801 }, 'function bad: timeoutSeconds must be a whole number from 1 to 1800, got 1801'],
-    [{ memorySizeMb: 64 }, 'function bad: memorySizeMb must be a whole number from 128 to 10240, got 64'],
-    [{ codePath: '/no/such/folder' }, 'function bad: codePath must be a folder that exists, got "/no/such/folder"'],
+    [{ timeoutSeconds: 1801 }, 'Function bad: timeoutSeconds must be a whole number from 1 to 1800. Got 1801.'],
+    [{ memorySizeMb: 64 }, 'Function bad: memorySizeMb must be a whole number from 128 to 10240. Got 64.'],
+    [{ codePath: '/no/such/folder' }, 'Function bad: codePath must be an existing folder. Got "/no/such/folder".'],
     [
       { functionArn: 'arn:aws:lambda:eu-west-1:111122223333:function:bad:alias' },
-      'function bad: functionArn must end in the function\'s name, without a version or alias, got "arn:aws:lambda:eu-west-1:111122223333:function:bad:alias"',
+      'Function bad: functionArn must end in the function\'s name, without a version or alias. Got "arn:aws:lambda:eu-west-1:111122223333:function:bad:alias".',
     ],
     [
       { functionArn: 'bad' },
-      'functionArn: expected arn:aws:lambda:REGION:ACCOUNT:function:NAME, with or without a version or alias, got "bad"',
+      'functionArn must have the form arn:aws:lambda:REGION:ACCOUNT:function:NAME, with or without a version or alias. Got "bad".',
     ],
-  ])('a definition with %j is refused', (overrides, message) => {
+  ])('a definition with %j is rejected', (overrides, message) => {
     expect(() =>
       host.putFunction({
         ...aFunction(ECHO),
@@ -359,14 +360,14 @@ describe('definitions', () => {
     ).toThrow(new Error(message));
   });
 
-  test('a configuration out of range is refused', () => {
+  test('a configuration out of range is rejected', () => {
     const arn = 'arn:aws:lambda:eu-west-1:111122223333:function:f';
 
     expect(() => host.putAsyncConfiguration(arn, { maximumRetryAttempts: 3, maximumEventAgeSeconds: 60 })).toThrow(
-      new Error(`${arn}: maximumRetryAttempts must be a whole number from 0 to 2, got 3`),
+      new Error(`${arn}: maximumRetryAttempts must be a whole number from 0 to 2. Got 3.`),
     );
     expect(() => host.putAsyncConfiguration(arn, { maximumRetryAttempts: 0, maximumEventAgeSeconds: 59 })).toThrow(
-      new Error(`${arn}: maximumEventAgeSeconds must be a whole number from 60 to 21600, got 59`),
+      new Error(`${arn}: maximumEventAgeSeconds must be a whole number from 60 to 21600. Got 59.`),
     );
   });
 
@@ -374,9 +375,11 @@ describe('definitions', () => {
     const empty = aHost().host;
     const arn = 'arn:aws:lambda:eu-west-1:111122223333:function:unknown';
 
-    expect(() => empty.invokeAsync(arn, {})).toThrow(new Error(`function not found: ${arn}; the host has none`));
+    expect(() => empty.invokeAsync(arn, {})).toThrow(
+      new Error(`Function not found: ${arn}. The host has no functions.`),
+    );
     empty.putFunction(aFunction(ECHO, { functionName: 'known' }));
-    await expect(empty.invoke(arn, {})).rejects.toThrow(new Error(`function not found: ${arn}; the host has known`));
+    await expect(empty.invoke(arn, {})).rejects.toThrow(new Error(`Function not found: ${arn}. The host has: known.`));
   });
 
   test('a payload that JSON cannot hold is an error at once', () => {
@@ -384,11 +387,11 @@ describe('definitions', () => {
     host.putFunction(definition);
 
     expect(() => host.invokeAsync(definition.functionArn, undefined)).toThrow(
-      new Error('payload: expected a value that JSON can hold, got undefined'),
+      new Error('payload must be serializable as JSON. Got undefined.'),
     );
   });
 
-  test('an executable that is not there fails the invocation', async () => {
+  test('a missing executable fails the invocation', async () => {
     const broken = aHost({ node: '/no/such/node' });
     const definition = aFunction(ECHO);
     broken.host.putFunction(definition);
@@ -401,22 +404,22 @@ describe('definitions', () => {
   });
 });
 
-describe('the end', () => {
+describe('shutdown', () => {
   const alive = (pid: number): boolean => {
-    // A dead process that nobody has waited for yet is state Z.
+    // A dead process that has not been reaped yet has the state Z.
     const path = `/proc/${pid}/stat`;
     return existsSync(path) && !/\) Z /.test(readFileSync(path, 'utf8'));
   };
   const PID =
     'exports.handler = async ({ block }) => { if (block) { console.log("PID " + process.pid); for (;;); } return process.pid; };';
 
-  test('close kills what is frozen and what runs, drops what waits, and may be called again', async () => {
+  test('close kills frozen and running processes, drops queued events, and may be called again', async () => {
     const { host, seen } = aHost({ retryDelaysMs: [60_000] });
     const [idle, busy, failing] = [aFunction(PID), aFunction(PID, { timeoutSeconds: 60 }), aFunction(FAIL)];
     for (const definition of [idle, busy, failing]) host.putFunction(definition);
     const frozen = Number((await host.invoke(idle.functionArn, {})).payload);
     host.invokeAsync(failing.functionArn, {});
-    const running = expect(host.invoke(busy.functionArn, { block: true })).rejects.toThrow('the Lambda host is closed');
+    const running = expect(host.invoke(busy.functionArn, { block: true })).rejects.toThrow('closed');
     while (host.logs(busy.functionName).length === 0) await new Promise((resolve) => setTimeout(resolve, 10));
     const blocked = Number(host.logs(busy.functionName)[0]?.message.split('PID ')[1]);
 
@@ -428,7 +431,7 @@ describe('the end', () => {
 
     expect([alive(frozen), alive(blocked)]).toEqual([false, false]);
     expect(seen.map(({ outcome }) => outcome)).not.toContain('crash');
-    expect(() => host.invokeAsync(idle.functionArn, {})).toThrow(new Error('the Lambda host is closed'));
+    expect(() => host.invokeAsync(idle.functionArn, {})).toThrow(new Error('The Lambda host is closed.'));
   });
 
   test.each(['SIGKILL', 'SIGTERM'] as const)('children end when the parent dies of %s', async (signal) => {
@@ -449,7 +452,7 @@ describe('the end', () => {
     while (alive(child)) await new Promise((resolve) => setTimeout(resolve, 10));
   });
 
-  test('a host at rest does not keep its process alive', async () => {
+  test('an idle host does not keep its process alive', async () => {
     const definition = aFunction(PID);
     const script = `
       const { LambdaHost } = require(${JSON.stringify(join(__dirname, '../../../local/lambda/lambda-host.ts'))});

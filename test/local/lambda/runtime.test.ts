@@ -1,5 +1,5 @@
 /**
- * How functions end: in Lambda's words. `test/aws-lambda-ric/` runs the same with Amazon's runtime client.
+ * How invocations end, in Lambda's wording. `test/aws-lambda-ric/` runs the same tests with Amazon's runtime client.
  */
 import { aFunction, aHost } from './fixture';
 import { FunctionDefinition } from '../../../local/lambda/function-definition';
@@ -78,7 +78,7 @@ describe('functions', () => {
     });
   });
 
-  test('an answer over the limit of 6 MB is a function error', async () => {
+  test('a response over the limit of 6 MB is a function error', async () => {
     const result = await run(aFunction('exports.handler = async () => "x".repeat(6291556);'));
 
     expect(result.payload).toEqual({
@@ -111,7 +111,7 @@ describe('functions', () => {
     });
   });
 
-  test('an event loop that runs empty before the answer is an exit without a reason', async () => {
+  test('an event loop that empties before the response is an exit without a reason', async () => {
     const { payload, requestId } = await run(aFunction('exports.handler = () => new Promise(() => {});'));
 
     expect(payload).toEqual({
@@ -150,7 +150,7 @@ describe('functions', () => {
   test.each([
     ['waits', 'await new Promise((resolve) => setTimeout(resolve, 60000));'],
     ['blocks its event loop', 'for (;;);'],
-  ])('a function that %s is killed at its time-out', async (_, code) => {
+  ])('a function that %s is killed at its timeout', async (_, code) => {
     const { payload, requestId } = await run(
       aFunction(`exports.handler = async () => { ${code} };`, { timeoutSeconds: 1 }),
     );
@@ -190,7 +190,7 @@ describe('functions', () => {
     });
   });
 
-  test('a handler with a callback is refused by nodejs24.x', async () => {
+  test('a handler with a callback is rejected by nodejs24.x', async () => {
     const { payload } = await run(aFunction('exports.handler = (event, context, callback) => callback(null, 1);'));
 
     expect(payload).toMatchObject({ errorType: 'Runtime.CallbackHandlerDeprecated' });
@@ -211,7 +211,7 @@ describe('functions', () => {
     });
   });
 
-  test('a function that loads too slowly is loaded again within the invocation, for as long as its time-out', async () => {
+  test('a function that loads too slowly is loaded again within the invocation, until its timeout', async () => {
     const { payload, requestId } = await run(
       aFunction('Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60000);', { timeoutSeconds: 1 }),
     );
@@ -232,7 +232,7 @@ describe('functions', () => {
     expect(await run(definition)).toMatchObject({ payload: 'second' });
   });
 
-  test('the context says what Lambda says', async () => {
+  test('the context has the same fields as in Lambda', async () => {
     const { payload, requestId } = await run(
       aFunction(
         `exports.handler = async (event, context) => ({
@@ -289,7 +289,7 @@ test.each([
   ['a result', '(event, context, callback) => { setTimeout(() => callback(null, "called"), 5); }', 'called'],
   ['an error', '(event, context, callback) => callback(new Error("called"))', { errorMessage: 'called' }],
   ['nothing, once the event loop is empty', '(event, context, callback) => {}', null],
-])('a handler with a callback answers %s on nodejs22.x', async (_, handler, expected) => {
+])('a handler with a callback responds with %s on nodejs22.x', async (_, handler, expected) => {
   const { host } = aHost({ runtimeClient: 'bootstrap' });
   const definition = aFunction(`exports.handler = ${handler};`, { runtime: 'nodejs22.x' });
   host.putFunction(definition);

@@ -1,13 +1,11 @@
-/**
- * One stack whose provider's processes are killed at random moments, from its first deployment to its last.
- */
+/** Runs the lifecycle of one stack while its provider's processes are killed at random moments. */
 import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LocalCloudFormation, StackEvent, StackResult, VARIANTS } from '../../../local';
 import { writeAssembly } from '../support/mini-assembly';
 
-/** A number from 0 to just below 1. */
+/** Returns a number from 0 up to, but not including, 1. */
 export type Random = () => number;
 
 /** Folders of bundled code. */
@@ -16,32 +14,29 @@ export interface Bundles {
   readonly responder: string;
 }
 
-/**
- * Latest moment of a kill after a deployment begins, in milliseconds: about as long as a deployment that
- * nobody disturbs.
- */
+/** The latest kill after a deployment starts. This is about as long as an undisturbed deployment takes. */
 const LATEST_KILL_MS = 900;
-/** Shots at one deployment. */
-const MOST_SHOTS = 3;
+/** The maximum number of kills per deployment. */
+const MAX_KILLS = 3;
 /** Share of operations that delete the stack. */
 const DELETIONS = 0.2;
 const SIZES = 6;
 const THINGS = ['First', 'Second'];
 
-export interface Left {
+export interface LifecycleResult {
   /** Results of every operation, oldest first. */
   readonly results: readonly StackResult[];
   readonly events: readonly StackEvent[];
   readonly kills: number;
-  /** Ids of things that a Create made, and that exist although nobody was asked to delete them since. */
+  /** The IDs of things that a Create has created, and that still exist without a matching call of `delete`. */
   readonly forgotten: readonly string[];
 }
 
 /**
- * @param deployments how many times the stack is created, updated or deleted under fire; one deletion in
- * peace follows
+ * @param deployments how many times the stack is created, updated or deleted with kills. An undisturbed deletion
+ * follows.
  */
-export async function liveAndDie(deployments: number, random: Random, bundles: Bundles): Promise<Left> {
+export async function runLifecycle(deployments: number, random: Random, bundles: Bundles): Promise<LifecycleResult> {
   const folder = mkdtempSync(join(tmpdir(), 'random-kills-'));
   const template = (): string =>
     writeAssembly({
@@ -53,12 +48,12 @@ export async function liveAndDie(deployments: number, random: Random, bundles: B
   let kills = 0;
   try {
     for (let deployment = 0; deployment < deployments; deployment += 1) {
-      const fire = new Fire(cloudFormation, random);
+      const killer = new Killer(cloudFormation, random);
       const result =
         random() < DELETIONS
           ? await cloudFormation.destroy()
           : await cloudFormation.deploy(undefined, { assembly: template() });
-      kills += fire.cease();
+      kills += killer.stop();
       results.push(result, ...(await repair(cloudFormation, result)));
     }
     results.push(await cloudFormation.destroy());
@@ -69,7 +64,7 @@ export async function liveAndDie(deployments: number, random: Random, bundles: B
   return { results, events: cloudFormation.events, kills, forgotten: forgotten(folder) };
 }
 
-/** Tries again in peace, as the stack's owner would. */
+/** Retries without kills, as the stack's owner would. */
 async function repair(cloudFormation: LocalCloudFormation, { status }: StackResult): Promise<readonly StackResult[]> {
   switch (status) {
     case 'UPDATE_ROLLBACK_FAILED':
@@ -81,8 +76,8 @@ async function repair(cloudFormation: LocalCloudFormation, { status }: StackResu
   }
 }
 
-/** Kills the provider's processes at moments of its own, until it is told to cease. */
-class Fire {
+/** Kills the provider's processes at random moments, until it is stopped. */
+class Killer {
   private readonly timers: NodeJS.Timeout[];
   private kills = 0;
 
@@ -90,17 +85,17 @@ class Fire {
     private readonly cloudFormation: LocalCloudFormation,
     random: Random,
   ) {
-    const shots = Math.ceil(random() * MOST_SHOTS);
-    this.timers = Array.from({ length: shots }, () => setTimeout(() => this.shoot(), random() * LATEST_KILL_MS));
+    const count = Math.ceil(random() * MAX_KILLS);
+    this.timers = Array.from({ length: count }, () => setTimeout(() => this.kill(), random() * LATEST_KILL_MS));
   }
 
   /** @returns how many processes were killed */
-  cease(): number {
+  stop(): number {
     for (const timer of this.timers) clearTimeout(timer);
     return this.kills;
   }
 
-  private shoot(): void {
+  private kill(): void {
     this.kills += this.cloudFormation.lambda.kill('provider');
   }
 }
@@ -153,9 +148,9 @@ function randomTemplate(random: Random, folder: string): unknown {
 }
 
 /**
- * Looks at the files. A thing may be left if a deletion was asked for, for each time that a Create made it:
- * deletions are killed as well, and a Create that was cancelled may even begin after its Delete. What a
- * killed replacement has made stays, until it is tried again.
+ * Finds orphaned things. A thing may remain if `delete` was called once for each Create of it, because deletions are
+ * killed too, and a cancelled Create may even start after its Delete. A thing that a killed replacement created remains
+ * until the replacement is retried.
  */
 function forgotten(folder: string): readonly string[] {
   const file = join(folder, 'calls');

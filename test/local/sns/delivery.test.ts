@@ -8,7 +8,7 @@ const DELIVERY: TopicDelivery = {
   message: '{}',
 };
 
-/** Notes, in order, what was done. */
+/** Delivers a message, and returns the steps in order. */
 async function delivered(options: Partial<DeliveryDependencies>): Promise<readonly string[]> {
   const done: string[] = [];
   await deliver(DELIVERY, {
@@ -26,11 +26,11 @@ async function delivered(options: Partial<DeliveryDependencies>): Promise<readon
   return done;
 }
 
-test('a message is handed over once', async () => {
+test('a message is delivered once', async () => {
   expect(await delivered({})).toEqual(['invoke 1']);
 });
 
-test('a server error is tried again, in the time of the policy', async () => {
+test('a server error is retried after the delays of the policy', async () => {
   const failure = (_delivery: TopicDelivery, attempt: number) => (attempt <= 6 ? 'server-error' : undefined);
 
   expect(await delivered({ faults: { failure } })).toEqual([
@@ -55,7 +55,7 @@ test('the policy is that of SNS for Lambda: 100,015 times over 23 days', () => {
   expect(Math.floor(days)).toBe(23);
 });
 
-test('server errors without an end are given up when the policy is used up', async () => {
+test('a message is discarded after the last retry', async () => {
   expect(await delivered({ retryDelaysMs: [1, 2], faults: { failure: () => 'server-error' } })).toEqual([
     'sleep 1',
     'sleep 2',
@@ -63,7 +63,7 @@ test('server errors without an end are given up when the policy is used up', asy
   ]);
 });
 
-test('a client error is not tried again', async () => {
+test('a client error is not retried', async () => {
   expect(await delivered({ faults: { failure: () => 'client-error' } })).toEqual(['client-error']);
 });
 
@@ -75,20 +75,20 @@ test('a function that is gone is a client error', async () => {
   expect(await delivered({ invoke })).toEqual(['client-error: function not found']);
 });
 
-test('a client error after server errors ends it', async () => {
+test('a client error after a server error ends the retries', async () => {
   const failure = (_delivery: TopicDelivery, attempt: number) => (attempt === 1 ? 'server-error' : 'client-error');
 
   expect(await delivered({ faults: { failure } })).toEqual(['sleep 0', 'client-error']);
 });
 
-test('a message that comes again is the same message, each time after its delay', async () => {
+test('a redelivery has the same message, and comes after its delay', async () => {
   const done = await delivered({ faults: { redeliveries: () => [10, 20] } });
 
   expect(done[0]).toBe('invoke 1');
   expect([...done].sort()).toEqual(['invoke 1', 'invoke 1', 'invoke 1', 'sleep 10', 'sleep 20']);
 });
 
-test('every delivery has attempts of its own', async () => {
+test('every delivery has its own attempts', async () => {
   const attempts: number[] = [];
   const failure = (_delivery: TopicDelivery, attempt: number) => {
     attempts.push(attempt);

@@ -25,7 +25,7 @@ function someTopics(options: TopicOptions = {}) {
   return { topics, invocations };
 }
 
-test('every function that is subscribed gets the message, under one message id', () => {
+test('every subscribed function gets the message, with the same message ID', () => {
   const { topics, invocations } = someTopics();
   const subscriptions = ['a', 'b'].map((name) => topics.subscribe(TOPIC, `${FUNCTION}-${name}`));
 
@@ -42,7 +42,7 @@ test('every function that is subscribed gets the message, under one message id',
   });
 });
 
-test('a message that comes again has the id and the time of the first delivery', async () => {
+test('a redelivery has the ID and timestamp of the first delivery', async () => {
   const { topics, invocations } = someTopics({ faults: { redeliveries: () => [5] } });
   topics.subscribe(TOPIC, FUNCTION);
 
@@ -72,7 +72,7 @@ test('a topic whose name begins like another one does not get its messages', () 
   expect(invocations).toEqual([]);
 });
 
-test('an unknown topic, and one that was deleted, take no message', () => {
+test('publishing to an unknown or deleted topic fails', () => {
   const { topics } = someTopics();
   expect(() => topics.publish(TOPIC, 'subject', '{}')).toThrow(new Error('NotFound: Topic does not exist'));
 
@@ -83,7 +83,7 @@ test('an unknown topic, and one that was deleted, take no message', () => {
   expect(() => topics.publish(TOPIC, 'subject', '{}')).toThrow(new Error('NotFound: Topic does not exist'));
 });
 
-test('262,144 bytes are a message, one more is too long', () => {
+test('a message may have 262,144 bytes, but no more', () => {
   const { topics, invocations } = someTopics();
   topics.subscribe(TOPIC, FUNCTION);
 
@@ -95,7 +95,7 @@ test('262,144 bytes are a message, one more is too long', () => {
   );
 });
 
-test('in China, the URLs of the envelope are of its partition', () => {
+test("in China, the envelope's URLs use that partition", () => {
   const { topics, invocations } = someTopics();
   topics.subscribe('arn:aws-cn:sns:cn-north-1:123456789012:requests', FUNCTION);
 
@@ -106,19 +106,19 @@ test('in China, the URLs of the envelope are of its partition', () => {
   );
 });
 
-test('a message that is given up is told of, with where it was to go', () => {
-  const told: [TopicDelivery, string][] = [];
+test('a discarded message is reported with its destination', () => {
+  const discarded: [TopicDelivery, string][] = [];
   const { topics } = someTopics({
     faults: { failure: () => 'client-error' },
     onGivenUp: (delivery, reason) => {
-      told.push([delivery, reason]);
+      discarded.push([delivery, reason]);
     },
   });
   const subscriptionArn = topics.subscribe(TOPIC, FUNCTION);
 
   topics.publish(TOPIC, 'subject', '{}');
 
-  expect(told).toEqual([
+  expect(discarded).toEqual([
     [{ topicArn: TOPIC, subscriptionArn, functionArn: FUNCTION, messageId: 'uuid-2', message: '{}' }, 'client-error'],
   ]);
 });

@@ -1,4 +1,4 @@
-/** The store refuses what S3 refuses: over real connections. */
+/** The store rejects what S3 rejects. These tests use real connections. */
 import { request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
 import { PendingResponse } from '../../../local/store/pending-response';
@@ -38,7 +38,7 @@ async function put(
   });
 }
 
-/** Bytes as they are: for requests that no client would send. */
+/** Sends raw bytes, for requests that no client would send. */
 async function raw(url: string, head: readonly string[], body: string): Promise<string> {
   const { hostname, port, pathname, search } = new URL(url);
   return new Promise((resolve, reject) => {
@@ -58,11 +58,11 @@ async function raw(url: string, head: readonly string[], body: string): Promise<
   });
 }
 
-const refusals = (response: PendingResponse) =>
+const listRejections = (response: PendingResponse) =>
   response.refused.map(({ method, status, why }) => `${method} ${status} ${why}`);
 
 describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
-  test('takes a PUT, and tells who waits', async () => {
+  test('accepts a PUT, and resolves next()', async () => {
     const response = store.open({ signature });
     const waiting = response.next();
 
@@ -73,7 +73,7 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
     expect(response.refused).toEqual([]);
   });
 
-  test('takes a PUT of fetch without a content type', async () => {
+  test('accepts a PUT from fetch without a content type', async () => {
     const response = store.open({ signature });
 
     expect((await fetch(response.url, { method: 'PUT', body: Buffer.from('{}') })).status).toBe(200);
@@ -88,30 +88,30 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
     expect((await response.next()).body).toBe('one');
   });
 
-  test('takes a content type where the signature covers the host alone, and refuses it where it covers the content type', async () => {
+  test('accepts a content type only if the signature does not cover it', async () => {
     const response = store.open({ signature });
     if (signature === 'v4') {
       expect((await put(response.url, '{}', { 'content-type': 'application/json' })).status).toBe(200);
       return;
     }
-    const answer = await put(response.url, '{}', { 'content-type': 'application/json' });
+    const reply = await put(response.url, '{}', { 'content-type': 'application/json' });
 
-    expect(answer.status).toBe(403);
-    expect(answer.body).toContain(
+    expect(reply.status).toBe(403);
+    expect(reply.body).toContain(
       '<Error><Code>SignatureDoesNotMatch</Code><Message>The request signature we calculated does not match the signature you provided. Check your key and signing method.</Message>',
     );
-    expect(refusals(response)).toEqual(['PUT 403 SignatureDoesNotMatch']);
+    expect(listRejections(response)).toEqual(['PUT 403 SignatureDoesNotMatch']);
     expect(response.puts).toEqual([]);
   });
 
-  test.each(['GET', 'POST', 'DELETE'])('refuses %s: another method has another signature', async (method) => {
+  test.each(['GET', 'POST', 'DELETE'])('rejects %s, because another method needs another signature', async (method) => {
     const response = store.open({ signature });
 
     expect((await put(response.url, '', {}, method)).status).toBe(403);
-    expect(refusals(response)).toEqual([`${method} 403 SignatureDoesNotMatch`]);
+    expect(listRejections(response)).toEqual([`${method} 403 SignatureDoesNotMatch`]);
   });
 
-  test('does not know PATCH', async () => {
+  test('does not allow PATCH', async () => {
     const response = store.open({ signature });
 
     expect(await put(response.url, '', {}, 'PATCH')).toMatchObject({
@@ -121,19 +121,19 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
   });
 
   test.each([
-    ['a query cut off', (url: string) => url.split('?')[0] ?? ''],
-    ['a query with more', (url: string) => `${url}&x=1`],
+    ['a missing query', (url: string) => url.split('?')[0] ?? ''],
+    ['an extra query parameter', (url: string) => `${url}&x=1`],
     ['a signature changed', (url: string) => url.replace(/Signature=./, 'Signature=_')],
     ['a path changed', (url: string) => url.replace('%7CResponse', '%7Cresponse')],
     ['a path decoded', (url: string) => url.replace('%3A', ':')],
-  ])('refuses %s', async (_, change) => {
+  ])('rejects %s', async (_, change) => {
     const response = store.open({ signature });
 
     expect((await put(change(response.url), '{}')).status).toBe(403);
     expect(response.puts).toEqual([]);
   });
 
-  test('is good for two hours to the second', async () => {
+  test('is valid for exactly two hours', async () => {
     const response = store.open({ signature });
     now += 7_200_000;
     const last = await put(response.url, 'in time');
@@ -153,18 +153,18 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
     expect((await put(response.url, '{}')).status).toBe(403);
   });
 
-  test('refuses a chunked body', async () => {
+  test('rejects a chunked body', async () => {
     const response = store.open({ signature });
-    const answer = await raw(response.url, ['Transfer-Encoding: chunked'], '2\r\n{}\r\n0\r\n\r\n');
+    const reply = await raw(response.url, ['Transfer-Encoding: chunked'], '2\r\n{}\r\n0\r\n\r\n');
 
-    expect(answer).toContain('HTTP/1.1 501 Not Implemented');
-    expect(answer).toContain(
+    expect(reply).toContain('HTTP/1.1 501 Not Implemented');
+    expect(reply).toContain(
       '<Code>NotImplemented</Code><Message>A header you provided implies functionality that is not implemented</Message><Header>Transfer-Encoding</Header>',
     );
-    expect(refusals(response)).toEqual(['PUT 501 NotImplemented']);
+    expect(listRejections(response)).toEqual(['PUT 501 NotImplemented']);
   });
 
-  test('refuses a body without a length', async () => {
+  test('rejects a body without a length', async () => {
     const response = store.open({ signature });
 
     expect(await raw(response.url, [], '')).toContain('HTTP/1.1 411 Length Required');
@@ -181,11 +181,11 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
     });
 
     expect(response.puts).toEqual([]);
-    expect(refusals(response)).toEqual(['PUT 400 IncompleteBody']);
+    expect(listRejections(response)).toEqual(['PUT 400 IncompleteBody']);
   });
 });
 
-test('a URL of signature v4 says when it was made and how long it lives', () => {
+test('a v4 URL contains its creation time and lifetime', () => {
   const { searchParams, pathname } = new URL(store.open().url);
 
   expect(pathname).toMatch(/^\/arn%3Aaws%3Acloudformation%3A/);
@@ -200,7 +200,7 @@ test('a URL of signature v4 says when it was made and how long it lives', () => 
   });
 });
 
-test('a URL of the older signature says when it expires', () => {
+test('a v2 URL contains its expiry time', () => {
   const { searchParams } = new URL(store.open({ signature: 'v2' }).url);
 
   expect([...searchParams.keys()]).toEqual(['AWSAccessKeyId', 'Expires', 'Signature']);
@@ -225,13 +225,13 @@ test.each([
   ['v4', '"etag"'],
 ] as const)('If-None-Match under signature %s with %s is not implemented', async (signature, value) => {
   const response = store.open({ signature });
-  const answer = await put(response.url, '{}', { 'if-none-match': value });
+  const reply = await put(response.url, '{}', { 'if-none-match': value });
 
-  expect(answer).toMatchObject({ status: 501, body: expect.stringContaining('<Header>If-None-Match</Header>') });
+  expect(reply).toMatchObject({ status: 501, body: expect.stringContaining('<Header>If-None-Match</Header>') });
   expect(response.puts).toEqual([]);
 });
 
-test('a fault answers in the place of S3, then the proper answer comes', async () => {
+test('a fault replaces one response, and the next request succeeds', async () => {
   const response = store.open();
   store.fault = ({ attempt, body }) => (attempt === 1 && body === 'one' ? { status: 503 } : undefined);
 
@@ -240,7 +240,7 @@ test('a fault answers in the place of S3, then the proper answer comes', async (
     body: expect.stringContaining('<Code>SlowDown</Code>'),
   });
   expect((await put(response.url, 'one')).status).toBe(200);
-  expect(refusals(response)).toEqual(['PUT 503 SlowDown']);
+  expect(listRejections(response)).toEqual(['PUT 503 SlowDown']);
 });
 
 test('a fault may fail after the body was stored', async () => {
@@ -256,10 +256,10 @@ test('a reset breaks the connection', async () => {
   store.fault = () => 'reset';
 
   await expect(put(response.url, '{}')).rejects.toMatchObject({ code: 'ECONNRESET' });
-  expect(refusals(response)).toEqual(['PUT 0 reset']);
+  expect(listRejections(response)).toEqual(['PUT 0 reset']);
 });
 
-test('a hang never answers, and does not hold up the end of the store', async () => {
+test('a hanging request gets no response, and does not block close()', async () => {
   const other = await ResponseStore.start();
   other.fault = () => 'hang';
   const response = other.open();
@@ -269,10 +269,10 @@ test('a hang never answers, and does not hold up the end of the store', async ()
   await other.close();
 
   expect(await sent).toMatchObject({ code: 'ECONNRESET' });
-  expect(() => other.open()).toThrow('the response store is closed');
+  expect(() => other.open()).toThrow('The response store is closed.');
 });
 
-test('a delay comes before the proper answer', async () => {
+test('a delay is followed by the normal response', async () => {
   const response = store.open();
   store.fault = () => ({ delayMs: 20 });
 

@@ -1,8 +1,8 @@
 /**
- * A runtime for Node.js functions, started in a child process by the local Lambda host: loads the handler and
- * runs it for one event after the other. It behaves as Lambda's own; nothing here knows that it runs locally.
+ * A runtime for Node.js functions, which the local Lambda host starts in a child process. It loads the handler and runs
+ * one event at a time. It behaves like Lambda's own runtime, and has no special cases for running locally.
  *
- * Imports nothing but Node.js: from TypeScript sources it is started as text.
+ * It imports only Node.js modules, because it is passed to `node -e` when the package runs from TypeScript sources.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/runtimes-custom.html
  * @see https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html
@@ -12,19 +12,19 @@ import { existsSync } from 'node:fs';
 import { Agent, IncomingHttpHeaders, request as httpRequest } from 'node:http';
 import { createRequire } from 'node:module';
 import { basename, join, resolve as resolvePath } from 'node:path';
-import { text as textOf } from 'node:stream/consumers';
+import { text as readBody } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { format } from 'node:util';
 
 type Handler = (event: unknown, context: object, callback?: Callback) => unknown;
-type Context = ReturnType<typeof contextOf>;
+type Context = ReturnType<typeof createContext>;
 type Callback = (error: unknown, result?: unknown) => void;
 interface Reply {
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
 }
 
-/** Exit statuses of Lambda's runtimes after an error that nobody caught. */
+/** The exit statuses of Lambda's runtimes after an uncaught error. */
 const EXIT_UNHANDLED_REJECTION = 128;
 const EXIT_UNCAUGHT_EXCEPTION = 129;
 
@@ -40,14 +40,14 @@ class RuntimeFault extends Error {
   }
 }
 
-/** A POST if there is a body. */
+/** Calls the Runtime API, with POST if there is a body. */
 async function call(path: string, body?: string): Promise<Reply> {
   const request = httpRequest(`${API}${path}`, { agent, method: body === undefined ? 'GET' : 'POST' });
   const [response] = await once(request.end(body), 'response');
-  return { headers: response.headers, body: await textOf(response) };
+  return { headers: response.headers, body: await readBody(response) };
 }
 
-/** One line a message, so that one message is one log event. */
+/** Writes each message as one line, so that it becomes one log event. */
 function patchConsole(): void {
   const write =
     (level: string) =>
@@ -62,7 +62,7 @@ function patchConsole(): void {
   console.error = write('ERROR');
 }
 
-/** Lambda's description of whatever was thrown. */
+/** Describes any thrown value in Lambda's format. */
 function describe(error: unknown): { errorType: string; errorMessage: string; trace: string[] } {
   try {
     if (!(error instanceof Error)) return { errorType: typeof error, errorMessage: String(error), trace: [] };
@@ -78,7 +78,7 @@ function describe(error: unknown): { errorType: string; errorMessage: string; tr
   }
 }
 
-/** Logs the error, and tells Lambda that the running phase has failed. */
+/** Logs the error, and reports to Lambda that the current phase has failed. */
 async function report(label: string, error: unknown): Promise<void> {
   const description = JSON.stringify(describe(error));
   console.error(label, `\t${description}`);
@@ -92,10 +92,10 @@ async function importModule(file: string, name: string): Promise<object> {
     }
     return createRequire(file)(name);
   } catch (error) {
-    const text = String(error);
-    if (error instanceof SyntaxError) throw new RuntimeFault('Runtime.UserCodeSyntaxError', text, error.stack);
+    const message = String(error);
+    if (error instanceof SyntaxError) throw new RuntimeFault('Runtime.UserCodeSyntaxError', message, error.stack);
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';
-    throw code.endsWith('MODULE_NOT_FOUND') ? new RuntimeFault('Runtime.ImportModuleError', text) : error;
+    throw code.endsWith('MODULE_NOT_FOUND') ? new RuntimeFault('Runtime.ImportModuleError', message) : error;
   }
 }
 
@@ -136,14 +136,14 @@ async function loadHandler(root: string, name: string): Promise<Handler> {
   return handler;
 }
 
-/** Runtimes up to nodejs22.x hand a callback to handlers that declare it. */
+/** Runtimes up to nodejs22.x pass a callback to handlers. */
 const HAS_CALLBACKS = Number(/nodejs(\d+)\.x$/.exec(process.env.AWS_EXECUTION_ENV ?? '')?.[1]) <= 22;
 
-/** A handler that returns no promise answers by its callback, or its context, in runtimes that have them. */
+/** In runtimes that support callbacks, a handler that returns no promise responds through its callback or context. */
 function runHandler(handler: Handler, event: unknown, context: Context): Promise<unknown> {
   if (!HAS_CALLBACKS) return Promise.resolve(handler(event, context));
   return new Promise((resolve, reject) => {
-    // An event loop that runs empty before the handler answered is an answer, too: null.
+    // If the event loop empties before the handler responds, the result is null.
     const ranEmpty = () => resolve(null);
     process.once('beforeExit', ranEmpty);
     const done: Callback = (error, result) => {
@@ -166,7 +166,7 @@ function runHandler(handler: Handler, event: unknown, context: Context): Promise
   });
 }
 
-function contextOf(headers: IncomingHttpHeaders, requestId: string) {
+function createContext(headers: IncomingHttpHeaders, requestId: string) {
   const deadlineMs = Number(headers['lambda-runtime-deadline-ms']);
   return {
     callbackWaitsForEmptyEventLoop: true,
@@ -185,13 +185,13 @@ async function invokeOnce(handler: Handler): Promise<void> {
   const { headers, body } = await call('/invocation/next');
   currentRequestId = String(headers['lambda-runtime-aws-request-id']);
   process.env._X_AMZN_TRACE_ID = String(headers['lambda-runtime-trace-id']);
-  let answer: string;
+  let result: string;
   try {
-    answer = stringify(await runHandler(handler, JSON.parse(body), contextOf(headers, currentRequestId)));
+    result = stringify(await runHandler(handler, JSON.parse(body), createContext(headers, currentRequestId)));
   } catch (error) {
     return report('Invoke Error', error);
   }
-  await call(`/invocation/${currentRequestId}/response`, answer);
+  await call(`/invocation/${currentRequestId}/response`, result);
 }
 
 function stringify(result: unknown): string {
@@ -202,9 +202,9 @@ function stringify(result: unknown): string {
   }
 }
 
-/** The invocation that runs gets the error; between two, nobody is left to tell. */
-function endBy(error: unknown, label: string, status: number): void {
-  // The connection of the main loop may be waiting for an event.
+/** Reports the error for the running invocation, and exits. Between invocations, no caller receives the error. */
+function reportAndExit(error: unknown, label: string, status: number): void {
+  // The main loop's connection may be waiting for an event.
   agent.maxSockets = Infinity;
   const exit = () => process.exit(status);
   report(label, error).then(exit, exit);
@@ -212,10 +212,10 @@ function endBy(error: unknown, label: string, status: number): void {
 
 async function main(): Promise<void> {
   patchConsole();
-  process.on('uncaughtException', (error) => endBy(error, 'Uncaught Exception', EXIT_UNCAUGHT_EXCEPTION));
+  process.on('uncaughtException', (error) => reportAndExit(error, 'Uncaught Exception', EXIT_UNCAUGHT_EXCEPTION));
   process.on('unhandledRejection', (reason) => {
     const fault = new RuntimeFault('Runtime.UnhandledPromiseRejection', String(reason));
-    endBy(fault, 'Unhandled Promise Rejection', EXIT_UNHANDLED_REJECTION);
+    reportAndExit(fault, 'Unhandled Promise Rejection', EXIT_UNHANDLED_REJECTION);
   });
   const { LAMBDA_TASK_ROOT = '', _HANDLER = '' } = process.env;
   const handler = await loadHandler(LAMBDA_TASK_ROOT, _HANDLER).catch(async (error: unknown) => {

@@ -1,22 +1,27 @@
 /**
- * Loaded before a function's own code: leads its connections as `local/lambda/function-definition.ts` says.
+ * Loaded before a function's code. Routes its connections as `Network` in function-definition.ts describes.
  *
- * Every client of Node.js connects by `Socket.connect`, those inside bundles too; programs that the function starts do not.
+ * Every Node.js client, even a bundled one, connects through `Socket.connect`. Programs that the function starts are
+ * not affected.
  */
 const { Socket } = require('node:net');
 const tls = require('node:tls');
 
 const { routes, certificate } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_NETWORK);
 
-/** Linux gives a connection up when its sixth repetition was not answered either, 127 seconds after the first. */
+/** Linux abandons a connection attempt after six retransmissions, which takes 127 seconds. */
 const CONNECT_TIMEOUT_MS = 127_000;
 
-/** Hosts of AWS: https://docs.aws.amazon.com/general/latest/gr/rande.html */
+/**
+ * Matches AWS endpoints.
+ *
+ * @see https://docs.aws.amazon.com/general/latest/gr/rande.html
+ */
 const AWS_HOST = /\.(amazonaws\.com(\.cn)?|api\.aws)$/;
 
 const { connect } = Socket.prototype;
 Socket.prototype.connect = function (...given) {
-  // Node.js itself passes all arguments as one list.
+  // Node.js itself passes all arguments as one array.
   const [first, second] = given.flat();
   const options =
     typeof first === 'object' ? first : { port: first, host: typeof second === 'string' ? second : undefined };
@@ -35,19 +40,19 @@ Socket.prototype.connect = function (...given) {
     );
   }
   if (route !== undefined) {
-    const [address, portThere] = route.split(':');
+    const [address, localPort] = route.split(':');
     return connect.call(
       this,
-      { ...options, host: address, port: Number(portThere) },
+      { ...options, host: address, port: Number(localPort) },
       given.flat().find((argument) => typeof argument === 'function'),
     );
   }
-  // With credentials of its user's, a function may call AWS itself.
+  // A function may call the real AWS if the user has supplied credentials.
   if (AWS_HOST.test(host) && process.env.AWS_ACCESS_KEY_ID === 'test') {
     const message =
       process.env.AWS_ENDPOINT_URL === undefined
-        ? `${host} was called, and nothing plays AWS here: name an emulator by --endpoint URL (AWS_ENDPOINT_URL), or give credentials to call AWS itself`
-        : `${host} was called, and not the emulator: this client does not read AWS_ENDPOINT_URL, as version 3 of the AWS SDK does; give it the endpoint`;
+        ? `The function called ${host}, but no emulator is configured. Pass --endpoint URL or set AWS_ENDPOINT_URL, or provide credentials to call AWS.`
+        : `The function called ${host} instead of the emulator, because its client ignores AWS_ENDPOINT_URL. Use version 3 of the AWS SDK, or pass the endpoint to the client.`;
     return fail(this, 0, Object.assign(new Error(message), { stack: `Error: ${message}` }));
   }
   return connect.apply(this, given);

@@ -1,52 +1,48 @@
-/**
- * How Node.js is started to run a function, and what plays the runtime there: Amazon's own client, or the
- * bootstrap of this package.
- */
+/** Builds the command that runs a Node.js function, with Amazon's runtime client or this package's bootstrap. */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, extname, join } from 'node:path';
 import { FunctionDefinition } from '../../function-definition';
 import { Program } from '../../function-process';
-import { LambdaHostOptions } from '../../lambda-host-options';
-
-/** Amazon's Node.js runtime client, or a small one of this package's that needs no compiler to install. */
-export type RuntimeClientName = 'aws-lambda-ric' | 'bootstrap';
+import { LambdaHostOptions, RuntimeClientName } from '../../lambda-host-options';
 
 /**
- * The arguments that make Node.js run the client.
+ * Returns the Node.js arguments that start the runtime client.
  *
- * Without a `wish` it is `aws-lambda-ric` if the working directory or this package finds that, else the
- * bootstrap.
- *
- * @throws when `aws-lambda-ric` is asked for and not installed
+ * @param requested the client to use. The default is `aws-lambda-ric` if it is installed, or else the bootstrap.
+ * @param resolveFrom the files from which `aws-lambda-ric` is resolved
+ * @throws if `aws-lambda-ric` is requested but not installed
  */
-export function findRuntimeClient(wish?: RuntimeClientName): readonly string[] {
-  const client = wish === 'bootstrap' ? undefined : tryAwsLambdaRic();
-  if (client === undefined && wish === 'aws-lambda-ric') {
+export function findRuntimeClient(
+  requested?: RuntimeClientName,
+  resolveFrom: readonly string[] = [join(process.cwd(), 'index.js'), __filename],
+): readonly string[] {
+  const client = requested === 'bootstrap' ? undefined : tryAwsLambdaRic(resolveFrom);
+  if (client === undefined && requested === 'aws-lambda-ric') {
     throw new Error(
-      'runtimeClient: aws-lambda-ric is not installed; ' +
-        'install it with npm install --save-dev aws-lambda-ric, or leave the choice to the host',
+      'runtimeClient is "aws-lambda-ric", but that package is not installed. ' +
+        'Run npm install --save-dev aws-lambda-ric, or omit runtimeClient.',
     );
   }
   return client ?? bootstrap();
 }
 
-function tryAwsLambdaRic(): readonly string[] | undefined {
-  for (const from of [join(process.cwd(), 'index.js'), __filename]) {
+function tryAwsLambdaRic(resolveFrom: readonly string[]): readonly string[] | undefined {
+  for (const from of resolveFrom) {
     try {
       const entry = createRequire(from).resolve('aws-lambda-ric');
-      // The client cannot start without its native part, which `npm --ignore-scripts` leaves out.
+      // The client cannot start without its native module, which `npm --ignore-scripts` does not build.
       if (existsSync(join(dirname(entry), 'rapid-client.node'))) return [entry];
     } catch {
-      // Not installed as seen from here.
+      // The package cannot be resolved from this location.
     }
   }
   return undefined;
 }
 
 /**
- * The compiled bootstrap lies next to this file. Where this package runs from its TypeScript sources (its
- * own tests) there is none: Node.js gets the text, with the types removed.
+ * The compiled bootstrap is next to this file. When the package runs from its TypeScript sources, as in its own tests,
+ * the bootstrap is compiled here and passed to `node -e`.
  */
 function bootstrap(): readonly string[] {
   const file = join(__dirname, `bootstrap${extname(__filename)}`);
@@ -56,28 +52,28 @@ function bootstrap(): readonly string[] {
   return ['-e', transformSync(readFileSync(file, 'utf8'), target).code];
 }
 
-/** Next to this file, where it runs from its sources and where it was compiled. */
+/** These files are next to this one, both in the sources and in the compiled package. */
 const PRELOADS = ['sdk.cjs', 'network.cjs'].flatMap((file) => ['--require', join(__dirname, file)]);
 
-/** Part of the memory that V8's old generation may take; the rest is for what lies outside the heap. */
+/** The share of the function's memory for V8's old generation. The rest is for memory outside the heap. */
 const HEAP_SHARE = 0.9;
 
 /**
- * What Lambda switches off, and in which runtimes. `NODE_OPTIONS` may switch it on again.
+ * The Node.js features that Lambda disables, and in which runtimes. `NODE_OPTIONS` can enable them again.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html
  */
 const SWITCHED_OFF = { 'require-module': ['nodejs20.x', 'nodejs22.x'], 'detect-module': ['nodejs22.x'] };
 
-export function nodeProgram(definition: FunctionDefinition, options: LambdaHostOptions): Program {
+export function createNodeProgram(definition: FunctionDefinition, options: LambdaHostOptions): Program {
   const { runtime, environment, memorySizeMb } = definition;
-  // Amazon's client has no callbacks since its version 4. Lambda has them up to nodejs22.x:
+  // Amazon's client dropped callbacks in version 4, but Lambda supports them up to nodejs22.x:
   // https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html
   const hasCallbacks = Number(/\d+/.exec(runtime)?.[0]) <= 22;
   const { node = process.execPath, runtimeClient = hasCallbacks ? 'bootstrap' : undefined } = options;
-  const wished = environment.NODE_OPTIONS?.split(/\s+/) ?? [];
+  const nodeOptions = environment.NODE_OPTIONS?.split(/\s+/) ?? [];
   const switchedOff = Object.entries(SWITCHED_OFF)
-    .filter(([name, runtimes]) => runtimes.includes(runtime) && !wished.includes(`--experimental-${name}`))
+    .filter(([name, runtimes]) => runtimes.includes(runtime) && !nodeOptions.includes(`--experimental-${name}`))
     .map(([name]) => `--no-experimental-${name}`);
   const heap = `--max-old-space-size=${Math.floor(memorySizeMb * HEAP_SHARE)}`;
   return {

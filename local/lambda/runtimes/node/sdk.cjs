@@ -1,7 +1,8 @@
 /**
- * Loaded before a function's own code: brings the AWS SDK, as Lambda's Node.js runtimes do.
+ * Loaded before a function's code. Provides the AWS SDK, as Lambda's Node.js runtimes do.
  *
- * Where the function's code finds none, that of the project counts, which is seen from the folder where the command or the test was started.
+ * If the function's code does not include the SDK, it is resolved from the project, which is the working directory of
+ * the command or test.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html (runtime-included SDK versions)
  */
@@ -24,11 +25,11 @@ Module._resolveFilename = function (name, ...others) {
     // The stand-ins for this library's S3 constructs are too small for any other function.
     const isS3Construct = /^index\.bucket(?:Folder|Object|Emptier)$/.test(process.env._HANDLER);
     const standIn = join(__dirname, 'sdk', isS3Construct ? 's3-constructs' : '', `${client}.cjs`);
-    return ofProject(name) ?? (existsSync(standIn) ? standIn : missing(name));
+    return resolveInProject(name) ?? (existsSync(standIn) ? standIn : throwMissing(name));
   }
 };
 
-function ofProject(name) {
+function resolveInProject(name) {
   try {
     return resolve.call(Module, name, { id: '', paths: project.resolve.paths(name) });
   } catch {
@@ -36,20 +37,20 @@ function ofProject(name) {
   }
 }
 
-function missing(name) {
-  const message = `Cannot find module '${name}', which Lambda brings and this project lacks: npm install --save-dev ${name}`;
+function throwMissing(name) {
+  const message = `Cannot find module '${name}'. Lambda provides it, but locally it must be in your project. Run npm install --save-dev ${name}`;
   throw Object.assign(new Error(message), { code: 'MODULE_NOT_FOUND', stack: `Error: ${message}` });
 }
 
-/** `AwsCustomResource` installs the newest SDK, and takes the one that is there if that fails. */
+/** `AwsCustomResource` tries to install the latest SDK, and uses the existing one if that fails. */
 const { execSync } = childProcess;
 childProcess.execSync = function (command, ...others) {
   if (/npm install .*@aws-sdk[/]/.test(command))
-    throw new Error('on this machine, functions use the SDK of the project');
+    throw new Error('Local functions cannot install the AWS SDK. They use the SDK in your project.');
   return execSync.call(this, command, ...others);
 };
 
-/** ES modules are resolved by other code, in a thread that takes time to start. */
+/** ES modules need separate hooks. Those run in a thread that is slow to start, so only `.mjs` handlers get them. */
 const HOOKS_FOR_MODULES = `
   export async function resolve(name, context, next) {
     try {

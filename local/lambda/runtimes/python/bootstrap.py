@@ -1,7 +1,7 @@
-"""A runtime for Python functions, started in a child process by the local Lambda host: loads the handler and runs it for one event
-after the other. It behaves as Lambda's own Python runtimes do; nothing here knows that it runs locally.
+"""A runtime for Python functions, which the local Lambda host starts in a child process.
 
-Imports nothing but Python's standard library.
+It loads the handler and runs one event at a time. It behaves like Lambda's own Python runtimes, and has no special
+cases for running locally. It imports only the standard library.
 
 https://docs.aws.amazon.com/lambda/latest/dg/runtimes-api.html
 https://docs.aws.amazon.com/lambda/latest/dg/python-handler.html
@@ -21,7 +21,7 @@ API = "/2018-06-01/runtime"
 
 
 class RuntimeFault(Exception):
-    """What the runtime itself has against a function or its result, by the service's name of it."""
+    """An error that the runtime itself raises about a function or its result, with Lambda's name for it."""
 
     def __init__(self, name, message, trace=None):
         super().__init__(message)
@@ -52,7 +52,7 @@ class LambdaContext:
 
 
 class LogHandler(logging.Handler):
-    """Writes what `logging` gets, from warnings up, as Lambda's own handler does."""
+    """Writes log records in the format of Lambda's own handler. By default, these are warnings and errors."""
 
     request_id = ""
 
@@ -85,7 +85,7 @@ def load_handler(name):
     return getattr(module, function_name)
 
 
-def name_and_trace(error):
+def describe_error(error):
     if isinstance(error, RuntimeFault):
         return error.name, error.trace or []
     frames = traceback.extract_tb(error.__traceback__)
@@ -93,27 +93,27 @@ def name_and_trace(error):
 
 
 def report(connection, path, error, request_id=""):
-    """Logs the error, and tells Lambda. Carriage returns keep the trace in one log event."""
-    name, trace = name_and_trace(error)
+    """Logs the error, and reports it to Lambda. Carriage returns keep the trace in one log event."""
+    name, trace = describe_error(error)
     head = f"[ERROR] {name}: {error}"
-    text = f"{head}\nTraceback (most recent call last):\n{''.join(trace)}" if trace else head
-    sys.stdout.write(text.replace("\n", "\r") + "\n")
+    entry = f"{head}\nTraceback (most recent call last):\n{''.join(trace)}" if trace else head
+    sys.stdout.write(entry.replace("\n", "\r") + "\n")
     described = {"errorMessage": str(error), "errorType": name, "requestId": request_id, "stackTrace": trace}
     call(connection, "POST", f"{path}/error", json.dumps(described))
 
 
-def as_number(value):
-    """Decimals are what AWS's SDK makes of DynamoDB's numbers."""
+def to_number(value):
+    """The AWS SDK returns DynamoDB's numbers as decimals."""
     if not isinstance(value, decimal.Decimal):
         raise TypeError(f"Object of type {type(value).__name__} is not JSON serializable")
     return int(value) if value == value.to_integral_value() else float(value)
 
 
-def marshalled(result):
+def marshal(result):
     if isinstance(result, bytes):
         return result
     try:
-        return json.dumps(result, default=as_number, ensure_ascii=False).encode("utf-8")
+        return json.dumps(result, default=to_number, ensure_ascii=False).encode("utf-8")
     except Exception as error:
         raise RuntimeFault("Runtime.MarshalError", f"Unable to marshal response: {error}") from error
 
@@ -125,11 +125,11 @@ def invoke_once(connection, handler):
     os.environ["_X_AMZN_TRACE_ID"] = headers["Lambda-Runtime-Trace-Id"] or ""
     path = f"/invocation/{context.aws_request_id}"
     try:
-        answer = marshalled(handler(json.loads(body), context))
+        result = marshal(handler(json.loads(body), context))
     except Exception as error:
         report(connection, path, error, context.aws_request_id)
     else:
-        call(connection, "POST", f"{path}/response", answer)
+        call(connection, "POST", f"{path}/response", result)
 
 
 def main():

@@ -1,6 +1,7 @@
-"""Run before a function's own code: leads its connections as local/lambda/function-definition.ts says.
+"""Runs before a function's code. Routes its connections as `Network` in function-definition.ts describes.
 
-Every client of Python's connects by `socket`, and encrypts by `ssl`; programs that the function starts do not.
+Every Python client connects through `socket` and encrypts with `ssl`. Programs that the function starts are not
+affected.
 """
 import errno
 import json
@@ -10,7 +11,7 @@ import socket
 import ssl
 import time
 
-# Linux gives a connection up when its sixth repetition was not answered either, 127 seconds after the first.
+# Linux abandons a connection attempt after six retransmissions, which takes 127 seconds.
 CONNECT_TIMEOUT_SECONDS = 127
 
 # https://docs.aws.amazon.com/general/latest/gr/rande.html
@@ -27,16 +28,22 @@ original_connect = socket.socket.connect
 
 def getaddrinfo(host, port, *args, **kwargs):
     if f"{host}:{port}" in routes:
-        # By its name: `connect` knows the way.
+        # Keep the host name, so that `connect` can look up its route.
         return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", (host, port))]
-    # With credentials of its user's, a function may call AWS itself.
+    # A function may call the real AWS if the user has supplied credentials.
     if isinstance(host, str) and AWS_HOST.search(host) and os.environ.get("AWS_ACCESS_KEY_ID") == "test":
         if "AWS_ENDPOINT_URL" in os.environ:
-            why = "and not the emulator: this client does not read AWS_ENDPOINT_URL, as boto3 does from 1.28 on; give it the endpoint"
+            message = (
+                f"The function called {host} instead of the emulator, because its client ignores AWS_ENDPOINT_URL. "
+                "Use boto3 1.28 or later, or pass the endpoint to the client."
+            )
         else:
-            why = "and nothing plays AWS here: name an emulator by --endpoint URL (AWS_ENDPOINT_URL), or give credentials to call AWS itself"
-        # No OSError: AWS's SDK would hide its text, and try again.
-        raise RuntimeError(f"{host} was called, {why}")
+            message = (
+                f"The function called {host}, but no emulator is configured. "
+                "Pass --endpoint URL or set AWS_ENDPOINT_URL, or provide credentials to call AWS."
+            )
+        # The AWS SDK would hide the message of an OSError, and retry.
+        raise RuntimeError(message)
     return original_getaddrinfo(host, port, *args, **kwargs)
 
 
@@ -63,7 +70,7 @@ def connect_ex(self, address):
         return error.errno or errno.EAGAIN
 
 
-def trusting(wrap):
+def trust_certificate(wrap):
     def wrapped(self, *args, **kwargs):
         if certificate is not None and kwargs.get("server_hostname") in hosts:
             self.load_verify_locations(cadata=certificate)
@@ -75,5 +82,5 @@ def trusting(wrap):
 socket.getaddrinfo = getaddrinfo
 socket.socket.connect = connect
 socket.socket.connect_ex = connect_ex
-ssl.SSLContext.wrap_socket = trusting(ssl.SSLContext.wrap_socket)
-ssl.SSLContext.wrap_bio = trusting(ssl.SSLContext.wrap_bio)
+ssl.SSLContext.wrap_socket = trust_certificate(ssl.SSLContext.wrap_socket)
+ssl.SSLContext.wrap_bio = trust_certificate(ssl.SSLContext.wrap_bio)

@@ -1,19 +1,18 @@
-/** Finds the Python that plays Lambda's on this machine, and says how it is started to run a function. */
+/** Finds a local Python interpreter, and builds the command that runs a function with it. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { FunctionDefinition } from '../../function-definition';
 import { Program } from '../../function-process';
-import { LambdaHostOptions } from '../../lambda-host-options';
-import { RuntimeClientName } from '../node/node-program';
+import { LambdaHostOptions, RuntimeClientName } from '../../lambda-host-options';
 
-/** An interpreter, and what runs functions in it. */
+/** An interpreter and the runtime client to use with it. */
 export interface Python {
-  /** Path of the executable itself, not of a script that chooses one. */
+  /** The path of the real executable, not of a shim that selects a version. */
   readonly executable: string;
   readonly client: RuntimeClientName;
 }
 
-/** A script in the place of the executable may first look for a version. */
+/** A shim may need time to select a version. */
 const PROBE_TIMEOUT_MS = 10_000;
 
 /** Prints the executable and whether it has Amazon's client. The bootstrap needs Python 3.8. */
@@ -22,12 +21,11 @@ import importlib.util, sys
 if sys.version_info >= (3, 8): print(sys.executable, importlib.util.find_spec("awslambdaric") is not None)`;
 
 /**
- * The interpreter for functions of this runtime: the one that is wished for, else the runtime's own version,
- * else any Python 3.
+ * Finds the interpreter for a runtime: the configured one, or else the runtime's version, or else any Python 3.
  *
- * @param where   names the function, for errors
- * @param runtime Lambda's name of it, such as `python3.13`
- * @throws when there is none, or Amazon's client is asked for and it has none
+ * @param where identifies the function in errors
+ * @param runtime Lambda's identifier, such as `python3.13`
+ * @throws if no interpreter is found, or if Amazon's client is requested but not installed
  */
 export function findPython(where: string, runtime: string, { python, runtimeClient }: LambdaHostOptions): Python {
   const names = python === undefined ? [runtime, 'python3', 'python'] : [python];
@@ -37,33 +35,33 @@ export function findPython(where: string, runtime: string, { python, runtimeClie
     if (executable === undefined) continue;
     if (runtimeClient === 'aws-lambda-ric' && hasClient === 'False') {
       throw new Error(
-        `runtimeClient: awslambdaric is not installed for ${executable}; ` +
-          `install it with ${executable} -m pip install awslambdaric, or leave the choice to the host`,
+        `runtimeClient is "aws-lambda-ric", but awslambdaric is not installed for ${executable}. ` +
+          `Run ${executable} -m pip install awslambdaric, or omit runtimeClient.`,
       );
     }
-    const isOurs = hasClient === 'False' || runtimeClient === 'bootstrap';
-    return { executable, client: isOurs ? 'bootstrap' : 'aws-lambda-ric' };
+    const usesBootstrap = hasClient === 'False' || runtimeClient === 'bootstrap';
+    return { executable, client: usesBootstrap ? 'bootstrap' : 'aws-lambda-ric' };
   }
   throw new Error(
-    `${where}: runtime ${JSON.stringify(runtime)} needs Python 3.8 or later ` +
-      `on this machine, got none by the name of ${names.join(', ')}; ` +
-      'install it (apt-get install python3, brew install python3), or name it by the option python',
+    `${where}: The runtime ${JSON.stringify(runtime)} requires Python 3.8 or later, but none was found. ` +
+      `Tried: ${names.join(', ')}. Install it (apt-get install python3, or brew install python3), ` +
+      'or pass its path with --python or the python option.',
   );
 }
 
-/** Runs a script that lies next to this file. A string literal of JSON is valid in Python, too. */
+/** Returns Python code that runs a script next to this file. A JSON string literal is also valid in Python. */
 function script(file: string): string {
   return `runpy.run_path(${JSON.stringify(join(__dirname, file))}, run_name="__main__")`;
 }
 
-export function pythonProgram({ handler }: FunctionDefinition, { executable, client }: Python): Program {
-  const amazons = 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
-  const run = client === 'bootstrap' ? script('bootstrap.py') : amazons;
+export function createPythonProgram({ handler }: FunctionDefinition, { executable, client }: Python): Program {
+  const amazonClient = 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
+  const run = client === 'bootstrap' ? script('bootstrap.py') : amazonClient;
   return {
     command: executable,
-    // As text, so that modules are looked for in the working directory, which is the folder of the code.
+    // With -c, Python looks for modules in the working directory, which is the code's folder.
     args: ['-uc', ['import runpy', script('network.py'), script('packages.py'), run].join('\n'), handler],
-    // Lambda's folder of the code is read-only; here it is an asset, which must stay as it is.
+    // In Lambda, the code's folder is read-only. Locally it is an asset, which must not change.
     environment: { PYTHONDONTWRITEBYTECODE: '1' },
   };
 }

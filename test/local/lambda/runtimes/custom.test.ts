@@ -1,10 +1,10 @@
-/** Functions that bring their own runtime: an executable that speaks the Runtime API. */
+/** Functions with a custom runtime, which is an executable that calls the Runtime API. */
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { FunctionDefinition } from '../../../../local/lambda/function-definition';
 import { aFunction, aHost } from '../fixture';
 
-/** In the place of a compiled program: what the kernel starts by the first line of the file. */
+/** A script with a shebang line, in place of a compiled program. */
 const BOOTSTRAP = `#!${process.execPath}
 const api = 'http://' + process.env.AWS_LAMBDA_RUNTIME_API + '/2018-06-01/runtime/invocation/';
 (async () => {
@@ -13,8 +13,8 @@ const api = 'http://' + process.env.AWS_LAMBDA_RUNTIME_API + '/2018-06-01/runtim
     const event = await next.json();
     if (event.exit !== undefined) process.exit(event.exit);
     const id = next.headers.get('lambda-runtime-aws-request-id');
-    const [kind, answer] = event.fail ? ['error', { errorType: 'Failed', errorMessage: event.fail }] : ['response', { handler: process.env._HANDLER, event }];
-    await fetch(api + id + '/' + kind, { method: 'POST', body: JSON.stringify(answer) });
+    const [kind, result] = event.fail ? ['error', { errorType: 'Failed', errorMessage: event.fail }] : ['response', { handler: process.env._HANDLER, event }];
+    await fetch(api + id + '/' + kind, { method: 'POST', body: JSON.stringify(result) });
   }
 })();`;
 
@@ -42,7 +42,7 @@ test('an executable named bootstrap runs one event after the other', async () =>
   expect(seen.map(({ coldStart }) => coldStart)).toEqual([true, false]);
 });
 
-test('its events name the address on this machine where CloudFormation waits for the answer', async () => {
+test('its events have a local ResponseURL', async () => {
   const network = { routes: {}, replacedUrls: { 'https://responses.example': 'http://127.0.0.1:1' } };
 
   expect(await run({ ...anExecutable(), network }, { ResponseURL: 'https://responses.example/1?x' })).toMatchObject({

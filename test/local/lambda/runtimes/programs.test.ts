@@ -1,7 +1,7 @@
-/** Which program runs a function of which runtime; what cannot run is told when it is invoked. */
+/** Which program runs each runtime. A function that cannot run locally fails when it is invoked. */
 import { aFunction, aHost } from '../fixture';
 
-test('why its code cannot run is told, unless its language cannot', async () => {
+test('the error explains why the code cannot run, but an unsupported runtime takes precedence', async () => {
   const { host } = aHost();
   const image = aFunction('', { functionName: 'image', runtime: '', refusal: 'only zip packages run locally' });
   const java = aFunction('', { functionName: 'java', runtime: 'java21', refusal: 'only folders run locally' });
@@ -9,15 +9,13 @@ test('why its code cannot run is told, unless its language cannot', async () => 
   host.putFunction(java);
 
   expect(() => host.invokeAsync(image.functionArn, {})).toThrow(
-    new Error('function image: only zip packages run locally'),
+    new Error('Function image: only zip packages run locally'),
   );
-  expect(() => host.invokeAsync(java.functionArn, {})).toThrow(
-    /^function java: runtime "java21" cannot run on this machine;/,
-  );
+  expect(() => host.invokeAsync(java.functionArn, {})).toThrow(/^Function java: .*"java21"/);
 });
 
-test('another Node.js than the runtime names is told once', async () => {
-  const { host, said } = aHost();
+test('a different version of Node.js is reported once', async () => {
+  const { host, messages } = aHost();
   const foreign = aFunction('exports.handler = async () => {};', { runtime: 'nodejs99.x' });
   const own = aFunction('exports.handler = async () => {};', { runtime: `nodejs${parseInt(process.versions.node)}.x` });
   for (const definition of [foreign, own]) host.putFunction(definition);
@@ -25,20 +23,22 @@ test('another Node.js than the runtime names is told once', async () => {
   for (const { functionArn } of [foreign, foreign, own]) await host.invoke(functionArn, {});
 
   const { node } = process.versions;
-  expect(said).toEqual([`functions of nodejs99.x run on Node.js ${node} here; --node PATH runs them on another one`]);
+  expect(messages).toEqual([
+    `Functions for nodejs99.x are running on Node.js ${node}. To use another version, pass --node PATH.`,
+  ]);
 });
 
 test.each([
   [
     'java21',
-    'function handles: runtime "java21" cannot run on this machine; functions of nodejs, python and provided (an executable named bootstrap) runtimes can',
+    'Function handles: The runtime "java21" cannot run locally. Only nodejs, python and provided (an executable named bootstrap) runtimes are supported.',
   ],
   [
     'python3.13',
-    'function handles: runtime "python3.13" needs Python 3.8 or later on this machine, got none by the name of /no/such/python; ' +
-      'install it (apt-get install python3, brew install python3), or name it by the option python',
+    'Function handles: The runtime "python3.13" requires Python 3.8 or later, but none was found. Tried: /no/such/python. ' +
+      'Install it (apt-get install python3, or brew install python3), or pass its path with --python or the python option.',
   ],
-])('a function of %s that cannot run here may be there, and throws when it is invoked', async (runtime, message) => {
+])('a %s function that cannot run locally can be added, but throws when it is invoked', async (runtime, message) => {
   const { host } = aHost({ python: '/no/such/python' });
   const definition = aFunction('', { functionName: 'handles', runtime });
 

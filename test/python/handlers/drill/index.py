@@ -1,4 +1,4 @@
-"""Fails, or takes long, in the way that the property Do names; deletes well."""
+"""Fails or runs long, depending on the property Do. A Delete always succeeds."""
 import os
 import sys
 import time

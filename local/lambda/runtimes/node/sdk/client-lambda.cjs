@@ -1,4 +1,4 @@
-/** Stands for AWS's own client where the project has none, as far as the functions of aws-cdk-lib use it. */
+/** Replaces the AWS SDK's client if the project lacks it. It covers only what aws-cdk-lib's functions use. */
 class Lambda {
   async invoke({ FunctionName, InvocationType = 'RequestResponse', Payload }) {
     const response = await fetch(
@@ -35,5 +35,5 @@ exports.LambdaClient = class LambdaClient extends Lambda {
   }
 };
 
-/** Every function of this machine is active. */
+/** Local functions are always active. */
 exports.waitUntilFunctionActiveV2 = async () => undefined;

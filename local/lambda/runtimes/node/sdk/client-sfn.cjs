@@ -1,4 +1,4 @@
-/** Stands for AWS's own client where the project has none, as far as the responder and the functions of aws-cdk-lib use it. */
+/** Replaces the AWS SDK's client if the project lacks it. It covers only what the responder and aws-cdk-lib use. */
 exports.SFN = class SFN {
   async startExecution(input) {
     const response = await fetch(process.env.AWS_ENDPOINT_URL_SFN, {

@@ -1,4 +1,4 @@
-/** Stands for AWS's own client where the project has none, as far as the S3 constructs use it. */
+/** Replaces the AWS SDK's client if the project lacks it. It covers only what the S3 constructs use. */
 const { request } = require('./request.cjs');
 
 exports.CloudFormation = class CloudFormation {

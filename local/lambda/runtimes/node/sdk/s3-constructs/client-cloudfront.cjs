@@ -1,4 +1,4 @@
-/** Stands for AWS's own client where the project has none, as far as `BucketFolder` uses it. */
+/** Replaces the AWS SDK's client if the project lacks it. It covers only what `BucketFolder` uses. */
 const { request } = require('./request.cjs');
 
 const escapeXml = (text) => text.replace(/[<&]/g, (character) => `&#${character.charCodeAt(0)};`);

@@ -1,43 +1,47 @@
 /**
- * The Lambda function around a handler: `serve` connects the runtime with the process, the clock and the
+ * `serve` wraps a handler in a Lambda handler function, and connects the runtime to the process, the clock and the
  * network.
  */
 import { invoke } from './invoke';
 import { endProcess } from './process/crash';
 import type { LambdaHandler } from './types';
 import { refuseOldNode } from '../shared/refuse-old-node';
-import { PastAnswers } from './protocol/past-answers';
+import { ResponseCache } from './protocol/past-answers';
 import { LastUpdates } from './update/last-updates';
 import type { HandlerDefinition } from './work/kind';
 import { put, type Put } from '../shared/protocol/put';
 
-/** What the runtime needs from outside, and what it keeps from one invocation to the next. */
+/** What the runtime needs from its environment, and the state that it keeps between invocations. */
 export interface RuntimeDependencies {
   readonly put: Put;
-  readonly pastAnswers: PastAnswers;
+  readonly responseCache: ResponseCache;
   readonly lastUpdates: LastUpdates;
-  /** Whether no other process can get the same request, and nobody may read the log, as in a unit test. */
+  /** Whether this is a unit test, where no other process can receive the same request and the log may go unread. */
   readonly isInTest: boolean;
-  /** Whether the handler runs on a laptop: in a unit test, or in the Lambda host of local/. */
+  /** Whether the handler runs locally, either in a unit test or in the Lambda host in local/. */
   readonly isLocal: boolean;
-  /** The methods and the contract for a resource type. */
+  /** Returns the methods and the contract for a resource type. */
   kindOf(resourceType: string): HandlerDefinition;
   now(): number;
   sleep(ms: number): Promise<void>;
   /** Writes one line to the log. */
   write(line: string): void;
-  /** Ends the process before the invocation returns. @param result what the invocation would have returned */
+  /**
+   * Ends the process before the invocation returns.
+   *
+   * @param result what the invocation would have returned
+   */
   endProcess(result: object, lambdaContext: unknown): Promise<void>;
 }
 
-export function serve(kindOf: RuntimeDependencies['kindOf']): LambdaHandler {
+export function serve(lookUp: (resourceType: string) => HandlerDefinition): LambdaHandler {
   refuseOldNode();
   const isInTest = process.env.AWS_LAMBDA_RUNTIME_API === undefined;
-  const service: RuntimeDependencies = {
+  const dependencies: RuntimeDependencies = {
     put,
-    kindOf,
+    kindOf: lookUp,
     endProcess,
-    pastAnswers: new PastAnswers(),
+    responseCache: new ResponseCache(),
     lastUpdates: new LastUpdates(),
     isInTest,
     isLocal: isInTest || process.env.CUSTOM_RESOURCE_KIT_PROJECT !== undefined,
@@ -45,5 +49,5 @@ export function serve(kindOf: RuntimeDependencies['kindOf']): LambdaHandler {
     sleep: async (ms) => new Promise((resolve) => void setTimeout(resolve, ms)),
     write: (line) => void process.stdout.write(`${line}\n`),
   };
-  return async (event, context) => invoke(event, context, service);
+  return async (event, context) => invoke(event, context, dependencies);
 }

@@ -1,24 +1,24 @@
-/** JSON of any value, even of one that `JSON.stringify` refuses. */
+/** Serializes any value as JSON, including values that `JSON.stringify` rejects. */
 
-type TextOf = (value: unknown, name: string) => unknown;
+type Replacer = (value: unknown, name: string) => unknown;
 
 /**
- * @param textOf what to write for a member
+ * @param replacer returns the value to write for a member
  * @throws if a member cannot be read
  */
-export function anyJson(value: unknown, textOf: TextOf = (same) => same): string {
-  /** The objects around the member that is being written. */
-  const around: unknown[] = [];
+export function stringifyAny(value: unknown, replacer: Replacer = (same) => same): string {
+  /** The objects that enclose the member being written. */
+  const ancestors: unknown[] = [];
   function write(this: unknown, name: string, converted: unknown): unknown {
-    while (around.length > 0 && around.at(-1) !== this) around.pop();
+    while (ancestors.length > 0 && ancestors.at(-1) !== this) ancestors.pop();
     const original: unknown = Reflect.get(Object(this), name);
-    // `toJSON` of some libraries' errors returns an object with the HTTP request and its credentials.
+    // For the errors of some libraries, `toJSON` returns the HTTP request, including its credentials.
     const member = original instanceof Error ? original : converted;
     if (typeof member === 'bigint') return String(member);
-    const written = textOf(member, name);
+    const written = replacer(member, name);
     if (typeof written !== 'object' || written === null) return written;
-    if (around.includes(written)) return '[circular]';
-    around.push(written);
+    if (ancestors.includes(written)) return '[circular]';
+    ancestors.push(written);
     return written;
   }
   return String(JSON.stringify(value, write));

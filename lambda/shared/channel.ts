@@ -1,10 +1,10 @@
 import type { Channel } from 'node:diagnostics_channel';
 
 /**
- * A diagnostics channel that lasts as long as the process.
+ * Returns a diagnostics channel that lasts as long as the process.
  *
- * Node.js collects a channel without subscribers as garbage. Node.js 20 forgets its name some time later,
- * even if a new channel has that name by then. The subscribers of the new channel would hear nothing.
+ * Node.js garbage-collects a channel that has no subscribers. Node.js 20 unregisters its name some time later, even if
+ * a new channel has taken that name by then. The new channel's subscribers would then receive nothing.
  */
 export function lastingChannel(name: string): Channel {
   const channel = process.getBuiltinModule('diagnostics_channel').channel(name);

@@ -1,5 +1,5 @@
-/** Writes the log: one JSON object in each line, `message` first, secrets hidden. */
-import { anyJson } from './any-json';
+/** Writes the log as one JSON object per line, with `message` first and secrets masked. */
+import { stringifyAny } from './any-json';
 import { formatError } from './reason';
 import type { Secrets } from './secrets';
 import { withSources } from './source-map';
@@ -7,17 +7,17 @@ import type { Logger } from './types';
 
 interface LogTarget {
   readonly secrets: Secrets;
-  /** Lambda's id of the invocation. It is in every line, to find those of one request. */
+  /** Lambda's ID for the invocation. Every line includes it, so that you can filter the log by request. */
   readonly requestId?: unknown;
   /** Writes one line. */
   write(line: string): void;
 }
 
 export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
-  const textOf = (value: unknown, name: string): unknown => {
+  const replacer = (value: unknown, name: string): unknown => {
     if (secrets.isSecretName(name) && value !== undefined) return '***';
-    const shown = value instanceof Error ? withCause(value) : value;
-    return typeof shown === 'string' ? secrets.hide(shown) : shown;
+    const shown = value instanceof Error ? formatStack(value) : value;
+    return typeof shown === 'string' ? secrets.mask(shown) : shown;
   };
   const at =
     (level: string) =>
@@ -25,16 +25,16 @@ export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
       const line = { message, level, requestId };
       const members = fields instanceof Error ? { error: fields } : fields;
       try {
-        write(anyJson({ ...line, ...members, ...line }, textOf));
+        write(stringifyAny({ ...line, ...members, ...line }, replacer));
       } catch {
-        // A member that cannot be read must not fail the request.
-        write(anyJson(line, textOf));
+        // An unreadable member must not fail the request.
+        write(stringifyAny(line, replacer));
       }
     };
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
 }
 
-function withCause({ stack = '', cause }: Error): string {
+function formatStack({ stack = '', cause }: Error): string {
   const shown = withSources(stack);
   return cause === undefined ? shown : `${shown}\ncaused by: ${formatError(cause)}`;
 }

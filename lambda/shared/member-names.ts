@@ -1,7 +1,6 @@
 /**
- * The names of a result's members: ours in the methods of a handler, CloudFormation's in relayed functions.
- *
- * Authors mix them up.
+ * The field names of a result. A handler's methods use this library's names, and relayed functions use
+ * CloudFormation's. The two are easy to mix up.
  */
 
 interface MemberNames {
@@ -11,7 +10,7 @@ interface MemberNames {
   readonly pending: string;
 }
 
-export const OF_METHODS: MemberNames = {
+export const METHOD_RESULT_FIELDS: MemberNames = {
   physicalResourceId: 'physicalResourceId',
   outputs: 'outputs',
   noEcho: 'noEcho',
@@ -26,16 +25,16 @@ export const OF_RELAYED_FUNCTIONS: MemberNames = {
 };
 
 /**
- * What the author should write instead of members that a result cannot have.
+ * Suggests what to return instead of fields that a result cannot have.
  *
- * @param names the names that a result can have
+ * @param names the fields that the result can have
  */
 export function fixForMembers(unknown: readonly string[], names: MemberNames): string {
-  if (names === OF_METHODS && unknown.includes('Status')) return 'throw an error to fail';
-  const others = names === OF_METHODS ? OF_RELAYED_FUNCTIONS : OF_METHODS;
+  if (names === METHOD_RESULT_FIELDS && unknown.includes('Status')) return 'To fail the request, throw an error.';
+  const others = names === METHOD_RESULT_FIELDS ? OF_RELAYED_FUNCTIONS : METHOD_RESULT_FIELDS;
   const meant = Object.entries(others)
     .filter(([, name]) => unknown.includes(name))
     .map(([member]) => Reflect.get(names, member));
-  if (meant.length > 0) return `did you mean ${meant.join(', ')}?`;
-  return `put what the stack reads into ${names.outputs}`;
+  if (meant.length > 0) return `Did you mean ${meant.join(', ')}?`;
+  return `Put the values that the stack reads into ${names.outputs}.`;
 }

@@ -1,6 +1,6 @@
 import { lastingChannel } from './channel';
 
-/** Node.js' channel for what the handler throws: the answer to CloudFormation holds its message alone. */
+/** The diagnostics channel for errors that the handler throws. The response contains only their messages. */
 export const ERRORS = 'cdk-custom-resource-kit:error';
 
 export interface PublishedError {
@@ -8,7 +8,7 @@ export interface PublishedError {
   readonly error: unknown;
 }
 
-/** For whoever called the handler in this process, as a unit test does. */
+/** Passes an error to the code that invoked the handler in this process, such as a unit test. */
 export function publishError(published: PublishedError): void {
   lastingChannel(ERRORS).publish(published);
 }

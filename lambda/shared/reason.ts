@@ -1,14 +1,14 @@
-/** Makes the reason that CloudFormation shows out of any value that was thrown. */
-import { anyJson } from './any-json';
+/** Builds the failure reason that CloudFormation displays from any thrown value. */
+import { stringifyAny } from './any-json';
 import { countJsonBytes, isRecord, isNonEmptyString } from './values';
 
 /** More causes would not help the reader. */
-const MOST_CAUSES = 20;
+const MAX_CAUSES = 20;
 
 /**
- * ANSI sequences, control characters except line feed and tab, and halves of characters.
+ * ANSI escape sequences, control characters other than line feed and tab, and unpaired surrogates.
  *
- * CloudFormation's list of events breaks on them.
+ * They break CloudFormation's list of stack events.
  */
 const UNREADABLE = new RegExp(
   [
@@ -22,42 +22,47 @@ const UNREADABLE = new RegExp(
   'gu',
 );
 
-/** Throws an error. If nobody catches it, the request fails with this message. */
+/** Throws an error. Unless it is caught, the request fails with this message. */
 export function failWith(message: string): never {
   throw new Error(message);
 }
 
-/** The message of a thrown value and of its causes. Never empty, never throws. */
-export function formatError(thrown: unknown): string {
-  const texts: string[] = [];
-  const told = new Set<unknown>();
-  const left: unknown[] = [thrown];
-  while (left.length > 0 && texts.length < MOST_CAUSES) {
-    const error = left.shift();
-    if (told.has(error)) continue;
-    told.add(error);
-    texts.push(ownMessageOf(error));
-    left.unshift(...causesOf(error));
-  }
-  return texts.join('; caused by: ');
+/** Joins messages with spaces. Adds a period to one that lacks it, as error messages often do, unless it is the last. */
+export function joinSentences(messages: readonly string[]): string {
+  return messages.reduce((joined, next) => `${joined}${/[.!?]$/.test(joined) ? '' : '.'} ${next}`);
 }
 
-function ownMessageOf(thrown: unknown): string {
+/** Returns the message of a thrown value, followed by those of its causes. Never returns an empty string or throws. */
+export function formatError(thrown: unknown): string {
+  const messages: string[] = [];
+  const seen = new Set<unknown>();
+  const queue: unknown[] = [thrown];
+  while (queue.length > 0 && messages.length < MAX_CAUSES) {
+    const error = queue.shift();
+    if (seen.has(error)) continue;
+    seen.add(error);
+    messages.push(describeThrown(error));
+    queue.unshift(...listCauses(error));
+  }
+  return messages.join('; caused by: ');
+}
+
+function describeThrown(thrown: unknown): string {
   try {
     if (hasContent(thrown)) return thrown;
     if (!isRecord(thrown)) return `${hasContent(String(thrown)) ? String(thrown) : '""'} was thrown`;
     const { message, code, name } = thrown;
     const kind = isNonEmptyString(name) && name.toLowerCase() !== 'error' ? ` (${name})` : '';
     if (hasContent(message)) return message + kind;
-    // Some errors of Node.js have a code and no message, such as ECONNREFUSED.
+    // Some Node.js errors, such as ECONNREFUSED, have a code but no message.
     if (hasContent(code)) return code + kind;
-    return (thrown instanceof Error ? 'no message' : anyJson(thrown)) + kind;
+    return (thrown instanceof Error ? 'no message' : stringifyAny(thrown)) + kind;
   } catch {
     return 'an unreadable value was thrown';
   }
 }
 
-function causesOf(thrown: unknown): readonly unknown[] {
+function listCauses(thrown: unknown): readonly unknown[] {
   try {
     if (!isRecord(thrown)) return [];
     return [thrown.errors, thrown.cause].flat().filter((cause) => cause !== undefined && cause !== null);
@@ -66,52 +71,52 @@ function causesOf(thrown: unknown): readonly unknown[] {
   }
 }
 
-/** Node.js did not find a file beside the code: in Lambda, or in the folder of an asset on a laptop. */
+/** Matches the error for a missing file next to the code, either in Lambda or in a local asset folder. */
 const MISSING_BESIDE_CODE = /\bENOENT\b.*'(?:[/]var[/]task|[^']*[/\\]asset[.]\w+)[/\\]/;
 
-/** A message with what helps, where it does not say that itself. */
-export function withFix(message: string): string {
+/** Appends the fix to a well-known error message that does not include one. */
+export function appendFix(message: string): string {
   if (!MISSING_BESIDE_CODE.test(message)) return message;
-  const fix = "import the file, and give its extension a `loader`, such as { '.sql': 'text' }";
-  return `${message}: \`fromEntry\` deploys code alone; ${fix}`;
+  const fix = "Import the file, and set a loader for its extension, such as { '.sql': 'text' }.";
+  return joinSentences([message, 'fromEntry deploys only the bundled code.', fix]);
 }
 
-/** Whether a value is a text with something to read. */
+/** Whether a value is a string with visible content. */
 function hasContent(value: unknown): value is string {
-  return isNonEmptyString(value) && readable(value).trim() !== '';
+  return isNonEmptyString(value) && stripUnreadable(value).trim() !== '';
 }
 
-export function readable(text: string): string {
-  return text.replace(UNREADABLE, '');
+export function stripUnreadable(message: string): string {
+  return message.replace(UNREADABLE, '');
 }
 
 /**
- * The text in at most so many bytes of JSON.
+ * Truncates a message so that it takes at most `maxBytes` as JSON.
  *
- * The middle is left out, because most tools write first what failed, and last why.
+ * The middle is removed, because most tools report what failed first, and the cause last.
  */
-export function shortened(text: string, mostBytes: number): string {
-  if (countJsonBytes(text) <= mostBytes) return text;
+export function truncateMiddle(message: string, maxBytes: number): string {
+  if (countJsonBytes(message) <= maxBytes) return message;
   const mark = ' … ';
-  const room = mostBytes - countJsonBytes(mark);
-  const characters = [...text];
-  const beginning = fitting(characters, (room * 2) / 3);
-  const end = fitting(characters.reverse(), room / 3).reverse();
+  const room = maxBytes - countJsonBytes(mark);
+  const characters = [...message];
+  const beginning = takeLeading(characters, (room * 2) / 3);
+  const end = takeLeading(characters.reverse(), room / 3).reverse();
   return beginning.join('') + mark + end.join('');
 }
 
-/** The first characters that take at most so many bytes of JSON. */
-function fitting(characters: readonly string[], mostBytes: number): string[] {
+/** Returns the leading characters that take at most `maxBytes` as JSON. */
+function takeLeading(characters: readonly string[], maxBytes: number): string[] {
   const quotes = 2;
   let bytes = 0;
   const end = characters.findIndex((character) => {
     bytes += countJsonBytes(character) - quotes;
-    return bytes > mostBytes;
+    return bytes > maxBytes;
   });
   return characters.slice(0, end === -1 ? undefined : end);
 }
 
-/** In seconds below two minutes, else in minutes. */
-export function duration(ms: number): string {
+/** Formats a duration in seconds if it is below two minutes, and otherwise in minutes. */
+export function formatDuration(ms: number): string {
   return ms < 120_000 ? `${(ms / 1000).toFixed(1)} s` : `${(ms / 60_000).toFixed(1)} min`;
 }

@@ -1,21 +1,21 @@
-/** Questions about values of unknown type. */
+/** Type guards and helpers for values of unknown type. */
 export { isPlain, typeName } from '../../src/contract/values';
 
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The members of an object; none if the value is no object. */
+/** Returns the value if it is an object, and otherwise an empty object. */
 export function toRecord(value: unknown): Readonly<Record<string, unknown>> {
   return isRecord(value) ? value : {};
 }
 
-/** Whether a value is a string that is not empty. */
+/** Whether a value is a non-empty string. */
 export function isNonEmptyString(value: unknown): value is string {
   return typeof value === 'string' && value !== '';
 }
 
-/** Bytes of a value as JSON. */
+/** Counts the bytes that a value takes as JSON. */
 export function countJsonBytes(value: unknown): number {
   return Buffer.byteLength(JSON.stringify(value) ?? '');
 }

@@ -1,31 +1,31 @@
 /**
- * Default physical ids: `<logical id>-<16 hexadecimal digits>`. They are the same for all requests about one
- * thing, so that a rollback can compute the old thing's id again.
+ * Default physical IDs, in the form `<logical id>-<16 hexadecimal digits>`. The ID is the same in every request for a
+ * thing, so a rollback can recompute the old thing's ID.
  *
- * The format is frozen, like that of src/wire.ts.
+ * The format is frozen, like everything in this folder.
  */
 import { canonicalJson, sha256 } from './hash';
 
-interface Place {
+interface ResourceAddress {
   readonly stackId: string;
   readonly logicalId: string;
 }
 
-/** @param identity the values that tell the thing from others of the same resource */
-export function defaultIdOf({ stackId, logicalId }: Place, identity: unknown): string {
+/** @param identity the values that distinguish the thing from other things of the same resource */
+export function defaultIdOf({ stackId, logicalId }: ResourceAddress, identity: unknown): string {
   const digits = sha256([stackId, logicalId, canonicalJson(identity)].join('|')).slice(0, 16);
   return `${logicalId}-${digits}`;
 }
 
-/** Logical ids hold letters and digits only. */
+/** Logical IDs contain only letters and digits. */
 export function isDefaultId(physicalId: string): boolean {
   return /^[A-Za-z0-9]+-[0-9a-f]{16}$/.test(physicalId);
 }
 
-/** Hexadecimal digits that stand for properties in other ids. */
+/** The number of hexadecimal digits that represent properties in a physical ID's suffix. */
 export const FINGERPRINT_LENGTH = 8;
 
-/** The first half of the digits, which stands for the properties in other ids. */
-export function fingerprintIn(defaultId: string): string {
+/** Returns the first half of a default ID's digits, which represents the `replaceOn` values in other IDs. */
+export function extractFingerprint(defaultId: string): string {
   return defaultId.slice(-16, -16 + FINGERPRINT_LENGTH);
 }

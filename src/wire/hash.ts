@@ -1,11 +1,11 @@
-/** Equal texts for equal values. */
+/** Hashing and serialization that produce equal strings for equal values. */
 
-/** Hexadecimal. Loads Node's module here, because a function that only starts up needs no cryptography. */
-export function sha256(text: string): string {
-  return process.getBuiltinModule('crypto').createHash('sha256').update(text).digest('hex');
+/** Returns the digest in hexadecimal. The module is loaded lazily, to keep it out of a function's cold start. */
+export function sha256(input: string): string {
+  return process.getBuiltinModule('crypto').createHash('sha256').update(input).digest('hex');
 }
 
-/** JSON in which the keys of every object are sorted. */
+/** Serializes a value as JSON, with the keys of every object sorted. */
 export function canonicalJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';

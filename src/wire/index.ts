@@ -1,32 +1,32 @@
 /**
  * Names and values that the constructs (src/) share with the runtime and the responder (lambda/).
  *
- * They are frozen, because a rollback runs an older bundle on newer resources: you may add to them, but never
- * change what exists. This file imports nothing.
+ * They are frozen, because a rollback runs an older bundle against newer resources. You may add to them, but never
+ * change an existing value. This file imports nothing.
  */
 
-/** Version of this wire format. The log shows it with each answer. */
+/** The version of this wire format. It is logged with each response. */
 export const WIRE_VERSION = 1;
 
 /**
- * Environment variable of a function. With `DELIVERY_RETURN`, the function returns its answers, and the
+ * An environment variable of the provider. If it is `DELIVERY_RETURN`, the function returns its responses, and the
  * responder delivers them.
  */
 export const DELIVERY_VARIABLE = 'CUSTOM_RESOURCE_KIT_DELIVERY';
 
-/** For functions in a VPC, because a VPC may have no route to S3. */
+/** Used for functions in a VPC, which may have no route to S3. */
 export const DELIVERY_RETURN = 'return';
 
 /**
- * Environment variable of a function. With `SENDERS_FOREIGN`, the function answers only at URLs that match
+ * An environment variable of the provider. If it is `SENDERS_FOREIGN`, the function responds only to URLs that match
  * `CLOUDFORMATION_URL`.
  */
 export const SENDERS_VARIABLE = 'CUSTOM_RESOURCE_KIT_SENDERS';
 
-/** For functions that get requests of other accounts. */
+/** Used for functions that receive requests from other accounts. */
 export const SENDERS_FOREIGN = 'foreign';
 
-/** Domains of AWS, in all partitions. */
+/** The AWS domains of all partitions. */
 const DOMAINS = [
   'amazonaws.com',
   'amazonaws.com.cn',
@@ -38,7 +38,7 @@ const DOMAINS = [
 ];
 
 /**
- * Where CloudFormation waits for answers: a bucket at S3, with the name of the region without hyphens.
+ * Matches CloudFormation's response URLs. They point to an S3 bucket whose name ends in the Region, without hyphens.
  *
  *     https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com/…
  */
@@ -49,75 +49,65 @@ export const CLOUDFORMATION_URL = new RegExp(
 );
 
 /**
- * Physical id after a failed Create that made nothing. The runtime acknowledges its Delete without calling
- * the handler.
+ * The placeholder ID of a failed Create that created nothing. The runtime acknowledges its Delete without calling the
+ * handler.
  */
 export const NOTHING_MADE = 'cdk-custom-resource-kit::nothing-made';
 
-/**
- * Physical id after a failed Create that may have made something. Its Delete goes to the handler's
- * `deleteUnknown`.
- */
+/** The placeholder ID of a failed Create that may have created a thing. Its Delete goes to `deleteUnknown`. */
 export const UNKNOWN = 'cdk-custom-resource-kit::unknown';
 
-/** Beginning of such ids in aws-cdk-lib's providers. A stack may have one when it moves to this package. */
+/**
+ * The prefix of the placeholder IDs of aws-cdk-lib's providers. A stack may hold one when it migrates to this library.
+ */
 const CDK_MARKER = 'AWSCDK::CustomResourceProviderFramework::';
 
 /**
- * Type of the error that the runtime reports before it ends its process. If the error has a member `answer`,
- * the responder delivers it.
+ * The type of the error that the runtime reports before it ends its process. If the error has an `answer` field, the
+ * responder delivers that response.
  */
 export const ENDED_ERROR = 'CustomResourceKit.Ended';
 
-/** The names of this type in all versions. Bundles of 6b3743b use the second one. */
+/** The names of this error type in all versions. Bundles of 6b3743b use the second one. */
 export const ENDED_ERRORS: readonly string[] = [ENDED_ERROR, 'CustomResourceKit.Answer'];
 
-/** CloudFormation's limit for the whole response body, in bytes as encoded. */
+/** CloudFormation's limit for the whole response body, in encoded bytes. */
 export const MAX_RESPONSE_BYTES = 4096;
 
-/** CloudFormation's limit for a physical id ("1 KB"), in bytes as encoded. */
+/** CloudFormation's limit for a physical ID ("1 KB"), in encoded bytes. */
 export const MAX_PHYSICAL_ID_BYTES = 1024;
 
 /** CloudFormation's longest `ServiceTimeout`, in seconds, and its default. */
 export const MAX_SERVICE_TIMEOUT_SECONDS = 3600;
 
-/**
- * The default `ServiceTimeout` of this package, in seconds: 900 of waiting + 900 of running + 60 for the
- * answer.
- */
+/** This library's default `ServiceTimeout`, in seconds: 900 in Lambda's queue, 900 to run, and 60 for the response. */
 export const DEFAULT_SERVICE_TIMEOUT_SECONDS = 1860;
 
 /**
- * Properties that are not the author's: two of CloudFormation, the types of the author's properties
- * (property-types.ts), and the names of the outputs. Because of the names, a new output changes the resource,
- * and CloudFormation sends an Update.
+ * The properties that the user does not declare: two of CloudFormation's, the property types (property-types.ts), and
+ * the output names. Because the output names are a property, adding an output causes CloudFormation to send an Update.
  */
 export const RESERVED_PROPERTIES = ['ServiceToken', 'ServiceTimeout', 'PropertyTypes', 'OutputNames'] as const;
 
-/** The name of an output, or of each part of it between dots. */
+/** Matches the name of an output, or each part of a dotted name. */
 export const OUTPUT_NAME = /^[A-Za-z0-9_-]+$/;
 
-/** `Custom::Name` or CloudFormation's generic type: at most 60 characters. */
+/** Matches `Custom::Name`, in at most 60 characters, or CloudFormation's generic type. */
 export const RESOURCE_TYPE = /^(?:AWS::CloudFormation::CustomResource|Custom::[A-Za-z0-9_@-]{1,52})$/;
 
-/**
- * Separates the parts of a physical id that holds what a rollback needs: see lambda/runtime/things/thing.ts.
- */
+/** Separates the parts of a physical ID that holds the data for a rollback. See lambda/runtime/things/thing.ts. */
 export const ID_SEPARATOR = '~~';
 
-/**
- * Such an id: the handler's own id, a fingerprint, and after a replacement a digest and the id of the old
- * thing.
- */
+/** Matches such an ID: the handler's ID, a fingerprint and, after a replacement, a digest and the old thing's ID. */
 export const ID_WITH_HISTORY = /^(.*?)~~([0-9a-f]{8})(?:~~([0-9a-f]{8})~~(.+))?$/s;
 
-/** The handler's own id in a physical id. */
+/** Returns the handler's part of a physical ID. */
 export const stripIdSuffix = (physicalId: string): string => ID_WITH_HISTORY.exec(physicalId)?.[1] ?? physicalId;
 
-/** What a failed Create leaves in the place of an id. */
+/** The ID that a failed Create responds with when it has no thing's ID. */
 export type PlaceholderId = typeof NOTHING_MADE | typeof UNKNOWN;
 
-/** What a failed Create has left, by its id; undefined for the id of a thing. */
+/** Classifies the placeholder ID of a failed Create. Returns undefined for the ID of a thing. */
 export const parsePlaceholderId = (
   physicalId: string,
   stackId: string,
@@ -129,8 +119,8 @@ export const parsePlaceholderId = (
 };
 
 /**
- * Whether CloudFormation invented the id, because it got no answer to a Create: `<stack name>-<logical id>-`
- * and about 12 letters or digits.
+ * Whether CloudFormation generated the ID because it received no response to a Create. Such an ID is `<stack
+ * name>-<logical id>-` followed by about 12 letters or digits.
  */
 const isGeneratedByCloudFormation = (physicalId: string, stackId: string, logicalId: string): boolean => {
   const stackName = stackId.split('/')[1] ?? '';
@@ -138,18 +128,15 @@ const isGeneratedByCloudFormation = (physicalId: string, stackId: string, logica
   return physicalId.startsWith(prefix) && /^[A-Za-z0-9]{11,14}$/.test(physicalId.slice(prefix.length));
 };
 
-/** Begins the names of aliases of relayed functions. By it, the responder knows such a function. */
+/** The prefix of the alias name of a relayed function. The responder recognizes relayed functions by it. */
 export const RELAY_ALIAS_PREFIX = 'custom-resource-kit-relay-';
 
-/**
- * `Status` of a response for the responder, which then has the function polled. CloudFormation does not get
- * it.
- */
+/** The `Status` of a response that asks the responder to poll the function. It is never sent to CloudFormation. */
 export const PENDING = 'PENDING';
 
 /**
- * Environment variable of the responder: ARN of the state machine that polls. The state machine exists if a
- * provider of the stack has a `totalTimeout`.
+ * An environment variable of the responder, with the ARN of the state machine that polls. The state machine exists if a
+ * provider in the stack has a `totalTimeout`.
  */
 export const STATE_MACHINE_VARIABLE = 'CUSTOM_RESOURCE_KIT_STATE_MACHINE';
 

@@ -1,116 +1,118 @@
 /**
- * The types of a custom resource's properties. The template holds them in one more property, `PropertyTypes`,
- * because CloudFormation sends all numbers and booleans as text.
+ * The types of a custom resource's properties. The template stores them in an extra property, `PropertyTypes`, because
+ * CloudFormation sends all numbers and booleans as strings.
  *
- * `PropertyTypes` is JSON with an example of the same type in the place of each number, boolean and null.
- * Texts are left out. In lists, `""` keeps their place.
+ * `PropertyTypes` is JSON in which each number, boolean and null is represented by an example of its type. Strings are
+ * omitted, except in lists, where `""` keeps their position.
  *
  *     properties     { name: 'db', port: 5432, tls: true, rules: [{ name: 'any' }, { port: 80 }] }
  *     PropertyTypes  {"port":0,"rules":["",{"port":0}],"tls":false}
  *
- * The format is frozen, because a rollback runs an older bundle on newer resources: the types that exist must
- * not change. You may add a type. Mark it with a word such as `"date"`, because older bundles then leave its
- * values as text. This file imports nothing.
+ * The format is frozen, because a rollback runs an older bundle against newer resources. Existing types must not
+ * change, but you may add one. Represent it with a word such as `"date"`, so that older bundles leave its values as
+ * strings. This file imports nothing.
  *
- * To add a type of property, change this file, and
+ * To add a property type, change this file and the following ones:
  *
- * - src/private/properties/transportable.ts: which values are allowed, also in `ObjectSource.json`
- * - src/private/properties/template.ts: how the template holds the values, and the types of tokens
- * - src/private/properties/size.ts: `bytesSent`, which counts numbers and booleans as text
+ * - src/private/properties/transportable.ts: the allowed values, which also apply to `ObjectSource.json`
+ * - src/private/properties/template.ts: how the template stores the values, and the types of tokens
+ * - src/private/properties/size.ts: the size of a request, which counts numbers and booleans as strings
  * - src/s3/private/content.ts: how `ObjectSource.json` writes the values
- * - src/contract/validate.ts: `withScalar`, if a contract is to read such a value out of a text
- * - src/typed/types.ts: `OrToken`, for constructs of contracts
- * - lambda/runtime/things/identity.ts: `withTexts`, for the ids of things
- * - local/in-process/raw-events.ts: the values that `LocalResource` takes
- * - local/cloudformation/template/value.ts: the values that a template may hold on a laptop
+ * - src/contract/validate.ts: the conversion of scalars, if a contract should parse such a value from a string
+ * - src/typed/types.ts: `OrToken`, for the constructs that are generated from contracts
+ * - lambda/runtime/things/identity.ts: `stringifyScalars`, for physical IDs
+ * - local/in-process/raw-events.ts: the values that `LocalResource` accepts
+ * - local/cloudformation/template/value.ts: the values that a locally deployed template may contain
  */
 
-/** Stands for a text, and for any other value that stays as CloudFormation sends it. */
+/** Represents a string, and any other value that is left as CloudFormation sends it. */
 export const TEXT = '""';
 
-/** Stands for an element that CloudFormation leaves out of its list, so that the next ones move up. */
-const LEFT_OUT_ELEMENT = 'left out';
-export const LEFT_OUT = JSON.stringify(LEFT_OUT_ELEMENT);
+/** Represents a list element that CloudFormation omits, which shifts the following elements forward. */
+const OMITTED_ELEMENT = 'left out';
+export const LEFT_OUT = JSON.stringify(OMITTED_ELEMENT);
 
-/** Tells the type of a token; undefined for other values. */
+/** Returns the type of a token, and undefined for any other value. */
 export type TypeOfToken = (value: unknown) => string | undefined;
 
-/** The value of `PropertyTypes`; undefined if all properties are texts. */
-export function typesOf(properties: object, typeOfToken?: TypeOfToken): string | undefined {
-  const types = typeOf(properties, typeOfToken);
+/** Returns the value for `PropertyTypes`, or undefined if all properties are strings. */
+export function typesOf(properties: object, getTokenType?: TypeOfToken): string | undefined {
+  const types = typeOf(properties, getTokenType);
   return types === TEXT ? undefined : types;
 }
 
-/** The type of one value, as JSON. */
-export function typeOf(value: unknown, typeOfToken: TypeOfToken = () => undefined): string {
-  const late = typeOfToken(value);
-  if (late !== undefined) return late;
+/** Returns the type of one value, as JSON. */
+export function typeOf(value: unknown, getTokenType: TypeOfToken = () => undefined): string {
+  const tokenType = getTokenType(value);
+  if (tokenType !== undefined) return tokenType;
   if (value === undefined) return LEFT_OUT;
   if (value === null) return 'null';
   if (typeof value === 'number') return '0';
   if (typeof value === 'boolean') return 'false';
   if (typeof value !== 'object') return TEXT;
-  return Array.isArray(value) ? typeOfList(value, typeOfToken) : typeOfObject(value, typeOfToken);
+  return Array.isArray(value) ? encodeListType(value, getTokenType) : encodeObjectType(value, getTokenType);
 }
 
-function typeOfList(elements: readonly unknown[], typeOfToken: TypeOfToken): string {
-  const types = elements.map((element) => typeOf(element, typeOfToken));
+function encodeListType(elements: readonly unknown[], getTokenType: TypeOfToken): string {
+  const types = elements.map((element) => typeOf(element, getTokenType));
   return types.every((type) => type === TEXT) ? TEXT : `[${types.join(',')}]`;
 }
 
-/** The names are sorted, because maps of some languages have another order in each run. */
-function typeOfObject(value: object, typeOfToken: TypeOfToken): string {
+/** The names are sorted, because maps in some languages have a different order in each run. */
+function encodeObjectType(value: object, getTokenType: TypeOfToken): string {
   const members = Object.entries(value)
-    .map(([name, member]) => ({ name: JSON.stringify(name), type: typeOf(member, typeOfToken) }))
+    .map(([name, member]) => ({ name: JSON.stringify(name), type: typeOf(member, getTokenType) }))
     .filter(({ type }) => type !== TEXT && type !== LEFT_OUT)
     .map(({ name, type }) => `${name}:${type}`);
   return members.length === 0 ? TEXT : `{${members.sort().join(',')}}`;
 }
 
-/** The properties of a request, with the types that they have in the stack. */
+/** Returns the properties of a request, with the types that they have in the stack. */
 export function restoredProperties(sent: unknown): Readonly<Record<string, unknown>> {
-  return recordOf(restored(authorsProperties(sent), typesIn(recordOf(sent).PropertyTypes)));
+  return toRecord(restoreValue(stripReservedProperties(sent), parseTypes(toRecord(sent).PropertyTypes)));
 }
 
-/** The author's properties in a request. */
-export function authorsProperties(sent: unknown): Readonly<Record<string, unknown>> {
-  const { ServiceToken, ServiceTimeout, PropertyTypes, OutputNames, ...properties } = recordOf(sent);
+/** Returns the properties of a request, without the reserved ones. */
+export function stripReservedProperties(sent: unknown): Readonly<Record<string, unknown>> {
+  const { ServiceToken, ServiceTimeout, PropertyTypes, OutputNames, ...properties } = toRecord(sent);
   return properties;
 }
 
-/** `PropertyTypes` is missing if the resource is not a construct of this package. That is no error. */
-function typesIn(text: unknown): unknown {
+/** `PropertyTypes` is missing if the resource is not a construct of this library, which is not an error. */
+function parseTypes(json: unknown): unknown {
   try {
-    return JSON.parse(String(text));
+    return JSON.parse(String(json));
   } catch {
     return undefined;
   }
 }
 
-function restored(sent: unknown, type: unknown): unknown {
+function restoreValue(sent: unknown, type: unknown): unknown {
   if (type === null) return null;
   if (typeof sent === 'string') {
     const scalar = scalarIn(sent);
     return scalar !== undefined && typeof scalar === typeof type ? scalar : sent;
   }
   if (Array.isArray(sent)) {
-    const types = Array.isArray(type) ? type.filter((element) => element !== LEFT_OUT_ELEMENT) : [];
-    return sent.map((element, index) => restored(element, types[index]));
+    const types = Array.isArray(type) ? type.filter((element) => element !== OMITTED_ELEMENT) : [];
+    return sent.map((element, index) => restoreValue(element, types[index]));
   }
   if (typeof sent !== 'object' || sent === null) return sent;
-  const types = new Map(Object.entries(recordOf(type)));
-  return Object.fromEntries(Object.entries(sent).map(([name, member]) => [name, restored(member, types.get(name))]));
+  const types = new Map(Object.entries(toRecord(type)));
+  return Object.fromEntries(
+    Object.entries(sent).map(([name, member]) => [name, restoreValue(member, types.get(name))]),
+  );
 }
 
-/** Numbers as people, programs and CloudFormation write them: `5`, `-0.25`, `1.0E10`. */
+/** Matches numbers as people, programs and CloudFormation write them: `5`, `-0.25`, `1.0E10`. */
 const NUMBER = /^[+-]?\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i;
 
-/** The number or boolean that a text reads as; undefined if it reads as neither. */
-export function scalarIn(text: string): number | boolean | undefined {
-  if (text === 'true' || text === 'false') return text === 'true';
-  return NUMBER.test(text) ? Number(text) : undefined;
+/** Parses a string as a number or a boolean. Returns undefined if it is neither. */
+export function scalarIn(value: string): number | boolean | undefined {
+  if (value === 'true' || value === 'false') return value === 'true';
+  return NUMBER.test(value) ? Number(value) : undefined;
 }
 
-function recordOf(value: unknown): Readonly<Record<string, unknown>> {
+function toRecord(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
 }

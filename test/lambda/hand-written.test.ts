@@ -1,4 +1,4 @@
-/** Requests that tests write by hand, and functions that read them, in the style of each released version. */
+/** Hand-written requests, and functions that read them, in the style of each released version. */
 import { compile } from '../support/compiler';
 
 const PRELUDE = `
@@ -27,7 +27,7 @@ const PROGRAMS = {
 
   'a request of 8cd59d2 can be passed to a method': `
     const own = { ...common, owner: 's/L', issues: [] };
-    const create: CreateRequest = { ...own, checkpoint: async (making) => making };
+    const create: CreateRequest = { ...own, checkpoint: async (creating) => creating };
     const physical: PhysicalResourceRequest = { ...own, physicalResourceId: 'a' };
     const poll: PollRequest = { ...physical, pending: 1 };
     plain.create(create);
@@ -43,7 +43,7 @@ const PROGRAMS = {
       const { sentAt, issues, rawProperties, rawOldProperties, checkpoint } = { ...request };
       const times: [Date, number, boolean] = [sentAt, request.sentAt.getTime(), part.owns(part.owner)];
       request.setPhysicalResourceId(String(rawProperties.name ?? rawOldProperties.name));
-      const { id } = await checkpoint(Promise.resolve({ id: 'a' }), (made) => made.id);
+      const { id } = await checkpoint(Promise.resolve({ id: 'a' }), (created) => created.id);
       return [id, part.owner, ...issues.map((issue) => issue.path)];
     }`,
 
@@ -86,7 +86,7 @@ const PROGRAMS = {
 };
 
 const programs = Object.entries(PROGRAMS);
-const compiled = compile(Object.fromEntries(programs.map(([, text], index) => [index, PRELUDE + text])));
+const compiled = compile(Object.fromEntries(programs.map(([, source], index) => [index, PRELUDE + source])));
 
 test.each(programs.map(([rule], index) => ({ rule, index })))('$rule', ({ index }) => {
   expect(compiled[index]?.errors).toEqual([]);

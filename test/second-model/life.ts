@@ -1,14 +1,15 @@
-/** A life: how it is made, played and shortened. */
+/** Generates, plays and shrinks the lifecycle of a stack. */
 import { createHash } from 'node:crypto';
 import { Stack, Stuck, Wrong, type Deployment, type Readings } from './stack';
 import { STRANGER, World, type Fault, type Thing, type Version } from './world';
+import { SEED } from '../support/fuzz';
 
-export interface Life extends Readings {
+export interface Lifecycle extends Readings {
   readonly deployments: readonly Deployment[];
 }
 
-/** @returns what went wrong, first, and what happened until then */
-export async function play({ deployments, ...readings }: Life): Promise<readonly string[] | undefined> {
+/** @returns undefined if all is well. Otherwise what went wrong, followed by the events that led to it */
+export async function play({ deployments, ...readings }: Lifecycle): Promise<readonly string[] | undefined> {
   const world = new World();
   for (const id of ['c', '/site/c']) {
     const stranger: Thing = { id, born: 0, mark: STRANGER, name: 'c' };
@@ -34,37 +35,37 @@ export async function play({ deployments, ...readings }: Life): Promise<readonly
 function check({ resources }: Stack, { things, kept, mayBeOrphaned }: World): void {
   const expected = [...[...resources.values()].flatMap(({ thing }) => thing ?? []), ...kept.values()];
   for (const thing of expected) {
-    if (things.get(thing.id) !== thing) throw new Wrong(`lost or changed: ${JSON.stringify(thing)}`);
+    if (things.get(thing.id) !== thing) throw new Wrong(`A thing was lost or changed: ${JSON.stringify(thing)}`);
   }
   for (const thing of things.values()) {
     const owner = /\/(\w+)(?: |$)/.exec(thing.mark)?.[1] ?? '';
     const resource = resources.get(owner);
-    // What a failed Create has made is deleted upon the next operation, if there is no rollback.
+    // Without a rollback, the thing of a failed Create is deleted by the next operation.
     if (resource?.hasFailed || expected.includes(thing)) continue;
-    if (!mayBeOrphaned.has(thing.born)) throw new Wrong(`orphaned: ${JSON.stringify(thing)}`);
+    if (!mayBeOrphaned.has(thing.born)) throw new Wrong(`A thing is orphaned: ${JSON.stringify(thing)}`);
     const { name, region } = resource?.thing ?? {};
     if (owner.startsWith('User') && name === thing.name && region === thing.region) {
-      throw new Wrong(`not taken over: ${JSON.stringify(thing)}`);
+      throw new Wrong(`A thing was not adopted: ${JSON.stringify(thing)}`);
     }
   }
 }
 
-/** Leaves out of a failing life whatever it fails without. */
-export async function shortened(life: Life): Promise<Life> {
-  for (const shorter of shorterOnes(life)) if (await play(shorter)) return shortened(shorter);
-  return life;
+/** Removes everything from a failing lifecycle that it does not need in order to fail. */
+export async function shrink(lifecycle: Lifecycle): Promise<Lifecycle> {
+  for (const shorter of listShorter(lifecycle)) if (await play(shorter)) return shrink(shorter);
+  return lifecycle;
 }
 
-/** The life without its first member, without its second one, and so on. */
-function* shorterOnes(life: Life): Generator<Life> {
+/** Yields the lifecycle without its first member, then without its second one, and so on. */
+function* listShorter(lifecycle: Lifecycle): Generator<Lifecycle> {
   for (let left = 1; ; left += 1) {
     let count = -1;
-    const text = JSON.stringify(life, (_key, value: unknown) => {
+    const json = JSON.stringify(lifecycle, (_key, value: unknown) => {
       count += 1;
       return count === left ? undefined : value;
     });
     if (count < left) return;
-    const shorter: Partial<Life> = JSON.parse(text, (_key, value: unknown) =>
+    const shorter: Partial<Lifecycle> = JSON.parse(json, (_key, value: unknown) =>
       Array.isArray(value) ? value.filter((item) => item !== null) : value,
     );
     if (shorter.deployments) yield { ...shorter, deployments: shorter.deployments };
@@ -74,7 +75,7 @@ function* shorterOnes(life: Life): Generator<Life> {
 const RESOURCES = ['User', 'User2', 'Record', 'Client', 'Database', 'Database2', 'Cluster', 'BucketObject'];
 
 const FAULTS: readonly Fault[] = [
-  'refused',
+  'rejected',
   'stops half-way',
   'crashes',
   'hangs',
@@ -83,20 +84,20 @@ const FAULTS: readonly Fault[] = [
   'twice at once',
 ];
 
-/** A random life, the same for the same seed. Values are few, so that they come back. */
-export function aLife(seed: number): Life {
+/** A random lifecycle, which is the same for the same seed and index. There are few values, so that they recur. */
+export function aLifecycle(index: number): Lifecycle {
   let draws = 0;
-  // A hash, because a linear generator gives neighbouring seeds similar lives.
+  // A hash is used because a linear generator produces similar lifecycles for neighboring seeds.
   const random = () => {
     draws += 1;
-    return createHash('sha256').update(`${seed} ${draws}`).digest().readUInt32BE() / 2 ** 32;
+    return createHash('sha256').update(`${SEED} ${index} ${draws}`).digest().readUInt32BE() / 2 ** 32;
   };
   const chance = (probability: number) => random() < probability || undefined;
   const one = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)]!;
-  const some = <T>(names: readonly string[], probability: number, make: () => T): Record<string, T> =>
-    Object.fromEntries(names.filter(() => chance(probability)).map((name) => [name, make()]));
+  const some = <T>(names: readonly string[], probability: number, create: () => T): Record<string, T> =>
+    Object.fromEntries(names.filter(() => chance(probability)).map((name) => [name, create()]));
 
-  // With one resource, all faults and changes meet the same thing.
+  // With one resource, all faults and changes affect the same thing.
   const names = chance(0.5) ? [one(RESOURCES)] : Object.keys(some(RESOURCES, 0.35, () => true)).slice(0, 3);
   // docs/handlers.md, "When the contract changes": the default of a property in `replaceOn` stays.
   const differences = ['renamed', 'strict', 'regions', one(['larger', 'fixed'])];
@@ -119,7 +120,7 @@ export function aLife(seed: number): Life {
       return {
         version,
         template,
-        // Who has the name of a user that is gone, `update` does not ask.
+        // `update` does not check who has taken the name of a deleted user.
         drift: names.includes('User2') ? undefined : chance(0.1) && one(names),
         faults: some([...'0123456'], 0.2, () => one(FAULTS)),
         siblingFails: chance(0.3),

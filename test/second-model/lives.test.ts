@@ -1,23 +1,23 @@
 /**
- * Lives of a small stack, by a second model of CloudFormation. It shares nothing with local/, so that it
- * finds what that has missed.
+ * Lifecycles of a small stack, played against a second model of CloudFormation. The model shares no code with local/,
+ * so that it can find what the simulator has missed.
  *
- * `SECOND_LIVES=20000 npx jest test/second-model` plays more of them. One that fails is shortened and
- * printed: `SECOND_LIFE='{"deployments":…}'` plays it again.
+ * `SECOND_LIFECYCLES=20000 npx jest test/second-model` plays more of them, and `FUZZ_SEED` selects others. A failing
+ * lifecycle is shrunk and printed. Pass it as `SECOND_LIFECYCLE='{"deployments":…}'` to play it again.
  */
-import { aLife, play, shortened } from './life';
-import { Stack, type Deployment } from './stack';
+import { aLifecycle, play, shrink } from './life';
+import { Recreated, Stack, type Deployment } from './stack';
 import { World } from './world';
 
-const { SECOND_LIVES = '150', SECOND_FROM = '1', SECOND_LIFE } = process.env;
+const { SECOND_LIFECYCLES = '150', SECOND_LIFECYCLE } = process.env;
 
-// Time-outs pass at once.
+// Timeouts elapse immediately.
 beforeAll(() => void jest.useFakeTimers({ doNotFake: ['setImmediate', 'nextTick'] }));
 
 const [regions, renamed, fixed] = [{ regions: true }, { renamed: true }, { fixed: true }] as const;
 const siblingFails = true;
 
-function twoTries(deployment: Deployment): Deployment[] {
+function twoAttempts(deployment: Deployment): Deployment[] {
   return [
     { ...deployment, faults: { 0: 'cancelled' } },
     { ...deployment, siblingFails },
@@ -26,80 +26,80 @@ function twoTries(deployment: Deployment): Deployment[] {
 
 test.each<[string, Deployment[]]>([
   [
-    'a contract changes, and the first thing under it is cut off',
+    'the contract changes, and the first Create under it is interrupted',
     [{}, { version: regions, template: { Database: {} }, faults: { 0: 'crashes' } }],
   ],
   [
-    'a property is renamed while another one replaces',
+    'a property is renamed while another one causes a replacement',
     [
       { version: renamed, template: { User: {} } },
       { version: regions, template: { User: { region: 'us' } }, siblingFails },
     ],
   ],
   [
-    'a property is renamed, and tells things apart from then on',
+    'a property is renamed and added to replaceOn',
     [
       { template: { Client: { size: '5' } } },
       { version: { ...renamed, ...fixed }, template: { Client: { size: '9' } } },
     ],
   ],
   [
-    'a replacement under a new contract is cut off',
+    'a replacement under a new contract is interrupted',
     [{ template: { User: {} } }, { version: regions, template: { User: { region: 'us' } }, faults: { 0: 'crashes' } }],
   ],
   [
-    'a lost thing is made again, and the rollback takes that over',
+    'a missing thing is created again, and the rollback adopts it',
     [{ template: { Record: {} } }, { template: { Record: { size: '1' } }, drift: 'Record', siblingFails }],
   ],
   [
-    'a lost thing is made again, and cut off',
+    'a missing thing is created again, and that is interrupted',
     [{ template: { Client: {} } }, { template: { Client: { size: '5' } }, drift: 'Client', faults: { 0: 'crashes' } }],
   ],
   [
-    'a stricter contract has a new key, whose default is written',
+    'a stricter contract has a new replaceOn property, which the stack sets to its default',
     [
       { template: { Database: { size: '9' } } },
       { version: { ...regions, strict: true }, template: { Database: { region: 'eu' } } },
     ],
   ],
   [
-    'a retained object is declared again, and S3 does not take the write',
+    'a retained object is declared again, and S3 rejects the write',
     [
       { template: { BucketObject: { retain: true } } },
       {},
-      { template: { BucketObject: { size: '9' } }, faults: { 0: 'refused' } },
+      { template: { BucketObject: { size: '9' } }, faults: { 0: 'rejected' } },
     ],
   ],
   [
-    'a replacement is rolled back to a default, and to a contract that refuses it',
+    'a replacement is rolled back to a default, and to a contract that rejects the replacement',
     [
       { version: { ...regions, strict: true }, template: { Database: {} } },
       { version: regions, template: { Database: { size: '9', region: 'us' } }, siblingFails },
     ],
   ],
   [
-    'the same, while another key of the replacement has its default',
+    'the same, while another replaceOn property of the replacement has its default',
     [
       { version: { ...regions, ...fixed, strict: true }, template: { Database: {} } },
       { version: { ...regions, ...fixed }, template: { Database: { size: '9' } }, siblingFails },
     ],
   ],
   [
-    'a contract gains a key, and a second try takes over the cancelled replacement and is rolled back',
-    [{ template: { Database: {} } }, ...twoTries({ version: fixed, template: { Database: { size: '9' } } })],
+    'replaceOn grows, and a retry adopts the cancelled replacement and is rolled back',
+    [{ template: { Database: {} } }, ...twoAttempts({ version: fixed, template: { Database: { size: '9' } } })],
   ],
   [
-    'the same, while the contract refuses the old properties',
+    'the same, while the contract rejects the old properties',
     [
       { template: { Database: { size: '9' } } },
-      ...twoTries({ version: { ...fixed, strict: true }, template: { Database: { size: '5' } } }),
+      ...twoAttempts({ version: { ...fixed, strict: true }, template: { Database: { size: '5' } } }),
     ],
   ],
   [
-    'the same, while the contract also has a new key with a default',
+    'the same, while the contract also has a new replaceOn property with a default',
     [
       { template: { Database: { size: '9' } } },
-      ...twoTries({ version: { ...regions, strict: true }, template: { Database: { region: 'us' } } }),
+      ...twoAttempts({ version: { ...regions, strict: true }, template: { Database: { region: 'us' } } }),
     ],
   ],
   [
@@ -107,11 +107,11 @@ test.each<[string, Deployment[]]>([
     [
       { template: { Database: {} } },
       { version: renamed, template: { Database: {} } },
-      ...twoTries({ version: renamed, template: { Database: { name: 'b' } } }),
+      ...twoAttempts({ version: renamed, template: { Database: { name: 'b' } } }),
     ],
   ],
   [
-    'a retained replacement is rolled back, and the old contract then makes the same change in place',
+    'a retained replacement is rolled back, and the old contract then applies the same change in place',
     [
       { template: { Client: {} } },
       { version: fixed, template: { Client: { size: '9', retain: true } }, siblingFails },
@@ -119,7 +119,7 @@ test.each<[string, Deployment[]]>([
     ],
   ],
   [
-    'two Creates under two contracts hang, and deleteUnknown finds what the first has made',
+    'two Creates under two contracts hang, and deleteUnknown finds the thing of the first one',
     [
       {},
       { template: { Database: { retain: true } }, faults: { 0: 'hangs' } },
@@ -127,7 +127,7 @@ test.each<[string, Deployment[]]>([
     ],
   ],
   [
-    'a retained replacement is tried again, and two processes get the request',
+    'a retained replacement is retried, and two processes receive the request',
     [
       { template: { Client: {} } },
       { template: { Client: { name: 'b', retain: true } }, siblingFails },
@@ -141,7 +141,7 @@ test.each<[string, Deployment[]]>([
   }
 });
 
-test('a rollback answers with the original id, also if read omits a key that has its default', async () => {
+test('a rollback responds with the original ID, even if read omits a property that has its default', async () => {
   const stack = new Stack(new World(), {});
   const version = { ...regions, ...fixed, hidesRegion: true } as const;
   await stack.deploy({ version: { ...version, strict: true }, template: { Database: {} } });
@@ -152,35 +152,35 @@ test('a rollback answers with the original id, also if read omits a key that has
   expect(stack.resources.get('Database')?.physicalId).toBe(original);
 });
 
-describe('a contract gets back the key that a thing was made under, and a replacement is rolled back', () => {
-  const lifeOf = (name: string): Deployment[] => [
+describe('a contract returns to the replaceOn that a thing was created under, and a replacement is rolled back', () => {
+  const buildDeployments = (name: string): Deployment[] => [
     { version: regions, template: { [name]: {} } },
     { template: { [name]: {} } },
     { version: regions, template: { [name]: { name: 'b' } }, siblingFails },
   ];
 
-  test.each(['Cluster', 'User', 'Record', 'Client'])('a %s, which has an id of its own, stays', async (name) => {
-    expect(await play({ deployments: lifeOf(name), isCold: true, reverseUpdate: 'new' })).toBeUndefined();
+  test.each(['Cluster', 'User', 'Record', 'Client'])('a %s, whose handler chooses the ID, is kept', async (name) => {
+    expect(await play({ deployments: buildDeployments(name), isCold: true, reverseUpdate: 'new' })).toBeUndefined();
   });
 
-  test('a thing whose id is the default id stays if the rollback is only a Delete', async () => {
-    expect(await play({ deployments: lifeOf('Database'), isCold: true })).toBeUndefined();
+  test('a thing with the default ID is kept if the rollback is only a Delete', async () => {
+    expect(await play({ deployments: buildDeployments('Database'), isCold: true })).toBeUndefined();
   });
 
-  // docs/faults.md, "Limits". A long id would hold all earlier ids, and 1,024 bytes hold about 16 of them.
-  // The replacement that overflows it could not be rolled back, so a default id stays short.
-  test('known limit of the reverse Update: a thing whose id is the default id is lost', async () => {
+  // docs/faults.md, "Limits". A long ID would contain all earlier IDs, and only about 16 fit into 1,024 bytes. The
+  // replacement that overflows it could not be rolled back, so a default ID stays short.
+  test('known limit of the reverse Update: a thing with the default ID is lost', async () => {
     const stack = new Stack(new World(), { reverseUpdate: 'new' });
-    const [first = {}, second = {}, replacing = {}] = lifeOf('Database');
+    const [first = {}, second = {}, replacing = {}] = buildDeployments('Database');
     await stack.deploy(first);
     await stack.deploy(second);
 
     expect(stack.allows(replacing)).toBe(false);
-    await expect(stack.deploy(replacing)).rejects.toThrow(/^Database was made again/);
+    await expect(stack.deploy(replacing)).rejects.toThrow(Recreated);
   });
 
-  test('that thing stays if the contract is deployed first', async () => {
-    const [first = {}, second = {}, replacing = {}] = lifeOf('Database');
+  test('that thing is kept if the contract is deployed first', async () => {
+    const [first = {}, second = {}, replacing = {}] = buildDeployments('Database');
 
     const deployments = [first, second, first, replacing];
 
@@ -217,11 +217,11 @@ test.each<[string, Deployment[]]>([
   expect(world.things.size).toBe(2);
 });
 
-test(`${SECOND_LIFE ?? `${SECOND_LIVES} lives`}: nothing is lost, or orphaned or stuck without a cause`, async () => {
-  for (let seed = Number(SECOND_FROM); seed < Number(SECOND_FROM) + Number(SECOND_LIVES); seed += 1) {
-    const life = SECOND_LIFE === undefined ? aLife(seed) : JSON.parse(SECOND_LIFE);
-    if (!(await play(life))) continue;
-    const shortest = await shortened(life);
+test(`${SECOND_LIFECYCLE ?? `${SECOND_LIFECYCLES} lifecycles`}: nothing is lost, or orphaned or stuck without a cause`, async () => {
+  for (let index = 0; index < Number(SECOND_LIFECYCLES); index += 1) {
+    const lifecycle = SECOND_LIFECYCLE === undefined ? aLifecycle(index) : JSON.parse(SECOND_LIFECYCLE);
+    if (!(await play(lifecycle))) continue;
+    const shortest = await shrink(lifecycle);
     throw new Error([JSON.stringify(shortest), ...((await play(shortest)) ?? [])].join('\n'));
   }
 }, 3_600_000);

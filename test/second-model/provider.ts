@@ -1,12 +1,12 @@
-/** Lambda's part: it runs the function, and does to its processes what Lambda's documentation tells. */
+/** The model of Lambda. It runs the function, and treats its processes as Lambda's documentation describes. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bucketObjects } from './objects';
-import { kindsOf, type Fault, type Kinds, type Version, type World } from './world';
+import { defineHandlers, type Fault, type Definitions, type Version, type World } from './world';
 import { respond } from '../../lambda/responder/respond';
 import { invoke } from '../../lambda/runtime/invoke';
-import { PastAnswers } from '../../lambda/runtime/protocol/past-answers';
+import { ResponseCache } from '../../lambda/runtime/protocol/past-answers';
 import { LastUpdates } from '../../lambda/runtime/update/last-updates';
 import type { HandlerDefinition } from '../../lambda/runtime/work/kind';
 import { createLogger } from '../../lambda/shared/logger';
@@ -14,13 +14,13 @@ import { Secrets } from '../../lambda/shared/secrets';
 import { aFailure } from '../support/records';
 import { aContext, type RequestEvent } from '../support/requests';
 
-export interface Answer {
+export interface Response {
   readonly Status: 'SUCCESS' | 'FAILED';
   readonly PhysicalResourceId: string;
   readonly Reason?: string;
 }
 
-/** The folder `/tmp` of an execution environment, and that of another one. */
+/** The `/tmp` folder of the execution environment, and that of a second environment. */
 const FOLDER = mkdtempSync(join(tmpdir(), 'environment-'));
 const ELSEWHERE = join(FOLDER, 'none');
 
@@ -28,10 +28,10 @@ const KILLED = 'RequestId: inv-1 Error: Runtime exited with error: signal: kille
 
 export class Provider {
   private readonly bucketObjects: HandlerDefinition;
-  private kinds: Kinds = new Map();
-  private pastAnswers = new PastAnswers();
+  private definitions: Definitions = new Map();
+  private responseCache = new ResponseCache();
 
-  /** @param isCold whether each request meets a new environment */
+  /** @param isCold whether each request runs in a new execution environment */
   constructor(
     private readonly world: World,
     private readonly isCold = false,
@@ -40,18 +40,18 @@ export class Provider {
   }
 
   deploy(version: Version): void {
-    this.kinds = new Map([...kindsOf(version, this.world), ['Custom::BucketObject', this.bucketObjects]]);
-    this.pastAnswers = new PastAnswers();
+    this.definitions = new Map([...defineHandlers(version, this.world), ['Custom::BucketObject', this.bucketObjects]]);
+    this.responseCache = new ResponseCache();
     rmSync(FOLDER, { recursive: true });
     mkdirSync(FOLDER);
   }
 
-  /** @returns the first answer, since CloudFormation waits for no other */
-  async answerTo(event: RequestEvent, fault?: Fault): Promise<Answer> {
-    const { world, kinds } = this;
-    const answers: Answer[] = [];
+  /** @returns the first response, because CloudFormation ignores later ones */
+  async respondTo(event: RequestEvent, fault?: Fault): Promise<Response> {
+    const { world, definitions } = this;
+    const responses: Response[] = [];
     const take = (body: string) => {
-      answers.push(JSON.parse(body));
+      responses.push(JSON.parse(body));
       return 200;
     };
     const write = (line: string) => {
@@ -65,17 +65,17 @@ export class Provider {
         resolve();
       };
     });
-    const run = async (pastAnswers: PastAnswers, folder: string) =>
+    const run = async (responseCache: ResponseCache, folder: string) =>
       invoke(event, aContext(), {
-        pastAnswers,
+        responseCache,
         lastUpdates: new LastUpdates(folder),
-        kindOf: (type) => kinds.get(type)!,
+        kindOf: (type) => definitions.get(type)!,
         put: async (_url, { body }) => (isKilled ? 200 : take(body)),
         write: (line) => {
           if (!isKilled) write(line);
         },
         endProcess: async () => {
-          this.pastAnswers = new PastAnswers();
+          this.responseCache = new ResponseCache();
         },
         isInTest: false,
         isLocal: false,
@@ -83,19 +83,19 @@ export class Provider {
         sleep,
       });
 
-    if (this.isCold) this.pastAnswers = new PastAnswers();
-    const { pastAnswers } = this;
+    if (this.isCold) this.responseCache = new ResponseCache();
+    const { responseCache } = this;
     const folder = this.isCold ? ELSEWHERE : FOLDER;
-    const second = fault === 'twice at once' && run(new PastAnswers(), ELSEWHERE);
-    await Promise.race([killed, Promise.all([run(pastAnswers, folder), second])]);
-    // https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html: the same event may
-    // come again.
-    if (fault === 'twice') await run(pastAnswers, folder);
+    const second = fault === 'twice at once' && run(new ResponseCache(), ELSEWHERE);
+    await Promise.race([killed, Promise.all([run(responseCache, folder), second])]);
+    // The same event may be delivered again:
+    // https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html
+    if (fault === 'twice') await run(responseCache, folder);
     if (isKilled) {
-      this.pastAnswers = new PastAnswers();
-      jest.advanceTimersByTime(60_000); // what the runtime still waits for is over
-      // https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-retain-records.html: the responder is
-      // told.
+      this.responseCache = new ResponseCache();
+      jest.advanceTimersByTime(60_000); // Expire the timers of the killed process.
+      // Lambda sends the invocation record to the responder:
+      // https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-retain-records.html
       await respond(aFailure(event, 'Runtime.ExitError', KILLED), aContext(), {
         put: async (_url, { body }) => take(body),
         log: createLogger({ write, secrets: new Secrets() }),
@@ -105,11 +105,11 @@ export class Provider {
         sleep,
       });
     }
-    return answers[0]!;
+    return responses[0]!;
   }
 }
 
-/** As long as some changes of the world take, however fast the machine is. */
+/** Lasts as long as several changes to the world, regardless of the machine's speed. */
 async function sleep(): Promise<void> {
   for (let turns = 0; turns < 20; turns += 1) await new Promise((resolve) => void setImmediate(resolve));
 }

@@ -1,14 +1,14 @@
 /**
- * CloudFormation's part, from AWS's documentation alone.
+ * The model of CloudFormation, based on AWS's documentation alone.
  *
- * UG is https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide, TR is …/latest/TemplateReference.
+ * UG is https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide, and TR is …/latest/TemplateReference.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { Provider, type Answer } from './provider';
+import { Provider, type Response } from './provider';
 import {
-  keysOf,
-  propertiesOf,
-  saidBy,
+  listKeys,
+  toProperties,
+  toWanted,
   STRANGER,
   type Fault,
   type Properties,
@@ -19,22 +19,22 @@ import {
 } from './world';
 import { aCreate, aDelete, anUpdate, aRequestId, aSignedUrl } from '../support/requests';
 
-/** What is left out does not happen. */
+/** One deployment. Anything that is omitted does not happen. */
 export interface Deployment {
   readonly version?: Version;
-  /** By logical id. Its letters are the type, so that `User2` is what `User` was renamed to. */
+  /** The resources by logical ID. The letters of the ID are the type, so `User2` is a renamed `User`. */
   readonly template?: Readonly<Record<string, Partial<Wanted> & { readonly retain?: true }>>;
-  /** Somebody has deleted the thing of this resource. */
+  /** The resource whose thing has been deleted outside the stack. */
   readonly drift?: string;
-  /** What befalls the first request, the second one, and so on. */
+  /** The faults that affect the first request, the second one, and so on. */
   readonly faults?: Readonly<Record<number, Fault>>;
-  /** A resource of another kind fails when all others are done. */
+  /** An unrelated resource fails after all others have finished. */
   readonly siblingFails?: true;
   /** `cdk deploy --no-rollback` */
   readonly noRollback?: true;
 }
 
-/** What AWS's documentation leaves open: either way must go well. */
+/** Behavior that AWS's documentation leaves open. The runtime must handle every option. */
 export interface Readings {
   /**
    * A finished replacement is rolled back by an Update, which names the new thing or the old one. By default
@@ -45,45 +45,48 @@ export interface Readings {
   readonly isCold?: true;
 }
 
-/** What the stack says that it has. */
+/** A resource as the stack records it. */
 interface Resource {
   readonly properties: Properties;
   readonly retain?: true;
   readonly physicalId: string;
   readonly hasFailed?: true;
-  /** As the last request that succeeded left it. */
+  /** The thing as the last successful request left it. */
   readonly thing?: Thing;
 }
 
-interface Result extends Answer {
+interface Result extends Response {
   /** Whether a fault, or another owner's thing, explains a failure. */
   readonly hasCause: boolean;
 }
 
-/** What must not happen. */
+/** An outcome that must never happen. */
 export class Wrong extends Error {}
+
+/** A thing that should have been kept was created again, and has lost its data. */
+export class Recreated extends Wrong {}
 
 /** A rollback has failed where docs/rollbacks.md allows that. The lifecycle ends here. */
 export class Stuck extends Error {}
 
 const ORIGIN = 'https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com';
 
-/** With these, a request has no reason to fail. */
+/** These faults give a request no reason to fail. */
 const HARMLESS: readonly (Fault | undefined)[] = [undefined, 'cancelled', 'twice', 'twice at once'];
 
 export class Stack {
   readonly resources = new Map<string, Resource>();
   private readonly provider: Provider;
   private version: Version = {};
-  /** What there was when the stack was last complete. */
+  /** The state after the last successful deployment. */
   private stable?: { readonly version: Version; readonly resources: Map<string, Resource> };
   private faults: (Fault | undefined)[] = [];
   /** A deployment without a rollback has failed. */
   private isPaused = false;
   private hasChangedContract = false;
   private readonly requestIds = new Map<string, string>();
-  /** The `replaceOn` that each physical id was first answered under. */
-  private readonly keysAtBirth = new Map<string, readonly string[]>();
+  /** For each physical ID, the `replaceOn` that applied when it first appeared in a response. */
+  private readonly keysAtCreation = new Map<string, readonly string[]>();
 
   constructor(
     private readonly world: World,
@@ -92,26 +95,26 @@ export class Stack {
     this.provider = new Provider(world, readings.isCold);
   }
 
-  /** Whether AWS and our docs allow it: handlers.md, "When the contract changes"; faults.md, "Limits". */
+  /** Whether AWS and the manual allow a deployment: handlers.md, "When the contract changes"; faults.md, "Limits". */
   allows({ version = {}, template = {}, drift, noRollback }: Deployment): boolean {
     const isOther = this.resources.size > 0 && !isDeepStrictEqual(version, this.version);
     const isLost = [...this.resources.values()].some(({ thing, hasFailed }) => !thing && !hasFailed);
     if (isOther && (noRollback || drift !== undefined || isLost)) return false;
     return [...this.resources].every(([name, { properties: before, physicalId }]) => {
       const declared = template[name];
-      const after = declared && propertiesOf({ name: 'a', ...declared }, version, typeOf(name));
-      const keys = keysOf(typeOf(name), version);
+      const after = declared && toProperties({ name: 'a', ...declared }, version, getType(name));
+      const keys = listKeys(getType(name), version);
       if (!after) return true;
       // UG/stack-failure-options.html: without a rollback, nothing can be replaced.
-      const old = keysOf(typeOf(name), this.version);
+      const old = listKeys(getType(name), this.version);
       const leaving = old.filter((key) => noRollback || !keys.includes(key));
-      // docs/faults.md, "Limits": a thing whose id is the default id is not replaced in the deployment that
-      // brings back the `replaceOn` that it was made under.
+      // docs/faults.md, "Limits": a thing with the default ID is not replaced in the deployment that restores the
+      // `replaceOn` that it was created under.
       const isUndone =
         this.readings.reverseUpdate &&
-        typeOf(name) === 'Database' &&
+        getType(name) === 'Database' &&
         !isDeepStrictEqual(keys, old) &&
-        isDeepStrictEqual(keys, this.keysAtBirth.get(physicalId));
+        isDeepStrictEqual(keys, this.keysAtCreation.get(physicalId));
       const mustStay = isUndone ? [...old, ...keys] : leaving;
       return areSame(mustStay, before, after) && keys.every((key) => !(key in before) || key in after);
     });
@@ -126,10 +129,11 @@ export class Stack {
     noRollback,
   }: Deployment): Promise<void> {
     this.lose(drift);
-    // UG/stack-failure-options.html: what failed without a rollback goes on so, or is rolled back first.
+    // UG/stack-failure-options.html: a deployment that failed without a rollback is either continued in the same way,
+    // or rolled back first.
     if (this.isPaused && !noRollback) await this.rollBack();
     this.faults = Array.from({ length: 10 }, (_, index) => faults[index]);
-    // The same page: what could not be created is deleted upon the next operation.
+    // The same page: a resource that could not be created is deleted by the next operation.
     for (const [name, resource] of this.resources) {
       if (resource.hasFailed && !this.stable?.resources.has(name)) await this.remove(name, resource);
     }
@@ -137,11 +141,11 @@ export class Stack {
     const replaced: [string, Resource][] = [];
     for (const [name, { retain, ...wanted }] of Object.entries(template)) {
       const before = this.resources.get(name);
-      const properties = propertiesOf({ name: 'a', ...wanted }, version, typeOf(name));
+      const properties = toProperties({ name: 'a', ...wanted }, version, getType(name));
       const after = await this.provide(name, { properties, retain }, before);
       this.resources.set(name, after);
       if (after.hasFailed) return this.fail(noRollback, name, before);
-      // TR/aws-resource-cloudformation-customresource.html: another id is a replacement.
+      // TR/aws-resource-cloudformation-customresource.html: another ID is a replacement.
       if (before && before.physicalId !== after.physicalId) replaced.push([name, before]);
     }
     if (siblingFails) return this.fail(noRollback);
@@ -159,29 +163,29 @@ export class Stack {
     for (const [name, resource] of [...this.resources].reverse()) await this.remove(name, resource);
   }
 
-  /** UG/stack-failure-options.html: without a rollback, only what failed to update gets back what it had. */
+  /** UG/stack-failure-options.html: without a rollback, only the resource that failed to update is restored. */
   private async fail(noRollback?: true, name = '', before?: Resource): Promise<void> {
     this.isPaused = noRollback === true;
     if (!noRollback) await this.rollBack();
     else if (before) this.resources.set(name, { ...(await this.takeBack(name, before)), hasFailed: true });
   }
 
-  /** UG/using-cfn-updating-stacks-monitor-stack.html: what was updated gets what it had. What is new goes. */
+  /** UG/using-cfn-updating-stacks-monitor-stack.html: updated resources are restored, and new ones are deleted. */
   private async rollBack(): Promise<void> {
     this.isPaused = false;
-    if (this.stable) this.run(this.stable.version); // first, since the others depend on the function
+    if (this.stable) this.run(this.stable.version); // First, because the resources depend on it.
     const surplus: [string, Resource][] = [];
     for (const [name, now] of [...this.resources].reverse()) {
       const before = this.stable?.resources.get(name);
       const after = before && (await this.takeBack(name, before));
       if (after) this.resources.set(name, after);
       if (after?.physicalId !== now.physicalId) surplus.push([name, now]);
-      // https://github.com/aws/aws-cdk/pull/19188: with another id, the original goes, too.
+      // https://github.com/aws/aws-cdk/pull/19188: if the ID differs, the original is deleted too.
       const known = [now.physicalId, after?.physicalId];
       if (before && !known.includes(before.physicalId)) surplus.push([name, before]);
     }
     for (const [name, resource] of surplus) await this.remove(name, resource);
-    // A rollback need not bring back a thing that somebody had deleted before the deployment.
+    // A rollback need not restore a thing that was deleted outside the stack before the deployment.
     for (const [name, resource] of this.resources) {
       const isGone = !this.stable?.resources.get(name)?.thing && !this.world.find(resource.physicalId);
       if (isGone) this.resources.set(name, { ...resource, thing: undefined });
@@ -189,7 +193,7 @@ export class Stack {
     if (this.stable) this.stable = { ...this.stable, resources: new Map(this.resources) };
   }
 
-  /** If the ID has stayed the same: another Update, with old and new properties swapped. */
+  /** Restores a resource. If its ID has not changed, that takes another Update with the properties swapped. */
   private async takeBack(name: string, before: Resource): Promise<Resource> {
     const now = this.resources.get(name) ?? before;
     const { reverseUpdate } = this.readings;
@@ -237,10 +241,10 @@ export class Stack {
       const wasReplaced = before?.physicalId !== this.stable?.resources.get(name)?.physicalId;
       if (phase && ((isMissing && readings.isCold) || wasReplaced)) throw new Stuck();
       // Only a thing whose ID cannot be predicted is not created again.
-      const staysMissing = isMissing && !phase && typeOf(name) !== 'Database';
+      const staysMissing = isMissing && !phase && getType(name) !== 'Database';
       // docs/rollbacks.md: the rules for the reverse Update reject a return to a thing that was let go.
       const isAmbiguous = !phase && this.hasChangedContract && world.mayBeOrphaned.size > 0;
-      if (!staysMissing && !isAmbiguous) throw new Wrong(`${name} failed, although nothing was wrong`);
+      if (!staysMissing && !isAmbiguous) throw new Wrong(`${name} failed without a cause.`);
     }
     // The rollback of an Update that found the thing missing has nothing to restore.
     if (Status === 'SUCCESS' && phase && !before?.thing && !world.find(physicalId)) {
@@ -248,22 +252,22 @@ export class Stack {
     }
     if (Status === 'FAILED') {
       if (before && physicalId !== before.physicalId)
-        throw new Wrong(`a failed Update gives ${name} another id: ${physicalId}`);
+        throw new Wrong(`A failed Update gave ${name} another ID: ${physicalId}`);
       return { properties, retain, physicalId, hasFailed: true, thing: before?.thing };
     }
     const thing = this.world.find(physicalId);
-    const { size = thing?.size, ...said } = saidBy(properties);
-    if (!thing || !isDeepStrictEqual({ ...thing, ...said, size }, thing)) {
-      throw new Wrong(`a success, but ${name} is ${JSON.stringify(thing)}`);
+    const { size = thing?.size, ...wanted } = toWanted(properties);
+    if (!thing || !isDeepStrictEqual({ ...thing, ...wanted, size }, thing)) {
+      throw new Wrong(`The request succeeded, but ${name} is ${JSON.stringify(thing)}`);
     }
-    const isMeant =
-      phase === 'rollback' || areSame(keysOf(typeOf(name), this.version), before?.properties ?? {}, properties);
-    if (before?.thing && isMeant && thing.born !== before.thing.born) {
-      throw new Wrong(`${name} was made again: ${JSON.stringify(before.thing)}`);
+    const mustBeSame =
+      phase === 'rollback' || areSame(listKeys(getType(name), this.version), before?.properties ?? {}, properties);
+    if (before?.thing && mustBeSame && thing.born !== before.thing.born) {
+      throw new Recreated(`${name} was created again: ${JSON.stringify(before.thing)}`);
     }
-    const keys = keysOf(typeOf(name), this.version);
-    if (!this.keysAtBirth.has(physicalId)) this.keysAtBirth.set(physicalId, keys);
-    // A retained thing that is taken over is the stack's again: docs/faults.md, "Limits".
+    const keys = listKeys(getType(name), this.version);
+    if (!this.keysAtCreation.has(physicalId)) this.keysAtCreation.set(physicalId, keys);
+    // docs/faults.md, "Limits": a retained thing that is adopted belongs to the stack again.
     if (thing.mark !== STRANGER) this.world.kept.delete(thing.id);
     return { properties, retain, physicalId, thing };
   }
@@ -278,20 +282,19 @@ export class Stack {
       if (thing && thing === this.world.find(physicalId)) this.world.kept.set(thing.id, thing);
       return;
     }
-    // docs/faults.md, "Limits": a retained object goes if an interrupted Create was about to overwrite it.
+    // docs/faults.md, "Limits": a retained object is deleted if an interrupted Create was about to overwrite it.
     if (name === 'BucketObject' && /^shop-|::unknown$/.test(physicalId)) {
       for (const kept of this.world.kept.values()) {
         const isOwn = new RegExp(`/${name}( |$)`).test(kept.mark);
-        if (isOwn && kept.name === saidBy(properties).name) this.world.kept.delete(kept.id);
+        if (isOwn && kept.name === toWanted(properties).name) this.world.kept.delete(kept.id);
       }
     }
-    // https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck: after three tries, it is
-    // skipped.
+    // https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck: it is skipped after three attempts.
     for (let tries = 0; tries < 3; tries += 1) {
       const about = { PhysicalResourceId: physicalId, ResourceProperties: properties };
       const { Status, hasCause } = await this.ask(name, aDelete, about);
       if (Status === 'SUCCESS') return;
-      if (!hasCause) throw new Wrong(`${name} was not deleted, although nothing was wrong`);
+      if (!hasCause) throw new Wrong(`The Delete of ${name} failed without a cause.`);
     }
     this.world.words.push(`${name}: DELETE_FAILED ${physicalId}`);
     this.#letGo(physicalId);
@@ -303,7 +306,7 @@ export class Stack {
     if (thing) this.world.mayBeOrphaned.add(thing.born);
   }
 
-  /** Somebody deletes a thing by hand: nobody can expect it any more. */
+  /** Deletes a thing outside the stack, so it is no longer expected to exist. */
   private lose(name: string): void {
     for (const resources of [this.resources, this.stable?.resources]) {
       const resource = resources?.get(name);
@@ -322,43 +325,42 @@ export class Stack {
     const { world } = this;
     const fault = this.faults.shift();
     Object.assign(world, { fault, hasConflict: false });
-    // https://github.com/aws/aws-cdk/issues/35957: a deployment that is tried again repeats the ids of its
-    // requests.
+    // https://github.com/aws/aws-cdk/issues/35957: a retried deployment repeats its request IDs.
     const RequestId = (this.isPaused && this.requestIds.get(name + request.name)) || aRequestId();
     this.requestIds.set(name + request.name, RequestId);
     const about = {
       RequestId,
       ResponseURL: aSignedUrl(ORIGIN),
       LogicalResourceId: name,
-      ResourceType: `Custom::${typeOf(name)}`,
+      ResourceType: `Custom::${getType(name)}`,
     };
     const event = request({ ...about, ...fields });
     const bornBefore = world.words.length;
-    const answer = await this.provider.answerTo(event, fault);
+    const response = await this.provider.respondTo(event, fault);
     // docs/faults.md: after these faults, CloudFormation may not learn the ID of a new thing.
-    const isInterrupted = fault !== undefined && fault !== 'refused' && !fault.startsWith('twice');
+    const isInterrupted = fault !== undefined && fault !== 'rejected' && !fault.startsWith('twice');
     const wasMissing = event.RequestType === 'Update' && !world.find(String(event.PhysicalResourceId));
     for (const { born } of world.things.values()) {
-      const mayBeOrphaned = isInterrupted || (wasMissing && answer.Status === 'FAILED');
+      const mayBeOrphaned = isInterrupted || (wasMissing && response.Status === 'FAILED');
       if (born > bornBefore && mayBeOrphaned) world.mayBeOrphaned.add(born);
     }
 
-    const { Status, PhysicalResourceId, Reason = '' } = answer;
+    const { Status, PhysicalResourceId, Reason = '' } = response;
     const what = [phase, event.RequestType, JSON.stringify(fields), fault].filter(Boolean).join(' ');
     const reason = Reason.replace(/ \(log group .*/, '');
     world.words.push(`${name}: ${what} → ${Status} ${PhysicalResourceId} ${reason}`);
     const hasCause = !HARMLESS.includes(fault) || (!phase && world.hasConflict);
     const isCancelled = fault === 'cancelled' && !phase && event.RequestType !== 'Delete';
-    if (!isCancelled) return { ...answer, hasCause };
-    // https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1814: it invents an id for
-    // what it has not heard of.
+    if (!isCancelled) return { ...response, hasCause };
+    // CloudFormation generates an ID for a resource that has not responded:
+    // https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/1814
     const id = String(event.PhysicalResourceId ?? `shop-${name}-1ABCDEFGHIJK`);
     return { Status: 'FAILED', PhysicalResourceId: id, hasCause: true };
   }
 }
 
 /** `User2` is a user. */
-function typeOf(name: string): string {
+function getType(name: string): string {
   return name.replace(/\d/, '');
 }
 
@@ -367,6 +369,6 @@ const ROLES: { readonly [key in keyof Properties]?: keyof Wanted } = { size: 'si
 function areSame(keys: readonly (keyof Properties)[], one: Properties, other: Properties): boolean {
   return keys.every((key) => {
     const name = ROLES[key] ?? 'name';
-    return saidBy(one)[name] === saidBy(other)[name];
+    return toWanted(one)[name] === toWanted(other)[name];
   });
 }

@@ -1,4 +1,4 @@
-/** Things elsewhere, and handlers for them, written as docs/ and examples/ teach. */
+/** The things in external services, and handlers for them that follow docs/ and examples/. */
 import * as z from 'zod';
 import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/kind';
 import { defineResource } from '../../src/contract';
@@ -14,21 +14,21 @@ export interface Thing extends Wanted {
   readonly id: string;
   /** The resource that it belongs to. */
   readonly mark: string;
-  /** Tells a thing from one that was made anew under its id: how many words there were by then. */
+  /** Distinguishes a thing from one that was created again under its ID: the length of the history at its creation. */
   readonly born: number;
 }
 
 export type Fault =
-  | 'refused' // the service refuses the first change
-  | 'stops half-way' // it refuses the second one
-  | 'crashes' // the process is killed after the first change
-  | 'hangs' // after the first change, until time is up
-  | 'cancelled' // another resource fails meanwhile, and CloudFormation does not wait for the answer
-  | 'twice' // Lambda delivers the request again, after the answer
-  | 'twice at once'; // Lambda delivers it to two processes
+  | 'rejected' // The service rejects the first change.
+  | 'stops half-way' // The service rejects the second change.
+  | 'crashes' // The process is killed after the first change.
+  | 'hangs' // The method hangs after the first change, until time runs out.
+  | 'cancelled' // Another resource fails meanwhile, and CloudFormation does not wait for the response.
+  | 'twice' // Lambda delivers the request again, after the response.
+  | 'twice at once'; // Lambda delivers the request to two processes.
 
 /** The mark of things that are not the stack's. */
-export const STRANGER = 'somebody else';
+export const STRANGER = 'another owner';
 
 /** The size of a database that is still being restored. */
 const UNFINISHED = 'restoring';
@@ -37,28 +37,28 @@ export class World {
   /** What has happened, for the report of a failing lifecycle. No verdict depends on it. */
   readonly words: string[] = [];
   readonly things = new Map<string, Thing>();
-  /** Things that nobody may delete: those of others, and those that CloudFormation retained. */
+  /** Things that must not be deleted: those of other owners, and those that CloudFormation has retained. */
   readonly kept = new Map<string, Thing>();
   /** Things that may exist without a resource, by `born`. */
   readonly mayBeOrphaned = new Set<number>();
   fault?: Fault;
-  /** A handler refused to take what is somebody else's. */
+  /** Whether a handler has failed because a name belongs to another owner. */
   hasConflict = false;
-  /** Ends the process that is at work. */
+  /** Kills the process that is handling the request. */
   crash = () => {};
 
-  async make(thing: Omit<Thing, 'born'>): Promise<Thing> {
+  async create(thing: Omit<Thing, 'born'>): Promise<Thing> {
     return this.change(() => {
       const other = this.things.get(thing.id);
-      // A service makes one thing for each client token.
+      // A service creates one thing for each client token.
       if (other && thing.id.includes('token')) return other;
       if (other) {
         this.hasConflict = true;
         throw new Error(`"${thing.id}" exists`);
       }
-      const made = { ...thing, born: this.words.push(`(${thing.id} is made)`) };
-      this.things.set(thing.id, made);
-      return made;
+      const created = { ...thing, born: this.words.push(`(${thing.id} is created)`) };
+      this.things.set(thing.id, created);
+      return created;
     });
   }
 
@@ -71,9 +71,9 @@ export class World {
     });
   }
 
-  /** The thing that a physical id stands for. */
+  /** The thing that a physical ID stands for. */
   find(physicalId: string): Thing | undefined {
-    const [id = ''] = physicalId.split('~~'); // docs/rollbacks.md: the author's id comes first
+    const [id = ''] = physicalId.split('~~'); // docs/rollbacks.md: the handler's ID comes first.
     return this.things.get(id) ?? [...this.things.values()].find(({ mark }) => mark.endsWith(` ${id}`));
   }
 
@@ -84,9 +84,9 @@ export class World {
   async change<T>(work: () => T): Promise<T> {
     const { fault } = this;
     if (fault === 'twice at once') await new Promise((resolve) => void setImmediate(resolve));
-    if (fault === 'refused') throw new Error('the service is not available');
+    if (fault === 'rejected') throw new Error('the service is not available');
     const result = work();
-    if (fault === 'stops half-way') this.fault = 'refused';
+    if (fault === 'stops half-way') this.fault = 'rejected';
     if (fault === 'crashes') this.crash();
     if (fault === 'hangs') setImmediate(() => jest.advanceTimersByTime(60_000));
     if (fault === 'crashes' || fault === 'hangs') await new Promise(() => {});
@@ -94,17 +94,17 @@ export class World {
   }
 }
 
-/** What versions of an app differ in: its contracts. Each member makes a difference. */
+/** A version of the app's contracts. Each member is a difference from the basic version. */
 export interface Version {
   /** The properties `name` and `size` are called `login` and `limit`. */
   readonly renamed?: true;
-  /** It is 1 or 5, not 9. */
+  /** The size may be 1 or 5, but not 9. */
   readonly strict?: true;
-  /** It is 5 by default, not 1. */
+  /** The default size is 5 instead of 1. */
   readonly larger?: true;
-  /** Another size is another thing, except for users. */
+  /** The size is in `replaceOn`, except for users. */
   readonly fixed?: true;
-  /** There is a property `region`, and another region is another thing. */
+  /** There is a `region` property, which is in `replaceOn`. */
   readonly regions?: true;
   /** `read` does not return the region. */
   readonly hidesRegion?: true;
@@ -114,7 +114,7 @@ export type Properties = Readonly<
   Partial<Record<'name' | 'login' | 'key' | 'size' | 'limit' | 'text' | 'region' | 'bucketName', string>>
 >;
 
-export function propertiesOf(
+export function toProperties(
   { name, size, region }: Wanted,
   { renamed, strict, regions }: Version,
   type = '',
@@ -127,22 +127,22 @@ export function propertiesOf(
   };
 }
 
-/** What properties say, whatever the contract calls them. */
-export function saidBy({ name, login, key, size, limit, text, region = 'eu' }: Properties): Wanted {
+/** Converts properties to the thing that they describe, whatever the contract calls them. */
+export function toWanted({ name, login, key, size, limit, text, region = 'eu' }: Properties): Wanted {
   return { name: String(name ?? login ?? key), size: size ?? limit ?? text, region };
 }
 
 /** The contract's `replaceOn`. */
-export function keysOf(type: string, { renamed, fixed, regions }: Version): readonly (keyof Properties)[] {
+export function listKeys(type: string, { renamed, fixed, regions }: Version): readonly (keyof Properties)[] {
   if (type === 'BucketObject') return ['key'];
   const [name, size] = renamed ? (['login', 'limit'] as const) : (['name', 'size'] as const);
   return [name, ...(fixed && type !== 'User' ? [size] : []), ...(regions ? ['region' as const] : [])];
 }
 
 /** Contracts and handlers by resource type. */
-export type Kinds = ReadonlyMap<string, HandlerDefinition>;
+export type Definitions = ReadonlyMap<string, HandlerDefinition>;
 
-export function kindsOf(version: Version, world: World): Kinds {
+export function defineHandlers(version: Version, world: World): Definitions {
   const { things } = world;
   const shape: Record<string, z.ZodType<string, string | undefined>> = {
     [version.renamed ? 'login' : 'name']: z.string(),
@@ -153,24 +153,24 @@ export function kindsOf(version: Version, world: World): Kinds {
     ...(version.regions ? { region: z.string().default('eu') } : {}),
   };
   const properties: z.ZodType<Properties, Properties> = z.object(shape);
-  const outputsOf = ({ size }: Wanted) => ({ outputs: { size } });
+  const toOutputs = ({ size }: Wanted) => ({ outputs: { size } });
   // A thing may be larger than the contract allows today.
-  const told = { ...version, strict: undefined, regions: version.hidesRegion ? undefined : version.regions };
-  const found = (thing?: Thing) => thing && { ...outputsOf(thing), properties: propertiesOf(thing, told) };
-  const kind = (type: string, methods: Pick<Methods, 'create'> & Partial<Methods>): [string, HandlerDefinition] => [
+  const reported = { ...version, strict: undefined, regions: version.hidesRegion ? undefined : version.regions };
+  const found = (thing?: Thing) => thing && { ...toOutputs(thing), properties: toProperties(thing, reported) };
+  const define = (type: string, methods: Pick<Methods, 'create'> & Partial<Methods>): [string, HandlerDefinition] => [
     `Custom::${type}`,
     {
       contract: defineResource({
         resourceType: `Custom::${type}`,
         properties,
         outputs: { size: 'string' },
-        replaceOn: keysOf(type, version),
+        replaceOn: listKeys(type, version),
       }),
       handlers: {
         update: async (request) => {
-          const wanted = saidBy(request.properties);
+          const wanted = toWanted(request.properties);
           await world.resize(request.physicalResourceId, wanted.size);
-          return outputsOf(wanted);
+          return toOutputs(wanted);
         },
         delete: async ({ physicalResourceId }) => world.remove(physicalResourceId),
         read: ({ physicalResourceId }) => found(things.get(physicalResourceId)),
@@ -178,30 +178,30 @@ export function kindsOf(version: Version, world: World): Kinds {
       },
     },
   ];
-  // docs/polling.md: the default id also tells what a cut-off Create has made.
-  const restoring = (idOf: (defaultId: string) => string): Pick<Methods, 'create' | 'deleteUnknown'> => ({
+  // docs/polling.md: the default ID also identifies the thing of an interrupted Create.
+  const restoring = (toId: (defaultId: string) => string): Pick<Methods, 'create' | 'deleteUnknown'> => ({
     create: async ({ properties: given, owner, defaultPhysicalResourceId }) => {
-      const [wanted, id] = [saidBy(given), idOf(defaultPhysicalResourceId)];
-      if (!things.has(id)) await world.make({ ...wanted, size: UNFINISHED, id, mark: owner });
+      const [wanted, id] = [toWanted(given), toId(defaultPhysicalResourceId)];
+      if (!things.has(id)) await world.create({ ...wanted, size: UNFINISHED, id, mark: owner });
       await world.resize(id, wanted.size);
-      return { physicalResourceId: id, ...outputsOf(wanted) };
+      return { physicalResourceId: id, ...toOutputs(wanted) };
     },
     deleteUnknown: async ({ defaultPhysicalResourceId, log }) => {
-      const id = idOf(defaultPhysicalResourceId);
+      const id = toId(defaultPhysicalResourceId);
       if (things.get(id)?.size === UNFINISHED) await world.remove(id);
-      else log.warn('a finished database, if there is one, is left behind');
+      else log.warn('A finished database, if there is one, is orphaned.');
     },
   });
 
   return new Map([
-    // docs/first-contract.md: the stack chooses the name, and a mark tells whose it is.
-    kind('User', {
+    // docs/first-contract.md: the stack chooses the name, and an ownership mark identifies the owner.
+    define('User', {
       create: async ({ properties: given, owner, owns }) => {
-        const wanted = saidBy(given);
+        const wanted = toWanted(given);
         const id = wanted.region === 'eu' ? wanted.name : `${wanted.region}/${wanted.name}`;
-        if (!owns(things.get(id)?.mark)) await world.make({ ...wanted, id, mark: owner });
+        if (!owns(things.get(id)?.mark)) await world.create({ ...wanted, id, mark: owner });
         await world.resize(id, wanted.size);
-        return { physicalResourceId: id, ...outputsOf(wanted) };
+        return { physicalResourceId: id, ...toOutputs(wanted) };
       },
       delete: async ({ physicalResourceId: id, owns }) => {
         if (owns(things.get(id)?.mark)) await world.remove(id);
@@ -211,34 +211,34 @@ export function kindsOf(version: Version, world: World): Kinds {
         return owns(thing?.mark) ? found(thing) : undefined;
       },
     }),
-    // examples/shared-provider: the service chooses the id, and a comment tells what an earlier try has left.
-    kind('Record', {
+    // examples/shared-provider: the service chooses the ID, and a comment identifies the thing of an earlier attempt.
+    define('Record', {
       create: async ({ properties: given, owner, defaultPhysicalResourceId, idempotencyToken }) => {
-        const wanted = saidBy(given);
+        const wanted = toWanted(given);
         const mark = `${owner} ${defaultPhysicalResourceId}`;
         const left = [...things.values()].find((thing) => thing.mark === mark);
         if (left) await world.resize(left.id, wanted.size);
-        const { id } = left ?? (await world.make({ ...wanted, id: `token-${idempotencyToken}`, mark }));
-        return { physicalResourceId: id, ...outputsOf(wanted) };
+        const { id } = left ?? (await world.create({ ...wanted, id: `token-${idempotencyToken}`, mark }));
+        return { physicalResourceId: id, ...toOutputs(wanted) };
       },
     }),
-    // docs/handlers.md, "Make things that can be found again": a checkpoint, and a second step.
-    kind('Client', {
+    // docs/handlers.md, on `checkpoint`: a checkpoint, followed by a second step.
+    define('Client', {
       recreateIfMissing: true,
       create: async ({ properties: given, owner, checkpoint, idempotencyToken }) => {
-        const wanted = saidBy(given);
-        const making = world.make({ ...wanted, id: `token-${idempotencyToken}`, mark: owner });
-        const { id } = await checkpoint(making, (made) => made.id);
+        const wanted = toWanted(given);
+        const creating = world.create({ ...wanted, id: `token-${idempotencyToken}`, mark: owner });
+        const { id } = await checkpoint(creating, (created) => created.id);
         await world.resize(id, wanted.size);
-        return { physicalResourceId: id, ...outputsOf(wanted) };
+        return { physicalResourceId: id, ...toOutputs(wanted) };
       },
     }),
-    kind(
+    define(
       'Database',
       restoring((defaultId) => defaultId),
     ),
-    // docs/handlers.md, "When the contract changes": an id of the handler's own.
-    kind(
+    // docs/handlers.md, "When the contract changes": the handler chooses its own ID.
+    define(
       'Cluster',
       restoring((defaultId) => `cluster-${defaultId}`),
     ),

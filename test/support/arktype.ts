@@ -1,7 +1,4 @@
-/**
- * ArkType is published as ES modules only, which jest cannot load: this is the same code as one CommonJS
- * text.
- */
+/** ArkType is published only as ES modules, which Jest cannot load. This file bundles it as CommonJS and loads that. */
 import { buildSync } from 'esbuild';
 
 type Arktype = typeof import('arktype', { with: { 'resolution-mode': 'import' }});
@@ -16,7 +13,7 @@ function load(): Arktype {
   });
   const loaded = { exports: {} };
   new Function('module', 'exports', outputFiles[0]?.text ?? '')(loaded, loaded.exports);
-  if (!isArktype(loaded.exports)) throw new Error('arktype: the bundle exports no "type"');
+  if (!isArktype(loaded.exports)) throw new Error('The ArkType bundle does not export "type".');
   return loaded.exports;
 }
 

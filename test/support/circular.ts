@@ -1,10 +1,10 @@
-/** Resources that wait for each other. */
+/** Detects circular dependencies between the resources of a template. */
 import { creationOrder } from '../../local/cloudformation/stack/dependency-graph';
 import { callsIn, referencesOf } from '../../local/cloudformation/template/references';
 import { parseTemplate } from '../../local/cloudformation/template/template';
 
 /**
- * Throws "Circular dependency between resources" where `Ref`, `Fn::GetAtt`, `Fn::Sub` and `DependsOn` lead
+ * Throws CloudFormation's "Circular dependency between resources" if `Ref`, `Fn::GetAtt`, `Fn::Sub` or `DependsOn` lead
  * from a resource back to itself.
  */
 export function checkNotCircular(template: unknown): void {

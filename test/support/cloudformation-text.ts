@@ -1,7 +1,7 @@
-/** How CloudFormation writes what a template says into `ResourceProperties`. */
+/** How CloudFormation converts a template's values to the strings in `ResourceProperties`. */
 
 /**
- * A double as Java prints it.
+ * Formats a double as Java does.
  *
  * @see https://docs.oracle.com/en/java/javase/21/docs/api/java.base/java/lang/Double.html#toString(double)
  */
@@ -17,7 +17,7 @@ export function javaDouble(number: number): string {
   return `${sign}${padded.slice(0, power + 1)}.${padded.slice(power + 1)}`;
 }
 
-/** What CloudFormation sends: scalars as text at every depth, members that are null left out. */
+/** Converts a value as CloudFormation does: scalars become strings at every depth, and null members are omitted. */
 export function asSent(value: unknown, number: (value: number) => string = javaDouble): unknown {
   if (typeof value === 'number') return number(value);
   if (typeof value === 'boolean') return String(value);

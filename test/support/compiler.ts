@@ -1,6 +1,4 @@
-/**
- * Compiles TypeScript that is written inside a test: what the compiler says, and the declarations it writes.
- */
+/** Compiles TypeScript source from inside a test, and returns the compiler's errors and the declarations. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,33 +6,30 @@ import { join } from 'node:path';
 const ROOT = join(__dirname, '..', '..');
 const TSC = join(ROOT, 'node_modules/typescript-7/bin/tsc');
 
-/** Folders of texts lie here: packages are found, and `../../../src` is the repository's. */
+/** The sources are written below this folder, where packages resolve and `../../../src` is the repository's. */
 const CACHE = join(ROOT, 'node_modules/.cache');
 
-/** What became of one text. */
+/** The result of compiling one source. */
 export interface Compiled {
   /** `line: message` of every error. */
   readonly errors: readonly string[];
-  /** The text of its `.d.ts` file. */
+  /** The content of its `.d.ts` file. */
   readonly declarations: string;
 }
 
-/**
- * Compiles texts in one run, as files three folders below the repository, by the settings of
- * `tsconfig.dev.json`.
- */
-export function compile(texts: Readonly<Record<string, string>>): Readonly<Record<string, Compiled>> {
+/** Compiles the sources in one run with the settings of `tsconfig.dev.json`, as files three folders below the root. */
+export function compile(sources: Readonly<Record<string, string>>): Readonly<Record<string, Compiled>> {
   mkdirSync(CACHE, { recursive: true });
-  const folder = mkdtempSync(join(CACHE, 'texts-'));
+  const folder = mkdtempSync(join(CACHE, 'sources-'));
   try {
-    for (const [name, text] of Object.entries(texts)) writeFileSync(join(folder, `${name}.ts`), text);
-    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(settingsFor(Object.keys(texts))));
+    for (const [name, source] of Object.entries(sources)) writeFileSync(join(folder, `${name}.ts`), source);
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(buildSettings(Object.keys(sources))));
     const { stdout } = spawnSync('node', [TSC, '--pretty', 'false'], { cwd: folder, encoding: 'utf8' });
     return Object.fromEntries(
-      Object.keys(texts).map((name) => [
+      Object.keys(sources).map((name) => [
         name,
         {
-          errors: errorsOf(name, stdout),
+          errors: parseErrors(name, stdout),
           declarations: readFileSync(join(folder, 'out', folder.slice(ROOT.length), `${name}.d.ts`), 'utf8'),
         },
       ]),
@@ -44,7 +39,7 @@ export function compile(texts: Readonly<Record<string, string>>): Readonly<Recor
   }
 }
 
-function settingsFor(names: readonly string[]): object {
+function buildSettings(names: readonly string[]): object {
   return {
     extends: '../../../tsconfig.dev.json',
     compilerOptions: {
@@ -63,8 +58,8 @@ function settingsFor(names: readonly string[]): object {
   };
 }
 
-/** An error is `name.ts(line,column): error TS1234: message`; the lines that explain it are indented. */
-function errorsOf(name: string, output: string): string[] {
+/** An error has the form `name.ts(line,column): error TS1234: message`, followed by indented detail lines. */
+function parseErrors(name: string, output: string): string[] {
   const errors = output
     .split(/\n(?! )/)
     .map((error) => /^(.*)\.ts\((\d+),\d+\): error TS\d+: (.*)$/s.exec(error.trimEnd()));

@@ -1,5 +1,5 @@
 /**
- * After every test file: ends the esbuild that it bundled with, a thread and a process. Each file loads
- * esbuild anew, and a jest worker that is left with dozens of them takes too long to end.
+ * Runs after every test file, and stops the esbuild thread and process that the file used. Each file loads esbuild
+ * again, and a Jest worker with dozens of instances takes too long to exit.
  */
 afterAll(async () => require.cache[require.resolve('esbuild')]?.exports.stop());

@@ -1,15 +1,15 @@
-/** A handler whose calls can be read, behind the runtime and a real response server. */
+/** A handler that records its calls, behind the runtime and a real response server. */
 import { aCreate, aDelete, anUpdate, type RequestEvent } from './requests';
 import { aRuntime, type TestRuntime } from './runtime';
 import type { HandlerDefinition } from '../../lambda/runtime/work/kind';
 import { startResponseServer, type ResponseServer } from '../fakes/response-server';
 
-/** Where requests of `aContext` are logged, as every reason ends. */
-export const PLACE =
+/** The log location for `aContext`, which ends every failure reason. */
+export const LOG_LOCATION =
   ' (log group /aws/lambda/provider, log stream 2026/11/30/[$LATEST]abcdef, request c6af9ac6-7b61-11e6-9a41-93e8deadbeef)';
 
-export interface Noting {
-  /** `create`, `update bob`, `delete bob`. */
+export interface RecordingHandler {
+  /** The calls so far, such as `create`, `update bob` and `delete bob`. */
   readonly calls: readonly string[];
   readonly runtime: TestRuntime;
   handle(event: unknown, context?: unknown): Promise<unknown>;
@@ -17,10 +17,10 @@ export interface Noting {
 
 type Handlers = HandlerDefinition['handlers'];
 
-/** Methods that note their calls and do nothing else, with some replaced. */
-export function noting(overrides: Partial<Handlers> = {}): Noting {
+/** Creates a handler that records its calls. Methods that are not overridden do nothing else. */
+export function aRecordingHandler(overrides: Partial<Handlers> = {}): RecordingHandler {
   const calls: string[] = [];
-  const noted = ([name, method]: [string, unknown]): [string, unknown] => {
+  const record = ([name, method]: [string, unknown]): [string, unknown] => {
     if (typeof method !== 'function') return [name, method];
     return [
       name,
@@ -36,8 +36,8 @@ export function noting(overrides: Partial<Handlers> = {}): Noting {
     delete: () => undefined,
     ...overrides,
   };
-  // Nobody waits here: a refused Create would wait for another delivery of the same request.
-  const runtime = aRuntime(Object.fromEntries(Object.entries(complete).map(noted)), {
+  // Skip the pause before a failure, which only matters if the request is delivered twice.
+  const runtime = aRuntime(Object.fromEntries(Object.entries(complete).map(record)), {
     sleep: async () => {},
   });
   return { calls, runtime, handle: runtime.handle };
@@ -50,18 +50,18 @@ export function fails(message: string): () => never {
 }
 
 export interface Requests {
-  /** Where the answers arrive. */
+  /** The server that receives the responses. */
   readonly server: ResponseServer;
   create(properties?: object, more?: object): RequestEvent;
   update(old: object, properties: object, more?: object): RequestEvent;
   remove(id: string, properties?: object): RequestEvent;
 }
 
-/** Starts a response server for the tests of a file. @returns builders of requests that are answered there */
+/** Starts a response server for the tests of a file, and returns builders for requests that respond to it. */
 export function useRequests(): Requests {
   let server: ResponseServer | undefined;
   const running = (): ResponseServer => {
-    if (server === undefined) throw new Error('the response server has not started');
+    if (server === undefined) throw new Error('The response server has not started yet.');
     return server;
   };
   beforeAll(async () => {

@@ -1,6 +1,6 @@
 /**
- * The PostgreSQL that docs/first-contract.md starts: a real one, compiled to WebAssembly, in a process of its
- * own. https://pglite.dev
+ * The PostgreSQL server that docs/first-contract.md starts. It is a real one, compiled to WebAssembly, and runs in its
+ * own process. https://pglite.dev
  */
 import { ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,14 +12,14 @@ const PROGRAM = 'node_modules/@electric-sql/pglite-socket/dist/scripts/server.js
 
 export class Postgres {
   static async start(): Promise<Postgres> {
-    const port = await freePort();
+    const port = await findFreePort();
     const server = spawn(process.execPath, [PROGRAM, `--port=${port}`, '--max-connections=8'], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     for await (const line of createInterface({ input: server.stdout })) {
       if (line.includes('listening')) return new Postgres(port, server);
     }
-    throw new Error('PostgreSQL did not start');
+    throw new Error('PostgreSQL did not start.');
   }
 
   private constructor(
@@ -27,7 +27,7 @@ export class Postgres {
     private readonly server: ChildProcess,
   ) {}
 
-  /** The users that were made in it, with their limit of connections. */
+  /** Lists the users that have been created, with their connection limits. */
   async users(): Promise<readonly string[]> {
     const client = new Client({ host: 'localhost', port: this.port, user: 'postgres' });
     await client.connect();
@@ -44,7 +44,7 @@ export class Postgres {
   }
 }
 
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();

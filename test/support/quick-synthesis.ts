@@ -1,9 +1,9 @@
 /**
- * Before every test file: leaves out of `App.synth` what no test reads.
+ * Runs before every test file, and turns off the parts of `App.synth` that no test needs.
  *
- * The CDK checks templates against CloudFormation's schemas, which takes seconds in each file that calls it.
- * One test does so on purpose (test/synth/nag.test.ts), and cfn-lint checks the same. The CDK also notes a
- * stack trace for each resource, which takes a sixth of the time.
+ * The CDK validates templates against CloudFormation's schemas, which takes seconds in each file that synthesizes. One
+ * test does so on purpose (test/synth/nag.test.ts), and cfn-lint checks the same schemas. The CDK also captures a stack
+ * trace for each resource, which takes a sixth of the time.
  */
 process.env.CDK_VALIDATION = 'false';
 process.env.CDK_CONTEXT_JSON = JSON.stringify({ 'aws:cdk:disable-creation-stack-traces': true });

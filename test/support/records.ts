@@ -1,4 +1,4 @@
-/** Records that Lambda sends to a destination. */
+/** Invocation records, as Lambda sends them to a destination. */
 import { SERVICE_TOKEN } from './requests';
 
 export function aFailure(event: unknown, errorType: string, errorMessage: string, more: object = {}): unknown {
@@ -47,10 +47,10 @@ export function aSuccess(event: unknown, result: unknown): unknown {
   };
 }
 
-/** An alias as a `RelayProvider` makes it. */
+/** The ARN of an alias that a `RelayProvider` creates. */
 export const RELAY_ARN = `${SERVICE_TOKEN}:custom-resource-kit-relay-0123456789abcdef`;
 
-/** The record of a function behind a `RelayProvider`. */
+/** Turns a record into that of a function behind a `RelayProvider`. */
 export function relayed(record: unknown): unknown {
   const { requestContext } = Object(record);
   return { ...Object(record), requestContext: { ...requestContext, functionArn: RELAY_ARN } };

@@ -1,34 +1,31 @@
-/** Requests as CloudFormation sends them: builders with overrides, for every test of the protocol. */
+/** Builders for requests as CloudFormation sends them, for all tests of the protocol. */
 
-/** One request of CloudFormation, as JSON. */
+/** A CloudFormation request, as JSON. */
 export type RequestEvent = Record<string, unknown> & { readonly ResourceProperties: Record<string, unknown> };
 
 export const STACK_ID = 'arn:aws:cloudformation:eu-west-1:123456789012:stack/shop/0f1e2d3c-4b5a-6978-8796-a5b4c3d2e1f0';
 export const LOGICAL_ID = 'User';
 export const SERVICE_TOKEN = 'arn:aws:lambda:eu-west-1:123456789012:function:provider';
 
-/** What makes a signed URL a secret; no test may find it in a log, a reason or a result. */
+/** The secret part of a signed URL. It must never appear in a log, a reason or a result. */
 export const SIGNATURE = '5f2b9c0de1a34b7786aa77b1c2d3e4f5061728394a5b6c7d8e9f0a1b2c3d4e5f';
 
 let requests = 0;
 
-/** A request id of its own, so that no request is taken for a second delivery of another one. */
+/** A unique request ID, so that no request is mistaken for a duplicate of another one. */
 export function aRequestId(): string {
   requests += 1;
   return `7d3c0b9a-0000-4000-8000-${String(requests).padStart(12, '0')}`;
 }
 
-/** The moment as SigV4 writes it: `20261130T000000Z`. */
+/** Formats a time as Signature Version 4 does: `20261130T000000Z`. */
 export function amzDate(at: number): string {
   return `${new Date(at).toISOString().slice(0, 19).replace(/[-:]/g, '')}Z`;
 }
 
 let signedUrls = 0;
 
-/**
- * A URL signed with SigV4, as CloudFormation sends it, for the server at `origin`: each names a place of its
- * own, also within one second.
- */
+/** A Signature Version 4 URL for the server at `origin`, as CloudFormation sends it. Each URL has a unique key. */
 export function aSignedUrl(origin: string, at = Date.now()): string {
   signedUrls += 1;
   const key = encodeURIComponent(`${STACK_ID}|${LOGICAL_ID}|${signedUrls}`);
@@ -38,12 +35,12 @@ export function aSignedUrl(origin: string, at = Date.now()): string {
   );
 }
 
-/** A URL signed in the older form: `Expires` is 7,200 s after the request. */
+/** A Signature Version 2 URL, whose `Expires` is 7,200 seconds after the request. */
 export function anOldSignedUrl(origin: string, at = Date.now()): string {
   return `${origin}/key?AWSAccessKeyId=AKIAEXAMPLE&Expires=${Math.floor(at / 1000) + 7200}&Signature=${SIGNATURE}%3D`;
 }
 
-/** Fields to replace; `ResourceProperties` are added to `ServiceToken` and what else the builder sets. */
+/** The fields to override. `ResourceProperties` are merged with the `ServiceToken` that the builder sets. */
 export type Overrides = Readonly<Record<string, unknown>> & { readonly ResponseURL: string };
 
 function aRequest(
@@ -71,7 +68,7 @@ export const aCreate = (overrides: Overrides) => aRequest('Create', overrides);
 export const anUpdate = (overrides: Overrides) => aRequest('Update', overrides);
 export const aDelete = (overrides: Overrides) => aRequest('Delete', overrides);
 
-/** What SNS makes of requests: one invocation, one record for each of them. */
+/** An SNS event with one record for each request. */
 export function anSnsEvent(requests_: readonly unknown[], timestamp = new Date().toISOString()): unknown {
   return {
     Records: requests_.map((request) => ({
@@ -90,7 +87,7 @@ export function anSnsEvent(requests_: readonly unknown[], timestamp = new Date()
   };
 }
 
-/** Lambda's context, with `remaining` milliseconds left from now on. */
+/** Lambda's context object, with `remaining` milliseconds left from now. */
 export function aContext(remaining = 60_000): Record<string, unknown> {
   const end = Date.now() + remaining;
   return {

@@ -1,26 +1,26 @@
-/** The runtime with the real PUT, whose log can be read and whose process does not end. */
+/** The runtime with a real PUT, a log that tests can read, and a process that never ends. */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { aContext } from './requests';
 import { invoke } from '../../lambda/runtime/invoke';
-import { PastAnswers } from '../../lambda/runtime/protocol/past-answers';
+import { ResponseCache } from '../../lambda/runtime/protocol/past-answers';
 import type { RuntimeDependencies } from '../../lambda/runtime/service';
 import { LastUpdates } from '../../lambda/runtime/update/last-updates';
 import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/kind';
 import { put } from '../../lambda/shared/protocol/put';
 
 export interface TestRuntime {
-  /** Lines of the log, parsed. */
+  /** The parsed log lines. */
   readonly log: readonly Record<string, unknown>[];
   /** The log as it was written. */
   readonly text: string;
-  /** What was told whenever the process would have ended. */
+  /** The results that were reported each time the process would have ended. */
   readonly ends: readonly object[];
   handle(event: unknown, context?: unknown): Promise<unknown>;
 }
 
-/** Methods that do nothing, with some replaced. */
+/** Methods that do nothing unless they are overridden. */
 export function aHandler(overrides: Partial<HandlerDefinition['handlers']> = {}): Methods {
   return { create: () => undefined, update: () => undefined, delete: () => undefined, ...overrides };
 }
@@ -31,23 +31,24 @@ export function aRuntime(
 ): TestRuntime {
   const lines: string[] = [];
   const ends: object[] = [];
-  const kind = { handlers: aHandler(handlers) };
-  const service: RuntimeDependencies = {
-    put,
+  const definition = { handlers: aHandler(handlers) };
+  const dependencies: RuntimeDependencies = {
+    // Tests set short deadlines. On a busy machine, the PUT must not time out because of them.
+    put: async (url, options) => put(url, { ...options, timeoutMs: 30_000 }),
     now: Date.now,
-    // Pauses are for CloudFormation and S3: nobody here needs one.
+    // Pauses only matter to the real CloudFormation and S3.
     sleep: async () => new Promise((resolve) => void setImmediate(resolve)),
     write: (line) => void lines.push(line),
     endProcess: async (result) => void ends.push(result),
-    kindOf: () => kind,
-    pastAnswers: new PastAnswers(),
+    kindOf: () => definition,
+    responseCache: new ResponseCache(),
     lastUpdates: new LastUpdates(mkdtempSync(join(tmpdir(), 'environment-'))),
     isInTest: false,
     isLocal: false,
     ...overrides,
   };
   return {
-    handle: async (event, context = aContext()) => invoke(event, context, service),
+    handle: async (event, context = aContext()) => invoke(event, context, dependencies),
     get log(): Record<string, unknown>[] {
       return lines.map((line) => JSON.parse(line));
     },

@@ -1,6 +1,6 @@
 /**
- * Before all test files: whatever they, the CDK and child processes leave in the temporary folder lies in one
- * folder, which goes at the end.
+ * Runs before all test files, and gives the tests, the CDK and child processes one temporary folder, which is removed
+ * at the end.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

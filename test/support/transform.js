@@ -1,4 +1,4 @@
-/** How jest reads TypeScript: esbuild removes the types. `npm run check:types` is what looks at them. */
+/** Jest's transform for TypeScript. esbuild only strips the types, and `npm run check:types` checks them. */
 const { transformSync } = require('esbuild');
 
 module.exports = {

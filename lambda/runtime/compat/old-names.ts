@@ -1,4 +1,4 @@
-/** Types that handlers of earlier versions name. */
+/** Deprecated type names that handlers written for earlier versions still import. */
 import type { NameOf, ResultWith } from '../handlers';
 import type { HandlerResult, PhysicalResourceRequest, ResourceRequest } from '../types';
 

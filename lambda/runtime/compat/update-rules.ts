@@ -24,7 +24,7 @@ export const READ_COMPARES: Rule = {
 export const NO_READ_NO_FINGERPRINT: Rule = {
   name: 'no-read-no-fingerprint',
   decide: ({ handler, current, before }) =>
-    !handler.hasRead && current?.fingerprint === undefined && !before.isRefused ? REPLACE : undefined,
+    !handler.hasRead && current?.fingerprint === undefined && !before.isInvalid ? REPLACE : undefined,
 };
 
 /**

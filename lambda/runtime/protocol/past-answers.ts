@@ -1,28 +1,28 @@
-/** Gives a request that is delivered twice the same answer both times, without working on it again. */
+/** Gives a request that is delivered twice the same response both times, without calling the handler again. */
 import type { ReceivedRequest } from '../../shared/protocol/request';
 import type { Response } from '../../shared/protocol/response';
 
-/** A second delivery comes within minutes. Requests have up to 256 kB, answers 4 kB. */
-const MOST_RESPONSES = 50;
+/** A duplicate arrives within minutes. Each entry holds a request of up to 256 KB and a response of up to 4 KB. */
+const MAX_RESPONSES = 50;
 
-/** The answers of this process, which Lambda keeps for a while. */
-export class PastAnswers {
+/** The recent responses of this process, which Lambda reuses for later invocations. */
+export class ResponseCache {
   readonly #responses = new Map<string, Promise<Response>>();
 
   /**
-   * Lambda and SNS deliver a request again without any difference.
+   * When Lambda or SNS delivers a request again, the event is identical.
    *
-   * A retried deployment sends the same request with another `ResponseURL`
-   * (https://github.com/aws/aws-cdk/issues/35957). That is new work.
+   * A retried deployment sends the same request with a different `ResponseURL`
+   * (https://github.com/aws/aws-cdk/issues/35957), and must be handled again.
    */
-  async answerOnce({ asSent, poll }: ReceivedRequest, answer: () => Promise<Response>): Promise<Response> {
+  async getOrCompute({ asSent, poll }: ReceivedRequest, compute: () => Promise<Response>): Promise<Response> {
     const key = JSON.stringify([asSent, poll]);
     const known = this.#responses.get(key);
     if (known) return known;
-    const response = answer();
+    const response = compute();
     this.#responses.set(key, response);
     const [oldest] = this.#responses.keys();
-    if (this.#responses.size > MOST_RESPONSES && oldest !== undefined) this.#responses.delete(oldest);
+    if (this.#responses.size > MAX_RESPONSES && oldest !== undefined) this.#responses.delete(oldest);
     return response;
   }
 }

@@ -1,13 +1,13 @@
-/** Tells one thing from another, by the values of the properties in `replaceOn`. */
+/** Distinguishes things by the values of their `replaceOn` properties. */
 import type { ReadProperties } from '../../../src/contract/validate';
-import { defaultIdOf, fingerprintIn, FINGERPRINT_LENGTH } from '../../../src/wire/default-id';
+import { defaultIdOf, extractFingerprint, FINGERPRINT_LENGTH } from '../../../src/wire/default-id';
 import { canonicalJson, sha256 } from '../../../src/wire/hash';
-import { authorsProperties } from '../../../src/wire/property-types';
+import { stripReservedProperties } from '../../../src/wire/property-types';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
 import { isPlain } from '../../shared/values';
 import type { Properties } from '../types';
 
-/** Names of the properties whose change replaces the thing. */
+/** The names of the properties that require a replacement when they change. */
 export type ReplaceOn = readonly string[] | 'all';
 
 /** Whether an Update can replace the thing. */
@@ -15,27 +15,27 @@ export function canReplace(replaceOn: ReplaceOn): boolean {
   return replaceOn === 'all' || replaceOn.length > 0;
 }
 
-/** What is known of a thing by its properties. */
+/** What a set of properties reveals about a thing. */
 export interface Identity {
-  /** The thing's default id. */
+  /** The thing's default ID. */
   readonly defaultId: string;
-  /** 8 hexadecimal digits of the default id. */
+  /** Eight hexadecimal digits of the default ID. */
   readonly fingerprint: string;
   /**
-   * Set if `replaceOn` names one text property: its value. An id that equals it says what the thing was made
-   * of.
+   * The value of the `replaceOn` property, if there is exactly one and it is a string. A physical ID that equals this
+   * name needs no fingerprint.
    */
   readonly name?: string;
   /**
-   * The texts among the values of `replaceOn`. If the contract refuses the properties, all texts among them,
-   * because an older contract may have had other names.
+   * The `replaceOn` values that are strings. If the contract rejects the properties, this lists the string values of
+   * all properties, because an older contract may have used different property names.
    */
-  readonly texts: readonly string[];
-  /** Whether the contract refuses the properties. */
-  readonly isRefused: boolean;
+  readonly strings: readonly string[];
+  /** Whether the contract rejects the properties. */
+  readonly isInvalid: boolean;
   /**
-   * A digest of all properties as CloudFormation sent them: 8 hexadecimal digits. A rollback sends the same
-   * ones again.
+   * A digest of all properties as CloudFormation sent them, in eight hexadecimal digits. A rollback sends the same
+   * properties again.
    */
   readonly sentDigest: string;
 }
@@ -46,36 +46,37 @@ interface Sent {
   readonly properties: ReadProperties;
 }
 
-export function identityOf(
+export function computeIdentity(
   { StackId, LogicalResourceId }: CustomResourceRequest,
   { sent, properties }: Sent,
   replaceOn: ReplaceOn,
 ): Identity {
-  const names = namesIn(replaceOn, properties);
-  const values = withTexts(Object.fromEntries(names.map((name) => [name, saidBy(properties, name)])));
+  const names = listReplaceOnNames(replaceOn, properties);
+  const values = stringifyScalars(Object.fromEntries(names.map((name) => [name, effectiveValue(properties, name)])));
   const defaultId = defaultIdOf({ stackId: StackId, logicalId: LogicalResourceId }, values);
-  const isRefused = properties.issues.length > 0;
-  const texts = (from: object): readonly string[] => Object.values(from).filter((value) => typeof value === 'string');
+  const isInvalid = properties.issues.length > 0;
+  const listStrings = (from: object): readonly string[] =>
+    Object.values(from).filter((value) => typeof value === 'string');
   return {
     defaultId,
-    fingerprint: fingerprintIn(defaultId),
-    name: replaceOn !== 'all' && names.length === 1 ? texts(values)[0] : undefined,
-    texts: texts(isRefused ? properties.given : values),
-    isRefused,
-    sentDigest: sha256(canonicalJson(authorsProperties(sent))).slice(0, FINGERPRINT_LENGTH),
+    fingerprint: extractFingerprint(defaultId),
+    name: replaceOn !== 'all' && names.length === 1 ? listStrings(values)[0] : undefined,
+    strings: listStrings(isInvalid ? properties.given : values),
+    isInvalid,
+    sentDigest: sha256(canonicalJson(stripReservedProperties(sent))).slice(0, FINGERPRINT_LENGTH),
   };
 }
 
-function namesIn(replaceOn: ReplaceOn, { given, lasting }: ReadProperties): readonly string[] {
+function listReplaceOnNames(replaceOn: ReplaceOn, { given, lasting }: ReadProperties): readonly string[] {
   return replaceOn === 'all' ? Object.keys({ ...given, ...lasting }) : replaceOn;
 }
 
-/** Names of the properties that an Update changes. */
-export function changedNames(now: ReadProperties, before: ReadProperties): string[] {
+/** Lists the names of the properties that an Update changes. */
+export function listChangedNames(now: ReadProperties, before: ReadProperties): string[] {
   return Object.keys({ ...now.given, ...before.given }).filter((name) => hasChanged(name, now, before));
 }
 
-/** A property in `replaceOn` that an Update changes. */
+/** A `replaceOn` property that an Update changes. */
 export interface Difference {
   readonly name: string;
   /** The new and the old value. Either may be a default. */
@@ -83,24 +84,24 @@ export interface Difference {
   readonly before: unknown;
   /** Whether the stack sets the new value. The thing may have been created with another default. */
   readonly isGiven: boolean;
-  /** The same for the old value. */
+  /** Whether the stack set the old value. */
   readonly wasGiven: boolean;
-  /** Whether the value has only moved between this property and one that the other side does not have. */
+  /** Whether the value has only moved to or from a property that exists on just one side of the Update. */
   readonly isRenamed: boolean;
 }
 
-export function differencesOf(
+export function listDifferences(
   now: ReadProperties,
   before: ReadProperties,
   replaceOn: ReplaceOn,
 ): readonly Difference[] {
-  const names = new Set([...namesIn(replaceOn, now), ...namesIn(replaceOn, before)]);
+  const names = new Set([...listReplaceOnNames(replaceOn, now), ...listReplaceOnNames(replaceOn, before)]);
   return [...names]
     .filter((name) => hasChanged(name, now, before))
     .map((name) => ({
       name,
-      now: saidBy(now, name),
-      before: saidBy(before, name),
+      now: effectiveValue(now, name),
+      before: effectiveValue(before, name),
       isGiven: Object.hasOwn(now.given, name),
       wasGiven: Object.hasOwn(before.given, name),
       isRenamed: isRenamed(name, now.given, before.given, names) || isRenamed(name, before.given, now.given, names),
@@ -108,9 +109,9 @@ export function differencesOf(
 }
 
 /**
- * Whether a thing has the new or the old values, according to the `properties` that `read` returned.
+ * Determines whether a thing has the new or the old values, from the `properties` that `read` returned.
  *
- * @returns undefined if they do not show it
+ * @returns undefined if those properties are inconclusive
  */
 export function compareObserved(
   observed: Properties | undefined,
@@ -120,8 +121,8 @@ export function compareObserved(
     if (observed === undefined || !Object.hasOwn(observed, name)) return undefined;
     if (matchesObserved(observed[name], now, before)) return 'new';
     const hasOldValue = matchesObserved(observed[name], before, now);
-    // The stack no longer sets the value that the thing has. That may ask for the default, or roll back a
-    // deployment that only wrote down the thing's value.
+    // The stack no longer sets the value that the thing has. It may be asking for the default, or rolling back a
+    // deployment that only declared the thing's existing value.
     if (!isGiven) return hasOldValue ? undefined : 'new';
     return hasOldValue || !wasGiven ? 'old' : undefined;
   });
@@ -129,12 +130,12 @@ export function compareObserved(
   return verdicts.includes(undefined) ? undefined : 'new';
 }
 
-/** It is no change to write a default explicitly, or to send a number that was a text before. */
+/** Setting a default explicitly is not a change. Neither is sending a number that used to be sent as a string. */
 function hasChanged(name: string, now: ReadProperties, before: ReadProperties): boolean {
-  if (isSame(saidBy(now, name), saidBy(before, name))) return false;
-  // Properties that the contract refuses have no defaults, so compare them as given.
-  const isRefused = now.issues.length > 0 || before.issues.length > 0;
-  return !isRefused || !isSame(now.given[name], before.given[name]);
+  if (isSame(effectiveValue(now, name), effectiveValue(before, name))) return false;
+  // Properties that the contract rejects have no defaults, so compare them as given.
+  const isInvalid = now.issues.length > 0 || before.issues.length > 0;
+  return !isInvalid || !isSame(now.given[name], before.given[name]);
 }
 
 /**
@@ -144,35 +145,35 @@ function hasChanged(name: string, now: ReadProperties, before: ReadProperties): 
  */
 function isRenamed(name: string, one: Properties, other: Properties, keys: ReadonlySet<string>): boolean {
   if (!Object.hasOwn(one, name) || Object.hasOwn(other, name)) return false;
-  const value = canonicalJson(withTexts(one)[name]);
+  const value = canonicalJson(stringifyScalars(one)[name]);
   const escaped = JSON.stringify(value).slice(1, -1);
-  return Object.entries(withTexts(other))
+  return Object.entries(stringifyScalars(other))
     .filter(([otherName]) => !Object.hasOwn(one, otherName) && !keys.has(otherName))
     .some(([, holder]) => [value, escaped].some((form) => canonicalJson(holder).includes(form)));
 }
 
 function isSame(one: unknown, other: unknown): boolean {
-  return textOf(one) === textOf(other);
+  return toComparable(one) === toComparable(other);
 }
 
 /**
- * Whether `read` returned this value. Some services write names in small letters, so case counts only if
- * nothing else changes.
+ * Whether `read` returned this value. Some services convert names to lower case, so case matters only if the old and
+ * new values differ in nothing else.
  */
 function matchesObserved(observed: unknown, value: unknown, other: unknown): boolean {
-  const [small, ofValue, ofOther] = [observed, value, other].map((one) => textOf(one).toLowerCase());
-  return ofValue === ofOther ? isSame(observed, value) : small === ofValue;
+  const [lowerObserved, lowerValue, lowerOther] = [observed, value, other].map((one) =>
+    toComparable(one).toLowerCase(),
+  );
+  return lowerValue === lowerOther ? isSame(observed, value) : lowerObserved === lowerValue;
 }
 
-/** The value is in an object, because JSON then tells null from undefined. */
-function textOf(value: unknown): string {
-  return canonicalJson(withTexts({ value }));
+/** Wraps the value in an object, so that the JSON distinguishes null from undefined. */
+function toComparable(value: unknown): string {
+  return canonicalJson(stringifyScalars({ value }));
 }
 
-/**
- * Makes text of numbers, because another version of the contract may read the same value with another type.
- */
-function withTexts(values: Properties): Properties {
+/** Converts numbers and booleans to strings, because another version of the contract may give a value another type. */
+function stringifyScalars(values: Properties): Properties {
   return JSON.parse(
     JSON.stringify(values, (_name, value: unknown) =>
       typeof value === 'number' || typeof value === 'boolean' ? String(value) : value,
@@ -180,11 +181,8 @@ function withTexts(values: Properties): Properties {
   );
 }
 
-/**
- * The valid value of a property, which may be a default. If JSON cannot hold it, the value that the stack
- * gives.
- */
-function saidBy({ given, lasting }: ReadProperties, name: string): unknown {
+/** The validated value of a property, which may be a default. Falls back to the stack's value if that is not JSON. */
+function effectiveValue({ given, lasting }: ReadProperties, name: string): unknown {
   return Object.hasOwn(lasting, name) && isJson(lasting[name]) ? lasting[name] : given[name];
 }
 

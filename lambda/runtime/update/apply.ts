@@ -5,13 +5,13 @@ import { planUpdate } from './plan';
 import { describeMissingThing } from './reasons';
 import { isDefaultId } from '../../../src/wire/default-id';
 import type { Response } from '../../shared/protocol/response';
-import { formatError, failWith } from '../../shared/reason';
+import { formatError, failWith, joinSentences } from '../../shared/reason';
 import { isRecord, toRecord } from '../../shared/values';
-import { findEarlier, isMadeOf, isNamedBy, parsePhysicalId, type Thing } from '../things/thing';
+import { findEarlier, wasCreatedWith, isNamedBy, parsePhysicalId, type Thing } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
 import { callCreate } from '../work/create';
 import type { Outcome } from '../work/outcome';
-import { idIn, isPending } from '../work/result';
+import { findId, isPending } from '../work/result';
 import type { ResolvedProperties, RequestContext } from '../work/task';
 
 /** What `update` threw. It is wrapped because a method can throw `undefined`. */
@@ -25,17 +25,17 @@ export class Update {
 
   /** @param current the resource's thing; undefined after a failed Create */
   constructor(
-    private readonly task: RequestContext,
-    private readonly subject: ResolvedProperties,
+    private readonly context: RequestContext,
+    private readonly resolved: ResolvedProperties,
     private readonly outcome: Outcome,
     private readonly current: Thing | undefined,
   ) {
-    this.#note = task.lastUpdates.begin(task.request);
+    this.#note = context.lastUpdates.begin(context.request);
   }
 
   /** Plans and acts until there is a response. */
   async run(failure?: Failure): Promise<Response> {
-    const { log, request } = this.task;
+    const { log, request } = this.context;
     const { step, rules } = planUpdate(this.#collectFacts(failure));
     if (step.action === 'read') {
       await this.#observe(step.lookup, failure);
@@ -62,7 +62,7 @@ export class Update {
         return this.outcome.doneWithoutOutputs();
       case 'fail':
         if (step.reason === undefined) throw failure?.error;
-        return failWith(failure ? `${formatError(failure.error)}. ${step.reason}` : step.reason);
+        return failWith(failure ? joinSentences([formatError(failure.error), step.reason]) : step.reason);
     }
   }
 
@@ -73,8 +73,8 @@ export class Update {
       differences,
       validationError,
       methodRequest: { properties },
-    } = this.subject;
-    const { read, recreateIfMissing = false } = this.task.kind.handlers;
+    } = this.resolved;
+    const { read, recreateIfMissing = false } = this.context.definition.handlers;
     return {
       current: this.current,
       wanted,
@@ -90,7 +90,7 @@ export class Update {
   }
 
   async #observe(lookup: Lookup, failure?: Failure): Promise<void> {
-    const { methodRequest, wanted } = this.subject;
+    const { methodRequest, wanted } = this.resolved;
     const ids = {
       current: this.current?.id,
       currentAsOld: this.current?.id,
@@ -105,7 +105,7 @@ export class Update {
       this.#observed[lookup] = { exists: Boolean(found), properties: isRecord(values) ? values : undefined };
     } catch (error) {
       // The error of `update` is the one that the user needs to see.
-      if (failure) this.task.log.warn('read failed, too.', { error });
+      if (failure) this.context.log.warn('read failed, too.', { error });
       if (lookup !== 'unusedId') throw failure ? failure.error : error;
       // The error may be a passing one, so it does not show that `read` uses the ID.
       const fix = 'It must return undefined for an ID that does not exist, also if the ID is malformed';
@@ -115,8 +115,8 @@ export class Update {
 
   /** @returns a falsy value if the thing does not exist, or if the handler has no `read` */
   async #read(request: PhysicalResourceRequest): Promise<unknown> {
-    this.task.signal.throwIfAborted();
-    const found = await this.task.kind.handlers.read?.(request);
+    this.context.signal.throwIfAborted();
+    const found = await this.context.definition.handlers.read?.(request);
     // This usually comes from a lookup that found nothing, but a wrong guess could lose the thing.
     if (isRecord(found) && 'outputs' in found && found.outputs === undefined) {
       failWith('read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.');
@@ -128,15 +128,15 @@ export class Update {
   async #change(thing: Thing): Promise<Response> {
     const {
       current,
-      subject,
+      resolved,
       outcome,
-      task: {
-        kind: { handlers },
+      context: {
+        definition: { handlers },
         log,
         signal,
       },
     } = this;
-    const { methodRequest, differences, before, validationError } = subject;
+    const { methodRequest, differences, before, validationError } = resolved;
     const isCurrent = thing.physicalId === current?.physicalId;
     // The old properties are those of a replacement that never took the current thing's place.
     const abandonedPhysicalResourceId = isCurrent && differences.length > 0 ? before.defaultId : undefined;
@@ -157,12 +157,12 @@ export class Update {
       if (!isCurrent || signal.aborted) throw error;
       return this.run({ error });
     }
-    const id = idIn(returned) ?? announcedId ?? thing.id;
+    const id = findId(returned) ?? announcedId ?? thing.id;
     const existing = [thing, current].find((known) => known?.id === id);
     if (existing === undefined) {
       // The runtime never deletes this thing after a failure, because `update` may only have renamed it.
       log.warn(`update returned the new ID "${id}", so CloudFormation will delete "${current?.id}".`);
-      return outcome.done(outcome.buildPhysicalId(id, subject, { replaced: current }), returned);
+      return outcome.done(outcome.buildPhysicalId(id, resolved, { replaced: current }), returned);
     }
     const response = outcome.done(existing.physicalId, returned);
     this.#note.record(isCurrent ? 'updated' : 'replaced', existing.physicalId);
@@ -174,58 +174,60 @@ export class Update {
   /** What `read` returns, without the thing's properties. */
   async #readResult(request: PhysicalResourceRequest): Promise<unknown> {
     const found = await this.#read(request);
-    if (this.task.kind.handlers.read && !found) failWith(`read found no "${request.physicalResourceId}"`);
+    if (this.context.definition.handlers.read && !found) failWith(`read found no "${request.physicalResourceId}"`);
     if (!isRecord(found)) return found;
     const { properties, ...result } = found;
     return result;
   }
 
   #warnOfRenameInPlace({ id }: Thing): void {
-    const { changed, oldProperties } = this.subject.methodRequest;
+    const { changed, oldProperties } = this.resolved.methodRequest;
     const name = changed.find((changedName) => oldProperties[changedName] === id);
     if (name === undefined) return;
-    this.task.log.warn(
+    this.context.log.warn(
       `${name} has changed, but the physical ID keeps its old value. If it names the thing, ` +
         'change it back and deploy, add it to replaceOn and deploy, then change it again.',
     );
   }
 
   async #replace(goneId: string | undefined): Promise<Response> {
-    const { current, subject, outcome, task } = this;
+    const { current, resolved, outcome, context } = this;
     const recordId = (id: string): string => {
-      if (current?.id !== id) return outcome.note(id, subject, { replaced: current, goneId });
+      if (current?.id !== id) return outcome.record(id, resolved, { replaced: current, goneId });
       // Another library's ID, such as `app-7`, may not depend on the properties. Then `create` has changed
       // the thing in place.
       const dependsOnProperties =
-        current.fingerprint !== undefined || isMadeOf(current, subject.before) || isNamedBy(current, subject.before);
+        current.fingerprint !== undefined ||
+        wasCreatedWith(current, resolved.before) ||
+        isNamedBy(current, resolved.before);
       if (!dependsOnProperties) return current.physicalId;
       failWith(`create returned "${id}", the ID of the thing to be replaced. A new thing needs another ID.`);
     };
     this.#note.record('creating');
     try {
-      const response = await callCreate(task, subject, outcome, recordId);
+      const response = await callCreate(context, resolved, outcome, recordId);
       // If the ID stays, `create` has changed the thing in place, and has to do so again in a rollback.
-      if (response.PhysicalResourceId === current?.physicalId) task.lastUpdates.forget(task.request);
-      else if (!task.signal.aborted) this.#note.record('replaced', response.PhysicalResourceId);
+      if (response.PhysicalResourceId === current?.physicalId) context.lastUpdates.forget(context.request);
+      else if (!context.signal.aborted) this.#note.record('replaced', response.PhysicalResourceId);
       return response;
     } catch (error) {
-      if (!task.signal.aborted) this.#note.record('untouched');
+      if (!context.signal.aborted) this.#note.record('untouched');
       throw error;
     }
   }
 
   async #recreate(allowsNewId: boolean, failure: Failure | undefined): Promise<Response> {
-    const { current, subject, outcome, task } = this;
-    if (subject.validationError !== undefined) failWith(subject.validationError);
+    const { current, resolved, outcome, context } = this;
+    if (resolved.validationError !== undefined) failWith(resolved.validationError);
     let hasSameId = false;
     const recordId = (id: string): string => {
       hasSameId = current?.id === id;
       if (current && hasSameId) return current.physicalId;
-      if (allowsNewId) return outcome.note(id, subject);
+      if (allowsNewId) return outcome.record(id, resolved);
       // It is not deleted: a `delete` that goes by name could hit the original, if that still exists.
       failWith(`${describeMissingThing(current)} create returned another ID, "${id}", which may be orphaned.`);
     };
-    const response = await callCreate(task, subject, outcome, recordId).catch((error: unknown) => {
+    const response = await callCreate(context, resolved, outcome, recordId).catch((error: unknown) => {
       if (!hasSameId) throw error;
       // Not even a checkpoint deletes it, because `read` may have been wrong, and this the original thing.
       const fix = 'If it is, delete it before you deploy again';
@@ -235,9 +237,9 @@ export class Update {
     // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.
     const physicalResourceId = parsePhysicalId(response.PhysicalResourceId).id;
     const isDone = response.Status === 'SUCCESS';
-    if (isDone && !(await this.#read({ ...subject.methodRequest, physicalResourceId }))) throw failure?.error;
+    if (isDone && !(await this.#read({ ...resolved.methodRequest, physicalResourceId }))) throw failure?.error;
     this.#note.record('updated');
-    task.log.warn(`"${current?.id}" was gone, and has been created again.`, { ...failure });
+    context.log.warn(`"${current?.id}" was gone, and has been created again.`, { ...failure });
     return response;
   }
 
@@ -250,9 +252,9 @@ export class Update {
   async #cleanUpAbandoned(physicalResourceId: string): Promise<void> {
     const {
       current,
-      subject: { methodRequest },
-      task: {
-        kind: { handlers },
+      resolved: { methodRequest },
+      context: {
+        definition: { handlers },
         log,
       },
     } = this;

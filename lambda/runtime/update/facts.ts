@@ -1,7 +1,7 @@
 /** What the planner (plan.ts) knows about an Update, and what it can decide. */
 import type { Stage } from './last-updates';
 import type { Difference, Identity } from '../things/identity';
-import { physicalIdFor, parsePhysicalId, type Thing } from '../things/thing';
+import { formatPhysicalId, parsePhysicalId, type Thing } from '../things/thing';
 import type { Properties } from '../types';
 
 export interface Facts {
@@ -89,7 +89,7 @@ export function read(lookup: Lookup): Step {
 
 /** The thing gets the physical ID that it would get if `create` had returned it. */
 export function reuse(id: string, { current, wanted, before }: Facts): Step {
-  const physicalId = physicalIdFor({ id, identity: wanted, replaced: current, oldIdentity: before });
+  const physicalId = formatPhysicalId({ id, identity: wanted, replaced: current, oldIdentity: before });
   return { action: 'reuse', thing: parsePhysicalId(physicalId) };
 }
 

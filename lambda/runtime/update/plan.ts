@@ -18,7 +18,7 @@ import { AMBIGUOUS_DEFAULT_ID, AMBIGUOUS_RETURN, REVERSES_REPLACEMENT } from './
 import { isDefaultId } from '../../../src/wire/default-id';
 import { NO_READ_NO_FINGERPRINT, PREVIOUS_NAME, READ_COMPARES } from '../compat/update-rules';
 import { compareObserved } from '../things/identity';
-import { containsValue, findEarlier, isMadeOf, isNamedBy } from '../things/thing';
+import { containsValue, findEarlier, wasCreatedWith, isNamedBy } from '../things/thing';
 
 export interface Plan {
   readonly step: Step;
@@ -62,13 +62,13 @@ export const UPDATE_OR_REPLACE: Table<Step | Replace> = {
     {
       // The rollback of a failed or cancelled replacement.
       name: 'id-has-new-values',
-      decide: ({ current, wanted }) => (current && isMadeOf(current, wanted) ? UPDATE : undefined),
+      decide: ({ current, wanted }) => (current && wasCreatedWith(current, wanted) ? UPDATE : undefined),
     },
     {
       // An ordinary replacement. Invalid properties lack their defaults, so their fingerprint proves nothing.
       name: 'id-has-old-values',
       decide: ({ current, before }) =>
-        current && isMadeOf(current, before) && !before.isRefused ? REPLACE : undefined,
+        current && wasCreatedWith(current, before) && !before.isInvalid ? REPLACE : undefined,
     },
     // From here on, the ID is no help: another library chose it, or the contract has changed since.
     {
@@ -89,7 +89,7 @@ export const UPDATE_OR_REPLACE: Table<Step | Replace> = {
         if (verdict === 'old') return REPLACE;
         // A `read` that looks up by name may have found another owner's thing under the new name, or nothing.
         // So read again with the old properties, if those can name a thing.
-        const canReadOld = !before.isRefused && differences.some((one) => one.before !== undefined);
+        const canReadOld = !before.isInvalid && differences.some((one) => one.before !== undefined);
         if (!canReadOld) return verdict === 'new' ? UPDATE : undefined;
         if (currentAsOld === undefined) return read('currentAsOld');
         const secondVerdict = compareObserved(currentAsOld.properties, differences);

@@ -9,7 +9,7 @@
  */
 import { fail, ifFoundById, reuse, type Rule, type Step } from './facts';
 import { isDefaultId } from '../../../src/wire/default-id';
-import { findEarlier, isMadeOf } from '../things/thing';
+import { findEarlier, wasCreatedWith } from '../things/thing';
 
 const IN_A_ROLLBACK = 'Nothing was changed. If this is a rollback, continue it and skip the resource.';
 
@@ -21,8 +21,8 @@ export const AMBIGUOUS_RETURN: Rule<Step> = {
   decide: (facts) => {
     const { current, wanted, before } = facts;
     const original = current?.digestBeforeReplacement === wanted.sentDigest ? current.replaced : undefined;
-    if (!current || !original || isMadeOf(current, wanted)) return undefined;
-    if (isMadeOf(current, before) && !before.isRefused && !original.isShortened) return undefined;
+    if (!current || !original || wasCreatedWith(current, wanted)) return undefined;
+    if (wasCreatedWith(current, before) && !before.isInvalid && !original.isShortened) return undefined;
     const reason =
       `These were the properties of "${original.id}", which still exists, but the runtime ` +
       `cannot safely return to it. ${IN_A_ROLLBACK} Otherwise, also change any other property.`;
@@ -37,7 +37,7 @@ export const AMBIGUOUS_DEFAULT_ID: Rule<Step> = {
   name: 'ambiguous-default-id',
   decide: (facts) => {
     const { current, wanted, before } = facts;
-    if (!before.isRefused || !isDefaultId(current?.physicalId ?? '')) return undefined;
+    if (!before.isInvalid || !isDefaultId(current?.physicalId ?? '')) return undefined;
     const reason =
       `"${wanted.defaultId}" already exists, and the contract rejects the old properties. ` +
       `${IN_A_ROLLBACK} Otherwise, deploy the change of the contract first.`;

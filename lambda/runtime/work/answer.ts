@@ -1,127 +1,130 @@
 /**
- * Finds the answer to a request: lets the author's methods work (operation.ts), and answers in their place if
- * they have not finished at the deadline, 1 to 10 seconds before the answer is due (protocol/deadline.ts). A
- * request that Lambda delivers again gets the earlier answer.
+ * Produces the response to a request. It runs the handler's methods (operation.ts), and fails the request if they miss
+ * the deadline, which is 1 to 10 seconds before the response is due (shared/protocol/deadline.ts). A request that
+ * Lambda delivers again gets the earlier response.
  */
 import { Operation } from './operation';
 import type { RequestContext } from './task';
 import { NOTHING_MADE } from '../../../src/wire';
 import type { Timetable } from '../../shared/protocol/deadline';
-import { SERVICE_TIMEOUT, timeIsOverText } from '../../shared/protocol/poll';
+import { SERVICE_TIMEOUT, describePollTimeout } from '../../shared/protocol/poll';
 import { expectRequest, type CustomResourceRequest, type ReceivedRequest } from '../../shared/protocol/request';
-import { failed, placeOf, type Response } from '../../shared/protocol/response';
+import { failed, describeInvocationLog, type Response } from '../../shared/protocol/response';
 import { publishError } from '../../shared/publish-error';
-import { duration, formatError } from '../../shared/reason';
+import { formatDuration, formatError } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
-import { withPromisesWatched } from '../process/open-promises';
+import { runWithPromiseWatch } from '../process/open-promises';
 import type { RuntimeDependencies } from '../service';
 import type { Logger } from '../types';
 
 /**
- * Pause before a failure is answered.
+ * The delay before a failure is reported.
  *
- * Lambda may deliver a request twice, to two processes at once. If one of them has made or deleted the thing,
- * the other one may fail because of that. CloudFormation takes the first answer, and that must be the
- * success.
+ * Lambda may deliver a request to two processes at once. If one of them creates or deletes the thing, the other may
+ * fail as a result. CloudFormation uses the first response, so the success must arrive first.
  */
 const PAUSE_BEFORE_FAILURE_MS = 1_000;
 
-export interface Received {
+export interface Invocation {
   readonly request: ReceivedRequest;
   readonly timetable: Timetable;
   readonly lambdaContext: unknown;
   readonly secrets: Secrets;
   readonly log: Logger;
-  /** Rejects with an error that nobody caught. */
+  /** Rejects if the handler crashes. */
   readonly crashed: Promise<never>;
-  /** Logs a warning that begins with the name of the author's method. */
+  /** Logs a warning that begins with the name of the handler's method. */
   warnOfMethod(predicate: string): void;
 }
 
-export interface Answer {
+export interface Handled {
   readonly response: Response;
-  /** Set if methods go on although their request is answered. Resolves when they have ended. */
-  readonly goingOn?: Promise<unknown>;
+  /** Set if the methods are still running after the request has failed. Resolves when they have finished. */
+  readonly stillRunning?: Promise<unknown>;
 }
 
 /** Never rejects. */
-export async function answerTo(received: Received, service: RuntimeDependencies): Promise<Answer> {
-  const { request, lambdaContext, secrets } = received;
-  let goingOn: Promise<unknown> | undefined;
+export async function handleRequest(invocation: Invocation, dependencies: RuntimeDependencies): Promise<Handled> {
+  const { request, lambdaContext, secrets } = invocation;
+  let stillRunning: Promise<unknown> | undefined;
   const work = async (): Promise<Response> => {
     expectRequest(request);
-    const answer = await workOn(request, received, service);
-    ({ goingOn } = answer);
-    return answer.response;
+    const handled = await runOperation(request, invocation, dependencies);
+    ({ stillRunning } = handled);
+    return handled.response;
   };
   try {
-    const response = await service.pastAnswers.answerOnce(request, work);
-    return { response, goingOn };
+    const response = await dependencies.responseCache.getOrCompute(request, work);
+    return { response, stillRunning };
   } catch (error) {
     const physicalId = request.PhysicalResourceId || NOTHING_MADE;
     const message = formatError(error);
-    return { response: failed({ request, physicalId, message, place: placeOf(lambdaContext), secrets }) };
+    return { response: failed({ request, physicalId, message, place: describeInvocationLog(lambdaContext), secrets }) };
   }
 }
 
-async function workOn(
+async function runOperation(
   request: CustomResourceRequest,
-  received: Received,
-  service: RuntimeDependencies,
-): Promise<Answer> {
+  invocation: Invocation,
+  dependencies: RuntimeDependencies,
+): Promise<Handled> {
   const {
-    timetable: { deadline, answerDueAt, waitingTime },
+    timetable: { deadline, responseDueAt, waitingTime },
     lambdaContext,
     secrets,
     log,
-  } = received;
-  const { lastUpdates, isInTest, isLocal, now, sleep } = service;
-  const kind = service.kindOf(request.ResourceType);
-  secrets.addNames(kind.contract?.secretOutputs ?? []);
+  } = invocation;
+  const { lastUpdates, isInTest, isLocal, now, sleep } = dependencies;
+  const definition = dependencies.kindOf(request.ResourceType);
+  secrets.addNames(definition.contract?.secretOutputs ?? []);
 
   const times = { deadline: new Date(deadline), waitingTime, now };
-  const task = { request, kind, log, secrets, ...times, lambdaContext, lastUpdates };
-  const answer = await inTime(task, received, isLocal);
-  const hasFailedByItself = answer.response.Status === 'FAILED' && !answer.goingOn;
-  // If little time is left, the pause is a part of it.
-  const pauseMs = Math.min(PAUSE_BEFORE_FAILURE_MS, (answerDueAt - now()) / 40);
+  const context = { request, definition, log, secrets, ...times, lambdaContext, lastUpdates };
+  const handled = await runUntilDeadline(context, invocation, isLocal);
+  const hasFailedByItself = handled.response.Status === 'FAILED' && !handled.stillRunning;
+  // If little time is left, the delay shrinks in proportion.
+  const pauseMs = Math.min(PAUSE_BEFORE_FAILURE_MS, (responseDueAt - now()) / 40);
   if (hasFailedByItself && !isInTest) await sleep(pauseMs);
-  return answer;
+  return handled;
 }
 
-/** Lets the methods work until the deadline, or until something crashes. Then it answers in their place. */
-async function inTime(task: Omit<RequestContext, 'signal'>, received: Received, isLocal: boolean): Promise<Answer> {
-  const { timetable, crashed, warnOfMethod } = received;
-  const { request, deadline, log, now } = task;
+/** Runs the methods until they finish, miss the deadline or crash. In the last two cases, the request fails. */
+async function runUntilDeadline(
+  context: Omit<RequestContext, 'signal'>,
+  invocation: Invocation,
+  isLocal: boolean,
+): Promise<Handled> {
+  const { timetable, crashed, warnOfMethod } = invocation;
+  const { request, deadline, log, now } = context;
   const controller = new AbortController();
-  const operation = new Operation({ ...task, signal: controller.signal });
+  const operation = new Operation({ ...context, signal: controller.signal });
   const run = async (): Promise<Response> => operation.run();
-  const running = isLocal ? withPromisesWatched(run, controller.signal, warnOfMethod) : run();
+  const running = isLocal ? runWithPromiseWatch(run, controller.signal, warnOfMethod) : run();
   let timer: NodeJS.Timeout | undefined;
   const timeUp = new Promise<never>((_resolve, reject) => {
-    const giveUp = (): void => reject(new Error(timedOutText(request, timetable, now())));
+    const giveUp = (): void => reject(new Error(describeTimeout(request, timetable, now())));
     timer = setTimeout(giveUp, deadline.getTime() - now());
   });
   try {
     return { response: await Promise.race([running, timeUp, crashed]) };
   } catch (reason) {
-    log.error('cut off', { error: reason });
-    publishError({ lambdaContext: task.lambdaContext, error: reason });
-    const response = operation.cutOff(reason);
+    log.error('interrupted', { error: reason });
+    publishError({ lambdaContext: context.lambdaContext, error: reason });
+    const response = operation.interrupt(reason);
     controller.abort(reason);
-    return { response, goingOn: Promise.allSettled([running]) };
+    return { response, stillRunning: Promise.allSettled([running]) };
   } finally {
     clearTimeout(timer);
   }
 }
 
-function timedOutText(request: CustomResourceRequest, timetable: Timetable, now: number): string {
+function describeTimeout(request: CustomResourceRequest, timetable: Timetable, now: number): string {
   const { RequestType: requestType, poll } = request;
-  const { receivedAt, waitingTime, answerDueAt, invocationEndsAt } = timetable;
-  const timedOut = `${requestType} timed out after ${duration(now - receivedAt)}`;
-  const fix = 'raise timeout of the provider, or look for a call that never finishes';
-  if (answerDueAt === invocationEndsAt) return `${timedOut}: ${fix}`;
-  // CloudFormation has waited since the first invocation, not since this poll.
-  if (poll) return timeIsOverText({ requestType, pending: poll.Pending, time: waitingTime, now });
-  return `${timedOut}: raise ${SERVICE_TIMEOUT}`;
+  const { receivedAt, waitingTime, responseDueAt, invocationEndsAt } = timetable;
+  const timedOut = `${requestType} timed out after ${formatDuration(now - receivedAt)}.`;
+  const fix = "Increase the provider's timeout, or look for a call that never finishes.";
+  if (responseDueAt === invocationEndsAt) return `${timedOut} ${fix}`;
+  // CloudFormation has been waiting since the first invocation, not since this poll.
+  if (poll) return describePollTimeout({ requestType, pending: poll.Pending, time: waitingTime, now });
+  return `${timedOut} Increase ${SERVICE_TIMEOUT}.`;
 }

@@ -1,6 +1,6 @@
-/** Calls the author's `create`, for a Create or for an Update that needs a new thing. */
+/** Calls the handler's `create`, for a Create or for an Update that needs a new thing. */
 import type { Outcome } from './outcome';
-import { idIn } from './result';
+import { findId } from './result';
 import type { ResolvedProperties, RequestContext } from './task';
 import type { Response } from '../../shared/protocol/response';
 import { failWith } from '../../shared/reason';
@@ -9,7 +9,7 @@ import type { Awaitable } from '../types';
 
 /** @param recordId records the handler's ID of the new thing, and returns its physical ID */
 export async function callCreate(
-  { kind: { handlers }, log, signal }: RequestContext,
+  { definition: { handlers }, log, signal }: RequestContext,
   { methodRequest, wanted }: ResolvedProperties,
   outcome: Outcome,
   recordId: (id: string) => string,
@@ -19,10 +19,12 @@ export async function callCreate(
   const checkpoint = async <T>(creating: Awaitable<T>, getId: (created: T) => string): Promise<T> => {
     const created = await creating;
     const physicalResourceId: unknown = getId(created);
-    checkpointId = idIn({ physicalResourceId }) ?? wanted.defaultId;
+    checkpointId = findId({ physicalResourceId }) ?? wanted.defaultId;
     recordId(checkpointId);
     if (isNonEmptyString(physicalResourceId)) return created;
-    failWith(`checkpoint: expected the id of what was made, got ${typeName(physicalResourceId)}`);
+    failWith(
+      `The second argument of checkpoint must return the new thing's ID as a string, but got ${typeName(physicalResourceId)}.`,
+    );
   };
   const setPhysicalResourceId = (id: string): void => {
     announcedId = id;
@@ -32,12 +34,11 @@ export async function callCreate(
   try {
     returned = await handlers.create({ ...methodRequest, checkpoint, setPhysicalResourceId });
   } catch (error) {
-    // Without a checkpoint, nothing is deleted: the error may be "already exists", about another's thing.
+    // Without a checkpoint, nothing is deleted. The error may be "already exists", about another owner's thing.
     const what = announcedId === undefined ? 'anything' : `"${announcedId}"`;
-    const warning =
-      `create threw. If it had already created ${what}, that is orphaned. Use checkpoint to ` + 'have it deleted.';
+    const warning = `create threw. If it had already created ${what}, that is orphaned. Use checkpoint to have it deleted.`;
     if (checkpointId === undefined) log.warn(warning);
     throw error;
   }
-  return outcome.done(recordId(idIn(returned) ?? checkpointId ?? announcedId ?? wanted.defaultId), returned);
+  return outcome.done(recordId(findId(returned) ?? checkpointId ?? announcedId ?? wanted.defaultId), returned);
 }

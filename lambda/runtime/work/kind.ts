@@ -1,14 +1,14 @@
-/** A kind of resource: the methods that an author wrote for it, and its contract, if there is one. */
+/** A handler's definition: its methods and its optional contract. */
 import type { AnyContract } from '../../../src/contract';
 import { outputFaults } from '../../../src/contract/outputs';
 import { asGiven, readProperties, type ReadProperties } from '../../../src/contract/validate';
-import { flatten, plainOutputs, type Data } from '../../shared/protocol/flatten';
+import { flatten, expectPlainOutputs, type Data } from '../../shared/protocol/flatten';
 import { failWith } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import type { ReplaceOn } from '../things/identity';
 import type { CreateRequest, PhysicalResourceRequest, PollRequest, Properties, ResourceRequest } from '../types';
 
-/** The author's methods. They may return anything, because nobody checks types in JavaScript. */
+/** The handler's methods. They may return anything, because JavaScript handlers are not type-checked. */
 export interface Methods {
   readonly update: 'replace' | ((request: PhysicalResourceRequest) => unknown);
   readonly deleteUnknown?: 'delete' | ((request: ResourceRequest) => unknown);
@@ -24,29 +24,35 @@ export interface HandlerDefinition {
   readonly contract?: AnyContract;
 }
 
-export function replaceOnOf({ handlers, contract }: HandlerDefinition): ReplaceOn {
+export function getReplaceOn({ handlers, contract }: HandlerDefinition): ReplaceOn {
   return handlers.update === 'replace' ? 'all' : (contract?.replaceOn ?? handlers.replaceOn ?? []);
 }
 
-/**
- * Reads properties by the contract. Without a contract, the methods get what the stack gives. Never throws.
- */
-export async function readBy({ contract }: HandlerDefinition, given: Properties): Promise<ReadProperties> {
+/** Fails a request that was sent to a provider without a handler for its resource type. */
+export function rejectResourceType(resourceType: string, supported: readonly string[]): never {
+  failWith(
+    `This provider handles ${supported.join(' and ')}, but the request's ResourceType is ${resourceType}. ` +
+      "Check that the resource's ServiceToken refers to the correct provider.",
+  );
+}
+
+/** Validates properties against the contract. Without a contract, they pass through unchanged. Never throws. */
+export async function validateProperties({ contract }: HandlerDefinition, given: Properties): Promise<ReadProperties> {
   return contract ? readProperties(contract.properties, given) : asGiven(given);
 }
 
 /**
- * Outputs as CloudFormation gets them.
+ * Converts outputs to the `Data` of a response.
  *
- * @param secrets gets the secret outputs
- * @throws an error that names the output that cannot be sent
+ * @param secrets receives the values of secret outputs
+ * @throws an error that names the invalid output
  */
-export function dataOf({ contract }: HandlerDefinition, outputs: unknown, secrets: Secrets): Data | undefined {
+export function toData({ contract }: HandlerDefinition, outputs: unknown, secrets: Secrets): Data | undefined {
   if (!contract) return outputs === undefined ? undefined : flatten(outputs);
-  const returned = plainOutputs(outputs ?? {});
-  // First of all, because the errors below must not show secrets.
+  const returned = expectPlainOutputs(outputs ?? {});
+  // This comes first, because the errors below must not reveal secrets.
   secrets.addValues(contract.secretOutputs.flatMap((name) => returned[name] ?? []));
   const faults = outputFaults(contract.outputs, returned);
   if (faults.length === 0) return flatten(returned);
-  failWith(`outputs of ${contract.resourceType} do not fit its contract: ${faults.join('; ')}`);
+  failWith(`The outputs of ${contract.resourceType} do not match its contract: ${faults.join('; ')}`);
 }

@@ -1,13 +1,14 @@
 /**
- * Works on a request: calls the author's methods, and catches what they throw (`run`). ../update/plan.ts
- * decides which methods an Update calls. outcome.ts records what they have created, and builds the response.
+ * Calls the handler's methods for a request, and catches their errors (`run`). ../update/plan.ts decides which methods
+ * an Update calls. outcome.ts records what they have created, and builds the response.
  */
 import { callCreate } from './create';
-import { Outcome } from './outcome';
-import { idIn, isPending } from './result';
-import { subjectOf, type ResolvedProperties, type RequestContext } from './task';
+import { rejectResourceType } from './kind';
+import { NO_POLL, Outcome } from './outcome';
+import { findId, isPending } from './result';
+import { resolveProperties, type ResolvedProperties, type RequestContext } from './task';
 import { parsePlaceholderId, NOTHING_MADE, UNKNOWN, type PlaceholderId } from '../../../src/wire';
-import { authorsProperties } from '../../../src/wire/property-types';
+import { stripReservedProperties } from '../../../src/wire/property-types';
 import type { Poll } from '../../shared/protocol/poll';
 import { succeeded, type Response } from '../../shared/protocol/response';
 import { publishError } from '../../shared/publish-error';
@@ -15,110 +16,109 @@ import { failWith } from '../../shared/reason';
 import { parsePhysicalId, type Thing } from '../things/thing';
 import { Update } from '../update/apply';
 
-const OF_ANOTHER_CONTRACT =
-  'if another version of the contract has made the thing, it has another id, ' + 'and is left behind';
+const OTHER_CONTRACT = 'If another version of the contract created the thing, it has a different ID and is orphaned.';
 
 export class Operation {
-  readonly #task: RequestContext;
-  /** The resource's thing; undefined in a Create, and after a failed Create. */
-  readonly #own: Thing | undefined;
-  /** What the id of a failed Create says; undefined for the id of a thing. */
-  readonly #fate: PlaceholderId | undefined;
+  readonly #context: RequestContext;
+  /** The resource's thing. Undefined in a Create, and after a failed Create. */
+  readonly #current: Thing | undefined;
+  /** Set if the request has the placeholder ID of a failed Create instead of a thing's ID. */
+  readonly #placeholderId: PlaceholderId | undefined;
   readonly #outcome: Outcome;
 
-  constructor(task: RequestContext) {
-    const { PhysicalResourceId, StackId, LogicalResourceId } = task.request;
-    this.#task = task;
-    this.#fate = parsePlaceholderId(PhysicalResourceId, StackId, LogicalResourceId);
-    this.#own = PhysicalResourceId === '' || this.#fate ? undefined : parsePhysicalId(PhysicalResourceId);
-    this.#outcome = new Outcome(task);
+  constructor(context: RequestContext) {
+    const { PhysicalResourceId, StackId, LogicalResourceId } = context.request;
+    this.#context = context;
+    this.#placeholderId = parsePlaceholderId(PhysicalResourceId, StackId, LogicalResourceId);
+    this.#current = PhysicalResourceId === '' || this.#placeholderId ? undefined : parsePhysicalId(PhysicalResourceId);
+    this.#outcome = new Outcome(context);
   }
 
   /**
-   * Calls the methods, and makes an answer even if they fail.
+   * Calls the methods, and returns a response even if they fail.
    *
-   * @throws only after `cutOff`, which has answered the request
+   * @throws only after `interrupt`, which has already produced the response
    */
   async run(): Promise<Response> {
-    const { request, signal, log, lambdaContext } = this.#task;
+    const { request, signal, log, lambdaContext } = this.#context;
     try {
       const response = await this.#work();
       signal.throwIfAborted();
       return response;
     } catch (error) {
-      log.error('failed', { properties: Object.keys(authorsProperties(request.ResourceProperties)), error });
+      log.error('failed', { properties: Object.keys(stripReservedProperties(request.ResourceProperties)), error });
       publishError({ lambdaContext, error });
       if (!signal.aborted) return this.#outcome.failed(error);
-      await this.#outcome.deleteWhatCameTooLate();
+      await this.#outcome.deleteLateThings();
       throw error;
     }
   }
 
-  /** The answer when the methods do not finish in time. */
-  cutOff(reason: unknown): Response {
-    return this.#outcome.cutOff(reason);
+  /** Builds the response for methods that have crashed or missed the deadline. */
+  interrupt(reason: unknown): Response {
+    return this.#outcome.interrupt(reason);
   }
 
   async #work(): Promise<Response> {
-    const { request, lastUpdates } = this.#task;
+    const { request, lastUpdates } = this.#context;
     if (request.RequestType === 'Delete') lastUpdates.forget(request);
-    if (request.RequestType === 'Delete' && this.#isNothingToDelete()) return this.#deleted();
+    if (request.RequestType === 'Delete' && this.#isNothingToDelete()) return this.#respondDeleted();
     this.#expectOwnType();
-    const subject = await subjectOf(this.#task);
-    if (request.poll) return this.#poll(subject, request.poll);
-    if (request.RequestType === 'Delete') return this.#delete(subject);
-    if (request.RequestType === 'Create') return this.#create(subject);
-    return new Update(this.#task, subject, this.#outcome, this.#own).run();
+    const resolved = await resolveProperties(this.#context);
+    if (request.poll) return this.#poll(resolved, request.poll);
+    if (request.RequestType === 'Delete') return this.#delete(resolved);
+    if (request.RequestType === 'Create') return this.#create(resolved);
+    return new Update(this.#context, resolved, this.#outcome, this.#current).run();
   }
 
-  async #create(subject: ResolvedProperties): Promise<Response> {
-    if (subject.validationError !== undefined) failWith(subject.validationError);
-    return callCreate(this.#task, subject, this.#outcome, (id) => this.#outcome.note(id, subject));
+  async #create(resolved: ResolvedProperties): Promise<Response> {
+    if (resolved.validationError !== undefined) failWith(resolved.validationError);
+    return callCreate(this.#context, resolved, this.#outcome, (id) => this.#outcome.record(id, resolved));
   }
 
   async #delete({ methodRequest }: ResolvedProperties): Promise<Response> {
     const {
-      kind: { handlers },
+      definition: { handlers },
       log,
-    } = this.#task;
-    const { id, physicalId } = this.#own ?? parsePhysicalId(methodRequest.defaultPhysicalResourceId);
-    if (!this.#own) {
-      // A failed Create has left something, and nobody knows its id. The author has declared `deleteUnknown`,
-      // or `#isNothingToDelete` would have ended this Delete.
+    } = this.#context;
+    const { id, physicalId } = this.#current ?? parsePhysicalId(methodRequest.defaultPhysicalResourceId);
+    if (!this.#current) {
+      // A failed Create may have left a thing with an unknown ID. The handler declares `deleteUnknown`, or
+      // `#isNothingToDelete` would already have ended this Delete.
       if (typeof handlers.deleteUnknown === 'function') {
-        log.info(`deleteUnknown gets the default id: ${OF_ANOTHER_CONTRACT}`, { PhysicalResourceId: id });
-        return this.#deletedOrPending(await handlers.deleteUnknown(methodRequest), physicalId);
+        log.info(`Calling deleteUnknown with the default ID. ${OTHER_CONTRACT}`, { PhysicalResourceId: id });
+        return this.#respondDeletedOrPending(await handlers.deleteUnknown(methodRequest), physicalId);
       }
-      log.warn(`deletes by the default id: ${OF_ANOTHER_CONTRACT}`, { PhysicalResourceId: id });
+      log.warn(`Calling delete with the default ID. ${OTHER_CONTRACT}`, { PhysicalResourceId: id });
     }
     const returned = await handlers.delete({ ...methodRequest, physicalResourceId: id });
-    return this.#deletedOrPending(returned, physicalId);
+    return this.#respondDeletedOrPending(returned, physicalId);
   }
 
-  /** Calls the author's `poll` for what an earlier invocation of this request has begun. */
+  /** Calls the handler's `poll` for work that an earlier invocation of this request has started. */
   async #poll(
     { methodRequest }: ResolvedProperties,
     { PhysicalResourceId, Pending, Existed }: Poll,
   ): Promise<Response> {
-    const { request, kind } = this.#task;
-    const about = { ...methodRequest, physicalResourceId: parsePhysicalId(PhysicalResourceId).id };
-    if (!Existed) this.#outcome.noteBegun(about, PhysicalResourceId);
-    // A rollback may have restored older code, which has not begun this and has no `poll`.
-    if (!kind.handlers.poll && request.RequestType !== 'Delete') failWith('pending: the handler has no poll');
-    const returned = await kind.handlers.poll?.({ ...about, pending: Pending });
-    if (request.RequestType === 'Delete') return this.#deletedOrPending(returned, PhysicalResourceId);
-    expectSameId(returned, about.physicalResourceId);
+    const { request, definition } = this.#context;
+    const thingRequest = { ...methodRequest, physicalResourceId: parsePhysicalId(PhysicalResourceId).id };
+    if (!Existed) this.#outcome.recordPending(thingRequest, PhysicalResourceId);
+    // A rollback may have restored older code, which did not start this work and has no `poll`.
+    if (!definition.handlers.poll && request.RequestType !== 'Delete') failWith(NO_POLL);
+    const returned = await definition.handlers.poll?.({ ...thingRequest, pending: Pending });
+    if (request.RequestType === 'Delete') return this.#respondDeletedOrPending(returned, PhysicalResourceId);
+    expectSameId(returned, thingRequest.physicalResourceId);
     return this.#outcome.done(PhysicalResourceId, returned);
   }
 
-  #deleted(): Response {
-    const { request } = this.#task;
+  #respondDeleted(): Response {
+    const { request } = this.#context;
     return succeeded({ request, physicalId: request.PhysicalResourceId });
   }
 
-  /** What `delete` returns does not count, except for `{ pending }` in a handler with a `poll`. */
-  #deletedOrPending(returned: unknown, physicalId: string): Response {
-    if (!this.#task.kind.handlers.poll || !isPending(returned)) return this.#deleted();
+  /** The result of `delete` is ignored, except for `{ pending }` if the handler has a `poll` method. */
+  #respondDeletedOrPending(returned: unknown, physicalId: string): Response {
+    if (!this.#context.definition.handlers.poll || !isPending(returned)) return this.#respondDeleted();
     const { pending: Pending } = returned;
     return this.#outcome.pending({ PhysicalResourceId: physicalId, Pending, Existed: true });
   }
@@ -126,16 +126,19 @@ export class Operation {
   #isNothingToDelete(): boolean {
     const {
       request: { PhysicalResourceId },
-      kind: { handlers },
+      definition: { handlers },
       log,
-    } = this.#task;
-    if (this.#fate === NOTHING_MADE) {
-      log.info('delete not called: nothing was made', { PhysicalResourceId });
+    } = this.#context;
+    if (this.#placeholderId === NOTHING_MADE) {
+      log.info('delete was not called, because the failed Create did not create anything.', { PhysicalResourceId });
       return true;
     }
-    if (this.#fate === UNKNOWN && !handlers.deleteUnknown) {
-      const why = 'nobody knows what was made, and there is no deleteUnknown to find it';
-      log.warn(`delete not called: ${why}`, { PhysicalResourceId });
+    if (this.#placeholderId === UNKNOWN && !handlers.deleteUnknown) {
+      log.warn(
+        'delete was not called, because the failed Create reported no ID. Anything that it created is orphaned. ' +
+          'Declare deleteUnknown to clean up in this case.',
+        { PhysicalResourceId },
+      );
       return true;
     }
     return false;
@@ -144,17 +147,16 @@ export class Operation {
   #expectOwnType(): void {
     const {
       request: { ResourceType },
-      kind: { contract },
-    } = this.#task;
+      definition: { contract },
+    } = this.#context;
     if (contract === undefined || contract.resourceType === ResourceType) return;
-    const fix = 'is the ServiceToken that of another provider?';
-    failWith(`ResourceType: expected ${contract.resourceType}, got ${ResourceType}; ${fix}`);
+    rejectResourceType(ResourceType, [contract.resourceType]);
   }
 }
 
 /** @throws for another ID, because the method that began the work has already chosen the thing */
 function expectSameId(returned: unknown, id: string): void {
-  const returnedId = idIn(returned);
+  const returnedId = findId(returned);
   if (returnedId === undefined || returnedId === id) return;
   failWith(
     `poll returned the physicalResourceId "${returnedId}" for "${id}". Only create and update can ` +

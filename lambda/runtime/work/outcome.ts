@@ -1,8 +1,6 @@
-/**
- * The result of a request: notes what the author's methods have made, and makes the answer to CloudFormation.
- */
-import { dataOf, replaceOnOf } from './kind';
-import { isPending, resultOf } from './result';
+/** Records the things that the handler's methods create during a request, and builds the response to CloudFormation. */
+import { toData, getReplaceOn } from './kind';
+import { isPending, parseResult } from './result';
 import type { ResolvedProperties, RequestContext } from './task';
 import {
   type PlaceholderId,
@@ -13,212 +11,229 @@ import {
   UNKNOWN,
 } from '../../../src/wire';
 import { expectTimeToPoll, type Begun } from '../../shared/protocol/poll';
-import { failed, pending, placeOf, succeeded, type Response } from '../../shared/protocol/response';
-import { formatError, failWith } from '../../shared/reason';
+import { failed, pending, describeInvocationLog, succeeded, type Response } from '../../shared/protocol/response';
+import { formatError, failWith, joinSentences } from '../../shared/reason';
 import { countJsonBytes, isNonEmptyString, toRecord } from '../../shared/values';
 import { canReplace } from '../things/identity';
-import { physicalIdFor, type History } from '../things/thing';
+import { formatPhysicalId, type History } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
 
-/** Something that this request has made. */
-interface Made {
-  /** What `delete` gets to delete it. */
-  readonly about: PhysicalResourceRequest;
-  /** Its id in CloudFormation; undefined if CloudFormation cannot use the id that the handler gave it. */
+export const NO_POLL =
+  'The request is pending, but the handler has no poll method. Add one, or do not return { pending }.';
+
+/** A thing that this request has created. */
+interface CreatedThing {
+  /** The request to pass to `delete`, to delete the thing. */
+  readonly request: PhysicalResourceRequest;
+  /** The thing's ID in CloudFormation. Undefined if the handler's ID is not a valid physical ID. */
   readonly physicalId?: string;
 }
 
 export class Outcome {
-  readonly #task: RequestContext;
+  readonly #context: RequestContext;
   /**
-   * What the request has made. The last one is the resource's new thing. There are others if the author noted
-   * several.
+   * The things that this request has created. The last one is the resource's new thing. There are others if the handler
+   * has recorded several IDs.
    */
-  #made: readonly Made[] = [];
-  /** The id in the answer to a request that was cut off. */
-  #answeredId: string | undefined;
+  #created: readonly CreatedThing[] = [];
+  /** The physical ID in the response, if the request was interrupted. */
+  #respondedId: string | undefined;
   readonly #problems: string[] = [];
   #noEcho: boolean;
 
-  constructor(task: RequestContext) {
-    this.#task = task;
-    this.#noEcho = (task.kind.contract?.secretOutputs ?? []).length > 0;
+  constructor(context: RequestContext) {
+    this.#context = context;
+    this.#noEcho = (context.definition.contract?.secretOutputs ?? []).length > 0;
   }
 
   /**
-   * Notes a new thing.
+   * Records a new thing.
    *
-   * @param id the id that the handler gave it
-   * @returns its id in CloudFormation
-   * @throws for an id that CloudFormation cannot use
+   * @param ID the handler's ID for the thing
+   * @returns the thing's ID in CloudFormation
+   * @throws if the ID is invalid
    */
-  note(id: string, subject: ResolvedProperties, history?: History): string {
-    const about = { ...subject.methodRequest, physicalResourceId: id };
-    const others = this.#made.filter((made) => idOf(made) !== id);
-    // Noted first without a physical ID, so that the thing is deleted if its ID is rejected.
-    this.#made = [...others, { about }];
-    const physicalId = this.buildPhysicalId(id, subject, history);
-    this.#made = [...others, { about, physicalId }];
+  record(id: string, resolved: ResolvedProperties, history?: History): string {
+    const request = { ...resolved.methodRequest, physicalResourceId: id };
+    const others = this.#created.filter((created) => getId(created) !== id);
+    // Record the thing without a physical ID first, so that it is deleted if its ID is rejected.
+    this.#created = [...others, { request }];
+    const physicalId = this.buildPhysicalId(id, resolved, history);
+    this.#created = [...others, { request, physicalId }];
     return physicalId;
   }
 
-  /** The physical ID for the handler's ID of a new thing. @throws for one that CloudFormation cannot use */
+  /**
+   * Builds the physical ID from the handler's ID for a new thing.
+   *
+   * @throws if the ID is invalid
+   */
   buildPhysicalId(id: string, { wanted, before }: ResolvedProperties, history?: History): string {
     const {
       request: { StackId, LogicalResourceId },
-      kind,
-    } = this.#task;
+      definition,
+    } = this.#context;
     if (parsePlaceholderId(id, StackId, LogicalResourceId) !== undefined || id.includes(ID_SEPARATOR)) {
-      const expected = "expected none that looks like one of this package's or CloudFormation's own";
-      failWith(`physicalResourceId: ${expected}, got "${id}"`);
+      failWith(
+        `physicalResourceId must not contain "${ID_SEPARATOR}" or look like the placeholder ID of a failed Create, but got "${id}".`,
+      );
     }
-    const isBare = !canReplace(replaceOnOf(kind));
-    const physicalId = isBare ? id : physicalIdFor({ id, identity: wanted, oldIdentity: before, ...history });
+    const isBare = !canReplace(getReplaceOn(definition));
+    const physicalId = isBare ? id : formatPhysicalId({ id, identity: wanted, oldIdentity: before, ...history });
     const bytes = countJsonBytes(physicalId) - '""'.length;
     if (bytes > MAX_PHYSICAL_ID_BYTES) {
-      failWith(`physicalResourceId: expected at most ${MAX_PHYSICAL_ID_BYTES} bytes, got ${bytes}`);
+      failWith(
+        `The physical ID has ${bytes} bytes, but the limit is ${MAX_PHYSICAL_ID_BYTES}. Return a shorter physicalResourceId.`,
+      );
     }
     return physicalId;
   }
 
-  /** Notes a thing that an earlier invocation of this request has begun to make. */
-  noteBegun(about: PhysicalResourceRequest, physicalId: string): void {
-    this.#made = [{ about, physicalId }];
+  /** Records a thing that an earlier invocation of this request has started to create. */
+  recordPending(request: PhysicalResourceRequest, physicalId: string): void {
+    this.#created = [{ request, physicalId }];
   }
 
   /**
-   * The answer with what a method returned.
+   * Builds the response from a method's result.
    *
-   * @throws if CloudFormation could not read it
+   * @throws if the result is invalid
    */
   done(physicalId: string, returned: unknown): Response {
-    const { request, kind, secrets } = this.#task;
-    const { outputs, noEcho, pending: state } = resultOf(returned);
-    const existedBefore = this.#made.length === 0;
+    const { request, definition, secrets } = this.#context;
+    const { outputs, noEcho, pending: state } = parseResult(returned);
+    const existedBefore = this.#created.length === 0;
     if (state !== undefined) {
       return this.pending({ PhysicalResourceId: physicalId, Pending: state, Existed: existedBefore });
     }
     this.#noEcho ||= noEcho;
-    const data = dataOf(kind, outputs, secrets);
+    const data = toData(definition, outputs, secrets);
     this.#warnOfMissingOutputs(Object.keys(data ?? {}));
     if (noEcho && data) secrets.addValues(Object.values(data).flat());
     return succeeded({ request, physicalId, noEcho: this.#noEcho, data });
   }
 
-  /** The response to a rollback whose thing is gone. */
+  /** Builds the response to a rollback whose thing no longer exists. */
   doneWithoutOutputs(): Response {
-    const { request } = this.#task;
+    const { request } = this.#context;
     return succeeded({ request, physicalId: request.PhysicalResourceId, noEcho: this.#noEcho });
   }
 
   /**
-   * Says which outputs are missing. It is no failure, because the template may not read them. If it does,
-   * CloudFormation fails the stack, and tells their names alone.
+   * Logs the outputs that are missing. This is not a failure, because the template may not read them. If it does,
+   * CloudFormation fails the stack and reports only their names.
    */
   #warnOfMissingOutputs(returned: readonly string[]): void {
     const {
       request: { ResourceProperties },
-      kind,
+      definition,
       log,
-    } = this.#task;
+    } = this.#context;
     const { OutputNames } = toRecord(ResourceProperties);
-    // A contract has said already what is missing.
-    if (kind.contract || !isNonEmptyString(OutputNames)) return;
+    // With a contract, missing outputs have already been reported.
+    if (definition.contract || !isNonEmptyString(OutputNames)) return;
     const missing = OutputNames.split(',').filter((name) => !returned.includes(name));
     if (missing.length === 0) return;
     const got = returned.length === 0 ? 'no outputs' : `only ${returned.join(', ')}`;
-    log.warn(`outputs: the stack declares ${missing.join(', ')}, but the handler returned ${got}`);
-  }
-
-  /** The response that has the function polled. @throws if the function cannot be polled */
-  pending(begun: Begun): Response {
-    const { request, kind, waitingTime, now } = this.#task;
-    if (!kind.handlers.poll) failWith('pending: the handler has no poll');
-    const { RequestType: requestType } = request;
-    expectTimeToPoll({ requestType, pending: begun.Pending, time: waitingTime, now: now() });
-    return pending(request, begun);
+    log.warn(`The stack declares the outputs ${missing.join(', ')}, but the handler returned ${got}.`);
   }
 
   /**
-   * Deletes what the request has made, unless CloudFormation will do so, and makes the answer to a failure.
+   * Builds the response that asks the responder to poll the function.
+   *
+   * @throws if the function cannot be polled
    */
+  pending(work: Begun): Response {
+    const { request, definition, waitingTime, now } = this.#context;
+    if (!definition.handlers.poll) failWith(NO_POLL);
+    const { RequestType: requestType } = request;
+    expectTimeToPoll({ requestType, pending: work.Pending, time: waitingTime, now: now() });
+    return pending(request, work);
+  }
+
+  /** Deletes the things that the request has created, unless CloudFormation will, and builds the FAILED response. */
   async failed(error: unknown): Promise<Response> {
     this.#problems.push(formatError(error));
-    let fate: PlaceholderId = NOTHING_MADE;
-    for (const made of this.#leftToDelete()) {
+    let placeholderId: PlaceholderId = NOTHING_MADE;
+    for (const created of this.#listLeftToDelete()) {
       try {
-        const returned = await this.#task.kind.handlers.delete(made.about);
+        const returned = await this.#context.definition.handlers.delete(created.request);
         if (isPending(returned)) {
-          this.#problems.push(`"${idOf(made)}" is being deleted, and nobody waits until it is done`);
+          this.#problems.push(
+            `"${getId(created)}" is still being deleted, and the runtime does not wait for that to finish.`,
+          );
         }
       } catch (reason) {
-        this.#problems.push(`"${idOf(made)}" was made and not deleted: ${formatError(reason)}`);
-        fate = UNKNOWN;
+        this.#problems.push(`"${getId(created)}" was created and could not be deleted: ${formatError(reason)}`);
+        placeholderId = UNKNOWN;
       }
     }
-    return this.#failure(fate);
+    return this.#buildFailure(placeholderId);
   }
 
   /**
-   * The answer if the methods do not finish in time. What they have made is unknown, except for what they
-   * noted.
+   * Builds the response for methods that have crashed or missed the deadline. Apart from the things that they have
+   * recorded, it is unknown what they have created.
    */
-  cutOff(reason: unknown): Response {
+  interrupt(reason: unknown): Response {
     this.#problems.push(formatError(reason));
-    for (const made of this.#leftToDelete()) this.#problems.push(`"${idOf(made)}" may be left behind`);
-    const response = this.#failure(UNKNOWN);
-    this.#answeredId = response.PhysicalResourceId;
+    for (const created of this.#listLeftToDelete()) this.#problems.push(`"${getId(created)}" may be orphaned.`);
+    const response = this.#buildFailure(UNKNOWN);
+    this.#respondedId = response.PhysicalResourceId;
     return response;
   }
 
   /**
-   * After a cut-off, deletes what the methods have made, except for the thing that a Create's answer names.
+   * After an interruption, deletes the things that the methods have created, except the one that the response names.
    */
-  async deleteWhatCameTooLate(): Promise<void> {
-    const { kind, log } = this.#task;
-    for (const made of this.#made.filter(({ physicalId }) => physicalId !== this.#answeredId)) {
+  async deleteLateThings(): Promise<void> {
+    const { definition, log } = this.#context;
+    for (const created of this.#created.filter(({ physicalId }) => physicalId !== this.#respondedId)) {
       try {
-        await kind.handlers.delete(made.about);
+        await definition.handlers.delete(created.request);
       } catch (error) {
-        log.error('may be left behind', { PhysicalResourceId: idOf(made), error });
+        log.error(`"${getId(created)}" could not be deleted, and may be orphaned.`, {
+          PhysicalResourceId: getId(created),
+          error,
+        });
       }
     }
   }
 
   /**
-   * The things that the runtime has to delete after a failure. CloudFormation deletes the one that the answer
-   * to a Create names.
+   * Lists the things that the runtime must delete after a failure. CloudFormation deletes the one that the response to
+   * a Create names.
    */
-  #leftToDelete(): readonly Made[] {
-    const answered = this.#idInFailure();
-    return this.#made.filter(({ physicalId }) => physicalId === undefined || physicalId !== answered);
+  #listLeftToDelete(): readonly CreatedThing[] {
+    const respondedId = this.#findFailureId();
+    return this.#created.filter(({ physicalId }) => physicalId === undefined || physicalId !== respondedId);
   }
 
   /**
-   * The id in the answer to a failure; undefined if a Create made nothing that has an id.
+   * Returns the physical ID for a FAILED response. Undefined if a Create has not created a thing with a valid ID.
    *
-   * After a failed Update it is the request's ID, also if the Update was to replace the thing. With another
-   * ID, some users have lost the original (https://github.com/aws/aws-cdk/pull/19188).
+   * A failed Update responds with the request's ID, even if it was a replacement. Responding with another ID has cost
+   * users the original thing (https://github.com/aws/aws-cdk/pull/19188).
    */
-  #idInFailure(): string | undefined {
-    const { RequestType, PhysicalResourceId } = this.#task.request;
-    return RequestType === 'Create' ? this.#made.at(-1)?.physicalId : PhysicalResourceId;
+  #findFailureId(): string | undefined {
+    const { RequestType, PhysicalResourceId } = this.#context.request;
+    return RequestType === 'Create' ? this.#created.at(-1)?.physicalId : PhysicalResourceId;
   }
 
-  /** @param fate the id after a failed Create that has made nothing with an id */
-  #failure(fate: PlaceholderId): Response {
-    const { request, lambdaContext, secrets } = this.#task;
+  /** @param placeholderId the ID to use if a failed Create has not created a thing with a valid ID */
+  #buildFailure(placeholderId: PlaceholderId): Response {
+    const { request, lambdaContext, secrets } = this.#context;
     return failed({
       request,
-      physicalId: this.#idInFailure() ?? fate,
+      physicalId: this.#findFailureId() ?? placeholderId,
       noEcho: this.#noEcho,
-      message: this.#problems.join('; '),
-      place: placeOf(lambdaContext),
+      message: joinSentences(this.#problems),
+      place: describeInvocationLog(lambdaContext),
       secrets,
     });
   }
 }
 
-function idOf({ about }: Made): string {
-  return about.physicalResourceId;
+function getId({ request }: CreatedThing): string {
+  return request.physicalResourceId;
 }

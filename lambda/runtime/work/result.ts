@@ -1,51 +1,49 @@
-/** Checks what a method returned: `{ physicalResourceId, outputs, noEcho, pending }`, or nothing. */
-import { fixForMembers, OF_METHODS } from '../../shared/member-names';
+/** Validates what a method returned: `{ physicalResourceId, outputs, noEcho, pending }`, or nothing. */
+import { fixForMembers, METHOD_RESULT_FIELDS } from '../../shared/member-names';
 import { failWith } from '../../shared/reason';
 import { isRecord, isNonEmptyString, toRecord, typeName } from '../../shared/values';
 
 export interface Result {
   readonly outputs?: unknown;
   readonly noEcho: boolean;
-  /** What the method has begun and not done; undefined if all is done. */
+  /** The state of unfinished work. Undefined if the work has finished. */
   readonly pending?: unknown;
 }
 
-/** @throws an error that names what is wrong */
-export function resultOf(returned: unknown): Result {
+/** @throws an error that names the invalid field */
+export function parseResult(returned: unknown): Result {
   if (returned === undefined || returned === null) return { noEcho: false };
-  const expected = 'expected { physicalResourceId, outputs, noEcho }';
-  if (!isRecord(returned)) failWith(`${expected}, got ${typeName(returned)}`);
+  const expected = 'The method must return { physicalResourceId, outputs, noEcho }';
+  if (!isRecord(returned)) failWith(`${expected}, but got ${typeName(returned)}.`);
   const { physicalResourceId, outputs, noEcho = false, pending, ...others } = returned;
   const unknown = Object.keys(others);
   if (unknown.length > 0) {
-    failWith(`${expected}, got ${unknown.join(', ')}; ${fixForMembers(unknown, OF_METHODS)}`);
+    failWith(`${expected}, but got ${unknown.join(', ')}. ${fixForMembers(unknown, METHOD_RESULT_FIELDS)}`);
   }
   if ('physicalResourceId' in returned && !isNonEmptyString(physicalResourceId)) {
-    failWith(`physicalResourceId: expected a text, got ${typeName(physicalResourceId)}`);
+    failWith(`physicalResourceId must be a non-empty string, but got ${typeName(physicalResourceId)}.`);
   }
-  if (typeof noEcho !== 'boolean') failWith(`noEcho: expected a boolean, got ${typeName(noEcho)}`);
-  // `pending: undefined` is probably a status that could not be read. If the runtime took it for "done",
+  if (typeof noEcho !== 'boolean') failWith(`noEcho must be a boolean, but got ${typeName(noEcho)}.`);
+  // `pending: undefined` is probably a status that could not be read. If the runtime treated it as finished,
   // CloudFormation would delete the old thing too early.
   if ('pending' in returned && !isPending(returned)) {
-    const fix = 'leave it out when all is done';
-    failWith(`pending: expected what \`poll\` is to get, got ${typeName(pending)}; ${fix}`);
+    failWith(`pending must be a state for poll, but got ${typeName(pending)}. Omit it when the work has finished.`);
   }
   return { outputs, noEcho, pending };
 }
 
-/** Whether a method has begun something that is not done yet. */
+/** Whether a method has returned the state of unfinished work. */
 export function isPending(returned: unknown): returned is { readonly pending: unknown } {
   const { pending } = toRecord(returned);
   return pending !== undefined && pending !== null;
 }
 
 /**
- * The id that a method returned, even if the rest of the result is wrong, because something exists under that
- * id.
+ * Finds the ID in a method's result, even if the result is invalid, because a thing exists under that ID.
  *
- * So a number counts, too, and so does `PhysicalResourceId`, the name of this member in aws-cdk-lib.
+ * It therefore also accepts a number, and `PhysicalResourceId`, which is the field's name in aws-cdk-lib.
  */
-export function idIn(returned: unknown): string | undefined {
+export function findId(returned: unknown): string | undefined {
   const { physicalResourceId, PhysicalResourceId } = toRecord(returned);
   const id = physicalResourceId ?? PhysicalResourceId;
   return isNonEmptyString(id) || typeof id === 'number' ? String(id) : undefined;

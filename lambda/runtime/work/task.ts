@@ -1,27 +1,28 @@
-/** A request to be worked on, and what its properties mean for the author's methods and for the thing. */
-import { readBy, replaceOnOf, type HandlerDefinition } from './kind';
+/** The context of a request, and what its properties mean for the handler's methods and for the thing. */
+import { validateProperties, getReplaceOn, type HandlerDefinition } from './kind';
 import type { Issue } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
 import { asGiven } from '../../../src/contract/validate';
 import { sha256 } from '../../../src/wire/hash';
-import { authorsProperties, restoredProperties } from '../../../src/wire/property-types';
+import { stripReservedProperties, restoredProperties } from '../../../src/wire/property-types';
 import type { WaitingTime } from '../../shared/protocol/deadline';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
+import { joinSentences } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import { isNonEmptyString } from '../../shared/values';
-import { changedNames, differencesOf, identityOf, type Difference, type Identity } from '../things/identity';
+import { listChangedNames, listDifferences, computeIdentity, type Difference, type Identity } from '../things/identity';
 import type { Logger, ResourceRequest } from '../types';
 import type { LastUpdates } from '../update/last-updates';
 
 export interface RequestContext {
   readonly request: CustomResourceRequest;
-  readonly kind: HandlerDefinition;
+  readonly definition: HandlerDefinition;
   readonly log: Logger;
-  /** What the log and reasons must not show. Secret outputs are added to it. */
+  /** The values to mask in logs and failure reasons. Secret outputs are added to them. */
   readonly secrets: Secrets;
-  /** Aborted when the methods have to stop. */
+  /** Fires when the methods must stop. */
   readonly signal: AbortSignal;
-  /** When the methods must have finished. */
+  /** The time by which the methods must finish. */
   readonly deadline: Date;
   readonly waitingTime: WaitingTime;
   readonly lambdaContext: unknown;
@@ -29,35 +30,35 @@ export interface RequestContext {
   now(): number;
 }
 
-/** What a task is about. */
+/** The request's properties, after the contract has been applied. */
 export interface ResolvedProperties {
-  /** What every method gets. */
+  /** The request that every method receives. */
   readonly methodRequest: ResourceRequest;
-  /** What tells the thing with the new properties from other things. */
+  /** The identity of the new properties. */
   readonly wanted: Identity;
-  /** The same for the old properties. */
+  /** The identity of the old properties. */
   readonly before: Identity;
-  /** The properties in `replaceOn` that an Update changes. */
+  /** The `replaceOn` properties that an Update changes. */
   readonly differences: readonly Difference[];
   /** Set if the contract rejects the new properties: the error message. */
   readonly validationError?: string;
 }
 
-/** Client tokens of AWS APIs have at least 32 characters, and often at most 64. */
+/** AWS APIs often require client tokens of 32 to 64 characters. */
 const TOKEN_LENGTH = 32;
 
-export async function subjectOf(task: RequestContext): Promise<ResolvedProperties> {
-  const { request, kind, signal, deadline, waitingTime, log, lambdaContext } = task;
+export async function resolveProperties(context: RequestContext): Promise<ResolvedProperties> {
+  const { request, definition, signal, deadline, waitingTime, log, lambdaContext } = context;
   const { RequestType, RequestId, StackId, LogicalResourceId, ResourceType, ResponseURL } = request;
   const { ResourceProperties: sent, OldResourceProperties: oldSent } = request;
   const isUpdate = RequestType === 'Update';
-  const replaceOn = replaceOnOf(kind);
-  const properties = await readBy(kind, restoredProperties(sent));
-  const oldProperties = isUpdate ? await readBy(kind, restoredProperties(oldSent)) : asGiven({});
-  const wanted = identityOf(request, { sent, properties }, replaceOn);
-  const before = identityOf(request, { sent: oldSent, properties: oldProperties }, replaceOn);
-  // A retried deployment has the same RequestId (https://github.com/aws/aws-cdk/issues/35957) and another
-  // ResponseURL. With the same token, a service would repeat the failure of the first try.
+  const replaceOn = getReplaceOn(definition);
+  const properties = await validateProperties(definition, restoredProperties(sent));
+  const oldProperties = isUpdate ? await validateProperties(definition, restoredProperties(oldSent)) : asGiven({});
+  const wanted = computeIdentity(request, { sent, properties }, replaceOn);
+  const before = computeIdentity(request, { sent: oldSent, properties: oldProperties }, replaceOn);
+  // A retried deployment has the same RequestId (https://github.com/aws/aws-cdk/issues/35957), but a different
+  // ResponseURL. With the same token, a service would repeat the failure of the first attempt.
   const tokenSource = [StackId, RequestId, LogicalResourceId, ResponseURL].join('|');
   const owner = `${StackId}/${LogicalResourceId}`;
   const methodRequest = {
@@ -68,43 +69,42 @@ export async function subjectOf(task: RequestContext): Promise<ResolvedPropertie
     resourceType: ResourceType,
     properties: properties.valid,
     oldProperties: oldProperties.valid,
-    changed: isUpdate ? changedNames(properties, oldProperties) : [],
+    changed: isUpdate ? listChangedNames(properties, oldProperties) : [],
     issues: [...properties.issues, ...oldProperties.issues],
     defaultPhysicalResourceId: wanted.defaultId,
     owner,
-    owns: (mark: unknown) => isNonEmptyString(mark) && withoutStackUuid(mark) === withoutStackUuid(owner),
+    owns: (mark: unknown) => isNonEmptyString(mark) && stripStackUuid(mark) === stripStackUuid(owner),
     idempotencyToken: sha256(tokenSource).slice(0, TOKEN_LENGTH),
     sentAt: new Date(waitingTime.sentAt),
     signal,
     deadline,
     log,
     lambdaContext,
-    // `create` and `update` get another one.
+    // `create` and `update` receive their own implementation.
     setPhysicalResourceId: () => {},
-    rawProperties: authorsProperties(sent),
-    rawOldProperties: authorsProperties(oldSent),
+    rawProperties: stripReservedProperties(sent),
+    rawOldProperties: stripReservedProperties(oldSent),
   };
-  const differences = differencesOf(properties, oldProperties, replaceOn);
+  const differences = listDifferences(properties, oldProperties, replaceOn);
   const validationError = describeIssues(request, properties.issues);
   return { methodRequest, wanted, before, differences, validationError };
 }
 
-/** A provider of another stack keeps its new code when that stack is rolled back. */
-const FIX_OF_A_ROLLBACK =
-  'If this is a rollback, deploy the provider with a contract that takes them, ' + 'and continue it';
+/** A provider in another stack keeps its new code when the resource's stack is rolled back. */
+const ROLLBACK_ADVICE =
+  'If this is a rollback, deploy the provider with a contract that accepts these properties, then continue the rollback.';
 
 function describeIssues(request: CustomResourceRequest, issues: readonly Issue[]): string | undefined {
   if (issues.length === 0) return undefined;
-  const fix = request.RequestType === 'Update' ? `. ${FIX_OF_A_ROLLBACK}` : '';
-  const faults = issues.map(formatIssue).join('; ');
-  return `properties of ${request.ResourceType} do not fit its contract: ${faults}${fix}`;
+  const message = `The properties of ${request.ResourceType} do not match its contract: ${issues.map(formatIssue).join('; ')}`;
+  return request.RequestType === 'Update' ? joinSentences([message, ROLLBACK_ADVICE]) : message;
 }
 
 /**
- * Makes `…stack/shop/<uuid>/User` to `…stack/shop/User`.
+ * Converts `…stack/shop/<uuid>/User` to `…stack/shop/User`.
  *
- * Two stacks of one name never exist at once, so a mark of an earlier one belongs to this resource.
+ * Two stacks with the same name never exist at once, so the mark of an earlier stack belongs to this resource.
  */
-function withoutStackUuid(owner: string): string {
+function stripStackUuid(owner: string): string {
   return owner.replace(/[^/]+[/](?=[^/]+$)/, '');
 }

@@ -1,21 +1,21 @@
-/** Outputs as CloudFormation reads them: one object without nesting, of strings and lists of strings. */
+/** Converts outputs to the form that CloudFormation reads: a flat object of strings and lists of strings. */
 import { failWith } from '../reason';
 import { isPlain, typeName } from '../values';
 
 export type Data = Readonly<Record<string, string | string[]>>;
 
-/** @throws for anything but an object literal or parsed JSON */
-export function plainOutputs(outputs: unknown): Readonly<Record<string, unknown>> {
+/** @throws unless the outputs are an object literal or parsed JSON */
+export function expectPlainOutputs(outputs: unknown): Readonly<Record<string, unknown>> {
   if (isPlain(outputs)) return outputs;
-  failWith(`outputs must be a plain object, got ${typeName(outputs)}; return { name: value }`);
+  failWith(`The outputs must be a plain object such as { name: value }, but got ${typeName(outputs)}.`);
 }
 
-/** @throws an error that names the output and the fix, when a value cannot be sent as it is */
+/** @throws an error that names the output and the fix, if a value cannot be sent without loss */
 export function flatten(given: unknown): Data {
-  const outputs = plainOutputs(given);
-  // Without a prototype, `__proto__` is a name like others.
+  const outputs = expectPlainOutputs(given);
+  // Without a prototype, `__proto__` is an ordinary name.
   const data: Record<string, string | string[]> = Object.create(null);
-  addMembers({ data, members: outputs, path: [], around: [outputs] });
+  addMembers({ data, members: outputs, path: [], ancestors: [outputs] });
   return data;
 }
 
@@ -24,33 +24,35 @@ interface Level {
   readonly members: Readonly<Record<string, unknown>>;
   /** The names that lead to the members. */
   readonly path: readonly string[];
-  /** The objects around the members, to find cycles. */
-  readonly around: readonly unknown[];
+  /** The objects that enclose the members, for detecting cycles. */
+  readonly ancestors: readonly unknown[];
 }
 
-function addMembers({ data, members, path, around }: Level): void {
+function addMembers({ data, members, path, ancestors }: Level): void {
   for (const [name, value] of Object.entries(members)) {
     const names = [...path, name];
     const key = names.join('.');
     if (value === undefined || value === null) continue;
-    if (isPlain(value) && !around.includes(value)) {
-      addMembers({ data, members: value, path: names, around: [...around, value] });
+    if (isPlain(value) && !ancestors.includes(value)) {
+      addMembers({ data, members: value, path: names, ancestors: [...ancestors, value] });
       continue;
     }
-    if (key.split('.').includes('')) failWith(`output "${key}" has an empty name`);
-    if (key in data) failWith(`output "${key}" is there twice: dots join nested names`);
+    if (key.split('.').includes(''))
+      failWith(`The output "${key}" has an empty name, or an empty part between dots. Rename it.`);
+    if (key in data)
+      failWith(`The output "${key}" occurs twice, because nested names are joined with dots. Rename one of them.`);
     data[key] = Array.isArray(value)
-      ? Array.from(value, (item, index) => scalar(item, `${key}[${index}]`))
-      : scalar(value, key);
+      ? Array.from(value, (item, index) => stringifyScalar(item, `${key}[${index}]`))
+      : stringifyScalar(value, key);
   }
 }
 
 const FIX =
-  'return strings (JSON for anything else, base64 for binary), numbers, booleans, lists of these ' + 'or plain objects';
+  'Return a string, number or boolean, a list of these, or a plain object. Encode binary data as base64, and other values as JSON.';
 
-/** Numbers and booleans become strings. Other values would arrive changed, so they are refused. */
-function scalar(value: unknown, key: string): string {
+/** Numbers and booleans become strings. Other values are rejected, because they would not arrive intact. */
+function stringifyScalar(value: unknown, key: string): string {
   if (typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return String(value);
-  const what = isPlain(value) ? 'an object in a list, or in itself' : typeName(value);
-  failWith(`output "${key}" is ${what}: ${FIX}`);
+  const what = isPlain(value) ? 'an object in a list, or a circular reference' : typeName(value);
+  failWith(`The output "${key}" has an unsupported type: ${what}. ${FIX}`);
 }

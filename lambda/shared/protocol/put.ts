@@ -6,14 +6,14 @@ export interface PutOptions {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** Resolves to the HTTP status; rejects if none comes in time. */
+/** Resolves to the HTTP status. Rejects if no response arrives in time. */
 export type Put = (url: string, options: PutOptions) => Promise<number>;
 
 export const put: Put = async (url, { body, timeoutMs, headers }) => {
-  // Loaded here, because a function that only starts up needs no HTTP client.
+  // The module is loaded lazily, to keep it out of the function's cold start.
   const { Agent, request } = process.getBuiltinModule(/^https/i.test(url) ? 'https' : 'http');
-  // No shared connections: Lambda freezes one that outlives its invocation, and it is dead afterwards.
-  // `HTTPS_PROXY` and `NO_PROXY` work from Node.js 22.21 and 24.5 on:
+  // Connections are not reused, because one that outlives its invocation is frozen by Lambda and is dead afterwards.
+  // `HTTPS_PROXY` and `NO_PROXY` work in Node.js 22.21, 24.5 and later:
   // https://nodejs.org/api/http.html#built-in-proxy-support
   const connections: object = { proxyEnv: process.env };
   return new Promise((resolve, reject) => {
@@ -21,12 +21,11 @@ export const put: Put = async (url, { body, timeoutMs, headers }) => {
       url,
       {
         method: 'PUT',
-        // Cut out of the text, because a parsed URL has some characters rewritten, and the signature covers
-        // them.
+        // The path is taken from the raw string, because parsing rewrites some characters that the signature covers.
         path: url.replace(/^\w+:\/\/[^/?#]*\/?([^#]*).*/, '/$1'),
         agent: new Agent(connections),
         signal: AbortSignal.timeout(timeoutMs),
-        // The signature is for an empty content type. S3 refuses chunked transfer.
+        // The URL is signed for an empty content type, and S3 rejects chunked transfer encoding.
         headers: { ...headers, 'content-type': '', 'content-length': Buffer.byteLength(body) },
       },
       (response) => {

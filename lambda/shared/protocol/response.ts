@@ -1,13 +1,13 @@
-/** Builds the response that CloudFormation gets: its fields and no others, in at most 4,096 bytes. */
+/** Builds responses for CloudFormation, with only the fields that it defines, in at most 4,096 bytes. */
 import type { Data } from './flatten';
 import type { Begun } from './poll';
 import type { ReceivedRequest } from './request';
 import { MAX_RESPONSE_BYTES, PENDING } from '../../../src/wire';
-import { readable, failWith, shortened, withFix } from '../reason';
+import { stripUnreadable, failWith, truncateMiddle, appendFix } from '../reason';
 import type { Secrets } from '../secrets';
 import { countJsonBytes, toRecord } from '../values';
 
-/** The names of the members are CloudFormation's. */
+/** The field names are CloudFormation's. */
 export interface Response extends Partial<Begun> {
   readonly Status: 'SUCCESS' | 'FAILED' | typeof PENDING;
   readonly Reason?: string;
@@ -26,13 +26,13 @@ interface Success {
   readonly data?: Data;
 }
 
-/** @throws an error with the size of each output, when the response is too large */
+/** @throws an error that lists the size of each output, if the response is too large */
 export function succeeded({ request, physicalId, noEcho, data }: Success): Response {
   const response = {
     Status: 'SUCCESS' as const,
-    ...repeated(request),
+    ...copyIds(request),
     PhysicalResourceId: physicalId,
-    NoEcho: noEchoIn(request, noEcho),
+    NoEcho: resolveNoEcho(request, noEcho),
     Data: data,
   };
   const bytes = countJsonBytes(response);
@@ -40,63 +40,68 @@ export function succeeded({ request, physicalId, noEcho, data }: Success): Respo
   const sizes = Object.entries(data ?? {})
     .map(([name, value]) => ({ name, bytes: countJsonBytes(value) }))
     .sort((a, b) => b.bytes - a.bytes)
-    .map((output) => `${output.name} ${output.bytes}`);
-  failWith(`response of ${bytes} bytes, at most ${MAX_RESPONSE_BYTES} allowed; by output: ${sizes.join(',')}`);
+    .map((output) => `${output.name} (${output.bytes})`);
+  failWith(
+    `The response has ${bytes} bytes, but the limit is ${MAX_RESPONSE_BYTES}. Store large outputs in S3 or SSM, and ` +
+      `return their location. The outputs and their sizes in bytes are: ${sizes.join(', ')}.`,
+  );
 }
 
 /**
- * Tells the responder to poll the function.
+ * Builds the response that asks the responder to poll the function.
  *
- * @throws when the method returned too much as `pending`
+ * @throws if the `pending` state is too large
  */
-export function pending(request: ReceivedRequest, begun: Begun): Response {
-  const response: Response = { Status: PENDING, ...repeated(request), ...begun };
+export function pending(request: ReceivedRequest, work: Begun): Response {
+  const response: Response = { Status: PENDING, ...copyIds(request), ...work };
   if (countJsonBytes(response) <= MAX_RESPONSE_BYTES) return response;
-  const fix = 'keep what is large elsewhere, and return where it is';
-  failWith(`pending: expected at most 2.5 KB, got ${countJsonBytes(begun.Pending)} bytes; ${fix}`);
+  const fix = 'Store large values in S3 or SSM, and return their location.';
+  failWith(`The pending state has ${countJsonBytes(work.Pending)} bytes, but the limit is 2.5 KB. ${fix}`);
 }
 
 interface Failure {
   readonly request: ReceivedRequest;
   readonly physicalId: string;
   readonly noEcho?: boolean;
-  /** What went wrong. It comes first in the reason, and is shortened if the response would be too large. */
+  /** What went wrong. It comes first in the reason, and is truncated if the response would be too large. */
   readonly message: string;
-  /** Where the log is. */
+  /** Where to find the log. It is appended to the reason. */
   readonly place: string;
   readonly secrets: Secrets;
 }
 
-export function failed({ request, physicalId, noEcho, message, place, secrets }: Failure): Response {
+export function failed(failure: Failure): Response {
+  const { request, physicalId, noEcho, message, secrets } = failure;
   const response = {
     Status: 'FAILED' as const,
-    ...repeated(request),
+    ...copyIds(request),
     PhysicalResourceId: physicalId,
-    NoEcho: noEchoIn(request, noEcho),
+    NoEcho: resolveNoEcho(request, noEcho),
   };
   const quotes = 2;
-  const room = MAX_RESPONSE_BYTES - countJsonBytes({ ...response, Reason: place }) + quotes;
-  return { ...response, Reason: shortened(readable(secrets.hide(readable(withFix(message)))), room) + place };
+  const room = MAX_RESPONSE_BYTES - countJsonBytes({ ...response, Reason: failure.place }) + quotes;
+  return {
+    ...response,
+    Reason: truncateMiddle(stripUnreadable(secrets.mask(stripUnreadable(appendFix(message)))), room) + failure.place,
+  };
 }
 
-/** Where the log of an invocation is, for people who read the events of a failed stack. */
-export function placeOf(lambdaContext: unknown): string {
+/** Describes where an invocation's log is, for users who read the events of a failed stack. */
+export function describeInvocationLog(lambdaContext: unknown): string {
   const { logGroupName, logStreamName, awsRequestId } = toRecord(lambdaContext);
   const stream = `log group ${String(logGroupName)}, log stream ${String(logStreamName)}`;
   return ` (${stream}, request ${String(awsRequestId)})`;
 }
 
-/** The fields that every response repeats as they came. */
-type Repeated = Pick<Response, 'LogicalResourceId' | 'RequestId' | 'StackId'>;
+/** The fields that every response copies from the request. */
+type CopiedIds = Pick<Response, 'LogicalResourceId' | 'RequestId' | 'StackId'>;
 
-function repeated({ asSent }: ReceivedRequest): Repeated {
+function copyIds({ asSent }: ReceivedRequest): CopiedIds {
   const { RequestId, StackId, LogicalResourceId } = asSent;
   return { RequestId, StackId, LogicalResourceId };
 }
 
-/**
- * Each response to a Create or an Update has to say it again, because CloudFormation does not remember it.
- */
-function noEchoIn({ RequestType }: ReceivedRequest, noEcho = false): boolean | undefined {
+/** Every response to a Create or an Update must repeat `NoEcho`, because CloudFormation does not remember it. */
+function resolveNoEcho({ RequestType }: ReceivedRequest, noEcho = false): boolean | undefined {
   return RequestType === 'Delete' ? undefined : noEcho;
 }

@@ -1,9 +1,11 @@
-/** Garbage collection between two invocations, in a process of its own: Jest's has used the channels. */
+/**
+ * Garbage collection between two invocations. Each test needs its own process, because Jest's has used the channels.
+ */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 
-/** Runs `before`, collects garbage, and runs `after` at once. @returns what the script prints */
+/** Runs `before`, collects garbage, runs `after` immediately, and returns what the script prints. */
 function aroundCollection(before: string, after: string): string {
   const contents = `
     import { channel } from 'node:diagnostics_channel';
@@ -20,7 +22,7 @@ function aroundCollection(before: string, after: string): string {
   return execFileSync(process.execPath, ['--expose-gc', '--input-type=module'], options).trim();
 }
 
-test('an open request is noticed after a garbage collection', () => {
+test('a request in flight is detected after a garbage collection', () => {
   const printed = aroundCollection(
     'watchRequests().end()',
     `
@@ -33,7 +35,7 @@ test('an open request is noticed after a garbage collection', () => {
   expect(printed).toBe('api.example.com');
 });
 
-test('a test gets what a method threw after a garbage collection', () => {
+test("a test receives a method's error after a garbage collection", () => {
   const printed = aroundCollection(
     'publishError({ error: "first" })',
     `

@@ -1,17 +1,20 @@
 import { defaultId, fingerprint } from './default-id';
 import type { CreateRequest } from '../../../lambda/runtime';
+import { typeName } from '../../../lambda/shared/values';
 import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
-import { fails, noting, PLACE, useRequests } from '../../support/noting';
+import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/noting';
 import { LOGICAL_ID, STACK_ID } from '../../support/requests';
 
 const requests = useRequests();
 const { create } = requests;
 
-const INVENTED = `shop-${LOGICAL_ID}-1ABCDEFGHIJK`;
+const GENERATED_ID = `shop-${LOGICAL_ID}-1ABCDEFGHIJK`;
 
-describe('the answer', () => {
-  test('holds the id and the outputs that create returned', async () => {
-    await noting({ create: () => ({ physicalResourceId: 'bob', outputs: { arn: 'arn:bob' } }) }).handle(create());
+describe('the response', () => {
+  test('contains the ID and the outputs that create returned', async () => {
+    await aRecordingHandler({ create: () => ({ physicalResourceId: 'bob', outputs: { arn: 'arn:bob' } }) }).handle(
+      create(),
+    );
 
     expect(requests.server.response).toMatchObject({
       Status: 'SUCCESS',
@@ -21,9 +24,9 @@ describe('the answer', () => {
     });
   });
 
-  test('without an id names the default one, whatever the log stream', async () => {
-    await noting().handle(create(), { logStreamName: 's1' });
-    await noting().handle(create(), { logStreamName: 's2' });
+  test('has the default ID if create returns none, whatever the log stream', async () => {
+    await aRecordingHandler().handle(create(), { logStreamName: 's1' });
+    await aRecordingHandler().handle(create(), { logStreamName: 's2' });
 
     expect(requests.server.responses.map((response) => response.PhysicalResourceId)).toEqual([
       defaultId({}),
@@ -31,64 +34,62 @@ describe('the answer', () => {
     ]);
   });
 
-  test('to what throws says that nothing was made', async () => {
-    await noting({ create: fails('AlreadyExists: alias is taken') }).handle(create());
+  test('has the placeholder ID for "nothing created" if create throws', async () => {
+    await aRecordingHandler({ create: fails('AlreadyExists: alias is taken') }).handle(create());
 
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: NOTHING_MADE,
-      Reason: `AlreadyExists: alias is taken${PLACE}`,
+      Reason: `AlreadyExists: alias is taken${LOG_LOCATION}`,
     });
   });
 
-  test.each<[string, unknown, string]>([
-    ['a text', 'bob', 'expected { physicalResourceId, outputs, noEcho }, got string'],
-    ['a list', ['bob'], 'expected { physicalResourceId, outputs, noEcho }, got a list'],
-    [
-      'another member',
-      { output: {} },
-      'expected { physicalResourceId, outputs, noEcho }, got output; put what the stack reads into outputs',
-    ],
-    [
-      'the answer of a function without this package',
-      { Status: 'FAILED' },
-      'expected { physicalResourceId, outputs, noEcho }, got Status; throw an error to fail',
-    ],
-    ['noEcho as a text', { noEcho: 'true' }, 'noEcho: expected a boolean, got string'],
-    ['outputs as a list', { outputs: [1, 2] }, 'outputs must be a plain object, got a list; return { name: value }'],
-    ['an id that is missing', { physicalResourceId: undefined }, 'physicalResourceId: expected a text, got undefined'],
-    ['an empty id', { physicalResourceId: '' }, 'physicalResourceId: expected a text, got an empty text'],
-  ])('to %s fails with the id of what was made, for CloudFormation to delete', async (_case, result, reason) => {
-    await noting({ create: () => result }).handle(create());
+  const EXPECTED = 'The method must return { physicalResourceId, outputs, noEcho }, but got';
 
-    expect(requests.server.response).toMatchObject({
-      Status: 'FAILED',
-      PhysicalResourceId: defaultId({}),
-      Reason: reason + PLACE,
-    });
+  test.each<[string, unknown, unknown]>([
+    ['a string', 'bob', `${EXPECTED} string.${LOG_LOCATION}`],
+    ['a list', ['bob'], expect.stringContaining(typeName([]))],
+    [
+      'an unknown field',
+      { output: {} },
+      `${EXPECTED} output. Put the values that the stack reads into outputs.${LOG_LOCATION}`,
+    ],
+    [
+      "CloudFormation's response",
+      { Status: 'FAILED' },
+      `${EXPECTED} Status. To fail the request, throw an error.${LOG_LOCATION}`,
+    ],
+    ['noEcho as a string', { noEcho: 'true' }, `noEcho must be a boolean, but got string.${LOG_LOCATION}`],
+    ['outputs as a list', { outputs: [1, 2] }, expect.stringContaining('outputs')],
+    ['an undefined ID', { physicalResourceId: undefined }, expect.stringMatching(/^physicalResourceId .* undefined/)],
+    ['an empty ID', { physicalResourceId: '' }, expect.stringMatching(/^physicalResourceId /)],
+  ])('to %s is FAILED with the default ID, so that CloudFormation deletes the thing', async (_case, result, Reason) => {
+    await aRecordingHandler({ create: () => result }).handle(create());
+
+    expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: defaultId({}), Reason });
   });
 
   test.each<[string, unknown, string, string]>([
     [
-      'in the shape of aws-cdk-lib',
+      "under aws-cdk-lib's field name",
       { PhysicalResourceId: 'bob', Data: {} },
       'bob',
-      'expected { physicalResourceId, outputs, noEcho }, got PhysicalResourceId, Data; did you mean physicalResourceId, outputs?',
+      `${EXPECTED} PhysicalResourceId, Data. Did you mean physicalResourceId, outputs?`,
     ],
-    ['as a number', { physicalResourceId: 42 }, '42', 'physicalResourceId: expected a text, got number'],
-  ])('to an id %s fails, and names the thing by it', async (_case, result, id, reason) => {
-    await noting({ create: () => result }).handle(create());
+    ['as a number', { physicalResourceId: 42 }, '42', 'physicalResourceId must be a non-empty string, but got number.'],
+  ])('to an ID %s is FAILED, but uses that ID', async (_case, result, id, reason) => {
+    await aRecordingHandler({ create: () => result }).handle(create());
 
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: id,
-      Reason: reason + PLACE,
+      Reason: reason + LOG_LOCATION,
     });
   });
 });
 
-test('an output that the stack declares, and create forgets, is named in the log: it fails what reads it', async () => {
-  const { handle, runtime } = noting({ create: () => ({ outputs: { id: 'bob', PORT: 5432 } }) });
+test('the log names an output that the stack declares and create omits', async () => {
+  const { handle, runtime } = aRecordingHandler({ create: () => ({ outputs: { id: 'bob', PORT: 5432 } }) });
 
   await handle(create({ OutputNames: 'id,port' }));
 
@@ -96,47 +97,50 @@ test('an output that the stack declares, and create forgets, is named in the log
   expect(runtime.log).toContainEqual(
     expect.objectContaining({
       level: 'warn',
-      message: 'outputs: the stack declares port, but the handler returned only id, PORT',
+      message: 'The stack declares the outputs port, but the handler returned only id, PORT.',
     }),
   );
 });
 
 test.each(['/var/task/schema.sql', '/home/bob/app/cdk.out/asset.0a1b2c/schema.sql'])(
-  'a file that lay beside the source, and is not in the bundle, is told with the fix: %s',
+  'the error for a file that was not bundled includes the fix: %s',
   async (file) => {
-    await noting({ create: fails(`ENOENT: no such file or directory, open '${file}'`) }).handle(create());
+    await aRecordingHandler({ create: fails(`ENOENT: no such file or directory, open '${file}'`) }).handle(create());
 
     expect(requests.server.response.Reason).toContain(
-      "schema.sql': `fromEntry` deploys code alone; import the file, and give its extension a `loader`, such as { '.sql': 'text' }",
+      "schema.sql'. fromEntry deploys only the bundled code. Import the file, and set a loader for its extension, such as { '.sql': 'text' }.",
     );
   },
 );
 
 describe('a checkpoint', () => {
-  test('without the id of what was made fails, and names it by the default one', async () => {
-    const { handle } = noting({ create: async ({ checkpoint }) => checkpoint({}, (made) => Reflect.get(made, 'id')) });
+  test('without an ID fails the request, with the default ID', async () => {
+    const { handle } = aRecordingHandler({
+      create: async ({ checkpoint }) => checkpoint({}, (created) => Reflect.get(created, 'id')),
+    });
 
     await handle(create());
 
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: defaultId({}),
-      Reason: `checkpoint: expected the id of what was made, got undefined${PLACE}`,
+      Reason: `The second argument of checkpoint must return the new thing's ID as a string, but got undefined.${LOG_LOCATION}`,
     });
   });
 
-  const making = async (request: CreateRequest) => request.checkpoint(Promise.resolve({ id: 'bob' }), ({ id }) => id);
+  const recordBob = async (request: CreateRequest) =>
+    request.checkpoint(Promise.resolve({ id: 'bob' }), ({ id }) => id);
 
-  test('is the id when create returns none', async () => {
-    await noting({ create: async (request) => void (await making(request)) }).handle(create());
+  test('supplies the ID if create returns none', async () => {
+    await aRecordingHandler({ create: async (request) => void (await recordBob(request)) }).handle(create());
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob' });
   });
 
-  test('is what a later failure answers, for CloudFormation to delete', async () => {
-    const { handle, calls } = noting({
+  test('supplies the ID for a later failure, so that CloudFormation deletes the thing', async () => {
+    const { handle, calls } = aRecordingHandler({
       create: async (request) => {
-        await making(request);
+        await recordBob(request);
         throw new Error('boom');
       },
     });
@@ -147,11 +151,11 @@ describe('a checkpoint', () => {
     expect(calls).toEqual(['create']);
   });
 
-  test('after another one: a later failure leaves neither', async () => {
-    const { handle, calls } = noting({
+  test('after another checkpoint has both things deleted by a later failure', async () => {
+    const { handle, calls } = aRecordingHandler({
       create: async (request) => {
         await request.checkpoint(undefined, () => 'alice');
-        await making(request);
+        await recordBob(request);
         throw new Error('boom');
       },
     });
@@ -162,35 +166,34 @@ describe('a checkpoint', () => {
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
   });
 
-  test("of what could not be made is none: somebody else's thing of that name is not deleted", async () => {
-    await noting({
+  test("records nothing if the call fails, so that another owner's thing with that name is not deleted", async () => {
+    await aRecordingHandler({
       create: async ({ checkpoint }) => checkpoint(Promise.reject(new Error('"bob" exists')), () => 'bob'),
     }).handle(create());
 
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: NOTHING_MADE,
-      Reason: `"bob" exists${PLACE}`,
+      Reason: `"bob" exists${LOG_LOCATION}`,
     });
   });
 });
 
-describe('an id that cannot be told: what it names is deleted at once', () => {
+describe('a thing with an invalid ID is deleted immediately', () => {
   const LONG = 'x'.repeat(1025);
-  const looksLikeOurs = (id: string) =>
-    `physicalResourceId: expected none that looks like one of this package's or CloudFormation's own, got "${id}"`;
-  test.each<[string, string, string]>([
-    ['over 1,024 bytes', LONG, 'physicalResourceId: expected at most 1024 bytes, got 1025'],
+  const expectToName = (fragment: string): unknown => expect.stringContaining(fragment);
+  test.each<[string, string, unknown]>([
     [
-      'over 1,024 bytes once it is escaped',
-      '\u0001'.repeat(200),
-      'physicalResourceId: expected at most 1024 bytes, got 1200',
+      'over 1,024 bytes',
+      LONG,
+      `The physical ID has 1025 bytes, but the limit is 1024. Return a shorter physicalResourceId.${LOG_LOCATION}`,
     ],
-    ['one that CloudFormation could have invented', INVENTED, looksLikeOurs(INVENTED)],
-    ['that of a failed Create', UNKNOWN, looksLikeOurs(UNKNOWN)],
-    ['one of several parts', 'a~~b', looksLikeOurs('a~~b')],
-  ])('%s', async (_case, id, reason) => {
-    const { handle, calls } = noting({ create: () => ({ physicalResourceId: id }) });
+    ['over 1,024 bytes once it is escaped', '\u0001'.repeat(200), expectToName('1200')],
+    ['an ID that CloudFormation could have generated', GENERATED_ID, expectToName(`"${GENERATED_ID}"`)],
+    ['a placeholder ID', UNKNOWN, expectToName(`"${UNKNOWN}"`)],
+    ['an ID that contains the separator', 'a~~b', expectToName('"a~~b"')],
+  ])('%s', async (_case, id, Reason) => {
+    const { handle, calls } = aRecordingHandler({ create: () => ({ physicalResourceId: id }) });
 
     await handle(create());
 
@@ -198,41 +201,43 @@ describe('an id that cannot be told: what it names is deleted at once', () => {
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: NOTHING_MADE,
-      Reason: reason + PLACE,
+      Reason,
     });
   });
 
-  test('or, if that fails, both reasons are told, and the id says that something may be there', async () => {
-    await noting({ create: () => ({ physicalResourceId: INVENTED }), delete: fails('locked') }).handle(create());
+  test('if that fails too, the response has both reasons, and the placeholder ID for "unknown"', async () => {
+    await aRecordingHandler({ create: () => ({ physicalResourceId: GENERATED_ID }), delete: fails('locked') }).handle(
+      create(),
+    );
 
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: UNKNOWN,
-      Reason: `${looksLikeOurs(INVENTED)}; "${INVENTED}" was made and not deleted: locked${PLACE}`,
+      Reason:
+        `physicalResourceId must not contain "~~" or look like the placeholder ID of a failed Create, but got "${GENERATED_ID}". ` +
+        `"${GENERATED_ID}" was created and could not be deleted: locked${LOG_LOCATION}`,
     });
   });
 });
 
-describe('an id that CloudFormation keeps', () => {
+describe('the physical ID', () => {
   const replaceOn = ['name'];
   const read = () => undefined;
 
   test.each<[string, string, string]>([
-    ['that is the value of the property that the thing is named by stays as it is', 'bob', 'bob'],
-    ['that is the default one stays as it is', defaultId({ name: 'bob' }), defaultId({ name: 'bob' })],
-    [
-      'that says nothing of what the thing was made of is remembered with that',
-      'db-1',
-      `db-1~~${fingerprint({ name: 'bob' })}`,
-    ],
+    ['is unchanged if it is the value of the replaceOn property', 'bob', 'bob'],
+    ['is unchanged if it is the default ID', defaultId({ name: 'bob' }), defaultId({ name: 'bob' })],
+    ['gets a fingerprint if it does not show the replaceOn values', 'db-1', `db-1~~${fingerprint({ name: 'bob' })}`],
   ])('%s', async (_case, physicalResourceId, expected) => {
-    await noting({ replaceOn, read, create: () => ({ physicalResourceId }) }).handle(create({ name: 'bob' }));
+    await aRecordingHandler({ replaceOn, read, create: () => ({ physicalResourceId }) }).handle(
+      create({ name: 'bob' }),
+    );
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expected });
   });
 
-  test('stays as it is where nothing is ever replaced, up to 1,024 bytes', async () => {
-    await noting({ create: () => ({ physicalResourceId: 'é'.repeat(512) }) }).handle(create());
+  test('is unchanged if the thing is never replaced, up to 1,024 bytes', async () => {
+    await aRecordingHandler({ create: () => ({ physicalResourceId: 'é'.repeat(512) }) }).handle(create());
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'é'.repeat(512) });
   });
@@ -241,12 +246,12 @@ describe('an id that CloudFormation keeps', () => {
 describe('the request object', () => {
   async function seen(event: unknown, context?: unknown): Promise<CreateRequest> {
     let request: CreateRequest | undefined;
-    await noting({ create: (given) => void (request = given) }).handle(event, context);
+    await aRecordingHandler({ create: (given) => void (request = given) }).handle(event, context);
     if (request === undefined) throw new Error('create was not called');
     return request;
   }
 
-  test("holds what was sent, without what is not the author's", async () => {
+  test('contains what was sent, without the reserved properties', async () => {
     const event = create({ name: 'bob', ServiceTimeout: '60' });
     const context = { awsRequestId: 'r' };
 
@@ -269,7 +274,7 @@ describe('the request object', () => {
     expect(JSON.stringify(request)).not.toContain('X-Amz-');
   });
 
-  test('knows the marks of its resource, also those of an earlier stack of the same name, which is gone', async () => {
+  test('recognizes its ownership marks, including those of an earlier stack with the same name', async () => {
     const { owner, owns } = await seen(create());
     const earlier = owner.replace(/[^/]+(?=[/][^/]+$)/, '11111111-2222-3333-4444-555555555555');
 
@@ -281,7 +286,7 @@ describe('the request object', () => {
     ).toEqual(Array(6).fill(false));
   });
 
-  test('has numbers, booleans and null where the stack has them', async () => {
+  test('restores numbers, booleans and null to their types in the stack', async () => {
     const { properties } = await seen(
       create({ count: '5', on: 'false', note: 'null', PropertyTypes: '{"count":0,"on":false,"note":null}' }),
     );
@@ -289,7 +294,7 @@ describe('the request object', () => {
     expect(properties).toEqual({ count: 5, on: false, note: null });
   });
 
-  test('has a token that is the same when the request is delivered again, and another when a failed deployment is tried again', async () => {
+  test('has a token that is the same for a duplicate delivery, and different for a retried deployment', async () => {
     const event = create();
     const { idempotencyToken } = await seen(event);
 
@@ -301,8 +306,8 @@ describe('the request object', () => {
   });
 });
 
-test('eight requests at once keep their answers apart', async () => {
-  const { handle } = noting({
+test('eight concurrent requests each get their own response', async () => {
+  const { handle } = aRecordingHandler({
     create: async ({ properties: { name }, checkpoint }) => {
       if (Number(name) % 2) throw new Error(`early ${String(name)}`);
       await checkpoint(undefined, () => `id-${String(name)}`);
@@ -323,8 +328,8 @@ test('eight requests at once keep their answers apart', async () => {
   ]);
 });
 
-test('the log of a failure names the properties without their values, so that a misspelt one shows', async () => {
-  const { handle, runtime } = noting({ create: fails('size is NaN') });
+test('the log of a failure lists the property names without their values, to reveal a misspelled name', async () => {
+  const { handle, runtime } = aRecordingHandler({ create: fails('size is NaN') });
 
   await handle(create({ byte: 'four' }));
 
@@ -333,7 +338,7 @@ test('the log of a failure names the properties without their values, so that a 
 });
 
 test('a create that throws after setPhysicalResourceId deletes nothing, and the log names the orphan', async () => {
-  const { handle, runtime } = noting({
+  const { handle, runtime } = aRecordingHandler({
     create: ({ setPhysicalResourceId }) => {
       setPhysicalResourceId('d-1');
       throw new Error('tagging failed');

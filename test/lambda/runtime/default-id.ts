@@ -1,4 +1,4 @@
-/** The default id for this suite's stack and resource, written out: it is a wire format. */
+/** Computes the IDs for the tests' stack and resource independently of the runtime, because they are a wire format. */
 import { createHash } from 'node:crypto';
 import { LOGICAL_ID, STACK_ID } from '../../support/requests';
 
@@ -11,15 +11,15 @@ export function defaultId(identity: object): string {
 }
 
 /**
- * What stands in such ids for the properties that lead back to the thing before.
+ * The digest of the properties before a replacement, as it appears in an ID with history.
  *
  * @param properties with its keys in alphabetical order, at every depth
  */
-export function wayBack(properties: object): string {
+export function digest(properties: object): string {
   return createHash('sha256').update(JSON.stringify(properties)).digest('hex').slice(0, 8);
 }
 
-/** What stands for the identity in ids that remember. */
+/** The fingerprint of the `replaceOn` values, as it appears in an ID's suffix. */
 export function fingerprint(identity: object): string {
   return defaultId(identity).slice(-16, -8);
 }

@@ -3,40 +3,44 @@ import { aCreate } from '../../support/requests';
 import { aHandler, aRuntime } from '../../support/runtime';
 
 test.each<[string, object, string]>([
-  ['no create', { create: undefined }, 'defineHandler: create must be a function, got undefined'],
-  ['no update', { update: undefined }, 'defineHandler: update must be a function or "replace", got undefined'],
+  ['no create', { create: undefined }, 'defineHandler: create must be a function, but got undefined.'],
+  ['no update', { update: undefined }, 'defineHandler: update must be a function or "replace", but got undefined.'],
   [
-    'an update by another word',
+    'an unknown string for update',
     { update: 'replacement' },
-    'defineHandler: update must be a function or "replace", got "replacement"',
+    'defineHandler: update must be a function or "replace", but got "replacement".',
   ],
-  ['no delete', { delete: null }, 'defineHandler: delete must be a function, got null'],
-  ['a read that is no function', { read: true }, 'defineHandler: read must be a function or undefined, got true'],
+  ['no delete', { delete: null }, 'defineHandler: delete must be a function, but got null.'],
   [
-    'a replaceOn that is no list',
+    'a read that is not a function',
+    { read: true },
+    'defineHandler: read must be a function or undefined, but got true.',
+  ],
+  [
+    'a replaceOn that is not a list',
     { replaceOn: 'name' },
-    'defineHandler: replaceOn must be a list of names, got "name"',
+    'defineHandler: replaceOn must be a list of property names, but got "name".',
   ],
   [
-    'a recreateIfMissing that is no boolean',
+    'a recreateIfMissing that is not a boolean',
     { recreateIfMissing: 'yes' },
-    'defineHandler: recreateIfMissing must be a boolean, got string',
+    'defineHandler: recreateIfMissing must be a boolean, but got string.',
   ],
   [
     'recreateIfMissing without read',
     { recreateIfMissing: true },
-    'defineHandler: recreateIfMissing requires read, which reports a missing thing',
+    'defineHandler: recreateIfMissing requires a read method, which detects that a thing is missing.',
   ],
   [
-    'another deleteUnknown',
+    'an unknown string for deleteUnknown',
     { deleteUnknown: 'ignore' },
-    'defineHandler: deleteUnknown must be a function or "delete" or undefined, got "ignore"',
+    'defineHandler: deleteUnknown must be a function or "delete" or undefined, but got "ignore".',
   ],
 ])('%s is an error when the module loads', (_case, overrides, message) => {
   expect(() => defineHandler({ ...aHandler(), ...overrides } as Handlers)).toThrow(new Error(message));
 });
 
-test('where things are replaced, a handler without read is warned of what it risks', () => {
+test('a handler that can replace things but has no read gets a warning', () => {
   const warn = jest.spyOn(console, 'warn').mockReturnValue();
 
   defineHandler({ create: () => {}, update: 'replace', delete: () => {} });
@@ -49,34 +53,34 @@ test('where things are replaced, a handler without read is warned of what it ris
   ]);
 });
 
-test('no methods at all is an error, too', () => {
+test('passing no methods is an error', () => {
   expect(() => defineHandler(undefined as unknown as Handlers)).toThrow(
-    new Error('defineHandler: expected the methods as an object, got undefined'),
+    new Error('defineHandler: The methods must be passed as an object, but got undefined.'),
   );
 });
 
-test('a handler has two parameters: Node.js 24 in Lambda refuses callbacks', () => {
+test('a handler has two parameters, because Lambda rejects callback handlers on Node.js 24', () => {
   expect(defineHandler({ create: () => {}, update: () => {}, delete: () => {} })).toHaveLength(2);
 });
 
 test('methods keep their `this`, so that a class can be a handler', async () => {
   class Users {
-    private readonly made: string[] = [];
+    private readonly created: string[] = [];
     public create() {
-      this.made.push('made');
+      this.created.push('created');
     }
 
     public update() {}
     public delete() {}
     public get count() {
-      return this.made.length;
+      return this.created.length;
     }
   }
   const users = new Users();
 
-  await aRuntime({}, { kindOf: () => ({ handlers: users }) }).handle(aCreate({ ResponseURL: 'http://127.0.0.1:9/' }), {
-    getRemainingTimeInMillis: () => 500,
-  });
+  await aRuntime({}, { kindOf: () => ({ handlers: users }), put: async () => 200 }).handle(
+    aCreate({ ResponseURL: 'https://s3.example/key' }),
+  );
 
   expect(users.count).toBe(1);
 });

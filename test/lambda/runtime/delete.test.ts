@@ -1,18 +1,18 @@
 import { defaultId } from './default-id';
 import type { PhysicalResourceRequest } from '../../../lambda/runtime';
 import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
-import { fails, noting, PLACE, useRequests } from '../../support/noting';
+import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/noting';
 import { LOGICAL_ID } from '../../support/requests';
 
 const requests = useRequests();
 const { remove } = requests;
 
-const INVENTED = `shop-${LOGICAL_ID}-1ABCDEFGHIJK`;
+const GENERATED_ID = `shop-${LOGICAL_ID}-1ABCDEFGHIJK`;
 
-test("delete gets the handler's own id and the properties; the answer has CloudFormation's id", async () => {
+test("delete receives the handler's ID and the properties, and the response has CloudFormation's ID", async () => {
   let seen: PhysicalResourceRequest | undefined;
 
-  await noting({ delete: (request) => void (seen = request) }).handle(
+  await aRecordingHandler({ delete: (request) => void (seen = request) }).handle(
     remove('db-2~~0a1b2c3d~~4d5e6f70~~db-1~~3c4d5e6f', { name: 'bob' }),
   );
 
@@ -31,7 +31,7 @@ test.each([
   [{ physicalResourceId: 'other' }],
   [{ command: 'DROP', rows: [], Data: { a: 1 }, pending: 3 }],
 ])('what delete returns is ignored: %j', async (result) => {
-  await noting({ delete: () => result }).handle(remove('bob'));
+  await aRecordingHandler({ delete: () => result }).handle(remove('bob'));
 
   expect(Object.keys(requests.server.response)).toEqual([
     'Status',
@@ -43,21 +43,21 @@ test.each([
   expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob' });
 });
 
-test('a delete that throws fails with the own id', async () => {
-  await noting({ delete: fails('in use') }).handle(remove('bob'));
+test("a delete that throws fails with the request's ID", async () => {
+  await aRecordingHandler({ delete: fails('in use') }).handle(remove('bob'));
 
   expect(requests.server.response).toMatchObject({
     Status: 'FAILED',
     PhysicalResourceId: 'bob',
-    Reason: `in use${PLACE}`,
+    Reason: `in use${LOG_LOCATION}`,
   });
 });
 
 describe('after a failed Create', () => {
   test.each([NOTHING_MADE, 'AWSCDK::CustomResourceProviderFramework::MISSING_PHYSICAL_ID'])(
-    'that made nothing (%s) the handler is not called',
+    'that created nothing (%s), the handler is not called',
     async (id) => {
-      const { handle, calls } = noting({ deleteUnknown: 'delete' });
+      const { handle, calls } = aRecordingHandler({ deleteUnknown: 'delete' });
 
       await handle(remove(id));
 
@@ -66,9 +66,9 @@ describe('after a failed Create', () => {
     },
   );
 
-  describe.each([UNKNOWN, INVENTED])('that may have made something (%s)', (id) => {
-    test('the handler is not called, and the log says so', async () => {
-      const { handle, calls, runtime } = noting();
+  describe.each([UNKNOWN, GENERATED_ID])('that may have created a thing (%s)', (id) => {
+    test('the handler is not called, and the log has a warning', async () => {
+      const { handle, calls, runtime } = aRecordingHandler();
 
       await handle(remove(id));
 
@@ -77,14 +77,15 @@ describe('after a failed Create', () => {
       expect(runtime.log).toContainEqual(
         expect.objectContaining({
           level: 'warn',
-          message: 'delete not called: nobody knows what was made, and there is no deleteUnknown to find it',
+          message:
+            'delete was not called, because the failed Create reported no ID. Anything that it created is orphaned. Declare deleteUnknown to clean up in this case.',
           PhysicalResourceId: id,
         }),
       );
     });
 
-    test("deleteUnknown 'delete' deletes the default id", async () => {
-      const { handle, calls } = noting({ deleteUnknown: 'delete', replaceOn: ['name'] });
+    test("deleteUnknown 'delete' deletes the default ID", async () => {
+      const { handle, calls } = aRecordingHandler({ deleteUnknown: 'delete', replaceOn: ['name'] });
 
       await handle(remove(id, { name: 'bob' }));
 
@@ -93,7 +94,7 @@ describe('after a failed Create', () => {
     });
 
     test('a deleteUnknown function is called instead, and may fail', async () => {
-      const { handle, calls } = noting({ deleteUnknown: fails('denied') });
+      const { handle, calls } = aRecordingHandler({ deleteUnknown: fails('denied') });
 
       await handle(remove(id));
 
@@ -101,7 +102,7 @@ describe('after a failed Create', () => {
       expect(requests.server.response).toMatchObject({
         Status: 'FAILED',
         PhysicalResourceId: id,
-        Reason: `denied${PLACE}`,
+        Reason: `denied${LOG_LOCATION}`,
       });
     });
   });

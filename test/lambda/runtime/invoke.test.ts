@@ -1,5 +1,8 @@
+import { EventEmitter, once } from 'node:events';
+import { INVALID_REQUEST } from '../../../lambda/shared/protocol/request';
 import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
 import { startResponseServer, type ResponseServer } from '../../fakes/response-server';
+import { fails } from '../../support/noting';
 import { aContext, aCreate, aDelete, anSnsEvent, anUpdate, aSignedUrl, SIGNATURE } from '../../support/requests';
 import { aRuntime } from '../../support/runtime';
 
@@ -16,7 +19,7 @@ const never = async () => new Promise<never>(() => {});
 test.each([
   ['Lambda', (event: unknown) => event],
   ['SNS', (event: unknown) => anSnsEvent([event])],
-])('a request that comes by %s is answered at its ResponseURL, and the result says so', async (_way, wrap) => {
+])('a request from %s gets its response at its ResponseURL, and the result reports that', async (_way, wrap) => {
   const event = aCreate({ ResponseURL: server.url });
 
   expect(await aRuntime().handle(wrap(event))).toEqual({ answered: true });
@@ -24,29 +27,21 @@ test.each([
   expect(server.response).toMatchObject({ Status: 'SUCCESS', RequestId: event.RequestId });
 });
 
-describe('requests that break the protocol', () => {
+describe('requests that violate the protocol', () => {
   test.each<[string, object, string]>([
     [
       'an unknown RequestType',
       { RequestType: 'Frobnicate', PhysicalResourceId: undefined },
-      'RequestType: expected Create, Update or Delete, got string; PhysicalResourceId: expected a text, got undefined',
+      'RequestType must be Create, Update or Delete, but got string. PhysicalResourceId must be a non-empty string, but got undefined.',
     ],
-    ['no StackId', { StackId: undefined }, 'StackId: expected a text, got undefined'],
-    ['an empty RequestId', { RequestId: '' }, 'RequestId: expected a text, got an empty text'],
-    [
-      'a LogicalResourceId that is a number',
-      { LogicalResourceId: 7 },
-      'LogicalResourceId: expected a text, got number',
-    ],
-    ['no ResourceType', { ResourceType: undefined }, 'ResourceType: expected a text, got undefined'],
-    ['properties that are a list', { ResourceProperties: [] }, 'ResourceProperties: expected an object, got a list'],
-    ['a StackId that is null', { StackId: null }, 'StackId: expected a text, got null'],
-    [
-      'old properties that are a text',
-      { OldResourceProperties: 'x' },
-      'OldResourceProperties: expected an object, got string',
-    ],
-  ])('%s: answered FAILED, the handler is not called', async (_case, overrides, reason) => {
+    ['no StackId', { StackId: undefined }, 'StackId'],
+    ['an empty RequestId', { RequestId: '' }, 'RequestId'],
+    ['a LogicalResourceId that is a number', { LogicalResourceId: 7 }, 'LogicalResourceId'],
+    ['no ResourceType', { ResourceType: undefined }, 'ResourceType'],
+    ['properties that are a list', { ResourceProperties: [] }, 'ResourceProperties'],
+    ['a StackId that is null', { StackId: null }, 'StackId'],
+    ['old properties that are a string', { OldResourceProperties: 'x' }, 'OldResourceProperties'],
+  ])('%s: the response is FAILED, and the handler is not called', async (_case, overrides, reason) => {
     const create = jest.fn();
     const { handle } = aRuntime({ create });
 
@@ -56,11 +51,11 @@ describe('requests that break the protocol', () => {
     expect(server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: NOTHING_MADE,
-      Reason: expect.stringContaining(`not a request of CloudFormation: ${reason} (log group`),
+      Reason: expect.stringContaining(`${INVALID_REQUEST} ${reason}`),
     });
   });
 
-  test('an Update or Delete with a defect echoes the id', async () => {
+  test('an invalid Update or Delete gets its own ID back', async () => {
     await aRuntime().handle({ ...anUpdate({ ResponseURL: server.url }), StackId: undefined });
 
     expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
@@ -68,35 +63,32 @@ describe('requests that break the protocol', () => {
 
   test.each<[string, unknown]>([
     ['missing', undefined],
-    ['no text', 7],
-    ['no http(s)', `ftp://host/?X-Amz-Signature=${SIGNATURE}`],
+    ['not a string', 7],
+    ['not HTTP or HTTPS', `ftp://host/?X-Amz-Signature=${SIGNATURE}`],
     ['not a URL', `http://?X-Amz-Signature=${SIGNATURE}`],
-    ['without a port that exists', `http://host:99999/?X-Amz-Signature=${SIGNATURE}`],
-    ['with a space', `http://host/a b?X-Amz-Signature=${SIGNATURE}`],
-  ])(
-    'a ResponseURL that is %s: thrown and logged without secrets, the handler is not called',
-    async (_case, ResponseURL) => {
-      const create = jest.fn();
-      const runtime = aRuntime({ create });
+    ['on an invalid port', `http://host:99999/?X-Amz-Signature=${SIGNATURE}`],
+    ['broken by a space', `http://host/a b?X-Amz-Signature=${SIGNATURE}`],
+  ])('a ResponseURL that is %s throws, logs no secrets, and does not call the handler', async (_case, ResponseURL) => {
+    const create = jest.fn();
+    const runtime = aRuntime({ create });
 
-      await expect(runtime.handle({ ...aCreate({ ResponseURL: '' }), ResponseURL })).rejects.toThrow(
-        `not a request of CloudFormation: ResponseURL: expected an http(s) URL, got ${typeof ResponseURL}`,
-      );
+    await expect(runtime.handle({ ...aCreate({ ResponseURL: '' }), ResponseURL })).rejects.toThrow(
+      `The event is not a valid CloudFormation request. ResponseURL must be an HTTP or HTTPS URL, but got ${typeof ResponseURL}.`,
+    );
 
-      expect(create).not.toHaveBeenCalled();
-      expect(server.puts).toEqual([]);
-      expect(runtime.text).not.toContain(SIGNATURE);
-    },
-  );
+    expect(create).not.toHaveBeenCalled();
+    expect(server.puts).toEqual([]);
+    expect(runtime.text).not.toContain(SIGNATURE);
+  });
 
-  test.each(['ResourceProperties', 'OldResourceProperties'])('%s: null is nothing', async (field) => {
+  test.each(['ResourceProperties', 'OldResourceProperties'])('%s: null counts as empty', async (field) => {
     await aRuntime().handle({ ...anUpdate({ ResponseURL: server.url }), [field]: null });
 
     expect(server.response.Status).toBe('SUCCESS');
   });
 
   test.each([[null], [[]], ['text'], [7]])(
-    'properties that are %p never keep a thing from being deleted',
+    'properties that are %p never prevent a thing from being deleted',
     async (ResourceProperties) => {
       let properties: unknown;
       const { handle } = aRuntime({ delete: (request) => void ({ properties } = request) });
@@ -121,7 +113,7 @@ describe('requests that break the protocol', () => {
     [{}],
     [{ Records: [] }],
     [{ Records: [null, {}, { Sns: null }, { body: '' }] }],
-  ])('the event %p ends in an error or in nothing, never in a PUT', async (event) => {
+  ])('the event %p never leads to a PUT', async (event) => {
     await aRuntime()
       .handle(event)
       .catch(() => {});
@@ -129,7 +121,7 @@ describe('requests that break the protocol', () => {
     expect(server.puts).toEqual([]);
   });
 
-  test('properties nested deeper than the stack are answered, not a crash', async () => {
+  test('properties that overflow the call stack fail the request instead of crashing', async () => {
     const nested = '['.repeat(60_000) + ']'.repeat(60_000);
     const event = JSON.parse(
       JSON.stringify(anUpdate({ ResponseURL: server.url })).replace(
@@ -145,7 +137,7 @@ describe('requests that break the protocol', () => {
 });
 
 describe('deadline', () => {
-  test('a request past its ServiceTimeout is not handled and not answered: one line says so', async () => {
+  test('a request past its ServiceTimeout is ignored, with a line in the log', async () => {
     const create = jest.fn();
     const runtime = aRuntime({ create });
 
@@ -158,10 +150,13 @@ describe('deadline', () => {
 
     expect(create).not.toHaveBeenCalled();
     expect(server.puts).toEqual([]);
-    expect(runtime.log.map(({ message }) => message)).toEqual(['received', 'not handled: ServiceTimeout is over']);
+    expect(runtime.log.map(({ message }) => message)).toEqual([
+      'received',
+      'The request was ignored because its ServiceTimeout has elapsed.',
+    ]);
   });
 
-  test('the time of SNS counts when the URL tells none', async () => {
+  test('the SNS timestamp counts if the URL has no date', async () => {
     const create = jest.fn();
     const event = aCreate({ ResponseURL: `${server.origin}/key`, ResourceProperties: { ServiceTimeout: '60' } });
 
@@ -170,7 +165,7 @@ describe('deadline', () => {
     expect(create).not.toHaveBeenCalled();
   });
 
-  test("near the end of Lambda's time the watchdog aborts the signal and answers, naming time-out and elapsed time", async () => {
+  test("shortly before Lambda's timeout, the signal fires and the request fails with the elapsed time", async () => {
     let signal: AbortSignal | undefined;
     const { handle } = aRuntime({
       create: async (request) => {
@@ -184,26 +179,27 @@ describe('deadline', () => {
     expect(signal?.aborted).toBe(true);
     expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: UNKNOWN });
     expect(server.response.Reason).toMatch(
-      /^Create timed out after 0\.\d s: raise timeout of the provider, or look for a call that never finishes \(log group /,
+      /^Create timed out after \d+\.\d s\. Increase the provider's timeout, or look for a call that never finishes\. \(log group /,
     );
   });
 
-  test('near the end of ServiceTimeout it names that', async () => {
-    const { handle } = aRuntime({ create: never });
+  test('shortly before ServiceTimeout, the reason names serviceTimeout instead', async () => {
+    const now = Date.parse('2026-11-30T12:00:00Z');
+    const { handle } = aRuntime({ create: never }, { now: () => now });
 
     await handle(
       aCreate({
-        ResponseURL: aSignedUrl(server.origin, Date.now() - 59_000),
+        ResponseURL: aSignedUrl(server.origin, now - 59_000),
         ResourceProperties: { ServiceTimeout: '60' },
       }),
     );
 
     expect(server.response.Reason).toMatch(
-      /^Create timed out after \d\.\d s: raise serviceTimeout of the resource \(timeout of an AwsCall\) \(log group /,
+      /^Create timed out after 0\.0 s\. Increase the resource's serviceTimeout \(for an AwsCall, its timeout\)\. \(log group /,
     );
   });
 
-  test('a cut-off Create answers its checkpoint', async () => {
+  test('an interrupted Create responds with the ID of its checkpoint', async () => {
     const { handle } = aRuntime({
       create: async ({ checkpoint }) => {
         await checkpoint(undefined, () => 'bob');
@@ -216,7 +212,7 @@ describe('deadline', () => {
     expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
   });
 
-  test('a replacement that is cut off keeps the own id, and names what may be left behind', async () => {
+  test("an interrupted replacement keeps the request's ID, and names the thing that may be orphaned", async () => {
     const { handle } = aRuntime({
       replaceOn: ['name'],
       create: async ({ checkpoint }) => {
@@ -230,11 +226,11 @@ describe('deadline', () => {
     expect(server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: 'bob',
-      Reason: expect.stringContaining('; "alice" may be left behind (log group'),
+      Reason: expect.stringContaining('. "alice" may be orphaned. (log group'),
     });
   });
 
-  test('what a method makes after its request was answered is deleted', async () => {
+  test('a thing that a method creates after the response is deleted', async () => {
     const remove = jest.fn();
     const { handle, ends } = aRuntime({
       create: async ({ signal }) =>
@@ -249,7 +245,7 @@ describe('deadline', () => {
     expect(ends).toEqual([]);
   });
 
-  test('a deletion of what failed that hangs is cut off too, and the first reason stays first', async () => {
+  test('a cleanup that hangs is interrupted too, and the original error comes first', async () => {
     const { handle } = aRuntime({ create: () => ({ physicalResourceId: 'a~~b' }), delete: never });
 
     await handle(aCreate({ ResponseURL: server.url }), aContext(600));
@@ -257,11 +253,11 @@ describe('deadline', () => {
     expect(server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: UNKNOWN,
-      Reason: expect.stringMatching(/^physicalResourceId: expected .* got "a~~b"; Create timed out/),
+      Reason: expect.stringMatching(/^physicalResourceId .*"a~~b".* timed out/),
     });
   });
 
-  test('a method that goes on after the answer ends the process, so that it does not wake up in the next request', async () => {
+  test('a method that keeps running after the response ends the process, so that it cannot resume in the next request', async () => {
     const { handle, ends } = aRuntime({ create: never });
 
     await handle(aCreate({ ResponseURL: server.url }), aContext(600));
@@ -269,7 +265,7 @@ describe('deadline', () => {
     expect(ends).toEqual([{ answered: true }]);
   });
 
-  test("a context that does not tell the remaining time means Lambda's longest", async () => {
+  test('a context without a remaining time does not shorten the deadline', async () => {
     let deadline: Date | undefined;
     const { handle } = aRuntime({ create: (request) => void (deadline = request.deadline) });
 
@@ -279,7 +275,7 @@ describe('deadline', () => {
   });
 });
 
-describe('a request that comes again', () => {
+describe('a request that is delivered again', () => {
   test.each([
     ['success', () => undefined],
     [
@@ -288,20 +284,22 @@ describe('a request that comes again', () => {
         throw new Error('boom');
       },
     ],
-  ])('to the letter is answered alike, without calling the handler: %s', async (_case, create) => {
-    const { handle, text } = aRuntime({ create });
+  ])('unchanged gets the same response, without another call to the handler: %s', async (_case, method) => {
+    const create = jest.fn(method);
+    const runtime = aRuntime({ create });
     const event = aCreate({ ResponseURL: server.url });
 
-    // The second comes while the first is worked on, the third afterwards.
-    await Promise.all([handle(event), handle(anSnsEvent([event]))]);
-    await handle(event);
+    // The second delivery arrives while the first is being handled, and the third one afterwards.
+    await Promise.all([runtime.handle(event), runtime.handle(anSnsEvent([event]))]);
+    await runtime.handle(event);
 
+    expect(create).toHaveBeenCalledTimes(1);
     expect(new Set(server.puts.map(({ body }) => body)).size).toBe(1);
     expect(server.puts).toHaveLength(3);
-    expect(text).not.toContain(SIGNATURE);
+    expect(runtime.text).not.toContain(SIGNATURE);
   });
 
-  test('with a new ResponseURL, since a failed deployment is tried again, is worked on: a success of then is deleted, a failure mended', async () => {
+  test('with a new ResponseURL, as in a retried deployment, is handled again after both a failure and a success', async () => {
     const create = jest.fn().mockRejectedValueOnce(new Error('no permission yet')).mockResolvedValue(undefined);
     const { handle } = aRuntime({ create });
     const event = aCreate({ ResponseURL: server.url });
@@ -312,22 +310,23 @@ describe('a request that comes again', () => {
     expect(create).toHaveBeenCalledTimes(3);
   });
 
-  test('to two processes at once: the success is answered first, the refusal of what exists by then second', async () => {
-    const names = new Set<string>();
-    const create = async () => {
-      if (names.has('bob')) throw new Error('"bob" exists');
-      names.add('bob');
-      await sleep(100);
-    };
+  test('to two processes at once gets the SUCCESS response first, and the "exists" failure after a pause', async () => {
+    const events = new EventEmitter();
+    const paused = once(events, 'pause');
     const event = aCreate({ ResponseURL: server.url });
+    const first = aRuntime({ create: async () => void (await paused) }).handle(event);
+    const pause = async (): Promise<void> => {
+      events.emit('pause');
+      await first;
+    };
 
-    await Promise.all([aRuntime({ create }, { sleep }).handle(event), aRuntime({ create }, { sleep }).handle(event)]);
+    await aRuntime({ create: fails('"bob" exists') }, { sleep: pause }).handle(event);
 
     expect(server.responses.map(({ Status }) => Status)).toEqual(['SUCCESS', 'FAILED']);
   });
 });
 
-test('in a unit test, which has no second process, a failure is answered without a pause', async () => {
+test('in a unit test, which has no second process, a failure is reported without a pause', async () => {
   const pause = jest.fn(sleep);
   const create = (): never => {
     throw new Error('boom');
@@ -339,7 +338,7 @@ test('in a unit test, which has no second process, a failure is answered without
   expect(pause).not.toHaveBeenCalled();
 });
 
-describe('requests of foreign senders', () => {
+describe('requests from other accounts', () => {
   const SENDERS = 'CUSTOM_RESOURCE_KIT_SENDERS';
   beforeEach(() => {
     process.env[SENDERS] = 'foreign';
@@ -348,7 +347,7 @@ describe('requests of foreign senders', () => {
     delete process.env[SENDERS];
   });
 
-  test("that name another host than CloudFormation's are neither handled nor answered", async () => {
+  test("are ignored unless their ResponseURL is CloudFormation's", async () => {
     const create = jest.fn();
     const put = jest.fn(async () => 200);
     const own = aCreate({
@@ -368,19 +367,22 @@ describe('requests of foreign senders', () => {
       expect.objectContaining({ body: expect.stringContaining('"RequestId":"own"') }),
     );
     expect(runtime.log).toContainEqual(
-      expect.objectContaining({ message: "not handled: ResponseURL is not CloudFormation's", level: 'warn' }),
+      expect.objectContaining({
+        message: 'The request was ignored because its ResponseURL does not belong to CloudFormation.',
+        level: 'warn',
+      }),
     );
     expect(runtime.text).not.toContain(SIGNATURE);
   });
 });
 
-describe('an answer that cannot be delivered', () => {
+describe('a response that cannot be delivered', () => {
   const RETURNING = 'CUSTOM_RESOURCE_KIT_DELIVERY';
   afterEach(() => {
     delete process.env[RETURNING];
   });
 
-  test('is returned, still a SUCCESS', async () => {
+  test('is returned to the responder, and is still a SUCCESS', async () => {
     server.reply(403);
     const event = aCreate({ ResponseURL: server.url });
 
@@ -403,7 +405,7 @@ describe('an answer that cannot be delivered', () => {
     expect(JSON.stringify(result)).not.toContain(SIGNATURE);
   });
 
-  test('a provider whose VPC has no route to S3 returns it at once, without a PUT', async () => {
+  test('is returned immediately, without a PUT, by a provider in a VPC', async () => {
     process.env[RETURNING] = 'return';
 
     const result = await aRuntime().handle(aCreate({ ResponseURL: server.url }));
@@ -413,11 +415,11 @@ describe('an answer that cannot be delivered', () => {
   });
 });
 
-describe('what is logged', () => {
-  test('an error that nobody caught, without the secrets of the requests that run', async () => {
+describe('the log', () => {
+  test("shows an uncaught exception, without the request's secrets", async () => {
     const runtime = aRuntime({
       create: async ({ log }) => {
-        log.info('making');
+        log.info('creating');
         setTimeout(() => process.emit('uncaughtException', new Error(`PUT ${server.origin}/key failed`)), 5);
         await never();
       },
@@ -426,11 +428,14 @@ describe('what is logged', () => {
     await runtime.handle(aCreate({ ResponseURL: `${server.origin}/key` }));
 
     expect(runtime.log).toContainEqual(
-      expect.objectContaining({ message: 'cut off', error: expect.stringContaining('Error: PUT http://*** failed') }),
+      expect.objectContaining({
+        message: 'interrupted',
+        error: expect.stringContaining('Error: PUT http://*** failed'),
+      }),
     );
   });
 
-  test('sizes and keys, never data; never the URL', async () => {
+  test('shows the size and the output names, but never the output values or the URL', async () => {
     const runtime = aRuntime({
       create: () => ({ physicalResourceId: 'bob', outputs: { password: 'hunter2', user: 'u' }, noEcho: true }),
     });
@@ -446,7 +451,7 @@ describe('what is logged', () => {
         RequestId: server.response.RequestId,
       }),
       expect.objectContaining({
-        message: 'answered',
+        message: 'responded',
         level: 'info',
         Status: 'SUCCESS',
         PhysicalResourceId: 'bob',
@@ -458,11 +463,11 @@ describe('what is logged', () => {
     expect(runtime.text).not.toMatch(/hunter2|input|X-Amz/);
   });
 
-  test('outputs with noEcho are masked in the reason and in what the author logs afterwards', async () => {
+  test('masks noEcho outputs in the reason and in what the handler logs afterwards', async () => {
     const runtime = aRuntime({
       update: 'replace',
       create: ({ log }) => {
-        setTimeout(() => log.info('made hunter2'), 0);
+        setTimeout(() => log.info('created hunter2'), 0);
         return { physicalResourceId: 'b', outputs: { password: 'hunter2', big: 'x'.repeat(5000) }, noEcho: true };
       },
       delete: async ({ log }) => {
@@ -476,13 +481,13 @@ describe('what is logged', () => {
 
     expect(server.response).toMatchObject({
       Status: 'FAILED',
-      Reason: expect.stringContaining('; "b" was made and not deleted: cannot drop *** (log group'),
+      Reason: expect.stringMatching(/"b" .*cannot drop \*\*\* \(log group/),
     });
-    expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'made ***' }));
+    expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'created ***' }));
     expect(runtime.log).toContainEqual(expect.objectContaining({ message: 'deleting ***' }));
   });
 
-  test("a signed URL in the author's error or log is masked", async () => {
+  test("masks a signed URL in the handler's error or log line", async () => {
     const url = server.url;
     const runtime = aRuntime({
       create: ({ log }) => {
@@ -507,7 +512,7 @@ describe('size', () => {
     return bytes - 1;
   };
 
-  test('4,096 bytes pass', async () => {
+  test('a response of 4,096 bytes succeeds', async () => {
     const length = 4096 - (await overhead());
 
     await aRuntime({ create: () => filled(length) }).handle(aCreate({ ResponseURL: server.url }));
@@ -516,7 +521,7 @@ describe('size', () => {
     expect(server.puts[0]?.bytes).toBe(4096);
   });
 
-  test('4,097 bytes fail with the size of each output, largest first, and the real id', async () => {
+  test('a response of 4,097 bytes fails with the real ID, and lists the size of each output, largest first', async () => {
     const length = 4097 - (await overhead()) - '"small":"é",'.length - 1;
 
     await aRuntime({ create: () => ({ outputs: { small: 'é', ...filled(length).outputs } }) }).handle(
@@ -526,13 +531,14 @@ describe('size', () => {
     expect(server.response).toMatchObject({
       Status: 'FAILED',
       Reason: expect.stringContaining(
-        `response of 4097 bytes, at most 4096 allowed; by output: big ${length + 2},small 4 (log group`,
+        'The response has 4097 bytes, but the limit is 4096. Store large outputs in S3 or SSM, and return their ' +
+          `location. The outputs and their sizes in bytes are: big (${length + 2}), small (4). (log group`,
       ),
     });
     expect(server.response.PhysicalResourceId).toMatch(/^User-[0-9a-f]{16}$/);
   });
 
-  test('a reason of any length fits: its beginning, its end and the place of the log are kept', async () => {
+  test('a reason of any length fits, and keeps its beginning, its end and the log location', async () => {
     await aRuntime({
       create: () => {
         throw new Error(`first${'é😀'.repeat(10_000)}last`);

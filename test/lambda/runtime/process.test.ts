@@ -1,19 +1,30 @@
 /**
- * What only a real process shows: crashes, exits, what goes on after the answer. The bundle runs as it ships,
- * minified.
+ * Behavior that needs a real process: crashes, exits, and code that keeps running after the response. The runtime is
+ * bundled and minified, as it is for users.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { buildSync } from 'esbuild';
+import { PROCESS_ENDED } from '../../../lambda/runtime/process/crash';
 import { UNKNOWN } from '../../../src/wire';
-import { startResponseServer, type ResponseServer } from '../../fakes/response-server';
+import { listen, startResponseServer, type ResponseServer } from '../../fakes/response-server';
 import { aCreate, SIGNATURE } from '../../support/requests';
 
+/** Fires the runtime's long timers immediately, so that the deadline passes but the response has ample time. */
+const SKIP_WAITS = `
+  const setTimer = setTimeout;
+  globalThis.setTimeout = (callback, ms, ...args) => setTimer(callback, ms >= 2000 ? 0 : ms, ...args);`;
+
+/** Stands in for Lambda's Runtime API. */
+const runtimeApi = createServer((_request, response) => response.writeHead(202).end());
+let runtimeApiPort: number;
 let server: ResponseServer;
 let folder: string;
 beforeAll(async () => {
+  runtimeApiPort = await listen(runtimeApi);
   server = await startResponseServer();
   folder = mkdtempSync(path.join(tmpdir(), 'runtime-'));
   buildSync({
@@ -27,19 +38,20 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   rmSync(folder, { recursive: true });
+  runtimeApi.close();
   await server.close();
 });
 beforeEach(() => server.clear());
 
 /** Invokes a handler once, like a Lambda runtime client that then waits for the next request. */
-async function invoke(create: string, remaining = 20_000, client = '') {
+async function invoke(create: string, client = '') {
   writeFileSync(
     path.join(folder, 'host.js'),
     `
     const { defineHandler } = require('./runtime.js');
     ${client}
     const handler = defineHandler({ create: ${create}, update() {}, delete() {} });
-    const end = Date.now() + ${remaining};
+    const end = Date.now() + 60_000;
     handler(${JSON.stringify(aCreate({ ResponseURL: server.url }))}, { getRemainingTimeInMillis: () => end - Date.now() }).then(
       (result) => { console.log('RESULT ' + JSON.stringify(result)); setTimeout(() => process.exit(0), 300); },
       (error) => { console.log('THROWN ' + error.message); process.exit(1); },
@@ -49,7 +61,7 @@ async function invoke(create: string, remaining = 20_000, client = '') {
   const child = spawn(process.execPath, ['host.js'], {
     cwd: folder,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, AWS_LAMBDA_RUNTIME_API: '127.0.0.1:1' },
+    env: { ...process.env, AWS_LAMBDA_RUNTIME_API: `127.0.0.1:${runtimeApiPort}` },
   });
   let log = '';
   child.stdout.on('data', (chunk) => {
@@ -62,7 +74,7 @@ async function invoke(create: string, remaining = 20_000, client = '') {
   return { status, log };
 }
 
-test('an answered request leaves the process running, and says that it is answered', async () => {
+test('after an ordinary response, the process keeps running and the result reports the response', async () => {
   const { status, log } = await invoke('async () => ({ physicalResourceId: "bob" })');
 
   expect(server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'bob' });
@@ -79,16 +91,20 @@ test.each<[string, string, RegExp?]>([
     'leaves a rejection unhandled',
     'async () => { Promise.reject(new Error("boom")); await new Promise((r) => setTimeout(r, 5000)) }',
   ],
-  ['ends the process', 'async () => process.exit(3)', /^the process ended before it answered, with exit status 3: /],
+  [
+    'calls process.exit',
+    'async () => process.exit(3)',
+    /^The handler called process\.exit with exit status 3\. Return or throw instead of ending the process\./,
+  ],
   ['has an emitter that fails', 'async () => { new (require("events"))().emit("error", new Error("boom")); }'],
-])('a handler that %s is answered at once', async (_case, create, reason = /^boom/) => {
+])('a handler that %s fails immediately', async (_case, create, reason = /^boom/) => {
   const { log } = await invoke(create);
 
   expect(server.response).toMatchObject({ Status: 'FAILED', Reason: expect.stringMatching(reason) });
   expect(log).not.toContain(SIGNATURE);
 });
 
-test("a promise that fails during the answer is named, and Lambda's report of it is no mistake", async () => {
+test("a promise that rejects during the response is logged, and Lambda's report of it causes no warning", async () => {
   const client = `
     const api = require('http').createServer(() => {}).listen(0, '127.0.0.1');
     process.on('unhandledRejection', () => require('http').get({
@@ -96,13 +112,14 @@ test("a promise that fails during the answer is named, and Lambda's report of it
     }));`;
   const create = 'async () => { setImmediate(() => Promise.reject(new Error("boom"))) }';
 
-  const { log } = await invoke(create, undefined, client);
+  const { log } = await invoke(create, client);
 
-  expect(log).toContain('"the handler did not await a promise, and it failed: boom","level":"warn"');
-  expect(log).not.toContain('had responded');
+  expect(log.split('\n').filter((line) => line.includes('"level":"warn"'))).toEqual([
+    expect.stringContaining('"A promise that the handler did not await was rejected: boom"'),
+  ]);
 });
 
-test('a crash without a checkpoint: it is unknown whether anything was made; the process ends', async () => {
+test('a crash without a checkpoint responds with the placeholder ID for "unknown", and ends the process', async () => {
   const { status } = await invoke(
     'async () => { setTimeout(() => { throw new Error("boom") }, 10); await new Promise(() => {}) }',
   );
@@ -111,7 +128,7 @@ test('a crash without a checkpoint: it is unknown whether anything was made; the
   expect(status).toBe(1);
 });
 
-test('a crash after a checkpoint answers the checkpoint', async () => {
+test("a crash after a checkpoint responds with the checkpoint's ID", async () => {
   await invoke(
     'async (r) => { await r.checkpoint(null, () => "bob"); setTimeout(() => { throw new Error("boom") }, 10); await new Promise(() => {}) }',
   );
@@ -119,19 +136,22 @@ test('a crash after a checkpoint answers the checkpoint', async () => {
   expect(server.response.PhysicalResourceId).toBe('bob');
 });
 
-test('a handler that ignores its signal ends with the process, after the answer and the log are out', async () => {
-  const { status, log } = await invoke('async () => { setInterval(() => {}, 10); await new Promise(() => {}) }', 800);
+test('a handler that ignores its signal is ended with the process, after the response and the log are written', async () => {
+  const { status, log } = await invoke(
+    'async () => { setInterval(() => {}, 10); await new Promise(() => {}) }',
+    SKIP_WAITS,
+  );
 
   expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: UNKNOWN });
   expect(status).toBe(1);
-  expect(log.trimEnd().split('\n').at(-1)).toContain('"message":"ends the process');
+  expect(log.trimEnd().split('\n').at(-1)).toContain(PROCESS_ENDED);
   expect(log).not.toContain('RESULT');
 });
 
 test('a handler that stops on its signal leaves the process running', async () => {
   const { status } = await invoke(
     'async ({ signal }) => new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)))',
-    800,
+    SKIP_WAITS,
   );
 
   expect(server.response.Reason).toMatch(/^Create timed out/);

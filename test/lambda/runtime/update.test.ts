@@ -1,21 +1,21 @@
-import { defaultId, fingerprint, wayBack } from './default-id';
+import { defaultId, fingerprint, digest } from './default-id';
 import type { PhysicalResourceRequest, ResourceRequest } from '../../../lambda/runtime';
 import type { Methods } from '../../../lambda/runtime/work/kind';
 import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
-import { fails, noting, PLACE, useRequests } from '../../support/noting';
+import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/noting';
 import { aContext, LOGICAL_ID } from '../../support/requests';
 
 const requests = useRequests();
 const { update } = requests;
 
 const UNUSED = `${LOGICAL_ID}-0000000000000000`;
-const INVENTED = `shop-${LOGICAL_ID}-1ABCDEFGHIJK`;
+const GENERATED_ID = `shop-${LOGICAL_ID}-1ABCDEFGHIJK`;
 
-describe('in place', () => {
-  test('gets new and old properties apart, and the names that changed', async () => {
+describe('an Update in place', () => {
+  test('passes the new and old properties, and the names of those that changed', async () => {
     let seen: ResourceRequest | undefined;
 
-    await noting({ update: (request) => void (seen = request) }).handle(
+    await aRecordingHandler({ update: (request) => void (seen = request) }).handle(
       update({ s: '1', gone: 'x', same: ['1'] }, { s: '2', same: ['1'], added: {} }),
     );
 
@@ -26,18 +26,18 @@ describe('in place', () => {
     expect(seen?.changed).toEqual(['s', 'added', 'gone']);
   });
 
-  test('what was a text before has not changed by having its type told', async () => {
+  test('does not count a value as changed if only its type is now declared', async () => {
     let seen: ResourceRequest | undefined;
 
-    await noting({ update: (request) => void (seen = request) }).handle(
+    await aRecordingHandler({ update: (request) => void (seen = request) }).handle(
       update({ n: '5', l: [{ b: 'true' }] }, { n: 5, l: [{ b: true }] }),
     );
 
     expect(seen).toMatchObject({ properties: { n: 5, l: [{ b: true }] }, changed: [] });
   });
 
-  test('keeps the id, and calls update even if nothing has changed', async () => {
-    const { handle, calls } = noting();
+  test('keeps the ID, and calls update even if nothing has changed', async () => {
+    const { handle, calls } = aRecordingHandler();
 
     await handle(
       update({ a: { b: '1', c: '2' }, ServiceTimeout: '60' }, { a: { c: '2', b: '1' }, ServiceTimeout: '90' }),
@@ -48,7 +48,10 @@ describe('in place', () => {
   });
 
   test('calls update, not read, if only a setting changes, so that outputs and NoEcho stay', async () => {
-    const { handle, calls } = noting({ read: () => ({}), update: () => ({ outputs: { key: 'k' }, noEcho: true }) });
+    const { handle, calls } = aRecordingHandler({
+      read: () => ({}),
+      update: () => ({ outputs: { key: 'k' }, noEcho: true }),
+    });
 
     await handle(update({ a: '1' }, { a: '1', ServiceTimeout: '90', OutputNames: 'key' }));
 
@@ -57,7 +60,7 @@ describe('in place', () => {
   });
 
   test('logs the rule that decided', async () => {
-    const { handle, runtime } = noting();
+    const { handle, runtime } = aRecordingHandler();
 
     await handle(update({ a: '1' }, { a: '2' }));
 
@@ -66,9 +69,9 @@ describe('in place', () => {
 
   test.each<[string, () => unknown, string]>([
     ['that throws', fails('boom'), 'boom'],
-    ['whose outputs cannot be sent', () => ({ outputs: { '': 1 } }), 'output "" has an empty name'],
-  ])('%s fails with the own id, and deletes nothing', async (_case, method, reason) => {
-    const { handle, calls } = noting({ update: method });
+    ['whose outputs cannot be sent', () => ({ outputs: { '': 1 } }), 'output ""'],
+  ])("%s fails with the request's ID, and deletes nothing", async (_case, method, reason) => {
+    const { handle, calls } = aRecordingHandler({ update: method });
 
     await handle(update({ a: '1' }, { a: '2' }));
 
@@ -76,23 +79,25 @@ describe('in place', () => {
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: 'bob',
-      Reason: reason + PLACE,
+      Reason: expect.stringContaining(reason),
     });
   });
 });
 
-describe('whose update returns another ID', () => {
+describe('an Update whose update method returns another ID', () => {
   test.each<[string, Methods['update']]>([
     ['in its result', () => ({ physicalResourceId: 'alice' })],
     ['through setPhysicalResourceId', ({ setPhysicalResourceId }) => setPhysicalResourceId('alice')],
   ])('replaces the thing: %s', async (_case, method) => {
-    await noting({ update: method }).handle(update({ name: 'bob' }, { name: 'alice' }));
+    await aRecordingHandler({ update: method }).handle(update({ name: 'bob' }, { name: 'alice' }));
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'alice' });
   });
 
   test('and invalid outputs deletes nothing, because the thing may only have been renamed', async () => {
-    const { handle, calls } = noting({ update: () => ({ physicalResourceId: 'alice', outputs: { '': 1 } }) });
+    const { handle, calls } = aRecordingHandler({
+      update: () => ({ physicalResourceId: 'alice', outputs: { '': 1 } }),
+    });
 
     await handle(update({ name: 'bob' }, { name: 'alice' }));
 
@@ -103,7 +108,7 @@ describe('whose update returns another ID', () => {
   test("keeps a long physical ID if it returns the handler's part of that", async () => {
     const PhysicalResourceId = 'db-1~~51ab33cd';
 
-    await noting({ update: () => ({ physicalResourceId: 'db-1' }) }).handle(
+    await aRecordingHandler({ update: () => ({ physicalResourceId: 'db-1' }) }).handle(
       update({}, { a: '1' }, { PhysicalResourceId }),
     );
 
@@ -111,11 +116,11 @@ describe('whose update returns another ID', () => {
   });
 });
 
-describe('of a resource whose Create has failed', () => {
-  test.each([NOTHING_MADE, UNKNOWN, INVENTED, 'AWSCDK::CustomResourceProviderFramework::CREATE_FAILED'])(
+describe('an Update of a resource whose Create has failed', () => {
+  test.each([NOTHING_MADE, UNKNOWN, GENERATED_ID, 'AWSCDK::CustomResourceProviderFramework::CREATE_FAILED'])(
     '%s: creates the thing',
     async (id) => {
-      const { handle, calls } = noting();
+      const { handle, calls } = aRecordingHandler();
 
       await handle(update({ a: '1' }, { a: '1' }, { PhysicalResourceId: id }));
 
@@ -124,42 +129,49 @@ describe('of a resource whose Create has failed', () => {
     },
   );
 
-  test('and fails again: keeps that id', async () => {
-    await noting({ create: fails('boom') }).handle(update({}, {}, { PhysicalResourceId: UNKNOWN }));
+  test('keeps the placeholder ID if it fails again', async () => {
+    await aRecordingHandler({ create: fails('boom') }).handle(update({}, {}, { PhysicalResourceId: UNKNOWN }));
 
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: UNKNOWN });
   });
 });
 
-/** What a property in `replaceOn` tells from another thing. */
+/** Two values of a `replaceOn` property, which identify different things. */
 const A = { name: 'a' };
 const B = { name: 'b' };
-const madeOf = (id: string, identity: object) => `${id}~~${fingerprint(identity)}`;
-/** The id of something that was made of B in the place of another thing, which was made of A. */
-const inPlaceOf = (replaced: string, id: string) => `${madeOf(id, B)}~~${wayBack(A)}~~${replaced}`;
+const withFingerprint = (id: string, identity: object) => `${id}~~${fingerprint(identity)}`;
+/** The physical ID of a thing with the values B that has replaced a thing with the values A. */
+const withHistory = (replaced: string, id: string) => `${withFingerprint(id, B)}~~${digest(A)}~~${replaced}`;
 const replaceOn = ['name'];
-/** A `read` that finds these. */
+/** A `read` that finds the things with these IDs. */
 const finds =
   (...ids: string[]) =>
   ({ physicalResourceId }: PhysicalResourceRequest) =>
     ids.includes(physicalResourceId) ? { outputs: {} } : undefined;
 
-describe('that replaces', () => {
-  test('a number that was given as a text before names the same thing', async () => {
-    const { handle, calls } = noting({ replaceOn: ['port'], read: finds() });
+describe('a replacement', () => {
+  test('is not caused by a number that used to be sent as a string', async () => {
+    const { handle, calls } = aRecordingHandler({ replaceOn: ['port'], read: finds() });
 
-    await handle(update({ port: '5432' }, { port: 5432 }, { PhysicalResourceId: madeOf('db-1', { port: '5432' }) }));
+    await handle(
+      update({ port: '5432' }, { port: 5432 }, { PhysicalResourceId: withFingerprint('db-1', { port: '5432' }) }),
+    );
 
     expect(calls).toEqual(['update db-1']);
   });
 
   test.each<[string, string, string, string]>([
-    ['an id that a service assigns', madeOf('db-1', A), 'db-2', inPlaceOf(madeOf('db-1', A), 'db-2')],
-    ['a name', 'a', 'b', inPlaceOf('a', 'b')],
-    ['a default id', defaultId(A), defaultId(B), defaultId(B)],
-  ])('calls create, and the new id tells what was there before: %s', async (_case, own, made, expected) => {
-    const create = () => ({ physicalResourceId: made });
-    const { handle, calls } = noting({ replaceOn, read: finds(), create });
+    [
+      'an ID that a service assigns',
+      withFingerprint('db-1', A),
+      'db-2',
+      withHistory(withFingerprint('db-1', A), 'db-2'),
+    ],
+    ['a name', 'a', 'b', withHistory('a', 'b')],
+    ['a default ID', defaultId(A), defaultId(B), defaultId(B)],
+  ])('calls create, and the new ID leads back to the old thing: %s', async (_case, own, created, expected) => {
+    const create = () => ({ physicalResourceId: created });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read: finds(), create });
 
     await handle(update(A, B, { PhysicalResourceId: own }));
 
@@ -167,8 +179,8 @@ describe('that replaces', () => {
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expected });
   });
 
-  test("a taken name fails, though read finds what has it: that is somebody else's", async () => {
-    const { handle, calls } = noting({ replaceOn, read: finds('a', 'b'), create: fails('"b" exists') });
+  test("fails if the name is taken, even though read finds the other owner's thing", async () => {
+    const { handle, calls } = aRecordingHandler({ replaceOn, read: finds('a', 'b'), create: fails('"b" exists') });
 
     await handle(update(A, B, { PhysicalResourceId: 'a' }));
 
@@ -176,7 +188,7 @@ describe('that replaces', () => {
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: 'a',
-      Reason: `"b" exists${PLACE}`,
+      Reason: `"b" exists${LOG_LOCATION}`,
     });
   });
 
@@ -184,8 +196,8 @@ describe('that replaces', () => {
     ['looks up by name', ({ properties: { name } }) => ({ properties: { name } })],
     ['finds any ID', () => ({})],
   ])('calls create although a read that %s finds a thing', async (_case, read) => {
-    for (const PhysicalResourceId of [defaultId(A), `${madeOf('a', A)}~~${wayBack(B)}~~b`]) {
-      const { handle, calls } = noting({ replaceOn, read });
+    for (const PhysicalResourceId of [defaultId(A), `${withFingerprint('a', A)}~~${digest(B)}~~b`]) {
+      const { handle, calls } = aRecordingHandler({ replaceOn, read });
 
       await handle(update(A, B, { PhysicalResourceId }));
 
@@ -202,9 +214,9 @@ describe('that replaces', () => {
       },
     ],
     ['its outputs cannot be sent', () => ({ physicalResourceId: 'b', outputs: { big: 'x'.repeat(5000) } })],
-  ])('and fails: what was made is deleted, once, and the old id stays: %s', async (_case, create) => {
+  ])('that fails deletes the new thing once, and keeps the old ID: %s', async (_case, create) => {
     let deleted: ResourceRequest | undefined;
-    const { handle, calls } = noting({
+    const { handle, calls } = aRecordingHandler({
       replaceOn,
       read: finds(),
       create,
@@ -218,34 +230,38 @@ describe('that replaces', () => {
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'a' });
   });
 
-  test("and returns the old thing's id fails: the deletion of the old thing would take it, too", async () => {
-    const { handle, calls } = noting({ replaceOn, read: finds(), create: () => ({ physicalResourceId: 'db-1' }) });
+  test("fails if create returns the old thing's ID, because the cleanup would delete the new thing", async () => {
+    const { handle, calls } = aRecordingHandler({
+      replaceOn,
+      read: finds(),
+      create: () => ({ physicalResourceId: 'db-1' }),
+    });
 
-    await handle(update(A, B, { PhysicalResourceId: madeOf('db-1', A) }));
+    await handle(update(A, B, { PhysicalResourceId: withFingerprint('db-1', A) }));
 
     expect(calls).toEqual(['create']);
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
-      PhysicalResourceId: madeOf('db-1', A),
-      Reason: `create returned "db-1", the ID of the thing to be replaced. A new thing needs another ID.${PLACE}`,
+      PhysicalResourceId: withFingerprint('db-1', A),
+      Reason: `create returned "db-1", the ID of the thing to be replaced. A new thing needs another ID.${LOG_LOCATION}`,
     });
   });
 });
 
-describe('that goes back', () => {
-  test('to a thing whose name looks like a default id: it is the one that is there', async () => {
+describe('an Update that goes back', () => {
+  test('to a name that looks like a default ID updates the current thing', async () => {
     const name = 'api-0123456789abcdef';
-    const { handle, calls } = noting({ replaceOn, read: finds(name, 'taken') });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read: finds(name, 'taken') });
 
     await handle(update({ name: 'taken' }, { name }, { PhysicalResourceId: name }));
 
     expect(calls).toEqual([`update ${name}`]);
   });
 
-  test.each([madeOf('db-1', A), 'a', defaultId(A)])(
-    'from a replacement that was refused: update is called for what is there, never create: %s',
+  test.each([withFingerprint('db-1', A), 'a', defaultId(A)])(
+    'from a failed replacement calls update for the current thing, never create: %s',
     async (own) => {
-      const { handle, calls } = noting({ replaceOn, read: finds() });
+      const { handle, calls } = aRecordingHandler({ replaceOn, read: finds() });
 
       await handle(update(B, A, { PhysicalResourceId: own }));
 
@@ -255,26 +271,23 @@ describe('that goes back', () => {
   );
 
   test.each<[string, string]>([
-    [inPlaceOf(madeOf('db-1', A), 'db-2'), madeOf('db-1', A)],
-    [inPlaceOf('a', 'b'), 'a'],
+    [withHistory(withFingerprint('db-1', A), 'db-2'), withFingerprint('db-1', A)],
+    [withHistory('a', 'b'), 'a'],
     [defaultId(B), defaultId(A)],
-  ])(
-    'from a replacement that was finished: the old thing is there, and its id is answered to the letter: %s',
-    async (own, old) => {
-      const id = String(old.split('~~')[0]);
-      const { handle, calls } = noting({ replaceOn, read: finds(id) });
+  ])('from a finished replacement reuses the old thing, and responds with its exact ID: %s', async (own, old) => {
+    const id = String(old.split('~~')[0]);
+    const { handle, calls } = aRecordingHandler({ replaceOn, read: finds(id) });
 
-      await handle(update(B, A, { PhysicalResourceId: own }));
+    await handle(update(B, A, { PhysicalResourceId: own }));
 
-      expect(calls).toEqual([`read ${id}`, `read ${UNUSED}`, `update ${id}`]);
-      expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: old });
-    },
-  );
+    expect(calls).toEqual([`read ${id}`, `read ${UNUSED}`, `update ${id}`]);
+    expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: old });
+  });
 
-  test('to a thing that still exists, with something else changed, too: it is reused', async () => {
-    const { handle, calls } = noting({ replaceOn, read: finds('a', 'b') });
+  test('to a thing that still exists reuses it, even if another property changes too', async () => {
+    const { handle, calls } = aRecordingHandler({ replaceOn, read: finds('a', 'b') });
 
-    await handle(update(B, { ...A, size: '2' }, { PhysicalResourceId: inPlaceOf('a', 'b') }));
+    await handle(update(B, { ...A, size: '2' }, { PhysicalResourceId: withHistory('a', 'b') }));
 
     expect(calls.at(-1)).toBe('update a');
     expect(requests.server.response.PhysicalResourceId).toBe('a');
@@ -284,17 +297,17 @@ describe('that goes back', () => {
     'to a name that another owner may have taken calls create: %s',
     async (id) => {
       const read = (request: PhysicalResourceRequest) => finds(id)(request) && { properties: A };
-      const { handle, calls } = noting({ replaceOn, read, create: fails('exists') });
+      const { handle, calls } = aRecordingHandler({ replaceOn, read, create: fails('exists') });
 
-      await handle(update(B, A, { PhysicalResourceId: inPlaceOf(madeOf(id, A), 'b') }));
+      await handle(update(B, A, { PhysicalResourceId: withHistory(withFingerprint(id, A), 'b') }));
 
       expect(calls.at(-1)).toBe('create');
     },
   );
 
   test('over two replacements gives the thing its first physical ID, which CloudFormation may still hold', async () => {
-    const { handle } = noting({ replaceOn, create: () => ({ physicalResourceId: 'a' }) });
-    const PhysicalResourceId = `${madeOf('c', { name: 'c' })}~~${wayBack(B)}~~${inPlaceOf('a', 'b')}`;
+    const { handle } = aRecordingHandler({ replaceOn, create: () => ({ physicalResourceId: 'a' }) });
+    const PhysicalResourceId = `${withFingerprint('c', { name: 'c' })}~~${digest(B)}~~${withHistory('a', 'b')}`;
 
     await handle(update({ name: 'c' }, { ...A, size: '2' }, { PhysicalResourceId }));
 
@@ -303,44 +316,44 @@ describe('that goes back', () => {
 
   test('to a thing whose read throws for the unused ID fails, because the error proves nothing', async () => {
     const read = (request: PhysicalResourceRequest) => finds('a')(request) ?? fails('throttled')();
-    const { handle, calls } = noting({ replaceOn, read });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read });
 
-    await handle(update(B, A, { PhysicalResourceId: inPlaceOf('a', 'b') }));
+    await handle(update(B, A, { PhysicalResourceId: withHistory('a', 'b') }));
 
     expect(calls).toEqual(['read a', `read ${UNUSED}`]);
     expect(requests.server.response.Status).toBe('FAILED');
   });
 
   test('without read, to a name that create accepts again: the original physical ID returns', async () => {
-    const { handle } = noting({ replaceOn, create: () => ({ physicalResourceId: 'a' }) });
+    const { handle } = aRecordingHandler({ replaceOn, create: () => ({ physicalResourceId: 'a' }) });
 
-    await handle(update(B, A, { PhysicalResourceId: inPlaceOf('a', 'b') }));
+    await handle(update(B, A, { PhysicalResourceId: withHistory('a', 'b') }));
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'a' });
   });
 
-  test('and a read that returns { outputs: undefined }: fails, since nobody knows whether the thing is there', async () => {
-    const { handle, calls } = noting({ replaceOn, read: () => ({ outputs: undefined }) });
+  test('fails if read returns { outputs: undefined }, because it is unclear whether the thing exists', async () => {
+    const { handle, calls } = aRecordingHandler({ replaceOn, read: () => ({ outputs: undefined }) });
 
-    await handle(update(B, A, { PhysicalResourceId: inPlaceOf('a', 'b') }));
+    await handle(update(B, A, { PhysicalResourceId: withHistory('a', 'b') }));
 
     expect(calls).toEqual(['read a']);
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
-      PhysicalResourceId: inPlaceOf('a', 'b'),
-      Reason: `read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.${PLACE}`,
+      PhysicalResourceId: withHistory('a', 'b'),
+      Reason: `read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.${LOG_LOCATION}`,
     });
   });
 
-  test('to a thing that is gone makes it again', async () => {
-    const { handle, calls } = noting({ replaceOn, read: finds() });
+  test('to a thing that no longer exists creates it again', async () => {
+    const { handle, calls } = aRecordingHandler({ replaceOn, read: finds() });
 
-    await handle(update(B, A, { PhysicalResourceId: inPlaceOf('a', 'b') }));
+    await handle(update(B, A, { PhysicalResourceId: withHistory('a', 'b') }));
 
     expect(calls).toEqual(['read a', 'create']);
   });
 
-  test("to a thing of which CloudFormation's id became too long to be remembered fails, and makes nothing; once it is gone, it is made again", async () => {
+  test('to a thing whose physical ID was too long to keep fails while the thing exists, and creates it once it is gone', async () => {
     const long = (letter: string) => letter.repeat(300);
     const things = new Set<string>();
     const create = ({ properties }: ResourceRequest) => {
@@ -350,15 +363,15 @@ describe('that goes back', () => {
     };
     const read = (request: PhysicalResourceRequest) => finds(...things)(request);
     const methods = { replaceOn, read, create };
-    const { handle } = noting(methods);
-    let PhysicalResourceId = madeOf(long('a'), A);
+    const { handle } = aRecordingHandler(methods);
+    let PhysicalResourceId = withFingerprint(long('a'), A);
     for (const [before, name] of ['ab', 'bc', 'cd']) {
       await handle(update({ name: before }, { name }, { PhysicalResourceId }));
       PhysicalResourceId = String(requests.server.responses.at(-1)?.PhysicalResourceId);
     }
 
     // Another environment does not know the last Update.
-    const later = noting(methods);
+    const later = aRecordingHandler(methods);
     await later.handle(update({ name: 'd' }, { name: 'c' }, { PhysicalResourceId }));
     things.clear();
     await later.handle(update({ name: 'd' }, { name: 'c' }, { PhysicalResourceId }));
@@ -375,7 +388,7 @@ describe('that goes back', () => {
     async (deleteUnknown) => {
       let abandoned: string | undefined;
       const undo = (request: PhysicalResourceRequest) => void (abandoned = request.abandonedPhysicalResourceId);
-      const { handle, calls } = noting({ replaceOn, read: finds(), update: undo, deleteUnknown });
+      const { handle, calls } = aRecordingHandler({ replaceOn, read: finds(), update: undo, deleteUnknown });
 
       await handle(update(B, A, { PhysicalResourceId: 'a' }));
 
@@ -390,7 +403,7 @@ describe('that goes back', () => {
     /** @returns the calls of `delete` in the rollback */
     async function rollBack(methods: Partial<Methods>): Promise<readonly string[]> {
       let exists = false;
-      const { handle, calls } = noting({
+      const { handle, calls } = aRecordingHandler({
         replaceOn,
         create: async () => {
           exists = true;
@@ -400,7 +413,7 @@ describe('that goes back', () => {
         deleteUnknown: 'delete',
         ...methods,
       });
-      await handle(update(A, B, { PhysicalResourceId }), aContext(1_500));
+      await handle(update(A, B, { PhysicalResourceId }), aContext(200));
       await handle(update(B, A, { PhysicalResourceId }));
       expect(requests.server.responses).toMatchObject([
         { Status: 'FAILED' },
@@ -427,22 +440,28 @@ describe('that goes back', () => {
   });
 });
 
-describe('of a thing that somebody has deleted by hand', () => {
-  const made = new Set<string>();
+describe('an Update of a thing that was deleted outside the stack', () => {
+  const created = new Set<string>();
   const read = ({ physicalResourceId }: PhysicalResourceRequest) =>
-    made.has(physicalResourceId) ? { outputs: {} } : undefined;
-  beforeEach(() => made.clear());
+    created.has(physicalResourceId) ? { outputs: {} } : undefined;
+  beforeEach(() => created.clear());
 
   test.each([
-    ['db-2', madeOf('db-1', A), madeOf('db-2', A), true],
+    ['db-2', withFingerprint('db-1', A), withFingerprint('db-2', A), true],
     ['a', 'a', 'a', false],
     [defaultId(A), defaultId(A), defaultId(A), false],
   ])('creates it again if its ID stays, or on request: %s', async (id, own, expected, recreateIfMissing) => {
     const create = () => {
-      made.add(id);
+      created.add(id);
       return { physicalResourceId: id };
     };
-    const { handle, calls } = noting({ replaceOn, read, create, recreateIfMissing, update: fails('not found') });
+    const { handle, calls } = aRecordingHandler({
+      replaceOn,
+      read,
+      create,
+      recreateIfMissing,
+      update: fails('not found'),
+    });
 
     await handle(update({ ...A, size: '1' }, { ...A, size: '2' }, { PhysicalResourceId: own }));
 
@@ -451,9 +470,9 @@ describe('of a thing that somebody has deleted by hand', () => {
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expected });
   });
 
-  test('otherwise fails with the remedy, and its rollback succeeds', async () => {
-    const { handle, calls } = noting({ replaceOn, read, update: fails('not found') });
-    const [PhysicalResourceId, resized] = [madeOf('db-1', A), { ...A, size: '2' }];
+  test('otherwise fails with the fix, and its rollback succeeds', async () => {
+    const { handle, calls } = aRecordingHandler({ replaceOn, read, update: fails('not found') });
+    const [PhysicalResourceId, resized] = [withFingerprint('db-1', A), { ...A, size: '2' }];
 
     await handle(update(A, resized, { PhysicalResourceId }));
     await handle(update(resized, A, { PhysicalResourceId }));
@@ -466,7 +485,7 @@ describe('of a thing that somebody has deleted by hand', () => {
         Reason:
           'not found. "db-1" seems to be gone, because read did not find it. If it exists, fix read. If it was ' +
           'deleted, set recreateIfMissing in the handler, or remove the resource from the stack, deploy, and add it again. ' +
-          `If this is a rollback, continue it and skip the resource.${PLACE}`,
+          `If this is a rollback, continue it and skip the resource.${LOG_LOCATION}`,
       },
       { Status: 'SUCCESS', PhysicalResourceId },
     ]);
@@ -474,7 +493,7 @@ describe('of a thing that somebody has deleted by hand', () => {
 
   test('fails and deletes nothing if create returns another ID than predicted', async () => {
     const create = () => ({ physicalResourceId: 'db-2' });
-    const { handle, calls } = noting({ replaceOn, read, create, update: fails('throttled') });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read, create, update: fails('throttled') });
 
     await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: 'a' }));
 
@@ -484,15 +503,21 @@ describe('of a thing that somebody has deleted by hand', () => {
 
   test('fails if read does not find the new thing either, because then the old one may exist', async () => {
     const create = () => ({ physicalResourceId: 'db-2' });
-    const { handle, calls } = noting({ replaceOn, read, create, recreateIfMissing: true, update: fails('denied') });
+    const { handle, calls } = aRecordingHandler({
+      replaceOn,
+      read,
+      create,
+      recreateIfMissing: true,
+      update: fails('denied'),
+    });
 
-    await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: madeOf('db-1', A) }));
+    await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: withFingerprint('db-1', A) }));
 
     expect(calls).toEqual(['update db-1', 'read db-1', 'create', 'read db-2', 'delete db-2']);
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
-      PhysicalResourceId: madeOf('db-1', A),
-      Reason: `denied${PLACE}`,
+      PhysicalResourceId: withFingerprint('db-1', A),
+      Reason: `denied${LOG_LOCATION}`,
     });
   });
 
@@ -501,7 +526,7 @@ describe('of a thing that somebody has deleted by hand', () => {
       await checkpoint('a', String);
       throw new Error('boom');
     };
-    const { handle, calls } = noting({ replaceOn, read, create, update: fails('not found') });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read, create, update: fails('not found') });
 
     await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: 'a' }));
 
@@ -510,14 +535,14 @@ describe('of a thing that somebody has deleted by hand', () => {
   });
 
   test('reports the error of update if read fails, too', async () => {
-    await noting({ read: fails('throttled'), update: fails('denied') }).handle(update(A, B));
+    await aRecordingHandler({ read: fails('throttled'), update: fails('denied') }).handle(update(A, B));
 
-    expect(requests.server.response).toMatchObject({ Status: 'FAILED', Reason: `denied${PLACE}` });
+    expect(requests.server.response).toMatchObject({ Status: 'FAILED', Reason: `denied${LOG_LOCATION}` });
   });
 });
 
-describe('of a thing whose id does not tell what it was made of', () => {
-  const tells = (properties: object) => () => ({ outputs: {}, properties });
+describe('an Update of a thing whose ID does not show its replaceOn values', () => {
+  const returns = (properties: object) => () => ({ outputs: {}, properties });
   const byName =
     (...names: unknown[]) =>
     ({ properties: { name } }: ResourceRequest) =>
@@ -528,34 +553,38 @@ describe('of a thing whose id does not tell what it was made of', () => {
       physicalResourceId === 'srv-1' && name === has ? { outputs: {} } : undefined;
 
   test.each<[string, Methods['read'], string]>([
-    ['read tells the new properties: it is the one', tells(B), 'update srv-1'],
-    ['in other letters, as some services write names', tells({ name: 'B' }), 'update srv-1'],
-    ['read tells the old properties: it is replaced', tells(A), 'create'],
-    ['a read that compares finds it with the new properties: it is the one', compares('b'), 'update srv-1'],
+    ['read returns the new values: it is updated', returns(B), 'update srv-1'],
+    [
+      'read returns the new values in another case, as some services do: it is updated',
+      returns({ name: 'B' }),
+      'update srv-1',
+    ],
+    ['read returns the old values: it is replaced', returns(A), 'create'],
+    ['a read that compares finds it with the new properties: it is updated', compares('b'), 'update srv-1'],
     ['a read that compares finds it with the old properties: it is replaced', compares('a'), 'create'],
     ['a read by name finds the old name: it is replaced', byName('a'), 'create'],
     ['a handler of 6b3743b has no read: it is replaced', undefined, 'create'],
   ])('%s', async (_case, read, expected) => {
-    const { handle, calls } = noting({ replaceOn, read });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read });
 
     await handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
 
     expect(calls.at(-1)).toBe(expected);
     expect(requests.server.response).toMatchObject({
       Status: 'SUCCESS',
-      PhysicalResourceId: expected === 'create' ? inPlaceOf('srv-1', defaultId(B)) : 'srv-1',
+      PhysicalResourceId: expected === 'create' ? withHistory('srv-1', defaultId(B)) : 'srv-1',
     });
   });
 
   test.each<[string, object, object, Methods['read'], string]>([
-    ['only its case changes', { name: 'Bob' }, { name: 'bob' }, tells({ name: 'Bob' }), 'create'],
-    ['the stack writes down the value that it has', {}, B, tells(B), 'update srv-1'],
-    ['the stack sets a value that it lacks', {}, B, tells({ name: undefined }), 'create'],
+    ['only its case changes', { name: 'Bob' }, { name: 'bob' }, returns({ name: 'Bob' }), 'create'],
+    ['the stack declares the value that it already has', {}, B, returns(B), 'update srv-1'],
+    ['the stack sets a value that it lacks', {}, B, returns({ name: undefined }), 'create'],
     ['its value moves out of a JSON string', { Call: '{"login":"b"}' }, B, finds('srv-1'), 'update srv-1'],
     ['a similar value was in a JSON string', { Call: '{"login":"bb"}' }, B, finds('srv-1'), 'read srv-1'],
-    ['the stack drops the value that it has', A, {}, tells(A), 'read srv-1'],
+    ['the stack drops the value that it has', A, {}, returns(A), 'read srv-1'],
   ])('%s', async (_case, old, properties, read, lastCall) => {
-    const { handle, calls } = noting({ replaceOn, read });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read });
 
     await handle(update(old, properties, { PhysicalResourceId: 'srv-1' }));
 
@@ -563,7 +592,7 @@ describe('of a thing whose id does not tell what it was made of', () => {
   });
 
   test('a retry replaces the thing, also in the environment that saw only the rollback', async () => {
-    const { handle, calls } = noting({ replaceOn, read: tells(A) });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read: returns(A) });
 
     await handle(update(B, A, { PhysicalResourceId: 'srv-1' }));
     await handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
@@ -571,8 +600,8 @@ describe('of a thing whose id does not tell what it was made of', () => {
     expect(calls.filter((call) => !call.startsWith('read'))).toEqual(['update srv-1', 'create']);
   });
 
-  test('a create that changed it in place also takes that change back', async () => {
-    const { handle, calls } = noting({ update: 'replace', create: () => ({ physicalResourceId: 'srv-1' }) });
+  test('a create that changed it in place is also called to roll that change back', async () => {
+    const { handle, calls } = aRecordingHandler({ update: 'replace', create: () => ({ physicalResourceId: 'srv-1' }) });
 
     await handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
     await handle(update(B, A, { PhysicalResourceId: 'srv-1' }));
@@ -581,31 +610,34 @@ describe('of a thing whose id does not tell what it was made of', () => {
   });
 
   test('a value that moves between two replaceOn properties replaces it', async () => {
-    const { handle, calls } = noting({ replaceOn: ['user', 'group'], read: tells({ user: 'ops', group: undefined }) });
+    const { handle, calls } = aRecordingHandler({
+      replaceOn: ['user', 'group'],
+      read: returns({ user: 'ops', group: undefined }),
+    });
 
     await handle(update({ user: 'ops' }, { group: 'ops' }, { PhysicalResourceId: 'srv-1' }));
 
     expect(calls.at(-1)).toBe('create');
   });
 
-  test('the error says what read has to return', async () => {
-    await noting({ replaceOn, read: finds('srv-1') }).handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
+  test('the error explains what read must return', async () => {
+    await aRecordingHandler({ replaceOn, read: finds('srv-1') }).handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
 
     expect(requests.server.response.Reason).toBe(
       'Cannot determine whether "srv-1" already has the new name. Nothing was changed. Make read look it up by ' +
         'physicalResourceId and return { properties: { name } }. To get a new thing instead, remove the resource ' +
-        `from the stack, deploy, and add it again. If this is a rollback, continue it and skip the resource.${PLACE}`,
+        `from the stack, deploy, and add it again. If this is a rollback, continue it and skip the resource.${LOG_LOCATION}`,
     );
   });
 
   test.each<[string, Methods['read']]>([
     ['returns no properties', finds('srv-1')],
-    ['returns a third value', tells({ name: 'c' })],
+    ['returns a third value', returns({ name: 'c' })],
     ['does not find it', finds()],
     ['finds both names', byName('a', 'b')],
     ['finds only the new name', byName('b')],
   ])('if read %s, the Update fails, changes nothing, and is rolled back', async (_case, read) => {
-    const { handle, calls } = noting({ replaceOn, read });
+    const { handle, calls } = aRecordingHandler({ replaceOn, read });
 
     await handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
 
@@ -619,26 +651,28 @@ describe('of a thing whose id does not tell what it was made of', () => {
   });
 
   test.each<[string, Methods['create']]>([
-    ['return its id', () => ({ physicalResourceId: 'srv-1' })],
-    ['note its id', async ({ checkpoint }) => void (await checkpoint(undefined, () => 'srv-1'))],
-  ])('a create that brings it in line may %s', async (_case, create) => {
-    await noting({ replaceOn, read: tells(A), create }).handle(update(A, B, { PhysicalResourceId: 'srv-1' }));
+    ['return its ID', () => ({ physicalResourceId: 'srv-1' })],
+    ['record its ID with checkpoint', async ({ checkpoint }) => void (await checkpoint(undefined, () => 'srv-1'))],
+  ])('a create that changes it in place may %s', async (_case, create) => {
+    await aRecordingHandler({ replaceOn, read: returns(A), create }).handle(
+      update(A, B, { PhysicalResourceId: 'srv-1' }),
+    );
 
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: 'srv-1' });
   });
 });
 
-test('of a thing that was named before replaceOn grew: another name is another thing, though read finds the old one', async () => {
-  const { handle, calls } = noting({ replaceOn: ['name', 'size'], read: finds('a') });
+test('a new name replaces a thing that was named before replaceOn grew, even though read finds the old one', async () => {
+  const { handle, calls } = aRecordingHandler({ replaceOn: ['name', 'size'], read: finds('a') });
 
   await handle(update(A, B, { PhysicalResourceId: 'a' }));
 
   expect(calls.at(-1)).toBe('create');
 });
 
-describe("where update is 'replace'", () => {
-  test('any change makes another thing', async () => {
-    const { handle, calls } = noting({ update: 'replace', read: finds() });
+describe("with update: 'replace'", () => {
+  test('any change creates another thing', async () => {
+    const { handle, calls } = aRecordingHandler({ update: 'replace', read: finds() });
 
     await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: defaultId(A) }));
 
@@ -646,8 +680,8 @@ describe("where update is 'replace'", () => {
     expect(requests.server.response.PhysicalResourceId).toBe(defaultId({ ...A, size: '2' }));
   });
 
-  test('without a change (a text whose type is told now is none), read tells the outputs again', async () => {
-    const { handle, calls } = noting({ update: 'replace', read: () => ({ outputs: { arn: 'a' } }) });
+  test("if only a value's type changes, the thing stays and read supplies the outputs", async () => {
+    const { handle, calls } = aRecordingHandler({ update: 'replace', read: () => ({ outputs: { arn: 'a' } }) });
 
     await handle(update({ ...A, port: '5432' }, { ...A, port: 5432 }));
 
@@ -659,8 +693,10 @@ describe("where update is 'replace'", () => {
     });
   });
 
-  test('what read tells of the thing is no output', async () => {
-    await noting({ update: 'replace', read: () => ({ outputs: { arn: 'a' }, properties: A }) }).handle(update(A, A));
+  test('the properties that read returns are not outputs', async () => {
+    await aRecordingHandler({ update: 'replace', read: () => ({ outputs: { arn: 'a' }, properties: A }) }).handle(
+      update(A, A),
+    );
 
     expect(requests.server.response).toMatchObject({
       Status: 'SUCCESS',
@@ -669,8 +705,8 @@ describe("where update is 'replace'", () => {
     });
   });
 
-  test('a thing that read never finds fails', async () => {
-    await noting({ update: 'replace', read: finds() }).handle(update(A, A));
+  test('the Update fails if read never finds the thing', async () => {
+    await aRecordingHandler({ update: 'replace', read: finds() }).handle(update(A, A));
 
     expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
   });

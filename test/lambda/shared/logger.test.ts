@@ -7,12 +7,12 @@ function aLog(secrets = new Secrets()) {
   return { lines, log: createLogger({ write: (line) => void lines.push(line), secrets, requestId: 'inv-1' }) };
 }
 
-test('a line is one JSON object: message, level and the id by which the lines of a request are found, whatever the fields are called', () => {
+test('a line is one JSON object with message, level and requestId, which fields cannot override', () => {
   const { lines, log } = aLog();
 
-  log.info('made\nit', { level: 'x', message: 'y', id: 'bob' });
+  log.info('created\nit', { level: 'x', message: 'y', id: 'bob' });
 
-  expect(lines).toEqual(['{"message":"made\\nit","level":"info","requestId":"inv-1","id":"bob"}']);
+  expect(lines).toEqual(['{"message":"created\\nit","level":"info","requestId":"inv-1","id":"bob"}']);
 });
 
 test.each(['debug', 'info', 'warn', 'error'] as const)('%s writes its level', (level) => {
@@ -38,17 +38,17 @@ test('signed URLs and secrets are masked, in messages, fields and errors', () =>
   });
 });
 
-test('what is logged under the name of a secret output is masked, before the output is returned', () => {
+test('a field with the name of a secret output is masked, even before the output is returned', () => {
   const secrets = new Secrets();
   secrets.addNames(['password']);
   const { lines, log } = aLog(secrets);
 
-  log.info('made', { user: { name: 'bob', password: 'hunter2' } });
+  log.info('created', { user: { name: 'bob', password: 'hunter2' } });
 
   expect(JSON.parse(lines[0] ?? '')).toMatchObject({ user: { name: 'bob', password: '***' } });
 });
 
-test('what JSON cannot hold never fails a request', () => {
+test('a value that JSON cannot represent never fails a request', () => {
   const { lines, log } = aLog();
   const circular: Record<string, unknown> = {};
   circular.self = circular;
@@ -68,7 +68,7 @@ test('what JSON cannot hold never fails a request', () => {
   ]);
 });
 
-test('an Error in the place of the fields is logged, with its cause', () => {
+test('an Error that is passed instead of the fields is logged with its cause', () => {
   const { lines, log } = aLog();
 
   log.error('failed', new Error('a', { cause: new TypeError('b') }) as unknown as Record<string, unknown>);

@@ -1,16 +1,16 @@
-import { formatError, readable, shortened } from '../../../lambda/shared/reason';
+import { formatError, joinSentences, stripUnreadable, truncateMiddle } from '../../../lambda/shared/reason';
 import { countJsonBytes } from '../../../lambda/shared/values';
 
 class ConflictException extends Error {
   public override readonly name = 'ConflictException';
 }
 
-describe('messageOf', () => {
+describe('formatError', () => {
   const circular: Record<string, unknown> = {};
   circular.self = circular;
   test.each<[string, unknown, string]>([
     ['an Error', new Error('boom'), 'boom'],
-    ['an error of another name', new ConflictException('taken'), 'taken (ConflictException)'],
+    ['an error with a custom name', new ConflictException('taken'), 'taken (ConflictException)'],
     [
       'an error with causes',
       new Error('a', { cause: new TypeError('b', { cause: 'c' }) }),
@@ -23,7 +23,7 @@ describe('messageOf', () => {
     ],
     ['an error without a message', new Error(), 'no message'],
     [
-      'an error that says all by its code, as those of Node.js',
+      'an error with only a code, as Node.js throws',
       Object.assign(new AggregateError([]), { code: 'ECONNREFUSED' }),
       'ECONNREFUSED (AggregateError)',
     ],
@@ -37,12 +37,16 @@ describe('messageOf', () => {
     ['another object', { code: 1 }, '{"code":1}'],
     ['a circular object', circular, '{"self":"[circular]"}'],
     [
-      'an object with members that JSON cannot hold',
+      'an object with members that JSON cannot represent',
       { code: 1n, twice: [null, null], self: circular },
       '{"code":"1","twice":[null,null],"self":{"self":"[circular]"}}',
     ],
-    ['an error of nothing but colours', new ConflictException('\u001b[31m\u001b[0m'), 'no message (ConflictException)'],
-    ['a string of nothing but colours', '\u001b[31m', '"" was thrown'],
+    [
+      'an error whose message has only color codes',
+      new ConflictException('\u001b[31m\u001b[0m'),
+      'no message (ConflictException)',
+    ],
+    ['a string with only color codes', '\u001b[31m', '"" was thrown'],
     [
       'a throwing getter',
       {
@@ -77,7 +81,7 @@ describe('messageOf', () => {
     expect(formatError(thrown)).toBe(message);
   });
 
-  test('a cause that is its own cause ends', () => {
+  test('an error that is its own cause does not loop', () => {
     const error = new Error('a');
     error.cause = error;
 
@@ -85,7 +89,7 @@ describe('messageOf', () => {
   });
 });
 
-test('of many causes, 20 messages are enough', () => {
+test('at most 20 messages of an error and its causes are included', () => {
   const error = new AggregateError(
     Array.from({ length: 1_000 }, () => new Error('a')),
     'all',
@@ -94,36 +98,44 @@ test('of many causes, 20 messages are enough', () => {
   expect(formatError(error).split('; caused by: ')).toHaveLength(20);
 });
 
-describe('readable', () => {
+test.each([
+  [['boom'], 'boom'],
+  [['boom', 'Retry.'], 'boom. Retry.'],
+  [['It failed.', 'Why?', 'boom'], 'It failed. Why? boom'],
+])('joinSentences(%j) adds only the missing periods between messages', (messages, expected) => {
+  expect(joinSentences(messages)).toBe(expected);
+});
+
+describe('stripUnreadable', () => {
   test.each([
-    ['colours', '\u001b[31mboom\u001b[0m', 'boom'],
-    ['colours of 24 bits', '\u001b[38;2;1;2;3mx', 'x'],
+    ['colors', '\u001b[31mboom\u001b[0m', 'boom'],
+    ['24-bit colors', '\u001b[38;2;1;2;3mx', 'x'],
     ['character sets', '\u001b(Bx', 'x'],
     ['8-bit control sequences', '\u009b1mx', 'x'],
     ['hyperlinks', '\u001b]8;;http://a\u0007x\u001b]8;;\u001b\\', 'x'],
-    ['a title that does not end', '\u001b]0;x', '0;x'],
+    ['unterminated titles', '\u001b]0;x', '0;x'],
     ['line drawing', '\u001b(0lqk', 'lqk'],
     ['control characters', 'a\u0000\u0007\u007f\u0085\rb', 'ab'],
-    ['halves of characters', 'a\ud83d b\ude00', 'a b'],
-  ])('%s are taken out', (_case, text, expected) => {
-    expect(readable(text)).toBe(expected);
+    ['unpaired surrogates', 'a\ud83d b\ude00', 'a b'],
+  ])('%s are removed', (_case, message, expected) => {
+    expect(stripUnreadable(message)).toBe(expected);
   });
 
   test('line feeds, tabs and whole characters stay', () => {
-    expect(readable('a\n\tb 😀 é')).toBe('a\n\tb 😀 é');
+    expect(stripUnreadable('a\n\tb 😀 é')).toBe('a\n\tb 😀 é');
   });
 });
 
-describe('shortened', () => {
-  test('keeps what fits whole', () => {
-    expect(shortened('héad', 7)).toBe('héad');
+describe('truncateMiddle', () => {
+  test('keeps a message that fits', () => {
+    expect(truncateMiddle('héad', 7)).toBe('héad');
   });
 
-  test.each([20, 40, 41, 42, 43, 200])('leaves out the middle, between characters: %d bytes as JSON', (mostBytes) => {
-    const text = shortened(`what failed ${'é😀"\n\\'.repeat(100)} why`, mostBytes);
+  test.each([20, 40, 41, 42, 43, 200])('removes the middle, at character boundaries: %d bytes as JSON', (maxBytes) => {
+    const message = truncateMiddle(`what failed ${'é😀"\n\\'.repeat(100)} why`, maxBytes);
 
-    expect(countJsonBytes(text)).toBeLessThanOrEqual(mostBytes);
-    expect(text).toMatch(/^what .* … .*y$/s);
-    expect(text).not.toMatch(/\p{Cs}/u);
+    expect(countJsonBytes(message)).toBeLessThanOrEqual(maxBytes);
+    expect(message).toMatch(/^what .* … .*y$/s);
+    expect(message).not.toMatch(/\p{Cs}/u);
   });
 });

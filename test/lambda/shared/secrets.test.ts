@@ -1,10 +1,10 @@
 import { Secrets } from '../../../lambda/shared/secrets';
 import { aSignedUrl, anOldSignedUrl, SIGNATURE } from '../../support/requests';
 
-const hide = (text: string, secrets: readonly string[] = []) => {
+const hide = (message: string, secrets: readonly string[] = []) => {
   const all = new Secrets();
   all.addValues(secrets);
-  return all.hide(text);
+  return all.mask(message);
 };
 
 const V4 = aSignedUrl('https://bucket.s3.amazonaws.com');
@@ -20,10 +20,10 @@ test.each([
   ['path and query', V4.replace('https://bucket.s3.amazonaws.com', '')],
   ['in lower case', V4.toLowerCase()],
   ['a security token alone', `https://x/?X-Amz-Security-Token=${SIGNATURE}`],
-])('a signed URL is taken out of a text: %s', (_case, url) => {
-  const text = hide(`PUT "${url}" failed, <${url}>; ${url}`);
+])('a signed URL is masked in a message: %s', (_case, url) => {
+  const message = hide(`PUT "${url}" failed, <${url}>; ${url}`);
 
-  expect(text).toBe('PUT "[signed URL]" failed, <[signed URL]>; [signed URL]');
+  expect(message).toBe('PUT "[signed URL]" failed, <[signed URL]>; [signed URL]');
 });
 
 test('other URLs stay', () => {
@@ -34,16 +34,16 @@ test('known secrets are masked, except very short ones', () => {
   expect(hide('password hunter2, port 12', ['hunter2', '12', ''])).toBe('password ***, port 12');
 });
 
-test('a URL that shows no signature is masked in every shape when it is known', () => {
-  const url = 'http://localhost:3000/answer/1';
+test('a known URL without a signature is masked in every form', () => {
+  const url = 'http://localhost:3000/response/1';
   const secrets = new Secrets();
   secrets.addUrl(url);
 
-  expect(secrets.hide(`${url} localhost:3000/answer/1 ${encodeURIComponent(url)}`)).toBe(
+  expect(secrets.mask(`${url} localhost:3000/response/1 ${encodeURIComponent(url)}`)).toBe(
     'http://*** *** http%3A%2F%2F***',
   );
 });
 
-test('a text of megabytes is cut, so that no pattern exhausts the stack', () => {
+test('a string of several megabytes is truncated, so that no regular expression overflows the stack', () => {
   expect(hide('a'.repeat(5_000_000))).toBe('a'.repeat(65_536));
 });

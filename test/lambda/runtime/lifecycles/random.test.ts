@@ -9,11 +9,10 @@ import { Lifecycle, type Scenario, type Step } from './lifecycle';
 import { FAULTS, hasUniqueNames, NAMINGS, READS } from './service';
 import { parsePhysicalId } from '../../../../lambda/runtime/things/thing';
 import { DEFAULT_VARIANTS, selectVariants, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
+import { SEED } from '../../../support/fuzz';
 
-/** Lifecycles under the default variant. The other variants share half as many. */
-const LIVES = Number(process.env.LIVES ?? 200);
-/** The same lifecycles every time, so that a failure shows a change. Another seed plays others. */
-const SEED = Number(process.env.LIVES_SEED ?? 20_261_217);
+/** The number of lifecycles under the default variant. The other variants share half as many. */
+const LIFECYCLES = Number(process.env.LIFECYCLES ?? 200);
 /** Enough for 10,000 lifecycles on a slow machine. */
 const TIMEOUT_MILLISECONDS = 1_200_000;
 
@@ -51,12 +50,12 @@ const aScenario: fc.Arbitrary<Scenario> = fc
   })
   .map((scenario) => ({
     ...scenario,
-    // docs/handlers.md says when these two options are safe.
+    // docs/handlers.md explains when these two options are safe.
     deletesUnknown: scenario.deletesUnknown && scenario.naming === 'default ID' && !scenario.deletesByName,
     recreateIfMissing: scenario.recreateIfMissing && scenario.read === 'complete' && !scenario.deletesByName,
   }));
 
-/** Leaves out of a step what the service cannot do, or what the manual advises against. */
+/** Removes from a step whatever the service cannot do, or the manual advises against. */
 function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
   const { held } = lifecycle;
   const { naming, read, deletesByName } = scenario;
@@ -147,7 +146,7 @@ const others = VARIANTS.filter((variants) => !isDeepStrictEqual(selectVariants(v
 test.each([DEFAULT_VARIANTS, ...others])(
   'under %j',
   async (variants) => {
-    const numRuns = variants === DEFAULT_VARIANTS ? LIVES : Math.ceil(LIVES / 2 / others.length);
+    const numRuns = variants === DEFAULT_VARIANTS ? LIFECYCLES : Math.ceil(LIFECYCLES / 2 / others.length);
     const property = fc.asyncProperty(aScenario, async (one) => playRestricted({ ...one, ...variants }));
     await fc.assert(property, { numRuns, seed: SEED + others.indexOf(variants) });
   },

@@ -15,7 +15,7 @@ const resized = { key: 'a', size: '2' };
 const gone = { ...resized, isDeletedByHand: true };
 const failedRename: Step = { ...b, fault: 'create fails' };
 
-/** A service's IDs, and a `read` that shows nothing but existence, unless the scenario says otherwise. */
+/** By default, the service assigns the IDs, and `read` shows only whether a thing exists. */
 const SCENARIOS: Readonly<Record<string, [Partial<Scenario>, readonly Step[], last: Ending]>> = {
   'invalid-properties': [{}, [a, { ...a, size: '' }], 'rolled back'],
   'never-created': [{ isUpdatedAfterFailedCreate: true }, [a, resized], 'deployed'],

@@ -6,7 +6,7 @@ import { renderProperties, VERSIONS, type Declared, type Version } from './contr
 import type { Fault, Process, Service } from './service';
 import { respond } from '../../../../lambda/responder/respond';
 import { invoke } from '../../../../lambda/runtime/invoke';
-import { PastAnswers } from '../../../../lambda/runtime/protocol/past-answers';
+import { ResponseCache } from '../../../../lambda/runtime/protocol/past-answers';
 import { LastUpdates } from '../../../../lambda/runtime/update/last-updates';
 import { createLogger } from '../../../../lambda/shared/logger';
 import type { Put } from '../../../../lambda/shared/protocol/put';
@@ -154,7 +154,7 @@ export class Stack {
       },
       now: () => Date.now() + hoursPassed * 3_600_000,
       put: async (...sent) => (process.isAlive ? put(...sent) : 200),
-      pastAnswers: new PastAnswers(),
+      responseCache: new ResponseCache(),
       lastUpdates: Object.assign(new LastUpdates(), {
         forget: lastUpdates.forget.bind(lastUpdates),
         begin: (...request: Parameters<LastUpdates['begin']>) => {

@@ -1,4 +1,4 @@
-/** Ending an invocation at Lambda's Runtime API, and the process with it. */
+/** Ending an invocation through Lambda's Runtime API, and then ending the process. */
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { endProcess } from '../../../../lambda/runtime/process/crash';
@@ -12,9 +12,9 @@ afterEach(() => {
   jest.restoreAllMocks();
 });
 
-/** Resolves with the status that the process would have ended with. */
+/** Resolves to the status that the process would have exited with. */
 async function exit(): Promise<unknown> {
-  // Jest's own `write` of a run without workers never calls back.
+  // When Jest runs without workers, its own `write` never calls back.
   jest.spyOn(process.stdout, 'write').mockImplementation((...given: readonly unknown[]) => {
     const written = given.at(-1);
     if (typeof written === 'function') written();
@@ -29,7 +29,7 @@ async function exit(): Promise<unknown> {
   );
 }
 
-test('tells the result as an error of the invocation, and exits', async () => {
+test('reports the result as an invocation error, and exits', async () => {
   const requests: string[][] = [];
   const server = createServer(async (request, response) => {
     requests.push([request.method ?? '', request.url ?? '', await text(request)]);
@@ -45,22 +45,24 @@ test('tells the result as an error of the invocation, and exits', async () => {
   expect([method, path]).toEqual(['POST', '/2018-06-01/runtime/invocation/inv-1/error']);
   expect(JSON.parse(body)).toEqual({
     errorType: ENDED_ERROR,
-    errorMessage: 'the handler went on after its answer, or something crashed',
+    errorMessage: 'The runtime is ending the process, because the handler crashed or kept running after the response.',
     answer: { Status: 'FAILED' },
   });
   server.closeAllConnections();
   server.close();
 });
 
-test('exits, too, where nobody listens: the responder then finds out by itself', async () => {
-  process.env[API] = '127.0.0.1:1';
+test('exits even if the report fails, which leaves the failure to the responder', async () => {
+  const server = createServer((request) => request.socket.destroy());
+  process.env[API] = `127.0.0.1:${await listen(server)}`;
   const status = exit();
 
   void endProcess({ answered: true }, {});
 
   expect(await status).toBe(1);
+  server.close();
 });
 
-test('does nothing where there is no Lambda, as in a test', async () => {
+test('does nothing outside Lambda', async () => {
   await expect(endProcess({ answered: true }, {})).resolves.toBeUndefined();
 });

@@ -1,13 +1,13 @@
 import { refuseOldNode } from '../../../../lambda/shared/refuse-old-node';
 
-test.each(['v16.20.2', 'v18.20.8', 'v20.15.1'])('Node.js %s is refused, with the versions that will do', (version) => {
+test.each(['v16.20.2', 'v18.20.8', 'v20.15.1'])('Node.js %s is rejected, with the versions that work', (version) => {
   expect(() => refuseOldNode(version)).toThrow(
     new Error(
-      `cdk-custom-resource-kit needs Node.js 20.19 or later, got ${version}; in Lambda, choose the runtime nodejs22.x or nodejs24.x`,
+      `The runtime of cdk-custom-resource-kit requires Node.js 20.16 or later, but got ${version}. In Lambda, choose nodejs22.x or nodejs24.x.`,
     ),
   );
 });
 
-test.each(['v20.16.0', 'v20.19.0', 'v22.3.0', 'v24.0.0-pre'])('Node.js %s is not refused', (version) => {
+test.each(['v20.16.0', 'v20.19.0', 'v22.3.0', 'v24.0.0-pre'])('Node.js %s is accepted', (version) => {
   expect(() => refuseOldNode(version)).not.toThrow();
 });

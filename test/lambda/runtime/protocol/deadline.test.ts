@@ -1,10 +1,10 @@
-import { timeForAnswer, waitingTimeOf } from '../../../../lambda/shared/protocol/deadline';
+import { reserveResponseTime, waitingTimeOf } from '../../../../lambda/shared/protocol/deadline';
 import { aSignedUrl, anOldSignedUrl } from '../../../support/requests';
 
 const NOW = Date.parse('2026-11-30T12:00:00Z');
 const SENT = NOW - 90_000;
 
-describe('CloudFormation waits since', () => {
+describe('CloudFormation has been waiting since', () => {
   test.each<[string, string, string | undefined, number]>([
     ['the date of a SigV4 URL', aSignedUrl('https://s3', SENT), new Date(NOW).toISOString(), SENT],
     [
@@ -13,10 +13,10 @@ describe('CloudFormation waits since', () => {
       new Date(NOW).toISOString(),
       SENT,
     ],
-    ['the time of SNS', 'https://s3/key', new Date(SENT).toISOString(), SENT],
-    ['now, when nothing tells', 'https://s3/key', undefined, NOW],
-    ['now, when the date is none', 'https://s3/key?X-Amz-Date=yesterday', 'yesterday', NOW],
-    ['now, when the date is in the future', aSignedUrl('https://s3', NOW + 60_000), undefined, NOW],
+    ['the SNS timestamp', 'https://s3/key', new Date(SENT).toISOString(), SENT],
+    ['now, if there is no date', 'https://s3/key', undefined, NOW],
+    ['now, if the date is invalid', 'https://s3/key?X-Amz-Date=yesterday', 'yesterday', NOW],
+    ['now, if the date is in the future', aSignedUrl('https://s3', NOW + 60_000), undefined, NOW],
   ])('%s', (_case, ResponseURL, publishedAt, expected) => {
     expect(waitingTimeOf({ ResponseURL, publishedAt, ResourceProperties: {} }, NOW).sentAt).toBe(expected);
   });
@@ -30,7 +30,7 @@ test.each<[unknown, number]>([
   ['0', 3_600],
   ['soon', 3_600],
   [true, 3_600],
-])('with a ServiceTimeout of %p it waits %d s', (ServiceTimeout, seconds) => {
+])('with a ServiceTimeout of %p, CloudFormation waits %d s', (ServiceTimeout, seconds) => {
   const { sentAt, endsAt } = waitingTimeOf({ ResponseURL: '', ResourceProperties: { ServiceTimeout } }, NOW);
 
   expect(endsAt - sentAt).toBe(seconds * 1000);
@@ -43,6 +43,6 @@ test.each([
   [3_000, 1_000],
   [1_000, 500],
   [0, 0],
-])('of %d ms, %d are kept for the answer', (available, expected) => {
-  expect(timeForAnswer(available)).toBe(expected);
+])('of %d ms, %d are reserved for the response', (available, expected) => {
+  expect(reserveResponseTime(available)).toBe(expected);
 });

@@ -1,8 +1,9 @@
+import { createServer } from 'node:http';
 import { createLogger } from '../../../../lambda/shared/logger';
 import { deliver } from '../../../../lambda/shared/protocol/deliver';
 import { put } from '../../../../lambda/shared/protocol/put';
 import { Secrets } from '../../../../lambda/shared/secrets';
-import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
+import { listen, startResponseServer, type ResponseServer } from '../../../fakes/response-server';
 
 let server: ResponseServer;
 beforeAll(async () => {
@@ -11,8 +12,11 @@ beforeAll(async () => {
 afterAll(async () => server.close());
 beforeEach(() => server.clear());
 
-/** Delivers with a clock that only pauses move. */
-async function delivery(budget: number, url = server.url) {
+/** Sends to the response server, with a timeout that even a busy machine does not reach. */
+const putToServer = async () => put(server.url, { body: '{}', timeoutMs: 30_000 });
+
+/** Delivers a response with a clock that advances only during pauses. */
+async function delivery(budget: number, putOnce = putToServer) {
   const lines: string[] = [];
   const pauses: number[] = [];
   let clock = 0;
@@ -21,7 +25,7 @@ async function delivery(budget: number, url = server.url) {
     clock += ms;
   };
   const isDelivered = await deliver({
-    put: async (timeoutMs) => put(url, { body: '{}', timeoutMs: Math.min(timeoutMs, 200) }),
+    put: putOnce,
     until: budget,
     now: () => clock,
     sleep,
@@ -36,7 +40,7 @@ test.each([[200], [204], [299]])('status %d is delivered', async (status) => {
   expect((await delivery(30_000)).isDelivered).toBe(true);
 });
 
-test.each([[500], [503], [429]])('status %d is tried again', async (status) => {
+test.each([[500], [503], [429]])('status %d is retried', async (status) => {
   server.reply(status, status, 200);
 
   expect((await delivery(30_000)).isDelivered).toBe(true);
@@ -50,30 +54,36 @@ test('six times 503 and then 200 is delivered', async () => {
   expect(server.puts).toHaveLength(7);
 });
 
-test.each([
-  ['reset' as const, 'socket hang up'],
-  [
-    'hang' as const,
-    'The operation was aborted (AbortError); caused by: The operation was aborted due to timeout (TimeoutError)',
-  ],
-])(
-  'a connection that is cut or not answered (%s) is tried again, and its cause logged with the remedy',
-  async (reply, cause) => {
-    server.reply(reply, 200);
+test('a connection that is reset is retried, and the log has the cause and the fix', async () => {
+  server.reply('reset', 200);
 
-    const { isDelivered, log } = await delivery(30_000);
+  const { isDelivered, log } = await delivery(30_000);
 
-    expect(isDelivered).toBe(true);
-    expect(log).toEqual([
-      expect.objectContaining({
-        message: 'answer not delivered',
-        level: 'warn',
-        cause: `${cause}: no route to S3? In a VPC: gateway endpoint, NAT, DNS, proxy; not IAM`,
-        tries: 1,
-      }),
-    ]);
-  },
-);
+  expect(isDelivered).toBe(true);
+  expect(log).toEqual([
+    expect.objectContaining({
+      message: 'response not delivered',
+      level: 'warn',
+      cause:
+        'socket hang up. The function may have no route to S3. In a VPC, check the gateway endpoint, NAT, DNS and ' +
+        'proxy. IAM is not the cause.',
+      tries: 1,
+    }),
+  ]);
+});
+
+test('an attempt that times out is retried', async () => {
+  const silent = createServer(() => {});
+  const url = `http://127.0.0.1:${await listen(silent)}/key`;
+  const putOnce = jest.fn(putToServer).mockImplementationOnce(async () => put(url, { body: '{}', timeoutMs: 50 }));
+
+  const { isDelivered, log } = await delivery(30_000, putOnce);
+  silent.closeAllConnections();
+  silent.close();
+
+  expect(isDelivered).toBe(true);
+  expect(log).toMatchObject([{ level: 'warn', cause: expect.stringContaining('TimeoutError'), tries: 1 }]);
+});
 
 test.each([[301], [307], [400], [403], [404], [412]])('status %d is final', async (status) => {
   server.reply(status, 200);
@@ -87,22 +97,25 @@ test.each([[301], [307], [400], [403], [404], [412]])('status %d is final', asyn
   ]);
 });
 
-test('403 is named: expired or denied', async () => {
+test('status 403 is explained as an expired URL or denied access', async () => {
   server.reply(403);
 
   expect((await delivery(30_000)).log[0]).toMatchObject({
-    cause: 'status 403: the URL expired (2 h), or a policy or proxy denies it',
+    cause: 'The PUT failed with status 403. The URL has expired (after 2 hours), or a policy or proxy denies access.',
   });
 });
 
-test('a name that cannot be resolved is tried until the budget ends, and its error logged', async () => {
-  const { isDelivered, log } = await delivery(2_000, 'http://no-such-host.invalid/key');
+test('a failing DNS lookup is retried until the time runs out, and its error is logged', async () => {
+  const putOnce = jest.fn().mockRejectedValue(new Error('getaddrinfo ENOTFOUND no-such-host'));
+
+  const { isDelivered, log } = await delivery(2_000, putOnce);
 
   expect(isDelivered).toBe(false);
+  expect(putOnce.mock.calls.length).toBeGreaterThan(1);
   expect(log.at(-1)).toMatchObject({ level: 'error', cause: expect.stringMatching(/^getaddrinfo E\w+ no-such-host/) });
 });
 
-test('pauses grow, differ, and never pass the budget', async () => {
+test('pauses grow, vary, and never exceed the time budget', async () => {
   server.reply(503);
 
   const { isDelivered, pauses } = await delivery(20_000);
@@ -113,6 +126,6 @@ test('pauses grow, differ, and never pass the budget', async () => {
   expect(pauses.reduce((a, b) => a + b, 0)).toBeLessThanOrEqual(20_000);
 });
 
-test('one try is made even when there is no time left', async () => {
+test('there is one attempt even if no time is left', async () => {
   expect((await delivery(-1)).isDelivered).toBe(true);
 });

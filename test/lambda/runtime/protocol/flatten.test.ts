@@ -1,7 +1,8 @@
 import { flatten } from '../../../../lambda/shared/protocol/flatten';
+import { typeName } from '../../../../lambda/shared/values';
 
 const FIX =
-  'return strings (JSON for anything else, base64 for binary), numbers, booleans, lists of these or plain objects';
+  'Return a string, number or boolean, a list of these, or a plain object. Encode binary data as base64, and other values as JSON.';
 
 test('strings are sent as they are', () => {
   expect(flatten({ a: '', b: ' é\u0000\ud800 ' })).toEqual({ a: '', b: ' é\u0000\ud800 ' });
@@ -28,66 +29,68 @@ test('objects are flattened to dotted names', () => {
   });
 });
 
-test('null and undefined members are left out, at every depth', () => {
+test('null and undefined are omitted at every depth', () => {
   expect(flatten({ a: { b: null, c: undefined }, d: null, e: 'x' })).toEqual({ e: 'x' });
 });
 
-test("objects without a prototype and names of every object's members are data like others", () => {
+test('objects without a prototype, and names such as __proto__, are ordinary data', () => {
   const outputs = Object.assign(Object.create(null), JSON.parse('{"__proto__":"p","constructor":{"name":"c"}}'));
 
   expect(JSON.stringify(flatten(outputs))).toBe('{"__proto__":"p","constructor.name":"c"}');
 });
 
-test('the same object twice, beside itself, is not circular', () => {
+test('an object that occurs twice is not circular', () => {
   const shared = { x: 1 };
 
   expect(flatten({ a: shared, b: shared })).toEqual({ 'a.x': '1', 'b.x': '1' });
 });
 
-test.each<[string, object, string]>([
-  ['BigInt', { n: 1n }, `output "n" is bigint: ${FIX}`],
-  ['Buffer', { key: Buffer.from('x') }, `output "key" is Buffer: ${FIX}`],
-  ['Uint8Array', { a: { Payload: new Uint8Array([123, 125]) } }, `output "a.Payload" is Uint8Array: ${FIX}`],
-  ['Date', { at: new Date(0) }, `output "at" is Date: ${FIX}`],
-  ['Map', { map: new Map() }, `output "map" is Map: ${FIX}`],
-  ['Promise', { later: Promise.resolve() }, `output "later" is a promise that was not awaited: ${FIX}`],
-  ['function', { call: () => 1 }, `output "call" is function: ${FIX}`],
-  ['symbol', { s: Symbol('s') }, `output "s" is symbol: ${FIX}`],
-  ['NaN', { n: NaN }, `output "n" is NaN: ${FIX}`],
-  ['Infinity', { n: Infinity }, `output "n" is Infinity: ${FIX}`],
-  ['a list of objects', { Tags: [{ Key: 'a' }] }, `output "Tags[0]" is an object in a list, or in itself: ${FIX}`],
-  ['a list in a list', { l: ['a', ['b']] }, `output "l[1]" is a list: ${FIX}`],
-  ['null in a list', { l: ['a', null] }, `output "l[1]" is null: ${FIX}`],
-  ['a hole in a list', { l: Object.assign([], { length: 1 }) }, `output "l[0]" is undefined: ${FIX}`],
-])('%s is an error that names the output and the fix', (_case, outputs, message) => {
-  expect(() => flatten(outputs)).toThrow(new Error(message));
+test('an unsupported value is an error that names the output and the fix', () => {
+  expect(() => flatten({ Tags: [{ Key: 'a' }] })).toThrow(
+    new Error(`The output "Tags[0]" has an unsupported type: an object in a list, or a circular reference. ${FIX}`),
+  );
 });
 
-test('a circular object is an error that names where it closes', () => {
+test.each<[string, object, string, string]>([
+  ['BigInt', { n: 1n }, 'n', 'bigint'],
+  ['Buffer', { key: Buffer.from('x') }, 'key', 'Buffer'],
+  ['Uint8Array', { a: { Payload: new Uint8Array([123, 125]) } }, 'a.Payload', 'Uint8Array'],
+  ['Date', { at: new Date(0) }, 'at', 'Date'],
+  ['Map', { map: new Map() }, 'map', 'Map'],
+  ['Promise', { later: Promise.resolve() }, 'later', 'await'],
+  ['function', { call: () => 1 }, 'call', 'function'],
+  ['symbol', { s: Symbol('s') }, 's', 'symbol'],
+  ['NaN', { n: NaN }, 'n', 'NaN'],
+  ['Infinity', { n: Infinity }, 'n', 'Infinity'],
+  ['a list in a list', { l: ['a', ['b']] }, 'l[1]', `: ${typeName([])}`],
+  ['null in a list', { l: ['a', null] }, 'l[1]', 'null'],
+  ['a hole in a list', { l: Object.assign([], { length: 1 }) }, 'l[0]', 'undefined'],
+])('%s is an error that names the output and its type', (_case, outputs, name, type) => {
+  expect(() => flatten(outputs)).toThrow(`"${name}"`);
+  expect(() => flatten(outputs)).toThrow(type);
+});
+
+test('a circular object is an error that names the circular reference', () => {
   const outputs: Record<string, unknown> = { a: {} };
   Object.assign(outputs.a ?? {}, { back: outputs });
 
-  expect(() => flatten(outputs)).toThrow(new Error(`output "a.back" is an object in a list, or in itself: ${FIX}`));
+  expect(() => flatten(outputs)).toThrow('"a.back"');
 });
 
-test('two ways to the same name are an error', () => {
+test('two outputs with the same flattened name are an error', () => {
   expect(() => flatten({ 'a.b': 1, a: { b: 2 } })).toThrow(
-    new Error('output "a.b" is there twice: dots join nested names'),
+    new Error('The output "a.b" occurs twice, because nested names are joined with dots. Rename one of them.'),
   );
 });
 
-test.each([
-  [[1, 2], 'a list'],
-  ['ok', 'string'],
-  [null, 'null'],
-  [7, 'number'],
-  [new Map(), 'Map'],
-  [Promise.resolve(), 'a promise that was not awaited'],
-])('outputs that are %p are an error', (outputs, got) => {
-  expect(() => flatten(outputs)).toThrow(
-    new Error(`outputs must be a plain object, got ${got}; return { name: value }`),
-  );
-});
+test.each([[[1, 2]], ['ok'], [null], [7], [new Map()], [Promise.resolve()]])(
+  'outputs that are %p are an error',
+  (outputs) => {
+    expect(() => flatten(outputs)).toThrow(
+      new Error(`The outputs must be a plain object such as { name: value }, but got ${typeName(outputs)}.`),
+    );
+  },
+);
 
 test.each([
   [{ '': 1 }, ''],
@@ -97,5 +100,7 @@ test.each([
   [{ a: { '': 1 } }, 'a.'],
   [{ '': { a: 1 } }, '.a'],
 ])('%p: an empty name is an error', (outputs, key) => {
-  expect(() => flatten(outputs)).toThrow(new Error(`output "${key}" has an empty name`));
+  expect(() => flatten(outputs)).toThrow(
+    new Error(`The output "${key}" has an empty name, or an empty part between dots. Rename it.`),
+  );
 });

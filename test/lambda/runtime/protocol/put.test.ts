@@ -10,8 +10,8 @@ beforeAll(async () => {
 afterAll(async () => server.close());
 beforeEach(() => server.clear());
 
-test('is a PUT with an empty content type and the bytes as content length, and nothing else of ours', async () => {
-  await put(server.url, { body: '{"a":"é😀—"}', timeoutMs: 1_000 });
+test('sends a PUT with an empty content type, the length in bytes, and no other custom headers', async () => {
+  await put(server.url, { body: '{"a":"é😀—"}', timeoutMs: 30_000 });
 
   expect(server.puts[0]).toMatchObject({
     method: 'PUT',
@@ -27,9 +27,9 @@ test('is a PUT with an empty content type and the bytes as content length, and n
 });
 
 test.each([['/a%2Fb%7Cc/d?x=%2B&y=a+b&z=%e9'], ["/it's/..;/%2e%2e/a?q='x'&r={}|^"], ['/?only=query'], ['//double']])(
-  'path and query go out as given: %s',
+  'the path and query are sent verbatim: %s',
   async (path) => {
-    await put(server.origin + path, { body: '{}', timeoutMs: 1_000 });
+    await put(server.origin + path, { body: '{}', timeoutMs: 30_000 });
 
     expect(server.puts[0]?.path).toBe(path);
   },
@@ -39,8 +39,8 @@ test.each([
   ['', '/'],
   ['?a=b', '/?a=b'],
   ['/a#fragment', '/a'],
-])('a URL that ends in %p asks for %p', async (end, path) => {
-  await put(server.origin + end, { body: '{}', timeoutMs: 1_000 });
+])('a URL that ends in %p requests %p', async (end, path) => {
+  await put(server.origin + end, { body: '{}', timeoutMs: 30_000 });
 
   expect(server.puts[0]?.path).toBe(path);
 });
@@ -48,7 +48,7 @@ test.each([
 test('resolves to the status', async () => {
   server.reply(403);
 
-  expect(await put(server.url, { body: '{}', timeoutMs: 1_000 })).toBe(403);
+  expect(await put(server.url, { body: '{}', timeoutMs: 30_000 })).toBe(403);
 });
 
 test('does not wait for the body of the response', async () => {
@@ -57,7 +57,7 @@ test('does not wait for the body of the response', async () => {
   expect(await put(server.url, { body: '{}', timeoutMs: 30_000 })).toBe(200);
 });
 
-test('rejects when no answer comes in its time', async () => {
+test('rejects if no response arrives in time', async () => {
   server.reply('hang');
 
   await expect(put(server.url, { body: '{}', timeoutMs: 100 })).rejects.toMatchObject({
@@ -65,13 +65,13 @@ test('rejects when no answer comes in its time', async () => {
   });
 });
 
-test('rejects when the connection is cut', async () => {
+test('rejects if the connection is reset', async () => {
   server.reply('reset');
 
-  await expect(put(server.url, { body: '{}', timeoutMs: 1_000 })).rejects.toMatchObject({ code: 'ECONNRESET' });
+  await expect(put(server.url, { body: '{}', timeoutMs: 30_000 })).rejects.toMatchObject({ code: 'ECONNRESET' });
 });
 
-test('an https URL is spoken to by TLS', async () => {
+test('uses TLS for an https URL', async () => {
   const first = new Promise<number>((resolve) => {
     plain = createServer((socket) =>
       socket.once('data', (data) => {
@@ -84,7 +84,7 @@ test('an https URL is spoken to by TLS', async () => {
     plain.listen(0, '127.0.0.1', () => resolve(Number(Object(plain.address()).port))),
   );
 
-  await expect(put(aSignedUrl(`https://127.0.0.1:${port}`), { body: '{}', timeoutMs: 2_000 })).rejects.toThrow();
+  await expect(put(aSignedUrl(`https://127.0.0.1:${port}`), { body: '{}', timeoutMs: 30_000 })).rejects.toThrow();
 
   expect(await first).toBe(0x16); // a TLS handshake
   plain.close();

@@ -11,7 +11,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'environment-'));
 });
 
-/** Each request comes to a new process. */
+/** Each request arrives in a new process. */
 function begin(from: string, to: string, fields: object = {}): UpdateNote {
   const request = parseRequest(
     anUpdate({
@@ -25,11 +25,14 @@ function begin(from: string, to: string, fields: object = {}): UpdateNote {
   return new LastUpdates(folder).begin(request);
 }
 
-test.each(['untouched', 'updating'] as const)('every try of a rollback learns how far it got: %s', (stage) => {
-  begin('a', 'b').record(stage);
+test.each(['untouched', 'updating'] as const)(
+  'every attempt at a rollback learns how far the Update got: %s',
+  (stage) => {
+    begin('a', 'b').record(stage);
 
-  expect([begin('b', 'a').reverses, begin('b', 'a').reverses]).toEqual([stage, stage]);
-});
+    expect([begin('b', 'a').reverses, begin('b', 'a').reverses]).toEqual([stage, stage]);
+  },
+);
 
 test('only the first rollback learns of an interrupted create', () => {
   begin('a', 'b').record('creating');
@@ -37,7 +40,7 @@ test('only the first rollback learns of an interrupted create', () => {
   expect([begin('b', 'a').reverses, begin('b', 'a').reverses]).toEqual(['creating', 'untouched']);
 });
 
-test.each(['untouched', 'updating'] as const)('the retry of a failed Update is no rollback: %s', (stage) => {
+test.each(['untouched', 'updating'] as const)('the retry of a failed Update is not a rollback: %s', (stage) => {
   begin('a', 'b').record(stage);
   begin('b', 'a').record('untouched');
 
@@ -70,7 +73,7 @@ test.each<[string, string, object]>([
   expect(begin('b', to, fields).reverses).toBeUndefined();
 });
 
-test('where nothing can be written, nothing is remembered', () => {
+test('nothing is remembered if the note cannot be written', () => {
   folder = join(folder, 'missing');
 
   expect([begin('a', 'b').reverses, begin('b', 'a').reverses]).toEqual([undefined, undefined]);

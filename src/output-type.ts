@@ -1,18 +1,18 @@
 /**
- * The type of an output of a custom resource.
+ * The type of a custom resource's output.
  *
- * It decides which method of `TypedCustomResource` may read the output.
+ * The type determines which method of `TypedCustomResource` can read the output.
  */
 export enum OutputType {
-  /** Text: read with `getAttString`. */
+  /** A string. Read it with `getAttString`. */
   STRING = 'string',
 
-  /** A number: read with `getAttNumber`. */
+  /** A number. Read it with `getAttNumber`. */
   NUMBER = 'number',
 
-  /** `true` or `false`: read with `getAttBoolean`. */
+  /** A boolean. Read it with `getAttBoolean`. */
   BOOLEAN = 'boolean',
 
-  /** A list of texts: read with `getAttStringList`. */
+  /** A list of strings. Read it with `getAttStringList`. */
   STRING_LIST = 'string list',
 }

@@ -1,86 +1,88 @@
-/**
- * Where a provider's code comes from: a source file that is bundled at synth, or code that is built already.
- */
+/** The code of a provider: a source file that is bundled during synthesis, or prebuilt code. */
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { assetCode, AssetSource } from './private/bundling/asset-handler';
+import { createAssetCode, AssetSource } from './private/bundling/asset-handler';
 import { bundleEntry, EntrySource } from './private/bundling/bundle-entry';
 import { USE_A_RELAY } from './private/bundling/entry';
 import { checkIs, checkPattern, misuse } from './private/checks';
-import { nodeRuntime } from './private/node-runtime';
+import { determineNodeRuntime } from './private/node-runtime';
 
-/** How `ProviderHandler.fromEntry` bundles. */
+/** Bundling options for `ProviderHandler.fromEntry`. */
 export interface EntryHandlerOptions {
   /**
-   * Name of the export that Lambda calls.
+   * The name of the export that Lambda calls.
    *
    * @default 'handler'
    */
   readonly exportName?: string;
 
   /**
-   * Packages that are not bundled. `*` stands for any text.
+   * Packages to exclude from the bundle.
    *
-   * By default, everything is bundled, also the AWS SDK, so that the handler runs with the versions of your
-   * tests. With `['@aws-sdk/*']`, the bundle is smaller, and uses the SDK of Lambda's runtime. It is an error
-   * at synth to import a package statically that neither the runtime nor a layer has.
+   * `*` matches any characters.
    *
-   * @default - everything that is imported is bundled
+   * By default, everything is bundled, including the AWS SDK, so the handler runs with the versions that you tested.
+   * With `['@aws-sdk/*']`, the bundle is smaller and uses the SDK in the Lambda runtime. Synthesis fails if the handler
+   * statically imports an excluded package that neither the Lambda runtime nor a layer provides.
+   *
+   * @default - all imports are bundled
    */
   readonly externalModules?: string[];
 
   /**
-   * Whether to minify the bundle. Functions and classes keep their names, so that stack traces stay readable.
+   * Whether to minify the bundle.
+   *
+   * Functions and classes keep their names, so stack traces stay readable.
    *
    * @default true
    */
   readonly minify?: boolean;
 
   /**
-   * Whether to add a source map of the whole bundle, with the sources.
+   * Whether to include a full source map, with the sources.
    *
-   * Node.js uses it when the function's environment has `NODE_OPTIONS: '--enable-source-maps'`. Without it,
-   * there is a small map of your own files, by which stack traces in the log name them.
+   * Node.js uses it if the function's environment has `NODE_OPTIONS: '--enable-source-maps'`. If this option is false,
+   * the asset includes a small map of your own files, so logged stack traces still show their names.
    *
    * @default false
    */
   readonly sourceMap?: boolean;
 
   /**
-   * Global names to replace by constant expressions, such as `{ 'process.env.STAGE': '"test"' }`.
+   * Global identifiers to replace with constant expressions, such as `{ 'process.env.STAGE': '"test"' }`.
    *
    * @default - nothing is replaced
    */
   readonly define?: { [name: string]: string };
 
   /**
-   * How to bundle files other than code, by extension, such as `{ '.sql': 'text' }`.
+   * The esbuild loader for each file extension, such as `{ '.sql': 'text' }`.
    *
-   * @default - esbuild's own choice
+   * @default - esbuild's default loaders
    * @see https://esbuild.github.io/content-types/
    */
   readonly loader?: { [extension: string]: string };
 
   /**
-   * Path of the `tsconfig.json` to use.
+   * The path of the `tsconfig.json` to use.
    *
-   * @default - the nearest one above each file
+   * @default - the `tsconfig.json` nearest to each source file
    */
   readonly tsconfig?: string;
 }
 
-/** Options of `ProviderHandler.fromAsset`. */
+/** Options for `ProviderHandler.fromAsset`. */
 export interface AssetHandlerOptions {
   /**
-   * The language that the code is written in.
+   * The Lambda runtime that the code is written for.
    *
-   * @default - the provider's `runtime`, else the newest Node.js that Lambda offers in the stack's region
+   * @default - the provider's `runtime` if it is set, otherwise the latest Node.js runtime in the stack's region
    */
   readonly runtime?: lambda.Runtime;
 }
 
 /**
- * What a handler needs to know of its function.
+ * What a handler needs to know about its function.
  *
  * @internal
  */
@@ -88,12 +90,12 @@ export interface HandlerContext {
   /** The provider's `runtime`, if it has one. */
   readonly runtime?: lambda.Runtime;
   readonly hasLayers: boolean;
-  /** Whether the provider has a `totalTimeout`. Only then is the handler's `poll` called. */
+  /** Whether the provider has a `totalTimeout`. Without one, the handler's `poll` is never called. */
   readonly isPolled: boolean;
 }
 
 /**
- * What a handler gives to the function.
+ * The function props that a handler determines.
  *
  * @internal
  */
@@ -103,42 +105,43 @@ export interface HandlerConfig {
   readonly runtime: lambda.Runtime;
 }
 
-/** Where the code of a provider comes from. */
+/** The code that a provider runs. */
 export class ProviderHandler {
   /**
-   * A source file in JavaScript or TypeScript. The esbuild of your project bundles it at synth, without a
-   * lock file or Docker.
+   * Bundles a JavaScript or TypeScript source file during synthesis.
    *
-   * The file exports `handler`, which `defineHandler` of `cdk-custom-resource-kit/runtime` makes. The
-   * bundle's hash depends on its content only. It is an error at synth if the file is missing, does not
-   * bundle, does not export the handler, or imports the CDK, and also if `defineHandler` refuses its methods.
-   * To find that out, this package loads the bundle once, in a process without access to the modules of
-   * Node.js, the environment or the network.
+   * Bundling uses your project's esbuild, and needs no lock file or Docker. The bundle's hash depends only on its
+   * content.
    *
-   * The file and the packages that it imports may be ES modules or CommonJS. A file with `await` at its top
-   * level is not loaded at synth.
+   * The file must export `handler`, created with `defineHandler` from `cdk-custom-resource-kit/runtime`. Synthesis
+   * fails if the file is missing, cannot be bundled, does not export the handler or imports the CDK, or if
+   * `defineHandler` rejects its methods. To check this, the library loads the bundle once, in a process that has no
+   * access to Node.js modules, environment variables or the network.
    *
-   * @param entry path of the file, with or without its extension, or its URL, such as that of
-   * `import.meta.resolve`
-   * @param options how to bundle
+   * The file and the packages that it imports can be ES modules or CommonJS. A file with top-level `await` is not
+   * loaded during synthesis.
+   *
+   * @param entry the path of the file, with or without its extension, or a file URL such as `import.meta.resolve`
+   * returns
+   * @param options bundling options
    */
   public static fromEntry(entry: string, options: EntryHandlerOptions = {}): ProviderHandler {
     return new ProviderHandler({ ...options, entry, exportName: options.exportName ?? 'handler' });
   }
 
   /**
-   * Code in any language that is built already: a folder or an archive.
+   * Uses prebuilt code in any language, from a folder or an archive.
    *
-   * @param path path of the folder or archive
-   * @param handler what Lambda calls, in the notation of the language, such as `index.handler` for the export
+   * @param path the path of the folder or archive
+   * @param handler the method that Lambda calls, in the format of the language, such as `index.handler` for the export
    * `handler` of `index.js`
-   * @param options the language, if the provider does not name it
+   * @param options the Lambda runtime, if the provider does not set it
    */
   public static fromAsset(path: string, handler: string, options: AssetHandlerOptions = {}): ProviderHandler {
     return new ProviderHandler({ path, handler }, options.runtime);
   }
 
-  /** What Lambda calls, in the notation of the language, such as `index.handler`. */
+  /** The method that Lambda calls, in the format of the language, such as `index.handler`. */
   public readonly handler: string;
 
   private constructor(
@@ -150,21 +153,21 @@ export class ProviderHandler {
 
   /** @internal */
   public _bind(scope: Construct, context: HandlerContext): HandlerConfig {
-    const given = this.runtimeGiven(scope, context.runtime);
-    const runtime = given ?? nodeRuntime(scope);
+    const given = this.findExplicitRuntime(scope, context.runtime);
+    const runtime = given ?? determineNodeRuntime(scope);
     checkIs(scope, this.handler, {
       name: 'handler',
       member: 'includes',
-      allowed: 'what Lambda calls, as text',
-      fix: 'for example "index.handler"',
+      allowed: 'a string',
+      fix: 'Pass the method that Lambda calls, such as "index.handler".',
     });
     if ('path' in this.source) {
-      return { code: assetCode(scope, this.source, given), handler: this.handler, runtime };
+      return { code: createAssetCode(scope, this.source, given), handler: this.handler, runtime };
     }
     if (runtime.family !== lambda.RuntimeFamily.NODEJS) {
       throw misuse(
         scope,
-        `runtime must be a Node.js runtime for a handler from an entry, got ${runtime.name}; ${USE_A_RELAY}`,
+        `A handler from an entry requires a Node.js runtime, but runtime is ${runtime.name}. ${USE_A_RELAY}`,
       );
     }
     checkNodeVersion(scope, runtime);
@@ -172,7 +175,7 @@ export class ProviderHandler {
       name: 'exportName',
       pattern: /^[A-Za-z_$][\w$]*$/,
       allowed: 'the name of an export',
-      fix: 'for example "handler"',
+      fix: 'Pass an identifier, such as "handler".',
     });
     return {
       code: bundleEntry(scope, this.source, { ...context, runtime }),
@@ -181,18 +184,18 @@ export class ProviderHandler {
     };
   }
 
-  private runtimeGiven(scope: Construct, ofProvider?: lambda.Runtime): lambda.Runtime | undefined {
-    if (this.runtime !== undefined && ofProvider !== undefined && !this.runtime.runtimeEquals(ofProvider)) {
+  private findExplicitRuntime(scope: Construct, providerRuntime?: lambda.Runtime): lambda.Runtime | undefined {
+    if (this.runtime !== undefined && providerRuntime !== undefined && !this.runtime.runtimeEquals(providerRuntime)) {
       throw misuse(
         scope,
-        `runtime must be the handler's (${this.runtime.name}), got ${ofProvider.name}; give one of them`,
+        `The provider's runtime is ${providerRuntime.name}, but the handler's is ${this.runtime.name}. Set only one.`,
       );
     }
-    return this.runtime ?? ofProvider;
+    return this.runtime ?? providerRuntime;
   }
 }
 
-/** The oldest Node.js that the runtime of this package works on. */
+/** The oldest Node.js version that this library's runtime supports. */
 const OLDEST_NODE = 20;
 
 function checkNodeVersion(scope: Construct, runtime: lambda.Runtime): void {
@@ -200,6 +203,7 @@ function checkNodeVersion(scope: Construct, runtime: lambda.Runtime): void {
   if (version === undefined || Number(version) >= OLDEST_NODE) return;
   throw misuse(
     scope,
-    `runtime must be nodejs${OLDEST_NODE}.x or newer, got ${runtime.name}; leave it out to get the newest`,
+    `runtime must be nodejs${OLDEST_NODE}.x or later, but it is ${runtime.name}. Omit it to use the latest ` +
+      'version.',
   );
 }

@@ -2,55 +2,58 @@ import { Duration } from 'aws-cdk-lib';
 import * as kms from 'aws-cdk-lib/aws-kms';
 
 /**
- * How long CloudFormation's requests may take, for both kinds of providers.
+ * The time limits of CloudFormation's requests, for both kinds of provider.
  *
- * Internal, so that its members appear as those of the providers' own props.
+ * This interface is internal so that its members appear directly in each provider's props.
  *
  * @internal
  */
 export interface RequestTimes {
   /**
-   * How long a request may wait for the function, in whole seconds, from 5 minutes to 1 hour. Requests wait
-   * while the function is throttled.
+   * How long a request can wait for the function, for example while the function is throttled.
    *
-   * After this time, the request fails. `ServiceTimeout` has to be longer.
+   * It must be a whole number of seconds from 5 minutes to 1 hour. After this time, the request fails. `ServiceTimeout`
+   * must be longer.
    *
    * @default Duration.minutes(15)
    */
   readonly maxEventAge?: Duration;
 
   /**
-   * How long a request may take in all, in whole seconds, at most 1 hour. The function may then return that
-   * something is pending, and is polled until it is done.
+   * The total time that a request can take, including polling.
    *
-   * It is the `ServiceTimeout` of the resources that do not set their own, so leave `serviceTimeout` out. A
-   * state machine of AWS Step Functions waits and polls, one for all providers of the stack. Its executions
-   * show what is pending. People who may read them (`states:DescribeExecution`, `states:GetExecutionHistory`)
-   * see the request, with its properties and the `ResponseURL`.
+   * It must be a whole number of seconds, up to 1 hour. If it is set, the function can return a pending result, and is
+   * then polled until the work is done.
    *
-   * @default - a request must be done within one run of the function
+   * It is also the `ServiceTimeout` of resources that do not set their own, so omit `serviceTimeout`. All providers in
+   * a stack share one AWS Step Functions state machine that does the polling. Its executions show what is pending.
+   * Anyone who can read them (`states:DescribeExecution`, `states:GetExecutionHistory`) can see the request, including
+   * its properties and `ResponseURL`.
+   *
+   * @default - a request must complete within one invocation of the function
    */
   readonly totalTimeout?: Duration;
 
   /**
-   * Key that encrypts the executions of that state machine. To read them, people need the right to decrypt
-   * with the key. Needs `totalTimeout`.
+   * The key that encrypts the executions of the polling state machine.
    *
-   * The stack's providers share the state machine, and so the key. One of them names it, or all name the
-   * same.
+   * Requires `totalTimeout`. Reading an execution then requires permission to decrypt with the key.
    *
-   * @default - a key that AWS owns
+   * The providers in a stack share the state machine, and therefore the key. Set it on one provider, or set the same
+   * key on several.
+   *
+   * @default - an AWS owned key
    */
   readonly executionKey?: kms.IKey;
 
   /**
-   * `ServiceTimeout` of the resources that do not set their own, in whole seconds, from the function's own
-   * time-out to 1 hour.
+   * The `ServiceTimeout` of resources that do not set their own.
    *
-   * It is a property of each resource, so that CloudFormation sends an Update to all of them when it changes.
+   * It must be a whole number of seconds, from the function's timeout to 1 hour. It is a property of each resource, so
+   * changing it sends an Update to all of them.
    *
-   * @default - 1860 seconds: 15 minutes of waiting, 15 minutes of running and a minute for the answer; longer
-   * by as much as the function may run longer
+   * @default - 1860 seconds: 15 minutes to wait, 15 minutes to run and 1 minute to respond; if the function's timeout
+   * exceeds 15 minutes, the excess is added
    */
   readonly serviceTimeout?: Duration;
 }

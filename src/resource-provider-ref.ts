@@ -1,21 +1,25 @@
-/** What resources need to know of their provider. */
+/** What resources need to know about their provider. */
 import { Duration } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { IConstruct } from 'constructs';
 
-/** A provider of custom resources: a `ResourceProvider`, a `RelayProvider`, or an imported one. */
+/** A custom resource provider: a `ResourceProvider`, a `RelayProvider` or an imported provider. */
 export interface IResourceProvider extends IConstruct, iam.IGrantable, IAttachesPolicies {
-  /** The ARN that resources name as their `ServiceToken`. It must never change while a resource uses it. */
+  /**
+   * The ARN that resources use as their `ServiceToken`.
+   *
+   * It must not change while any resource uses it.
+   */
   readonly serviceToken: string;
 
-  /** How long one request may run, if that is known. */
+  /** The function's timeout, if it is known. */
   readonly timeout?: Duration;
 
-  /** `ServiceTimeout` of the resources that do not set their own, if there is such a default. */
+  /** The `ServiceTimeout` of resources that do not set their own, if the provider has such a default. */
   readonly serviceTimeout?: Duration;
 
-  // Programs of 6b3743b and d5a1e96 call this method, and providers written for 8cd59d2 do not have it. Of
-  // the types that jsii compiles, only an optional `any` allows both.
+  // Apps written for versions 6b3743b and d5a1e96 call this method, but providers written for 8cd59d2 do not implement
+  // it. Of the types that jsii supports, only an optional `any` allows both.
   /**
    * `(policy: iam.Policy) => void`: attaches a policy to the provider's role. Your own provider can omit it.
    *
@@ -25,47 +29,51 @@ export interface IResourceProvider extends IConstruct, iam.IGrantable, IAttaches
   readonly attachInlinePolicy?: any;
 }
 
-/** `attachInlinePolicy` in the other languages. jsii copies the members of a base that is not exported. */
+/** Declares `attachInlinePolicy` for the other languages. jsii copies the members of an unexported base interface. */
 interface IAttachesPolicies {
   /**
    * Attaches a policy to the provider's role.
    *
-   * It is an error if the role takes no policies, or is not known. The error prints the policy.
+   * Throws an error that shows the policy if the role is unknown or cannot be modified.
    *
-   * @param policy the policy, with its statements
-   * @deprecated use `grantPrincipal`: its rights last until the last resource of the provider is deleted
+   * @param policy the policy to attach
+   * @deprecated use `grantPrincipal`: its permissions last until the provider's last resource is deleted
    */
   attachInlinePolicy?(policy: iam.Policy): void;
 }
 
-/** An imported provider. */
+/** The attributes of an imported provider. */
 export interface ResourceProviderAttributes {
   /**
-   * The ARN of its function or topic.
+   * The ARN of the provider's function or topic.
    *
-   * It is an error if the ARN is of anything else, or in another region than the stack. If the ARN is known
-   * at deployment only, there is a warning, because a `ServiceToken` must never change.
+   * Synthesis fails if it is any other kind of ARN, or if it is not in the stack's region. An ARN that is only known at
+   * deployment causes a warning, because a `ServiceToken` must never change.
    */
   readonly serviceToken: string;
 
   /**
-   * `ServiceTimeout` of the resources that do not set their own, in whole seconds, from 1 second to 1 hour.
+   * The `ServiceTimeout` of resources that do not set their own.
    *
-   * @default - 1860 seconds, enough for every `ResourceProvider` whose `timeout` is at most 15 minutes
+   * It must be a whole number of seconds from 1 second to 1 hour.
+   *
+   * @default - 1860 seconds, which is enough for any `ResourceProvider` with a `timeout` of up to 15 minutes
    */
   readonly serviceTimeout?: Duration;
 }
 
 /**
- * An imported provider, without its `ServiceToken`.
+ * The attributes of an imported provider, other than its `ServiceToken`.
  *
  * @deprecated use `ResourceProviderAttributes`
  */
 export interface ServiceTokenProviderOptions {
   /**
-   * `ServiceTimeout` of the resources that do not set their own, in whole seconds, from 1 second to 1 hour.
+   * The `ServiceTimeout` of resources that do not set their own.
    *
-   * @default - 1860 seconds, enough for every `ResourceProvider` whose `timeout` is at most 15 minutes
+   * It must be a whole number of seconds from 1 second to 1 hour.
+   *
+   * @default - 1860 seconds, which is enough for any `ResourceProvider` with a `timeout` of up to 15 minutes
    */
   readonly serviceTimeout?: Duration;
 }

@@ -1,34 +1,37 @@
-/** Options of the functions that resources share, set on a resource, a stack, a stage or an app. */
+/** Options for the functions that resources share. They can be set on a resource, a stack, a stage or an app. */
 import { RemovalPolicy, Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { IConstruct } from 'constructs';
-import { misuse } from './private/checks';
+import { misuse, spelled } from './private/checks';
 
 /**
- * Id of the responder in its stack.
+ * The responder's construct ID in its stack.
  *
- * It is part of the wire format (wire.ts). Two versions of this package in one app share the responder,
- * because both look for this id. Another wire format would need another id.
+ * It is part of the wire format (wire/index.ts). Two copies of this library in one app both look for this ID, so they
+ * share the responder of whichever copy creates a provider first. A different wire format would need a different ID.
  */
 export const RESPONDER_ID = 'CustomResourceKitResponder';
 
 /**
- * Options of the functions that a stack's resources share: the responder, and those behind `AwsCall`,
- * `BucketObject`, `BucketFolder` and `BucketEmptier`.
+ * Options for the functions that a stack's resources share.
+ *
+ * These are the responder and the functions behind `AwsCall`, `BucketObject`, `BucketFolder` and `BucketEmptier`.
  */
 export interface SharedFunctionOptions {
   /**
-   * Key that encrypts the environment variables. The functions get the right to decrypt with it.
+   * The key that encrypts the environment variables.
    *
-   * @default - a key that AWS owns
+   * The functions are granted permission to decrypt with it.
+   *
+   * @default - an AWS owned key
    */
   readonly environmentEncryption?: kms.IKey;
 
   /**
-   * How long the log groups keep log events.
+   * How long the log groups retain log events.
    *
    * @default RetentionDays.TWO_WEEKS
    */
@@ -42,8 +45,10 @@ export interface SharedFunctionOptions {
   readonly logRemovalPolicy?: RemovalPolicy;
 
   /**
-   * Key that encrypts the log groups. A key of this app gets the statement that lets CloudWatch Logs use it.
-   * An imported key must have that statement.
+   * The key that encrypts the log groups.
+   *
+   * If the key is defined in this app, its policy is updated to let CloudWatch Logs use it. The policy of an imported
+   * key must already allow that.
    *
    * @default - logs are encrypted with a key that CloudWatch Logs owns
    */
@@ -57,23 +62,25 @@ export interface SharedFunctionOptions {
   readonly logGroup?: logs.ILogGroup;
 
   /**
-   * The execution role. Lambda must be able to assume it. The permissions that the function needs are
-   * attached to it. The responder keeps its own role.
+   * The execution role. Lambda must be able to assume it. The permissions that the function needs are attached to it.
+   * The responder keeps its own role.
    *
    * @default - each function has its own role
    */
   readonly role?: iam.IRole;
 
   /**
-   * Set this to true if `role` cannot be modified, and already has the permissions that synth prints.
+   * Whether `role` already has the permissions that the function needs.
+   *
+   * Set this to true if the role cannot be modified, after you have added the policy that the synthesis error shows.
    *
    * @default false
    */
   readonly roleHasPermissions?: boolean;
 
   /**
-   * The VPC to run in. It needs a NAT gateway, or an endpoint for each service that the function calls. The
-   * responder stays outside, and delivers the responses to CloudFormation.
+   * The VPC to run in. It needs a NAT gateway, or an endpoint for each service that the function calls. The responder
+   * stays outside, and delivers the responses to CloudFormation.
    *
    * @default - the functions do not run in your VPC
    */
@@ -104,8 +111,8 @@ export interface SharedFunctionOptions {
 /**
  * The props that configure the function behind a ready-made resource.
  *
- * Resources of one class share a function in each stack, and the first of them configures it. The others may
- * repeat an option or omit it. To use different options, set `functionId`.
+ * Resources of one class share a function in each stack, and the first of them configures it. The others may repeat an
+ * option or omit it. To use different options, set `functionId`.
  */
 export interface SharedFunctionProps extends SharedFunctionOptions {
   /**
@@ -128,22 +135,22 @@ export interface SharedFunctionProps extends SharedFunctionOptions {
 
 const configured = new WeakMap<IConstruct, SharedFunctionOptions>();
 
-/** Sets the options of all stacks in a scope. Options of an inner scope win. */
+/** Sets the options for all stacks in a scope. Options set on an inner scope take precedence. */
 export function setSharedFunctionOptions(scope: IConstruct, options: SharedFunctionOptions): void {
-  const made = scope.node.findAll().find(({ node }) => node.id === RESPONDER_ID);
-  if (made === undefined) {
+  const responder = scope.node.findAll().find(({ node }) => node.id === RESPONDER_ID);
+  if (responder === undefined) {
     configured.set(scope, overrideOptions(configured.get(scope) ?? {}, options));
     return;
   }
   throw misuse(
     scope,
-    'options of shared functions must be set before the first provider is made, ' +
-      `got ${made.node.path} already; set them earlier`,
+    `Shared functions cannot be configured here, because ${responder.node.path} already exists. Call ` +
+      `${spelled('configureSharedFunctions')} before you create the first provider.`,
   );
 }
 
-/** The options that apply in the stack of `scope`. */
-export function sharedFunctionOptions(scope: IConstruct): SharedFunctionOptions {
+/** Returns the options that apply in the stack of `scope`. */
+export function getSharedFunctionOptions(scope: IConstruct): SharedFunctionOptions {
   return Stack.of(scope)
     .node.scopes.map((around) => configured.get(around) ?? {})
     .reduce(overrideOptions);

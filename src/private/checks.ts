@@ -1,20 +1,20 @@
 /**
- * Checks of plain values at synth. Tokens pass.
+ * Validates literal values during synthesis. Tokens are accepted.
  *
- * Each error says where the value is, what is allowed, what was got, and what to do.
+ * Each error names the construct, what is allowed, what was passed, and the fix.
  */
 import { Duration, Token } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
 
-/** The construct that an error is about, or its path if it is not made yet. */
+/** The construct that an error is about, or its path if it has not been created yet. */
 export type Where = IConstruct | string;
 
-/** The path that a construct will have. */
-export function pathOf(scope: IConstruct, id: string): string {
+/** Returns the path that a construct will have. */
+export function toChildPath(scope: IConstruct, id: string): string {
   return scope.node.path === '' ? id : `${scope.node.path}/${id}`;
 }
 
-/** An error about a construct. The path comes first, to find the construct in a large app. */
+/** Creates an error about a construct. The path comes first, so that the construct is easy to find in a large app. */
 export function misuse(where: Where, message: string, cause?: unknown): Error {
   return new Error(
     `${typeof where === 'string' ? where : where.node.path}: ${message}`,
@@ -23,23 +23,20 @@ export function misuse(where: Where, message: string, cause?: unknown): Error {
 }
 
 /**
- * The name of a prop or method as the app's own language spells it. Only Python's differs by more than its
- * first letter.
+ * Spells the name of a prop or method in the app's language. Only Python differs by more than the first letter.
  *
- * jsii tells the language:
+ * jsii reports the language in `JSII_AGENT`:
  * https://github.com/aws/jsii/blob/main/packages/%40jsii/python-runtime/src/jsii/_kernel/providers/process.py
  */
 export function spelled(name: string): string {
   const isPython = process.env.JSII_AGENT?.startsWith('Python/') === true;
-  return isPython ? name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`) : name;
+  return isPython ? name.replace(/(?<!^)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`) : name;
 }
 
-/** What a value must be. JavaScript and Python do not check it. */
+/** The type that a value must have. JavaScript and Python have no compiler to check it. */
 export interface Expected {
   readonly name: string;
-  /**
-   * A member that only such values have. Their class would not do, because two copies of a package have two.
-   */
+  /** A member that only values of this type have. `instanceof` would fail across two copies of a package. */
   readonly member: string;
   readonly allowed: string;
   readonly fix: string;
@@ -48,10 +45,18 @@ export interface Expected {
 /** Throws unless `value` has the member. */
 export function checkIs(where: Where, value: unknown, { name, member, allowed, fix }: Expected): void {
   if (Object(value)[member] !== undefined) return;
-  throw misuse(where, `${spelled(name)} must be ${allowed}, got ${nameOf(value)}; ${fix}`);
+  throw createValueError(where, { name, allowed, fix }, nameOf(value));
 }
 
-/** What the author passed, in a few words. */
+function createValueError(where: Where, { name, allowed, fix }: Omit<Expected, 'member'>, actual: string): Error {
+  return misuse(where, `${spelled(name)} must be ${allowed}, but it is ${actual}. ${toSentence(fix)}`);
+}
+
+function toSentence(clause: string): string {
+  return clause.replace(/^./, (first) => first.toUpperCase()).replace(/\.?$/, '.');
+}
+
+/** Describes a value in a few words, for an error message. */
 export function nameOf(given: unknown): string {
   if (typeof given === 'string') return Token.isUnresolved(given) ? 'a token' : JSON.stringify(given);
   if (Construct.isConstruct(given)) return given.node.path;
@@ -60,7 +65,7 @@ export function nameOf(given: unknown): string {
   return typeof given === 'object' && given !== null ? `a ${given.constructor.name}` : String(given);
 }
 
-/** The values that are allowed. */
+/** An inclusive range of allowed values. */
 export interface Range<Value> {
   readonly name: string;
   readonly min: Value;
@@ -69,7 +74,7 @@ export interface Range<Value> {
   readonly fix: string;
 }
 
-/** Throws unless `value` is left out, or whole seconds in the range. */
+/** Throws unless `value` is undefined or a whole number of seconds in the range. */
 export function checkDuration(
   where: Where,
   value: Duration | undefined,
@@ -80,35 +85,35 @@ export function checkDuration(
     name,
     member: 'toMilliseconds',
     allowed: 'a Duration',
-    fix: 'pass Duration.seconds(…)',
+    fix: 'Pass Duration.seconds(…).',
   });
   if (value.isUnresolved()) {
     if (value.unitLabel() === 'seconds') return;
-    const got = `a token in ${value.unitLabel()}`;
-    throw misuse(where, `${spelled(name)} must be given as Duration.seconds() when it is a token, got ${got}`);
+    const expected = { name, allowed: 'in seconds if it is a token', fix: 'Pass Duration.seconds(…).' };
+    throw createValueError(where, expected, `in ${value.unitLabel()}`);
   }
   const milliseconds = value.toMilliseconds({ integral: false });
   const inRange = milliseconds >= min.toMilliseconds() && milliseconds <= max.toMilliseconds();
   if (inRange && milliseconds % 1000 === 0) return;
-  const allowed = `whole seconds from ${min.toHumanString()} to ${max.toHumanString()}`;
-  throw misuse(where, `${spelled(name)} must be ${allowed}, got ${value.toHumanString()}; ${fix}`);
+  const allowed = `a whole number of seconds from ${min.toHumanString()} to ${max.toHumanString()}`;
+  throw createValueError(where, { name, allowed, fix }, value.toHumanString());
 }
 
 type WholeNumbers = Range<number> & { readonly unit?: string };
 
 /**
- * Throws unless `value` is left out, or a whole number in the range.
+ * Throws unless `value` is undefined or a whole number in the range.
  *
- * @param unit what is counted, for the error
+ * @param range its `unit` describes what is counted, for the error message
  */
 export function checkWholeNumber(where: Where, value: number | undefined, range: WholeNumbers): void {
   const { name, min, max, fix, unit = 'a whole number' } = range;
   if (value === undefined || Token.isUnresolved(value)) return;
   if (Number.isInteger(value) && value >= min && value <= max) return;
-  throw misuse(where, `${spelled(name)} must be ${unit} from ${min} to ${max}, got ${value}; ${fix}`);
+  throw createValueError(where, { name, allowed: `${unit} from ${min} to ${max}`, fix }, String(value));
 }
 
-/** The texts that are allowed. */
+/** The format that a string must have. */
 export interface Pattern {
   readonly name: string;
   readonly pattern: RegExp;
@@ -117,14 +122,13 @@ export interface Pattern {
   readonly fix: string;
 }
 
-/** Throws unless `value` is left out or matches. */
+/** Throws unless `value` is undefined or matches the pattern. */
 export function checkPattern(where: Where, value: string | undefined, expected: Pattern): void {
-  const { name, pattern, allowed, fix } = expected;
-  if (value === undefined || Token.isUnresolved(value) || pattern.test(value)) return;
-  throw misuse(where, `${spelled(name)} must be ${allowed}, got ${JSON.stringify(value)}; ${fix}`);
+  if (value === undefined || Token.isUnresolved(value) || expected.pattern.test(value)) return;
+  throw createValueError(where, expected, JSON.stringify(value));
 }
 
-/** Whether two regions, or two accounts, are known and differ. A token may turn out to be the same. */
+/** Whether two regions or two accounts are certain to differ. A token could still resolve to the same value. */
 export function areKnownToDiffer(one: string, other: string): boolean {
   return one !== other && !Token.isUnresolved(one) && !Token.isUnresolved(other);
 }

@@ -1,16 +1,13 @@
-/** The Node.js version of functions if the author names none. */
+/** The default Node.js runtime for this library's functions. */
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
 import { misuse } from './checks';
 
-/** Key of the CDK's context, in `cdk.json` or set at any construct. */
+/** The CDK context key. It can be set in `cdk.json` or on any construct. */
 const CONTEXT_KEY = 'cdk-custom-resource-kit:nodeRuntime';
 
-/**
- * The runtime that the context names, such as `nodejs22.x`, or the newest Node.js that Lambda offers in the
- * region.
- */
-export function nodeRuntime(scope: Construct): lambda.Runtime {
+/** Returns the runtime from the context, such as `nodejs22.x`, or else the latest Node.js runtime in the region. */
+export function determineNodeRuntime(scope: Construct): lambda.Runtime {
   const name: unknown = scope.node.tryGetContext(CONTEXT_KEY);
   if (name === undefined) return lambda.determineLatestNodeRuntime(scope);
   if (typeof name === 'string' && /^nodejs[2-9]\d\.x$/.test(name)) {
@@ -18,7 +15,7 @@ export function nodeRuntime(scope: Construct): lambda.Runtime {
   }
   throw misuse(
     scope,
-    `context ${CONTEXT_KEY} must be a Node.js runtime from nodejs20.x on, got ${JSON.stringify(name)}; for ` +
-      'example "nodejs22.x"',
+    `The context value ${CONTEXT_KEY} must be nodejs20.x or later, but it is ${JSON.stringify(name)}. Use a ` +
+      'runtime name such as "nodejs22.x".',
   );
 }

@@ -1,4 +1,4 @@
-/** Checks the declared outputs of a resource, and each output that the stack reads. */
+/** Validates a resource's declared outputs, and each output that the stack reads. */
 import { IConstruct } from 'constructs';
 import { misuse, nameOf, spelled, Where } from './checks';
 import { OutputType } from '../output-type';
@@ -17,27 +17,27 @@ const GETTERS: Record<OutputType, string> = {
   [OutputType.STRING_LIST]: 'getAttStringList',
 };
 
-/** Throws for a name that no answer can hold, and for an unknown type. */
+/** Throws for a name that a response cannot contain, and for an unknown type. */
 export function checkOutputNames(where: Where, outputs: Outputs): void {
   for (const [name, type] of Object.entries(outputs)) {
     if (!name.split('.').every((part) => OUTPUT_NAME.test(part))) {
       throw misuse(
         where,
-        'outputs must be named by letters, digits, "_" and "-", with dots between nested names, got ' +
-          `${JSON.stringify(name)}; rename it`,
+        `The output name ${JSON.stringify(name)} is invalid. Use letters, digits, "_" and "-", with dots between ` +
+          'nested names.',
       );
     }
     if (!Object.values(OutputType).includes(type)) {
       throw misuse(
         where,
-        `output ${JSON.stringify(name)} must have an OutputType, got ${nameOf(type)}; for example ` +
-          'OutputType.STRING',
+        `The type of output ${JSON.stringify(name)} must be an OutputType, but it is ${nameOf(type)}. Use a value ` +
+          'such as OutputType.STRING.',
       );
     }
   }
 }
 
-/** The names for the template; undefined if there is no output. */
+/** Joins the output names for the template, or returns undefined if there are none. */
 export function namesOf(outputs: Outputs): string | undefined {
   return Object.keys(outputs).sort().join(',') || undefined;
 }
@@ -54,21 +54,21 @@ export function checkOutput(scope: IConstruct, outputs: Outputs, { name, wanted 
   if (declared === undefined) {
     throw misuse(
       scope,
-      `output ${JSON.stringify(name)} must be declared, got ${describe(outputs)}; correct the name, or add ` +
-        'it to outputs',
+      `The output ${JSON.stringify(name)} is not declared. ${describeOutputs(outputs)} Correct the name, or add it to ` +
+        'outputs.',
     );
   }
   if (wanted !== undefined && declared !== wanted) {
     throw misuse(
       scope,
-      `output ${JSON.stringify(name)} must be a ${wanted} for ${spelled(GETTERS[wanted])}, got a ` +
-        `${declared}; read it with ${spelled(GETTERS[declared])}`,
+      `The output ${JSON.stringify(name)} is a ${declared}, not a ${wanted}. Read it with ` +
+        `${spelled(GETTERS[declared])} instead of ${spelled(GETTERS[wanted])}.`,
     );
   }
 }
 
-function describe(outputs: Outputs): string {
+function describeOutputs(outputs: Outputs): string {
   const entries = Object.entries(outputs);
-  if (entries.length === 0) return 'no declared outputs';
-  return `the outputs ${entries.map(([name, type]) => `${name} (${type})`).join(', ')}`;
+  if (entries.length === 0) return 'The resource has no declared outputs.';
+  return `The declared outputs are: ${entries.map(([name, type]) => `${name} (${type})`).join(', ')}.`;
 }

@@ -1,8 +1,8 @@
-/** Runs code when the app is declared completely, and before it is synthesized. */
+/** Runs code after the app is fully defined, but before it is synthesized. */
 import { AspectPriority, Aspects } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 
-/** @param action runs once, after the aspects that usually change constructs */
+/** @param action runs once, after the aspects that typically modify constructs */
 export function whenComplete(construct: IConstruct, action: () => void): void {
   const aspect = { visit: (node: unknown) => (node === construct ? action() : undefined) };
   Aspects.of(construct).add(aspect, { priority: AspectPriority.READONLY });

@@ -1,4 +1,4 @@
-/** Bundles a handler's source file with the user's esbuild. The bytes are the same on every machine. */
+/** Bundles a handler's source file with the user's esbuild. The output is identical on every machine. */
 import { createHash } from 'crypto';
 import * as fs from 'fs';
 import * as path from 'path';
@@ -9,9 +9,9 @@ import { misuse } from '../checks';
 import { resolveEntry } from './entry';
 import { BuildResult, findEsbuild, isBuildFailure, Metafile, renderMessage, tryResolve } from './esbuild';
 import { buildInFormat } from './format';
-import { chainToCdk, missingInRuntime, SYNTH_ONLY } from './imports';
+import { findChainToCdk, findMissingModules, SYNTH_ONLY } from './imports';
 import { rehearse } from './rehearsal';
-import { ownSourceMap } from './source-map';
+import { keepOwnSources } from './source-map';
 import type { EntryHandlerOptions } from '../../provider-handler';
 import { noteHandlersWithoutRead } from '../compat/without-read';
 
@@ -24,37 +24,34 @@ export interface EntrySource extends EntryHandlerOptions {
 /** Where the bundle will run. */
 export interface EntryTarget {
   readonly runtime: lambda.Runtime;
-  /** Whether layers may bring packages that the runtime does not have. */
+  /** Whether the function has layers, which may provide packages that the Lambda runtime lacks. */
   readonly hasLayers: boolean;
   readonly isPolled: boolean;
 }
 
-/**
- * What handlers import from this package. If the handler's project does not have it, the bundle gets this
- * copy of it.
- */
+/** The entry points that handlers import. If the handler's project cannot resolve them, this copy is bundled. */
 const OWN_SUBPATHS = ['cdk-custom-resource-kit/runtime', 'cdk-custom-resource-kit/contract'];
 
-/** The oldest Node.js that Lambda offers, for a runtime that is known at deployment only. */
+/** The oldest Node.js version that Lambda offers. It is the target if the runtime is only known at deployment. */
 const OLDEST_TARGET = 'node20';
 
-/** The bundle as Lambda code, staged under a hash of its own content. */
+/** Bundles the entry as Lambda code, staged under the hash of its content. */
 export function bundleEntry(scope: IConstruct, source: EntrySource, target: EntryTarget): lambda.Code {
   const found = { ...source, entry: resolveEntry(scope, source.entry) };
   const result = build(scope, found, target.runtime);
   const entry = path.basename(found.entry);
   checkNoCdk(scope, result.metafile, entry);
   if (!target.hasLayers) checkExternalModules(scope, result.metafile, source.externalModules);
-  const { fault, warnings, handlers } = rehearse(result, {
+  const { problem, warnings, handlers } = rehearse(result, {
     entry,
     exportName: source.exportName,
     isPolled: target.isPolled,
   });
-  // Also in a stack that is not selected, because a selected stack may have resources of this provider.
+  // This also applies to a stack that is not selected, because a selected stack may have resources of this provider.
   noteHandlersWithoutRead(scope, handlers);
-  // A fault in a stack that is not deployed must not stop the others.
+  // An error in a stack that is not being deployed must not block the others.
   if (Stack.of(scope).bundlingRequired) {
-    if (fault !== '') throw misuse(scope, `handler entry ${found.entry} must ${fault}`);
+    if (problem !== '') throw misuse(scope, `The handler entry ${found.entry} ${problem}`);
     for (const warning of warnings) {
       Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:handler', warning);
     }
@@ -63,17 +60,17 @@ export function bundleEntry(scope: IConstruct, source: EntrySource, target: Entr
     Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:bundlingWarning', `esbuild: ${renderMessage(warning)}`);
   }
   const folder = path.dirname(found.entry);
-  if (source.sourceMap === true) return stagedCode(folder, result, result);
-  // Lines change with every comment. That is no other code, and no reason to deploy the function again.
+  if (source.sourceMap === true) return stageCode(folder, result, result);
+  // Editing a comment shifts the lines in the map. The code is the same, so that must not redeploy the function.
   const code = { ...result, outputFiles: result.outputFiles.filter((file) => !file.path.endsWith('.map')) };
-  return stagedCode(folder, withOwnSourceMap(found.entry, result), code);
+  return stageCode(folder, reduceSourceMaps(found.entry, result), code);
 }
 
 function build(scope: IConstruct, source: EntrySource, runtime: lambda.Runtime): BuildResult {
   const { entry, exportName, minify = true, tsconfig } = source;
   const esbuild = findEsbuild(scope, entry);
   const folder = path.dirname(entry);
-  // With a re-export, esbuild reports if the entry does not have that export.
+  // The re-export causes an esbuild error if the entry lacks the export.
   const reExport = `export { ${exportName} } from ${JSON.stringify(`./${path.basename(entry)}`)};`;
   try {
     return buildInFormat(esbuild, {
@@ -83,49 +80,49 @@ function build(scope: IConstruct, source: EntrySource, runtime: lambda.Runtime):
       bundle: true,
       metafile: true,
       platform: 'node',
-      target: targetOf(runtime),
+      target: toEsbuildTarget(runtime),
       minify,
       keepNames: true,
       sourcemap: source.sourceMap === true || 'external',
       sourcesContent: source.sourceMap === true,
-      // V8 reads a source faster if every character is one byte.
+      // V8 parses a source faster if every character is one byte.
       charset: 'ascii',
       legalComments: 'none',
       logLevel: 'silent',
       external: [...SYNTH_ONLY, ...(source.externalModules ?? [])],
-      alias: ownSubpathsFrom(entry),
+      alias: resolveOwnSubpaths(entry),
       define: source.define,
       loader: source.loader,
       tsconfig: tsconfig === undefined ? undefined : path.resolve(tsconfig),
     });
   } catch (error) {
-    throw misuse(scope, `handler entry ${entry} must ${whatFailed(exportName, error)}`, error);
+    throw misuse(scope, `The handler entry ${entry} ${describeBuildFailure(exportName, error)}`, error);
   }
 }
 
-function withOwnSourceMap(entry: string, result: BuildResult): BuildResult {
+function reduceSourceMaps(entry: string, result: BuildResult): BuildResult {
   const folder = path.dirname(entry);
-  const root = folderAbove(folder, 'package.json') ?? folder;
+  const root = findAncestorWith(folder, 'package.json') ?? folder;
   const outputFiles = result.outputFiles.map((file) => {
     if (!file.path.endsWith('.map')) return file;
-    const map = ownSourceMap(Buffer.from(file.contents).toString(), folder, root);
+    const map = keepOwnSources(Buffer.from(file.contents).toString(), folder, root);
     return { ...file, contents: Buffer.from(map) };
   });
   return { ...result, outputFiles };
 }
 
-function folderAbove(folder: string, file: string): string | undefined {
+function findAncestorWith(folder: string, file: string): string | undefined {
   if (fs.existsSync(path.join(folder, file))) return folder;
   const above = path.dirname(folder);
-  return above === folder ? undefined : folderAbove(above, file);
+  return above === folder ? undefined : findAncestorWith(above, file);
 }
 
-function targetOf(runtime: lambda.Runtime): string {
+function toEsbuildTarget(runtime: lambda.Runtime): string {
   const version = /^nodejs(\d+)\.x$/.exec(runtime.name)?.[1];
   return version === undefined ? OLDEST_TARGET : `node${version}`;
 }
 
-function ownSubpathsFrom(entry: string): Record<string, string> {
+function resolveOwnSubpaths(entry: string): Record<string, string> {
   const missing = OWN_SUBPATHS.filter((subpath) => tryResolve(entry, subpath) === undefined);
   return Object.fromEntries(
     missing.flatMap((subpath) => {
@@ -135,54 +132,53 @@ function ownSubpathsFrom(entry: string): Record<string, string> {
   );
 }
 
-/** Completes the error "the entry must …". */
-function whatFailed(exportName: string, error: unknown): string {
-  if (!isBuildFailure(error)) return `bundle, got: ${String(error)}`;
+/** Completes the sentence "The handler entry <path> …". */
+function describeBuildFailure(exportName: string, error: unknown): string {
+  if (!isBuildFailure(error)) return `could not be bundled: ${String(error)}`;
   if (
     error.errors.some(
       ({ text, location }) => text.startsWith('No matching export in') && location?.file === '<handler>',
     )
   ) {
-    return `export "${exportName}", got no such export; export it or name another as exportName`;
+    return `does not export "${exportName}". Add that export, or set exportName.`;
   }
   const isUnresolved = error.errors.some(({ text }) => text.startsWith('Could not resolve'));
   const fix = isUnresolved
-    ? 'install what is missing, or name it in externalModules if a layer has it'
-    : 'correct the source';
-  return `bundle; ${fix}, got:\n${error.errors.map(renderMessage).join('\n')}`;
+    ? 'Install the missing package, or list it in externalModules if a layer provides it.'
+    : 'Fix the source.';
+  return `could not be bundled. ${fix}\n${error.errors.map(renderMessage).join('\n')}`;
 }
 
 function checkNoCdk(scope: IConstruct, metafile: Metafile, entry: string): void {
-  const chain = chainToCdk(metafile, entry);
+  const chain = findChainToCdk(metafile, entry);
   if (chain === undefined) return;
   throw misuse(
     scope,
-    `handler must not import the CDK, got ${chain.join(' → ')}; keep constructs out of the files that the ` +
-      'handler imports, ' +
-      `and import of this package only ${OWN_SUBPATHS.join(' and ')}`,
+    `The handler imports the CDK: ${chain.join(' → ')}. Move constructs out of the files that the handler ` +
+      `imports. From this library, import only ${OWN_SUBPATHS.join(' and ')}.`,
   );
 }
 
 function checkExternalModules(scope: IConstruct, metafile: Metafile, externalModules: readonly string[] = []): void {
-  for (const [name, isCertain] of missingInRuntime(metafile, externalModules)) {
+  for (const [name, isCertain] of findMissingModules(metafile, externalModules)) {
     const message =
-      `external module ${JSON.stringify(name)} must be in the runtime or in a layer, got neither; ` +
-      'bundle it (leave it out of externalModules) or pass the layer';
+      `The external module ${JSON.stringify(name)} is not in the Lambda runtime, and the function has no ` +
+      'layers. Remove it from externalModules to bundle it, or add a layer that provides it.';
     if (isCertain) throw misuse(scope, message);
     Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:externalModuleNotInRuntime', message);
   }
 }
 
 /**
- * Stages the bundle under a hash of its bytes only. Paths, times and file modes do not count.
+ * Stages the bundle under a hash of its content. Paths, timestamps and file modes do not affect the hash.
  *
- * @param hashed the files that count for the hash
+ * @param hashed the files to include in the hash
  */
-function stagedCode(folder: string, result: BuildResult, hashed: BuildResult): lambda.Code {
-  const files = filesOf(result);
+function stageCode(folder: string, result: BuildResult, hashed: BuildResult): lambda.Code {
+  const files = listFiles(result);
   return lambda.Code.fromAsset(folder, {
     assetHashType: AssetHashType.CUSTOM,
-    assetHash: hashOf(filesOf(hashed)),
+    assetHash: hashFiles(listFiles(hashed)),
     bundling: {
       // aws-cdk-lib requires an image, but never uses it, because `tryBundle` succeeds.
       image: DockerImage.fromRegistry('cdk-custom-resource-kit'),
@@ -201,11 +197,11 @@ interface NamedFile {
   readonly contents: Uint8Array;
 }
 
-function filesOf({ outputFiles }: BuildResult): NamedFile[] {
+function listFiles({ outputFiles }: BuildResult): NamedFile[] {
   return outputFiles.map((file) => ({ name: path.basename(file.path), contents: file.contents }));
 }
 
-function hashOf(files: NamedFile[]): string {
+function hashFiles(files: NamedFile[]): string {
   const hash = createHash('sha256');
   for (const { name, contents } of files) hash.update(`${name}\0${contents.length}\0`).update(contents);
   return hash.digest('hex');

@@ -1,10 +1,10 @@
-/** Finds the esbuild of the user's project. Declares the part of its API that this package uses. */
+/** Finds esbuild in the user's project, and declares the part of its API that this library uses. */
 import { createRequire } from 'module';
 import * as path from 'path';
 import { IConstruct } from 'constructs';
 import { misuse } from '../checks';
 
-/** esbuild's API, as far as it is used. @see https://esbuild.github.io/api/#build */
+/** The part of esbuild's API that is used here. @see https://esbuild.github.io/api/#build */
 export interface Esbuild {
   buildSync(options: Record<string, unknown>): BuildResult;
 }
@@ -34,7 +34,7 @@ export interface Message {
   readonly location: { readonly file: string; readonly line: number; readonly column: number } | null;
 }
 
-/** The user's esbuild, as the entry would import it, or as the working directory would. */
+/** Resolves the user's esbuild from the entry, or failing that from the working directory. */
 export function findEsbuild(scope: IConstruct, entry: string): Esbuild {
   for (const from of [entry, path.join(process.cwd(), 'package.json')]) {
     const found = tryResolve(from, 'esbuild');
@@ -44,12 +44,12 @@ export function findEsbuild(scope: IConstruct, entry: string): Esbuild {
   }
   throw misuse(
     scope,
-    `esbuild must be installed to bundle ${entry}, got none from there or from ${process.cwd()}; run: npm ` +
-      'install --save-dev esbuild',
+    `Bundling ${entry} requires esbuild, which cannot be resolved from that file or from ${process.cwd()}. ` +
+      'Run: npm install --save-dev esbuild',
   );
 }
 
-/** The file that `specifier` means in the file `from`; undefined if there is none. */
+/** Resolves `specifier` from the file `from`, or returns undefined if it cannot be resolved. */
 export function tryResolve(from: string, specifier: string): string | undefined {
   try {
     return createRequire(from).resolve(specifier);
@@ -58,12 +58,12 @@ export function tryResolve(from: string, specifier: string): string | undefined 
   }
 }
 
-/** What esbuild throws when a build fails. */
+/** Whether an error is the one that esbuild throws for a failed build. */
 export function isBuildFailure(error: unknown): error is { readonly errors: Message[] } {
   return typeof error === 'object' && error !== null && Array.isArray(Reflect.get(error, 'errors'));
 }
 
-/** A message in the form that compilers use. */
+/** Formats a message as compilers do. */
 export function renderMessage(message: Message): string {
   const { location, text } = message;
   return location === null ? text : `${location.file}:${location.line}:${location.column}: ${text}`;

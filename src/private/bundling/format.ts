@@ -1,22 +1,21 @@
 /**
- * Chooses the format of a bundle: CommonJS, or an ES module if the handler uses `await` at its top level.
+ * Chooses the format of a bundle: CommonJS, or an ES module if the handler uses top-level `await`.
  *
- * Each format also gets what only the other one has, because packages are written for both.
+ * Each format gets shims for the features of the other, because a bundle can contain packages written for either.
  */
 import { BuildResult, Esbuild, isBuildFailure } from './esbuild';
 
-/** Stands for `import.meta` in CommonJS. */
+/** Replaces `import.meta` in CommonJS. */
 const META = '__import_meta';
 
-const META_BANNER =
-  'var ' + `${META}={url:require("url").pathToFileURL(__filename).href,filename:__filename,dirname:__dirname};`;
+const META_BANNER = `var ${META}={url:require("url").pathToFileURL(__filename).href,filename:__filename,dirname:__dirname};`;
 
-/** Global, because a module may declare the same names for itself. */
+/** The shims are globals, because a module may declare the same names itself. */
 const COMMON_JS_BANNER =
   'Object.assign(globalThis,{require:process.getBuiltinModule("module").createRequire(import.meta.url),' +
   '__filename:import.meta.filename,__dirname:import.meta.dirname});';
 
-/** @param options esbuild's, without the format */
+/** @param options esbuild's options, except for the format */
 export function buildInFormat(esbuild: Esbuild, options: Readonly<Record<string, unknown>>): BuildResult {
   const define = { 'import.meta': META, ...Object(options.define) };
   const commonJs = { ...options, define, format: 'cjs', outfile: 'index.js' };
@@ -25,7 +24,7 @@ export function buildInFormat(esbuild: Esbuild, options: Readonly<Record<string,
     const usesMeta = result.outputFiles.some(({ contents }) => Buffer.from(contents).includes(META));
     return usesMeta ? esbuild.buildSync({ ...commonJs, banner: { js: META_BANNER } }) : result;
   } catch (error) {
-    if (!awaitsAtTop(error)) throw error;
+    if (!isTopLevelAwaitError(error)) throw error;
     return esbuild.buildSync({
       ...options,
       format: 'esm',
@@ -35,6 +34,6 @@ export function buildInFormat(esbuild: Esbuild, options: Readonly<Record<string,
   }
 }
 
-function awaitsAtTop(error: unknown): boolean {
+function isTopLevelAwaitError(error: unknown): boolean {
   return isBuildFailure(error) && error.errors.some(({ text }) => /^Top-level await is .*"cjs"/.test(text));
 }

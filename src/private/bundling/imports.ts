@@ -1,8 +1,8 @@
-/** Checks what a bundle imports: nothing of the CDK, and nothing that Lambda does not have. */
+/** Checks that a bundle imports neither the CDK nor anything that is missing in Lambda. */
 import { builtinModules } from 'module';
 import { ImportRecord, Metafile } from './esbuild';
 
-/** Packages that run at synth only. They are never bundled, because that would take a minute. */
+/** Packages that only run during synthesis. They are never bundled, because that would take a minute. */
 export const SYNTH_ONLY = ['aws-cdk-lib', 'constructs'];
 
 /**
@@ -12,23 +12,21 @@ export const SYNTH_ONLY = ['aws-cdk-lib', 'constructs'];
  */
 const IN_RUNTIME = ['@aws-sdk/*', '@smithy/*'];
 
-/** The imports of a file, except for those of types and of unused names, which esbuild has removed. */
-function importsOf(metafile: Metafile, file: string): ImportRecord[] {
+/** Lists a file's imports, except for the type imports and unused imports that esbuild has removed. */
+function listImports(metafile: Metafile, file: string): ImportRecord[] {
   const kept = Object.values(metafile.outputs).flatMap((output) => output.imports.map((record) => record.path));
   return (metafile.inputs[file]?.imports ?? []).filter(
     (record) => record.external !== true || kept.includes(record.path),
   );
 }
 
-/**
- * The files and packages from the entry to the first import of the CDK; undefined if there is no such import.
- */
-export function chainToCdk(metafile: Metafile, entry: string): string[] | undefined {
+/** Finds the chain of files and packages from the entry to the first import of the CDK, if there is one. */
+export function findChainToCdk(metafile: Metafile, entry: string): string[] | undefined {
   const chains = new Map([[entry, [entry]]]);
   for (const [file, chain] of chains) {
-    for (const { path, external } of importsOf(metafile, file)) {
+    for (const { path, external } of listImports(metafile, file)) {
       if (external === true && isAmong(SYNTH_ONLY, path)) {
-        return [...new Set([...chain, path].map(packageOrFile))];
+        return [...new Set([...chain, path].map(toPackageOrFile))];
       }
       if (!chains.has(path)) chains.set(path, [...chain, path]);
     }
@@ -36,18 +34,18 @@ export function chainToCdk(metafile: Metafile, entry: string): string[] | undefi
   return undefined;
 }
 
-function packageOrFile(file: string): string {
+function toPackageOrFile(file: string): string {
   return /.*(?:^|\/)node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? file;
 }
 
 /**
- * Imports that the author declared external, and that Lambda's Node.js runtime lacks.
+ * Finds imports that the author declared external, but that Lambda's Node.js runtime lacks.
  *
- * @returns by name, whether the bundle certainly fails to load, because the import is static
+ * @returns for each import, whether it is static, in which case the bundle is certain to fail to load
  */
-export function missingInRuntime(metafile: Metafile, externalModules: readonly string[]): Map<string, boolean> {
+export function findMissingModules(metafile: Metafile, externalModules: readonly string[]): Map<string, boolean> {
   const missing = new Map<string, boolean>();
-  for (const { path, kind, external } of Object.keys(metafile.inputs).flatMap((file) => importsOf(metafile, file))) {
+  for (const { path, kind, external } of Object.keys(metafile.inputs).flatMap((file) => listImports(metafile, file))) {
     if (external !== true || !isAmong(externalModules, path) || isInRuntime(path)) continue;
     missing.set(path, kind === 'import-statement' || missing.get(path) === true);
   }
@@ -59,7 +57,7 @@ function isInRuntime(path: string): boolean {
 }
 
 /**
- * Whether an import is of one of these packages. As in esbuild, `*` stands for any text.
+ * Whether an import belongs to one of these packages. As in esbuild, `*` matches any characters.
  *
  * @see https://esbuild.github.io/api/#external
  */

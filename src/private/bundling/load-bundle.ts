@@ -1,9 +1,8 @@
 /**
- * A program that loads a handler's bundle, and writes the handlers, errors and warnings of `defineHandler`
- * (rehearsal.ts runs it).
+ * A program that loads a handler's bundle and prints the handlers, errors and warnings of `defineHandler`. rehearsal.ts
+ * runs it.
  *
- * The bundle cannot reach anything. Stand-ins replace the modules of Node.js, the environment, the network
- * and the console.
+ * The bundle is isolated: stubs replace the Node.js modules, the environment, the network and the console.
  */
 import { readFileSync, writeSync } from 'fs';
 import { runInNewContext } from 'vm';
@@ -12,85 +11,86 @@ import { DEFINE_HANDLER_HOOK } from '../../wire';
 
 const [STDIN, STDOUT] = [0, 1];
 
-/** Can be called, and every result and every member is the stand-in itself. As text it is empty. */
-const standIn: object = new Proxy(class {}, {
+/** A stub that can be called or constructed. Every result and member is the stub itself, and its string is empty. */
+const stub: object = new Proxy(class {}, {
   get: (target, name) => {
     if (name === 'prototype') return target.prototype;
-    return name === Symbol.toPrimitive ? () => '' : standIn;
+    return name === Symbol.toPrimitive ? () => '' : stub;
   },
   set: () => true,
-  apply: () => standIn,
-  construct: () => standIn,
+  apply: () => stub,
+  construct: () => stub,
 });
 
-/** Global names that Node.js adds to the language, such as `process`, `Buffer` and `fetch`. */
-function namesOfNode(): string[] {
-  const ofLanguage: unknown[] = runInNewContext('Object.getOwnPropertyNames(globalThis)');
-  return Object.getOwnPropertyNames(globalThis).filter((name) => !ofLanguage.includes(name));
+/** Lists the globals that Node.js adds to the language, such as `process`, `Buffer` and `fetch`. */
+function listNodeGlobals(): string[] {
+  const languageGlobals: unknown[] = runInNewContext('Object.getOwnPropertyNames(globalThis)');
+  return Object.getOwnPropertyNames(globalThis).filter((name) => !languageGlobals.includes(name));
 }
 
 /** The warnings of `defineHandler`. Other output of the bundle is dropped. */
 const warnings: string[] = [];
-const warn = (text: unknown): void => {
-  if (String(text).startsWith('defineHandler: ')) warnings.push(String(text));
+const warn = (message: unknown): void => {
+  if (String(message).startsWith('defineHandler: ')) warnings.push(String(message));
 };
 
-/** The methods and the contract of each handler. The export does not show them if it wraps the handler. */
-const kinds = new Set<unknown>();
+/** The methods and contract of each handler. They cannot be read from an export that wraps the handler. */
+const definitions = new Set<unknown>();
 
-function describeHandler(kind: unknown): DefinedHandler {
-  const { handlers, contract } = Object(kind);
+function describeHandler(definition: unknown): DefinedHandler {
+  const { handlers, contract } = Object(definition);
   const { update, read } = Object(handlers);
   return { alwaysReplaces: update === 'replace', hasRead: Boolean(read), hasContract: Boolean(contract) };
 }
 
-/** A stand-in with some members that are real. */
-const standInWith = (members: object): object =>
+/** Creates a stub that has some real members. */
+const createStub = (members: object): object =>
   new Proxy(members, {
-    get: (target, name) => Reflect.get(target, name) ?? standIn,
+    get: (target, name) => Reflect.get(target, name) ?? stub,
   });
 
 /**
- * What is wrong, to complete "the entry must …"; empty if nothing is. Other errors do not count, because the
- * stand-ins may have caused them.
+ * Loads the bundle and returns the end of the sentence "The handler entry <path> …", or an empty string if it is valid.
+ * Only errors from `defineHandler` are reported, because the stubs may have caused any others.
  */
-function faultOf(bundle: string, exportName: string, isPolled: boolean): string {
+function findProblem(bundle: string, exportName: string, isPolled: boolean): string {
   const module = { exports: {} };
   const real = {
-    console: standInWith({ warn }),
-    process: standInWith({ version: process.version }),
-    [DEFINE_HANDLER_HOOK]: (kind: unknown) => kinds.add(kind),
+    console: createStub({ warn }),
+    process: createStub({ version: process.version }),
+    [DEFINE_HANDLER_HOOK]: (definition: unknown) => definitions.add(definition),
   };
-  const globals = { ...Object.fromEntries(namesOfNode().map((name) => [name, standIn])), ...real };
+  const globals = { ...Object.fromEntries(listNodeGlobals().map((name) => [name, stub])), ...real };
   try {
-    const ofModule = {
+    const moduleScope = {
       module,
       exports: module.exports,
-      require: () => standIn,
+      require: () => stub,
       __filename: '',
       __dirname: '',
     };
-    runInNewContext(bundle, { ...globals, ...ofModule });
+    runInNewContext(bundle, { ...globals, ...moduleScope });
   } catch (error) {
     const { message } = Object(error);
-    return /^defineHandlers?: /.test(message) ? `load, got ${message}` : '';
+    return /^defineHandlers?: /.test(message) ? `failed to load: ${message}` : '';
   }
   const handler: unknown = Reflect.get(module.exports, exportName);
   if (typeof handler !== 'function') {
-    const fix = 'make it with defineHandler, or name another export as exportName';
-    return `export "${exportName}" as a function, got ${typeof handler}; ${fix}`;
+    return (
+      `must export "${exportName}" as a function, but its type is ${typeof handler}. Create it with ` +
+      'defineHandler, or set exportName.'
+    );
   }
-  const kind: unknown = handler === standIn ? undefined : Reflect.get(handler, 'kind');
+  const definition: unknown = handler === stub ? undefined : Reflect.get(handler, 'kind');
   // The handler's project may have an earlier version of the runtime, which does not call the hook.
-  if (kind !== undefined) kinds.add(kind);
-  const hasPoll = Object(kind).handlers?.poll !== undefined;
+  if (definition !== undefined) definitions.add(definition);
+  const hasPoll = Object(definition).handlers?.poll !== undefined;
   if (!hasPoll || isPolled) return '';
-  const fix = 'pass the time that the whole work may take';
-  return `have a provider with totalTimeout, since it has a poll, got none; ${fix}`;
+  return 'has a poll method, which requires totalTimeout on the provider. Set it to how long the work can take.';
 }
 
 const [, , exportName = '', isPolled] = process.argv;
-const fault = faultOf(readFileSync(STDIN, 'utf8'), exportName, isPolled === 'true');
-writeSync(STDOUT, JSON.stringify({ fault, warnings, handlers: [...kinds].map(describeHandler) }));
-// Stops what the bundle may have started.
+const problem = findProblem(readFileSync(STDIN, 'utf8'), exportName, isPolled === 'true');
+writeSync(STDOUT, JSON.stringify({ problem, warnings, handlers: [...definitions].map(describeHandler) }));
+// Stop anything that the bundle has started.
 process.exit();

@@ -1,30 +1,27 @@
-/** Loads a bundle once at synth, to learn which handlers it defines and what `defineHandler` rejects. */
+/** Loads a bundle once during synthesis, to learn which handlers it defines and what `defineHandler` rejects. */
 import { spawnSync } from 'child_process';
 import * as path from 'path';
 import type { BuildResult } from './esbuild';
 
-/** The compiled program, even if this file runs from its source. */
+/** The path of the compiled program, which is used even if this file runs from source. */
 const PROGRAM = path.join(__dirname, '..', '..', '..', 'lib', 'private', 'bundling', 'load-bundle.js');
 
-/**
- * On Windows, Node.js does not start without it. The bundle gets no other variable, because some hold
- * credentials.
- */
+/** Node.js needs `SystemRoot` to start on Windows. No other variable is passed, because some contain credentials. */
 const ENVIRONMENT = { SystemRoot: process.env.SystemRoot };
 
 /**
- * After this time, the bundle counts as good. It is long, because a slow machine must make the same template
- * as a fast one.
+ * After this time, the bundle is assumed to be valid. The limit is generous, because a slow machine must produce the
+ * same template as a fast one.
  */
-const MOST_MS = 30_000;
+const MAX_LOAD_MS = 30_000;
 
-interface Rehearsed {
+interface RehearsalOptions {
   readonly entry: string;
   readonly exportName: string;
   readonly isPolled: boolean;
 }
 
-/** What one call of `defineHandler` was given. */
+/** What was passed to one call of `defineHandler`. */
 export interface DefinedHandler {
   /** Whether `update` is `'replace'`. */
   readonly alwaysReplaces: boolean;
@@ -34,29 +31,29 @@ export interface DefinedHandler {
 
 /** What a bundle reported. */
 export interface Rehearsal {
-  /** What is wrong, to complete "the entry must …"; empty if nothing is. */
-  readonly fault: string;
-  /** For the user only: no template depends on them. */
+  /** The end of the sentence "The handler entry <path> …", or an empty string if the bundle is valid. */
+  readonly problem: string;
+  /** Only for display. No template depends on them. */
   readonly warnings: readonly string[];
   readonly handlers: readonly DefinedHandler[];
 }
 
-const NOTHING_REPORTED: Rehearsal = { fault: '', warnings: [], handlers: [] };
+const NOTHING_REPORTED: Rehearsal = { problem: '', warnings: [], handlers: [] };
 
 export function rehearse(
   { outputFiles, metafile }: BuildResult,
-  { entry, exportName, isPolled }: Rehearsed,
+  { entry, exportName, isPolled }: RehearsalOptions,
 ): Rehearsal {
   const bundle = outputFiles.find((file) => file.path.endsWith('.js'))?.contents ?? new Uint8Array();
-  // esbuild knows the exports of an ES module, so that only a missing `defineHandler` would show here.
+  // esbuild has already checked the exports of an ES module, so only `defineHandler` could report anything here.
   const isCommonJs = metafile.inputs[entry]?.format === 'cjs';
   if (!isCommonJs && !Buffer.from(bundle).includes('defineHandler')) return NOTHING_REPORTED;
   const { stdout } = spawnSync(process.execPath, [PROGRAM, exportName, String(isPolled)], {
     input: bundle,
     env: ENVIRONMENT,
-    timeout: MOST_MS,
+    timeout: MAX_LOAD_MS,
     encoding: 'utf8',
   });
-  // There is no output if the bundle has ended the process, or took too long.
+  // There is no output if the bundle exited the process or timed out.
   return stdout === '' ? NOTHING_REPORTED : JSON.parse(stdout);
 }

@@ -1,27 +1,32 @@
 /**
- * The source map beside a bundle, for the author's own files alone: so small that no function starts later
- * for it. The runtime reads it when it logs an error.
+ * Reduces a bundle's source map to the author's own files, so that it is too small to slow down a cold start. The
+ * runtime reads the map when it logs an error.
  *
  * @see https://tc39.es/ecma426/
  */
 import * as path from 'path';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
-/** Each digit holds five bits, and whether another one follows. */
-const MORE = 32;
+/** The continuation bit. Each Base64 digit has five bits of data, and this bit if another digit follows. */
+const CONTINUATION = 32;
 
-/** This package's part of a bundle; a linked package is in no `node_modules`. */
+/** The location of this library's runtime. If the library is linked, that is not under `node_modules`. */
 const RUNTIME = path.join(__dirname, '..', '..', '..', 'assets', path.sep);
 
-/** @param folder where the map's sources are seen from @param root where they are told from */
-export function ownSourceMap(text: string, folder: string, root: string): string {
-  const { sources, mappings }: { sources: string[]; mappings: string } = JSON.parse(text);
-  const fileOf = (source: string): string => path.resolve(folder, decodeURI(source));
+/**
+ * Removes all mappings except those of the author's files.
+ *
+ * @param folder the folder that the original map's sources are relative to
+ * @param root the folder that the new map's sources are relative to
+ */
+export function keepOwnSources(json: string, folder: string, root: string): string {
+  const { sources, mappings }: { sources: string[]; mappings: string } = JSON.parse(json);
+  const resolveSource = (source: string): string => path.resolve(folder, decodeURI(source));
   const isOwn = (source: string): boolean =>
-    !/^%3C|(^|[/])node_modules[/]/.test(source) && !fileOf(source).startsWith(RUNTIME);
+    !/^%3C|(^|[/])node_modules[/]/.test(source) && !resolveSource(source).startsWith(RUNTIME);
   const own = sources.filter(isOwn);
-  const places = sources.map((source) => own.indexOf(source));
-  // A segment tells its numbers as differences to those before: in the old map, and in the new one.
+  const newIndexes = sources.map((source) => own.indexOf(source));
+  // A segment stores each number as a delta from the previous one. Track the totals for both the old and new maps.
   const given: number[] = [];
   const written: number[] = [];
   const lines = mappings.split(';').map((line) => {
@@ -32,41 +37,41 @@ export function ownSourceMap(text: string, folder: string, root: string): string
       .split(',')
       .filter((segment) => segment !== '')
       .flatMap((segment) => {
-        decoded(segment).forEach((difference, index) => {
+        decodeSegment(segment).forEach((difference, index) => {
           given[index] = (given[index] ?? 0) + difference;
         });
         const [column = 0, source = 0, originalLine = 0, originalColumn = 0] = given;
         const wasInOwn = isInOwn;
-        const place = places[source] ?? -1;
-        isInOwn = place >= 0;
+        const newIndex = newIndexes[source] ?? -1;
+        isInOwn = newIndex >= 0;
         if (!isInOwn && !wasInOwn) return [];
-        // A column alone ends what is the author's.
-        const numbers = isInOwn ? [column, place, originalLine, originalColumn] : [column];
+        // A segment with only a column marks the end of the author's code.
+        const numbers = isInOwn ? [column, newIndex, originalLine, originalColumn] : [column];
         return numbers
           .map((number, index) => {
             const difference = number - (written[index] ?? 0);
             written[index] = number;
-            return encoded(difference);
+            return encodeNumber(difference);
           })
           .join('');
       })
       .join(',');
   });
-  const files = own.map((source) => path.relative(root, fileOf(source)));
+  const files = own.map((source) => path.relative(root, resolveSource(source)));
   const map = { version: 3, sources: files.map((file) => file.split(path.sep).join('/')), names: [] };
   return JSON.stringify({ ...map, mappings: lines.join(';').replace(/;+$/, '') });
 }
 
-/** The numbers of a segment: digits of five bits, the lowest first; the lowest bit of all is the sign. */
-function decoded(segment: string): number[] {
+/** Decodes a segment. Digits have five bits, least significant first, and a number's lowest bit is its sign. */
+function decodeSegment(segment: string): number[] {
   const numbers: number[] = [];
   let value = 0;
   let weight = 1;
   for (const character of segment) {
     const digit = DIGITS.indexOf(character);
-    value += (digit % MORE) * weight;
-    weight *= MORE;
-    if (digit >= MORE) continue;
+    value += (digit % CONTINUATION) * weight;
+    weight *= CONTINUATION;
+    if (digit >= CONTINUATION) continue;
     numbers.push(value % 2 === 1 ? -(value - 1) / 2 : value / 2);
     value = 0;
     weight = 1;
@@ -74,13 +79,13 @@ function decoded(segment: string): number[] {
   return numbers;
 }
 
-function encoded(number: number): string {
+function encodeNumber(number: number): string {
   let left = number < 0 ? -number * 2 + 1 : number * 2;
-  let text = '';
+  let digits = '';
   do {
-    const digit = left % MORE;
-    left = Math.floor(left / MORE);
-    text += DIGITS.charAt(left > 0 ? digit + MORE : digit);
+    const digit = left % CONTINUATION;
+    left = Math.floor(left / CONTINUATION);
+    digits += DIGITS.charAt(left > 0 ? digit + CONTINUATION : digit);
   } while (left > 0);
-  return text;
+  return digits;
 }

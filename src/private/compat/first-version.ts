@@ -1,38 +1,40 @@
-/** Keeps stacks as they are that version 6b3743b of this package deployed first. */
+/** Preserves the templates of stacks that were first deployed with version 6b3743b of this library. */
 import { IConstruct } from 'constructs';
 import { BUCKET_OBJECT_TYPE } from '../../wire/s3';
 import { misuse } from '../checks';
 
-/** Key of the CDK's context, in `cdk.json` or set at any construct. */
+/** The CDK context key. It can be set in `cdk.json` or on any construct. */
 const CONTEXT_KEY = 'cdk-custom-resource-kit:firstDeployedWith';
 
 /**
- * Whether that version deployed the stack first.
+ * Whether the stack was first deployed with that version.
  *
- * Then the role and the asynchronous settings of each provider keep the logical ids that the CDK makes of
- * their paths. A function has such settings only once. Under a second logical id, CloudFormation would refuse
- * them, or delete them together with the old ones.
+ * If so, each provider's role and asynchronous settings keep the logical IDs that the CDK derives from their paths. A
+ * function can have only one set of asynchronous settings. Under a second logical ID, CloudFormation would either
+ * reject them or delete them along with the old ones.
  */
 export function isFirstDeployedWith6b3743b(scope: IConstruct): boolean {
   const version: unknown = scope.node.tryGetContext(CONTEXT_KEY);
   if (version === undefined || version === '6b3743b') return version !== undefined;
-  const fix = 'leave it out for stacks that a later version has deployed first';
-  throw misuse(scope, `context ${CONTEXT_KEY} must be "6b3743b", got ${JSON.stringify(version)}; ${fix}`);
+  throw misuse(
+    scope,
+    `The context value ${CONTEXT_KEY} must be "6b3743b", but it is ${JSON.stringify(version)}. Omit it for ` +
+      'stacks that were first deployed with a later version.',
+  );
 }
 
 /**
- * Whether the template holds the author's properties only, without `PropertyTypes` and `OutputNames`.
+ * Whether the template must contain only the author's properties, without `PropertyTypes` and `OutputNames`.
  *
- * That version did not have these two. With them, CloudFormation would send an Update to each resource. If
- * the first deployment after the upgrade then fails, the old code has to undo that Update, and replaces the
- * live thing.
+ * That version had neither. Adding them would send an Update to every resource. If the first deployment after the
+ * upgrade then failed, the old code would have to undo that Update, and would replace the live thing.
  */
 export function hasAuthorsPropertiesOnly(
   resourceScope: IConstruct,
   { resourceType, properties = {} }: Resource,
 ): boolean {
-  // That version sent JSON with tokens in another form, so an Update comes in any case. Without types, its
-  // numbers would become text.
+  // That version encoded JSON with tokens differently, so an Update is unavoidable. Without `PropertyTypes`, numbers
+  // would become strings.
   if (resourceType === BUCKET_OBJECT_TYPE && 'json' in properties) return false;
   return isFirstDeployedWith6b3743b(resourceScope);
 }

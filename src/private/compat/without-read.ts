@@ -2,8 +2,8 @@
  * Providers whose handler has `update: 'replace'` and no `read`.
  *
  * Such a handler has no method that returns the outputs of an existing thing. An Update that changes only
- * `PropertyTypes` or `OutputNames` would therefore erase the outputs, and its rollback could not restore
- * them. So the resources of these providers have neither property, as in all earlier versions.
+ * `PropertyTypes` or `OutputNames` would therefore erase the outputs, and its rollback could not restore them. So the
+ * resources of these providers have neither property, as in all earlier versions.
  */
 import { Annotations } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';

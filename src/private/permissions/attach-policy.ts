@@ -1,58 +1,53 @@
-/** Attaches policies to a provider's role, even if the role comes from elsewhere. */
+/** Attaches policies to a provider's role, which may be imported. */
 import { Annotations, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { misuse } from '../checks';
 
-/** The role of a function; undefined if an imported function does not name it. */
+/** A function's role. It is undefined if the function was imported without it. */
 export interface GivenRole {
   readonly role?: iam.IRole;
-  /** Whether the author says that the role has all rights already. */
+  /** Whether the author has declared that the role already has all the permissions it needs. */
   readonly roleHasPermissions?: boolean;
 }
 
-/**
- * Attaches a policy to a role. If the role takes none, an error or a warning prints the policy, to add it by
- * hand.
- */
+/** Attaches a policy to a role. If that is impossible, an error or warning shows the policy to add manually. */
 export function attachPolicy(
   provider: Construct,
   policy: iam.Policy | iam.ManagedPolicy,
   { role, roleHasPermissions = false }: GivenRole,
 ): void {
   attach(policy, role);
-  // A role that the app makes takes every policy. With `Role.customizeRoles` it is made elsewhere, by a
-  // report of aws-cdk-lib that lists the statements.
+  // A role that the app defines accepts any policy. With `Role.customizeRoles`, it is created outside the app, from an
+  // aws-cdk-lib report that lists the statements.
   if (role instanceof iam.Role || isAttached(policy)) return;
   policy.node.scope?.node.tryRemoveChild(policy.node.id);
   const document = JSON.stringify(Stack.of(policy).resolve(policy.document), undefined, 2);
   if (roleHasPermissions) {
-    const whose = role === undefined ? "the function's role" : 'the role';
     Annotations.of(provider).addWarningV2(
       'cdk-custom-resource-kit:policyNotAttached',
-      `${whose} takes no policies, make sure that it has this one:\n${document}`,
+      `Policies cannot be attached to the function's role. Make sure that it has this policy:\n${document}`,
     );
     return;
   }
-  const fault =
+  const message =
     role === undefined
-      ? 'handler must have a role that takes policies, got an imported function whose role is not known; ' +
-        'import it with its role ' +
-        '(Function.fromFunctionAttributes), or add this policy to its role and set roleHasPermissions: true'
-      : 'role must take policies, got one that cannot be modified; pass one that can be (fromRoleArn with ' +
-        'mutable: true), ' +
-        'or add this policy to it and set roleHasPermissions: true';
-  throw misuse(provider, `${fault}\n${document}`);
+      ? "The imported function's role is unknown, so policies cannot be attached to it. Import the function with " +
+        'its role (Function.fromFunctionAttributes), or add this policy to the role and set roleHasPermissions: ' +
+        'true.'
+      : 'The role cannot be modified, so policies cannot be attached to it. Import it with mutable: true, or add ' +
+        'this policy to it and set roleHasPermissions: true.';
+  throw misuse(provider, `${message}\n${document}`);
 }
 
 function attach(policy: iam.Policy | iam.ManagedPolicy, role?: iam.IRole): void {
   if (policy instanceof iam.Policy) role?.attachInlinePolicy(policy);
-  // Not `addManagedPolicy`, because the role would then lose the policy before the resources are deleted.
+  // With `addManagedPolicy`, the role would lose the policy before the resources are deleted.
   else if (role instanceof iam.Role) policy.attachToRole(role);
   else role?.addManagedPolicy(policy);
 }
 
-/** Whether the role took the policy. The policy tells, because a role that takes none does not say so. */
+/** Whether the role accepted the policy. An immutable role ignores it silently, so this inspects the policy. */
 function isAttached(policy: iam.Policy | iam.ManagedPolicy): boolean {
   const resource = policy.node.defaultChild;
   const isPolicy = resource instanceof iam.CfnPolicy || resource instanceof iam.CfnManagedPolicy;

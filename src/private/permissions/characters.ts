@@ -1,8 +1,9 @@
-/** Estimates how many characters a part of a policy has after CloudFormation has put in names and ARNs. */
+/** Estimates the length of part of a policy after CloudFormation has substituted names and ARNs. */
 
 /**
- * Longest values of pseudo parameters in any partition:
- * https://docs.aws.amazon.com/general/latest/gr/rande.html
+ * The longest value of each pseudo parameter in any partition.
+ *
+ * @see https://docs.aws.amazon.com/general/latest/gr/rande.html
  */
 const PSEUDO_PARAMETERS: Readonly<Record<string, number>> = {
   'AWS::Partition': 'aws-us-gov'.length,
@@ -11,22 +12,26 @@ const PSEUDO_PARAMETERS: Readonly<Record<string, number>> = {
   'AWS::URLSuffix': 'amazonaws.com.cn'.length,
 };
 
-/** Characters of a name that CloudFormation chose, and of an ARN with one. Longer ones are rare. */
+/** The assumed lengths of a name that CloudFormation generates, and of an ARN with one. Longer values are rare. */
 const NAME = 64;
 const ARN = 130;
 
-/** Counts as IAM does, without white space. @param part resolved as far as it can be at synth */
-export function charactersOf(part: unknown): number {
+/**
+ * Counts characters as IAM does, without white space.
+ *
+ * @param part resolved as far as is possible during synthesis
+ */
+export function estimateCharacters(part: unknown): number {
   if (typeof part !== 'object' || part === null) return JSON.stringify(part).length;
-  if (Array.isArray(part)) return 2 + sum(part.map((element) => charactersOf(element) + 1));
+  if (Array.isArray(part)) return 2 + sum(part.map((element) => estimateCharacters(element) + 1));
   const entries = Object.entries(part);
   const [[name, argument] = ['', undefined]] = entries;
   if (entries.length === 1 && name === 'Ref') return PSEUDO_PARAMETERS[String(argument)] ?? NAME;
   if (entries.length === 1 && name === 'Fn::Join' && Array.isArray(argument) && Array.isArray(argument[1])) {
-    return sum(argument[1].map(charactersOf));
+    return sum(argument[1].map(estimateCharacters));
   }
   if (entries.length === 1 && name.startsWith('Fn::')) return ARN;
-  return 2 + sum(entries.map(([key, value]) => key.length + 4 + charactersOf(value)));
+  return 2 + sum(entries.map(([key, value]) => key.length + 4 + estimateCharacters(value)));
 }
 
 function sum(numbers: readonly number[]): number {

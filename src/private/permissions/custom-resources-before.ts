@@ -1,65 +1,50 @@
-/**
- * Finds the custom resources that must exist before a value is known, or before another resource can be made.
- */
+/** Finds the custom resources that must exist before a value is known, or before another resource can be created. */
 import { CfnResource } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { referredTo } from './referred-to';
+import { findReferencedResources, listDependencies } from '../template-graph';
 
 const CUSTOM_RESOURCE = /^(?:Custom::|AWS::CloudFormation::CustomResource$)/;
 
-/** Remembers what it found. Use a new one whenever the app has changed. */
-export class CustomResourcesBefore {
+/** Caches its results, so use a new instance whenever the app has changed. */
+export class CustomResourceDependencies {
   private readonly found = new Map<CfnResource, ReadonlySet<CfnResource>>();
 
   /**
-   * The custom resources that a value waits for, directly or through other resources.
+   * Finds the custom resources that a value depends on, directly or through other resources.
    *
    * @param scope where the value is used
    */
-  public beforeValue(value: unknown, scope: IConstruct): ReadonlySet<CfnResource> {
-    return union(referredTo(value, scope).map((resource) => this.withItself(resource)));
+  public findForValue(value: unknown, scope: IConstruct): ReadonlySet<CfnResource> {
+    return union(findReferencedResources(value, scope).map((resource) => this.findIncludingSelf(resource)));
   }
 
-  /** The custom resources that a resource waits for. */
-  public beforeResource(resource: CfnResource): ReadonlySet<CfnResource> {
+  /** Finds the custom resources that a resource depends on, directly or through other resources. */
+  public findForResource(resource: CfnResource): ReadonlySet<CfnResource> {
     const known = this.found.get(resource);
     if (known !== undefined) return known;
-    // Set first, so that a cycle ends here.
+    // Add an entry before recursing, so that a cycle terminates.
     this.found.set(resource, new Set());
-    const found = union(neededBy(resource).map((one) => this.withItself(one)));
+    const found = union(listDependencies(resource).map((one) => this.findIncludingSelf(one)));
     this.found.set(resource, found);
     return found;
   }
 
-  private withItself(resource: CfnResource): ReadonlySet<CfnResource> {
-    const before = this.beforeResource(resource);
+  private findIncludingSelf(resource: CfnResource): ReadonlySet<CfnResource> {
+    const before = this.findForResource(resource);
     return CUSTOM_RESOURCE.test(resource.cfnResourceType) ? new Set([...before, resource]) : before;
   }
 }
 
-/** Whether a value can only be known after a resource is made. @param scope where the value is used */
-export function waitsFor(awaited: CfnResource, value: unknown, scope: IConstruct): boolean {
-  const needed = new Set(referredTo(value, scope));
-  // The loop also visits what it adds.
-  for (const resource of needed) for (const one of neededBy(resource)) needed.add(one);
-  return needed.has(awaited);
-}
-
-function neededBy(resource: CfnResource): CfnResource[] {
-  return [...referredTo(resource._toCloudFormation(), resource), ...declaredBefore(resource)];
-}
-
 /**
- * Dependencies that the app has declared, by `addDependency` of the resource or of the node of a construct
- * around it.
+ * Whether a value is only known after `awaited` has been created.
+ *
+ * @param scope where the value is used
  */
-function declaredBefore(resource: CfnResource): CfnResource[] {
-  const ofConstructs = resource.node.scopes
-    .flatMap((construct) => construct.node.dependencies)
-    .flatMap((construct) => construct.node.findAll());
-  return [...resource.obtainDependencies(), ...ofConstructs].filter((dependency) =>
-    CfnResource.isCfnResource(dependency),
-  );
+export function waitsFor(awaited: CfnResource, value: unknown, scope: IConstruct): boolean {
+  const needed = new Set(findReferencedResources(value, scope));
+  // The loop also visits the resources that it adds.
+  for (const resource of needed) for (const one of listDependencies(resource)) needed.add(one);
+  return needed.has(awaited);
 }
 
 function union(sets: readonly ReadonlySet<CfnResource>[]): ReadonlySet<CfnResource> {

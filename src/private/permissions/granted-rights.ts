@@ -1,38 +1,38 @@
 /**
- * Puts the rights of a provider's resources into few policies of its role:
+ * Packs the permissions of a provider's resources into a few policies on its role:
  *
- * 1. While the app is declared, `add` collects the grants. No policy exists yet.
- * 2. A resource with a grant depends at once on its group `policiesToCome`, which is still empty.
+ * 1. While the app is being defined, `add` collects the grants. No policy exists yet.
+ * 2. A resource with a grant immediately depends on its `pendingPolicies` group, which is still empty.
  * 3. When the app is complete, the grants are packed into as few policies as possible.
- * 4. Each policy goes into the groups of the resources that need it, so that they wait for it.
+ * 4. Each policy is added to the groups of the resources that need it, so that they depend on it.
  *
- * A changed right is a new policy with a new construct id. CloudFormation makes the new policy first and
- * deletes the old one last. So a thing can be deleted with the right with which it was made, even in a
+ * Changing a permission creates a new policy with a new construct ID. CloudFormation creates the new policy first and
+ * deletes the old one last. A thing can therefore be deleted with the permission that it was created with, even in a
  * replacement or a rollback.
  *
- * There is one exception: if a token in a right gets another value, such as the ARN of a table that is
- * replaced, the template stays the same. Then CloudFormation changes the policy in place, and the old right
- * is gone too early.
+ * There is one exception. If only the value of a token changes, such as the ARN of a table that is replaced, the
+ * template stays the same. CloudFormation then updates the policy in place, and the old permission is revoked too
+ * early.
  */
 import { createHash } from 'crypto';
 import { CfnCondition, CfnResource, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct, DependencyGroup } from 'constructs';
 import { attachPolicy, GivenRole } from './attach-policy';
-import { charactersOf } from './characters';
-import { CustomResourcesBefore } from './custom-resources-before';
-import { packed } from './packed-statements';
+import { estimateCharacters } from './characters';
+import { CustomResourceDependencies } from './custom-resources-before';
+import { packStatements } from './packed-statements';
 import { acknowledge, isExplained } from './permissions';
-import { referredTo } from './referred-to';
 import { misuse } from '../checks';
-import { MAX_INLINE_GRANT_CHARACTERS, MAX_POLICIES_OF_RIGHTS, NOT_IN_POLICIES } from '../quotas';
+import { MAX_INLINE_GRANT_CHARACTERS, MAX_MANAGED_GRANT_POLICIES, NOT_IN_POLICIES } from '../quotas';
+import { findReferencedResources, resolveResource } from '../template-graph';
 import { whenComplete } from '../when-complete';
 
-/** Who needs a right: the provider, or one of its resources. */
+/** The construct that needs a permission: the provider, or one of its resources. */
 export interface Holder {
   readonly scope: Construct;
-  /** The group that gets the policies when they are made. What depends on the group waits for them. */
-  readonly policiesToCome: DependencyGroup;
+  /** The policies are added to this group when they are created, so its dependents wait for them. */
+  readonly pendingPolicies: DependencyGroup;
 }
 
 interface Grant {
@@ -58,7 +58,7 @@ interface PlannedPolicy {
   readonly grants: readonly Grant[];
 }
 
-export class GrantedRights {
+export class GrantedPermissions {
   private grants: Grant[] = [];
   private isAppComplete = false;
   private readonly unvisited = new Set<Construct>();
@@ -76,9 +76,9 @@ export class GrantedRights {
 
   public add(statement: iam.PolicyStatement, holder: Holder): iam.AddToPrincipalPolicyResult {
     this.grants.push({ statement, holder });
-    // Aspects of the app may grant rights after `whenComplete` has run.
-    if (this.isAppComplete) this.makePolicies();
-    return { statementAdded: true, policyDependable: holder.policiesToCome };
+    // The app's aspects may grant permissions after `whenComplete` has run.
+    if (this.isAppComplete) this.createPolicies();
+    return { statementAdded: true, policyDependable: holder.pendingPolicies };
   }
 
   /** Delays the policies until the app's aspects have visited a construct. They may add a condition. */
@@ -88,23 +88,25 @@ export class GrantedRights {
       this.unvisited.delete(construct);
       for (const other of this.unvisited) if (isInApp(other)) return;
       this.isAppComplete = true;
-      this.makePolicies();
+      this.createPolicies();
     });
   }
 
-  /** Makes policies for the grants since the last call. */
-  private makePolicies(): void {
+  /** Creates policies for the grants that were added since the last call. */
+  private createPolicies(): void {
     const grants = this.grants.splice(0);
-    const customResources = new CustomResourcesBefore();
-    const groups = groupsOf(grants, ({ statement, holder }) =>
+    const customResources = new CustomResourceDependencies();
+    const groups = groupBy(grants, ({ statement, holder }) =>
       JSON.stringify([
         Stack.of(holder.scope).node.path,
-        // Grants that refer to other custom resources get policies of their own. Otherwise a resource could
-        // wait for a policy that waits for that resource.
-        [...customResources.beforeValue(statement.toStatementJson(), holder.scope)].map(({ node }) => node.path).sort(),
+        // Grants that refer to other custom resources get separate policies. Otherwise, a resource could depend on a
+        // policy that depends on that resource.
+        [...customResources.findForValue(statement.toStatementJson(), holder.scope)]
+          .map(({ node }) => node.path)
+          .sort(),
         // The grants of a conditional resource may refer to resources that exist only under its condition.
         findCondition(holder)?.node.path,
-        // The reasons for statements of this package must not hide findings of cdk-nag in the author's.
+        // Suppressions for this library's statements must not hide cdk-nag findings in the author's statements.
         isExplained(statement),
       ]),
     );
@@ -119,8 +121,8 @@ export class GrantedRights {
         policy,
         plan.grants.map(({ statement }) => statement),
       );
-      for (const { policiesToCome } of new Set(plan.grants.map(({ holder }) => holder))) {
-        policiesToCome.add(policy);
+      for (const { pendingPolicies } of new Set(plan.grants.map(({ holder }) => holder))) {
+        pendingPolicies.add(policy);
       }
     }
   }
@@ -131,23 +133,23 @@ export class GrantedRights {
     const stack = Stack.of(holder.scope);
     const scope = stack === Stack.of(this.provider) ? this.provider : holder.scope;
     const condition = findCondition(holder);
-    return packed(
+    return packStatements(
       scope,
       grants.map(({ statement }) => statement),
     ).map((statements) => {
       const document = new iam.PolicyDocument({ statements, minimize: true });
       const resolved: unknown = stack.resolve(document);
       checkCharacters(scope, resolved);
-      const content = [resolved, referredTo(document, scope).map(givenNames)];
+      const content = [resolved, findReferencedResources(document, scope).map(listPhysicalNames)];
       if (condition !== undefined) content.push(condition.node.path);
       const hash = createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 8);
-      return { scope, hash, document, characters: charactersOf(resolved), condition, grants };
+      return { scope, hash, document, characters: estimateCharacters(resolved), condition, grants };
     });
   }
 
   /** Creates a managed policy while the role has a slot for one, and an inline policy after that. */
   private createPolicy({ scope, hash, document, characters, condition }: PlannedPolicy): Policy {
-    const isManaged = this.managedPolicies < MAX_POLICIES_OF_RIGHTS;
+    const isManaged = this.managedPolicies < MAX_MANAGED_GRANT_POLICIES;
     if (isManaged) this.managedPolicies += 1;
     else this.inlineCharacters += characters;
     if (this.inlineCharacters > MAX_INLINE_GRANT_CHARACTERS) throw misuse(this.provider, TOO_MANY_GRANTS);
@@ -170,40 +172,38 @@ function findCondition({
   return CfnResource.isCfnResource(resource) ? resource.cfnOptions.condition : undefined;
 }
 
-/** No aspect visits a construct that the app has removed. */
+/** Whether a construct is still in the tree. Aspects never visit one that the app has removed. */
 function isInApp(construct: Construct): boolean {
   const [, ...below] = construct.node.scopes;
   return below.every((one) => one.node.scope?.node.tryFindChild(one.node.id) === one);
 }
 
 /**
- * The names and identifiers that the app gives a resource. They count for the id of a policy.
+ * Lists the names and identifiers that the app sets on a resource. They are hashed into the policy's ID.
  *
- * If the name of a bucket changes, CloudFormation replaces the bucket, but the right still reads "the ARN of
- * Bucket". With the name in the id it is another policy, and the right to the old bucket stays as long as it
- * is needed.
+ * If a bucket's name changes, CloudFormation replaces the bucket, but the statement still reads "the ARN of Bucket".
+ * Hashing the name produces a new policy, so the permission for the old bucket lasts as long as it is needed.
  */
-function givenNames(resource: CfnResource): unknown[] {
-  const { Resources } = Stack.of(resource).resolve(resource._toCloudFormation());
-  return Object.values<{ readonly Properties?: object }>(Resources)
-    .flatMap(({ Properties = {} }) => Object.entries(Properties))
-    .filter(([property]) => /(?:name|identifier)$/i.test(property));
+function listPhysicalNames(resource: CfnResource): unknown[] {
+  const { Properties = {} } = resolveResource(resource);
+  return Object.entries(Properties).filter(([property]) => /(?:name|identifier)$/i.test(property));
 }
 
-/** IAM would refuse other characters at deployment. */
+/** Throws for characters that IAM would reject at deployment. */
 function checkCharacters(scope: Construct, document: unknown): void {
   const [character] = JSON.stringify(document).match(NOT_IN_POLICIES) ?? [];
   if (character === undefined) return;
   throw misuse(
     scope,
-    `a policy must hold characters up to U+00FF only, got ${JSON.stringify(character)}; write "*" in its ` + 'place',
+    `A policy contains ${JSON.stringify(character)}, but IAM only allows characters up to U+00FF. Replace it ` +
+      'with "*".',
   );
 }
 
-function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): [Item, ...Item[]][] {
+function groupBy<Item>(items: readonly Item[], toKey: (item: Item) => string): [Item, ...Item[]][] {
   const groups = new Map<string, [Item, ...Item[]]>();
   for (const item of items) {
-    const key = keyOf(item);
+    const key = toKey(item);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [item]);
     else group.push(item);

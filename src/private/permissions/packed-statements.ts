@@ -1,52 +1,52 @@
 /**
- * Puts many statements into few policies. Say that two resources are granted
+ * Packs many statements into few policies. Suppose that two resources are granted
  *
  *     { Action: 'rds-db:connect', Resource: '…/alice' }
  *     { Action: 'rds-db:connect', Resource: '…/bob' }
  *
- * Both have the shape `{ Action: 'rds-db:connect', Resource: [] }`, with one value each. They become one
- * statement with both values:
+ * Both have the shape `{ Action: 'rds-db:connect', Resource: [] }`, with one value each. They become one statement with
+ * both values:
  *
  *     { Action: 'rds-db:connect', Resource: ['…/alice', '…/bob'] }
  *
- * When a policy is full, the values that are left go into another one, in a statement of the same shape.
+ * When a policy is full, the remaining values go into the next policy, in a statement of the same shape.
  */
 import { Stack, Token } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { IConstruct } from 'constructs';
-import { charactersOf } from './characters';
+import { estimateCharacters } from './characters';
 import { misuse } from '../checks';
 import { MAX_MANAGED_POLICY_CHARACTERS } from '../quotas';
 
 /** What older versions of aws-cdk-lib write for a resource that does not exist. */
 const NO_VALUE = JSON.stringify({ Ref: 'AWS::NoValue' });
 
-/** A statement and its values. It allows the same as one statement for each value. */
-interface DividedStatement {
+/** A statement split into its shape and values. It is equivalent to one statement per value. */
+interface SplitStatement {
   readonly values: readonly string[];
-  /** The same statement with other values. */
+  /** Returns the same statement with different values. */
   readonly withValues: (values: string[]) => iam.PolicyStatement;
 }
 
 interface Value {
-  readonly text: string;
+  readonly unresolved: string;
   readonly characters: number;
 }
 
-/** Statements that differ in their values only. */
-interface StatementShape extends Pick<DividedStatement, 'withValues'> {
-  /** Characters of such a statement without values. */
+/** A set of statements that differ only in their values. */
+interface StatementShape extends Pick<SplitStatement, 'withValues'> {
+  /** The length of such a statement without any values. */
   readonly characters: number;
   /** The values of all these statements, by their JSON in the template. */
   readonly values: Map<string, Value>;
 }
 
-/** The statements of each policy. The order in which the app grants them makes no difference. */
-export function packed(scope: IConstruct, statements: readonly iam.PolicyStatement[]): iam.PolicyStatement[][] {
+/** Returns the statements of each policy. The result does not depend on the order of the grants. */
+export function packStatements(scope: IConstruct, statements: readonly iam.PolicyStatement[]): iam.PolicyStatement[][] {
   let draft = new PolicyDraft();
   const drafts = [draft];
-  for (const shape of shapesOf(scope, statements)) {
-    for (const value of sorted(shape.values)) {
+  for (const shape of listShapes(scope, statements)) {
+    for (const value of sortByKey(shape.values)) {
       if (draft.add(shape, value)) continue;
       draft = new PolicyDraft();
       drafts.push(draft);
@@ -54,8 +54,8 @@ export function packed(scope: IConstruct, statements: readonly iam.PolicyStateme
       const characters = shape.characters + value.characters;
       throw misuse(
         scope,
-        `a statement of a policy must be at most ${MAX_MANAGED_POLICY_CHARACTERS} characters, got ` +
-          `${characters}; split its actions`,
+        `A policy statement has ${characters} characters, but the limit is ${MAX_MANAGED_POLICY_CHARACTERS}. ` +
+          'Split its actions across several statements.',
       );
     }
   }
@@ -64,15 +64,15 @@ export function packed(scope: IConstruct, statements: readonly iam.PolicyStateme
 
 class PolicyDraft {
   private readonly valuesByShape = new Map<StatementShape, string[]>();
-  private room = MAX_MANAGED_POLICY_CHARACTERS - charactersOf({ Version: '2012-10-17', Statement: [] });
+  private room = MAX_MANAGED_POLICY_CHARACTERS - estimateCharacters({ Version: '2012-10-17', Statement: [] });
 
   /** Adds a value to the statement of this shape, if there is room. */
-  public add(shape: StatementShape, { text, characters }: Value): boolean {
+  public add(shape: StatementShape, { unresolved, characters }: Value): boolean {
     const values = this.valuesByShape.get(shape) ?? [];
     const needed = characters + (values.length === 0 ? shape.characters : 0);
     if (needed > this.room) return false;
     this.room -= needed;
-    this.valuesByShape.set(shape, [...values, text]);
+    this.valuesByShape.set(shape, [...values, unresolved]);
     return true;
   }
 
@@ -81,39 +81,39 @@ class PolicyDraft {
   }
 }
 
-function shapesOf(scope: IConstruct, statements: readonly iam.PolicyStatement[]): StatementShape[] {
+function listShapes(scope: IConstruct, statements: readonly iam.PolicyStatement[]): StatementShape[] {
   const stack = Stack.of(scope);
   const shapes = new Map<string, StatementShape>();
-  for (const { values, withValues } of statements.map(divided)) {
+  for (const { values, withValues } of statements.map(splitStatement)) {
     const withoutValues: unknown = stack.resolve(withValues([]).toStatementJson());
     const key = JSON.stringify(withoutValues);
     const shape = shapes.get(key) ?? {
       withValues,
-      characters: charactersOf(withoutValues),
+      characters: estimateCharacters(withoutValues),
       values: new Map(),
     };
-    for (const text of values) {
-      const resolved: unknown = stack.resolve(text);
+    for (const unresolved of values) {
+      const resolved: unknown = stack.resolve(unresolved);
       const json = JSON.stringify(resolved);
-      // Some grants of aws-cdk-lib name resources that may not exist, such as the indexes of a table.
+      // Some aws-cdk-lib grants refer to resources that may not exist, such as the indexes of a table.
       if (json === undefined || json === NO_VALUE) continue;
-      shape.values.set(json, { text, characters: charactersOf(resolved) });
+      shape.values.set(json, { unresolved, characters: estimateCharacters(resolved) });
     }
     shapes.set(key, shape);
   }
-  return sorted(shapes);
+  return sortByKey(shapes);
 }
 
 /**
- * The values of a statement are its resources. With a condition `StringEquals` or `StringLike`, they are the
- * values of the last key of that condition.
+ * Splits a statement into its shape and values. The values are its resources or, if it has a `StringEquals` or
+ * `StringLike` condition, the values of that condition's last key.
  */
-function divided(statement: iam.PolicyStatement): DividedStatement {
+function splitStatement(statement: iam.PolicyStatement): SplitStatement {
   const conditions: Record<string, Record<string, unknown>> = statement.conditions;
   const operator = 'StringEquals' in conditions ? 'StringEquals' : 'StringLike';
   const lastCondition = Object.entries(conditions[operator] ?? {}).at(-1);
-  const values = textsIn(lastCondition === undefined ? statement.resources : lastCondition[1]);
-  // A statement without values is a shape of its own. Its only value stands for the whole statement.
+  const values = toStrings(lastCondition === undefined ? statement.resources : lastCondition[1]);
+  // A statement without values is its own shape, with one dummy value that represents the whole statement.
   if (values.length === 0) return { values: ['all'], withValues: () => statement };
   if (lastCondition === undefined) {
     return { values, withValues: (resources) => statement.copy({ resources }) };
@@ -130,14 +130,14 @@ function divided(statement: iam.PolicyStatement): DividedStatement {
   };
 }
 
-/** The texts in a text or a list; none if there is anything else. */
-function textsIn(value: unknown): string[] {
+/** Returns a string or a list of strings as a list, and an empty list for anything else. */
+function toStrings(value: unknown): string[] {
   if (Array.isArray(value) && Token.isUnresolved(value)) return [];
   const elements = [value].flat();
   return elements.every((element) => typeof element === 'string') ? elements : [];
 }
 
-/** The members of a map in the order of their keys. */
-function sorted<Member>(map: ReadonlyMap<string, Member>): Member[] {
+/** Returns the values of a map, sorted by key. */
+function sortByKey<Member>(map: ReadonlyMap<string, Member>): Member[] {
   return [...map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, member]) => member);
 }

@@ -1,6 +1,4 @@
-/**
- * The statements that the functions of this package need, and the reasons for those that name no resource.
- */
+/** The statements that this library's functions need, and the cdk-nag suppressions for those that use a wildcard. */
 import { CfnResource } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
@@ -8,13 +6,13 @@ import * as logs from 'aws-cdk-lib/aws-logs';
 import { Construct } from 'constructs';
 
 /**
- * Key of the metadata in which cdk-nag 3 and the CDK's own validations look for reasons to accept a finding
+ * The metadata key under which cdk-nag 3 and the CDK's own validations look for acknowledged findings
  * (`Validations.ACKNOWLEDGED_RULES_METADATA_KEY`).
  */
 export const ACKNOWLEDGED_RULES = 'aws:cdk:acknowledged-rules';
 
 /**
- * Writing to one log group, without the right to create others.
+ * Allows writing to one log group, but not creating others.
  *
  * `Fn::GetAtt` of a log group's `Arn` ends in `:*`, which covers its streams.
  *
@@ -27,7 +25,7 @@ export function writeLogs(logGroup: logs.ILogGroup): iam.PolicyStatement {
   });
 }
 
-/** Calling the function with this ARN. Sending it the records of invocations needs the same right. */
+/** Allows invoking a function. Sending invocation records to it as a destination requires the same permission. */
 export function invoke(functionArn: string): iam.PolicyStatement {
   return new iam.PolicyStatement({ actions: ['lambda:InvokeFunction'], resources: [functionArn] });
 }
@@ -36,13 +34,13 @@ export function startExecution(stateMachineArn: string): iam.PolicyStatement {
   return new iam.PolicyStatement({ actions: ['states:StartExecution'], resources: [stateMachineArn] });
 }
 
-/** Reading environment variables that a customer's key encrypts. */
+/** Allows reading environment variables that are encrypted with a customer managed key. */
 export function decrypt(key: kms.IKey): iam.PolicyStatement {
   return new iam.PolicyStatement({ actions: ['kms:Decrypt'], resources: [key.keyArn] });
 }
 
 /**
- * The network interfaces of a function in a VPC.
+ * Allows Lambda to manage the network interfaces of a function in a VPC.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-vpc.html
  */
@@ -70,10 +68,10 @@ export function sendTraces(): iam.PolicyStatement {
   });
 }
 
-/** Reasons to accept the findings of cdk-nag in a statement, by rule. */
+/** The reasons for acknowledging each statement's cdk-nag findings, by rule. They end up in the template. */
 const explanations = new WeakMap<iam.PolicyStatement, Readonly<Record<string, string>>>();
 
-/** A resolved ARN as cdk-nag writes it in findings, with references in angle brackets. */
+/** Formats a resolved ARN as cdk-nag does in its findings, with references in angle brackets. */
 export function inFindings(arn: unknown): string {
   if (typeof arn === 'string') return arn;
   const { Ref: name, 'Fn::GetAtt': attribute, 'Fn::Join': join } = Object(arn);
@@ -81,7 +79,7 @@ export function inFindings(arn: unknown): string {
   return `<${name ?? [attribute].flat().join('.')}>`;
 }
 
-/** A statement with the reasons to accept what cdk-nag finds in it, by rule. */
+/** Creates a statement, and records the reasons for acknowledging its cdk-nag findings, by rule. */
 export function explained(
   props: iam.PolicyStatementProps,
   reasons: Readonly<Record<string, string>>,
@@ -91,7 +89,7 @@ export function explained(
   return statement;
 }
 
-/** A statement for all resources, with the reason for that. */
+/** Creates a statement for all resources, and records why it needs the wildcard. */
 export function forAllResources(
   reason: string,
   props: Omit<iam.PolicyStatementProps, 'resources'>,
@@ -103,7 +101,11 @@ export function isExplained(statement: iam.PolicyStatement): boolean {
   return explanations.has(statement);
 }
 
-/** Gives cdk-nag the reasons of the statements. @param holder the role or policy with the statements */
+/**
+ * Acknowledges the cdk-nag findings that the statements have reasons for.
+ *
+ * @param holder the role or policy that contains the statements
+ */
 export function acknowledge(holder: Construct, statements: readonly iam.PolicyStatement[]): void {
   const reasons = new Map<string, Set<string>>();
   const entries = statements.flatMap((statement) => Object.entries(explanations.get(statement) ?? {}));
@@ -111,13 +113,12 @@ export function acknowledge(holder: Construct, statements: readonly iam.PolicySt
     reasons.set(rule, (reasons.get(rule) ?? new Set()).add(reason));
   }
   if (reasons.size === 0) return;
-  const joined = [...reasons].map(([rule, ofRule]) => [rule, [...ofRule].join('; ')]);
+  const joined = [...reasons].map(([rule, ruleReasons]) => [rule, [...ruleReasons].join('; ')]);
   acknowledgeRules(holder, Object.fromEntries(joined));
 }
 
 /**
- * Gives cdk-nag reasons to accept findings. Version 3 reads the construct's metadata, version 2 the
- * template's.
+ * Acknowledges cdk-nag findings. Version 3 reads the construct's metadata, and version 2 reads the template's.
  *
  * @param reasons by rule, with the finding in brackets where a rule has several
  */
@@ -132,8 +133,8 @@ export function acknowledgeRules(holder: Construct, reasons: Readonly<Record<str
   resource.addMetadata('cdk_nag', { rules_to_suppress: suppressed });
 }
 
-/** A role for Lambda with its statements inside, so that it needs no policy resource and no policy of AWS. */
-export function functionRoleProps(document: iam.PolicyDocument): iam.RoleProps {
+/** Returns the props of a Lambda role with an inline policy, so that it needs no separate or AWS managed policy. */
+export function createFunctionRoleProps(document: iam.PolicyDocument): iam.RoleProps {
   return {
     assumedBy: new iam.ServicePrincipal('lambda.amazonaws.com'),
     inlinePolicies: { Function: document },

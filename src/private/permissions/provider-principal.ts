@@ -1,31 +1,31 @@
 /**
- * The principal to which the app grants rights, for a provider or for one of its resources.
+ * The principal that the app grants permissions to, for a provider or for one of its resources.
  *
- * granted-rights.ts makes policies of the rights.
+ * granted-permissions.ts turns the grants into policies.
  */
 import { CfnResource } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct, DependencyGroup } from 'constructs';
 import { GivenRole } from './attach-policy';
-import { GrantedRights, Holder } from './granted-rights';
+import { GrantedPermissions, Holder } from './granted-rights';
 
 export class ProviderPrincipal implements iam.IPrincipal {
-  /** The principal of a provider. All resources of the provider must depend on `policiesToCome`. */
-  public static ofProvider(provider: Construct, role: GivenRole, policiesToCome: DependencyGroup): iam.IPrincipal {
+  /** Creates a provider's principal. All of the provider's resources must depend on `pendingPolicies`. */
+  public static forProvider(provider: Construct, role: GivenRole, pendingPolicies: DependencyGroup): iam.IPrincipal {
     const principal = role.role ?? new iam.UnknownPrincipal({ resource: provider });
-    return new ProviderPrincipal(principal, new GrantedRights(provider, role), {
+    return new ProviderPrincipal(principal, new GrantedPermissions(provider, role), {
       scope: provider,
-      policiesToCome,
+      pendingPolicies,
     });
   }
 
-  /** The principal of one resource. If the provider is imported, it is the provider's principal. */
-  public static ofResource(resource: Construct, { grantPrincipal }: iam.IGrantable): iam.IPrincipal {
+  /** Creates the principal for one resource. For an imported provider, it returns the provider's own principal. */
+  public static forResource(resource: Construct, { grantPrincipal }: iam.IGrantable): iam.IPrincipal {
     if (!(grantPrincipal instanceof ProviderPrincipal)) return grantPrincipal;
-    grantPrincipal.rights.awaitAspects(resource.node.defaultChild ?? resource);
-    return new ProviderPrincipal(grantPrincipal.role, grantPrincipal.rights, {
+    grantPrincipal.permissions.awaitAspects(resource.node.defaultChild ?? resource);
+    return new ProviderPrincipal(grantPrincipal.role, grantPrincipal.permissions, {
       scope: resource,
-      policiesToCome: new DependencyGroup(),
+      pendingPolicies: new DependencyGroup(),
     });
   }
 
@@ -36,7 +36,7 @@ export class ProviderPrincipal implements iam.IPrincipal {
 
   private constructor(
     private readonly role: iam.IPrincipal,
-    private readonly rights: GrantedRights,
+    private readonly permissions: GrantedPermissions,
     private readonly holder: Holder,
   ) {}
 
@@ -57,13 +57,13 @@ export class ProviderPrincipal implements iam.IPrincipal {
   }
 
   public addToPrincipalPolicy(statement: iam.PolicyStatement): iam.AddToPrincipalPolicyResult {
-    const { scope, policiesToCome } = this.holder;
-    // Only the resource waits, not its construct. The policy may be a child of the construct, and would wait
-    // for itself.
+    const { scope, pendingPolicies } = this.holder;
+    // Only the `CfnResource` gets the dependency. The policy may be a child of the enclosing construct, and would then
+    // depend on itself.
     if (CfnResource.isCfnResource(scope.node.defaultChild)) {
-      scope.node.defaultChild.node.addDependency(policiesToCome);
+      scope.node.defaultChild.node.addDependency(pendingPolicies);
     }
     this.grants += 1;
-    return this.rights.add(statement, this.holder);
+    return this.permissions.add(statement, this.holder);
   }
 }

@@ -4,7 +4,7 @@ import { faultsOf } from './transportable';
 import { RESERVED_PROPERTIES } from '../../wire';
 import { misuse, nameOf } from '../checks';
 
-/** The resource of the properties. It does not exist yet, because they are arguments of its constructor. */
+/** The resource that the properties are for. It does not exist yet, because they are its constructor's arguments. */
 export interface Site {
   readonly scope: IConstruct;
   readonly path: string;
@@ -13,17 +13,17 @@ export interface Site {
 /** Throws for the first property that CloudFormation cannot transport. */
 export function checkProperties({ scope, path }: Site, properties: Record<string, unknown>): void {
   if (typeof properties !== 'object' || Array.isArray(properties)) {
-    throw misuse(path, `properties must be an object, got ${nameOf(properties)}; give each value a name`);
+    throw misuse(path, `properties must be an object, but it is ${nameOf(properties)}. Give each value a name.`);
   }
   for (const name of RESERVED_PROPERTIES) {
     if (properties[name] !== undefined) {
       throw misuse(
         path,
-        `properties must not hold ${name}, which is not the author's to set; rename it, or use the prop of ` +
-          'that name',
+        `The property name ${name} is reserved. Rename the property, or use the resource's own prop if it has one ` +
+          'for this.',
       );
     }
   }
-  const [fault] = faultsOf(properties, { scope, path: 'properties' });
-  if (fault !== undefined) throw misuse(path, fault);
+  const [error] = faultsOf(properties, { scope, path: 'properties' });
+  if (error !== undefined) throw misuse(path, error);
 }

@@ -11,18 +11,16 @@ import {
 import { IConstruct } from 'constructs';
 import { faultsOf } from './transportable';
 
-/** What is wrong with the values that tokens in properties produce. */
-export function faultsOfProduced(scope: IConstruct, properties: Record<string, unknown>): string[] {
+/** Returns an error for each invalid value that a token in the properties produces. */
+export function validateProducedValues(scope: IConstruct, properties: Record<string, unknown>): string[] {
   const resolver = new ProducedValues();
   Tokenization.resolve(properties, { scope: Stack.of(scope), resolver, preparing: false });
-  return resolver.faults;
+  return resolver.errors;
 }
 
-/**
- * Checks each value before it is resolved, because resolving turns instances of classes into plain objects.
- */
+/** Checks each value before it is resolved, because resolving turns instances of classes into plain objects. */
 class ProducedValues extends DefaultTokenResolver {
-  public readonly faults: string[] = [];
+  public readonly errors: string[] = [];
   private isInsideToken = false;
 
   constructor() {
@@ -35,16 +33,18 @@ class ProducedValues extends DefaultTokenResolver {
     const produced = token.resolve(context);
     this.isInsideToken = isInner;
 
-    // A value inside another token may reach the template in another form. For example, JSON text may hold
+    // A value inside another token may reach the template in a different form. For example, a JSON string can contain
     // null.
-    const faults = isInner ? [] : faultsOf(produced, { scope: context.scope, path: pathOf(context), isProduced: true });
-    this.faults.push(...faults);
-    // Resolving a wrong value may throw.
-    return faults.length > 0 ? undefined : postProcessor.postProcess(context.resolve(produced), context);
+    const errors = isInner
+      ? []
+      : faultsOf(produced, { scope: context.scope, path: formatPath(context), isProduced: true });
+    this.errors.push(...errors);
+    // Resolving an invalid value can throw.
+    return errors.length > 0 ? undefined : postProcessor.postProcess(context.resolve(produced), context);
   }
 }
 
-function pathOf({ documentPath }: IResolveContext): string {
+function formatPath({ documentPath }: IResolveContext): string {
   return documentPath.reduce(
     (path, step) => (/^\d+$/.test(step) ? `${path}[${step}]` : `${path}.${step}`),
     'properties',

@@ -1,4 +1,4 @@
-/** Finds secrets in properties, because CloudFormation would store and show them. */
+/** Finds secrets in properties, which CloudFormation would store and display. */
 import {
   Annotations,
   CfnDynamicReference,
@@ -14,65 +14,62 @@ import { IConstruct } from 'constructs';
 /**
  * A reference to a secret in the template.
  *
- * "Dynamic references for secure values, such as ssm-secure and secretsmanager, aren't currently supported in
- * custom resources."
+ * "Dynamic references for secure values, such as ssm-secure and secretsmanager, aren't currently supported in custom
+ * resources."
  *
  * @see https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/dynamic-references.html
  */
 const SECRET_REFERENCE = /\{\{resolve:(?:secretsmanager|ssm-secure):/;
 
-const FIX = 'pass the name or ARN of the secret and read it in the handler';
+const FIX = "Pass the secret's name or ARN instead, and read it in the handler.";
 
-/** The error about a secret, after the path of the property. */
-export const SECRET_MESSAGE =
-  "must not be a secret, since CloudFormation shows properties in the stack's events, got a reference to " +
-  `one; ${FIX}`;
+/** The error for a secret. It follows the path of the property. */
+export const SECRET_MESSAGE = `must not refer to a secret, because CloudFormation shows properties in the stack's events. ${FIX}`;
 
-/** Whether `value` refers to a secret, as far as that is known before synthesis. */
+/** Whether `value` refers to a secret, as far as can be determined before synthesis. */
 export function isSecret(scope: IConstruct, value: unknown): boolean {
   if (SecretValue.isSecretValue(value)) return true;
-  if (value instanceof CfnDynamicReference) return holdsSecret(Stack.of(scope).resolve(value));
+  if (value instanceof CfnDynamicReference) return containsSecret(Stack.of(scope).resolve(value));
   if (typeof value !== 'string') return false;
-  if (!Token.isUnresolved(value)) return holdsSecret(value);
+  if (!Token.isUnresolved(value)) return containsSecret(value);
   const { tokens } = Tokenization.reverseString(value);
-  return holdsSecret(value) || tokens.some((token) => token instanceof CfnDynamicReference && isSecret(scope, token));
+  return (
+    containsSecret(value) || tokens.some((token) => token instanceof CfnDynamicReference && isSecret(scope, token))
+  );
 }
 
 /**
- * The errors about secrets that show only when everything is resolved, such as those inside joins, splits and
- * lazy values. Warns of parameters that hold secrets.
+ * Returns errors for secrets that only appear once everything is resolved, such as those in joins, splits and lazy
+ * values. Also warns about parameters that contain secrets.
  */
-export function secretsInResolved(scope: IConstruct, properties: Record<string, unknown>): string[] {
-  const leaves = leavesOf(Stack.of(scope).resolve(properties), 'properties');
+export function validateResolvedSecrets(scope: IConstruct, properties: Record<string, unknown>): string[] {
+  const leaves = listLeaves(Stack.of(scope).resolve(properties), 'properties');
   const functions = leaves.filter(({ value }) => typeof value === 'object');
-  // Only functions refer to parameters. Without any, there is no need to look through the whole stack.
+  // Only intrinsic functions can refer to parameters. If there are none, skip the search of the whole stack.
   if (functions.length > 0) warnOfParameters(scope, functions);
-  return leaves.filter(({ value }) => holdsSecret(value)).map(({ path }) => `${path} ${SECRET_MESSAGE}`);
+  return leaves.filter(({ value }) => containsSecret(value)).map(({ path }) => `${path} ${SECRET_MESSAGE}`);
 }
 
-/**
- * Warns of parameters with `NoEcho` or with a secret for a nested stack, because the function gets them in
- * plain text.
- */
+/** Warns about `NoEcho` parameters and secrets passed to a nested stack, which the function receives in plain text. */
 function warnOfParameters(scope: IConstruct, functions: readonly Leaf[]): void {
-  const parameters = secretParameters(Stack.of(scope));
+  const parameters = findSecretParameters(Stack.of(scope));
   for (const { path, value } of functions) {
-    const secret = parameterIn(value, parameters);
+    const secret = findParameter(value, parameters);
     if (secret === undefined) continue;
     Annotations.of(scope).addWarningV2(
       'cdk-custom-resource-kit:noEchoParameterInProperties',
-      `${path} holds ${secret}, which the handler gets in plain text; ${FIX}`,
+      `${path} refers to ${secret}, which the handler receives in plain text. ${FIX}`,
     );
   }
 }
 
-/** The parameters of a stack whose values are secrets: a description of each, by logical id. */
-function secretParameters(stack: Stack): Map<string, string> {
+/** Describes each of a stack's parameters whose value is a secret, by logical ID. */
+function findSecretParameters(stack: Stack): Map<string, string> {
   const found = new Map<string, string>();
-  const around = stack.nestedStackParent === undefined ? found : secretParameters(stack.nestedStackParent);
+  const inParent = stack.nestedStackParent === undefined ? found : findSecretParameters(stack.nestedStackParent);
   for (const [name, value] of parametersGivenTo(stack)) {
-    const secret = holdsSecret(value) ? 'a secret' : parameterIn(value, around);
-    if (secret !== undefined) found.set(name, `${secret} of the stack around it, as parameter ${name}`);
+    const secret = containsSecret(value) ? 'a secret' : findParameter(value, inParent);
+    if (secret !== undefined) found.set(name, `${secret} of the parent stack (passed as parameter ${name})`);
   }
   for (const child of stack.node.findAll()) {
     if (child instanceof CfnParameter && child.noEcho && Stack.of(child) === stack) {
@@ -83,7 +80,7 @@ function secretParameters(stack: Stack): Map<string, string> {
 }
 
 /**
- * The parameters that a nested stack gets from the stack around it, with those that the CDK makes for
+ * Lists the parameters that a nested stack receives from its parent, including those that the CDK creates for
  * references.
  */
 export function parametersGivenTo({
@@ -95,13 +92,13 @@ export function parametersGivenTo({
     : [];
 }
 
-/** The description of the first of these parameters to which a resolved value refers. */
-function parameterIn(value: unknown, parameters: ReadonlyMap<string, string>): string | undefined {
-  const text = JSON.stringify(value);
-  return [...parameters].find(([name]) => text.includes(JSON.stringify({ Ref: name })))?.[1];
+/** Returns the description of the first of these parameters that a resolved value refers to. */
+function findParameter(value: unknown, parameters: ReadonlyMap<string, string>): string | undefined {
+  const json = JSON.stringify(value);
+  return [...parameters].find(([name]) => json.includes(JSON.stringify({ Ref: name })))?.[1];
 }
 
-function holdsSecret(value: unknown): boolean {
+function containsSecret(value: unknown): boolean {
   return SECRET_REFERENCE.test(typeof value === 'string' ? value : JSON.stringify(value));
 }
 
@@ -111,10 +108,10 @@ interface Leaf {
   readonly value: unknown;
 }
 
-function leavesOf(value: unknown, path: string): Leaf[] {
-  if (Array.isArray(value)) return value.flatMap((element, index) => leavesOf(element, `${path}[${index}]`));
+function listLeaves(value: unknown, path: string): Leaf[] {
+  if (Array.isArray(value)) return value.flatMap((element, index) => listLeaves(element, `${path}[${index}]`));
   if (typeof value !== 'object' || value === null || isIntrinsic(value)) return [{ path, value }];
-  return Object.entries(value).flatMap(([key, member]) => leavesOf(member, `${path}.${key}`));
+  return Object.entries(value).flatMap(([key, member]) => listLeaves(member, `${path}.${key}`));
 }
 
 /** Whether a value is an intrinsic function, which CloudFormation evaluates. */

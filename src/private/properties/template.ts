@@ -1,5 +1,5 @@
 /**
- * Properties for the template: the author's values, and `PropertyTypes`, by which the runtime restores their
+ * Builds the template's properties: the author's values, plus `PropertyTypes`, from which the runtime restores their
  * types.
  */
 import {
@@ -12,64 +12,64 @@ import {
   Token,
   Tokenization,
 } from 'aws-cdk-lib';
-import { isLate } from './transportable';
+import { hasUnresolved } from './transportable';
 import { isPlain } from '../../contract/values';
 import { LEFT_OUT, TEXT, typeOf, typesOf } from '../../wire/property-types';
 
-/** Stands for null, which a template cannot hold. `PropertyTypes` tells that this text is null. */
+/** Represents null, which a template cannot contain. `PropertyTypes` marks this string as null. */
 const NULL = Token.asAny('null');
 
 /** References to booleans. The CDK has no type hint for them. */
 const booleanReferences = new WeakSet<IResolvable>();
 
-/** Notes that a reference becomes `true` or `false`. */
-export function booleanReference(reference: Reference): IResolvable {
+/** Marks a reference as one that resolves to `true` or `false`. */
+export function markAsBoolean(reference: Reference): IResolvable {
   booleanReferences.add(reference);
   return reference;
 }
 
-/** @param properties have been checked */
-export function templateProperties(properties: object): Record<string, unknown> {
-  const members = membersWithoutNull(properties);
-  if (!isLate(members)) return { ...members, PropertyTypes: typesOf(members) };
+/** @param properties must already have passed `checkProperties` */
+export function toTemplateProperties(properties: object): Record<string, unknown> {
+  const members = encodeMemberNulls(properties);
+  if (!hasUnresolved(members)) return { ...members, PropertyTypes: typesOf(members) };
   const types = Lazy.uncachedString({
-    produce: (context) => typesOf(members, (value) => typeOfToken(value, context)),
+    produce: (context) => typesOf(members, (value) => inferTokenType(value, context)),
   });
   return { ...members, PropertyTypes: types };
 }
 
-function withoutNull(value: unknown): unknown {
+function encodeNulls(value: unknown): unknown {
   if (value === null) return NULL;
-  if (Array.isArray(value)) return value.map(withoutNull);
-  return isPlain(value) ? membersWithoutNull(value) : value;
+  if (Array.isArray(value)) return value.map(encodeNulls);
+  return isPlain(value) ? encodeMemberNulls(value) : value;
 }
 
-function membersWithoutNull(value: object): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, withoutNull(member)]));
+function encodeMemberNulls(value: object): Record<string, unknown> {
+  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, encodeNulls(member)]));
 }
 
-/** The type of a token or of an intrinsic function; undefined for other values. */
-function typeOfToken(value: unknown, context: IResolveContext): string | undefined {
-  if (!Tokenization.isResolvable(value)) return typeOfFunction(value, context);
+/** Returns the type of a token or an intrinsic function, or undefined for any other value. */
+function inferTokenType(value: unknown, context: IResolveContext): string | undefined {
+  if (!Tokenization.isResolvable(value)) return inferIntrinsicType(value, context);
   if (value === NULL) return 'null';
   if (booleanReferences.has(value)) return 'false';
   if (value.typeHint === ResolutionTypeHint.NUMBER) return '0';
-  return typeOf(value.resolve(context), (produced) => typeOfToken(produced, context));
+  return typeOf(value.resolve(context), (produced) => inferTokenType(produced, context));
 }
 
 /**
- * The type of the value of an intrinsic function.
+ * Returns the type of an intrinsic function's result.
  *
- * `Fn::If` has one of two values. If their types differ, the template chooses the type by the same condition.
+ * `Fn::If` has two possible values. If their types differ, the template selects the type with the same condition.
  */
-function typeOfFunction(value: unknown, context: IResolveContext): string | undefined {
+function inferIntrinsicType(value: unknown, context: IResolveContext): string | undefined {
   const [[name = '', argument] = [], ...others] = isPlain(value) ? Object.entries(value) : [];
   if (others.length > 0 || !/^(?:Ref|Fn::.+)$/.test(name)) return undefined;
   if (name === 'Ref' && argument === 'AWS::NoValue') return LEFT_OUT;
   if (name !== 'Fn::If' || !Array.isArray(argument)) return TEXT;
   const [condition, ...branches] = argument;
   const [then = TEXT, otherwise = TEXT] = branches.map((branch) =>
-    typeOf(branch, (produced) => typeOfToken(produced, context)),
+    typeOf(branch, (produced) => inferTokenType(produced, context)),
   );
   return then === otherwise ? then : Fn.conditionIf(condition, then, otherwise).toString();
 }

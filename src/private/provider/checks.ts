@@ -1,11 +1,11 @@
-/** Checks a provider's props at synth, so that mistakes do not wait for the deployment. */
+/** Validates a provider's props during synthesis, so that mistakes are caught before deployment. */
 import { Annotations, Duration, Size, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { ResourceProviderProps } from '../../resource-provider-props';
 import { checkDuration, checkIs, checkPattern, checkWholeNumber, Expected, misuse, nameOf, spelled } from '../checks';
 import { isSecret } from '../properties/secrets';
-import { bytesSent } from '../properties/size';
+import { measureSentBytes } from '../properties/size';
 import {
   MAX_ENVIRONMENT_BYTES,
   MAX_EPHEMERAL_STORAGE,
@@ -19,42 +19,43 @@ import {
 } from '../quotas';
 import { checkFunctionOptions } from './function-options';
 
-/** Names of environment variables that begin so are for this package. */
-const RESERVED_ENVIRONMENT = 'CUSTOM_RESOURCE_KIT_';
+/** Environment variables with this prefix are reserved for this library. */
+const RESERVED_PREFIX = 'CUSTOM_RESOURCE_KIT_';
 
 const HANDLER: Expected = {
   name: 'handler',
   member: '_bind',
   allowed: 'a ProviderHandler',
-  fix: 'pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function',
+  fix:
+    'Use a method of ProviderHandler to load a file or folder. To use your own function, create a ' + 'RelayProvider.',
 };
 
-/** Props that authors mistake if no compiler checks them. */
+/** Props that are easy to get wrong in a language without a compiler. */
 const OPTIONAL: readonly Expected[] = [
   {
     name: 'transport',
     member: '_bind',
     allowed: 'a ProviderTransport',
-    fix: 'pass ProviderTransport.snsTopic(), or leave it out',
+    fix: 'Pass ProviderTransport.snsTopic(), or omit it.',
   },
   {
     name: 'runtime',
     member: 'runtimeEquals',
     allowed: 'a Runtime',
-    fix: 'pass one of lambda.Runtime, or leave it out',
+    fix: 'Pass a lambda.Runtime, or omit it.',
   },
   {
     name: 'vpc',
     member: 'selectSubnets',
     allowed: 'a VPC',
-    fix: 'pass Vpc.fromLookup(…) for one that exists',
+    fix: 'To use an existing VPC, pass Vpc.fromLookup(…).',
   },
-  { name: 'ephemeralStorageSize', member: 'toMebibytes', allowed: 'a Size', fix: 'pass Size.mebibytes(…)' },
-  { name: 'initialPolicy', member: 'map', allowed: 'a list of statements', fix: 'put it into a list' },
-  { name: 'layers', member: 'map', allowed: 'a list of layers', fix: 'put it into a list' },
+  { name: 'ephemeralStorageSize', member: 'toMebibytes', allowed: 'a Size', fix: 'Pass Size.mebibytes(…).' },
+  { name: 'initialPolicy', member: 'map', allowed: 'a list of statements', fix: 'Wrap it in a list.' },
+  { name: 'layers', member: 'map', allowed: 'a list of layers', fix: 'Wrap it in a list.' },
 ];
 
-/** Throws for the first prop that cannot work. */
+/** Throws for the first invalid prop. */
 export function checkProviderProps(scope: IConstruct, props: ResourceProviderProps): void {
   checkTypes(scope, Object(props));
   checkLimits(scope, props);
@@ -74,79 +75,87 @@ function checkLimits(scope: IConstruct, props: ResourceProviderProps): void {
     name: 'timeout',
     min: Duration.seconds(1),
     max: Duration.seconds(MAX_FUNCTION_TIMEOUT_SECONDS),
-    fix: 'Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout',
+    fix: 'For work that takes longer, add a poll method and set totalTimeout.',
   });
   checkWholeNumber(scope, props.memorySize, {
     name: 'memorySize',
     min: MIN_MEMORY,
     max: MAX_MEMORY,
-    fix: 'the unit is MB',
+    fix: 'Pass the size in MB.',
   });
-  checkWholeNumber(scope, mebibytesIn(props.ephemeralStorageSize), {
+  checkWholeNumber(scope, toMebibytes(props.ephemeralStorageSize), {
     name: 'ephemeralStorageSize',
-    unit: 'whole mebibytes',
+    unit: 'a whole number of mebibytes',
     min: MIN_EPHEMERAL_STORAGE,
     max: MAX_EPHEMERAL_STORAGE,
-    fix: 'keep larger files in a bucket',
+    fix: 'Keep larger files in a bucket.',
   });
   checkWholeNumber(scope, props.reservedConcurrentExecutions, {
-    // An account may have any quota, which CloudFormation checks.
+    // Accounts have different quotas, so the upper limit is left to CloudFormation.
     name: 'reservedConcurrentExecutions',
     min: 1,
     max: Number.MAX_SAFE_INTEGER,
-    fix: 'with 0 no request would ever run',
+    fix: 'With 0, no request would ever run. Pass at least 1, or omit it.',
   });
   checkPattern(scope, props.functionName, {
     name: 'functionName',
     pattern: new RegExp(`^[A-Za-z0-9_-]{1,${MAX_FUNCTION_NAME}}$`),
     allowed: `1 to ${MAX_FUNCTION_NAME} letters, digits, hyphens and underscores`,
-    fix: 'or leave it out: CloudFormation chooses a name',
+    fix: 'Correct it, or omit it to let CloudFormation generate a name.',
   });
   checkPattern(scope, props.description, {
     name: 'description',
     pattern: new RegExp(`^.{0,${MAX_FUNCTION_DESCRIPTION}}$`, 'su'),
     allowed: `at most ${MAX_FUNCTION_DESCRIPTION} characters`,
-    fix: 'shorten it',
+    fix: 'Shorten it.',
   });
   const { length: layers } = props.layers ?? [];
   if (layers <= MAX_LAYERS) return;
-  throw misuse(scope, `layers must be at most ${MAX_LAYERS}, got ${layers}; bundle what they hold`);
+  throw misuse(
+    scope,
+    `The function has ${layers} layers, but the limit is ${MAX_LAYERS}. Bundle the contents of some of them ` +
+      'instead.',
+  );
 }
 
-function mebibytesIn(size?: Size): number | undefined {
+function toMebibytes(size?: Size): number | undefined {
   return size === undefined || size.isUnresolved() ? undefined : size.toKibibytes() / 1024;
 }
 
 function checkEnvironment(scope: IConstruct, { environment = {} }: ResourceProviderProps): void {
   for (const [name, value] of Object.entries<unknown>(environment)) {
     checkPattern(scope, name, {
-      name: 'environment variable',
+      name: 'Each environment variable name',
       pattern: /^[A-Za-z][A-Za-z0-9_]+$/,
-      allowed: 'a letter and then at least one letter, digit or underscore',
-      fix: 'rename it',
+      allowed: 'a letter followed by one or more letters, digits and underscores',
+      fix: 'Rename it.',
     });
-    if (name.startsWith(RESERVED_ENVIRONMENT)) {
-      const fault = `must not start with ${RESERVED_ENVIRONMENT}, which is reserved`;
-      throw misuse(scope, `environment variable ${name} ${fault}; rename it`);
+    if (name.startsWith(RESERVED_PREFIX)) {
+      throw misuse(scope, `The environment variable ${name} uses the reserved prefix ${RESERVED_PREFIX}. Rename it.`);
     }
     if (isSecret(scope, value)) warnOfSecret(scope, name);
     // `process.env.TABLE` may be undefined, for example.
     if (typeof value === 'string' || Token.isUnresolved(value)) continue;
-    const fix = 'set what it is taken from, or leave it out';
-    throw misuse(scope, `environment variable ${name} must be a text, got ${nameOf(value)}; ${fix}`);
+    throw misuse(
+      scope,
+      `The environment variable ${name} must be a string, but it is ${nameOf(value)}. Give it a value, or omit ` +
+        'it.',
+    );
   }
 }
 
-/** Checks the size when the template is complete, because this package and aspects add variables, too. */
+/** Checks the size once the template is complete, because this library and aspects also add variables. */
 export function checkEnvironmentSize(handlerFunction: lambda.Function): void {
   handlerFunction.node.addValidation({
     validate: () => {
       const resource = handlerFunction.node.defaultChild;
       if (!(resource instanceof lambda.CfnFunction)) return [];
-      const bytes = bytesSent(Stack.of(resource).resolve(resource.environment)?.variables);
+      const bytes = measureSentBytes(Stack.of(resource).resolve(resource.environment)?.variables);
       if (bytes <= MAX_ENVIRONMENT_BYTES) return [];
-      const most = `${MAX_ENVIRONMENT_BYTES} bytes as JSON`;
-      return [`environment must be at most ${most}, got ${bytes}; pass where large values are`];
+      return [
+        `The environment variables are ${bytes} bytes as JSON, but the limit is ${MAX_ENVIRONMENT_BYTES}. Store ` +
+          'large values in S3 or SSM, and pass their location.',
+      ];
     },
   });
 }
@@ -154,21 +163,20 @@ export function checkEnvironmentSize(handlerFunction: lambda.Function): void {
 function warnOfSecret(scope: IConstruct, name: string): void {
   Annotations.of(scope).addWarningV2(
     'cdk-custom-resource-kit:secretInEnvironment',
-    `environment variable ${name} holds a secret, which everybody sees who may look at the function; ` +
-      'pass its name, and read it in the handler',
+    `The environment variable ${name} contains a secret, which anyone who can view the function can read. ` +
+      "Pass the secret's name instead, and read it in the handler.",
   );
 }
 
 function checkNetwork(scope: IConstruct, props: ResourceProviderProps): void {
   const { vpc, vpcSubnets, securityGroups, allowAllOutbound } = props;
-  const [needsVpc] = namesOfGiven({ vpcSubnets, securityGroups, allowAllOutbound });
+  const [needsVpc] = listDefinedNames({ vpcSubnets, securityGroups, allowAllOutbound });
   if (vpc === undefined && needsVpc !== undefined) {
-    throw misuse(scope, `${spelled(needsVpc)} must come with vpc, got no vpc; pass the VPC`);
+    throw misuse(scope, `${spelled(needsVpc)} requires vpc. Pass the VPC as well.`);
   }
   if (allowAllOutbound !== undefined && securityGroups !== undefined) {
     const [option, groups] = ['allowAllOutbound', 'securityGroups'].map(spelled);
-    const fix = 'set it where they are made';
-    throw misuse(scope, `${option} must not come with ${groups}, which decide it themselves; ${fix}`);
+    throw misuse(scope, `${option} cannot be combined with ${groups}. Set it on the security groups instead.`);
   }
 }
 
@@ -176,13 +184,16 @@ function checkLogs(
   scope: IConstruct,
   { logGroup, logRetention, logRemovalPolicy, logKey }: ResourceProviderProps,
 ): void {
-  const [ofOwnGroup] = namesOfGiven({ logRetention, logRemovalPolicy, logKey });
-  if (logGroup === undefined || ofOwnGroup === undefined) return;
-  const fix = 'set it where the log group is made';
-  throw misuse(scope, `${spelled(ofOwnGroup)} must not come with ${spelled('logGroup')}, got both; ${fix}`);
+  const [conflicting] = listDefinedNames({ logRetention, logRemovalPolicy, logKey });
+  if (logGroup === undefined || conflicting === undefined) return;
+  throw misuse(
+    scope,
+    `${spelled(conflicting)} cannot be combined with ${spelled('logGroup')}. Configure the log group itself ` +
+      'instead.',
+  );
 }
 
-function namesOfGiven(props: object): string[] {
+function listDefinedNames(props: object): string[] {
   return Object.entries(props)
     .filter(([, value]) => value !== undefined)
     .map(([name]) => name);

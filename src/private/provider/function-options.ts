@@ -1,26 +1,23 @@
-/**
- * Refuses options of a Lambda function that this package has to decide, or that are props of the provider.
- */
+/** Rejects Lambda function options that this library controls, or that are props of the provider. */
 import { IConstruct } from 'constructs';
 import { ResourceProviderProps } from '../../resource-provider-props';
 import { misuse } from '../checks';
 
-const TO_RESPONDER =
-  'every invocation is reported to the responder, which answers in the place of a function that could not';
+const TO_RESPONDER = 'every invocation must be reported to the responder';
 
-/** Options that this package decides, and why. */
-const DECIDED: Readonly<Record<string, string>> = {
+/** The options that this library controls, each with the reason. */
+const CONTROLLED: Readonly<Record<string, string>> = {
   onSuccess: TO_RESPONDER,
   onFailure: TO_RESPONDER,
   deadLetterQueue: TO_RESPONDER,
   deadLetterQueueEnabled: TO_RESPONDER,
   deadLetterTopic: TO_RESPONDER,
-  retryAttempts: 'nothing is run twice',
+  retryAttempts: 'requests must not be retried',
   events: 'only CloudFormation may send events',
-  snapStart: 'it works for published versions only, and CloudFormation invokes the function itself',
+  snapStart: 'it only works for published versions, and CloudFormation invokes $LATEST',
 };
 
-/** Options that are props of the provider, with checks and defaults. */
+/** The options that are props of the provider, which validates them and supplies defaults. */
 const PROPS = [
   'applicationLogLevel',
   'architecture',
@@ -46,15 +43,15 @@ const PROPS = [
   'vpcSubnets',
 ];
 
-/** Throws for options that would have no effect, or that would break what this package promises. */
+/** Throws for options that would have no effect, or that would break this library's guarantees. */
 export function checkFunctionOptions(scope: IConstruct, { functionOptions = {} }: ResourceProviderProps): void {
   for (const [name, value] of Object.entries(functionOptions)) {
     if (value === undefined) continue;
     if (PROPS.includes(name)) {
-      throw misuse(scope, `functionOptions must not hold ${name}, which is a prop of the provider; set it there`);
+      throw misuse(scope, `functionOptions must not contain ${name}. Set it directly on the provider instead.`);
     }
-    const reason = DECIDED[name];
+    const reason = CONTROLLED[name];
     if (reason === undefined) continue;
-    throw misuse(scope, `functionOptions must not hold ${name}: ${reason}; leave it out`);
+    throw misuse(scope, `functionOptions must not contain ${name}, because ${reason}. Remove it.`);
   }
 }

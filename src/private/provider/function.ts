@@ -16,15 +16,15 @@ const DEFAULT_DESCRIPTION = 'Handles custom resources (cdk-custom-resource-kit)'
 /** In MB. With 256 instead of 128, a handler that loads an SDK client starts in half the time. */
 const DEFAULT_MEMORY_SIZE = 256;
 
-/** Parts of the function that are no props. */
+/** The function's settings that the provider creates or computes. */
 export interface FunctionParts {
   readonly role: iam.IRole;
   readonly logGroup: logs.ILogGroup;
   readonly timeout: Duration;
 }
 
-/** The function that runs the handler. */
-export function providerFunction(
+/** Creates the function that runs the handler. */
+export function createProviderFunction(
   scope: Construct,
   props: ResourceProviderProps,
   parts: FunctionParts,
@@ -43,8 +43,7 @@ export function providerFunction(
     memorySize: props.memorySize ?? DEFAULT_MEMORY_SIZE,
     ephemeralStorageSize: props.ephemeralStorageSize,
     architecture: props.architecture,
-    // The responder delivers the answers of a function in a VPC, because the VPC may have no route to Amazon
-    // S3.
+    // In a VPC, the responder delivers the function's responses, because the VPC may have no route to Amazon S3.
     environment: { ...props.environment, ...(props.vpc && { [DELIVERY_VARIABLE]: DELIVERY_RETURN }) },
     environmentEncryption: props.environmentEncryption,
     vpc: props.vpc,
@@ -53,7 +52,7 @@ export function providerFunction(
     allowAllOutbound: props.allowAllOutbound,
     reservedConcurrentExecutions: props.reservedConcurrentExecutions,
     layers: props.layers,
-    ...logLevel(props),
+    ...toLoggingProps(props),
   });
   checkEnvironmentSize(handlerFunction);
   if (isTraced(props)) trace(handlerFunction, props.tracing);
@@ -61,13 +60,14 @@ export function providerFunction(
 }
 
 /**
- * Lets CloudFormation make the policies before the function, because Lambda checks that its role may reach
- * the VPC and the destination.
+ * Adds dependencies so that CloudFormation creates the policies before the function, because Lambda checks that the
+ * role can access the VPC and the destination.
  *
- * Security groups wait for the policies, too, so that CloudFormation deletes the groups first. A group can
- * only be deleted when Lambda has deleted the function's network interfaces. Lambda does so some minutes
- * after the function has left the VPC, and needs the policies for it:
- * https://github.com/aws/aws-cdk/issues/34400
+ * The security groups also depend on the policies, so that CloudFormation deletes the groups first. A group can only be
+ * deleted after Lambda has deleted the function's network interfaces. Lambda does that a few minutes after the function
+ * leaves the VPC, and needs the policies to do it.
+ *
+ * @see https://github.com/aws/aws-cdk/issues/34400
  */
 export function waitForPolicies(
   handlerFunction: lambda.Function,
@@ -78,25 +78,25 @@ export function waitForPolicies(
   for (const dependent of [handlerFunction, ...own]) dependent.node.addDependency(...policies);
 }
 
-/** Sets the log format to JSON as well, because Lambda filters lines by level in no other one. */
-function logLevel(props: ResourceProviderProps): Pick<lambda.FunctionProps, 'applicationLogLevelV2' | 'loggingFormat'> {
+/** Also sets the log format to JSON, because Lambda can only filter JSON logs by level. */
+function toLoggingProps(
+  props: ResourceProviderProps,
+): Pick<lambda.FunctionProps, 'applicationLogLevelV2' | 'loggingFormat'> {
   if (props.applicationLogLevel === undefined) return {};
   return { applicationLogLevelV2: props.applicationLogLevel, loggingFormat: lambda.LoggingFormat.JSON };
 }
 
-/**
- * Turns tracing on. The prop of aws-cdk-lib would also add a policy, for a right that the role has already.
- */
+/** Enables tracing. The aws-cdk-lib prop would also add a policy for permissions that the role already has. */
 function trace(handlerFunction: lambda.Function, mode: lambda.Tracing | undefined): void {
   const resource = handlerFunction.node.defaultChild;
   if (resource instanceof lambda.CfnFunction) resource.tracingConfig = { mode };
 }
 
-/** Id of the construct in which aws-cdk-lib keeps the asynchronous settings of a function. */
+/** The ID of the construct in which aws-cdk-lib keeps a function's asynchronous settings. */
 export const SETTINGS_ID = 'EventInvokeConfig';
 
 /**
- * Has Lambda send the record of every invocation to the responder, and never call the function twice.
+ * Configures Lambda to send a record of every invocation to the responder, and never to retry the function.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-retain-records.html
  */
@@ -105,10 +105,10 @@ export function configureDestinations(
   responder: lambda.IFunction,
   maxEventAge: Duration,
 ): IConstruct {
-  // The destinations of aws-cdk-lib would add a policy for a right that the role has already.
+  // The destination classes of aws-cdk-lib would add a policy for a permission that the role already has.
   const destination: lambda.IDestination = { bind: () => ({ destination: responder.functionArn }) };
   handlerFunction.configureAsyncInvoke({ onSuccess: destination, onFailure: destination, retryAttempts: 0 });
-  // Older versions of aws-cdk-lib refuse a token as `maxEventAge`. The resource accepts it.
+  // Older versions of aws-cdk-lib reject a token as `maxEventAge`, but the `CfnResource` accepts it.
   const settings = handlerFunction.node.findChild(SETTINGS_ID);
   const resource = settings.node.defaultChild;
   if (resource instanceof lambda.CfnEventInvokeConfig) {
@@ -117,12 +117,12 @@ export function configureDestinations(
   return settings;
 }
 
-/** The hash of the function's code in the template. */
-export function codeHashOf(handlerFunction: lambda.Function): string {
+/** Returns the hash of the function's code, as it appears in the template. */
+export function readCodeHash(handlerFunction: lambda.Function): string {
   const asset = handlerFunction.node.tryFindChild('Code');
   if (asset instanceof Asset) return asset.assetHash;
   throw misuse(
     handlerFunction,
-    'code must be an asset, got something else; use ProviderHandler.fromEntry or fromAsset',
+    "The function's code is not an asset. Use ProviderHandler.fromEntry or ProviderHandler.fromAsset.",
   );
 }

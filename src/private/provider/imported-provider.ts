@@ -1,4 +1,4 @@
-/** A provider that another app or stack has made. This app knows its `ServiceToken` only. */
+/** A provider that was created in another app or stack. Only its `ServiceToken` is known here. */
 import { Duration, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
@@ -6,7 +6,7 @@ import { checkServiceToken } from './service-token';
 import { checkServiceTimeout } from './times';
 import { IResourceProvider, ResourceProviderAttributes } from '../../resource-provider-ref';
 import { misuse } from '../checks';
-import { setWays } from '../properties/size';
+import { setRequestSizeLimit } from '../properties/size';
 
 export class ImportedProvider extends Construct implements IResourceProvider {
   public readonly grantPrincipal: iam.IPrincipal = new iam.UnknownPrincipal({ resource: this });
@@ -17,14 +17,17 @@ export class ImportedProvider extends Construct implements IResourceProvider {
     super(scope, id);
     checkServiceToken(this, serviceToken);
     checkServiceTimeout(this, { serviceTimeout });
-    setWays(this, { isPublished: serviceToken.split(':')[2] === 'sns' });
+    setRequestSizeLimit(this, { isPublished: serviceToken.split(':')[2] === 'sns' });
     this.serviceToken = serviceToken;
     this.serviceTimeout = serviceTimeout;
   }
 
   public attachInlinePolicy(policy: iam.Policy): void {
     const document = JSON.stringify(Stack.of(policy).resolve(policy.document), undefined, 2);
-    const fault = 'the role must be known to attach a policy, got a provider that is imported by its serviceToken';
-    throw misuse(this, `${fault}; add this policy to the role of its function\n${document}`);
+    throw misuse(
+      this,
+      'The role of an imported provider is unknown, so policies cannot be attached to it. Add this policy to ' +
+        `the role of its function:\n${document}`,
+    );
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Keeps the logical id of a function or topic, and so its ARN, which resources name as their `ServiceToken`.
+ * Preserves the logical ID of a function or topic, and therefore the ARN that resources use as their `ServiceToken`.
  */
 import { CfnElement, CfnResource, Stack } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
@@ -7,59 +7,64 @@ import { misuse } from '../checks';
 import { isFirstDeployedWith6b3743b } from '../compat/first-version';
 import { MAX_LOGICAL_ID } from '../quotas';
 
-/** Letters and digits. The function's parts have the same logical id and a word more. */
+/** Letters and digits, with room for the suffix that the function's parts append. */
 const LOGICAL_ID = new RegExp(`^[A-Za-z0-9]{1,${MAX_LOGICAL_ID - 'Async'.length}}$`);
 
 /**
- * Gives the provider's function or topic the logical id of a deployed one, so that it takes the place of that
- * one.
+ * Gives the provider's function or topic the logical ID of a deployed one, so that it is updated in place.
  *
- * @param named the function or topic of the `ServiceToken`; undefined if the author has made the topic
+ * @param tokenOwner the function or topic whose ARN is the `ServiceToken`, or undefined if the author passed the topic
  */
-export function takePlace(provider: Construct, named: IConstruct | undefined, logicalId: string): void {
+export function adoptLogicalId(provider: Construct, tokenOwner: IConstruct | undefined, logicalId: string): void {
   if (!LOGICAL_ID.test(logicalId)) {
     throw misuse(
       provider,
-      `serviceTokenLogicalId must be letters and digits, got ${JSON.stringify(logicalId)}; ` +
-        "copy the logical id that the resources' ServiceToken names in the deployed template",
+      `serviceTokenLogicalId must be letters and digits, but it is ${JSON.stringify(logicalId)}. Copy the ` +
+        "logical ID that the resources' ServiceToken refers to in the deployed template.",
     );
   }
-  const resource = named?.node.defaultChild;
+  const resource = tokenOwner?.node.defaultChild;
   if (!CfnResource.isCfnResource(resource)) {
-    const fix = 'leave it out, and the topic stays the ServiceToken';
-    throw misuse(provider, `serviceTokenLogicalId must not come with a topic, which has its own, got both; ${fix}`);
+    throw misuse(
+      provider,
+      "serviceTokenLogicalId cannot be combined with your own topic. Remove it: the topic's ARN remains the " +
+        'ServiceToken.',
+    );
   }
   resource.overrideLogicalId(logicalId);
-  provider.node.addValidation({ validate: () => othersAt(logicalId, resource) });
+  provider.node.addValidation({ validate: () => validateUniqueId(logicalId, resource) });
 }
 
-function othersAt(logicalId: string, own: CfnResource): string[] {
+function validateUniqueId(logicalId: string, own: CfnResource): string[] {
   const stack = Stack.of(own);
-  const fault = 'serviceTokenLogicalId must be that of something the app no longer makes';
   return stack.node
     .findAll()
     .filter((other) => CfnElement.isCfnElement(other) && other !== own && other.stack === stack)
     .filter((other) => CfnElement.isCfnElement(other) && stack.resolve(other.logicalId) === logicalId)
-    .map(({ node }) => `${fault}, got ${JSON.stringify(logicalId)}, which is ${node.path}; remove that construct`);
+    .map(
+      ({ node }) =>
+        `serviceTokenLogicalId is ${JSON.stringify(logicalId)}, but ${node.path} still uses that logical ID. ` +
+        'Remove that construct from the app.',
+    );
 }
 
-/** Parts that must stay the same as long as the function does. */
+/** The parts whose logical IDs must not change while the function's stays the same. */
 interface FunctionParts {
   /**
-   * The asynchronous settings. A function has them once. With another logical id, CloudFormation would make
-   * them, and then delete the old ones, and with these the way to the responder.
+   * The asynchronous settings. A function has only one set. Under a new logical ID, CloudFormation would create them
+   * and then delete the old ones, which would remove the responder as a destination.
    */
   readonly Async: IConstruct;
-  /** The function's own role. A new role would have no rights to the things that exist. */
+  /** The role that the provider created. A new role would have no permissions for the existing things. */
   readonly Role?: IConstruct;
 }
 
 /**
- * Makes the logical ids of a function's parts out of the function's own one.
+ * Derives the logical IDs of a function's parts from the function's own.
  *
- * So a provider that is renamed and takes its old place keeps them, too.
+ * As a result, a renamed provider that adopts its old logical ID also keeps those of its parts.
  */
-export function placeParts(handlerFunction: IConstruct, parts: FunctionParts): void {
+export function deriveLogicalIds(handlerFunction: IConstruct, parts: FunctionParts): void {
   if (isFirstDeployedWith6b3743b(handlerFunction)) return;
   const owner = handlerFunction.node.defaultChild;
   for (const [name, part] of Object.entries(parts)) {

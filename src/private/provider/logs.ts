@@ -1,20 +1,17 @@
-/** The log group of a function that this package makes. */
+/** The log group of a function that this library creates. */
 import { Aws, RemovalPolicy, Stack, Token } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { RegionInfo } from 'aws-cdk-lib/region-info';
 import { Construct } from 'constructs';
-import { ResourceProviderProps } from '../../resource-provider-props';
+import type { SharedFunctionOptions } from '../../shared-functions';
 
-type LogOptions = Pick<ResourceProviderProps, 'logKey' | 'logRemovalPolicy' | 'logRetention'>;
+type LogOptions = Pick<SharedFunctionOptions, 'logKey' | 'logRemovalPolicy' | 'logRetention'>;
 
-/**
- * Makes a log group without a fixed name. With one, a log group that outlives its stack would stop the next
- * deployment.
- */
-export function ownLogGroup(scope: Construct, props: LogOptions): logs.LogGroup {
-  if (props.logKey !== undefined) letLogsUse(props.logKey, Stack.of(scope));
+/** Creates a log group. It has no fixed name, because a retained log group would then block the next deployment. */
+export function createLogGroup(scope: Construct, props: LogOptions): logs.LogGroup {
+  if (props.logKey !== undefined) allowLogsToUse(props.logKey, Stack.of(scope));
   return new logs.LogGroup(scope, 'LogGroup', {
     retention: props.logRetention ?? logs.RetentionDays.TWO_WEEKS,
     removalPolicy: props.logRemovalPolicy ?? RemovalPolicy.DESTROY,
@@ -23,15 +20,15 @@ export function ownLogGroup(scope: Construct, props: LogOptions): logs.LogGroup 
 }
 
 /**
- * Lets CloudWatch Logs encrypt log groups of this account and region with the key.
+ * Allows CloudWatch Logs to use the key for log groups in this account and region.
  *
- * The statement cannot name this log group only, because CloudFormation needs the key before it has chosen
- * the name of the log group.
+ * The statement cannot be limited to this log group, because CloudFormation needs the key before it generates the log
+ * group's name.
  *
  * @see https://docs.aws.amazon.com/AmazonCloudWatch/latest/logs/encrypt-log-data-kms.html
  */
-function letLogsUse(key: kms.IKey, { partition, region, account }: Stack): void {
-  // The name of this service principal depends on region and partition.
+function allowLogsToUse(key: kms.IKey, { partition, region, account }: Stack): void {
+  // The name of this service principal depends on the region and partition.
   const domainSuffix = Token.isUnresolved(region) ? undefined : RegionInfo.get(region).domainSuffix;
   const domain = domainSuffix ?? Aws.URL_SUFFIX;
   key.addToResourcePolicy(

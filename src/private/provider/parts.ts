@@ -1,8 +1,8 @@
-/** The parts of a provider, for which its resources wait. */
+/** The parts of a provider that its resources depend on. */
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Dependable, DependencyGroup, IConstruct, IDependable } from 'constructs';
-import { findReach } from './reach';
-import { tellOfUnheardChanges } from './unheard-changes';
+import { findImplicitDependencies } from './reach';
+import { warnOfEnvironmentOnlyValues } from './unheard-changes';
 import { whenComplete } from '../when-complete';
 
 export class ProviderParts extends DependencyGroup {
@@ -10,25 +10,24 @@ export class ProviderParts extends DependencyGroup {
   private settings?: IConstruct;
 
   /**
-   * Has to come before the provider's principal. So `findReach` runs before there are policies with the
-   * rights of single resources. It would find them, and every resource would wait for the rights of all
-   * others.
+   * Construct this before the provider's principal, so that `findImplicitDependencies` runs before the per-resource
+   * policies exist. Otherwise it would find them, and every resource would depend on the permissions of all the others.
    */
   constructor(provider: IConstruct) {
     super();
-    // What depends on the provider waits for these parts only, not for everything below its construct.
+    // A dependency on the provider covers only these parts, not everything under its construct.
     Dependable.implement(provider, Dependable.of(this));
     whenComplete(provider, () => {
       const { handlerFunction, settings } = this;
       if (handlerFunction === undefined || settings === undefined) return;
-      this.add(...findReach(handlerFunction, settings));
-      tellOfUnheardChanges(provider, handlerFunction, settings);
+      this.add(...findImplicitDependencies(handlerFunction, settings));
+      warnOfEnvironmentOnlyValues(provider, handlerFunction, settings);
     });
   }
 
   /**
-   * @param settings the function's asynchronous settings, which refer to the function with its role and log
-   * group
+   * @param settings the function's asynchronous settings, which refer to the function and, through it, to its role and
+   * log group
    */
   public addFunction(handlerFunction: lambda.IFunction, settings: IConstruct, others: readonly IDependable[]): void {
     this.handlerFunction = handlerFunction;

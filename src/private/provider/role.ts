@@ -1,4 +1,4 @@
-/** The role of a provider's function: one of its own, or the author's. */
+/** The role of a provider's function, which the provider creates unless the author passes one. */
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
@@ -9,7 +9,7 @@ import { waitsFor } from '../permissions/custom-resources-before';
 import {
   acknowledge,
   decrypt,
-  functionRoleProps,
+  createFunctionRoleProps,
   invoke,
   manageNetworkInterfaces,
   sendTraces,
@@ -23,26 +23,26 @@ export interface ProviderRole {
   readonly policies: iam.Policy[];
 }
 
-/** What the function of every provider has to reach. */
-export interface Reached {
+/** What every provider's function needs access to. */
+export interface RoleTargets {
   readonly logGroup: logs.ILogGroup;
   readonly responder: lambda.IFunction;
 }
 
-/** The role, with the rights to log and to call the responder, and with those that the props need. */
-export function providerRole(
+/** Sets up the role with permissions to write logs and invoke the responder, plus any that the props require. */
+export function configureRole(
   provider: Construct & iam.IGrantable,
   props: ResourceProviderProps,
-  reached: Reached,
+  targets: RoleTargets,
 ): ProviderRole {
   if (props.role !== undefined && props.roleHasPermissions === true) {
     return { role: props.role, policies: [] };
   }
-  const statements = statementsOf(props, reached);
-  const role = props.role ?? new OwnRole(provider, statements, reached);
-  const addPolicy = (id: string, ofPolicy: iam.PolicyStatement[]): iam.Policy => {
-    const policy = new iam.Policy(provider, id, { statements: ofPolicy });
-    acknowledge(policy, ofPolicy);
+  const statements = listStatements(props, targets);
+  const role = props.role ?? new OwnRole(provider, statements, targets);
+  const addPolicy = (id: string, policyStatements: iam.PolicyStatement[]): iam.Policy => {
+    const policy = new iam.Policy(provider, id, { statements: policyStatements });
+    acknowledge(policy, policyStatements);
     attachPolicy(provider, policy, { ...props, role });
     return policy;
   };
@@ -50,7 +50,7 @@ export function providerRole(
     role,
     policies: [
       ...(props.role === undefined ? [] : [addPolicy('Policy', statements)]),
-      // A policy of its own, because it has to stay until Lambda has deleted the network interfaces.
+      // This is a separate policy, because it must remain until Lambda has deleted the network interfaces.
       ...(props.vpc === undefined ? [] : [addPolicy('NetworkPolicy', [manageNetworkInterfaces()])]),
     ],
   };
@@ -61,7 +61,7 @@ export function isTraced({ tracing = lambda.Tracing.DISABLED }: ResourceProvider
   return tracing !== lambda.Tracing.DISABLED;
 }
 
-function statementsOf(props: ResourceProviderProps, { logGroup, responder }: Reached): iam.PolicyStatement[] {
+function listStatements(props: ResourceProviderProps, { logGroup, responder }: RoleTargets): iam.PolicyStatement[] {
   return [
     writeLogs(logGroup),
     invoke(responder.functionArn),
@@ -70,14 +70,14 @@ function statementsOf(props: ResourceProviderProps, { logGroup, responder }: Rea
   ];
 }
 
-/** A role that passes rights that are granted to it, or to its function, on to the provider. */
+/** A role that forwards permissions granted to it, or to its function, to the provider's principal. */
 class OwnRole extends iam.Role {
   constructor(
     private readonly provider: Construct & iam.IGrantable,
     private statements: iam.PolicyStatement[],
-    { responder }: Reached,
+    { responder }: RoleTargets,
   ) {
-    super(provider, 'Role', functionRoleProps(new iam.PolicyDocument({ statements })));
+    super(provider, 'Role', createFunctionRoleProps(new iam.PolicyDocument({ statements })));
     acknowledge(this, statements);
     // An aspect may give every function a key. It may visit the responder before or after this role.
     for (const construct of [this, responder.node.defaultChild ?? responder]) {
@@ -90,10 +90,10 @@ class OwnRole extends iam.Role {
   }
 
   /**
-   * Puts a statement into a policy of its own if the resource that it names can only be made after the role.
+   * Moves a statement to a separate policy if it refers to a resource that can only be created after the role.
    *
-   * For example, the key of the log group may also encrypt a secret. If the app grants the function the
-   * secret, the policy of the key names the role.
+   * For example, the log group's key may also encrypt a secret. If the app grants the function access to that secret,
+   * the key's policy refers to the role.
    */
   private separateCircular(): void {
     const resource = this.node.defaultChild;
@@ -104,13 +104,13 @@ class OwnRole extends iam.Role {
         some.map((statement) => statement.toStatementJson()),
         this,
       );
-    // Usually there is no such statement. Then one look at all of them is enough.
+    // There is usually no such statement, so check them all at once first.
     if (!isAfterRole(...this.statements)) return;
     const circular = this.statements.filter((statement) => isAfterRole(statement));
     this.statements = this.statements.filter((statement) => !circular.includes(statement));
     const policyDocument = new iam.PolicyDocument({ statements: this.statements });
     resource.policies = policyDocument.isEmpty ? undefined : [{ policyName: 'Function', policyDocument }];
-    // The function waits for everything below its role.
+    // The function depends on everything under its role.
     const policy = this.node.tryFindChild('Policy') ?? new iam.Policy(this, 'Policy', { roles: [this] });
     if (policy instanceof iam.Policy) policy.addStatements(...circular);
   }

@@ -1,14 +1,19 @@
-/** Compares two objects of props by value. Two constructs are the same only if they are one object. */
+/**
+ * Compares props by value, except for constructs, which are compared by identity.
+ *
+ * Objects must also have the same prototype, so values from two copies of a library, such as two `ProviderHandler`s,
+ * always differ.
+ */
 import { Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 
-/** The names of the members in which `a` and `b` differ. */
-export function differences(a: object, b: object, ignored: readonly string[]): string[] {
+/** Lists the members in which `a` and `b` differ. */
+export function listDifferences(a: object, b: object, ignored: readonly string[]): string[] {
   const names = new Set([...Object.keys(a), ...Object.keys(b)]);
-  return [...names].filter((name) => !ignored.includes(name) && !same(Reflect.get(a, name), Reflect.get(b, name)));
+  return [...names].filter((name) => !ignored.includes(name) && !isSame(Reflect.get(a, name), Reflect.get(b, name)));
 }
 
-function same(a: unknown, b: unknown): boolean {
+function isSame(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Construct.isConstruct(a) || Construct.isConstruct(b)) return false;
@@ -16,5 +21,5 @@ function same(a: unknown, b: unknown): boolean {
     return a.toMilliseconds() === b.toMilliseconds();
   }
   if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false;
-  return differences(a, b, []).length === 0;
+  return listDifferences(a, b, []).length === 0;
 }

@@ -1,6 +1,4 @@
-/**
- * Checks the ARN that resources name as their `ServiceToken`. It must never change, and must outlive them.
- */
+/** Validates the ARN that resources use as their `ServiceToken`. It must never change, and must outlive them. */
 import {
   Annotations,
   Aws,
@@ -21,54 +19,58 @@ import { areKnownToDiffer, misuse, spelled } from '../checks';
  */
 const SERVICE_TOKEN = /^arn:[^:]+:(?:lambda:([^:]+):[^:]+:function:[^:]+(?::[^:]+)?|sns:([^:]+):[^:]+:[^:]+)$/;
 
-/** Throws for an ARN that CloudFormation would refuse. Warns of a token whose value may change. */
+/** Throws for an ARN that CloudFormation would reject, and warns about a token whose value may change. */
 export function checkServiceToken(scope: IConstruct, serviceToken: string): void {
   if (Token.isUnresolved(serviceToken)) {
     const constant = [Aws.PARTITION, Aws.REGION, Aws.ACCOUNT_ID];
-    const others = constant.reduce((text, token) => text.replaceAll(token, ''), serviceToken);
+    const others = constant.reduce((rest, token) => rest.replaceAll(token, ''), serviceToken);
     if (Tokenization.reverseString(others).tokens.some(mayChange)) warn(scope);
     return;
   }
   const name = spelled('serviceToken');
   const match = SERVICE_TOKEN.exec(serviceToken);
   if (match === null) {
-    const allowed = 'the ARN of a Lambda function or an SNS topic';
-    throw misuse(scope, `${name} must be ${allowed}, got ${JSON.stringify(serviceToken)}; correct it`);
+    throw misuse(
+      scope,
+      `${name} must be the ARN of a Lambda function or an SNS topic, but it is ${JSON.stringify(serviceToken)}. ` +
+        "Pass the provider's full ARN.",
+    );
   }
   if (serviceToken.endsWith('.fifo')) {
-    const fix = 'CloudFormation publishes to none, so pass a standard one';
-    throw misuse(scope, `${name} must not be a FIFO topic, got ${serviceToken}; ${fix}`);
+    throw misuse(
+      scope,
+      `${name} is the FIFO topic ${serviceToken}, which CloudFormation cannot publish to. Use a standard topic.`,
+    );
   }
   const region = match[1] ?? match[2] ?? '';
-  const ofStack = Stack.of(scope).region;
-  if (!areKnownToDiffer(region, ofStack)) return;
+  const stackRegion = Stack.of(scope).region;
+  if (!areKnownToDiffer(region, stackRegion)) return;
   throw misuse(
     scope,
-    `${name} must be in the stack's own region ${ofStack}, got ${serviceToken}; ` +
-      `CloudFormation calls no provider elsewhere, so deploy one in ${ofStack}`,
+    `${name} must be in the stack's region (${stackRegion}), but it is ${serviceToken}. CloudFormation does not ` +
+      `call providers across regions, so deploy one in ${stackRegion}.`,
   );
 }
 
 /**
- * Lets CloudFormation refuse to delete a function or topic that resources of other stacks name. Without it,
- * nobody could delete those resources any more.
+ * Prevents CloudFormation from deleting a function or topic that resources in other stacks use. Those resources could
+ * no longer be deleted without it.
  *
- * By default, CloudFormation refuses that anyway. But apps can choose references that do not keep a stack
- * from being deleted, and new apps of `cdk init` do so.
+ * That is CloudFormation's default behavior. However, apps can choose weak references, which do not block the deletion
+ * of a stack, and apps created by `cdk init` do.
  *
- * @param named a function, an alias or a topic; nothing happens if it is imported, or if aws-cdk-lib is too
- * old to know such references
+ * @param tokenOwner a function, alias or topic. The call has no effect if it is imported, or if aws-cdk-lib is too old
+ * to support weak references
  */
-export function keepWhileNamed(named: IConstruct): void {
-  const resource = named.node.defaultChild;
+export function protectWhileReferenced(tokenOwner: IConstruct): void {
+  const resource = tokenOwner.node.defaultChild;
   if (!CfnResource.isCfnResource(resource)) return;
   const chooseReferences: unknown = Reflect.get(resource, 'applyCrossStackReferenceStrength');
   if (typeof chooseReferences === 'function') chooseReferences.call(resource, 'strong');
 }
 
 /**
- * Whether a token may get another value: parameters, imports and lookups at deployment may, resources of the
- * app do not.
+ * Whether a token's value can change. Parameters, imports and deploy-time lookups can, but the app's resources cannot.
  */
 function mayChange(token: IResolvable): boolean {
   return !Reference.isReference(token) || token.target instanceof CfnParameter;
@@ -77,8 +79,7 @@ function mayChange(token: IResolvable): boolean {
 function warn(scope: IConstruct): void {
   Annotations.of(scope).addWarningV2(
     'cdk-custom-resource-kit:serviceTokenMayChange',
-    'serviceToken is only known at deployment: when its value changes, CloudFormation refuses to update ' +
-      'every resource that uses it ' +
-      '("Modifying service token is not allowed"); pass a literal ARN',
+    'serviceToken is only known at deployment. If its value changes, every resource that uses it fails to ' +
+      'update with "Modifying service token is not allowed". Pass a literal ARN.',
   );
 }

@@ -1,10 +1,10 @@
 /** The provider behind a ready-made resource, such as `AwsCall` or `BucketFolder`. */
 import { Stack } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
-import { differences } from './same-props';
+import { listDifferences } from './same-props';
 import { ResourceProvider } from '../../resource-provider';
 import { ResourceProviderProps } from '../../resource-provider-props';
-import { overrideOptions, sharedFunctionOptions, SharedFunctionProps } from '../../shared-functions';
+import { overrideOptions, getSharedFunctionOptions, SharedFunctionProps } from '../../shared-functions';
 import { checkPattern, misuse, spelled } from '../checks';
 
 /** What a class of ready-made resources decides about its function. The app can override `memorySize`. */
@@ -54,7 +54,7 @@ export function getSharedProvider(
     name: 'functionId',
     pattern: /^[A-Za-z0-9]+$/,
     allowed: 'letters and digits',
-    fix: 'choose another one',
+    fix: 'Choose a different ID.',
   });
   const id = props.functionId === undefined ? name : `${name}-${props.functionId}`;
   const requested = Object.fromEntries(
@@ -64,11 +64,11 @@ export function getSharedProvider(
   const inStack = configurations.get(stack) ?? new Map<string, Configuration>();
   const configuration = inStack.get(id) ?? {
     first: resource,
-    props: { ...fixed, ...overrideOptions(sharedFunctionOptions(resource), requested) },
+    props: { ...fixed, ...overrideOptions(getSharedFunctionOptions(resource), requested) },
   };
   configurations.set(stack, inStack.set(id, configuration));
 
-  const conflicts = differences(requested, configuration.props, []).filter((option) => option in requested);
+  const conflicts = listDifferences(requested, configuration.props, []).filter((option) => option in requested);
   if (conflicts.length === 0) return ResourceProvider.getOrCreate(resource, id, configuration.props);
   throw misuse(
     resource,

@@ -1,4 +1,4 @@
-/** Checks how long a request may take: CloudFormation has to wait as long as the function may run. */
+/** Validates a request's time limits. CloudFormation must wait at least as long as the function can run. */
 import { Duration } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import type { RequestTimes } from '../../request-times';
@@ -6,49 +6,50 @@ import { DEFAULT_SERVICE_TIMEOUT_SECONDS } from '../../wire';
 import { checkDuration, misuse } from '../checks';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../quotas';
 
-/** The default `ServiceTimeout` of 1860 seconds has room for this. */
+/** The default `ServiceTimeout` of 1860 seconds allows for this. */
 const DEFAULT_EVENT_AGE = Duration.minutes(15);
 
-/** With less, Lambda would drop requests after a short outage. */
+/** With a lower value, Lambda would drop requests after a short outage. */
 const MIN_EVENT_AGE = Duration.minutes(5);
 
-/** How long a function may run with the default `ServiceTimeout`. */
+/** The function timeout that the default `ServiceTimeout` allows for. */
 const USUAL_RUN_SECONDS = 900;
 
-/** CloudFormation never waits longer for an answer. */
+/** CloudFormation never waits longer than this for a response. */
 const LONGEST_WAIT = Duration.seconds(MAX_SERVICE_TIMEOUT_SECONDS);
 
-/** The times of a provider, with their defaults. */
+/** A provider's time limits, with defaults applied. */
 export interface Times {
   readonly maxEventAge: Duration;
   readonly serviceTimeout?: Duration;
 }
 
 /**
- * Throws for times that cannot work.
+ * Validates the time limits and applies their defaults.
  *
- * @param functionTimeout how long the function may run, if that is known
+ * @param functionTimeout the function's timeout, if it is known
  */
-export function timesOf(scope: IConstruct, props: RequestTimes, functionTimeout?: Duration): Times {
+export function resolveTimes(scope: IConstruct, props: RequestTimes, functionTimeout?: Duration): Times {
   const { maxEventAge = DEFAULT_EVENT_AGE, serviceTimeout, totalTimeout } = props;
   checkDuration(scope, maxEventAge, {
     name: 'maxEventAge',
     min: MIN_EVENT_AGE,
     max: LONGEST_WAIT,
-    fix: 'CloudFormation waits an hour at most, and a throttled function needs minutes to recover',
+    fix: 'CloudFormation waits for at most an hour, and a throttled function needs minutes to recover.',
   });
   if (serviceTimeout !== undefined && totalTimeout !== undefined) {
-    const fault = 'must be left out beside totalTimeout, which is the ServiceTimeout of the resources, too';
-    throw misuse(scope, `serviceTimeout ${fault}, got both; leave one out`);
+    throw misuse(
+      scope,
+      "serviceTimeout cannot be combined with totalTimeout, which also sets the resources' ServiceTimeout. " +
+        'Remove one of them.',
+    );
   }
   checkServiceTimeout(scope, props, functionTimeout);
-  return { maxEventAge, serviceTimeout: serviceTimeout ?? totalTimeout ?? timeForLongRun(functionTimeout) };
+  return { maxEventAge, serviceTimeout: serviceTimeout ?? totalTimeout ?? extendServiceTimeout(functionTimeout) };
 }
 
-/**
- * The default and as much more as the function may run longer than usual; undefined if the default is enough.
- */
-function timeForLongRun(functionTimeout?: Duration): Duration | undefined {
+/** Extends the default `ServiceTimeout` for a long function timeout, or returns undefined if the default is enough. */
+function extendServiceTimeout(functionTimeout?: Duration): Duration | undefined {
   if (functionTimeout === undefined || functionTimeout.isUnresolved()) return undefined;
   const more = functionTimeout.toSeconds() - USUAL_RUN_SECONDS;
   if (more <= 0) return undefined;
@@ -57,9 +58,7 @@ function timeForLongRun(functionTimeout?: Duration): Duration | undefined {
 
 type Timeouts = Pick<RequestTimes, 'serviceTimeout' | 'totalTimeout'>;
 
-/**
- * Throws for a `ServiceTimeout` that CloudFormation refuses, or that is shorter than the function may run.
- */
+/** Throws for a `ServiceTimeout` that CloudFormation would reject, or that is shorter than the function's timeout. */
 export function checkServiceTimeout(scope: IConstruct, props: Timeouts, functionTimeout?: Duration): void {
   const name = props.totalTimeout === undefined ? 'serviceTimeout' : 'totalTimeout';
   const time = props[name];
@@ -67,16 +66,15 @@ export function checkServiceTimeout(scope: IConstruct, props: Timeouts, function
     name,
     min: Duration.seconds(1),
     max: LONGEST_WAIT,
-    fix: 'CloudFormation allows nothing else',
+    fix: 'CloudFormation does not allow other values.',
   });
   if (time === undefined || time.isUnresolved()) return;
   if (functionTimeout === undefined || functionTimeout.isUnresolved()) return;
-  // A relayed function may run longer than CloudFormation can wait.
+  // A relayed function's timeout can be longer than CloudFormation can wait.
   if (time.toSeconds() >= Math.min(functionTimeout.toSeconds(), MAX_SERVICE_TIMEOUT_SECONDS)) return;
   throw misuse(
     scope,
-    `${name} must be at least the provider's timeout (${functionTimeout.toHumanString()}), got ` +
-      `${time.toHumanString()}; ` +
-      'raise it, or lower the timeout of the provider',
+    `${name} must be at least the provider's timeout (${functionTimeout.toHumanString()}), but it is ` +
+      `${time.toHumanString()}. Increase it, or reduce the provider's timeout.`,
   );
 }

@@ -1,28 +1,23 @@
-/**
- * Requests that come through a topic: makes the topic, subscribes the function, and lets other accounts
- * publish.
- */
+/** The SNS transport: creates the topic, subscribes the function, and allows other accounts to publish. */
 import { Annotations, IResource, Stack, Token } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as sns from 'aws-cdk-lib/aws-sns';
 import { Construct, IConstruct } from 'constructs';
-import { keepWhileNamed } from './service-token';
+import { protectWhileReferenced } from './service-token';
 import type { SnsTopicOptions, TransportConfig } from '../../provider-transport';
-import { responderOf } from '../../responder';
+import { getOrCreateResponder } from '../../responder';
 import { SENDERS_FOREIGN, SENDERS_VARIABLE } from '../../wire';
 import { areKnownToDiffer, checkPattern, misuse } from '../checks';
 
-/**
- * AWS's own key for SNS. It costs nothing and needs no right but `sns:Publish`. Other accounts cannot use it.
- */
+/** The AWS managed key for SNS. It is free and requires only `sns:Publish`, but other accounts cannot use it. */
 const AWS_MANAGED_KEY = 'alias/aws/sns';
 
-/** An account, or an organization of AWS Organizations. */
+/** Matches an account ID or an AWS Organizations ID. */
 const PUBLISHER = /^(?:\d{12}|o-[a-z0-9]{10,32})$/;
 
-/** The first provider of each topic. SNS gives every request to all subscribers. */
+/** The first provider of each topic. SNS delivers every request to all subscribers. */
 const subscribers = new WeakMap<sns.ITopic, IConstruct>();
 
 /** Subscribes the function to the author's topic, or to a new one. */
@@ -33,17 +28,16 @@ export function bindTopic(
 ): TransportConfig {
   const publishers = [...new Set(options.publishers ?? [])];
   checkOptions(scope, options, publishers);
-  const topic = options.topic ?? ownTopic(scope, options.encryptionKey);
-  keepWhileNamed(topic);
+  const topic = options.topic ?? createTopic(scope, options.encryptionKey);
+  protectWhileReferenced(topic);
   warnOfOther(scope, topic);
   const key = options.encryptionKey ?? topic.masterKey;
   if (publishers.length > 0) {
     checkSharedKey(scope, topic, key);
-    letPublish(scope, { topic, key }, publishers);
+    allowPublishers(scope, { topic, key }, publishers);
     expectForeignSenders(scope, handlerFunction);
   }
-  // `topic.addSubscription` would put both below the function, with ids that depend on where the topic
-  // stands.
+  // `topic.addSubscription` would put both under the function, with IDs that depend on the topic's path.
   const permission = new lambda.CfnPermission(scope, 'Permission', {
     action: 'lambda:InvokeFunction',
     functionName: handlerFunction.functionArn,
@@ -57,16 +51,16 @@ export function bindTopic(
   });
   return {
     serviceToken: topic.topicArn,
-    named: options.topic === undefined ? topic : undefined,
+    tokenOwner: options.topic === undefined ? topic : undefined,
     dependables: [topic, permission, subscription],
   };
 }
 
-/** Makes a topic that accepts messages over TLS only, and stores them encrypted. */
-function ownTopic(scope: Construct, encryptionKey?: kms.IKey): sns.Topic {
+/** Creates a topic that enforces TLS and encrypts messages at rest. */
+function createTopic(scope: Construct, encryptionKey?: kms.IKey): sns.Topic {
   const topic = new sns.Topic(scope, 'Topic', { enforceSSL: true, masterKey: encryptionKey });
   const resource = topic.node.defaultChild;
-  // Set on the resource, because the construct would make an ARN of the alias.
+  // Set it on the `CfnTopic`, because the L2 construct would convert the alias to an ARN.
   if (encryptionKey === undefined && resource instanceof sns.CfnTopic) {
     resource.kmsMasterKeyId = AWS_MANAGED_KEY;
   }
@@ -76,71 +70,70 @@ function ownTopic(scope: Construct, encryptionKey?: kms.IKey): sns.Topic {
 function checkOptions(scope: Construct, { topic, encryptionKey }: SnsTopicOptions, publishers: string[]): void {
   for (const publisher of publishers) {
     checkPattern(scope, publisher, {
-      name: 'publishers',
+      name: 'Each entry of publishers',
       pattern: PUBLISHER,
-      allowed: 'accounts (12 digits) or organizations ("o-" and 10 to 32 letters and digits)',
-      fix: 'correct it',
+      allowed: 'an account ID (12 digits) or an organization ID ("o-" and 10 to 32 letters and digits)',
+      fix: 'Correct the ID.',
     });
   }
   const { region } = Stack.of(scope);
-  const misplaced = (option: string, resource: IResource, arn: string): string =>
-    `${option} must be in the stack's own region ${region}, got ${nameOf(resource, arn)} of ` +
-    `${resource.env.region}`;
+  const describeWrongRegion = (option: string, resource: IResource, arn: string): string =>
+    `${option} must be in the stack's region (${region}), but ${describeResource(resource, arn)} is in ` +
+    `${resource.env.region}.`;
   if (encryptionKey !== undefined && areKnownToDiffer(encryptionKey.env.region, region)) {
     throw misuse(
       scope,
-      `${misplaced('encryptionKey', encryptionKey, encryptionKey.keyArn)}; SNS uses no key of another ` +
-        `region, so pass a key of ${region}`,
+      `${describeWrongRegion('encryptionKey', encryptionKey, encryptionKey.keyArn)} SNS cannot use keys across regions, ` +
+        `so pass a key in ${region}.`,
     );
   }
   if (topic === undefined) return;
   if (encryptionKey !== undefined) {
-    throw misuse(scope, 'encryptionKey must not come with topic, got both; set it where the topic is made');
+    throw misuse(scope, 'encryptionKey cannot be combined with topic. Set the key on the topic instead.');
   }
   if (topic.fifo) {
     throw misuse(
       scope,
-      `topic must be a standard topic, got the FIFO topic ${nameOf(topic, topic.topicArn)}; CloudFormation ` +
-        'publishes to none, so pass a standard one',
+      `topic is the FIFO topic ${describeResource(topic, topic.topicArn)}, which CloudFormation cannot publish to. Use a ` +
+        'standard topic.',
     );
   }
   if (areKnownToDiffer(topic.env.region, region)) {
     throw misuse(
       scope,
-      `${misplaced('topic', topic, topic.topicArn)}; CloudFormation calls no provider elsewhere, so pass a ` +
-        `topic of ${region}`,
+      `${describeWrongRegion('topic', topic, topic.topicArn)} CloudFormation does not call providers across regions, so ` +
+        `pass a topic in ${region}.`,
     );
   }
 }
 
-/** The ARN; or the construct's path, if the ARN is only known at deployment. */
-function nameOf({ node }: IConstruct, arn: string): string {
+/** Returns the ARN, or the construct's path if the ARN is only known at deployment. */
+function describeResource({ node }: IConstruct, arn: string): string {
   return Token.isUnresolved(arn) ? node.path : arn;
 }
 
 /**
- * Throws for a key that AWS manages, because other accounts cannot use it.
+ * Throws for an AWS managed key, because other accounts cannot use it.
  *
  * @see https://docs.aws.amazon.com/sns/latest/dg/sns-key-management.html
  */
 function checkSharedKey(scope: Construct, topic: sns.ITopic, key?: kms.IKey): void {
   const resource = topic.node.defaultChild;
-  const ofTopic = resource instanceof sns.CfnTopic ? resource.kmsMasterKeyId : undefined;
-  const ids: unknown = Stack.of(scope).resolve([ofTopic, key?.keyArn]);
+  const topicKeyId = resource instanceof sns.CfnTopic ? resource.kmsMasterKeyId : undefined;
+  const ids: unknown = Stack.of(scope).resolve([topicKeyId, key?.keyArn]);
   if (!JSON.stringify(ids).includes('alias/aws/')) return;
   throw misuse(
     scope,
-    'publishers must come with a key that other accounts can use, got the AWS managed key ' +
-      `${AWS_MANAGED_KEY}; ` +
-      'pass encryptionKey (new kms.Key), or encrypt the given topic with such a key',
+    'publishers requires a key that other accounts can use, but the topic uses the AWS managed key ' +
+      `${AWS_MANAGED_KEY}. Pass a customer managed key as encryptionKey, or encrypt your own topic with one.`,
   );
 }
 
 /**
- * Names the publishers in the policies of topic and key. The policies name no service, because CloudFormation
- * publishes with the rights of the identity that deploys the stack.
+ * Adds the publishers to the policies of the topic and key. The policies name no service principal, because
+ * CloudFormation publishes with the permissions of the identity that deploys the stack.
  */
-function letPublish(
+function allowPublishers(
   scope: Construct,
   { topic, key }: { readonly topic: sns.ITopic; readonly key?: kms.IKey },
   publishers: string[],
@@ -160,7 +153,7 @@ function letPublish(
       principals,
       actions: ['kms:GenerateDataKey*', 'kms:Decrypt'],
       resources: ['*'],
-      // For requests of SNS only. The name of the service ends in another domain in each partition.
+      // Only allow use through SNS. The service's domain differs between partitions.
       conditions: { StringLike: { 'kms:ViaService': `sns.${Stack.of(scope).region}.*` } },
     });
     if (!key.addToResourcePolicy(encrypt, true).statementAdded) warnOfMissing(scope, 'key', encrypt);
@@ -168,8 +161,8 @@ function letPublish(
 }
 
 /**
- * Warns of a second provider, because both handlers would work on every request, and CloudFormation would
- * take the first answer.
+ * Warns about a second provider on a topic. Both handlers would process every request, and CloudFormation would use the
+ * first response.
  */
 function warnOfOther(scope: Construct, topic: sns.ITopic): void {
   const other = subscribers.get(topic);
@@ -179,25 +172,25 @@ function warnOfOther(scope: Construct, topic: sns.ITopic): void {
   }
   Annotations.of(scope).addWarningV2(
     'cdk-custom-resource-kit:topicHasOtherProvider',
-    `every request to the topic reaches the provider ${other.node.path}, too, and both handlers work on it; ` +
-      'give each provider a topic of its own',
+    `The provider ${other.node.path} subscribes to the same topic, so both handlers process every request. ` +
+      'Give each provider its own topic.',
   );
 }
 
 function warnOfMissing(scope: Construct, what: 'topic' | 'key', statement: iam.PolicyStatement): void {
   Annotations.of(scope).addWarningV2(
     `cdk-custom-resource-kit:${what}PolicyNotChanged`,
-    `the policy of the ${what} cannot be changed from here, make sure that it has this statement:\n` +
+    `The policy of the ${what} cannot be changed from this app. Make sure that it has this statement:\n` +
       JSON.stringify(Stack.of(scope).resolve(statement.toStatementJson()), undefined, 2),
   );
 }
 
 /**
- * Has the function and the responder answer at CloudFormation's own hosts only, because a request of another
- * account may name any URL.
+ * Restricts the function and the responder to responding at CloudFormation's own hosts, because a request from another
+ * account could contain any URL.
  */
 function expectForeignSenders(scope: Construct, handlerFunction: lambda.Function): void {
-  for (const answering of [handlerFunction, responderOf(scope)]) {
-    answering.addEnvironment(SENDERS_VARIABLE, SENDERS_FOREIGN);
+  for (const respondingFunction of [handlerFunction, getOrCreateResponder(scope)]) {
+    respondingFunction.addEnvironment(SENDERS_VARIABLE, SENDERS_FOREIGN);
   }
 }

@@ -1,0 +1,118 @@
+/**
+ * Reads the app's templates before they are synthesized: what a resource looks like, and what it refers to.
+ *
+ * This is the only file that uses internal members of aws-cdk-lib. If a CDK release changes them, fix it here.
+ */
+import {
+  CfnCondition,
+  CfnElement,
+  CfnResource,
+  DefaultTokenResolver,
+  IPostProcessor,
+  IResolvable,
+  IResolveContext,
+  Reference,
+  Stack,
+  StringConcat,
+  Tokenization,
+} from 'aws-cdk-lib';
+import { IConstruct } from 'constructs';
+
+/** A resource's entry in the template. */
+export interface ResolvedResource {
+  readonly Properties?: Readonly<Record<string, unknown>>;
+  readonly DeletionPolicy?: unknown;
+  readonly UpdateReplacePolicy?: unknown;
+}
+
+/** A reference to a resource or a parameter. */
+export interface FoundReference {
+  /** Where the reference is within the value that was searched. */
+  readonly path: readonly string[];
+  readonly element: CfnElement;
+}
+
+/** Returns a resource's entry in the template, including overrides and the changes that aspects have applied so far. */
+export function resolveResource(resource: CfnResource): ResolvedResource {
+  const { Resources = {} } = Stack.of(resource).resolve(renderResource(resource));
+  return Object.values<ResolvedResource>(Resources)[0] ?? {};
+}
+
+/**
+ * Finds the references in a value. Their targets may be in any stack of the app.
+ *
+ * @param scope where the value is used
+ * @param conditions if the value depends on one of these, the references in that condition are included
+ */
+export function findReferences(
+  value: unknown,
+  scope: IConstruct,
+  conditions: readonly CfnCondition[] = [],
+): FoundReference[] {
+  const resolver = new ReferenceCollector(conditions);
+  Tokenization.resolve(value, { scope, resolver, preparing: true });
+  return resolver.found;
+}
+
+/** Finds the references anywhere in a resource's definition. */
+export function findResourceReferences(resource: CfnResource, conditions: readonly CfnCondition[]): FoundReference[] {
+  return findReferences(renderResource(resource), resource, conditions);
+}
+
+/** Finds the resources that a value refers to, without duplicates. */
+export function findReferencedResources(value: unknown, scope: IConstruct): CfnResource[] {
+  const elements = new Set(findReferences(value, scope).map(({ element }) => element));
+  return [...elements].filter((element) => CfnResource.isCfnResource(element));
+}
+
+/**
+ * Lists a resource's direct dependencies: the resources that it refers to, and those that the app declared with
+ * `addDependency`, on the resource itself or on the node of an enclosing construct.
+ */
+export function listDependencies(resource: CfnResource): CfnResource[] {
+  const inherited = resource.node.scopes
+    .flatMap((construct) => construct.node.dependencies)
+    .flatMap((construct) => construct.node.findAll());
+  const declared = [...resource.obtainDependencies(), ...inherited].filter((dependency) =>
+    CfnResource.isCfnResource(dependency),
+  );
+  return [...findReferencedResources(renderResource(resource), resource), ...declared];
+}
+
+/**
+ * Returns a test for whether a resource's definition contains any of the values, as resolved in `stack`.
+ *
+ * It compares JSON, because the name of an imported role or security group is a literal, not a reference.
+ */
+export function createValueMatcher(stack: Stack, values: readonly string[]): (resource: CfnResource) => boolean {
+  const toJson = (value: unknown): string => JSON.stringify(stack.resolve(value));
+  const wanted = values.map(toJson);
+  return (resource) => {
+    const definition = toJson(renderResource(resource));
+    return wanted.some((value) => definition.includes(value));
+  };
+}
+
+/** Returns `{ Resources: { <logical ID>: … } }`, with unresolved tokens. aws-cdk-lib has no public API for this. */
+function renderResource(resource: CfnResource): object {
+  return resource._toCloudFormation();
+}
+
+class ReferenceCollector extends DefaultTokenResolver {
+  public readonly found: FoundReference[] = [];
+
+  constructor(private readonly conditions: readonly CfnCondition[]) {
+    super(new StringConcat());
+  }
+
+  public override resolveToken(token: IResolvable, context: IResolveContext, postProcessor: IPostProcessor): unknown {
+    if (Reference.isReference(token) && CfnElement.isCfnElement(token.target)) {
+      this.found.push({ path: context.documentPath, element: token.target });
+    }
+    const resolved: unknown = super.resolveToken(token, context, postProcessor);
+    const { 'Fn::If': [name] = [], Condition = name } = Object(resolved);
+    const condition = this.conditions.find(({ logicalId, stack }) => stack.resolve(logicalId) === Condition);
+    if (condition !== undefined) context.resolve(condition.expression);
+    return resolved;
+  }
+}

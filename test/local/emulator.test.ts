@@ -3,6 +3,7 @@
  * test/e2e/custom-resources.e2e.ts has a real one.
  */
 import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { writeAssembly } from './support/mini-assembly';
 import { LocalCloudFormation, LocalCloudFormationOptions } from '../../local';
 
@@ -21,8 +22,13 @@ async function deploy(emulator: string, options: LocalCloudFormationOptions = {}
 }
 
 /** An emulator that answers everything alike. */
-async function answering(body: string): Promise<{ readonly url: string; close(): void }> {
-  const server = createServer((_, response) => response.end(body));
+async function answering(
+  body: string, received: string[] = [],
+): Promise<{ readonly url: string; close(): void }> {
+  const server = createServer(async (request, response) => {
+    received.push(await text(request));
+    response.end(body);
+  });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   return { url: `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`, close: () => void server.close().closeAllConnections() };
@@ -51,6 +57,27 @@ test('with strict, what the emulator refuses fails the resource with its reason'
   try {
     expect((await deploy(emulator.url, { strict: true })).reason).toBe('the emulator refuses it: the name "a" is taken');
   } finally {
+    emulator.close();
+  }
+});
+
+test('a tag that an update removes is removed in the emulator, too', async () => {
+  const received: string[] = [];
+  const emulator = await answering('<CreateStackResponse><StackStatus>CREATE_COMPLETE</StackStatus>', received);
+  const tagged = (...keys: string[]) => {
+    const Properties = { Tags: keys.map((Key) => ({ Key, Value: 'x' })) };
+    const Resources = { Bucket: { Type: 'AWS::S3::Bucket', Properties } };
+    return writeAssembly({ stacks: { Demo: { template: { Resources } } } });
+  };
+  const cloudFormation = new LocalCloudFormation(tagged('kept', 'removed'), { emulator: emulator.url });
+  try {
+    await cloudFormation.deploy();
+    await cloudFormation.deploy('Demo', { assembly: tagged('kept') });
+
+    expect(received.filter((body) => body.includes('TagKeys')).map((body) => JSON.parse(body)))
+      .toEqual([{ ResourceARNList: ['arn:aws:s3:::Demo-Bucket'], TagKeys: ['removed'] }]);
+  } finally {
+    await cloudFormation.close();
     emulator.close();
   }
 });

@@ -157,14 +157,23 @@ function refusalText(error: unknown): string {
   throw error;
 }
 
-async function emulate(request: ResourceRequest, emulator: Emulator): Promise<Partial<Success>> {
+/** Reads the `Tags` of most types, which are a list. */
+function readTags({ Tags: given = [] }: ValueObject): Record<string, string> {
+  const tags = (isList(given) ? given : []).map(membersOf);
+  return Object.fromEntries(tags.map(({ Key: key, Value: value }) => [String(key), String(value)]));
+}
+
+async function emulate(
+  request: ResourceRequest | ResourceUpdate, emulator: Emulator,
+): Promise<Partial<Success>> {
   const { stack, type, properties, attributesRead } = request;
   const made = await emulator.put(request);
-  const { Tags: given = [] } = properties;
-  // Those of most types, which are a list.
-  const tags = (isList(given) ? given : []).map(membersOf).map(({ Key: key, Value: value }) => [key, value]);
+  const tags = readTags(properties);
+  const oldTags = 'oldProperties' in request ? readTags(request.oldProperties) : {};
+  const removed = Object.keys(oldTags).filter((key) => !Object.hasOwn(tags, key));
   const id = arn(type, made.physicalId, stack);
-  if (tags.length > 0) await emulator.tag(id, stack.region, Object.fromEntries(tags));
+  if (Object.keys(tags).length > 0) await emulator.tag(id, stack.region, tags);
+  if (removed.length > 0) await emulator.untag(id, stack.region, removed);
   const madeUp = attributesRead.filter((name) => made.attributes[name] === undefined);
   if (madeUp.length === 0) return made;
   return { ...made, standIn: `the emulator does not know its [${madeUp.join(', ')}]` };

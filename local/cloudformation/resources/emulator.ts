@@ -116,6 +116,12 @@ export class Emulator {
     await this.ask('tagging', region, 'ResourceGroupsTaggingAPI_20170126.TagResources', request);
   }
 
+  /** A tag that stayed would let a `BucketEmptier` empty a bucket that the stack keeps. */
+  async untag(arn: string, region: string, keys: readonly string[]): Promise<void> {
+    const request = { ResourceARNList: [arn], TagKeys: keys };
+    await this.ask('tagging', region, 'ResourceGroupsTaggingAPI_20170126.UntagResources', request);
+  }
+
   /** @param name with or without a version @returns undefined if the emulator has none */
   async ssmParameter(name: string, region: string): Promise<string | undefined> {
     const answer = await this.ask('ssm', region, 'AmazonSSM.GetParameter', { Name: name });

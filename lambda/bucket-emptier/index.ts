@@ -3,6 +3,8 @@ import { bucketEmptier } from './contract';
 import { createMethods } from './methods';
 import { defineHandler } from '../runtime';
 import { realDeps } from '../s3/deps';
-import { stackReader } from '../s3/stack-status';
+import { stackHasBucket, stackReader } from '../s3/stack-status';
 
-export const handler = defineHandler(bucketEmptier, createMethods({ ...realDeps, ...stackReader }));
+const deps = { ...realDeps, ...stackReader, stackHasBucket };
+
+export const handler = defineHandler(bucketEmptier, createMethods(deps));

@@ -19,6 +19,7 @@ interface Progress {
 
 interface EmptierDeps extends Deps {
   stackStatus(stackId: string): Promise<string | undefined>;
+  stackHasBucket(stackId: string, bucketName: string): Promise<boolean>;
 }
 
 type Request = PhysicalResourceRequest<Partial<EmptierProperties>>;
@@ -88,6 +89,7 @@ async function runFor(
       importedBucketName,
       logicalResourceId,
       stackStatus: async () => deps.stackStatus(request.stackId),
+      isInStack: async () => deps.stackHasBucket(request.stackId, bucket),
     });
     if (reason !== undefined) return log.warn(`left alone: ${reason}`, { bucket });
     await blockWriters(place, partitionOf(request.stackId));

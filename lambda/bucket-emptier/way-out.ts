@@ -14,12 +14,13 @@ interface Question {
   /** Of the emptier. */
   readonly logicalResourceId: string;
   stackStatus(): Promise<string | undefined>;
+  isInStack(): Promise<boolean>;
 }
 
 /** @returns why the bucket has to be left alone; undefined if it can be emptied */
 export async function reasonToStay(
   place: Place,
-  { importedBucketName, logicalResourceId, stackStatus }: Question,
+  { importedBucketName, logicalResourceId, stackStatus, isInStack }: Question,
 ): Promise<string | undefined> {
   if (importedBucketName !== undefined) {
     // Without the right to know it, as while IAM settles, nobody can tell: the bucket has other users.
@@ -30,7 +31,13 @@ export async function reasonToStay(
   }
   // CloudFormation updates what stays before it deletes what goes: a bucket that stays has lost the tag by
   // now, or has that of its new emptier.
-  return (await tagOf(place)) === logicalResourceId ? undefined : 'the bucket is not tagged for this emptier';
+  if (await tagOf(place) !== logicalResourceId) return 'the bucket is not tagged for this emptier';
+  // A bucket that has left the stack, as with `cdk orphan`, keeps its tag.
+  const isOwn = await isInStack().catch((cause: unknown) => {
+    throw new Error(`Cannot determine whether the bucket "${place.bucket}" is still in the stack. Let the `
+      + 'function reach CloudFormation, and call ListStackResources and DescribeStackEvents', { cause });
+  });
+  return isOwn ? undefined : 'the bucket is no longer in the stack';
 }
 
 async function tagOf(place: Place): Promise<string | undefined> {

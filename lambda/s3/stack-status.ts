@@ -31,6 +31,23 @@ export const stackReader: StackReader = {
   },
 };
 
+/**
+ * Whether a bucket is a resource of the stack. One that the current deployment has replaced, or whose
+ * creation it rolls back, may be found only in the events.
+ */
+export async function stackHasBucket(StackName: string, bucketName: string): Promise<boolean> {
+  const isBucket = ({ ResourceType, PhysicalResourceId }: Partial<StackEvent>): boolean => (
+    ResourceType === 'AWS::S3::Bucket' && PhysicalResourceId === bucketName);
+  const client = connect();
+  let NextToken: string | undefined;
+  do {
+    const page = await client.listStackResources({ StackName, NextToken });
+    if (page.StackResourceSummaries?.some(isBucket) === true) return true;
+    NextToken = page.NextToken;
+  } while (NextToken !== undefined);
+  return (await listRecentEvents(StackName)).some(isBucket);
+}
+
 /** The events of a stack, newest first, back to the one of its last stable status. */
 async function listRecentEvents(StackName: string): Promise<readonly StackEvent[]> {
   const client = connect();

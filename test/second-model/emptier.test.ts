@@ -67,7 +67,8 @@ function setTag({ bucket, emptier }: Template): void {
 }
 
 async function ask(request: typeof aCreate, LogicalResourceId: string): Promise<void> {
-  const methods = createMethods({ ...realDeps, stackStatus: async () => undefined });
+  const stack = { stackStatus: async () => undefined, stackHasBucket: async () => true };
+  const methods = createMethods({ ...realDeps, ...stack });
   const { kind }: KindHandler = defineHandler(bucketEmptier, methods);
   const answers: string[] = [];
   const put = async (_url: string, { body }: { readonly body: string }) => {

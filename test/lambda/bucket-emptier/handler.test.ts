@@ -14,6 +14,8 @@ const LOCKED = { code: 'AccessDenied', message: 'Access Denied because object pr
 
 let s3: SimulatedBucket;
 let status: string;
+const stackHasBucket = jest.fn<Promise<boolean>, []>();
+const deps = { ...realDeps, stackStatus: async () => status, stackHasBucket };
 const environment = { ...process.env };
 
 beforeAll(async () => {
@@ -33,6 +35,7 @@ beforeEach(() => {
   s3.refusal = nothingIsRefused;
   s3.operations.length = 0;
   status = 'DELETE_IN_PROGRESS';
+  stackHasBucket.mockResolvedValue(true);
 });
 
 /** An emptier that is there already. */
@@ -40,7 +43,7 @@ async function anEmptier(
   properties: object = {},
   options: LocalResourceOptions = {},
 ): Promise<LocalResource> {
-  const methods = createMethods({ ...realDeps, stackStatus: async () => status });
+  const methods = createMethods(deps);
   const emptier = new LocalResource(defineHandler(bucketEmptier, methods), { timeout: 60, ...options });
   expect(await emptier.create({ bucketName: 'photos', ...properties })).toMatchObject({ status: 'SUCCESS' });
   expect(s3.operations).toEqual([]);
@@ -78,6 +81,16 @@ test.each([
   expect(s3.size).toBe(2500);
 });
 
+test('the Delete fails and deletes nothing if CloudFormation cannot confirm the bucket', async () => {
+  const emptier = await anEmptier();
+  stackHasBucket.mockRejectedValue(new Error('AccessDenied'));
+
+  const { reason } = await emptier.delete();
+
+  expect(reason).toContain('Cannot determine whether the bucket "photos" is still in the stack.');
+  expect(s3.size).toBe(2500);
+});
+
 test('an Update deletes nothing, not even when it fails after another bucket was named', async () => {
   const emptier = await anEmptier();
 
@@ -89,7 +102,7 @@ test('an Update deletes nothing, not even when it fails after another bucket was
 
 test('an emptier whose Create was killed empties nothing: with --no-rollback, its Delete may come while the bucket stays', async () => {
   const methods = {
-    ...createMethods({ ...realDeps, stackStatus: async () => status }),
+    ...createMethods(deps),
     create: () => process.exit(1),
   };
 
@@ -118,7 +131,7 @@ test('an imported bucket is emptied when the whole stack is deleted, and at no o
 test('an imported bucket stays when the status of the stack cannot be read, and the Delete succeeds: the next one would find the whole stack being deleted', async () => {
   const stackStatus = async () => { throw new Error('AccessDenied'); };
   const emptier = new LocalResource(
-    defineHandler(bucketEmptier, createMethods({ ...realDeps, stackStatus })),
+    defineHandler(bucketEmptier, createMethods({ ...deps, stackStatus })),
   );
   await emptier.create({ bucketName: 'photos', importedBucketName: 'photos' });
 

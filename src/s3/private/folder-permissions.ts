@@ -20,7 +20,7 @@ export function grantFolder(
   const { bucket, distribution } = props;
   const archives = sources.flatMap((source) => readArchives(resource, source));
   const statements = [...useFiles(props), ...archives, ...describeStack(resource)];
-  if (distribution !== undefined) statements.push(invalidate(resource, distribution.distributionId));
+  if (distribution) statements.push(invalidate(resource, distribution.distributionId, props));
   for (const statement of statements) resource.grantPrincipal.addToPrincipalPolicy(statement);
   bucket.encryptionKey?.grant(resource, 'kms:Decrypt', 'kms:GenerateDataKey');
 }
@@ -49,12 +49,14 @@ function readArchives(scope: IConstruct, { bucket, isFile, assetPath }: assets.A
   ];
 }
 
-function invalidate(scope: IConstruct, distributionId: string): iam.PolicyStatement {
+function invalidate(
+  scope: IConstruct, distributionId: string, { prefix = '', distributionPaths }: BucketFolderProps,
+): iam.PolicyStatement {
+  // The configuration shows where a prefix is served. It may also hold secret origin headers.
+  const readConfig = prefix !== '' && distributionPaths === undefined ? ['GetDistributionConfig'] : [];
   const arn = { service: 'cloudfront', region: '', resource: 'distribution', resourceName: distributionId };
   return new iam.PolicyStatement({
-    actions: ['GetDistributionConfig', 'CreateInvalidation', 'GetInvalidation'].map(
-      (name) => `cloudfront:${name}`,
-    ),
+    actions: [...readConfig, 'CreateInvalidation', 'GetInvalidation'].map((name) => `cloudfront:${name}`),
     resources: [Stack.of(scope).formatArn(arn)],
   });
 }

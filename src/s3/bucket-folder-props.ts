@@ -135,7 +135,7 @@ export interface BucketFolderProps extends SharedFunctionProps {
    * Whether new files may overwrite objects that no resource of this stack wrote.
    *
    * Without it, the deployment fails in this case, and the object stays as it is. With it, the object's
-   * content is lost: after a rollback, the key still has the new content.
+   * content is lost: after a rollback, the key still has the new content, and the other new files stay, too.
    *
    * @default false
    */

@@ -3,6 +3,7 @@
  * uses a real emulator.
  */
 import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { writeAssembly } from './support/mini-assembly';
 import { LocalCloudFormation, LocalCloudFormationOptions } from '../../local';
 
@@ -24,8 +25,11 @@ async function deploy(emulator: string, options: LocalCloudFormationOptions = {}
 }
 
 /** Starts an emulator that responds to every request with the same body. */
-async function startEmulator(body: string): Promise<{ readonly url: string; close(): void }> {
-  const server = createServer((_, response) => response.end(body));
+async function startEmulator(body: string, received: string[] = []): Promise<{ readonly url: string; close(): void }> {
+  const server = createServer(async (request, response) => {
+    received.push(await text(request));
+    response.end(body);
+  });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   return {
@@ -68,6 +72,28 @@ test('with strict, a resource that the emulator rejects fails with its reason', 
       reason: expect.stringContaining('the name "a" is taken'),
     });
   } finally {
+    emulator.close();
+  }
+});
+
+test('a tag that an update removes is removed in the emulator, too', async () => {
+  const received: string[] = [];
+  const emulator = await startEmulator('<CreateStackResponse><StackStatus>CREATE_COMPLETE</StackStatus>', received);
+  const tagged = (...keys: string[]) => {
+    const Properties = { Tags: keys.map((Key) => ({ Key, Value: 'x' })) };
+    const Resources = { Bucket: { Type: 'AWS::S3::Bucket', Properties } };
+    return writeAssembly({ stacks: { Demo: { template: { Resources } } } });
+  };
+  const cloudFormation = new LocalCloudFormation(tagged('kept', 'removed'), { emulator: emulator.url });
+  try {
+    await cloudFormation.deploy();
+    await cloudFormation.deploy('Demo', { assembly: tagged('kept') });
+
+    expect(received.filter((body) => body.includes('TagKeys')).map((body) => JSON.parse(body))).toEqual([
+      { ResourceARNList: ['arn:aws:s3:::Demo-Bucket'], TagKeys: ['removed'] },
+    ]);
+  } finally {
+    await cloudFormation.close();
     emulator.close();
   }
 });

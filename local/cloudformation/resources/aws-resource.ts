@@ -175,14 +175,21 @@ function describeRejection(error: unknown): string {
   throw error;
 }
 
-async function emulate(request: ResourceRequest, emulator: Emulator): Promise<Partial<Success>> {
+/** Reads the `Tags` of most types, which are a list. */
+function readTags({ Tags: given = [] }: ValueObject): Record<string, string> {
+  const tags = (isList(given) ? given : []).map(toMembers);
+  return Object.fromEntries(tags.map(({ Key: key, Value: value }) => [String(key), String(value)]));
+}
+
+async function emulate(request: ResourceRequest | ResourceUpdate, emulator: Emulator): Promise<Partial<Success>> {
   const { stack, type, properties, attributesRead } = request;
   const emulated = await emulator.put(request);
-  const { Tags: given = [] } = properties;
-  // Those of most types, which are a list.
-  const tags = (isList(given) ? given : []).map(toMembers).map(({ Key: key, Value: value }) => [key, value]);
+  const tags = readTags(properties);
+  const oldTags = 'oldProperties' in request ? readTags(request.oldProperties) : {};
+  const removed = Object.keys(oldTags).filter((key) => !Object.hasOwn(tags, key));
   const id = arn(type, emulated.physicalId, stack);
-  if (tags.length > 0) await emulator.tag(id, stack.region, Object.fromEntries(tags));
+  if (Object.keys(tags).length > 0) await emulator.tag(id, stack.region, tags);
+  if (removed.length > 0) await emulator.untag(id, stack.region, removed);
   const unsupported = attributesRead.filter((name) => emulated.attributes[name] === undefined);
   if (unsupported.length === 0) return emulated;
   return { ...emulated, standIn: `The emulator does not return the attributes [${unsupported.join(', ')}].` };

@@ -27,7 +27,7 @@ export function failWith(message: string): never {
   throw new Error(message);
 }
 
-/** Joins messages with spaces. Adds a period to one that lacks it, as error messages often do, unless it is the last. */
+/** Joins messages with spaces. Adds a period after each one that lacks it, except the last. */
 export function joinSentences(messages: readonly string[]): string {
   return messages.reduce((joined, next) => `${joined}${/[.!?]$/.test(joined) ? '' : '.'} ${next}`);
 }

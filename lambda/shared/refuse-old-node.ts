@@ -6,7 +6,7 @@ export function refuseOldNode(version: string = process.version): void {
   const [major = 0, minor = 0] = version.slice(1).split('.').map(Number);
   if (major > MIN_VERSION.major || (major === MIN_VERSION.major && minor >= MIN_VERSION.minor)) return;
   throw new Error(
-    `The runtime of cdk-custom-resource-kit requires Node.js ${MIN_VERSION.major}.${MIN_VERSION.minor} or later, but got ${version}. ` +
-      'In Lambda, choose nodejs22.x or nodejs24.x.',
+    `The runtime of cdk-custom-resource-kit requires Node.js ${MIN_VERSION.major}.${MIN_VERSION.minor} or later, ` +
+      `but got ${version}. In Lambda, choose nodejs22.x or nodejs24.x.`,
   );
 }

@@ -23,7 +23,8 @@ export async function callCreate(
     recordId(checkpointId);
     if (isNonEmptyString(physicalResourceId)) return created;
     failWith(
-      `The second argument of checkpoint must return the new thing's ID as a string, but got ${typeName(physicalResourceId)}.`,
+      `The second argument of checkpoint must return the new thing's ID as a string, ` +
+        `but got ${typeName(physicalResourceId)}.`,
     );
   };
   const setPhysicalResourceId = (id: string): void => {

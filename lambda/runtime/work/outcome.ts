@@ -75,7 +75,8 @@ export class Outcome {
     } = this.#context;
     if (parsePlaceholderId(id, StackId, LogicalResourceId) !== undefined || id.includes(ID_SEPARATOR)) {
       failWith(
-        `physicalResourceId must not contain "${ID_SEPARATOR}" or look like the placeholder ID of a failed Create, but got "${id}".`,
+        `physicalResourceId must not contain "${ID_SEPARATOR}" or look like the placeholder ID of a failed Create, ` +
+          `but got "${id}".`,
       );
     }
     const isBare = !canReplace(getReplaceOn(definition));
@@ -83,7 +84,8 @@ export class Outcome {
     const bytes = countJsonBytes(physicalId) - '""'.length;
     if (bytes > MAX_PHYSICAL_ID_BYTES) {
       failWith(
-        `The physical ID has ${bytes} bytes, but the limit is ${MAX_PHYSICAL_ID_BYTES}. Return a shorter physicalResourceId.`,
+        `The physical ID has ${bytes} bytes, but the limit is ${MAX_PHYSICAL_ID_BYTES}. ` +
+          'Return a shorter physicalResourceId.',
       );
     }
     return physicalId;

@@ -92,11 +92,13 @@ export async function resolveProperties(context: RequestContext): Promise<Resolv
 
 /** A provider in another stack keeps its new code when the resource's stack is rolled back. */
 const ROLLBACK_ADVICE =
-  'If this is a rollback, deploy the provider with a contract that accepts these properties, then continue the rollback.';
+  'If this is a rollback, deploy the provider with a contract that accepts these properties, ' +
+  'then continue the rollback.';
 
 function describeIssues(request: CustomResourceRequest, issues: readonly Issue[]): string | undefined {
   if (issues.length === 0) return undefined;
-  const message = `The properties of ${request.ResourceType} do not match its contract: ${issues.map(formatIssue).join('; ')}`;
+  const details = issues.map(formatIssue).join('; ');
+  const message = `The properties of ${request.ResourceType} do not match its contract: ${details}`;
   return request.RequestType === 'Update' ? joinSentences([message, ROLLBACK_ADVICE]) : message;
 }
 

@@ -54,7 +54,8 @@ async function attemptPut(put: () => Promise<number>): Promise<Failure | undefin
     return { cause: `The PUT failed with status ${status}.${explanation}`, isFinal: status < 500 && status !== 429 };
   } catch (error) {
     const advice =
-      'The function may have no route to S3. In a VPC, check the gateway endpoint, NAT, DNS and proxy. IAM is not the cause.';
+      'The function may have no route to S3. In a VPC, check the gateway endpoint, NAT, DNS and proxy. ' +
+      'IAM is not the cause.';
     return { cause: joinSentences([formatError(error), advice]), isFinal: false };
   }
 }

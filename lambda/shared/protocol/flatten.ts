@@ -48,7 +48,8 @@ function addMembers({ data, members, path, ancestors }: Level): void {
 }
 
 const FIX =
-  'Return a string, number or boolean, a list of these, or a plain object. Encode binary data as base64, and other values as JSON.';
+  'Return a string, number or boolean, a list of these, or a plain object. ' +
+  'Encode binary data as base64, and other values as JSON.';
 
 /** Numbers and booleans become strings. Other values are rejected, because they would not arrive intact. */
 function stringifyScalar(value: unknown, key: string): string {

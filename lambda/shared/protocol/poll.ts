@@ -112,5 +112,6 @@ export function describePollTimeout({ requestType, pending, time: { sentAt, ends
   const advice = isLongest
     ? 'CloudFormation waits for one hour at most.'
     : `Increase the provider's totalTimeout, or ${SERVICE_TIMEOUT}.`;
-  return `${requestType} timed out after ${formatDuration(now - sentAt)}, pending ${JSON.stringify(pending)}. ${advice}`;
+  const elapsed = formatDuration(now - sentAt);
+  return `${requestType} timed out after ${elapsed}, pending ${JSON.stringify(pending)}. ${advice}`;
 }

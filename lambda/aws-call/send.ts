@@ -16,6 +16,7 @@ import { readOperation } from '../../src/aws-call/model/schema';
 import type { ServicePackage } from '../../src/aws-call/model/service-package';
 import type { SentCall } from '../../src/wire/aws-call';
 import type { Logger, ResourceRequest } from '../runtime';
+import { retry, type Failure } from '../shared/retry';
 import { toRecord } from '../shared/values';
 
 /** The clock, which tests replace. */
@@ -107,7 +108,7 @@ export async function withClient<T>(
     forcePathStyle: Boolean(process.env.AWS_ENDPOINT_URL || process.env.AWS_ENDPOINT_URL_S3),
   });
   try {
-    return await retry(call, run, async () => work(client, service));
+    return await retryCall(call, run, async () => work(client, service));
   } catch (cause) {
     if (matches(call.ignoreErrorCodesMatching, cause)) return undefined;
     throw new Error(describeFailure(call, cause), { cause });
@@ -117,21 +118,18 @@ export async function withClient<T>(
 }
 
 /** The SDK itself makes three attempts after an error of the network or the server. */
-async function retry<T>(call: SentCall, run: Run, work: () => Promise<T>): Promise<T> {
+async function retryCall<T>(call: SentCall, run: Run, work: () => Promise<T>): Promise<T> {
   const end = run.deadline.getTime() - LAST_ATTEMPT_MS;
   const propagated = Math.min(run.now() + PROPAGATION_MS, end);
-  for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(pause * 2, LONGEST_PAUSE_MS)) {
-    try {
-      return await work();
-    } catch (error) {
-      if (run.signal.aborted || matches(call.ignoreErrorCodesMatching, error)) throw error;
-      const isRetryable = matches(call.retryErrorCodesMatching, error) || isThrottled(error);
-      if (!isRetryable && !mayBeAllowedLater(error) && !mayBeThrottled(error)) throw error;
-      if (run.now() + pause > (isRetryable ? end : propagated)) throw error;
-      run.log.warn(`Retrying ${describeCall(call)}.`, { error });
-      await run.sleep(pause, run.signal);
-    }
-  }
+  const choosePause = ({ error, pauseMs }: Failure): number | undefined => {
+    if (matches(call.ignoreErrorCodesMatching, error)) return undefined;
+    const isRetryable = matches(call.retryErrorCodesMatching, error) || isThrottled(error);
+    if (!isRetryable && !mayBeAllowedLater(error) && !mayBeThrottled(error)) return undefined;
+    if (run.now() + pauseMs > (isRetryable ? end : propagated)) return undefined;
+    run.log.warn(`Retrying ${describeCall(call)}.`, { error });
+    return pauseMs;
+  };
+  return retry(work, { ...run, firstPauseMs: FIRST_PAUSE_MS, maxPauseMs: LONGEST_PAUSE_MS, choosePause });
 }
 
 function describeFailure(call: SentCall, error: unknown): string {

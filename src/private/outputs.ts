@@ -54,8 +54,8 @@ export function checkOutput(scope: IConstruct, outputs: Outputs, { name, wanted 
   if (declared === undefined) {
     throw misuse(
       scope,
-      `The output ${JSON.stringify(name)} is not declared. ${describeOutputs(outputs)} Correct the name, or add it to ` +
-        'outputs.',
+      `The output ${JSON.stringify(name)} is not declared. ${describeOutputs(outputs)} ` +
+        'Correct the name, or add it to outputs.',
     );
   }
   if (wanted !== undefined && declared !== wanted) {

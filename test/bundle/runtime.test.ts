@@ -1,11 +1,11 @@
-/** What a user's bundle gains by the runtime: no dependency, and nothing to load before it is needed. */
+/** The runtime adds no dependencies to a user's bundle, and loads nothing before it is needed. */
 import * as path from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { buildSync } from 'esbuild';
 
 const ROOT = path.join(__dirname, '../..');
 
-function bundled(contents: string) {
+function bundle(contents: string) {
   const { outputFiles, metafile } = buildSync({
     stdin: { contents, resolveDir: ROOT, loader: 'ts' },
     absWorkingDir: ROOT,
@@ -22,16 +22,16 @@ function bundled(contents: string) {
   return { code: outputFiles[0]?.text ?? '', inputs, imports };
 }
 
-const runtime = bundled(`
+const runtime = bundle(`
   import { defineHandler } from './lambda/runtime/index';
   export const handler = defineHandler({ create: async () => {}, update: async () => {}, delete: async () => {} });
 `);
-const responder = bundled("export * from './lambda/responder/index';");
+const responder = bundle("export * from './lambda/responder/index';");
 
 test.each([
   ['runtime', runtime],
   ['responder', responder],
-])('the %s holds nothing but its own code, contracts and the wire format', (_name, { inputs }) => {
+])('the %s contains only its own code, contracts and the wire format', (_name, { inputs }) => {
   expect(
     inputs.filter((input) => !/^(?:lambda\/(?:runtime|responder|shared)\/|src\/(?:contract|wire)\/)/.test(input)),
   ).toEqual([]);
@@ -40,22 +40,22 @@ test.each([
 test.each([
   ['runtime', runtime],
   ['responder', responder],
-])('loading the %s loads no module: not even those of Node.js', (_name, { code, imports }) => {
+])('loading the %s loads no modules, not even built-in ones', (_name, { code, imports }) => {
   const require = jest.fn();
   const module: { exports: Record<string, unknown> } = { exports: {} };
-  const { getBuiltinModule, ...rest } = process;
+  const getBuiltinModule = jest.fn();
 
-  runInNewContext(code, { module, exports: module.exports, require, process: rest });
+  runInNewContext(code, { module, exports: module.exports, require, process: { ...process, getBuiltinModule } });
 
   expect(imports).toEqual([]);
   expect(require).not.toHaveBeenCalled();
-  expect(typeof getBuiltinModule).toBe('function');
+  expect(getBuiltinModule).not.toHaveBeenCalled();
   expect(typeof module.exports.handler).toBe('function');
 });
 
 test('a handler gets the deprecated coerce only if it imports it', () => {
   const hasCoerce = (name: string): boolean =>
-    bundled(`export { ${name} } from 'cdk-custom-resource-kit/contract';`).code.includes('patternProperties');
+    bundle(`export { ${name} } from 'cdk-custom-resource-kit/contract';`).code.includes('patternProperties');
 
   expect([hasCoerce('defineResource'), hasCoerce('coerce')]).toEqual([false, true]);
 });

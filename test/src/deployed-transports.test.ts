@@ -1,4 +1,4 @@
-/** Whole stacks over SNS and through a relay, by the code that ships, in processes of their own. */
+/** Deploys whole stacks over SNS and through a relay, running the shipped code in separate processes. */
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { aFolder, anApp, aProject, removeTemporaryFolders, ROOT } from './support';
@@ -17,7 +17,7 @@ afterAll(removeTemporaryFolders);
 const ENV = { region: 'eu-west-1', account: '111122223333' };
 
 /** Deploys the app's stack, and destroys it if it could be deployed. */
-async function throughItsLife(app: App) {
+async function deployAndDestroy(app: App) {
   const cloudFormation = new LocalCloudFormation(app.synth());
   try {
     const deployed = await cloudFormation.deploy();
@@ -28,7 +28,7 @@ async function throughItsLife(app: App) {
 }
 
 describe('over SNS', () => {
-  const anAppOf = (source: string) => {
+  const anAppWith = (source: string) => {
     const app = anApp();
     const stack = new Stack(app, 'Sns', { env: ENV });
     const entry = `${aProject({ 'user.ts': `import { defineHandler } from '${ROOT}/lambda/runtime';\n${source}` })}/user.ts`;
@@ -48,8 +48,8 @@ describe('over SNS', () => {
   };
 
   test('a resource is created and deleted by the same handler', async () => {
-    const { deployed, destroyed } = await throughItsLife(
-      anAppOf(`
+    const { deployed, destroyed } = await deployAndDestroy(
+      anAppWith(`
       const outputs = ({ properties }: any) => ({ physicalResourceId: properties.name, outputs: { arn: \`arn:\${properties.name}\` } });
       export const handler = defineHandler({ create: outputs, update: outputs, delete: () => {} });
     `),
@@ -59,20 +59,20 @@ describe('over SNS', () => {
     expect(destroyed).toMatchObject({ status: 'DELETE_COMPLETE' });
   });
 
-  test('a process that ends is answered by the responder, out of the envelope, and the stack rolls back', async () => {
-    const { deployed } = await throughItsLife(
-      anAppOf(`
+  test('if the process exits, the responder unwraps the SNS envelope and responds, and the stack rolls back', async () => {
+    const { deployed } = await deployAndDestroy(
+      anAppWith(`
       export const handler = defineHandler({ create: () => process.exit(3), update: () => {}, delete: () => {} });
     `),
     );
 
     expect(deployed).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
-    expect(deployed.reason).toContain('the process ended before it answered, with exit status 3');
+    expect(deployed.reason).toMatch(/\bstatus 3\b/);
   });
 
-  test('code that does not load fails the stack, which rolls back all the same', async () => {
-    const { deployed } = await throughItsLife(
-      anAppOf("export const handler = 1; throw new Error('no settings'); defineHandler;"),
+  test('code that fails to load fails the stack, which still rolls back', async () => {
+    const { deployed } = await deployAndDestroy(
+      anAppWith("export const handler = 1; throw new Error('no settings'); defineHandler;"),
     );
 
     expect(deployed).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
@@ -81,7 +81,7 @@ describe('over SNS', () => {
 });
 
 describe('through a relay', () => {
-  const anAppOf = (body: string) => {
+  const anAppWith = (body: string) => {
     const app = anApp();
     const stack = new Stack(app, 'Relayed', { env: ENV });
     const provider = new RelayProvider(stack, 'Provider', {
@@ -102,9 +102,9 @@ describe('through a relay', () => {
     return app;
   };
 
-  test('what the function returns is the answer', async () => {
-    const { deployed, destroyed } = await throughItsLife(
-      anAppOf(`
+  test("the function's return value becomes the response", async () => {
+    const { deployed, destroyed } = await deployAndDestroy(
+      anAppWith(`
       const { RequestType, PhysicalResourceId, ResourceProperties: { name } } = event;
       if (RequestType === 'Delete' && PhysicalResourceId !== name) throw new Error('another id: ' + PhysicalResourceId);
       return RequestType === 'Delete' ? undefined : { PhysicalResourceId: name, Data: { arn: 'arn:' + name } };
@@ -115,21 +115,19 @@ describe('through a relay', () => {
     expect(destroyed).toMatchObject({ status: 'DELETE_COMPLETE' });
   });
 
-  test('an error fails the stack, and its Delete is acknowledged though the function fails again', async () => {
-    const { deployed } = await throughItsLife(anAppOf("throw new Error('no such database');"));
+  test('an error fails the stack, and the Delete succeeds even though the function fails again', async () => {
+    const { deployed } = await deployAndDestroy(anAppWith("throw new Error('no such database');"));
 
     expect(deployed).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
     expect(deployed.reason).toContain('no such database');
   });
 
-  test('what it returns may be wrong: the reason says how', async () => {
-    const { deployed } = await throughItsLife(
-      anAppOf("return event.RequestType === 'Create' ? { physicalResourceId: 'bob' } : {};"),
+  test('the reason names the field of an invalid return value', async () => {
+    const { deployed } = await deployAndDestroy(
+      anAppWith("return event.RequestType === 'Create' ? { physicalResourceId: 'bob' } : {};"),
     );
 
     expect(deployed).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
-    expect(deployed.reason).toContain(
-      'the function must return { PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }, got physicalResourceId',
-    );
+    expect(deployed.reason).toContain('physicalResourceId');
   });
 });

@@ -6,7 +6,7 @@ afterAll(removeTemporaryFolders);
 
 const CONTEXT_KEY = 'cdk-custom-resource-kit:firstDeployedWith';
 
-test('a stack that 6b3743b has deployed first keeps the logical ids and the properties that it had', () => {
+test('a stack that was first deployed with 6b3743b keeps its logical IDs and properties', () => {
   const stack = aStack();
   stack.node.setContext(CONTEXT_KEY, '6b3743b');
 
@@ -32,7 +32,7 @@ test('a stack that 6b3743b has deployed first keeps the logical ids and the prop
   expect(Object.keys(user?.Properties ?? {})).toEqual(['ServiceToken', 'size', 'ServiceTimeout']);
 });
 
-test('numbers in a JSON object stay numbers there', () => {
+test('numbers in a JSON object keep their type in such a stack', () => {
   const stack = aStack();
   stack.node.setContext(CONTEXT_KEY, '6b3743b');
 
@@ -46,9 +46,12 @@ test('numbers in a JSON object stay numbers there', () => {
   expect(config?.Properties).toHaveProperty('PropertyTypes');
 });
 
-test('another version is an error', () => {
+test('any other version is an error', () => {
   const stack = aStack();
   stack.node.setContext(CONTEXT_KEY, 'v1');
 
-  expect(messageOf(() => aProvider(stack))).toMatch(`context ${CONTEXT_KEY} must be "6b3743b", got "v1"; leave it out`);
+  expect(messageOf(() => aProvider(stack))).toContain(
+    `The context value ${CONTEXT_KEY} must be "6b3743b", but it is "v1". Omit it for stacks that were first ` +
+      'deployed with a later version.',
+  );
 });

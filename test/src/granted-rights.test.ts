@@ -3,7 +3,7 @@ import { Template } from 'aws-cdk-lib/assertions';
 import * as dynamodb from 'aws-cdk-lib/aws-dynamodb';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
-import { playLife } from './played-life';
+import { runLifecycle } from './played-life';
 import { aProvider, aStack, dependenciesOf, messageOf, removeTemporaryFolders, resourcesOf, theOne } from './support';
 import { BucketObject, ObjectSource, OutputType, ResourceProvider, TypedCustomResource } from '../../src';
 import { explained } from '../../src/private/permissions/permissions';
@@ -29,8 +29,8 @@ function connectAs(name: string): iam.PolicyStatement {
   });
 }
 
-describe('rights of many resources', () => {
-  test('are one statement where they are equal, of one policy that they all wait for', () => {
+describe('the permissions of many resources', () => {
+  test('become one statement if they are equal, in a policy that all the resources depend on', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     const bucket = s3.Bucket.fromBucketName(stack, 'Bucket', 'scripts');
@@ -41,7 +41,7 @@ describe('rights of many resources', () => {
     for (const name of ['A', 'B', 'C']) expect(dependenciesOf(stack, name)).toContain(policy);
   });
 
-  test('are waited for by those that have them, and by nobody else', () => {
+  test('are dependencies only of the resources that were granted them', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     for (const name of ['A', 'B']) aUser(stack, provider, name).grantPrincipal.addToPrincipalPolicy(connectAs(name));
@@ -50,7 +50,7 @@ describe('rights of many resources', () => {
     expect(dependenciesOf(stack, 'C')).toEqual([theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0]]);
   });
 
-  test('may name what is not there, as a grant for a table without indexes does', () => {
+  test('can refer to something that does not exist, as a grant on a table without indexes does', () => {
     const stack = aStack();
     new dynamodb.Table(stack, 'Table', {
       partitionKey: { name: 'id', type: dynamodb.AttributeType.STRING },
@@ -61,17 +61,17 @@ describe('rights of many resources', () => {
     ]);
   });
 
-  test('hold only characters that IAM takes', () => {
+  test('must contain only characters that IAM allows', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     s3.Bucket.fromBucketName(stack, 'Bucket', 'scripts').grantRead(provider, '報告/*');
 
     expect(messageOf(() => stack.node.root instanceof App && stack.node.root.synth())).toContain(
-      'Stack/Provider: a policy must hold characters up to U+00FF only, got "報"; write "*" in its place',
+      'Stack/Provider: A policy contains "報", but IAM only allows characters up to U+00FF. Replace it with "*".',
     );
   });
 
-  test('are one statement where they differ in their resources only', () => {
+  test('become one statement if they differ only in their resources', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     for (const name of ['bob', 'alice'])
@@ -86,7 +86,7 @@ describe('rights of many resources', () => {
     ]);
   });
 
-  test('to what another resource of the provider makes are a policy that the other one does not wait for', () => {
+  test('go into a separate policy if they refer to another resource of the provider, which does not depend on it', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     const [first, second] = [aUser(stack, provider, 'First'), aUser(stack, provider, 'Second')];
@@ -95,15 +95,15 @@ describe('rights of many resources', () => {
       new iam.PolicyStatement({ actions: ['iam:GetUser'], resources: [first.getAttString('arn')] }),
     );
 
-    const [ofSecond = ''] =
+    const [secondPolicy = ''] =
       Object.entries(resourcesOf(stack)).find(
         ([, resource]) => resource.Type === POLICY && JSON.stringify(resource).includes('iam:GetUser'),
       ) ?? [];
-    expect(dependenciesOf(stack, 'Second')).toContain(ofSecond);
-    expect(dependenciesOf(stack, 'First')).not.toContain(ofSecond);
+    expect(dependenciesOf(stack, 'Second')).toContain(secondPolicy);
+    expect(dependenciesOf(stack, 'First')).not.toContain(secondPolicy);
   });
 
-  test('are one policy, if an aspect grants once more what a policy allows already', () => {
+  test('stay in one policy if an aspect grants the same permission again', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     const [first, second] = [aUser(stack, provider, 'First'), aUser(stack, provider, 'Second')];
@@ -113,7 +113,7 @@ describe('rights of many resources', () => {
     expect(dependenciesOf(stack, 'Second')).toContain(theOne(stack, POLICY)[0]);
   });
 
-  test('are one policy, if the same is granted with and without a reason for cdk-nag', () => {
+  test('stay in one policy if a permission is granted with and without a cdk-nag reason', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     const sendsTraces = { actions: ['xray:PutTraceSegments'], resources: ['*'] };
@@ -126,8 +126,8 @@ describe('rights of many resources', () => {
     for (const name of ['First', 'Second']) expect(dependenciesOf(stack, name)).toContain(policy);
   });
 
-  // Some seconds: this many is the point.
-  test('fit into the quotas of a role and of a stack: 100 objects, and 200 resources with rights of their own', () => {
+  // This takes a few seconds, but the number of resources is the point.
+  test('fit within role and stack quotas for 100 objects and 200 resources with their own permissions', () => {
     const stack = aStack();
     const bucket = new s3.Bucket(stack, 'Bucket');
     for (let n = 0; n < 100; n += 1)
@@ -149,7 +149,7 @@ describe('rights of many resources', () => {
     }
   });
 
-  test('are an error that names the way out, when a role cannot hold them', () => {
+  test('cause an error that explains the fix if they do not fit in a role', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     for (let n = 0; n < 500; n += 1) provider.grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
@@ -160,14 +160,14 @@ describe('rights of many resources', () => {
     );
   });
 
-  test('are the same error, when aspects grant one too many', () => {
+  test('cause the same error if an aspect grants too many', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     whenComplete(provider, () => {
       for (let n = 0; n < 40; n += 1) provider.grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
     });
 
-    expect(messageOf(() => resourcesOf(stack))).toContain('do not fit into the policies of one role');
+    expect(messageOf(() => resourcesOf(stack))).toMatch(/^Stack\/Provider: .*functionId/);
   });
 
   test('go into inline policies when a chain of resources needs more policies than the role has slots', () => {
@@ -213,7 +213,7 @@ describe('rights of many resources', () => {
   });
 });
 
-describe('a right lasts from the creation of what needs it to the end of its deletion', () => {
+describe('a permission lasts from before its resource is created until after it is deleted', () => {
   const users = (names: Record<string, string>) => (stack: Stack) => {
     const provider = aProvider(stack);
     for (const [id, name] of Object.entries(names)) {
@@ -222,8 +222,8 @@ describe('a right lasts from the creation of what needs it to the end of its del
   };
   const WATCHED = /^(?:User|Other|ProviderRights)/;
 
-  /** The policies by number, since their ids depend on what they allow. */
-  function numbered(events: readonly string[]): string[] {
+  /** Numbers the policies, because their IDs depend on their content. */
+  function numberPolicies(events: readonly string[]): string[] {
     const ids: string[] = [];
     return events.map((event) =>
       event.replace(/ProviderRights\w+/, (id) => {
@@ -234,9 +234,9 @@ describe('a right lasts from the creation of what needs it to the end of its del
   }
 
   test('when a resource is removed', async () => {
-    const events = await playLife(WATCHED, users({ User: 'bob', Other: 'eve' }), users({ User: 'bob' }));
+    const events = await runLifecycle(WATCHED, users({ User: 'bob', Other: 'eve' }), users({ User: 'bob' }));
 
-    expect(numbered(events).slice(-5)).toEqual([
+    expect(numberPolicies(events).slice(-5)).toEqual([
       'CREATE Rights2',
       'DELETE Other',
       'DELETE Rights1',
@@ -245,10 +245,10 @@ describe('a right lasts from the creation of what needs it to the end of its del
     ]);
   });
 
-  test('when a resource is replaced by one of another name', async () => {
-    const events = await playLife(WATCHED, users({ User: 'bob' }), users({ User: 'alice' }));
+  test('when a resource is replaced by one with a different name', async () => {
+    const events = await runLifecycle(WATCHED, users({ User: 'bob' }), users({ User: 'alice' }));
 
-    expect(numbered(events)).toEqual([
+    expect(numberPolicies(events)).toEqual([
       'CREATE Rights1',
       'CREATE User',
       'CREATE Rights2',
@@ -260,14 +260,14 @@ describe('a right lasts from the creation of what needs it to the end of its del
     ]);
   });
 
-  test('when what the right is for is replaced by one of another name', async () => {
+  test('when the target of the permission is replaced by one with a different name', async () => {
     const withBucket = (bucketName: string) => (stack: Stack) => {
       new s3.Bucket(stack, 'Bucket', { bucketName }).grantRead(aUser(stack, aProvider(stack), bucketName, 'User'));
     };
 
-    const events = await playLife(WATCHED, withBucket('photos'), withBucket('pictures'));
+    const events = await runLifecycle(WATCHED, withBucket('photos'), withBucket('pictures'));
 
-    expect(numbered(events)).toEqual([
+    expect(numberPolicies(events)).toEqual([
       'CREATE Rights1',
       'CREATE User',
       'CREATE Rights2',

@@ -1,4 +1,4 @@
-/** The package as Node.js loads it: compiled, in a process of its own. */
+/** Loads the compiled package in a separate Node.js process. */
 import { execFileSync } from 'node:child_process';
 import * as path from 'node:path';
 import * as source from '../../src';
@@ -10,7 +10,7 @@ test('ES modules import every class by its name', () => {
     value === undefined ? [] : [name],
   );
 
-  const names = printedBy(
+  const names = runProgram(
     'module',
     "import * as kit from 'cdk-custom-resource-kit'; console.log(Object.keys(kit).join())",
   );
@@ -18,7 +18,7 @@ test('ES modules import every class by its name', () => {
   expect(names).toEqual(expect.arrayContaining(classes));
 });
 
-function printedBy(type: 'commonjs' | 'module', program: string): string[] {
+function runProgram(type: 'commonjs' | 'module', program: string): string[] {
   return execFileSync(process.execPath, [`--input-type=${type}`, '--eval', program], { cwd: ROOT, encoding: 'utf8' })
     .trim()
     .split(',');

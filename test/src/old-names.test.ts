@@ -1,4 +1,4 @@
-/** What apps of earlier versions call. */
+/** The API that apps written for earlier versions call. */
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf } from './support';
@@ -9,11 +9,11 @@ afterAll(removeTemporaryFolders);
 const TOKEN = 'arn:aws:lambda:us-east-1:123456789012:function:Shared';
 const statements = [new iam.PolicyStatement({ actions: ['sqs:SendMessage'], resources: ['*'] })];
 
-test('fromServiceToken: a provider that was made elsewhere', () => {
+test('fromServiceToken imports a provider', () => {
   expect(ResourceProvider.fromServiceToken(aStack(), 'Provider', TOKEN).serviceToken).toBe(TOKEN);
 });
 
-test('attachInlinePolicy: the role gets the policy', () => {
+test('attachInlinePolicy attaches the policy to the role', () => {
   const stack = aStack();
 
   aProvider(stack).attachInlinePolicy(new iam.Policy(stack, 'Rights', { statements }));
@@ -22,18 +22,18 @@ test('attachInlinePolicy: the role gets the policy', () => {
   expect(policy?.Properties.Roles).toEqual([{ Ref: expect.stringMatching(/^Provider.*Role$/) }]);
 });
 
-test('attachInlinePolicy: a role that is not known is an error that prints the policy', () => {
+test('attachInlinePolicy throws an error that shows the policy if the role is unknown', () => {
   const stack = aStack();
   const provider = ResourceProvider.fromServiceToken(stack, 'Provider', TOKEN);
 
   const policy = new iam.Policy(stack, 'Rights', { statements });
 
   expect(messageOf(() => provider.attachInlinePolicy(policy))).toMatch(
-    /add this policy to the role .*sqs:SendMessage/s,
+    /^Stack\/Provider: The role of an imported provider is unknown.*sqs:SendMessage/s,
   );
 });
 
-test('an own provider needs no attachInlinePolicy: the grants of its resources go to its principal', () => {
+test('a custom provider needs no attachInlinePolicy, and its principal receives the grants of its resources', () => {
   class CompanyProvider extends Construct implements IResourceProvider {
     public readonly serviceToken = TOKEN;
     public readonly grantPrincipal = iam.Role.fromRoleName(this, 'Role', 'company-provider');

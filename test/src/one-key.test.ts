@@ -1,6 +1,6 @@
 /**
- * One KMS key for everything, as many companies have it: also where a grant makes the key's policy name the
- * role of the function.
+ * Uses one KMS key for everything, as many companies do, even where a grant adds the function's role to the key's
+ * policy.
  */
 import { Aspects, Duration, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
@@ -11,7 +11,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
-import { playLife } from './played-life';
+import { runLifecycle } from './played-life';
 import { aProvider, aStack, dependenciesOf, removeTemporaryFolders, theOne } from './support';
 import {
   BucketObject,
@@ -53,7 +53,7 @@ const USES: Record<string, (key: kms.IKey) => Partial<ResourceProviderProps>> = 
   }),
 };
 
-/** Grants of what the same key encrypts. */
+/** Grants on resources that the same key encrypts. */
 const GRANTS: Record<string, (stack: Stack, key: kms.Key, grantee: iam.IGrantable) => unknown> = {
   'a bucket': (stack, encryptionKey, grantee) =>
     new s3.Bucket(stack, 'Bucket', { encryptionKey }).grantReadWrite(grantee),
@@ -83,12 +83,12 @@ const GRANTS: Record<string, (stack: Stack, key: kms.Key, grantee: iam.IGrantabl
     ),
 };
 
-describe.each(Object.entries(USES))('the key of %s', (_use, propsOf) => {
-  test.each(Object.entries(GRANTS))('may encrypt %s that is granted', (_grant, grant) => {
+describe.each(Object.entries(USES))('the key of %s', (_use, createProps) => {
+  test.each(Object.entries(GRANTS))('can also encrypt %s that the handler is granted', (_grant, grant) => {
     for (const toProvider of [true, false]) {
       const stack = aStack();
       const key = new kms.Key(stack, 'Key');
-      const provider = aProvider(stack, propsOf(key));
+      const provider = aProvider(stack, createProps(key));
       const resource = new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User' });
       grant(stack, key, toProvider ? provider : resource);
 
@@ -99,21 +99,21 @@ describe.each(Object.entries(USES))('the key of %s', (_use, propsOf) => {
   });
 });
 
-test('rights that stand beside the role, and no longer in it, are there before the function', () => {
+test('permissions that move from the role to a separate policy are created before the function', () => {
   const stack = aStack();
   const key = new kms.Key(stack, 'Key');
   const provider = aProvider(stack, { environmentEncryption: key, logKey: key });
   new secretsmanager.Secret(stack, 'Secret', { encryptionKey: key }).grantRead(provider);
 
-  const [beside, { PolicyDocument }] = theOne(stack, 'AWS::IAM::Policy');
+  const [separatePolicy, { PolicyDocument }] = theOne(stack, 'AWS::IAM::Policy');
   const [, { Policies }] = theOne(stack, 'AWS::IAM::Role', /^Provider/);
-  const actionsOf = ({ Statement }: { Statement: { Action: string }[] }) => Statement.flatMap(({ Action }) => Action);
-  expect(actionsOf(PolicyDocument)).toEqual(['logs:CreateLogStream', 'logs:PutLogEvents', 'kms:Decrypt']);
-  expect(actionsOf(Policies[0].PolicyDocument)).toEqual(['lambda:InvokeFunction']);
-  expect(dependenciesOf(stack, theOne(stack, 'AWS::Lambda::Function', /^Provider/)[0])).toContain(beside);
+  const listActions = ({ Statement }: { Statement: { Action: string }[] }) => Statement.flatMap(({ Action }) => Action);
+  expect(listActions(PolicyDocument)).toEqual(['logs:CreateLogStream', 'logs:PutLogEvents', 'kms:Decrypt']);
+  expect(listActions(Policies[0].PolicyDocument)).toEqual(['lambda:InvokeFunction']);
+  expect(dependenciesOf(stack, theOne(stack, 'AWS::Lambda::Function', /^Provider/)[0])).toContain(separatePolicy);
 });
 
-test('a grant may come later, and go', async () => {
+test('a grant can be added later, and removed again', async () => {
   const version = (isGranted: boolean) => (stack: Stack) => {
     const encryptionKey = new kms.Key(stack, 'Key');
     const provider = aProvider(stack, { environmentEncryption: encryptionKey, logKey: encryptionKey });
@@ -123,8 +123,13 @@ test('a grant may come later, and go', async () => {
   };
 
   const watched = /^(?:User|ProviderRolePolicy.*)$/;
-  const events = await playLife(watched, version(false), version(true), version(false));
+  const events = await runLifecycle(watched, version(false), version(true), version(false));
 
-  const [made, deleted] = [/^CREATE ProviderRolePolicy/, /^DELETE ProviderRolePolicy/];
-  expect(events).toEqual(['CREATE User', expect.stringMatching(made), expect.stringMatching(deleted), 'DELETE User']);
+  const [created, deleted] = [/^CREATE ProviderRolePolicy/, /^DELETE ProviderRolePolicy/];
+  expect(events).toEqual([
+    'CREATE User',
+    expect.stringMatching(created),
+    expect.stringMatching(deleted),
+    'DELETE User',
+  ]);
 });

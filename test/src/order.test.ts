@@ -1,9 +1,9 @@
-/** In which order CloudFormation makes and deletes what a handler can use. */
+/** The order in which CloudFormation creates and deletes what a handler depends on. */
 import { Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
-import { playLife } from './played-life';
+import { runLifecycle } from './played-life';
 import { aProvider, removeTemporaryFolders } from './support';
 import { ResourceProvider, TypedCustomResource } from '../../src';
 
@@ -20,8 +20,7 @@ function aVpc(stack: Stack): ec2.Vpc {
 }
 
 /**
- * What a handler can use, declared after the resource that needs it, in every way that does not go through
- * the provider.
+ * Ways to give a handler access without going through the provider. Each is declared after the resource that needs it.
  */
 const WAYS: [string, string, (stack: Stack, provider: ResourceProvider, vpc: ec2.Vpc) => unknown][] = [
   [
@@ -67,7 +66,7 @@ const WAYS: [string, string, (stack: Stack, provider: ResourceProvider, vpc: ec2
   ],
 ];
 
-test.each(WAYS)('a resource is made after and deleted before %s, also in an update', async (_name, id, declare) => {
+test.each(WAYS)('a resource is created after and deleted before %s, even in an update', async (_name, id, declare) => {
   const version = (isUsed: boolean) => (stack: Stack) => {
     const vpc = aVpc(stack);
     const provider = aProvider(stack, { vpc, allowAllOutbound: false });
@@ -76,7 +75,7 @@ test.each(WAYS)('a resource is made after and deleted before %s, also in an upda
     declare(stack, provider, vpc);
   };
 
-  const events = await playLife(
+  const events = await runLifecycle(
     new RegExp(`^(?:User|${id})`),
     version(false),
     version(true),
@@ -84,23 +83,23 @@ test.each(WAYS)('a resource is made after and deleted before %s, also in an upda
     version(true),
   );
 
-  const made = [expect.stringMatching(new RegExp(`^CREATE ${id}`)), 'CREATE User'];
+  const created = [expect.stringMatching(new RegExp(`^CREATE ${id}`)), 'CREATE User'];
   const deleted = ['DELETE User', expect.stringMatching(new RegExp(`^DELETE ${id}`))];
-  expect(events).toEqual([...made, ...deleted, ...made, ...deleted]);
+  expect(events).toEqual([...created, ...deleted, ...created, ...deleted]);
 });
 
 test.each<[string, (stack: Stack, vpc: ec2.Vpc) => ec2.ISecurityGroup[] | undefined]>([
   ['its own security group', () => undefined],
   ['a security group of the app', (stack, vpc) => [new ec2.SecurityGroup(stack, 'SecurityGroup', { vpc })]],
 ])(
-  'a function that leaves its VPC keeps the right to delete its network interfaces until %s is deleted, which waits for that',
+  'a function that leaves its VPC keeps its network interface permissions until %s is deleted',
   async (_name, securityGroups) => {
     const version = (isInVpc: boolean) => (stack: Stack) => {
       const vpc = aVpc(stack);
       aProvider(stack, isInVpc ? { vpc, securityGroups: securityGroups(stack, vpc) } : {});
     };
 
-    const events = await playLife(
+    const events = await runLifecycle(
       /^ProviderFunction(?!.*(?:Async|Role)$)|SecurityGroup|NetworkPolicy/,
       version(true),
       version(false),

@@ -1,6 +1,5 @@
 /**
- * Every partition of AWS has its own name in ARNs, and a domain of its own: templates are held against what
- * aws-cdk-lib knows of them.
+ * Each AWS partition has its own ARN prefix and domain. These tests check templates against aws-cdk-lib's region data.
  */
 import { Duration, Stack } from 'aws-cdk-lib';
 import * as kms from 'aws-cdk-lib/aws-kms';
@@ -59,30 +58,30 @@ function inRegion(stack: Stack, { name: region, partition = '', domainSuffix = '
   );
 }
 
-/** All that a pattern's group matches, once each. */
-function found(text: string, pattern: RegExp): string[] {
-  return [...new Set([...text.matchAll(pattern)].map(([, match = '']) => match))].sort();
+/** Lists the distinct matches of a pattern's group. */
+function listMatches(json: string, pattern: RegExp): string[] {
+  return [...new Set([...json.matchAll(pattern)].map(([, match = '']) => match))].sort();
 }
 
 const agnostic = aStackOfEverything();
 
 describe.each(REGIONS.map((info) => [info.name, info] as const))(
-  'in %s, ARNs and the names of services are those of the partition',
+  'in %s, ARNs and service names belong to the partition',
   (name, info) => {
     test.each([
       ['with this region', () => aStackOfEverything(name)],
       ['for any region', () => agnostic],
     ])('in a template %s', (_kind, stack) => {
-      const text = inRegion(stack(), info);
+      const json = inRegion(stack(), info);
 
-      expect(found(text, /\barn:([^:]*):/g)).toEqual([info.partition]);
-      expect(found(text, /"Service":"([^"]*)"/g)).toEqual([
+      expect(listMatches(json, /\barn:([^:]*):/g)).toEqual([info.partition]);
+      expect(listMatches(json, /"Service":"([^"]*)"/g)).toEqual([
         'lambda.amazonaws.com',
         `logs.${name}.${info.domainSuffix}`,
         'states.amazonaws.com',
       ]);
-      expect(found(text, /"(s3\.[^"]*)"/g)).toContain(`s3.${name}.${info.domainSuffix}`);
-      expect(found(text, /"(sns\.[^"]*)"/g)).toEqual(['sns.amazonaws.com', `sns.${name}.*`]);
+      expect(listMatches(json, /"(s3\.[^"]*)"/g)).toContain(`s3.${name}.${info.domainSuffix}`);
+      expect(listMatches(json, /"(sns\.[^"]*)"/g)).toEqual(['sns.amazonaws.com', `sns.${name}.*`]);
     });
   },
 );

@@ -1,34 +1,33 @@
 /**
- * Plays the life of a stack without any function: for tests of the order in which CloudFormation makes,
- * changes and deletes.
+ * Runs a stack's lifecycle without any functions, to test the order in which CloudFormation creates, updates and
+ * deletes resources.
  */
 import { Stack } from 'aws-cdk-lib';
 import { anApp } from './support';
 import { LocalCloudFormation, succeeded } from '../../local';
 
 /**
- * Deploys a stack in each version, then deletes it.
+ * Deploys each version of a stack, then deletes the stack.
  *
- * Every custom resource answers at once. Its property `name` is the id of its thing, so that another name is
- * a replacement.
+ * Every custom resource responds immediately. Its `name` property is its physical ID, so changing the name replaces it.
  *
- * @param watched logical ids of interest
- * @returns what happened to them, such as `CREATE User`; what happened at the same time is left in its parts,
- * such as `CREATE_IN_PROGRESS User`
+ * @param watched the logical IDs of interest
+ * @returns their events, such as `CREATE User`. Operations that overlap are listed as separate events, such as
+ * `CREATE_IN_PROGRESS User`
  */
-export async function playLife(watched: RegExp, ...versions: ((stack: Stack) => void)[]): Promise<string[]> {
+export async function runLifecycle(watched: RegExp, ...versions: ((stack: Stack) => void)[]): Promise<string[]> {
   const assemblies = versions.map((define) => {
     const app = anApp();
     define(new Stack(app, 'Stack'));
     return app.synth();
   });
-  const answers = new Map<string, (answer: { readonly body: string }) => void>();
+  const responses = new Map<string, (response: { readonly body: string }) => void>();
   const cloudFormation = new LocalCloudFormation(assemblies[0]!, {
     remote: {
       openResponse: () => {
-        const url = `https://answers.example/${answers.size}`;
-        const answer = new Promise<{ readonly body: string }>((resolve) => answers.set(url, resolve));
-        return { url, next: async () => answer };
+        const url = `https://responses.example/${responses.size}`;
+        const response = new Promise<{ readonly body: string }>((resolve) => responses.set(url, resolve));
+        return { url, next: async () => response };
       },
       send: (_serviceToken, request) => {
         const { RequestId, StackId, LogicalResourceId, ResourceProperties } = request;
@@ -36,7 +35,7 @@ export async function playLife(watched: RegExp, ...versions: ((stack: Stack) => 
           request.RequestType === 'Delete'
             ? request.PhysicalResourceId
             : (ResourceProperties.name ?? LogicalResourceId);
-        answers.get(request.ResponseURL)?.({
+        responses.get(request.ResponseURL)?.({
           body: JSON.stringify({ Status: 'SUCCESS', RequestId, StackId, LogicalResourceId, PhysicalResourceId }),
         });
       },
@@ -45,7 +44,7 @@ export async function playLife(watched: RegExp, ...versions: ((stack: Stack) => 
   try {
     for (const assembly of assemblies) succeeded(await cloudFormation.deploy('Stack', { assembly }));
     succeeded(await cloudFormation.destroy());
-    return inWords(
+    return summarize(
       cloudFormation.events
         .filter(({ logicalId }) => watched.test(logicalId))
         .map(({ logicalId, status }) => `${status} ${logicalId}`),
@@ -55,8 +54,8 @@ export async function playLife(watched: RegExp, ...versions: ((stack: Stack) => 
   }
 }
 
-/** An operation that ends before anything else begins is one line. */
-function inWords(events: readonly string[]): string[] {
+/** Merges the two events of an operation into one line if nothing else happened between them. */
+function summarize(events: readonly string[]): string[] {
   return events
     .filter((event, index) => event !== events[index - 1])
     .join('\n')

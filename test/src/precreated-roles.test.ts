@@ -1,6 +1,5 @@
 /**
- * Where developers may make neither roles nor policies: others make them, from the report of aws-cdk-lib
- * (`Role.customizeRoles`).
+ * Developers who cannot create roles or policies have them created from aws-cdk-lib's report (`Role.customizeRoles`).
  */
 import { readFileSync } from 'fs';
 import * as path from 'path';
@@ -34,8 +33,8 @@ interface ReportedRole {
   readonly managedPolicyStatements: Statement[];
 }
 
-/** The types of the stack's resources for IAM, and the rights that the report lists, by role. */
-function synthesized(declare: (stack: Stack) => void): { left: string[]; rights: Record<string, string[]> } {
+/** Returns the IAM resource types that remain in the stack, and the permissions that the report lists for each role. */
+function synthesize(declare: (stack: Stack) => void): { left: string[]; permissions: Record<string, string[]> } {
   const app = anApp();
   const roles = [
     'Provider',
@@ -61,7 +60,7 @@ function synthesized(declare: (stack: Stack) => void): { left: string[]; rights:
   );
   return {
     left: resources.map(({ Type }) => Type).filter((type) => type.startsWith('AWS::IAM::')),
-    rights: Object.fromEntries(
+    permissions: Object.fromEntries(
       report.roles.map(({ roleConstructPath, identityPolicyStatements, managedPolicyStatements }) => [
         roleConstructPath,
         [...identityPolicyStatements, ...managedPolicyStatements].map(
@@ -105,11 +104,11 @@ const WAYS: Record<string, (stack: Stack) => void> = {
 };
 
 test.each(Object.entries(WAYS))('%s leaves no role and no policy in the template', (_name, declare) => {
-  expect(synthesized(declare).left).toEqual([]);
+  expect(synthesize(declare).left).toEqual([]);
 });
 
-test('the report lists the rights of each role, in words that somebody can use who has no stack yet', () => {
-  const { rights } = synthesized((stack) => {
+test("the report lists each role's permissions in a form that is usable before the stack exists", () => {
+  const { permissions } = synthesize((stack) => {
     const provider = new ResourceProvider(stack, 'Provider', {
       handler: aHandler(),
       totalTimeout: Duration.minutes(40),
@@ -120,7 +119,7 @@ test('the report lists the rights of each role, in words that somebody can use w
   const invokeResponder = 'lambda:InvokeFunction on (Shop/CustomResourceKitResponder/Function/Resource.Arn)';
   const writeLogs = 'logs:CreateLogStream logs:PutLogEvents on';
   const stateMachines = 'arn:aws:states:eu-west-1:111122223333:stateMachine:custom-resource-kit-*';
-  expect(rights).toEqual({
+  expect(permissions).toEqual({
     'Shop/Provider/Role': [
       `${writeLogs} (Shop/Provider/LogGroup/Resource.Arn)`,
       invokeResponder,

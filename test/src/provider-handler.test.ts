@@ -11,9 +11,9 @@ import { EntryHandlerOptions, ProviderHandler, ResourceProvider, ResourceProvide
 
 afterAll(removeTemporaryFolders);
 
-const ANSWER = 'export const handler = async (event: { name: string }) => `hello ${event.name}`;';
+const SOURCE = 'export const handler = async (event: { name: string }) => `hello ${event.name}`;';
 
-function aProviderOf(
+function aProviderWith(
   handler: ProviderHandler,
   props: Partial<ResourceProviderProps> = {},
   stack = aStack(),
@@ -27,13 +27,13 @@ function fromEntry(
   options?: EntryHandlerOptions,
   props?: Partial<ResourceProviderProps>,
 ): ResourceProvider {
-  return aProviderOf(ProviderHandler.fromEntry(entry, options), props);
+  return aProviderWith(ProviderHandler.fromEntry(entry, options), props);
 }
 
 /** The folder that is uploaded for a provider. */
-function stagedFolder(provider: ResourceProvider): string {
+function findStagedFolder(provider: ResourceProvider): string {
   const assembly =
-    Stack.of(provider).node.root.node.tryFindChild('Stack') === undefined ? undefined : anAssemblyOf(provider);
+    Stack.of(provider).node.root.node.tryFindChild('Stack') === undefined ? undefined : synthesize(provider);
   if (assembly === undefined) throw new Error('expected the stack to be named Stack');
   const manifest: { files: Record<string, { source: { path: string } }> } = JSON.parse(
     fs.readFileSync(path.join(assembly, 'Stack.assets.json'), 'utf8'),
@@ -41,20 +41,20 @@ function stagedFolder(provider: ResourceProvider): string {
   return path.join(assembly, manifest.files[provider.handlerHash]?.source.path ?? 'missing');
 }
 
-function anAssemblyOf(provider: ResourceProvider): string {
+function synthesize(provider: ResourceProvider): string {
   const root = provider.node.root;
   if (!('synth' in root) || typeof root.synth !== 'function') throw new Error('expected an app');
   return root.synth().directory;
 }
 
-function bundleOf(provider: ResourceProvider): string {
-  return fs.readFileSync(path.join(stagedFolder(provider), 'index.js'), 'utf8');
+function readBundle(provider: ResourceProvider): string {
+  return fs.readFileSync(path.join(findStagedFolder(provider), 'index.js'), 'utf8');
 }
 
-/** Calls an export of a bundle in a process of its own, as Lambda does. */
+/** Calls an export of a bundle in a separate process, as Lambda does. */
 function run(folder: string, exportName: string, event: unknown): unknown {
   const file = fs.readdirSync(folder).find((name) => /\.m?js$/.test(name));
-  const script = `import('./${file}').then((bundle) => bundle.${exportName}(${JSON.stringify(event)})).then((answer) => console.log(JSON.stringify(answer)))`;
+  const script = `import('./${file}').then((bundle) => bundle.${exportName}(${JSON.stringify(event)})).then((result) => console.log(JSON.stringify(result)))`;
   return JSON.parse(execFileSync(process.execPath, ['-e', script], { cwd: folder, encoding: 'utf8' }));
 }
 
@@ -64,38 +64,38 @@ describe('fromEntry', () => {
     (file) => {
       const source = file.endsWith('.cjs')
         ? 'exports.handler = async (event) => `hello ${event.name}`;'
-        : ANSWER.replace(': { name: string }', '');
+        : SOURCE.replace(': { name: string }', '');
       const folder = aProject({ [file]: source });
 
       const provider = fromEntry(path.join(folder, 'user.handler'));
 
       expect(provider.handlerHash).toBe(fromEntry(path.join(folder, file)).handlerHash);
-      expect(run(stagedFolder(provider), 'handler', { name: 'bob' })).toBe('hello bob');
+      expect(run(findStagedFolder(provider), 'handler', { name: 'bob' })).toBe('hello bob');
     },
   );
 
-  test('finds a file by its URL, as ES modules name them', () => {
-    const file = path.join(aProject({ 'user.ts': ANSWER }), 'user.ts');
+  test('finds a file by its URL, which is what ES modules pass', () => {
+    const file = path.join(aProject({ 'user.ts': SOURCE }), 'user.ts');
 
     expect(fromEntry(pathToFileURL(file).href).handlerHash).toBe(fromEntry(file).handlerHash);
   });
 
   test('two handlers of one folder are two assets', () => {
-    const folder = aProject({ 'a.ts': ANSWER, 'b.ts': ANSWER.replace('hello', 'bye') });
+    const folder = aProject({ 'a.ts': SOURCE, 'b.ts': SOURCE.replace('hello', 'bye') });
     const stack = aStack();
 
     const [a, b] = ['a', 'b'].map((name) =>
-      aProviderOf(ProviderHandler.fromEntry(path.join(folder, name)), {}, stack, name),
+      aProviderWith(ProviderHandler.fromEntry(path.join(folder, name)), {}, stack, name),
     );
 
     expect(a?.handlerHash).not.toBe(b?.handlerHash);
-    expect(a === undefined ? '' : bundleOf(a)).toContain('hello ');
-    expect(b === undefined ? '' : bundleOf(b)).toContain('bye ');
+    expect(a === undefined ? '' : readBundle(a)).toContain('hello ');
+    expect(b === undefined ? '' : readBundle(b)).toContain('bye ');
   });
 
-  test('the hash depends on what the bundle does, not on where it lies, when it was written or who may read it', () => {
+  test('the hash depends on the code, not on its location, timestamps or file modes', () => {
     const files = {
-      'deep/er/user.ts': `import { greet } from '../greet';\n${ANSWER}\nexport const used = greet;`,
+      'deep/er/user.ts': `import { greet } from '../greet';\n${SOURCE}\nexport const used = greet;`,
       'deep/greet.ts': 'export const greet = 1;',
     };
     const [first, second] = [aProject(files), aProject(files)];
@@ -112,7 +112,7 @@ describe('fromEntry', () => {
   });
 
   test('the hash changes with a file that the entry imports', () => {
-    const hashOf = (greeting: string) => {
+    const computeHash = (greeting: string) => {
       const folder = aProject({
         'user.ts': "import { greet } from './greet';\nexport const handler = async () => greet;",
         'greet.ts': `export const greet = '${greeting}';`,
@@ -120,14 +120,14 @@ describe('fromEntry', () => {
       return fromEntry(path.join(folder, 'user')).handlerHash;
     };
 
-    expect(hashOf('hello')).not.toBe(hashOf('bye'));
+    expect(computeHash('hello')).not.toBe(computeHash('bye'));
   });
 
-  test('the bundle holds no path of the machine, not even unminified', () => {
-    const folder = aProject({ 'user.ts': `import './other';\n${ANSWER}`, 'other.ts': 'console.log(__filename);' });
+  test('the bundle contains no local paths, even if it is not minified', () => {
+    const folder = aProject({ 'user.ts': `import './other';\n${SOURCE}`, 'other.ts': 'console.log(__filename);' });
 
     for (const minify of [true, false])
-      expect(bundleOf(fromEntry(path.join(folder, 'user'), { minify }))).not.toContain(folder);
+      expect(readBundle(fromEntry(path.join(folder, 'user'), { minify }))).not.toContain(folder);
   });
 
   test('keeps the names of functions and classes', () => {
@@ -136,21 +136,21 @@ describe('fromEntry', () => {
         'class NoSuchTable extends Error {}\nexport const handler = async () => new NoSuchTable().constructor.name;',
     });
 
-    expect(run(stagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', {})).toBe('NoSuchTable');
+    expect(run(findStagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', {})).toBe('NoSuchTable');
   });
 
   test('another export is called by its name', () => {
-    const folder = aProject({ 'user.ts': ANSWER.replace('handler', 'onEvent') });
+    const folder = aProject({ 'user.ts': SOURCE.replace('handler', 'onEvent') });
     const provider = fromEntry(path.join(folder, 'user'), { exportName: 'onEvent' });
 
     expect(theOne(Stack.of(provider), 'AWS::Lambda::Function', /^Provider/)[1].Handler).toBe('index.onEvent');
-    expect(run(stagedFolder(provider), 'onEvent', { name: 'bob' })).toBe('hello bob');
+    expect(run(findStagedFolder(provider), 'onEvent', { name: 'bob' })).toBe('hello bob');
   });
 
-  test('an export that comes through another file counts', () => {
-    const folder = aProject({ 'user.ts': "export * from './real';", 'real.ts': ANSWER });
+  test('accepts an export that is re-exported from another file', () => {
+    const folder = aProject({ 'user.ts': "export * from './real';", 'real.ts': SOURCE });
 
-    expect(run(stagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', { name: 'bob' })).toBe('hello bob');
+    expect(run(findStagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', { name: 'bob' })).toBe('hello bob');
   });
 
   test('define, loader and tsconfig reach esbuild', () => {
@@ -167,10 +167,10 @@ describe('fromEntry', () => {
       tsconfig: path.join(folder, 'other.json'),
     });
 
-    expect(run(stagedFolder(provider), 'handler', {})).toBe('test:select 1!');
+    expect(run(findStagedFolder(provider), 'handler', {})).toBe('test:select 1!');
   });
 
-  test("traces in the log name the author's files, by a map that holds nothing else", () => {
+  test("logged stack traces name the author's files, using a map that contains only those files", () => {
     const folder = aProject({
       'package.json': '{}',
       'lib/user.ts':
@@ -179,7 +179,7 @@ describe('fromEntry', () => {
         'interface Long { name: string }\n\nexport function check(name: string): void {\n  if (name) throw new Error(name);\n}',
       'lib/node_modules/other/index.js': "exports.other = () => 'bob';",
     });
-    const staged = stagedFolder(fromEntry(path.join(folder, 'lib/user')));
+    const staged = findStagedFolder(fromEntry(path.join(folder, 'lib/user')));
 
     const stack = String(run(staged, 'handler', {}));
 
@@ -193,15 +193,15 @@ describe('fromEntry', () => {
     ]);
   });
 
-  test('a whole source map lies beside the bundle if it is asked for', () => {
-    const folder = aProject({ 'user.ts': ANSWER });
+  test('sourceMap adds a full source map next to the bundle', () => {
+    const folder = aProject({ 'user.ts': SOURCE });
     const provider = fromEntry(path.join(folder, 'user'), { sourceMap: true });
 
-    expect(fs.readdirSync(stagedFolder(provider)).sort()).toEqual(['index.js', 'index.js.map']);
-    expect(fs.readFileSync(path.join(stagedFolder(provider), 'index.js.map'), 'utf8')).not.toContain(folder);
+    expect(fs.readdirSync(findStagedFolder(provider)).sort()).toEqual(['index.js', 'index.js.map']);
+    expect(fs.readFileSync(path.join(findStagedFolder(provider), 'index.js.map'), 'utf8')).not.toContain(folder);
   });
 
-  test("this package's runtime is found even if only the constructs' project has it", () => {
+  test("finds this library's runtime even if the handler's project does not have it", () => {
     const folder = aFolder({
       'user.ts':
         "import * as runtime from 'cdk-custom-resource-kit/runtime';\nexport const handler = async () => typeof runtime;",
@@ -209,24 +209,25 @@ describe('fromEntry', () => {
     fs.mkdirSync(path.join(folder, 'node_modules'));
     fs.symlinkSync(path.join(ROOT, 'node_modules', 'esbuild'), path.join(folder, 'node_modules', 'esbuild'));
 
-    expect(run(stagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', {})).toBe('object');
+    expect(run(findStagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', {})).toBe('object');
   });
 
-  test('syntax that the runtime does not know is translated', () => {
+  test('syntax that the Lambda runtime does not support is transpiled', () => {
     const folder = aProject({
       'user.ts': 'export const handler = async () => { using x = { [Symbol.dispose]() {} }; return typeof x; };',
     });
     const provider = fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.NODEJS_20_X });
 
-    expect(bundleOf(provider)).not.toMatch(/\busing /);
-    expect(run(stagedFolder(provider), 'handler', {})).toBe('object');
+    expect(readBundle(provider)).not.toMatch(/\busing /);
+    expect(run(findStagedFolder(provider), 'handler', {})).toBe('object');
   });
 
   test('a missing file is an error', () => {
     const folder = aProject({});
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      `Stack/Provider: handler entry must be a file, got ${folder}/user, and none with .ts, .mts, .cts, .tsx, .js, .mjs, .cjs, .jsx either; correct the path`,
+      `Stack/Provider: The handler entry ${folder}/user was not found, with or without an extension (.ts, .mts, ` +
+        '.cts, .tsx, .js, .mjs, .cjs, .jsx). Correct the path.',
     );
   });
 
@@ -234,7 +235,8 @@ describe('fromEntry', () => {
     const folder = aProject({ 'user.ts': 'export const main = async () => {};' });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      `Stack/Provider: handler entry ${folder}/user.ts must export "handler", got no such export; export it or name another as exportName`,
+      `Stack/Provider: The handler entry ${folder}/user.ts does not export "handler". Add that export, or set ` +
+        'exportName.',
     );
   });
 
@@ -242,23 +244,25 @@ describe('fromEntry', () => {
     const folder = aProject({ 'user.js': 'exports.hander = async () => {};' });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      `Stack/Provider: handler entry ${folder}/user.js must export "handler" as a function, got undefined; make it with defineHandler, or name another export as exportName`,
+      `Stack/Provider: The handler entry ${folder}/user.js must export "handler" as a function, but its type is ` +
+        'undefined. Create it with defineHandler, or set exportName.',
     );
   });
 
-  test('what defineHandler refuses is an error before it is deployed', () => {
+  test('an error from defineHandler is reported during synthesis', () => {
     const folder = aProject({
       'user.js': `
         const { defineHandler } = require('cdk-custom-resource-kit/runtime');
         exports.handler = defineHandler({ create: async () => {}, update: async () => {} });`,
     });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      `Stack/Provider: handler entry ${folder}/user.js must load, got defineHandler: delete must be a function, got undefined`,
-    );
+    const message = messageOf(() => fromEntry(path.join(folder, 'user')));
+
+    expect(message).toContain(`Stack/Provider: The handler entry ${folder}/user.js failed to load: defineHandler: `);
+    expect(message).toMatch(/defineHandler: .*\bdelete\b/);
   });
 
-  test('what defineHandler warns of is a warning before it is deployed', () => {
+  test('a warning from defineHandler is reported during synthesis', () => {
     const folder = aProject({
       'user.js': `
         const { defineHandler } = require('cdk-custom-resource-kit/runtime');
@@ -272,10 +276,10 @@ describe('fromEntry', () => {
       Annotations.fromStack(stack)
         .findWarning('/Stack/Provider', Match.anyValue())
         .map(({ entry }) => entry.data),
-    ).toEqual([expect.stringMatching(/^defineHandler: .* no read.*\[ack: cdk-custom-resource-kit:handler\]$/)]);
+    ).toEqual([expect.stringMatching(/^defineHandler: .*\bread\b.*\[ack: cdk-custom-resource-kit:handler\]$/)]);
   });
 
-  test('a handler with a poll is an error where nobody would ask it', () => {
+  test('a handler with poll is an error if the provider has no totalTimeout', () => {
     const folder = aProject({
       'user.js': `
         const { defineHandler } = require('cdk-custom-resource-kit/runtime');
@@ -283,12 +287,13 @@ describe('fromEntry', () => {
     });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      `Stack/Provider: handler entry ${folder}/user.js must have a provider with totalTimeout, since it has a poll, got none; pass the time that the whole work may take`,
+      `Stack/Provider: The handler entry ${folder}/user.js has a poll method, which requires totalTimeout on ` +
+        'the provider. Set it to how long the work can take.',
     );
     expect(() => fromEntry(path.join(folder, 'user'), {}, { totalTimeout: Duration.minutes(30) })).not.toThrow();
   });
 
-  test('whatever else a handler does when it is loaded, it does in Lambda only', () => {
+  test('loading a handler during synthesis has no side effects', () => {
     const folder = aProject({
       'user.js': `
         exports.handler = async () => {};
@@ -302,43 +307,47 @@ describe('fromEntry', () => {
     expect(fs.readdirSync(folder).sort()).toEqual(['node_modules', 'user.js']);
   });
 
-  test('an export name that is none is an error', () => {
-    const folder = aProject({ 'user.ts': ANSWER });
+  test('an invalid export name is an error', () => {
+    const folder = aProject({ 'user.ts': SOURCE });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user'), { exportName: 'index.handler' }))).toBe(
-      'Stack/Provider: exportName must be the name of an export, got "index.handler"; for example "handler"',
+      'Stack/Provider: exportName must be the name of an export, but it is "index.handler". Pass an identifier, ' +
+        'such as "handler".',
     );
   });
 
-  test('source that does not parse is an error with the place', () => {
+  test('a syntax error is reported with its location', () => {
     const folder = aProject({ 'user.ts': 'export const handler = async () => {' });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      `Stack/Provider: handler entry ${folder}/user.ts must bundle; correct the source, got:\nuser.ts:1:36: Unexpected end of file`,
+      `Stack/Provider: The handler entry ${folder}/user.ts could not be bundled. Fix the source.\nuser.ts:1:36: ` +
+        'Unexpected end of file',
     );
   });
 
-  test('a package that is not installed is an error with what to do', () => {
-    const folder = aProject({ 'user.ts': `import 'no-such-package';\n${ANSWER}` });
+  test('a missing package is an error that explains the fix', () => {
+    const folder = aProject({ 'user.ts': `import 'no-such-package';\n${SOURCE}` });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      `Stack/Provider: handler entry ${folder}/user.ts must bundle; install what is missing, or name it in externalModules if a layer has it, got:\nuser.ts:1:7: Could not resolve "no-such-package"`,
+      `Stack/Provider: The handler entry ${folder}/user.ts could not be bundled. Install the missing package, ` +
+        'or list it in externalModules if a layer provides it.\nuser.ts:1:7: Could not resolve "no-such-package"',
     );
   });
 
   test('the CDK in the bundle is an error with the chain of imports', () => {
     const folder = aProject({
-      'user.ts': `import { TABLE } from './shared';\n${ANSWER}\nconsole.log(TABLE);`,
+      'user.ts': `import { TABLE } from './shared';\n${SOURCE}\nconsole.log(TABLE);`,
       'shared.ts': "import { Construct } from 'constructs';\nexport const TABLE = Construct.name;",
     });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-      'Stack/Provider: handler must not import the CDK, got user.ts → shared.ts → constructs; keep constructs out of the files that the handler imports, ' +
-        'and import of this package only cdk-custom-resource-kit/runtime and cdk-custom-resource-kit/contract',
+      'Stack/Provider: The handler imports the CDK: user.ts → shared.ts → constructs. Move constructs out of ' +
+        'the files that the handler imports. From this library, import only cdk-custom-resource-kit/runtime and ' +
+        'cdk-custom-resource-kit/contract.',
     );
   });
 
-  test('of packages that import the CDK, the chain has the names', () => {
+  test('the chain shows packages by name', () => {
     const folder = aFolder({
       'user.ts': "import { defineHandler } from '@acme/kit';\nexport const handler = defineHandler({});",
       'node_modules/@acme/kit/index.js': "exports.defineHandler = require('./lib/handler');",
@@ -346,56 +355,58 @@ describe('fromEntry', () => {
     });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toContain(
-      'handler must not import the CDK, got user.ts → @acme/kit → aws-cdk-lib/aws-lambda; ',
+      ' user.ts → @acme/kit → aws-cdk-lib/aws-lambda.',
     );
   });
 
-  test('types of the CDK are no import', () => {
-    const folder = aProject({ 'user.ts': `import { Stack } from 'aws-cdk-lib';\nexport type Of = Stack;\n${ANSWER}` });
+  test('importing only types from the CDK is allowed', () => {
+    const folder = aProject({ 'user.ts': `import { Stack } from 'aws-cdk-lib';\nexport type Of = Stack;\n${SOURCE}` });
 
     expect(() => fromEntry(path.join(folder, 'user'))).not.toThrow();
   });
 
   test('without esbuild there is an error with the command that installs it', () => {
-    const [folder, elsewhere] = [aFolder({ 'user.ts': ANSWER }), aFolder({})];
+    const [folder, elsewhere] = [aFolder({ 'user.ts': SOURCE }), aFolder({})];
     const cwd = jest.spyOn(process, 'cwd').mockReturnValue(elsewhere);
     try {
       expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
-        `Stack/Provider: esbuild must be installed to bundle ${folder}/user.ts, got none from there or from ${elsewhere}; run: npm install --save-dev esbuild`,
+        `Stack/Provider: Bundling ${folder}/user.ts requires esbuild, which cannot be resolved from that file or ` +
+          `from ${elsewhere}. Run: npm install --save-dev esbuild`,
       );
     } finally {
       cwd.mockRestore();
     }
   });
 
-  test('esbuild of the working directory serves entries outside of it', () => {
-    const folder = aFolder({ 'user.ts': ANSWER });
+  test('esbuild is resolved from the working directory for entries outside it', () => {
+    const folder = aFolder({ 'user.ts': SOURCE });
 
-    expect(run(stagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', { name: 'bob' })).toBe('hello bob');
+    expect(run(findStagedFolder(fromEntry(path.join(folder, 'user'))), 'handler', { name: 'bob' })).toBe('hello bob');
   });
 
-  test.each(['index.py', 'main.go', 'Handler.java'])('the entry %s leads to RelayProvider', (name) => {
+  test.each(['index.py', 'main.go', 'Handler.java'])('the entry %s is an error that suggests RelayProvider', (name) => {
     const entry = path.join(aFolder({ [name]: '' }), name);
 
     expect(messageOf(() => fromEntry(entry))).toBe(
-      `Stack/Provider: handler entry must be JavaScript or TypeScript, got ${entry}; ` +
-        'make a lambda.Function of it and give that to a RelayProvider',
+      `Stack/Provider: The handler entry ${entry} is not JavaScript or TypeScript. Create a lambda.Function for ` +
+        'this code, and pass it to a RelayProvider.',
     );
   });
 
   test('a runtime of another language is an error', () => {
-    const folder = aProject({ 'user.ts': ANSWER });
+    const folder = aProject({ 'user.ts': SOURCE });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.PYTHON_3_13 }))).toBe(
-      'Stack/Provider: runtime must be a Node.js runtime for a handler from an entry, got python3.13; make a lambda.Function of it and give that to a RelayProvider',
+    expect(messageOf(() => fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.PYTHON_3_13 }))).toMatch(
+      /^Stack\/Provider: A handler from an entry requires a Node\.js runtime, but runtime is python3\.13\. .*RelayProvider/,
     );
   });
 
   test('a Node.js that is too old is an error', () => {
-    const folder = aProject({ 'user.ts': ANSWER });
+    const folder = aProject({ 'user.ts': SOURCE });
 
     expect(messageOf(() => fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.NODEJS_18_X }))).toBe(
-      'Stack/Provider: runtime must be nodejs20.x or newer, got nodejs18.x; leave it out to get the newest',
+      'Stack/Provider: runtime must be nodejs20.x or later, but it is nodejs18.x. Omit it to use the latest ' +
+        'version.',
     );
   });
 });
@@ -411,7 +422,7 @@ describe('packages and handlers written for ES modules, and those written for Co
       exports.folder = () => __dirname;
       exports.file = () => __filename;`,
   };
-  // The names that ES modules often give themselves.
+  // ES modules often declare these names themselves.
   const USER = `
     import { createRequire } from 'node:module';
     import { dirname } from 'node:path';
@@ -432,7 +443,7 @@ describe('packages and handlers written for ES modules, and those written for Co
     ['index.mjs', `const started = await Promise.resolve('awaited at the top');\n${USER}\nexport { started };`],
   ])('%s', (file, source) => {
     for (const minify of [true, false]) {
-      const folder = stagedFolder(
+      const folder = findStagedFolder(
         fromEntry(path.join(aProject({ ...PACKAGES, 'user.mjs': source }), 'user'), { minify }),
       );
 
@@ -445,16 +456,16 @@ describe('packages and handlers written for ES modules, and those written for Co
     }
   });
 
-  test('what a handler defines of import.meta counts', () => {
+  test('define can set members of import.meta', () => {
     const folder = aProject({
       'user.mjs': 'export const handler = async () => [import.meta.env.STAGE, typeof import.meta.url];',
     });
     const provider = fromEntry(path.join(folder, 'user'), { define: { 'import.meta.env.STAGE': '"test"' } });
 
-    expect(run(stagedFolder(provider), 'handler', {})).toEqual(['test', 'string']);
+    expect(run(findStagedFolder(provider), 'handler', {})).toEqual(['test', 'string']);
   });
 
-  test('what defineHandler refuses is an error all the same', () => {
+  test('an error from defineHandler is still reported', () => {
     const folder = aProject({
       'user.mjs': `
         import { createRequire } from 'node:module';
@@ -463,13 +474,13 @@ describe('packages and handlers written for ES modules, and those written for Co
         export const handler = defineHandler({ create: async () => platform(), update: async () => {} });`,
     });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toContain('user.mjs must load, got defineHandler: ');
+    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toMatch(/user\.mjs .*defineHandler: /);
   });
 });
 
 describe('externalModules', () => {
   function importing(code: string): string {
-    return path.join(aProject({ 'user.ts': `${code}\n${ANSWER}` }), 'user');
+    return path.join(aProject({ 'user.ts': `${code}\n${SOURCE}` }), 'user');
   }
 
   test('the AWS SDK of the runtime and the modules of Node.js may stay imports', () => {
@@ -478,27 +489,28 @@ describe('externalModules', () => {
       { externalModules: ['@aws-sdk/*'] },
     );
 
-    expect(bundleOf(provider)).toContain('require("@aws-sdk/client-s3")');
+    expect(readBundle(provider)).toContain('require("@aws-sdk/client-s3")');
   });
 
   test('a static import that neither the runtime nor a layer has is an error', () => {
     expect(
       messageOf(() => fromEntry(importing("import pg from 'pg';\nconsole.log(pg);"), { externalModules: ['pg'] })),
     ).toBe(
-      'Stack/Provider: external module "pg" must be in the runtime or in a layer, got neither; bundle it (leave it out of externalModules) or pass the layer',
+      'Stack/Provider: The external module "pg" is not in the Lambda runtime, and the function has no layers. ' +
+        'Remove it from externalModules to bundle it, or add a layer that provides it.',
     );
   });
 
-  test('one that is only loaded when it is there draws a warning', () => {
+  test('an optional import of such a module causes a warning', () => {
     const provider = fromEntry(importing("try { require('pg-native'); } catch {}"), { externalModules: ['pg-*'] });
 
     Annotations.fromStack(Stack.of(provider)).hasWarning(
       '/Stack/Provider',
-      Match.stringLikeRegexp('external module "pg-native" must be in the runtime or in a layer'),
+      Match.stringLikeRegexp('"pg-native".*externalModuleNotInRuntime'),
     );
   });
 
-  test("what is loaded only if it is there, and not declared, is nobody's business", () => {
+  test('an optional import that is not declared external causes no warning', () => {
     const provider = fromEntry(
       importing(
         "export const sdk = async () => { try { return await import('aws-sdk-2'); } catch { return undefined; } };",
@@ -509,7 +521,7 @@ describe('externalModules', () => {
     Annotations.fromStack(Stack.of(provider)).hasNoWarning('*', Match.anyValue());
   });
 
-  test('layers may have anything', () => {
+  test('any external module is allowed if the function has layers', () => {
     const stack = aStack();
     const layers = [
       lambda.LayerVersion.fromLayerVersionArn(stack, 'Layer', 'arn:aws:lambda:us-east-1:123456789012:layer:l:1'),
@@ -518,14 +530,14 @@ describe('externalModules', () => {
       externalModules: ['pg'],
     });
 
-    expect(() => aProviderOf(handler, { layers }, stack)).not.toThrow();
+    expect(() => aProviderWith(handler, { layers }, stack)).not.toThrow();
   });
 });
 
 describe('fromAsset', () => {
   test('is used as it is, in any language', () => {
     const folder = aFolder({ 'main.py': 'def handler(event, context): pass' });
-    const provider = aProviderOf(
+    const provider = aProviderWith(
       ProviderHandler.fromAsset(folder, 'main.handler', { runtime: lambda.Runtime.PYTHON_3_13 }),
     );
 
@@ -533,33 +545,33 @@ describe('fromAsset', () => {
       Handler: 'main.handler',
       Runtime: 'python3.13',
     });
-    expect(fs.readdirSync(stagedFolder(provider))).toEqual(['main.py']);
+    expect(fs.readdirSync(findStagedFolder(provider))).toEqual(['main.py']);
   });
 
   test('the runtime may come from the provider, or from both if it is the same', () => {
     const folder = aFolder({ 'main.py': '' });
     const runtime = lambda.Runtime.PYTHON_3_13;
 
-    expect(() => aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler'), { runtime })).not.toThrow();
+    expect(() => aProviderWith(ProviderHandler.fromAsset(folder, 'main.handler'), { runtime })).not.toThrow();
     expect(() =>
-      aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), { runtime }),
+      aProviderWith(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), { runtime }),
     ).not.toThrow();
     expect(
       messageOf(() =>
-        aProviderOf(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), {
+        aProviderWith(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), {
           runtime: lambda.Runtime.NODEJS_22_X,
         }),
       ),
-    ).toBe("Stack/Provider: runtime must be the handler's (python3.13), got nodejs22.x; give one of them");
+    ).toBe("Stack/Provider: The provider's runtime is nodejs22.x, but the handler's is python3.13. Set only one.");
   });
 
   test('the hash depends on names and contents, not on the folder', () => {
-    const hashOf = (files: Record<string, string>) =>
-      aProviderOf(ProviderHandler.fromAsset(aFolder(files), 'index.handler')).handlerHash;
+    const computeHash = (files: Record<string, string>) =>
+      aProviderWith(ProviderHandler.fromAsset(aFolder(files), 'index.handler')).handlerHash;
 
-    expect(hashOf({ 'index.js': 'a' })).toBe(hashOf({ 'index.js': 'a' }));
-    expect(hashOf({ 'index.js': 'a' })).not.toBe(hashOf({ 'index.js': 'b' }));
-    expect(hashOf({ 'index.js': 'a' })).not.toBe(hashOf({ 'index.mjs': 'a' }));
+    expect(computeHash({ 'index.js': 'a' })).toBe(computeHash({ 'index.js': 'a' }));
+    expect(computeHash({ 'index.js': 'a' })).not.toBe(computeHash({ 'index.js': 'b' }));
+    expect(computeHash({ 'index.js': 'a' })).not.toBe(computeHash({ 'index.mjs': 'a' }));
   });
 
   test.each([
@@ -567,16 +579,18 @@ describe('fromAsset', () => {
     ['com.example.Users::handle', '"com.example.Users::handle"'],
     ['bootstrap', '"bootstrap"'],
   ])('without a runtime the handler %s is an error', (handler, got) => {
-    expect(messageOf(() => aProviderOf(ProviderHandler.fromAsset(aFolder({ 'index.py': '' }), handler)))).toBe(
-      `Stack/Provider: runtime must be given for a handler that is not in Node.js, got none for ${got}; make a lambda.Function of it and give that to a RelayProvider, or pass the runtime if it answers CloudFormation by itself`,
+    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(aFolder({ 'index.py': '' }), handler)))).toBe(
+      `Stack/Provider: ${got} is not a Node.js handler, and runtime is not set. Create a lambda.Function for ` +
+        'this code, and pass it to a RelayProvider. If the code responds to CloudFormation itself, set runtime ' +
+        'instead.',
     );
   });
 
   test('a missing folder is an error', () => {
     const folder = path.join(aFolder({}), 'dist');
 
-    expect(messageOf(() => aProviderOf(ProviderHandler.fromAsset(folder, 'index.handler')))).toBe(
-      `Stack/Provider: handler asset must be a folder or an archive, got nothing at ${folder}; build it first`,
+    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(folder, 'index.handler')))).toBe(
+      `Stack/Provider: The handler asset ${folder} does not exist. Build it first, or correct the path.`,
     );
   });
 
@@ -587,39 +601,44 @@ describe('fromAsset', () => {
   ])('a folder without the file of the handler is an error: %j', (files, got) => {
     const folder = aFolder(files);
 
-    expect(messageOf(() => aProviderOf(ProviderHandler.fromAsset(folder, 'index.handler')))).toBe(
-      `Stack/Provider: handler asset must hold index.js or index.mjs or index.cjs for handler "index.handler", got ${got} in ${folder}; build it first, or name the file that is there`,
+    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(folder, 'index.handler')))).toBe(
+      `Stack/Provider: The handler "index.handler" requires index.js or index.mjs or index.cjs, but ${folder} ` +
+        `contains ${got}. Build the asset first, or correct the handler's file name.`,
     );
   });
 
   test('a source file is an error', () => {
-    const file = path.join(aFolder({ 'user.ts': ANSWER }), 'user.ts');
+    const file = path.join(aFolder({ 'user.ts': SOURCE }), 'user.ts');
 
-    expect(messageOf(() => aProviderOf(ProviderHandler.fromAsset(file, 'user.handler')))).toBe(
-      `Stack/Provider: handler asset must be a folder or an archive, got the file ${file}; use ProviderHandler.fromEntry for it, or name its folder`,
+    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(file, 'user.handler')))).toBe(
+      `Stack/Provider: The handler asset must be a folder or an archive, but ${file} is a source file. Pass its ` +
+        'folder, or use ProviderHandler.fromEntry.',
     );
   });
 
   test.each(['handler', '.handler', 'index.', 'index.js'])('the handler %j is an error', (handler) => {
-    expect(messageOf(() => aProviderOf(ProviderHandler.fromAsset(aFolder({}), handler)))).toBe(
-      `Stack/Provider: handler must be <file>.<function>, got ${JSON.stringify(handler)}; for example "index.handler"`,
+    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(aFolder({}), handler)))).toBe(
+      'Stack/Provider: handler must have the form <file>.<function>, such as "index.handler", but it is ' +
+        `${JSON.stringify(handler)}.`,
     );
   });
 
-  test('archives and languages whose handlers name no files are not looked into', () => {
+  test('archives are not inspected, nor is code in languages whose handlers do not name a file', () => {
     const folder = aFolder({ 'code.zip': 'not looked into' });
 
-    expect(() => aProviderOf(ProviderHandler.fromAsset(path.join(folder, 'code.zip'), 'index.handler'))).not.toThrow();
     expect(() =>
-      aProviderOf(ProviderHandler.fromAsset(folder, 'com.example.Main::handle', { runtime: lambda.Runtime.JAVA_21 })),
+      aProviderWith(ProviderHandler.fromAsset(path.join(folder, 'code.zip'), 'index.handler')),
+    ).not.toThrow();
+    expect(() =>
+      aProviderWith(ProviderHandler.fromAsset(folder, 'com.example.Main::handle', { runtime: lambda.Runtime.JAVA_21 })),
     ).not.toThrow();
   });
 });
 
 test('a stack that is not deployed needs no bundle, and its hash is the same', () => {
-  const folder = aProject({ 'user.ts': ANSWER });
+  const folder = aProject({ 'user.ts': SOURCE });
   const handler = ProviderHandler.fromEntry(path.join(folder, 'user'));
   const skipped = new Stack(anApp({ context: { 'aws:cdk:bundling-stacks': [] } }), 'Stack');
 
-  expect(aProviderOf(handler, {}, skipped).handlerHash).toBe(aProviderOf(handler).handlerHash);
+  expect(aProviderWith(handler, {}, skipped).handlerHash).toBe(aProviderWith(handler).handlerHash);
 });

@@ -1,4 +1,4 @@
-/** What AWS would refuse for its size is an error at synth, where the way out is told. */
+/** Anything that exceeds an AWS size quota fails synthesis, with an error that explains the fix. */
 import { Duration, Fn, Lazy, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
@@ -28,74 +28,67 @@ const aResource = (stack: Stack, provider: IResourceProvider, properties: Record
 
 describe('the properties of a request', () => {
   /**
-   * Of what carries a request: twice the properties, 2 KB of other fields, and 20 KB of an answer or of what
-   * is pending.
+   * A payload contains the properties twice, 2 KB of other fields, and possibly 20 KB for a response or pending state.
    */
-  const half = (carrier: number, beside = 0) => (carrier - 2048 - beside) / 2;
+  const half = (carrier: number, reserved = 0) => (carrier - 2048 - reserved) / 2;
 
   const carriers: [string, (stack: Stack) => IResourceProvider, number, string][] = [
-    ['Lambda', (stack) => aProvider(stack), half(1_048_576), 'an event of Lambda'],
-    [
-      'SNS',
-      (stack) => aProvider(stack, { transport: ProviderTransport.snsTopic() }),
-      half(262_144),
-      'a message of SNS',
-    ],
+    ['Lambda', (stack) => aProvider(stack), half(1_048_576), "Lambda's event"],
+    ['SNS', (stack) => aProvider(stack, { transport: ProviderTransport.snsTopic() }), half(262_144), 'an SNS message'],
     [
       'a state machine',
       (stack) => aProvider(stack, { totalTimeout: Duration.minutes(40) }),
       half(262_144, 20_480),
-      'an execution of Step Functions',
+      'the input of a Step Functions execution',
     ],
     [
       'a VPC',
       (stack) => aProvider(stack, { vpc: new ec2.Vpc(stack, 'Vpc') }),
       half(262_144, 20_480),
-      'a record of Lambda, by which the answer comes back,',
+      "Lambda's invocation record",
     ],
-    ['a relay', (stack) => aRelay(stack), half(262_144, 20_480), 'a record of Lambda, by which the answer comes back,'],
+    ['a relay', (stack) => aRelay(stack), half(262_144, 20_480), "Lambda's invocation record"],
     [
-      'a function from elsewhere',
+      'an imported function',
       (stack) => imported(stack, 'arn:aws:lambda:eu-west-1:123456789012:function:things'),
       half(1_048_576),
-      'an event of Lambda',
+      "Lambda's event",
     ],
     [
-      'a topic from elsewhere',
+      'an imported topic',
       (stack) => imported(stack, 'arn:aws:sns:eu-west-1:123456789012:things'),
       half(262_144),
-      'a message of SNS',
+      'an SNS message',
     ],
   ];
 
-  test.each(carriers)('by %s may fill it in an Update, and no more', (_way, provide, most, carrier) => {
+  test.each(carriers)('sent through %s can fill an Update, but not exceed it', (_way, provide, limit, carrier) => {
     const overhead = '{"a":""}'.length;
     const declare = (length: number) => () => {
       const stack = aStack();
       aResource(stack, provide(stack), { a: 'é' + 'x'.repeat(length - 2) });
     };
 
-    expect(declare(most - overhead)).not.toThrow();
-    expect(messageOf(declare(most - overhead + 1))).toBe(
-      `Stack/Thing: properties must be at most ${most} bytes, since ${carrier} holds them twice in an Update, got ${most + 1}; put large values into an asset and pass where it is`,
+    expect(declare(limit - overhead)).not.toThrow();
+    expect(messageOf(declare(limit - overhead + 1))).toBe(
+      `Stack/Thing: The properties are ${limit + 1} bytes, but the limit is ${limit}, because old and new ` +
+        `properties must both fit in ${carrier}. Store large values in an asset, and pass its location.`,
     );
   });
 
-  test('numbers and booleans count as the text that CloudFormation makes of them, and with their types', () => {
+  test('count numbers and booleans as the strings that CloudFormation sends, plus their types', () => {
     const stack = aStack();
     const provider = aProvider(stack, { transport: ProviderTransport.snsTopic() });
     // `"true",` and `false,`
-    const [most, each] = [130_048, 7 + 6];
+    const [limit, each] = [130_048, 7 + 6];
 
     expect(() => aResource(stack, provider, { flags: Array(9_990).fill(true) })).not.toThrow();
-    expect(most / each).toBeLessThan(10_020);
-    expect(messageOf(() => aResource(aStack(), provider, { flags: Array(10_020).fill(true) }))).toContain(
-      'properties must be at most 130048 bytes',
-    );
+    expect(limit / each).toBeLessThan(10_020);
+    expect(messageOf(() => aResource(aStack(), provider, { flags: Array(10_020).fill(true) }))).toContain('130048');
   });
 
-  test('beside tokens, all that is known during synthesis counts', () => {
-    const errorOf = (late: unknown) => {
+  test('count everything that is known during synthesis, even next to tokens', () => {
+    const captureError = (late: unknown) => {
       const stack = aStack();
       aResource(stack, aProvider(stack, { transport: ProviderTransport.snsTopic() }), {
         late,
@@ -104,33 +97,30 @@ describe('the properties of a request', () => {
       return messageOf(() => Template.fromStack(stack));
     };
 
-    expect(errorOf(Lazy.any({ produce: () => 'x'.repeat(20_000) }))).toContain(
-      'properties must be at most 130048 bytes',
-    );
-    expect(errorOf(`${'x'.repeat(20_000)}${Fn.ref('AWS::Region')}`)).toContain(
-      'properties must be at most 130048 bytes',
-    );
-    expect(() => errorOf(Fn.ref('AWS::Region'))).toThrow('expected an error, got none');
+    expect(captureError(Lazy.any({ produce: () => 'x'.repeat(20_000) }))).toContain('130048');
+    expect(captureError(`${'x'.repeat(20_000)}${Fn.ref('AWS::Region')}`)).toContain('130048');
+    expect(() => captureError(Fn.ref('AWS::Region'))).toThrow('expected an error, got none');
   });
 });
 
 describe('the environment', () => {
-  const errorOf = (length: number, declare: (provider: ResourceProvider) => void = () => undefined) => {
+  const captureError = (length: number, declare: (provider: ResourceProvider) => void = () => undefined) => {
     const stack = aStack();
     declare(aProvider(stack, { environment: { LIST: 'x'.repeat(length), REGION: stack.region } }));
     return messageOf(() => Template.fromStack(stack));
   };
-  const most = 4096 - '{"LIST":"","REGION":""}'.length;
+  const limit = 4096 - '{"LIST":"","REGION":""}'.length;
 
   test('is at most 4 KB of JSON', () => {
-    expect(() => errorOf(most)).toThrow('expected an error, got none');
-    expect(errorOf(most + 1)).toContain(
-      '[Stack/Provider/Function] environment must be at most 4096 bytes as JSON, got 4097; pass where large values are',
+    expect(() => captureError(limit)).toThrow('expected an error, got none');
+    expect(captureError(limit + 1)).toContain(
+      '[Stack/Provider/Function] The environment variables are 4097 bytes as JSON, but the limit is 4096. Store ' +
+        'large values in S3 or SSM, and pass their location.',
     );
   });
 
-  test('counts with the variables that others have added', () => {
-    expect(errorOf(most, ({ handlerFunction }) => handlerFunction.addEnvironment('A', 'b'))).toContain('got 4104');
+  test('includes variables that are added later', () => {
+    expect(captureError(limit, ({ handlerFunction }) => handlerFunction.addEnvironment('A', 'b'))).toContain('4104');
   });
 });
 
@@ -139,14 +129,14 @@ describe('a function that runs for more than 15 minutes', () => {
     ['15 minutes', (stack) => aProvider(stack, { timeout: Duration.minutes(15) }), 1860],
     ['half an hour', (stack) => aProvider(stack, { timeout: Duration.minutes(30) }), 2760],
     ['more than CloudFormation waits', (stack) => aRelay(stack, Duration.minutes(90)), 3600],
-  ])('has the time to: %s', (_name, provide, seconds) => {
+  ])('gets a long enough ServiceTimeout: %s', (_name, provide, seconds) => {
     const stack = aStack();
     aResource(stack, provide(stack));
 
     expect(theOne(stack, 'Custom::Thing')[1].ServiceTimeout).toBe(seconds);
   });
 
-  test('may be waited for as long as CloudFormation does', () => {
+  test('accepts the longest ServiceTimeout that CloudFormation allows', () => {
     const stack = aStack();
 
     expect(
@@ -160,7 +150,7 @@ describe('a function that runs for more than 15 minutes', () => {
   });
 });
 
-test('fifty polled providers leave room in every role, and each may be invoked', () => {
+test("fifty polled providers stay within every role's quota, and each can be invoked", () => {
   const stack = aStack();
   const executionKey = new kms.Key(stack, 'Key');
   for (let index = 0; index < 50; index += 1) {
@@ -174,8 +164,8 @@ test('fifty polled providers leave room in every role, and each may be invoked',
   }
   const resources = Object.entries(resourcesOf(stack));
   const roles = resources.filter(([, { Type }]) => Type === 'AWS::IAM::Role');
-  /** As long as an ARN of a function can be. */
-  const inPlace = (document: unknown) =>
+  /** Replaces each reference with a string as long as the longest function ARN. */
+  const substitute = (document: unknown) =>
     JSON.stringify(document, (_key, part) =>
       Object(part)['Fn::GetAtt'] === undefined && Object(part).Ref === undefined ? part : 'x'.repeat(122),
     );
@@ -193,7 +183,7 @@ test('fifty polled providers leave room in every role, and each may be invoked',
       ...attached.map(([, { Properties }]) => Properties.PolicyDocument),
       ...[Policies].flat().map((policy) => Object(policy).PolicyDocument),
     ];
-    expect(documents.map((document) => inPlace(document)).join('').length).toBeLessThanOrEqual(10_240);
+    expect(documents.map((document) => substitute(document)).join('').length).toBeLessThanOrEqual(10_240);
   }
   const invocable = JSON.stringify(
     resources.filter(([id, { Type }]) => /PollPolicy|PollPermission/.test(id) && /Policy|Permission/.test(Type)),

@@ -29,7 +29,7 @@ import {
   aProvider,
   aStack,
   dependenciesOf,
-  madeBefore,
+  listCreatedBefore,
   messageOf,
   removeTemporaryFolders,
   resourcesOf,
@@ -54,7 +54,7 @@ function aResource(scope: Construct, provider: ResourceProvider, id = 'User') {
 }
 
 describe('what a provider adds to a stack', () => {
-  test('the first provider and resource are eight resources, one of them the function on the path of a request', () => {
+  test('the first provider and resource add eight resources, with one function on the request path', () => {
     const stack = aStack();
 
     aResource(stack, aProvider(stack));
@@ -83,7 +83,7 @@ describe('what a provider adds to a stack', () => {
     expect(typesOf(other)).toHaveLength(before + 4);
   });
 
-  test('anything granted is one resource more, however much it is', () => {
+  test('grants add one policy, however many there are', () => {
     const stack = aStack();
     const provider = aProvider(stack, {
       initialPolicy: [new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['arn:aws:s3:::b/k'] })],
@@ -94,7 +94,7 @@ describe('what a provider adds to a stack', () => {
     expect(typesOf(stack)).toContain('AWS::IAM::ManagedPolicy');
   });
 
-  test('its parts have fixed ids below it, and the responder one below the stack', () => {
+  test("its children and the responder's have fixed IDs", () => {
     const stack = aStack();
     const provider = aProvider(stack);
 
@@ -106,7 +106,7 @@ describe('what a provider adds to a stack', () => {
     ]);
   });
 
-  test('no AWS managed policy and no right to create log groups', () => {
+  test('no AWS managed policy and no permission to create log groups', () => {
     const stack = aStack();
     aProvider(stack, {
       vpc: new ec2.Vpc(stack, 'Vpc', { restrictDefaultSecurityGroup: false }),
@@ -119,7 +119,7 @@ describe('what a provider adds to a stack', () => {
     expect(template).not.toContain('logs:CreateLogGroup');
   });
 
-  test('the rights to log and to reach the responder stand in the role itself', () => {
+  test('the permissions to write logs and invoke the responder are inline in the role', () => {
     const stack = aStack();
     aProvider(stack);
 
@@ -145,7 +145,7 @@ describe('what a provider adds to a stack', () => {
     ]);
   });
 
-  test('both destinations are the responder, nothing is retried, events are given up after 15 minutes', () => {
+  test('both destinations are the responder, nothing is retried, and events expire after 15 minutes', () => {
     const stack = aStack();
     aProvider(stack);
 
@@ -163,7 +163,7 @@ describe('what a provider adds to a stack', () => {
     });
   });
 
-  test('the function runs five minutes at most, in 256 MB, on the newest Node.js, and logs to a log group of two weeks that goes with it', () => {
+  test('the defaults are 5 minutes, 256 MB, the latest Node.js and a two-week log group that is deleted with it', () => {
     const stack = aStack();
     aProvider(stack);
 
@@ -224,7 +224,7 @@ describe('props', () => {
     expect(theOne(stack, 'AWS::Lambda::EventInvokeConfig')[1].MaximumEventAgeInSeconds).toBe(300);
   });
 
-  test('as tokens are let through', () => {
+  test('can be tokens', () => {
     const stack = aStack();
     const parameter = new CfnParameter(stack, 'Number', { type: 'Number' });
 
@@ -245,7 +245,7 @@ describe('props', () => {
     });
   });
 
-  test('of the function that the provider has not are functionOptions', () => {
+  test('that the provider lacks can be passed in functionOptions', () => {
     const stack = aStack();
     aProvider(stack, { functionOptions: { recursiveLoop: lambda.RecursiveLoop.ALLOW } });
 
@@ -260,81 +260,73 @@ describe('props', () => {
     expect(functions.map(({ Properties }) => Properties.Runtime)).toEqual(['nodejs20.x', 'nodejs20.x']);
   });
 
-  const cases: [string, (stack: Stack) => Partial<ResourceProviderProps>, string][] = [
+  // A string pins the wording of a message. A pattern identifies another case of a message that is already pinned.
+  const cases: [string, (stack: Stack) => Partial<ResourceProviderProps>, string | RegExp][] = [
     [
       'timeout over 30 minutes',
       () => ({ timeout: Duration.minutes(31) }),
-      'timeout must be whole seconds from 1 second to 30 minutes, got 31 minutes; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout',
+      'timeout must be a whole number of seconds from 1 second to 30 minutes, but it is 31 minutes. For work ' +
+        'that takes longer, add a poll method and set totalTimeout.',
     ],
-    [
-      'timeout of 0',
-      () => ({ timeout: Duration.seconds(0) }),
-      'timeout must be whole seconds from 1 second to 30 minutes, got 0 seconds; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout',
-    ],
-    [
-      'timeout with a fraction',
-      () => ({ timeout: Duration.millis(1500) }),
-      'timeout must be whole seconds from 1 second to 30 minutes, got 1 second 500 millis; Lambda counts whole seconds, and work that takes longer needs a poll and a totalTimeout',
-    ],
+    ['timeout of 0', () => ({ timeout: Duration.seconds(0) }), /timeout .* 0 seconds/],
+    ['timeout with a fraction', () => ({ timeout: Duration.millis(1500) }), /timeout .* 1 second 500 millis/],
     [
       'timeout as a number',
       () => Object({ timeout: 30 }),
-      'timeout must be a Duration, got 30; pass Duration.seconds(…)',
+      'timeout must be a Duration, but it is 30. Pass Duration.seconds(…).',
     ],
     [
       'timeout as a token in minutes',
       () => ({ timeout: Duration.minutes(Lazy.number({ produce: () => 1 })) }),
-      'timeout must be given as Duration.seconds() when it is a token, got a token in minutes',
+      'timeout must be in seconds if it is a token, but it is in minutes. Pass Duration.seconds(…).',
     ],
     [
       'maxEventAge under 5 minutes',
       () => ({ maxEventAge: Duration.minutes(4) }),
-      'maxEventAge must be whole seconds from 5 minutes to 1 hour, got 4 minutes; CloudFormation waits an hour at most, and a throttled function needs minutes to recover',
+      'maxEventAge must be a whole number of seconds from 5 minutes to 1 hour, but it is 4 minutes. ' +
+        'CloudFormation waits for at most an hour, and a throttled function needs minutes to recover.',
     ],
-    [
-      'maxEventAge over an hour',
-      () => ({ maxEventAge: Duration.hours(2) }),
-      'maxEventAge must be whole seconds from 5 minutes to 1 hour, got 2 hours; CloudFormation waits an hour at most, and a throttled function needs minutes to recover',
-    ],
+    ['maxEventAge over an hour', () => ({ maxEventAge: Duration.hours(2) }), /maxEventAge .* 2 hours/],
     [
       'serviceTimeout over an hour',
       () => ({ serviceTimeout: Duration.hours(2) }),
-      'serviceTimeout must be whole seconds from 1 second to 1 hour, got 2 hours; CloudFormation allows nothing else',
+      'serviceTimeout must be a whole number of seconds from 1 second to 1 hour, but it is 2 hours. ' +
+        'CloudFormation does not allow other values.',
     ],
     [
       'serviceTimeout under the timeout',
       () => ({ serviceTimeout: Duration.minutes(4) }),
-      "serviceTimeout must be at least the provider's timeout (5 minutes), got 4 minutes; raise it, or lower the timeout of the provider",
+      "serviceTimeout must be at least the provider's timeout (5 minutes), but it is 4 minutes. Increase it, or " +
+        "reduce the provider's timeout.",
     ],
     [
       'memorySize under 128',
       () => ({ memorySize: 64 }),
-      'memorySize must be a whole number from 128 to 10240, got 64; the unit is MB',
+      'memorySize must be a whole number from 128 to 10240, but it is 64. Pass the size in MB.',
     ],
-    [
-      'memorySize with a fraction',
-      () => ({ memorySize: 200.5 }),
-      'memorySize must be a whole number from 128 to 10240, got 200.5; the unit is MB',
-    ],
+    ['memorySize with a fraction', () => ({ memorySize: 200.5 }), /memorySize .* 200\.5/],
     [
       'ephemeralStorageSize over 10 GiB',
       () => ({ ephemeralStorageSize: Size.gibibytes(11) }),
-      'ephemeralStorageSize must be whole mebibytes from 512 to 10240, got 11264; keep larger files in a bucket',
+      'ephemeralStorageSize must be a whole number of mebibytes from 512 to 10240, but it is 11264. Keep larger ' +
+        'files in a bucket.',
     ],
     [
       'reservedConcurrentExecutions of 0',
       () => ({ reservedConcurrentExecutions: 0 }),
-      'reservedConcurrentExecutions must be a whole number from 1 to 9007199254740991, got 0; with 0 no request would ever run',
+      'reservedConcurrentExecutions must be a whole number from 1 to 9007199254740991, but it is 0. With 0, no ' +
+        'request would ever run. Pass at least 1, or omit it.',
     ],
     [
       'functionName with a space',
       () => ({ functionName: 'my function' }),
-      'functionName must be 1 to 64 letters, digits, hyphens and underscores, got "my function"; or leave it out: CloudFormation chooses a name',
+      'functionName must be 1 to 64 letters, digits, hyphens and underscores, but it is "my function". Correct ' +
+        'it, or omit it to let CloudFormation generate a name.',
     ],
     [
       'description over 256 characters',
       () => ({ description: 'x'.repeat(257) }),
-      `description must be at most 256 characters, got "${'x'.repeat(257)}"; shorten it`,
+      `description must be at most 256 characters, but it is "${'x'.repeat(257)}". Shorten it.`,
     ],
     [
       'six layers',
@@ -347,73 +339,68 @@ describe('props', () => {
           ),
         ),
       }),
-      'layers must be at most 5, got 6; bundle what they hold',
+      'The function has 6 layers, but the limit is 5. Bundle the contents of some of them instead.',
     ],
     [
-      'an environment variable that Lambda refuses',
+      'an environment variable name that Lambda rejects',
       () => ({ environment: { 'MY-TABLE': 'x' } }),
-      'environment variable must be a letter and then at least one letter, digit or underscore, got "MY-TABLE"; rename it',
+      'Each environment variable name must be a letter followed by one or more letters, digits and underscores, ' +
+        'but it is "MY-TABLE". Rename it.',
     ],
     [
       'an environment variable of this package',
       () => ({ environment: { CUSTOM_RESOURCE_KIT_DELIVERY: 'x' } }),
-      'environment variable CUSTOM_RESOURCE_KIT_DELIVERY must not start with CUSTOM_RESOURCE_KIT_, which is reserved; rename it',
+      'The environment variable CUSTOM_RESOURCE_KIT_DELIVERY uses the reserved prefix CUSTOM_RESOURCE_KIT_. ' +
+        'Rename it.',
     ],
     [
-      'an environment variable that is taken from one that nobody has set',
+      'an undefined environment variable',
       () => ({ environment: Object({ TABLE: undefined }) }),
-      'environment variable TABLE must be a text, got undefined; set what it is taken from, or leave it out',
+      'The environment variable TABLE must be a string, but it is undefined. Give it a value, or omit it.',
     ],
     [
-      'a path in the place of a handler',
+      'a path instead of a handler',
       () => Object({ handler: 'lib/user.handler.ts' }),
-      'handler must be a ProviderHandler, got "lib/user.handler.ts"; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function',
+      'handler must be a ProviderHandler, but it is "lib/user.handler.ts". Use a method of ProviderHandler to ' +
+        'load a file or folder. To use your own function, create a RelayProvider.',
     ],
     [
       'a transport by its name',
       () => Object({ transport: 'sns' }),
-      'transport must be a ProviderTransport, got "sns"; pass ProviderTransport.snsTopic(), or leave it out',
+      'transport must be a ProviderTransport, but it is "sns". Pass ProviderTransport.snsTopic(), or omit it.',
     ],
     [
-      'one statement in the place of a list',
+      'one statement instead of a list',
       () => Object({ initialPolicy: new iam.PolicyStatement() }),
-      'initialPolicy must be a list of statements, got a PolicyStatement; put it into a list',
+      'initialPolicy must be a list of statements, but it is a PolicyStatement. Wrap it in a list.',
     ],
+    ['no handler', () => ({ handler: undefined }), /handler .*ProviderHandler.* undefined/],
     [
-      'no handler',
-      () => ({ handler: undefined }),
-      'handler must be a ProviderHandler, got undefined; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function',
-    ],
-    [
-      'a function in the place of a handler',
+      'a function instead of a handler',
       (stack) => Object({ handler: lambda.Function.fromFunctionName(stack, 'Users', 'users') }),
-      'handler must be a ProviderHandler, got Stack/Users; pass what ProviderHandler makes of a file or a folder, or make a RelayProvider of a function',
+      /handler .*ProviderHandler.* Stack\/Users/,
     ],
     [
       'functionOptions with a prop',
       () => ({ functionOptions: { memorySize: 512 } }),
-      'functionOptions must not hold memorySize, which is a prop of the provider; set it there',
+      'functionOptions must not contain memorySize. Set it directly on the provider instead.',
     ],
     [
-      'functionOptions with what is decided',
+      'functionOptions with an option that the library controls',
       () => ({ functionOptions: { retryAttempts: 1 } }),
-      'functionOptions must not hold retryAttempts: nothing is run twice; leave it out',
+      'functionOptions must not contain retryAttempts, because requests must not be retried. Remove it.',
     ],
     [
       'vpcSubnets without vpc',
       () => ({ vpcSubnets: { subnetType: ec2.SubnetType.PRIVATE_ISOLATED } }),
-      'vpcSubnets must come with vpc, got no vpc; pass the VPC',
+      'vpcSubnets requires vpc. Pass the VPC as well.',
     ],
     [
       'securityGroups without vpc',
       (stack) => ({ securityGroups: [ec2.SecurityGroup.fromSecurityGroupId(stack, 'Sg', 'sg-1')] }),
-      'securityGroups must come with vpc, got no vpc; pass the VPC',
+      /securityGroups .*\bvpc\b/,
     ],
-    [
-      'allowAllOutbound without vpc',
-      () => ({ allowAllOutbound: false }),
-      'allowAllOutbound must come with vpc, got no vpc; pass the VPC',
-    ],
+    ['allowAllOutbound without vpc', () => ({ allowAllOutbound: false }), /allowAllOutbound .*\bvpc\b/],
     [
       'allowAllOutbound with securityGroups',
       (stack) => ({
@@ -421,36 +408,39 @@ describe('props', () => {
         allowAllOutbound: false,
         securityGroups: [ec2.SecurityGroup.fromSecurityGroupId(stack, 'Sg', 'sg-1')],
       }),
-      'allowAllOutbound must not come with securityGroups, which decide it themselves; set it where they are made',
+      'allowAllOutbound cannot be combined with securityGroups. Set it on the security groups instead.',
     ],
     [
       'logRetention with logGroup',
       (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logRetention: logs.RetentionDays.ONE_DAY }),
-      'logRetention must not come with logGroup, got both; set it where the log group is made',
+      'logRetention cannot be combined with logGroup. Configure the log group itself instead.',
     ],
     [
       'logRemovalPolicy with logGroup',
       (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logRemovalPolicy: RemovalPolicy.RETAIN }),
-      'logRemovalPolicy must not come with logGroup, got both; set it where the log group is made',
+      /logRemovalPolicy .*logGroup/,
     ],
     [
       'logKey with logGroup',
       (stack) => ({ logGroup: new logs.LogGroup(stack, 'Logs'), logKey: new kms.Key(stack, 'Key') }),
-      'logKey must not come with logGroup, got both; set it where the log group is made',
+      /logKey .*logGroup/,
     ],
   ];
   test.each(cases)('%s is an error', (_name, props, message) => {
     const stack = aStack();
 
-    expect(messageOf(() => aProvider(stack, props(stack)))).toBe(`Stack/Provider: ${message}`);
+    expect(messageOf(() => aProvider(stack, props(stack)))).toEqual(
+      typeof message === 'string'
+        ? `Stack/Provider: ${message}`
+        : expect.stringMatching(`^Stack/Provider: ${message.source}`),
+    );
   });
 
-  test('in Python, props are named as they are spelled there', () => {
+  test('errors use the Python spelling of props in a Python app', () => {
     process.env.JSII_AGENT = 'Python/3.13.1';
     try {
-      expect(messageOf(() => aProvider(aStack(), { memorySize: 64 }))).toBe(
-        'Stack/Provider: memory_size must be a whole number from 128 to 10240, got 64; the unit is MB',
-      );
+      expect(messageOf(() => aProvider(aStack(), { memorySize: 64 }))).toMatch(/^Stack\/Provider: memory_size /);
+      expect(messageOf(() => aProvider(aStack(), { environment: { 'A-B': '' } }))).toMatch(/^Stack\/Provider: Each /);
     } finally {
       delete process.env.JSII_AGENT;
     }
@@ -458,7 +448,7 @@ describe('props', () => {
 });
 
 describe('role', () => {
-  test('a given role gets a policy of the provider, which function, destinations and resources wait for', () => {
+  test('an existing role gets a policy that the function, destinations and resources depend on', () => {
     const stack = aStack();
     const role = new iam.Role(stack, 'Given', { assumedBy: new iam.ServicePrincipal('lambda.amazonaws.com') });
     const provider = aProvider(stack, { role });
@@ -491,7 +481,7 @@ describe('role', () => {
     expect(typesOf(roles)).toEqual([ROLE]);
   });
 
-  test('an imported role that takes policies gets them', () => {
+  test('a mutable imported role gets the policies', () => {
     const stack = aStack();
     const role = iam.Role.fromRoleArn(stack, 'Imported', 'arn:aws:iam::123456789012:role/given');
     const provider = aProvider(stack, {
@@ -506,7 +496,7 @@ describe('role', () => {
     expect(dependenciesOf(stack, 'User')).toEqual(expect.arrayContaining(policies.map(([id]) => id)));
   });
 
-  test('a role that takes no policies is an error that prints the policy', () => {
+  test('an immutable role is an error that shows the policy', () => {
     const stack = aStack();
     const role = iam.Role.fromRoleArn(stack, 'Imported', 'arn:aws:iam::123456789012:role/given', { mutable: false });
     const logGroup = logs.LogGroup.fromLogGroupArn(
@@ -517,9 +507,10 @@ describe('role', () => {
 
     const message = messageOf(() => aProvider(stack, { role, logGroup }));
 
-    expect(
-      message,
-    ).toBe(`Stack/Provider: role must take policies, got one that cannot be modified; pass one that can be (fromRoleArn with mutable: true), or add this policy to it and set roleHasPermissions: true
+    expect(message).toBe(
+      'Stack/Provider: The role cannot be modified, so policies cannot be attached to it. Import it with ' +
+        'mutable: true, or add this policy to it and set roleHasPermissions: true.' +
+        `
 {
   "Statement": [
     {
@@ -542,10 +533,11 @@ describe('role', () => {
     }
   ],
   "Version": "2012-10-17"
-}`);
+}`,
+    );
   });
 
-  test('roleHasPermissions lets such a role pass, and what is granted later is printed as a warning', () => {
+  test('roleHasPermissions accepts an immutable role, and later grants are shown in a warning', () => {
     const stack = aStack();
     const role = iam.Role.fromRoleArn(stack, 'Imported', 'arn:aws:iam::123456789012:role/given', { mutable: false });
     const provider = aProvider(stack, { role, roleHasPermissions: true });
@@ -556,7 +548,9 @@ describe('role', () => {
     expect(typesOf(stack)).not.toContain('AWS::IAM::Policy');
     Annotations.fromStack(stack).hasWarning(
       '/Stack/Provider',
-      Match.stringLikeRegexp('the role takes no policies, make sure that it has this one:[^]*s3:GetObject'),
+      Match.stringLikeRegexp(
+        "Policies cannot be attached to the function's role. Make sure that it has this policy:[^]*s3:GetObject",
+      ),
     );
   });
 
@@ -573,7 +567,7 @@ describe('role', () => {
 });
 
 describe('in a VPC', () => {
-  test('answers leave through the responder, so that no route to Amazon S3 is needed', () => {
+  test('the responder delivers the responses, so no route to Amazon S3 is needed', () => {
     const stack = aStack();
     const vpc = new ec2.Vpc(stack, 'Vpc', {
       natGateways: 0,
@@ -591,7 +585,7 @@ describe('in a VPC', () => {
     expect(theOne(stack, FUNCTION, /Responder/)[1]).not.toHaveProperty('VpcConfig');
   });
 
-  test('the rights to manage network interfaces are a policy with the reason for having no resource', () => {
+  test('the network interface permissions are a separate policy, with a cdk-nag reason for the wildcard', () => {
     const stack = aStack();
     aProvider(stack, { vpc: new ec2.Vpc(stack, 'Vpc', { restrictDefaultSecurityGroup: false }) });
 
@@ -627,13 +621,13 @@ describe('in a VPC', () => {
     const provider = aProvider(aStack());
 
     expect(messageOf(() => provider.connections)).toBe(
-      'Stack/Provider: connections must have a VPC, got a provider without one; pass vpc',
+      'Stack/Provider: connections is only available for a provider in a VPC. Set vpc on the provider.',
     );
   });
 });
 
 describe('tracing and keys', () => {
-  test('tracing adds its right to the role, and no resource', () => {
+  test('tracing adds permissions to the role, but no resource', () => {
     const stack = aStack();
     aProvider(stack, { tracing: lambda.Tracing.ACTIVE });
 
@@ -686,11 +680,11 @@ describe('tracing and keys', () => {
 });
 
 describe('what depends on a provider', () => {
-  test('a resource is made after role, log group, function and destinations', () => {
+  test('a resource is created after the role, log group, function and destinations', () => {
     const stack = aStack();
     aResource(stack, aProvider(stack));
 
-    expect(madeBefore(stack, 'User')).toEqual(
+    expect(listCreatedBefore(stack, 'User')).toEqual(
       expect.arrayContaining([
         theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0],
         theOne(stack, FUNCTION, /^Provider/)[0],
@@ -700,7 +694,7 @@ describe('what depends on a provider', () => {
     );
   });
 
-  test('a resource depends on what is granted to the provider after it was made', () => {
+  test('a resource depends on permissions that are granted to the provider later', () => {
     const stack = aStack();
     const provider = aProvider(stack);
     aResource(stack, provider);
@@ -709,7 +703,7 @@ describe('what depends on a provider', () => {
     expect(dependenciesOf(stack, 'User')).toContain(theOne(stack, 'AWS::IAM::ManagedPolicy')[0]);
   });
 
-  test('a resource does not depend on what else stands below its provider, so that it can stand there itself', () => {
+  test("a resource does not depend on the provider's other children, so it can be one itself", () => {
     const stack = aStack();
     const provider = aProvider(stack);
     aResource(provider, provider, 'First');
@@ -746,7 +740,7 @@ describe('what depends on a provider', () => {
     expect(dependenciesOf(stack, 'User')).toContain(theOne(stack, 'AWS::S3::Bucket')[0]);
   });
 
-  test('a value that only the environment holds is told of, since no handler is called when it changes', () => {
+  test('a value that appears only in the environment is reported, because changing it invokes no handler', () => {
     const version = (isProperty: boolean) => {
       const stack = aStack();
       const database = new s3.Bucket(stack, 'Database');
@@ -761,8 +755,9 @@ describe('what depends on a provider', () => {
 
     version(false).hasInfo(
       '/Stack/Provider',
-      "no handler is called when these values change, since only the function's environment holds them: HOST (Stack/Database/Resource); " +
-        'if things are made in or of what they name, pass them as properties, too [ack: cdk-custom-resource-kit:onlyInEnvironment]',
+      "The handler is not invoked when these values change, because they appear only in the function's " +
+        'environment: HOST (Stack/Database/Resource). If the resource depends on these values, also pass them as ' +
+        'properties. [ack: cdk-custom-resource-kit:onlyInEnvironment]',
     );
     version(true).hasNoInfo('*', Match.anyValue());
   });
@@ -783,13 +778,13 @@ describe('what depends on a provider', () => {
   });
 });
 
-test('a secret in the environment draws a warning that names the variable', () => {
+test('a secret in the environment causes a warning that names the variable', () => {
   const stack = aStack();
   aProvider(stack, { environment: { PGPASSWORD: SecretValue.secretsManager('admin').unsafeUnwrap(), PGHOST: 'db' } });
 
   Annotations.fromStack(stack).hasWarning(
     '/Stack/Provider',
-    Match.stringLikeRegexp('^environment variable PGPASSWORD holds a secret, .* pass its name'),
+    Match.stringLikeRegexp("^The environment variable PGPASSWORD contains a secret, .* Pass the secret's name"),
   );
 });
 
@@ -828,7 +823,7 @@ describe('environments', () => {
     expect(theOne(stack, FUNCTION, /^Provider/)[1].Tags).toEqual([{ Key: 'stack', Value: { Ref: 'AWS::StackName' } }]);
   });
 
-  test('without any feature flag the resources are the same in number', () => {
+  test('the number of resources is the same without feature flags', () => {
     const stack = new Stack(new App(), 'Stack');
     aResource(stack, aProvider(stack));
 
@@ -849,7 +844,7 @@ describe('environments', () => {
 });
 
 describe('handlerHash', () => {
-  test('is plain text: the key of the code in the template', () => {
+  test("is a literal string that matches the code's key in the template", () => {
     const stack = aStack();
     const provider = aProvider(stack);
 
@@ -858,17 +853,18 @@ describe('handlerHash', () => {
   });
 
   test('changes with the code, so that a resource that has it as a property is updated', () => {
-    const hashOf = (handler: ProviderHandler) => new ResourceProvider(aStack(), 'Provider', { handler }).handlerHash;
+    const computeHash = (handler: ProviderHandler) =>
+      new ResourceProvider(aStack(), 'Provider', { handler }).handlerHash;
 
-    expect(hashOf(aHandler())).toBe(hashOf(aHandler()));
-    expect(hashOf(aHandler())).not.toBe(
-      hashOf(ProviderHandler.fromAsset(__dirname, 'lambda_function.handler', { runtime: lambda.Runtime.JAVA_21 })),
+    expect(computeHash(aHandler())).toBe(computeHash(aHandler()));
+    expect(computeHash(aHandler())).not.toBe(
+      computeHash(ProviderHandler.fromAsset(__dirname, 'lambda_function.handler', { runtime: lambda.Runtime.JAVA_21 })),
     );
   });
 });
 
 describe('getOrCreate', () => {
-  test('makes one provider per stack and name', () => {
+  test('creates one provider per stack and uniqueId', () => {
     const stack = aStack();
     const handler = aHandler();
 
@@ -896,7 +892,7 @@ describe('getOrCreate', () => {
     );
   });
 
-  test('grants the first rights of every caller', () => {
+  test('grants the initialPolicy of every caller', () => {
     const stack = aStack();
     const handler = aHandler();
     for (const region of ['us-east-1', 'eu-west-1', 'ap-south-1']) {
@@ -955,16 +951,20 @@ describe('getOrCreate', () => {
         }),
       ),
     ).toBe(
-      'Stack/B: props must be the same in every call for the shared provider Stack/ResourceProvider-P, got another environment, memorySize; use another uniqueId for another provider',
+      'Stack/B: The shared provider Stack/ResourceProvider-P was created with a different environment and ' +
+        'memorySize. Pass the same props in every call, or use a different uniqueId to create a separate ' +
+        'provider.',
     );
   });
 
-  test('a construct of somebody else under the id is an error', () => {
+  test('an unrelated construct with the same ID is an error', () => {
     const stack = aStack();
     new Construct(stack, 'ResourceProvider-P');
 
     expect(messageOf(() => ResourceProvider.getOrCreate(stack, 'P', { handler: aHandler() }))).toBe(
-      'Stack/ResourceProvider-P: this id belongs to a shared provider, got another construct; choose another uniqueId, or keep one copy of this package (npm ls cdk-custom-resource-kit)',
+      'Stack/ResourceProvider-P: This ID is needed for a shared provider, but it belongs to another construct ' +
+        'or to another copy of this library. Choose a different uniqueId, or install only one copy (see npm ls ' +
+        'cdk-custom-resource-kit).',
     );
   });
 });
@@ -996,7 +996,8 @@ describe('fromResourceProviderAttributes', () => {
       expect(
         messageOf(() => ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: arn })),
       ).toBe(
-        `Stack/Provider: serviceToken must be the ARN of a Lambda function or an SNS topic, got ${JSON.stringify(arn)}; correct it`,
+        'Stack/Provider: serviceToken must be the ARN of a Lambda function or an SNS topic, but it is ' +
+          `${JSON.stringify(arn)}. Pass the provider's full ARN.`,
       );
     },
   );
@@ -1007,7 +1008,8 @@ describe('fromResourceProviderAttributes', () => {
         ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: `${SNS_ARN}.fifo` }),
       ),
     ).toBe(
-      `Stack/Provider: serviceToken must not be a FIFO topic, got ${SNS_ARN}.fifo; CloudFormation publishes to none, so pass a standard one`,
+      `Stack/Provider: serviceToken is the FIFO topic ${SNS_ARN}.fifo, which CloudFormation cannot publish to. ` +
+        'Use a standard topic.',
     );
   });
 
@@ -1019,14 +1021,15 @@ describe('fromResourceProviderAttributes', () => {
         }),
       ),
     ).toBe(
-      `Stack/Provider: serviceToken must be in the stack's own region us-east-1, got ${LAMBDA_ARN}; CloudFormation calls no provider elsewhere, so deploy one in us-east-1`,
+      `Stack/Provider: serviceToken must be in the stack's region (us-east-1), but it is ${LAMBDA_ARN}. ` +
+        'CloudFormation does not call providers across regions, so deploy one in us-east-1.',
     );
     expect(() =>
       ResourceProvider.fromResourceProviderAttributes(inRegion('eu-west-1'), 'Provider', { serviceToken: LAMBDA_ARN }),
     ).not.toThrow();
   });
 
-  test('an ARN that is only known at deployment draws a warning, since CloudFormation refuses another one', () => {
+  test('an ARN that is only known at deployment causes a warning, because CloudFormation rejects a change', () => {
     const stack = inRegion();
     const parameter = new CfnParameter(stack, 'Arn');
     ResourceProvider.fromResourceProviderAttributes(stack, 'Parameter', { serviceToken: parameter.valueAsString });
@@ -1042,7 +1045,7 @@ describe('fromResourceProviderAttributes', () => {
     }
   });
 
-  test('references to resources of the app, and the own account and region, draw no warning', () => {
+  test("references to the app's resources, account and region cause no warning", () => {
     const stack = inRegion();
     ResourceProvider.fromResourceProviderAttributes(stack, 'Topic', {
       serviceToken: new sns.Topic(stack, 'T').topicArn,
@@ -1051,7 +1054,7 @@ describe('fromResourceProviderAttributes', () => {
       serviceToken: `arn:${Aws.PARTITION}:lambda:${Aws.REGION}:${Aws.ACCOUNT_ID}:function:users`,
     });
 
-    Annotations.fromStack(stack).hasNoWarning('*', Match.stringLikeRegexp('service token'));
+    Annotations.fromStack(stack).hasNoWarning('*', Match.stringLikeRegexp('serviceTokenMayChange'));
   });
 
   test('serviceTimeout is checked', () => {
@@ -1062,12 +1065,10 @@ describe('fromResourceProviderAttributes', () => {
           serviceTimeout: Duration.hours(2),
         }),
       ),
-    ).toBe(
-      'Stack/Provider: serviceTimeout must be whole seconds from 1 second to 1 hour, got 2 hours; CloudFormation allows nothing else',
-    );
+    ).toMatch(/^Stack\/Provider: serviceTimeout .* 2 hours/);
   });
 
-  test('rights are a warning that prints them, since nothing can be attached to its role', () => {
+  test('grants are shown in a warning, because nothing can be attached to its role', () => {
     const stack = inRegion();
     const provider = ResourceProvider.fromResourceProviderAttributes(stack, 'Provider', { serviceToken: LAMBDA_ARN });
     const user = new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User' });

@@ -1,25 +1,26 @@
+import * as fs from 'fs';
 import * as path from 'path';
 import { Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { aStack, messageOf, resourcesOf, ROOT, theOne } from './support';
-import { responderOf } from '../../src/responder';
+import { anApp, aStack, messageOf, resourcesOf, ROOT, theOne } from './support';
+import { getOrCreateResponder } from '../../src/responder';
 
 const FUNCTION = 'AWS::Lambda::Function';
 
-test('there is one in a stack, at a fixed path', () => {
+test('a stack has one responder, at a fixed path', () => {
   const stack = aStack();
 
-  const responder = responderOf(new Construct(stack, 'A'));
+  const responder = getOrCreateResponder(new Construct(stack, 'A'));
 
-  expect(responderOf(new Construct(stack, 'B'))).toBe(responder);
+  expect(getOrCreateResponder(new Construct(stack, 'B'))).toBe(responder);
   expect(responder.node.path).toBe('Stack/CustomResourceKitResponder/Function');
 });
 
-test('it runs the code that this package ships, and may do nothing but write its own logs and start the state machine that polls', () => {
+test('it can only write its own logs and start the polling state machine', () => {
   const stack = aStack();
-  responderOf(stack);
+  getOrCreateResponder(stack);
 
   const [logGroup] = theOne(stack, 'AWS::Logs::LogGroup');
   expect(theOne(stack, FUNCTION)[1]).toMatchObject({
@@ -50,9 +51,9 @@ test('it runs the code that this package ships, and may do nothing but write its
   });
 });
 
-test('its own failures are tried again by Lambda: it has no configuration that says otherwise', () => {
+test('it has no asynchronous settings, so Lambda retries its failures', () => {
   const stack = aStack();
-  responderOf(stack);
+  getOrCreateResponder(stack);
 
   expect(
     Object.values(resourcesOf(stack))
@@ -61,16 +62,17 @@ test('its own failures are tried again by Lambda: it has no configuration that s
   ).toEqual(['AWS::IAM::Role', FUNCTION, 'AWS::Logs::LogGroup']);
 });
 
-test('another construct with its id is an error', () => {
+test('another construct with its ID is an error', () => {
   const stack = aStack();
   new Construct(stack, 'CustomResourceKitResponder');
 
-  expect(messageOf(() => responderOf(stack))).toBe(
-    'Stack/CustomResourceKitResponder: this id belongs to the responder of cdk-custom-resource-kit, got another construct; rename that one',
+  expect(messageOf(() => getOrCreateResponder(stack))).toBe(
+    'Stack/CustomResourceKitResponder: This ID is reserved for the responder of cdk-custom-resource-kit. Give ' +
+      'your construct a different ID.',
   );
 });
 
-test('a responder that another version of this package has made is shared', () => {
+test('a responder that another copy of this library created first is shared', () => {
   const stack = aStack();
   const foreign = new Construct(stack, 'CustomResourceKitResponder');
   const its = new lambda.Function(foreign, 'Function', {
@@ -79,11 +81,18 @@ test('a responder that another version of this package has made is shared', () =
     runtime: lambda.Runtime.NODEJS_22_X,
   });
 
-  expect(responderOf(stack)).toBe(its);
+  expect(getOrCreateResponder(stack)).toBe(its);
   expect(theOne(stack, FUNCTION)[1].Code).toEqual({ ZipFile: 'x' });
 });
 
-test('the shipped code is where the constructs look for it', () => {
-  expect(Stack.of(responderOf(aStack())).stackName).toBe('Stack');
-  expect(require.resolve(path.join(ROOT, 'assets', 'responder', 'index.js'))).toContain('responder');
+test('its template refers to an asset that contains the shipped bundle', () => {
+  const app = anApp();
+  const stack = new Stack(app, 'Stack');
+  getOrCreateResponder(stack);
+
+  const { Code } = theOne(stack, FUNCTION)[1];
+  const staged = path.join(app.outdir, `asset.${path.basename(Code.S3Key, '.zip')}`);
+
+  const readBundle = (folder: string): string => fs.readFileSync(path.join(folder, 'index.js'), 'utf8');
+  expect(readBundle(staged)).toBe(readBundle(path.join(ROOT, 'assets', 'responder')));
 });

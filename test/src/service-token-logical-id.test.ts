@@ -1,7 +1,4 @@
-/**
- * A provider in the place of something that is deployed: its `ServiceToken` keeps the ARN, since the logical
- * id stays.
- */
+/** A provider takes over from a deployed one. The logical ID stays the same, so the `ServiceToken` does too. */
 import { CfnElement, Stack } from 'aws-cdk-lib';
 import * as sns from 'aws-cdk-lib/aws-sns';
 import { Provider } from 'aws-cdk-lib/custom-resources';
@@ -12,8 +9,8 @@ afterAll(removeTemporaryFolders);
 
 const OLD = 'UserProviderframeworkonEvent2A3B4C5D';
 
-/** What the `ServiceToken` of a resource of the provider is in the template. */
-function tokenOf(stack: Stack, provider: ResourceProvider): unknown {
+/** Returns the `ServiceToken` that a resource of the provider has in the template. */
+function renderServiceToken(stack: Stack, provider: ResourceProvider): unknown {
   new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User' });
   return resourcesOf(stack).User?.Properties.ServiceToken;
 }
@@ -21,11 +18,13 @@ function tokenOf(stack: Stack, provider: ResourceProvider): unknown {
 test('the function has the logical id that is given', () => {
   const stack = aStack();
 
-  expect(tokenOf(stack, aProvider(stack, { serviceTokenLogicalId: OLD }))).toEqual({ 'Fn::GetAtt': [OLD, 'Arn'] });
+  expect(renderServiceToken(stack, aProvider(stack, { serviceTokenLogicalId: OLD }))).toEqual({
+    'Fn::GetAtt': [OLD, 'Arn'],
+  });
   expect(resourcesOf(stack)[OLD]?.Type).toBe('AWS::Lambda::Function');
 });
 
-test('role and settings follow the function, so that a renamed provider keeps its rights to older things, and its responder', () => {
+test('the role and settings follow the function, so a renamed provider keeps its permissions and its responder', () => {
   const ids = (stack: Stack) =>
     Object.entries(resourcesOf(stack))
       .filter(([id]) => id.startsWith('ProviderFunction'))
@@ -42,41 +41,46 @@ test('role and settings follow the function, so that a renamed provider keeps it
   expect(ids(other)).toEqual(ids(one));
 });
 
-test('with a topic of its own, that topic has it', () => {
+test('if the provider creates a topic, the topic gets the logical ID', () => {
   const stack = aStack();
 
   expect(
-    tokenOf(stack, aProvider(stack, { serviceTokenLogicalId: OLD, transport: ProviderTransport.snsTopic() })),
+    renderServiceToken(
+      stack,
+      aProvider(stack, { serviceTokenLogicalId: OLD, transport: ProviderTransport.snsTopic() }),
+    ),
   ).toEqual({ Ref: OLD });
   expect(resourcesOf(stack)[OLD]?.Type).toBe('AWS::SNS::Topic');
 });
 
-test('a topic that is given keeps its own: both are an error', () => {
+test('combining it with an existing topic is an error', () => {
   const stack = aStack();
   const transport = ProviderTransport.snsTopic({ topic: new sns.Topic(stack, 'Topic') });
 
   expect(messageOf(() => aProvider(stack, { serviceTokenLogicalId: OLD, transport }))).toBe(
-    'Stack/Provider: serviceTokenLogicalId must not come with a topic, which has its own, got both; leave it out, and the topic stays the ServiceToken',
+    "Stack/Provider: serviceTokenLogicalId cannot be combined with your own topic. Remove it: the topic's ARN " +
+      'remains the ServiceToken.',
   );
 });
 
 test.each([`${OLD}.Arn`, 'arn:aws:lambda:eu-west-1:111122223333:function:old', ''])('%j is an error', (id) => {
   expect(messageOf(() => aProvider(aStack(), { serviceTokenLogicalId: id }))).toBe(
-    `Stack/Provider: serviceTokenLogicalId must be letters and digits, got ${JSON.stringify(id)}; copy the logical id that the resources' ServiceToken names in the deployed template`,
+    `Stack/Provider: serviceTokenLogicalId must be letters and digits, but it is ${JSON.stringify(id)}. Copy ` +
+      "the logical ID that the resources' ServiceToken refers to in the deployed template.",
   );
 });
 
-test('a token is an error: what it names is still in the app', () => {
+test('a token is an error, because its resource is still in the app', () => {
   const stack = aStack();
   const { defaultChild } = new sns.Topic(stack, 'Topic').node;
   const logicalId = CfnElement.isCfnElement(defaultChild) ? defaultChild.logicalId : '';
 
   expect(messageOf(() => aProvider(stack, { serviceTokenLogicalId: logicalId }))).toMatch(
-    /^Stack\/Provider: serviceTokenLogicalId must be letters and digits, got "\$\{Token/,
+    /^Stack\/Provider: serviceTokenLogicalId .*"\$\{Token/,
   );
 });
 
-test('the id of a construct that the app still has is an error that names it', () => {
+test('the ID of a construct that is still in the app is an error that names the construct', () => {
   const app = anApp();
   const stack = new Stack(app, 'Stack');
   const old = new Provider(stack, 'Old', { onEventHandler: aProvider(stack).handlerFunction });
@@ -84,6 +88,7 @@ test('the id of a construct that the app still has is an error that names it', (
   new ResourceProvider(stack, 'New', { handler: aHandler(), serviceTokenLogicalId: logicalId });
 
   expect(messageOf(() => app.synth())).toContain(
-    `[Stack/New] serviceTokenLogicalId must be that of something the app no longer makes, got "${logicalId}", which is Stack/Old/framework-onEvent/Resource; remove that construct`,
+    `[Stack/New] serviceTokenLogicalId is "${logicalId}", but Stack/Old/framework-onEvent/Resource still uses ` +
+      'that logical ID. Remove that construct from the app.',
   );
 });

@@ -1,4 +1,4 @@
-/** Options of the functions that this package makes by itself, as platform teams set them for a whole app. */
+/** Options for the functions that this library creates itself, as a platform team would set them for a whole app. */
 import { RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
@@ -21,7 +21,7 @@ import {
 
 afterAll(removeTemporaryFolders);
 
-/** Everything of this package that makes functions by itself, beside a provider. */
+/** A stack with a provider, and with every construct that creates its own function. */
 function aStackWith(options: (stack: Stack) => SharedFunctionOptions): Stack {
   const stack = new Stack(anApp(), 'Stack');
   ResourceProvider.configureSharedFunctions(stack, options(stack));
@@ -35,8 +35,8 @@ function aStackWith(options: (stack: Stack) => SharedFunctionOptions): Stack {
   return stack;
 }
 
-/** What the resources of a type have as property or attribute, by the construct that they are for. */
-function valuesOf(
+/** Reads a value from each resource of a type, grouped by the construct that the resource belongs to. */
+function readValues(
   stack: Stack,
   type: string,
   read: (resource: Record<string, any>) => unknown,
@@ -58,7 +58,7 @@ function valuesOf(
   );
 }
 
-test('logs are kept as long as it says, with the key that it says', () => {
+test('the log groups get the configured retention, removal policy and key', () => {
   const stack = aStackWith((scope) => ({
     logRetention: logs.RetentionDays.ONE_YEAR,
     logRemovalPolicy: RemovalPolicy.RETAIN,
@@ -74,7 +74,7 @@ test('logs are kept as long as it says, with the key that it says', () => {
     ['Delete', 14, false],
     ['Retain', 365, true],
   ];
-  expect(valuesOf(stack, 'AWS::Logs::LogGroup', read)).toEqual({
+  expect(readValues(stack, 'AWS::Logs::LogGroup', read)).toEqual({
     Provider: [own],
     responder: [shared],
     objects: [shared],
@@ -89,7 +89,7 @@ test('the key encrypts their environment, and they may decrypt with it', () => {
   const [key = ''] = Object.keys(Template.fromStack(stack).findResources('AWS::KMS::Key'));
 
   const shared = [{ 'Fn::GetAtt': [key, 'Arn'] }];
-  expect(valuesOf(stack, 'AWS::Lambda::Function', ({ Properties }) => Properties.KmsKeyArn)).toEqual({
+  expect(readValues(stack, 'AWS::Lambda::Function', ({ Properties }) => Properties.KmsKeyArn)).toEqual({
     Provider: [undefined],
     responder: shared,
     objects: shared,
@@ -98,7 +98,7 @@ test('the key encrypts their environment, and they may decrypt with it', () => {
     calls: shared,
   });
   expect(
-    valuesOf(stack, 'AWS::IAM::Role', ({ Properties }) =>
+    readValues(stack, 'AWS::IAM::Role', ({ Properties }) =>
       JSON.stringify(Properties.Policies).includes('"kms:Decrypt"'),
     ),
   ).toMatchObject({
@@ -109,7 +109,7 @@ test('the key encrypts their environment, and they may decrypt with it', () => {
   });
 });
 
-test('what is set for a stack counts more than what is set for the app', () => {
+test('options set on a stack override those set on the app', () => {
   const app = anApp();
   ResourceProvider.configureSharedFunctions(app, {
     logRetention: logs.RetentionDays.ONE_YEAR,
@@ -121,8 +121,8 @@ test('what is set for a stack counts more than what is set for the app', () => {
   aProvider(other);
 
   const read = ({ DeletionPolicy, Properties }: Record<string, any>) => [DeletionPolicy, Properties.RetentionInDays];
-  expect(valuesOf(one, 'AWS::Logs::LogGroup', read)).toMatchObject({ responder: [['Retain', 7]] });
-  expect(valuesOf(other, 'AWS::Logs::LogGroup', read)).toMatchObject({ responder: [['Retain', 365]] });
+  expect(readValues(one, 'AWS::Logs::LogGroup', read)).toMatchObject({ responder: [['Retain', 7]] });
+  expect(readValues(other, 'AWS::Logs::LogGroup', read)).toMatchObject({ responder: [['Retain', 365]] });
 });
 
 test('options that come too late are an error', () => {
@@ -132,7 +132,8 @@ test('options that come too late are an error', () => {
   expect(
     messageOf(() => ResourceProvider.configureSharedFunctions(stack, { logRetention: logs.RetentionDays.ONE_YEAR })),
   ).toBe(
-    'Stack: options of shared functions must be set before the first provider is made, got Stack/CustomResourceKitResponder already; set them earlier',
+    'Stack: Shared functions cannot be configured here, because Stack/CustomResourceKitResponder already ' +
+      'exists. Call configureSharedFunctions before you create the first provider.',
   );
 });
 
@@ -154,7 +155,7 @@ test('a role, a VPC and a log group for the stack reach every function, but the 
     MemorySize,
   ];
   const shared = [[true, true, true, 2048]];
-  expect(valuesOf(stack, 'AWS::Lambda::Function', read)).toEqual({
+  expect(readValues(stack, 'AWS::Lambda::Function', read)).toEqual({
     Provider: [[false, false, false, 256]],
     responder: [[false, false, true, 128]],
     objects: shared,
@@ -186,7 +187,7 @@ describe.each(
     BucketEmptier: (stack, id, props) => new BucketEmptier(stack, id, { bucket: aBucket(stack, id), ...props }),
   }),
 )('%s', (name, declare) => {
-  const functionsIn = (stack: Stack): Record<string, any>[] =>
+  const listFunctions = (stack: Stack): Record<string, any>[] =>
     Object.entries(resourcesOf(stack))
       .filter(([id, { Type }]) => Type === 'AWS::Lambda::Function' && id.startsWith(`ResourceProvider${name}`))
       .map(([, { Properties }]) => Properties);
@@ -204,7 +205,7 @@ describe.each(
     );
 
     expect(resources.every(({ handlerRole }) => handlerRole === options.role)).toBe(true);
-    expect(functionsIn(stack)).toMatchObject([
+    expect(listFunctions(stack)).toMatchObject([
       {
         FunctionName: 'mine',
         MemorySize: 2048,
@@ -228,6 +229,6 @@ describe.each(
     declare(stack, 'Private', { functionId: 'InVpc', vpc: new ec2.Vpc(stack, 'Vpc') });
     declare(stack, 'AlsoPrivate', { functionId: 'InVpc' });
 
-    expect(functionsIn(stack).map(({ VpcConfig }) => VpcConfig !== undefined)).toEqual([false, true]);
+    expect(listFunctions(stack).map(({ VpcConfig }) => VpcConfig !== undefined)).toEqual([false, true]);
   });
 });

@@ -46,16 +46,16 @@ function allowed(document: { Statement: { Effect: string }[] }): unknown[] {
   return document.Statement.filter((statement) => statement.Effect === 'Allow');
 }
 
-/** The statements of the key beyond the one that hands it to its own account. */
+/** Returns the key's statements, except for the default one that grants access to its own account. */
 function keyStatements(stack: Stack): unknown[] {
   return theOne(stack, KEY)[1].KeyPolicy.Statement.slice(1);
 }
 
-function environmentOf(stack: Stack, idPattern: RegExp): unknown {
+function readEnvironment(stack: Stack, idPattern: RegExp): unknown {
   return theOne(stack, FUNCTION, idPattern)[1].Environment?.Variables ?? {};
 }
 
-describe('a topic of its own', () => {
+describe('a topic that the provider creates', () => {
   test('is four resources more than the Lambda transport', () => {
     const withLambda = aStack();
     const provider = aProvider(withLambda);
@@ -83,7 +83,7 @@ describe('a topic of its own', () => {
     });
   });
 
-  test('is all that may invoke the function', () => {
+  test('is the only source that can invoke the function', () => {
     const stack = aStackWith();
 
     expect(theOne(stack, 'AWS::Lambda::Permission')[1]).toEqual({
@@ -126,7 +126,7 @@ describe('a topic of its own', () => {
     expect(keyStatements(stack)).toEqual([]);
   });
 
-  test('exists, with policy, subscription and permission, before the resource and after it', () => {
+  test('is a dependency of the resource, along with its policy, subscription and permission', () => {
     const stack = aStackWith();
     const path = ['AWS::Lambda::EventInvokeConfig', 'AWS::Lambda::Permission', 'AWS::SNS::Subscription', TOPIC, POLICY];
 
@@ -146,12 +146,12 @@ describe('a topic of its own', () => {
     });
   });
 
-  test('lets nobody else publish, and says nothing of foreign senders', () => {
+  test('allows no other publishers, and does not expect foreign senders', () => {
     const stack = aStackWith({ publishers: [] });
 
     expect(allowed(theOne(stack, POLICY)[1].PolicyDocument)).toEqual([]);
     for (const pattern of [/^Provider/, /^CustomResourceKitResponder/])
-      expect(environmentOf(stack, pattern)).not.toHaveProperty('CUSTOM_RESOURCE_KIT_SENDERS');
+      expect(readEnvironment(stack, pattern)).not.toHaveProperty('CUSTOM_RESOURCE_KIT_SENDERS');
   });
 });
 
@@ -182,15 +182,15 @@ describe('publishers', () => {
     ]);
   });
 
-  test('make function and responder answer at hosts of CloudFormation only', () => {
+  test("restrict the function and responder to CloudFormation's hosts", () => {
     const stack = aStack();
     aStackWith({ encryptionKey: aKey(stack), publishers: [ORGANIZATION] }, stack);
 
     for (const pattern of [/^Provider/, /^CustomResourceKitResponder/])
-      expect(environmentOf(stack, pattern)).toMatchObject({ CUSTOM_RESOURCE_KIT_SENDERS: 'foreign' });
+      expect(readEnvironment(stack, pattern)).toMatchObject({ CUSTOM_RESOURCE_KIT_SENDERS: 'foreign' });
   });
 
-  test('with the AWS managed key are an error, whoever made the topic', () => {
+  test('with the AWS managed key are an error, whoever created the topic', () => {
     const ofOwn = () => aStackWith({ publishers: [ORGANIZATION] });
     const ofGiven = () => {
       const stack = aStack();
@@ -200,8 +200,9 @@ describe('publishers', () => {
       aStackWith({ topic, publishers: [ORGANIZATION] }, stack);
     };
     const message =
-      'Stack/Provider: publishers must come with a key that other accounts can use, got the AWS managed key alias/aws/sns; ' +
-      'pass encryptionKey (new kms.Key), or encrypt the given topic with such a key';
+      'Stack/Provider: publishers requires a key that other accounts can use, but the topic uses the AWS ' +
+      'managed key alias/aws/sns. Pass a customer managed key as encryptionKey, or encrypt your own topic with ' +
+      'one.';
 
     expect(messageOf(ofOwn)).toBe(message);
     expect(messageOf(ofGiven)).toBe(message);
@@ -221,7 +222,8 @@ describe('publishers', () => {
     'r-ab12',
   ])('"%s" is an error', (publisher) => {
     expect(messageOf(() => aStackWith({ publishers: [publisher] }))).toBe(
-      `Stack/Provider: publishers must be accounts (12 digits) or organizations ("o-" and 10 to 32 letters and digits), got "${publisher}"; correct it`,
+      'Stack/Provider: Each entry of publishers must be an account ID (12 digits) or an organization ID ("o-" ' +
+        `and 10 to 32 letters and digits), but it is "${publisher}". Correct the ID.`,
     );
   });
 
@@ -235,7 +237,7 @@ describe('publishers', () => {
   });
 
   test.each(['111111111111', ORGANIZATION])(
-    '%s with a key that was imported: its policy is left, a warning has the statement to add',
+    '%s with an imported key causes a warning that shows the statement to add',
     (publisher) => {
       const stack = inRegion('eu-west-1');
       aStackWith({ encryptionKey: kms.Key.fromKeyArn(stack, 'Imported', KEY_ARN), publishers: [publisher] }, stack);
@@ -245,7 +247,7 @@ describe('publishers', () => {
       Annotations.fromStack(stack).hasWarning(
         '/Stack/Provider',
         Match.stringLikeRegexp(
-          `^the policy of the key cannot be changed from here(?=[^]*"kms:GenerateDataKey\\*")(?=[^]*"kms:ViaService": "sns.eu-west-1\\.\\*")[^]*${publisher}`,
+          `^(?=[^]*keyPolicyNotChanged)(?=[^]*"kms:GenerateDataKey\\*")(?=[^]*"kms:ViaService": "sns.eu-west-1\\.\\*")[^]*${publisher}`,
         ),
       );
     },
@@ -256,11 +258,11 @@ describe('publishers', () => {
     const encryptionKey = kms.Alias.fromAliasName(stack, 'Alias', 'alias/aws/sns');
 
     expect(messageOf(() => aStackWith({ encryptionKey, publishers: [ORGANIZATION] }, stack))).toContain(
-      'got the AWS managed key alias/aws/sns',
+      'alias/aws/sns',
     );
   });
 
-  test('that are only known at deployment are taken for accounts', () => {
+  test('that are only known at deployment are treated as accounts', () => {
     const stack = aStack();
     const account = new CfnParameter(stack, 'Account').valueAsString;
     aStackWith({ encryptionKey: aKey(stack), publishers: [account] }, stack);
@@ -295,7 +297,7 @@ describe('publishers', () => {
     );
   });
 
-  test('of an imported topic and key draw warnings with the statements to add', () => {
+  test('of an imported topic and key cause warnings with the statements to add', () => {
     const stack = inRegion('eu-west-1');
     const topic = sns.Topic.fromTopicAttributes(stack, 'Given', {
       topicArn: ARN,
@@ -311,14 +313,15 @@ describe('publishers', () => {
       warnings.hasWarning(
         '/Stack/Provider',
         Match.stringLikeRegexp(
-          `^the policy of the ${what} cannot be changed from here, make sure that it has this statement:\n[^]*"${action}"[^]*:iam::111111111111:root`,
+          `^The policy of the ${what} cannot be changed from this app. Make sure that it has this ` +
+            `statement:\n[^]*"${action}"[^]*:iam::111111111111:root`,
         ),
       );
     }
   });
 });
 
-describe('a given topic', () => {
+describe('an existing topic', () => {
   test('of the app is subscribed to, and left as it is', () => {
     const stack = aStack();
     aStackWith({ topic: new sns.Topic(stack, 'Given', { displayName: 'Requests' }) }, stack);
@@ -344,8 +347,8 @@ describe('a given topic', () => {
     const stack = inRegion('us-east-1');
 
     expect(messageOf(() => aStackWith({ topic: sns.Topic.fromTopicArn(stack, 'Given', ARN) }, stack))).toBe(
-      `Stack/Provider: topic must be in the stack's own region us-east-1, got ${ARN} of eu-west-1; ` +
-        'CloudFormation calls no provider elsewhere, so pass a topic of us-east-1',
+      `Stack/Provider: topic must be in the stack's region (us-east-1), but ${ARN} is in eu-west-1. ` +
+        'CloudFormation does not call providers across regions, so pass a topic in us-east-1.',
     );
   });
 
@@ -370,19 +373,18 @@ describe('a given topic', () => {
 
   test('of another stack of the region is subscribed to; one of another region is an error', () => {
     const app = anApp();
-    const topicIn = (region: string) =>
+    const aTopic = (region: string) =>
       new sns.Topic(new Stack(app, `In-${region}`, { env: { region, account: '123456789012' } }), 'Given', {
         topicName: 'given',
       });
     const stack = new Stack(app, 'Stack', { env: { region: 'eu-west-1', account: '123456789012' } });
 
-    expect(messageOf(() => aStackWith({ topic: topicIn('us-east-1') }, stack))).toBe(
-      "Stack/Provider: topic must be in the stack's own region eu-west-1, got In-us-east-1/Given of us-east-1; " +
-        'CloudFormation calls no provider elsewhere, so pass a topic of eu-west-1',
+    expect(messageOf(() => aStackWith({ topic: aTopic('us-east-1') }, stack))).toMatch(
+      /^Stack\/Provider: topic .*eu-west-1.*In-us-east-1\/Given .*us-east-1/,
     );
 
     const other = new Stack(app, 'Other', { env: { region: 'eu-west-1', account: '123456789012' } });
-    aStackWith({ topic: topicIn('eu-west-1') }, other);
+    aStackWith({ topic: aTopic('eu-west-1') }, other);
     const { TopicArn } = theOne(other, 'AWS::SNS::Subscription')[1];
     expect(JSON.stringify(TopicArn)).toContain('In-eu-west-1');
     expect(resourcesOf(other).User?.Properties.ServiceToken).toEqual(TopicArn);
@@ -391,7 +393,8 @@ describe('a given topic', () => {
   test('that is a FIFO topic is an error', () => {
     const stack = inRegion('eu-west-1');
     const message = (name: string) =>
-      `Stack/Provider: topic must be a standard topic, got the FIFO topic ${name}; CloudFormation publishes to none, so pass a standard one`;
+      `Stack/Provider: topic is the FIFO topic ${name}, which CloudFormation cannot publish to. Use a standard ` +
+      'topic.';
 
     expect(messageOf(() => aStackWith({ topic: new sns.Topic(stack, 'Given', { fifo: true }) }, stack))).toBe(
       message('Stack/Given'),
@@ -407,7 +410,7 @@ describe('a given topic', () => {
 
     expect(
       messageOf(() => aStackWith({ topic: new sns.Topic(stack, 'Given'), encryptionKey: aKey(stack) }, stack)),
-    ).toBe('Stack/Provider: encryptionKey must not come with topic, got both; set it where the topic is made');
+    ).toBe('Stack/Provider: encryptionKey cannot be combined with topic. Set the key on the topic instead.');
   });
 });
 
@@ -415,12 +418,12 @@ test('a key of another region is an error', () => {
   const stack = inRegion('us-east-1');
 
   expect(messageOf(() => aStackWith({ encryptionKey: kms.Key.fromKeyArn(stack, 'Imported', KEY_ARN) }, stack))).toBe(
-    `Stack/Provider: encryptionKey must be in the stack's own region us-east-1, got ${KEY_ARN} of eu-west-1; ` +
-      'SNS uses no key of another region, so pass a key of us-east-1',
+    `Stack/Provider: encryptionKey must be in the stack's region (us-east-1), but ${KEY_ARN} is in eu-west-1. ` +
+      'SNS cannot use keys across regions, so pass a key in us-east-1.',
   );
 });
 
-test('two providers share a topic: each of them is subscribed, and the second draws a warning, since both get every request', () => {
+test('two providers can subscribe to one topic, but the second causes a warning, because both get every request', () => {
   const stack = aStack();
   const topic = new sns.Topic(stack, 'Given');
   for (const id of ['First', 'Second'])
@@ -430,8 +433,8 @@ test('two providers share a topic: each of them is subscribed, and the second dr
   Annotations.fromStack(stack).hasNoWarning('/Stack/First', Match.anyValue());
   Annotations.fromStack(stack).hasWarning(
     '/Stack/Second',
-    'every request to the topic reaches the provider Stack/First, too, and both handlers work on it; ' +
-      'give each provider a topic of its own [ack: cdk-custom-resource-kit:topicHasOtherProvider]',
+    'The provider Stack/First subscribes to the same topic, so both handlers process every request. Give each ' +
+      'provider its own topic. [ack: cdk-custom-resource-kit:topicHasOtherProvider]',
   );
 });
 
@@ -443,7 +446,7 @@ test('shared providers with the same transport are one', () => {
   expect(ResourceProvider.getOrCreate(stack, 'Users', { ...props, transport: ProviderTransport.snsTopic() })).toBe(
     first,
   );
-  expect(messageOf(() => ResourceProvider.getOrCreate(stack, 'Users', props))).toContain('got another transport');
+  expect(messageOf(() => ResourceProvider.getOrCreate(stack, 'Users', props))).toContain('transport');
 });
 
 test("another account's stack names the topic as its ServiceToken", () => {

@@ -1,4 +1,4 @@
-/** What the tests of constructs share: apps as `cdk init` makes them, handlers in folders of their own. */
+/** Helpers for the construct tests: apps as `cdk init` creates them, and handlers in temporary folders. */
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
@@ -8,7 +8,7 @@ import { ProviderHandler, ResourceProvider, ResourceProviderProps } from '../../
 
 export const ROOT = path.join(__dirname, '..', '..');
 
-/** All feature flags that `cdk init` switches on. */
+/** All feature flags that `cdk init` enables. */
 export function recommendedFlags(): Record<string, unknown> {
   const folder = path.dirname(require.resolve('aws-cdk-lib/package.json'));
   return JSON.parse(fs.readFileSync(path.join(folder, 'recommended-feature-flags.json'), 'utf8'));
@@ -20,8 +20,8 @@ const QUIET = {
 };
 
 /**
- * An app as `cdk init` makes it, without the CDK's own checks of templates: they take seconds, and have a
- * test of their own (test/synth).
+ * An app as `cdk init` creates it, but without the CDK's template validation, which takes seconds and has its own test
+ * in test/synth.
  */
 export function anApp(props: AppProps = {}): App {
   return new App({ ...props, context: { ...recommendedFlags(), ...QUIET, ...props.context } });
@@ -80,7 +80,7 @@ interface TemplateResource {
 
 const synthesized = new WeakMap<Stack, Record<string, TemplateResource>>();
 
-/** All resources of a stack, by logical id. The first call synthesizes: make the stack before. */
+/** All resources of a stack, by logical ID. The first call synthesizes the stack, so finish defining it first. */
 export function resourcesOf(stack: Stack): Record<string, TemplateResource> {
   const resources = synthesized.get(stack) ?? Template.fromStack(stack).toJSON().Resources;
   synthesized.set(stack, resources);
@@ -94,13 +94,13 @@ export function typesOf(stack: Stack): string[] {
     .sort();
 }
 
-/** The logical ids of the resources that `logicalId` depends on by `DependsOn`. */
+/** The logical IDs of the resources that `logicalId` depends on by `DependsOn`. */
 export function dependenciesOf(stack: Stack, logicalId: string): string[] {
   return resourcesOf(stack)[logicalId]?.DependsOn ?? [];
 }
 
-/** The logical ids of all resources that CloudFormation makes before `logicalId`, and deletes after it. */
-export function madeBefore(stack: Stack, logicalId: string): string[] {
+/** The logical IDs of all resources that CloudFormation creates before `logicalId`, and deletes after it. */
+export function listCreatedBefore(stack: Stack, logicalId: string): string[] {
   const resources = resourcesOf(stack);
   const found = new Set([logicalId]);
   for (const id of found) {
@@ -110,7 +110,7 @@ export function madeBefore(stack: Stack, logicalId: string): string[] {
   return [...found].slice(1);
 }
 
-/** The one resource of a type: its logical id and properties. */
+/** The one resource of a type: its logical ID and properties. */
 export function theOne(stack: Stack, type: string, idPattern = /^/): [string, Record<string, any>] {
   const found = Object.entries(resourcesOf(stack)).filter(
     ([id, resource]) => resource.Type === type && idPattern.test(id),
@@ -120,7 +120,7 @@ export function theOne(stack: Stack, type: string, idPattern = /^/): [string, Re
   return [entry[0], entry[1].Properties];
 }
 
-/** The message of what a function throws. */
+/** Returns the message of the error that a function throws. */
 export function messageOf(fails: () => unknown): string {
   try {
     fails();

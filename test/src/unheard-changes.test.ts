@@ -1,6 +1,6 @@
 /**
- * CloudFormation calls no handler when only the function's environment changes: synth tells which parameters
- * that is about.
+ * CloudFormation invokes no handler when only the function's environment changes, so synthesis reports the parameters
+ * that are affected.
  */
 import { CfnCondition, CfnParameter, Fn, Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
@@ -29,7 +29,7 @@ const PROVIDERS: Record<string, Provide> = {
 /** What depends on the parameter `Stage`, or on that of an SSM parameter. */
 const VALUES: Record<string, [path: string, value: (stack: Stack) => string]> = {
   'a parameter': ['Stack/Stage', (stack) => new CfnParameter(stack, 'Stage').valueAsString],
-  'a text with a parameter in it': [
+  'a string with a parameter in it': [
     'Stack/Stage',
     (stack) => `https://${new CfnParameter(stack, 'Stage').valueAsString}.example.org`,
   ],
@@ -50,11 +50,11 @@ const VALUES: Record<string, [path: string, value: (stack: Stack) => string]> = 
 
 describe.each(Object.entries(PROVIDERS))('%s', (_name, provide) => {
   test.each(Object.entries(VALUES))(
-    '%s that only the environment holds draws a warning; as a property, too, it draws none',
-    (_value, [path, valueOf]) => {
+    '%s that appears only in the environment causes a warning, unless it is also a property',
+    (_value, [path, createValue]) => {
       const annotations = (asProperty: boolean) => {
         const stack = aStack();
-        const value = valueOf(stack);
+        const value = createValue(stack);
         const provider = provide(stack, { LEVEL: 'debug', STAGE: value });
         new TypedCustomResource(stack, 'Thing', {
           provider,
@@ -66,15 +66,15 @@ describe.each(Object.entries(PROVIDERS))('%s', (_name, provide) => {
 
       annotations(false).hasWarning(
         '/Stack/Provider',
-        `no handler is called when these parameters change, since only the function's environment holds them: STAGE (${path}); ` +
-          'pass them as properties, too, or, in the place of a secret, a version number that changes with it ' +
-          '[ack: cdk-custom-resource-kit:parameterOnlyInEnvironment]',
+        "The handler is not invoked when these parameters change, because they appear only in the function's " +
+          `environment: STAGE (${path}). Also pass them as properties. For a secret, pass a version number that ` +
+          'changes with it. [ack: cdk-custom-resource-kit:parameterOnlyInEnvironment]',
       );
       annotations(true).hasNoWarning('*', Match.anyValue());
     },
   );
 
-  test('a provider without resources draws no warning', () => {
+  test('a provider without resources causes no warning', () => {
     const stack = aStack();
     provide(stack, { STAGE: new CfnParameter(stack, 'Stage').valueAsString });
 

@@ -3,7 +3,7 @@ import { CLOUDFORMATION_URL, parsePlaceholderId, NOTHING_MADE, RESOURCE_TYPE, UN
 
 const STACK = 'arn:aws:cloudformation:us-east-1:123456789012:stack/shop/0f1e2d3c';
 
-describe('the id of a failed Create', () => {
+describe('the physical ID of a failed Create', () => {
   test.each([
     ['shop-User-1ABCDEFGHIJK', UNKNOWN],
     ['shop-User-1ABCDEFGHI', undefined],
@@ -14,7 +14,7 @@ describe('the id of a failed Create', () => {
     [UNKNOWN, UNKNOWN],
     [NOTHING_MADE, NOTHING_MADE],
     ['AWSCDK::CustomResourceProviderFramework::CREATE_FAILED', NOTHING_MADE],
-  ])('%s says %p', (id, expected) => {
+  ])('%s is parsed as %p', (id, expected) => {
     expect(parsePlaceholderId(id, STACK, 'User')).toBe(expected);
   });
 });
@@ -24,13 +24,14 @@ test('a resource type has at most 60 characters in all', () => {
   expect(RESOURCE_TYPE.test(`Custom::${'a'.repeat(53)}`)).toBe(false);
 });
 
-describe('CloudFormation waits for answers', () => {
-  const bucketOf = (region: string) => `https://cloudformation-custom-resource-response-${region.replaceAll('-', '')}`;
+describe('CloudFormation receives responses', () => {
+  const toBucketUrl = (region: string) =>
+    `https://cloudformation-custom-resource-response-${region.replaceAll('-', '')}`;
 
   test('at its bucket of every region that aws-cdk-lib knows, in every partition', () => {
     const hosts = RegionInfo.regions.flatMap(({ name, domainSuffix }) =>
       ['s3', `s3.${name}`, `s3-${name}`, `s3.dualstack.${name}`].map(
-        (host) => `${bucketOf(name)}.${host}.${domainSuffix}/arn%3Aaws?X-Amz-Signature=0`,
+        (host) => `${toBucketUrl(name)}.${host}.${domainSuffix}/arn%3Aaws?X-Amz-Signature=0`,
       ),
     );
 
@@ -40,16 +41,16 @@ describe('CloudFormation waits for answers', () => {
 
   test.each([
     'https://cloudformation-custom-resource-response-x.example.org/key',
-    `${bucketOf('eu-west-1')}.example.org/key`,
-    `${bucketOf('eu-west-1')}.s3.eu-west-1.amazonaws.com.example.org/key`,
-    `${bucketOf('eu-west-1')}.s3.eu-west-1.amazonaws.org/key`,
-    `${bucketOf('eu-west-1')}.s3.example.amazonaws.com/key`,
-    `${bucketOf('eu-west-1')}-of-somebody.s3.eu-west-1.amazonaws.com/key`,
-    `${bucketOf('eu-west-1')}.s3.eu-west-1.amazonaws.com:8443/key`,
-    `${bucketOf('eu-west-1').replace('https', 'http')}.s3.eu-west-1.amazonaws.com/key`,
-    `${bucketOf('eu-west-1')}@example.org/key`,
-    `${bucketOf('eu-west-1')}:443@example.org/key`,
-    `https://example.org/${bucketOf('eu-west-1')}.s3.amazonaws.com/`,
+    `${toBucketUrl('eu-west-1')}.example.org/key`,
+    `${toBucketUrl('eu-west-1')}.s3.eu-west-1.amazonaws.com.example.org/key`,
+    `${toBucketUrl('eu-west-1')}.s3.eu-west-1.amazonaws.org/key`,
+    `${toBucketUrl('eu-west-1')}.s3.example.amazonaws.com/key`,
+    `${toBucketUrl('eu-west-1')}-of-another-account.s3.eu-west-1.amazonaws.com/key`,
+    `${toBucketUrl('eu-west-1')}.s3.eu-west-1.amazonaws.com:8443/key`,
+    `${toBucketUrl('eu-west-1').replace('https', 'http')}.s3.eu-west-1.amazonaws.com/key`,
+    `${toBucketUrl('eu-west-1')}@example.org/key`,
+    `${toBucketUrl('eu-west-1')}:443@example.org/key`,
+    `https://example.org/${toBucketUrl('eu-west-1')}.s3.amazonaws.com/`,
     'https://bucket.s3.eu-west-1.amazonaws.com/cloudformation-custom-resource-response-euwest1',
   ])('not at %s', (url) => {
     expect(CLOUDFORMATION_URL.test(url)).toBe(false);

@@ -45,7 +45,7 @@ test.each([
 });
 
 describe("a resource of a handler with update: 'replace' and no read keeps its properties", () => {
-  test('and synth says that the handler gets strings', () => {
+  test('and synthesis warns that the handler receives strings', () => {
     const stack = synthesize('defineHandler(replacing)');
 
     expect(listProperties(stack)).toEqual(UNTYPED);

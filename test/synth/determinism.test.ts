@@ -6,8 +6,8 @@ import * as path from 'path';
 const ROOT = path.join(__dirname, '..', '..');
 const folders: string[] = [];
 
-/** In milliseconds: two whole syntheses in processes of their own, on a busy machine. */
-const PATIENCE = 240_000;
+/** Enough for two full syntheses in separate processes on a busy machine. */
+const TIMEOUT_MS = 240_000;
 
 afterAll(() => {
   for (const folder of folders) fs.rmSync(folder, { recursive: true, force: true });
@@ -39,11 +39,11 @@ function synthesize(checkout: string, cwd: string, environment: Record<string, s
 }
 
 /**
- * Every file below a folder, by its path in there.
+ * Reads every file under a folder, by relative path.
  *
- * Without `*.metadata.json`: the CDK notes there where constructs were made, for its command line alone.
+ * It skips `*.metadata.json`, where the CDK records each construct's stack trace for its CLI.
  */
-function filesOf(folder: string): Map<string, string> {
+function readFiles(folder: string): Map<string, string> {
   const names = fs
     .readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => fs.statSync(path.join(folder, name)).isFile() && !name.endsWith('.metadata.json'));
@@ -51,12 +51,12 @@ function filesOf(folder: string): Map<string, string> {
 }
 
 test(
-  'two syntheses from different folders, working directories, users and times are equal, byte by byte',
+  'two syntheses from different folders, working directories, users and times are equal, byte for byte',
   () => {
     const [first, second] = [aCheckout('a'), aCheckout('some where/else')];
 
-    const one = filesOf(synthesize(first, first));
-    const other = filesOf(synthesize(second, os.tmpdir(), { HOME: '/nowhere', TZ: 'Asia/Tokyo', LANG: 'C' }));
+    const one = readFiles(synthesize(first, first));
+    const other = readFiles(synthesize(second, os.tmpdir(), { HOME: '/nowhere', TZ: 'Asia/Tokyo', LANG: 'C' }));
 
     const templates = [...one.keys()].filter((name) => name.endsWith('.template.json'));
     const names = [
@@ -80,5 +80,5 @@ test(
     expect([...other.keys()]).toEqual([...one.keys()]);
     expect([...one.keys()].filter((name) => one.get(name) !== other.get(name))).toEqual([]);
   },
-  PATIENCE,
+  TIMEOUT_MS,
 );

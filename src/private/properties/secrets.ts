@@ -24,7 +24,8 @@ const SECRET_REFERENCE = /\{\{resolve:(?:secretsmanager|ssm-secure):/;
 const FIX = "Pass the secret's name or ARN instead, and read it in the handler.";
 
 /** The error for a secret. It follows the path of the property. */
-export const SECRET_MESSAGE = `must not refer to a secret, because CloudFormation shows properties in the stack's events. ${FIX}`;
+export const SECRET_MESSAGE =
+  "must not refer to a secret, because CloudFormation shows properties in the stack's events. " + FIX;
 
 /** Whether `value` refers to a secret, as far as can be determined before synthesis. */
 export function isSecret(scope: IConstruct, value: unknown): boolean {

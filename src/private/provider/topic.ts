@@ -83,8 +83,8 @@ function checkOptions(scope: Construct, { topic, encryptionKey }: SnsTopicOption
   if (encryptionKey !== undefined && areKnownToDiffer(encryptionKey.env.region, region)) {
     throw misuse(
       scope,
-      `${describeWrongRegion('encryptionKey', encryptionKey, encryptionKey.keyArn)} SNS cannot use keys across regions, ` +
-        `so pass a key in ${region}.`,
+      `${describeWrongRegion('encryptionKey', encryptionKey, encryptionKey.keyArn)} ` +
+        `SNS cannot use keys across regions, so pass a key in ${region}.`,
     );
   }
   if (topic === undefined) return;
@@ -94,15 +94,15 @@ function checkOptions(scope: Construct, { topic, encryptionKey }: SnsTopicOption
   if (topic.fifo) {
     throw misuse(
       scope,
-      `topic is the FIFO topic ${describeResource(topic, topic.topicArn)}, which CloudFormation cannot publish to. Use a ` +
-        'standard topic.',
+      `topic is the FIFO topic ${describeResource(topic, topic.topicArn)}, ` +
+        'which CloudFormation cannot publish to. Use a standard topic.',
     );
   }
   if (areKnownToDiffer(topic.env.region, region)) {
     throw misuse(
       scope,
-      `${describeWrongRegion('topic', topic, topic.topicArn)} CloudFormation does not call providers across regions, so ` +
-        `pass a topic in ${region}.`,
+      `${describeWrongRegion('topic', topic, topic.topicArn)} ` +
+        `CloudFormation does not call providers across regions, so pass a topic in ${region}.`,
     );
   }
 }

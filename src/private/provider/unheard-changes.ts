@@ -38,8 +38,8 @@ export function warnOfEnvironmentOnlyValues(
     Annotations.of(provider).addWarningV2(
       'cdk-custom-resource-kit:parameterOnlyInEnvironment',
       "The handler is not invoked when these parameters change, because they appear only in the function's " +
-        `environment: ${describeVariables(parameters)}. Also pass them as properties. For a secret, pass a version number ` +
-        'that changes with it.',
+        `environment: ${describeVariables(parameters)}. Also pass them as properties. ` +
+        'For a secret, pass a version number that changes with it.',
     );
   }
   const resources = untracked.filter(({ element }) => CfnResource.isCfnResource(element));

@@ -11,8 +11,9 @@ import { LocalResourceResult } from './in-process/result';
  */
 export function succeeded<Result extends LocalResourceResult | StackResult>(result: Result): Result {
   // Without type checks, as in JavaScript and some test runners, a promise would pass for a success.
-  if ('succeeded() received a promise instead of a result. Write succeeded(await …).' in result)
-    throw new Error('succeeded: expected a result, got a promise; write succeeded(await …)');
+  if ('then' in result) {
+    throw new Error('succeeded() received a promise instead of a result. Write succeeded(await …).');
+  }
   if ('requestType' in result) {
     const { requestType, status, reason, error: cause } = result;
     if (status === 'FAILED') throw new Error(`${requestType} failed: ${ownWords(reason ?? '')}`, { cause });

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { mask, toMaskedJson } from '../../../../local/cli/output/mask';
-import { SEED } from '../../../support/fuzz';
 import { presignedPath } from '../../../../local/store/pending-response';
+import { SEED } from '../../../support/fuzz';
 
 const NOW = new Date('2026-01-02T03:04:05Z');
 const V4 = `http://127.0.0.1:4567${presignedPath('v4', NOW)}`;

@@ -39,11 +39,24 @@ test('an error of a function is reported immediately, with the delay before its 
   ]);
 });
 
+test('without an emulator, a call to AWS fails at once and suggests --endpoint', async () => {
+  // The resolver is replaced, so that no request could leave this machine.
+  const code = `
+    require('node:dns').lookup = (host, options, done) => done(new Error('resolved'));
+    const { S3 } = require('@aws-sdk/client-s3');
+    exports.handler = async () => new S3().listBuckets();`;
+  const cloudFormation = new LocalCloudFormation(oneResource(code), { lambda: { retryDelaysMs: [0] } });
+  open.push(cloudFormation);
+
+  expect((await cloudFormation.deploy()).reason).toMatch(/s3\.us-east-1\.amazonaws\.com.*--endpoint/);
+});
+
 // Different versions of aws-cdk-lib quote the package's name differently.
 test.each(['"', "'", ''])(
   'a function that tries to install the AWS SDK is directed to the one in the project: %s',
   async (quote) => {
-    const command = `HOME=/tmp npm install ${quote}@aws-sdk/client-ssm${quote} --prefix /tmp`;
+    // With `echo`, nothing is installed even if the command runs.
+    const command = `HOME=/tmp echo npm install ${quote}@aws-sdk/client-ssm${quote} --prefix /tmp`;
     const code = `require('child_process').execSync(${JSON.stringify(command)});`;
     const cloudFormation = new LocalCloudFormation(oneResource(`exports.handler = async () => { ${code} };`), {
       lambda: { retryDelaysMs: [0] },

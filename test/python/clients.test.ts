@@ -73,7 +73,12 @@ def work(event, context):
 });
 
 test('without an emulator, boto3 fails immediately and the error explains why', async () => {
-  const code = 'import boto3\ndef handler(event, context):\n    boto3.client("s3").list_buckets()';
+  // The resolver below the local network is removed, so that no request could leave this machine.
+  const code = `
+import boto3, socket
+socket.getaddrinfo.__globals__["original_getaddrinfo"] = None
+def handler(event, context):
+    boto3.client("s3").list_buckets()`;
   const cloudFormation = new LocalCloudFormation(oneResource(code, { Runtime: 'python3.13' }), {
     lambda: { python: PYTHON, retryDelaysMs: [0] },
   });

@@ -1,5 +1,6 @@
 /** Deploys examples/python-handler with LocalCloudFormation. The responder delivers the function's results. */
 import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App } from 'aws-cdk-lib';
@@ -10,6 +11,7 @@ import { LocalCloudFormation } from '../../local/local-cloudformation';
 import { LocalCloudFormationOptions } from '../../local/local-cloudformation-options';
 import { UNKNOWN } from '../../src/wire';
 import { FlagService } from '../fakes/flag-service';
+import { listen } from '../fakes/response-server';
 import { runCli } from '../local/cli/support/run-cli';
 
 let service: FlagService;
@@ -118,9 +120,14 @@ test('an update that fails rolls back to what was there', async () => {
 });
 
 test('an unreachable service fails the resource with the network error', async () => {
-  const result = await open(synthesized({ serviceUrl: 'http://127.0.0.1:1' })).deploy();
+  const server = createServer((request) => request.socket.resetAndDestroy());
+  try {
+    const result = await open(synthesized({ serviceUrl: `http://127.0.0.1:${await listen(server)}` })).deploy();
 
-  expect(result.reason).toContain('<urlopen error [Errno 111] Connection refused> (URLError)');
+    expect(result.reason).toContain('Connection reset');
+  } finally {
+    server.close();
+  }
 });
 
 test('without Python, the resource fails immediately and the error names what to install', async () => {

@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { aPythonFunction, PYTHON, withoutPackages } from './support';
 import { FunctionDefinition } from '../../local/lambda/function-definition';
 import { InvocationResult } from '../../local/lambda/invocation';
+import { listen } from '../fakes/response-server';
 import { aHost } from '../local/lambda/fixture';
 
 describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (runtimeClient) => {
@@ -279,32 +280,29 @@ def handler(event, context):
   });
 
   test('an address without a route never responds, but others do', async () => {
-    const server = createServer((_, response) => response.end('ok'));
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const address = server.address();
-    const port = typeof address === 'object' ? address?.port : undefined;
+    const [server, other] = [
+      createServer((_, response) => response.end('ok')),
+      createServer((_, response) => response.writeHead(204).end()),
+    ];
+    const [port, otherPort] = [await listen(server), await listen(other)];
     const code = `
 from urllib.request import urlopen
-def get(host):
+def get(port):
     try:
-        with urlopen(f"http://{host}:${port}", timeout=0.3) as response:
+        with urlopen(f"http://127.0.0.1:{port}", timeout=0.3) as response:
             return response.status
     except OSError as error:
         return str(error)
 def handler(event, context):
-    return [get("127.0.0.1"), get("127.0.0.2")]`;
+    return [get(${port}), get(${otherPort})]`;
 
     try {
       expect(
         (await run(aPythonFunction(code, { network: { routes: { [`127.0.0.1:${port}`]: 'nowhere' } } }))).payload,
-      ).toEqual(['<urlopen error timed out>', '<urlopen error [Errno 111] Connection refused>']);
-      expect((await run(aPythonFunction(code))).payload).toEqual([
-        200,
-        '<urlopen error [Errno 111] Connection refused>',
-      ]);
+      ).toEqual(['<urlopen error timed out>', 204]);
+      expect((await run(aPythonFunction(code))).payload).toEqual([200, 204]);
     } finally {
-      server.close();
-      server.closeAllConnections();
+      for (const one of [server, other]) one.close().closeAllConnections();
     }
   });
 });

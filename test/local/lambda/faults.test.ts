@@ -2,6 +2,7 @@
 import { createServer } from 'node:http';
 import { aFunction, aHost } from './fixture';
 import { LambdaFaults } from '../../../local/lambda/lambda-host-options';
+import { listen } from '../../fakes/response-server';
 
 const ECHO = 'exports.handler = async (event) => event;';
 const DESTINATION = 'exports.handler = async (event) => { console.log("RECORD " + JSON.stringify(event)); };';
@@ -142,21 +143,22 @@ describe('processes', () => {
   });
 
   test('an address without a route never responds, but others do', async () => {
-    const server = createServer((_, response) => response.end('ok'));
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const address = server.address();
-    const port = typeof address === 'object' ? address?.port : undefined;
+    const [server, other] = [
+      createServer((_, response) => response.end('ok')),
+      createServer((_, response) => response.writeHead(204).end()),
+    ];
+    const [port, otherPort] = [await listen(server), await listen(other)];
     const { host } = aHost();
     const code = `
       const http = require('node:http');
-      const get = (host, timeout) => new Promise((resolve) => {
-        const request = http.get({ host, port: ${port}, timeout }, (response) => { response.resume(); resolve(response.statusCode); });
+      const get = (port, timeout) => new Promise((resolve) => {
+        const request = http.get({ host: '127.0.0.1', port, timeout }, (response) => { response.resume(); resolve(response.statusCode); });
         request.on('timeout', () => { request.destroy(); resolve('no response'); });
         request.on('error', (error) => resolve(error.message));
       });
       exports.handler = async ({ patienceMs }) => [
-        await get('127.0.0.1', patienceMs),
-        await get('127.0.0.2', patienceMs),
+        await get(${port}, patienceMs),
+        await get(${otherPort}, 30000),
         await fetch('http://127.0.0.1:${port}', { signal: AbortSignal.timeout(patienceMs) }).then((response) => response.status, (error) => error.name),
       ];`;
     const isolated = aFunction(code, { network: { routes: { [`127.0.0.1:${port}`]: 'nowhere' } } });
@@ -167,17 +169,12 @@ describe('processes', () => {
     try {
       expect((await host.invoke(isolated.functionArn, { patienceMs: 300 })).payload).toEqual([
         'no response',
-        `connect ECONNREFUSED 127.0.0.2:${port}`,
+        204,
         'TimeoutError',
       ]);
-      expect((await host.invoke(free.functionArn, { patienceMs: 5000 })).payload).toEqual([
-        200,
-        `connect ECONNREFUSED 127.0.0.2:${port}`,
-        200,
-      ]);
+      expect((await host.invoke(free.functionArn, { patienceMs: 5000 })).payload).toEqual([200, 204, 200]);
     } finally {
-      server.close();
-      server.closeAllConnections();
+      for (const one of [server, other]) one.close().closeAllConnections();
     }
   });
 });

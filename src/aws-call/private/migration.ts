@@ -10,6 +10,7 @@ import { IConstruct } from 'constructs';
 import { encodeParameters } from './calls';
 import { misuse, spelled } from '../../private/checks';
 import { SETTINGS_ID } from '../../private/provider/function';
+import { resolveResource } from '../../private/template-graph';
 import { whenComplete } from '../../private/when-complete';
 import { ResourceProvider } from '../../resource-provider';
 import { AwsApiCall } from '../aws-api-call';
@@ -63,10 +64,9 @@ export function serveRemainingResources(provider: ResourceProvider): void {
 /** The function would otherwise lose its name, and with it its ARN, or its network. */
 function checkSameSettings(provider: ResourceProvider, singleton: lambda.Function): void {
   const [theirs, ours] = [singleton, provider.handlerFunction].map((handler) => {
-    const { Resources } = Stack.of(handler).resolve(findResource(handler)?._toCloudFormation());
-    const [resource] = Object.values<{ readonly Properties: FunctionProperties }>(Resources);
-    const { FunctionName, VpcConfig } = resource?.Properties ?? {};
-    return { functionName: FunctionName, vpc: VpcConfig?.SubnetIds };
+    const resource = findResource(handler);
+    const { FunctionName, VpcConfig } = (resource && resolveResource(resource).Properties) ?? {};
+    return { functionName: FunctionName, vpc: Object(VpcConfig).SubnetIds };
   });
   for (const name of ['functionName', 'vpc'] as const) {
     if (theirs?.[name] === undefined || isDeepStrictEqual(theirs[name], ours?.[name])) continue;
@@ -78,11 +78,6 @@ function checkSameSettings(provider: ResourceProvider, singleton: lambda.Functio
         'deployed function does not have that setting, remove it from the AwsCustomResource instead.',
     );
   }
-}
-
-interface FunctionProperties {
-  readonly FunctionName?: unknown;
-  readonly VpcConfig?: { readonly SubnetIds?: unknown };
 }
 
 function replaceRole(provider: ResourceProvider, singleton: lambda.Function): void {

@@ -12,6 +12,7 @@ import { CALLS, DIFFERENCES, REFS, type Call } from './differential-calls';
 import { aResource, useSimulatedAws } from './support';
 import { AwsCall } from '../../../src';
 import { restoredProperties } from '../../../src/wire/property-types';
+import { resolveResource } from '../../../src/private/template-graph';
 
 const THEIR_HANDLER = path.join(
   require.resolve('aws-cdk-lib/package.json'),
@@ -45,7 +46,7 @@ function evaluate(value: any): any {
 
 function render(construct: Construct): Record<string, unknown> {
   const resource = construct.node.defaultChild?.node.defaultChild as CfnResource;
-  const [{ Properties }] = Object.values<any>(stack.resolve(resource._toCloudFormation()).Resources);
+  const { Properties = {} } = resolveResource(resource);
   return evaluate(Properties);
 }
 

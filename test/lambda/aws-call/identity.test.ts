@@ -11,6 +11,7 @@ import { createHandler } from '../../../lambda/aws-call/handler';
 import { LocalResource, succeeded } from '../../../local';
 import { AwsCall, type AwsCallProps, type AwsChangeCall } from '../../../src';
 import { restoredProperties } from '../../../src/wire/property-types';
+import { resolveResource } from '../../../src/private/template-graph';
 
 const aws = useSimulatedAws();
 
@@ -46,7 +47,7 @@ function render(declare: AwsCallProps | ((stack: Stack) => void)): object {
   if (typeof declare === 'function') declare(stack);
   else new AwsCall(stack, 'Call', { resources: ['*'], ...declare });
   const resource = stack.node.findChild('Call').node.defaultChild?.node.defaultChild as CfnResource;
-  const [{ Properties }] = Object.values<any>(stack.resolve(resource._toCloudFormation()).Resources);
+  const { Properties = {} } = resolveResource(resource);
   return restoredProperties(Properties);
 }
 

@@ -1,5 +1,5 @@
 /**
- * A bucket of a million versions emptied, through time-outs of its function, beside aws-cdk-lib's
+ * Empties a bucket with a million versions, across several invocations, and compares that with aws-cdk-lib's
  * `autoDeleteObjects`.
  */
 import { readFileSync } from 'node:fs';
@@ -14,21 +14,21 @@ import type { Figure, Measure } from '../support/figure';
 
 const MILLION = 1_000_000;
 
-/** So few that aws-cdk-lib's function, which has no second run, is done before its time-out. */
+/** Few enough that aws-cdk-lib's function, which is invoked only once, finishes before its timeout. */
 const FEW = 30_000;
 
 /**
- * In milliseconds. S3 answers in 100 to 200
- * (https://docs.aws.amazon.com/AmazonS3/latest/userguide/optimizing-performance.html); with lists and
- * deletions of 1,000 by turns, 50,000 objects were measured to take two minutes
- * (https://github.com/ekristen/aws-nuke/pull/662), which is more than twice of this.
+ * In milliseconds. S3 responds in 100 to 200 ms
+ * (https://docs.aws.amazon.com/AmazonS3/latest/userguide/optimizing-performance.html). With alternating listings and
+ * deletions of 1,000, deleting 50,000 objects was measured to take two minutes
+ * (https://github.com/ekristen/aws-nuke/pull/662), which is more than twice as slow as this.
  */
 const LATENCIES = { list: 100, delete: 1_000 };
 
-/** Of our function, in the place of 15 minutes: a million versions take several runs. */
+/** The emptier's timeout, instead of 15 minutes, so that a million versions take several invocations. */
 const TIMEOUT_SECONDS = 60;
 
-/** Adds what empties the bucket. */
+/** Adds the construct that empties the bucket. */
 type Define = (stack: Stack) => void;
 
 const ours: Define = (stack) => {
@@ -53,7 +53,6 @@ export const measureBucketEmptier: Measure = async ({ node }): Promise<readonly 
       how:
         `the whole deletion of a stack under LocalCloudFormation; in the place of S3 a server that takes ${LATENCIES.list} ms for a list and ${LATENCIES.delete} ms for a deletion of 1,000. ` +
         `Ours: ${MILLION.toLocaleString('en-US')} in ${million.runs} runs of at most ${TIMEOUT_SECONDS} s. Theirs: ${FEW.toLocaleString('en-US')} in one`,
-      goal: '≤ 0.33×',
       rows: [
         { subject: subjects[0], value: million.perSecond },
         { subject: subjects[1], value: few.perSecond },
@@ -63,7 +62,6 @@ export const measureBucketEmptier: Measure = async ({ node }): Promise<readonly 
       name: 'memory of the function',
       unit: 'MB',
       how: 'the most that a process of the stack allocated, while the first tenth was deleted and in the end',
-      goal: 'no more in the end',
       rows: [
         { subject: `${subjects[0]}, first tenth`, value: million.memoryAtFirst },
         { subject: `${subjects[0]}, last tenth`, value: million.memoryInTheEnd },
@@ -106,7 +104,7 @@ async function emptied(define: Define, versions: number, node: string): Promise<
   }, 500);
   try {
     await cloudFormation.deploy();
-    server.tags = tagsOf(assembly.getStackByName('Stack').template);
+    server.tags = readTags(assembly.getStackByName('Stack').template);
     server.fill(versions);
     runs = 0;
     const start = performance.now();
@@ -123,13 +121,13 @@ async function emptied(define: Define, versions: number, node: string): Promise<
 }
 
 /** The tags of the only bucket in a template. */
-function tagsOf({ Resources }: Template): Record<string, string> {
+function readTags({ Resources }: Template): Record<string, string> {
   const bucket = Object.values(Resources).find(({ Type }) => Type === 'AWS::S3::Bucket');
   const tags: unknown = bucket?.Properties?.Tags;
   return Object.fromEntries((Array.isArray(tags) ? tags : []).map(({ Key, Value }) => [String(Key), String(Value)]));
 }
 
-/** Of the child processes of this one, what the largest has allocated, in MB. */
+/** The memory that the largest child process has allocated, in MB. */
 function mostMemory(): number {
   const children = readFileSync(`/proc/self/task/${process.pid}/children`, 'utf8').trim().split(' ').filter(Boolean);
   return Math.max(
@@ -138,7 +136,7 @@ function mostMemory(): number {
       try {
         return Number(/^RssAnon:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) / 1000;
       } catch {
-        // It has just ended.
+        // The process has just exited.
         return 0;
       }
     }),

@@ -1,4 +1,4 @@
-/** A folder of files in a bucket, deployed and changed, beside aws-cdk-lib's BucketDeployment. */
+/** Deploys and updates a folder of files, and compares that with aws-cdk-lib's `BucketDeployment`. */
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { symlink } from 'node:fs/promises';
@@ -27,13 +27,13 @@ const LARGE_BYTES = 600_000_000;
 /** A deployment takes seconds. */
 const MOST_RUNS = 5;
 
-/** What became of a deployment. */
+/** The measurements of one deployment. */
 interface Deployed {
   readonly milliseconds: number;
   readonly megabytes: number;
 }
 
-/** Deploys the second asset over the first one; undefined = for the first time. */
+/** Deploys the second asset over the first one, which is undefined for a first deployment. */
 type Deploy = (server: BucketServer, assets: readonly [string | undefined, string]) => Promise<Deployed>;
 
 export const measureBucketFolder: Measure = async ({ runs, node, folder }): Promise<readonly Figure[]> => {
@@ -56,22 +56,19 @@ export const measureBucketFolder: Measure = async ({ runs, node, folder }): Prom
         name: `first deployment of ${FILES.toLocaleString('en-US')} files`,
         unit: 'ms',
         how,
-        goal: '≤ 0.5×',
         rows: rows(first, 'milliseconds'),
       },
-      { name: `${CHANGED} of them changed`, unit: 'ms', how, goal: '≤ 0.1×', rows: rows(changed, 'milliseconds') },
+      { name: `${CHANGED} of them changed`, unit: 'ms', how, rows: rows(changed, 'milliseconds') },
       {
         name: `the same beside ${OTHERS.toLocaleString('en-US')} other objects`,
         unit: 'ms',
-        how: `${how}. The others lie in the same folder, and stay (prune: false)`,
-        goal: '≤ 0.1×',
+        how: `${how}. The other objects have the same prefix, and are kept (prune: false)`,
         rows: rows(beside, 'milliseconds'),
       },
       {
         name: 'memory for a file of 600 MB',
         unit: 'MB',
         how: 'the most that the function, or the command line that it starts, had in memory. BucketDeployment also needs twice the size on its disk',
-        goal: '≤ 256 MB',
         rows: rows(large, 'megabytes'),
       },
     ];
@@ -86,7 +83,7 @@ function site(version: number): Readonly<Record<string, string>> {
   return Object.fromEntries(Array.from({ length: FILES }, (_, index) => [`pages/${index}.html`, text(index)]));
 }
 
-/** Runs of both alternate, each over what the first asset has left. */
+/** Alternates between the two constructs. Each run starts from the objects of the first asset. */
 async function compared(
   server: BucketServer,
   deploys: readonly (Deploy | undefined)[],

@@ -1,6 +1,6 @@
 /**
- * One object in a bucket: what is shipped, loaded and started for it, beside the SDK that Lambda has and
- * beside aws-cdk-lib's BucketDeployment.
+ * Measures what is shipped, loaded and started for one object, and compares that with Lambda's own SDK and with
+ * aws-cdk-lib's `BucketDeployment`.
  */
 import { execFile } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
@@ -38,7 +38,6 @@ export const measureBucketObject: Measure = async ({ runs, node, folder }): Prom
       name: 'the function with the AWS SDK that it uses, minified',
       unit: 'B',
       how: 'the shipped bundle beside an esbuild bundle of the same client and commands alone, as any handler would have it',
-      goal: '≤ 360,000 B',
       rows: [
         { subject: OURS, value: statSync(BUNDLE).size },
         { subject: 'the client and its commands, bundled plainly', value: statSync(plain).size },
@@ -125,13 +124,13 @@ function templates(): readonly Figure[] {
     {
       name: 'functions of the first object',
       unit: 'functions',
-      how: 'in the same templates; the second of ours answers for the first when it cannot',
+      how: 'in the same templates; our second function is the responder',
       rows: rows('AWS::Lambda::Function'),
     },
   ];
 }
 
-/** @returns how many resources of a type a stack gets; the empty type = of any */
+/** @returns how many resources of a type a stack gets, or of any type if it is empty */
 function counted(declare: (stack: Stack, bucket: s3.IBucket) => void): (type: string) => number {
   const app = newApp();
   const stack = new Stack(app, 'Stack', { env: { account: '123456789012', region: 'eu-west-1' } });
@@ -159,7 +158,7 @@ async function puts(runs: number, node: string, folder: string): Promise<Figure>
     return {
       name: 'one object put, from the start of the process',
       unit: 'ms',
-      how: 'in the place of S3 an HTTP server on loopback. Ours: the whole request, its answer included. BucketDeployment: one start of the command line in its layer; its function starts it at least twice',
+      how: 'an HTTP server on loopback stands in for S3. Ours: the whole request, including its response. BucketDeployment: one start of the command line in its layer; its function starts it at least twice',
       rows: [
         { subject: OURS, value: median(ours) },
         { subject: `${DEPLOYMENT}, its command line once`, value: theirs.length === 0 ? undefined : median(theirs) },

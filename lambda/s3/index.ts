@@ -1,7 +1,4 @@
-/**
- * The functions behind the constructs for S3: one bundle, since most of it is the client that all of them
- * use.
- */
+/** The handlers of the S3 constructs. They share one bundle, because most of it is the S3 client. */
 export { handler as bucketEmptier } from './emptier';
 export { handler as bucketFolder } from './folder';
 export { handler as bucketObject } from './object';

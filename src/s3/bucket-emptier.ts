@@ -4,8 +4,8 @@ import { Aspects, CfnResource, Duration, Fn, Lazy, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Construct, IConstruct } from 'constructs';
-import { ownBucket, retentionFaults } from './private/emptier-checks';
-import { regionOf } from './private/region';
+import { findOwnBucket, validateRemovalPolicy } from './private/emptier-checks';
+import { findBucketRegion } from './private/region';
 import { explained, inFindings } from '../private/permissions/permissions';
 import { getSharedProvider } from '../private/provider/shared-provider';
 import { ProviderHandler } from '../provider-handler';
@@ -13,40 +13,43 @@ import { SharedFunctionProps } from '../shared-functions';
 import { TypedCustomResource } from '../typed-custom-resource';
 import { BUCKET_EMPTIER_TYPE, EMPTIER_TAG, EmptierProperties } from '../wire/s3';
 
-/** Name of the provider that all emptiers of a stack share. */
+/** The name of the provider that all emptiers in a stack share. */
 const PROVIDER_NAME = 'BucketEmptier';
 
 /** Where `projen bundle` puts the handler's code: next to lib/ (published) and src/ (tests). */
 const CODE_FOLDER = path.join(__dirname, '..', '..', 'assets', 's3');
 
-/** Properties of a `BucketEmptier`. */
+/** Properties for a `BucketEmptier`. */
 export interface BucketEmptierProps extends SharedFunctionProps {
   /**
-   * The bucket to empty, with `removalPolicy: RemovalPolicy.DESTROY`.
+   * The bucket to empty.
    *
-   * It is in the emptier's own stack, or it is imported, and you confirm its name with `importedBucketName`.
+   * It must be in the same stack as the emptier and have `removalPolicy: RemovalPolicy.DESTROY`, or be an imported
+   * bucket whose name you confirm in `importedBucketName`.
    */
   readonly bucket: s3.IBucket;
 
   /**
-   * Confirms the name of an imported bucket. CloudFormation does not delete such a bucket, and others may use
-   * it.
+   * The name of an imported bucket, repeated to confirm that you want it emptied. CloudFormation does not delete an
+   * imported bucket, and others may be using it.
    *
-   * The bucket is emptied when the whole stack of the emptier is deleted, never in an update or a rollback.
+   * The bucket is emptied only when the emptier's whole stack is deleted, never during an update or a rollback.
    *
-   * @default - the bucket must be one of the stack
+   * @default - the bucket must be defined in the same stack
    */
   readonly importedBucketName?: string;
 }
 
 /**
- * Empties a bucket just before CloudFormation deletes it: objects, versions, delete markers and unfinished
- * uploads. It works for up to an hour.
+ * Empties a bucket just before CloudFormation deletes it.
  *
- * As long as the bucket stays, nothing is deleted, even if you rename, move or remove the emptier, or if an
- * update is rolled back. While the bucket is emptied, nobody can write into it.
+ * It removes objects, versions, delete markers and incomplete uploads, and can run for up to an hour. Writes to the
+ * bucket are blocked in the meantime.
  *
- * Limits: objects under Object Lock cannot be deleted. No directory buckets.
+ * Nothing is deleted while the bucket stays in the stack, even if you rename, move or remove the emptier, or an update
+ * is rolled back.
+ *
+ * Limits: objects under Object Lock cannot be deleted. Directory buckets are not supported.
  */
 export class BucketEmptier extends Construct {
   /** The execution role of the function, for bucket, key and trust policies that must name it. */
@@ -55,7 +58,7 @@ export class BucketEmptier extends Construct {
   constructor(scope: Construct, id: string, props: BucketEmptierProps) {
     super(scope, id);
     const { bucket, importedBucketName } = props;
-    const own = ownBucket(this, props);
+    const own = findOwnBucket(this, props);
     const provider = getSharedProvider(
       this,
       {
@@ -64,7 +67,7 @@ export class BucketEmptier extends Construct {
         description: 'Empties buckets before they are deleted (cdk-custom-resource-kit)',
         timeout: Duration.minutes(15),
         totalTimeout: Duration.hours(1),
-        // About half a processor, which reading lists and writing deletions needs.
+        // This gives about half a vCPU, which parsing listings and sending deletions needs.
         memorySize: 1024,
       },
       props,
@@ -72,7 +75,7 @@ export class BucketEmptier extends Construct {
     this.handlerRole = provider.role;
     const properties: EmptierProperties = {
       bucketName: bucket.bucketName,
-      region: regionOf(this, bucket),
+      region: findBucketRegion(this, bucket),
       importedBucketName,
     };
     const resource = new TypedCustomResource(this, 'Resource', {
@@ -90,19 +93,19 @@ export class BucketEmptier extends Construct {
       }),
     );
     if (own !== undefined) {
-      own.tags.setTag(EMPTIER_TAG, Lazy.string({ produce: () => whoMayEmpty(resource) }));
+      own.tags.setTag(EMPTIER_TAG, Lazy.string({ produce: () => toEmptierTag(resource) }));
       followOrphanedBucket(bucket, this, resource);
-      this.node.addValidation({ validate: () => retentionFaults(own) });
+      this.node.addValidation({ validate: () => validateRemovalPolicy(own) });
       Aspects.of(bucket).add({ visit: (node) => deletePolicyFirst(node, resource) });
     }
   }
 }
 
 /**
- * The logical id of the emptier, for the bucket's tag. If a condition takes the emptier out of the template
- * and leaves the bucket, nobody may empty it.
+ * Returns the value of the bucket's tag: the emptier's logical ID. If a condition removes the emptier while the bucket
+ * stays, the tag gets another value, so that the emptier's Delete leaves the bucket alone.
  */
-function whoMayEmpty({ node: { defaultChild: emptier } }: TypedCustomResource): string | undefined {
+function toEmptierTag({ node: { defaultChild: emptier } }: TypedCustomResource): string | undefined {
   if (!CfnResource.isCfnResource(emptier)) return undefined;
   const {
     logicalId,
@@ -126,7 +129,7 @@ function followOrphanedBucket(bucket: IConstruct, emptier: Construct, resource: 
   new Construct(bucket, id).node.addMetadata('aws:cdk:logicalId', defaultChild.logicalId);
 }
 
-/** Grants all that the function needs, for this bucket only. */
+/** Grants the function its permissions, for this bucket only. */
 function grantEmptying(principal: iam.IPrincipal, bucket: s3.IBucket): void {
   principal.addToPrincipalPolicy(
     new iam.PolicyStatement({
@@ -134,7 +137,7 @@ function grantEmptying(principal: iam.IPrincipal, bucket: s3.IBucket): void {
         's3:GetBucketTagging',
         's3:ListBucketVersions',
         's3:ListBucketMultipartUploads',
-        // To keep others from writing, the function adds a statement to the bucket's policy.
+        // The function blocks writes by adding a statement to the bucket policy.
         's3:GetBucketPolicy',
         's3:PutBucketPolicy',
         's3:DeleteBucketPolicy',
@@ -146,7 +149,7 @@ function grantEmptying(principal: iam.IPrincipal, bucket: s3.IBucket): void {
   principal.addToPrincipalPolicy(
     explained(
       {
-        // A list of versions can only be deleted with both rights:
+        // Deleting a list of versions requires both delete permissions:
         // https://docs.aws.amazon.com/AmazonS3/latest/API/API_DeleteObjects.html
         actions: ['s3:DeleteObject', 's3:DeleteObjectVersion', 's3:AbortMultipartUpload'],
         resources: [objects],
@@ -160,8 +163,8 @@ function grantEmptying(principal: iam.IPrincipal, bucket: s3.IBucket): void {
 }
 
 /**
- * Lets CloudFormation delete the bucket's policy before the bucket is emptied. Later, the policy would take
- * the statement along that keeps others from writing.
+ * Has CloudFormation delete the bucket policy before the bucket is emptied. Deleting it later would also remove the
+ * statement that blocks writes.
  */
 function deletePolicyFirst(node: IConstruct, emptier: Construct): void {
   if (node instanceof s3.CfnBucketPolicy) node.node.addDependency(emptier);

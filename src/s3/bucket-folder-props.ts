@@ -4,10 +4,10 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as s3Assets from 'aws-cdk-lib/aws-s3-assets';
 import { SharedFunctionProps } from '../shared-functions';
 
-/** Headers of some files of a `BucketFolder`. */
+/** The headers for some files of a `BucketFolder`. */
 export interface FolderHeaders {
   /**
-   * A pattern for the files. `*` stands for anything except a slash, `**` for anything.
+   * A pattern that selects the files. `*` matches anything except a slash, and `**` also matches slashes.
    *
    * A pattern without a slash matches names in every folder, such as `*.html`. A pattern with a slash matches
    * whole paths, such as `assets/**`.
@@ -15,47 +15,48 @@ export interface FolderHeaders {
   readonly files: string;
 
   /**
-   * Media type, such as `text/html; charset=utf-8`.
+   * The `Content-Type` header, such as `text/html; charset=utf-8`.
    *
-   * @default - by the extension
+   * @default - derived from the file's extension
    */
   readonly contentType?: string;
 
   /**
-   * How caches may keep the files, such as `max-age=31536000, immutable`.
+   * The `Cache-Control` header, such as `max-age=31536000, immutable`.
    *
-   * @default - no such header
+   * @default - the header is not set
    */
   readonly cacheControl?: string;
 
   /**
-   * How browsers present the files, such as `attachment`.
+   * The `Content-Disposition` header, such as `attachment`.
    *
-   * @default - no such header
+   * @default - the header is not set
    */
   readonly contentDisposition?: string;
 
   /**
-   * Encoding of files that are already compressed, such as `gzip`. With an empty text, they have none, even
-   * if their names say so.
+   * The `Content-Encoding` header of files that are already compressed, such as `gzip`. An empty string removes the
+   * header, whatever the file's extension.
    *
-   * @default - by the extensions `.br`, `.gz` and `.zst` of files that pages load, such as `app.js.br`
+   * @default - derived from the extensions `.br`, `.gz` and `.zst` of web assets, such as `app.js.br`
    */
   readonly contentEncoding?: string;
 }
 
-/** Properties of a `BucketFolder`. */
+/** Properties for a `BucketFolder`. */
 export interface BucketFolderProps extends SharedFunctionProps {
   /**
-   * The bucket for the files: one of the app, or an imported one.
+   * The bucket to write the files to. It can be defined in the app or imported.
    *
-   * Another bucket replaces the folder. The old files are deleted after the whole stack is updated. Import a
-   * bucket of another region with its region (`Bucket.fromBucketAttributes`).
+   * Changing the bucket replaces the folder. The old files are deleted after the whole stack has updated.
+   *
+   * Import a bucket in another Region with `Bucket.fromBucketAttributes`, and set its `region`.
    */
   readonly bucket: s3.IBucket;
 
   /**
-   * Path of a local folder or zip archive. Symbolic links in a folder are followed.
+   * The path of a local folder or zip archive. Symbolic links in a folder are followed.
    *
    * @default - only the files of `assets`
    */
@@ -81,18 +82,18 @@ export interface BucketFolderProps extends SharedFunctionProps {
   readonly exclude?: string[];
 
   /**
-   * The beginning of the keys, such as `docs/`.
+   * The key prefix, with a trailing slash, such as `docs/`.
    *
-   * Another prefix replaces the folder. The old files are deleted after the whole stack is updated.
+   * Changing the prefix replaces the folder. The old files are deleted after the whole stack has updated.
    *
    * @default - the files are at the root of the bucket
    */
   readonly prefix?: string;
 
   /**
-   * Headers for some of the files. If several patterns set the same header of a file, the last one counts.
+   * Headers for some of the files. If several patterns set the same header of a file, the last one wins.
    *
-   * @default - content types and encodings by the names of the files
+   * @default - content types and encodings are derived from the file names
    */
   readonly headers?: FolderHeaders[];
 
@@ -102,7 +103,7 @@ export interface BucketFolderProps extends SharedFunctionProps {
    * If anything has changed, the deployment invalidates the folder with one wildcard path, and waits until
    * that is done.
    *
-   * @default - caches keep files as long as their headers say
+   * @default - nothing is invalidated, so cached files stay until they expire
    */
   readonly distribution?: cloudfront.IDistribution;
 
@@ -125,17 +126,17 @@ export interface BucketFolderProps extends SharedFunctionProps {
   /**
    * Whether deployments delete files that you have removed from the app.
    *
-   * With `false`, they stay for as long as the folder does. Objects of others are never pruned.
+   * With `false`, they stay for as long as the folder does. Objects from other writers are never pruned.
    *
    * @default true
    */
   readonly prune?: boolean;
 
   /**
-   * Whether new files may overwrite objects that no resource of this stack wrote.
+   * Whether new files can overwrite objects that no resource of this stack wrote.
    *
-   * Without it, the deployment fails in this case, and the object stays as it is. With it, the object's
-   * content is lost: after a rollback, the key still has the new content, and the other new files stay, too.
+   * By default, the deployment fails and leaves the object intact. If you allow overwriting, the object's content is
+   * lost: after a rollback, the key still has the new content, and the other new files stay, too.
    *
    * @default false
    */

@@ -4,24 +4,25 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { ObjectSource } from './object-source';
 import { SharedFunctionProps } from '../shared-functions';
 
-/** Properties of a `BucketObject`. */
+/** Properties for a `BucketObject`. */
 export interface BucketObjectProps extends SharedFunctionProps {
   /**
-   * The bucket for the object: one of the app, or an imported one.
+   * The bucket to write the object to. It can be defined in the app or imported.
    *
-   * Another bucket replaces the object. The old object is deleted after the whole stack is updated. Import a
-   * bucket of another region with its region (`Bucket.fromBucketAttributes`). The policy of a bucket in
-   * another account has to allow the provider's role.
+   * Changing the bucket replaces the object. The old object is deleted after the whole stack has updated.
+   *
+   * Import a bucket in another Region with `Bucket.fromBucketAttributes`, and set its `region`. The policy of a bucket
+   * in another account must allow `handlerRole`.
    */
   readonly bucket: s3.IBucket;
 
   /**
-   * The object's key: 1 to 1,024 bytes of UTF-8. Tokens are allowed.
+   * The object's key: 1 to 1,024 bytes of UTF-8. It can contain tokens.
    *
-   * CloudFormation allows 4,096 bytes of attributes and ids. They hold the key twice, once percent-encoded,
-   * so that a key of about 750 bytes fails if all of them need encoding.
+   * CloudFormation limits a response to 4,096 bytes. The response contains the key twice, once percent-encoded, so a
+   * key of about 750 bytes fails if every byte needs encoding.
    *
-   * Another key replaces the object. The old object is deleted after the whole stack is updated.
+   * Changing the key replaces the object. The old object is deleted after the whole stack has updated.
    */
   readonly key: string;
 
@@ -29,92 +30,87 @@ export interface BucketObjectProps extends SharedFunctionProps {
   readonly source: ObjectSource;
 
   /**
-   * Media type, such as `text/html; charset=utf-8`.
+   * The `Content-Type` header, such as `text/html; charset=utf-8`.
    *
-   * @default - by the extension of the key, else `application/json` for JSON, `text/plain` for text and
-   * `application/octet-stream` for assets
+   * @default - derived from the key's extension. If that is unknown, `application/json` for JSON, `text/plain` for a
+   * string, and `application/octet-stream` for an asset
    */
   readonly contentType?: string;
 
   /**
-   * How caches may keep the object, such as `max-age=300, must-revalidate`.
+   * The `Cache-Control` header, such as `max-age=300, must-revalidate`.
    *
-   * @default - no such header
+   * @default - the header is not set
    */
   readonly cacheControl?: string;
 
   /**
-   * How browsers present the object, such as `attachment; filename="report.pdf"`.
+   * The `Content-Disposition` header, such as `attachment; filename="report.pdf"`.
    *
-   * @default - no such header
+   * @default - the header is not set
    */
   readonly contentDisposition?: string;
 
   /**
-   * Encoding of the content, such as `gzip` for an asset that is already compressed. `BucketObject`
-   * compresses nothing.
+   * The `Content-Encoding` header, such as `gzip` for an asset that is already compressed. `BucketObject` does not
+   * compress the content.
    *
-   * @default - no such header
+   * @default - the header is not set
    */
   readonly contentEncoding?: string;
 
   /**
-   * User metadata, by name. A name has letters, digits, `-`, `_` and `.`, and S3 stores it in lower case.
-   * Values are printable US-ASCII.
+   * User-defined metadata. Names can contain letters, digits, `-`, `_` and `.`, and S3 stores them in lowercase. Values
+   * must be printable US-ASCII.
    *
-   * Names and values have at most 2,048 bytes, with the two entries of the resource itself
-   * (`physical-resource-id` and `properties-digest`).
+   * Names and values can total 2,048 bytes, including the two fields that the resource adds (`physical-resource-id` and
+   * `properties-digest`).
    *
-   * @default - only the entries of the resource itself
+   * @default - only the fields that the resource adds
    */
   readonly metadata?: { [name: string]: string };
 
   /**
-   * Tags of the object, at most 10. A key has 1 to 128 characters, a value at most 256.
+   * Up to 10 object tags. A key can have 1 to 128 characters, and a value up to 256.
    *
    * @default - no tags
    */
   readonly tags?: { [key: string]: string };
 
   /**
-   * KMS key that encrypts the object.
+   * The KMS key that encrypts the object.
    *
-   * The provider gets the right to use it for this resource. The policy of an imported key has to allow that,
-   * too.
+   * The function is granted permission to use it. The policy of an imported key must also allow `handlerRole`.
    *
-   * @default - the bucket's own encryption
+   * @default - the bucket's default encryption
    */
   readonly encryptionKey?: kms.IKey;
 
   /**
-   * How S3 stores the object.
+   * The object's storage class.
    *
    * @default - S3 Standard
    */
   readonly storageClass?: s3.StorageClass;
 
   /**
-   * Whether the resource may overwrite an object that it did not write, when it is created or moved to
-   * another key.
+   * Whether the resource can overwrite an object that it did not write, when it is created or moved to another key.
    *
-   * Without it, the deployment fails in this case, and the other object stays as it is. With it, the object
-   * is overwritten. A rollback gives the object back to its former owner, and restores the content if that is
-   * a resource of the same stack.
+   * By default, the deployment fails and leaves that object intact. If you allow overwriting, a rollback returns the
+   * object to its former owner. It also restores the content if that owner is a resource of the same stack.
    *
-   * You do not need it to take over a file of a `BucketFolder` in the same stack.
-   *
-   * Updates in place always write, because the key belongs to the resource by then.
+   * You do not need this option to take over a file of a `BucketFolder` in the same stack. An in-place update always
+   * overwrites the object, because the resource already owns the key.
    *
    * @default false
    */
   readonly overwrite?: boolean;
 
   /**
-   * Whether to delete all versions that this resource wrote, when the object is deleted from a bucket with
-   * versions.
+   * Whether deleting the object from a versioned bucket also deletes every version that this resource wrote.
    *
-   * Versions that others wrote stay. Without it, the object gets a delete marker and all versions stay, so
-   * that the bucket is not empty afterwards.
+   * Versions from other writers are kept. By default, S3 adds a delete marker and keeps all versions, so the bucket is
+   * not empty afterwards.
    *
    * @default false
    */
@@ -129,7 +125,7 @@ export interface BucketObjectProps extends SharedFunctionProps {
   readonly removalPolicy?: RemovalPolicy;
 
   /**
-   * How long CloudFormation waits for an answer, in whole seconds, from 5 minutes to 1 hour.
+   * How long CloudFormation waits for a response, in whole seconds, from 5 minutes to 1 hour.
    *
    * @default - 1860 seconds
    */

@@ -1,4 +1,4 @@
-/** An object in a bucket, which a deployment writes. */
+/** Writes one object to a bucket during deployment. */
 import * as path from 'path';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
@@ -8,23 +8,23 @@ import { ProviderHandler } from '../provider-handler';
 import { TypedCustomResource } from '../typed-custom-resource';
 import { checkObjectProps } from './private/object-checks';
 import { grantAsset, grantObject } from './private/object-rights';
-import { hasSpecials } from './private/policy-text';
-import { regionOf } from './private/region';
+import { hasPolicySyntax } from './private/policy-text';
+import { findBucketRegion } from './private/region';
 import { registerObject } from './private/shared-keys';
 import { ACKNOWLEDGED_RULES } from '../private/permissions/permissions';
 import { getSharedProvider } from '../private/provider/shared-provider';
 import { BUCKET_OBJECT_TYPE } from '../wire/s3';
 
-/** Name of the provider that all objects of a stack share. */
+/** The name of the provider that all objects in a stack share. */
 const PROVIDER_NAME = 'BucketObject';
 
 /** Where `projen bundle` puts the handler's code: next to lib/ (published) and src/ (tests). */
 const CODE_FOLDER = path.join(__dirname, '..', '..', 'assets', 's3');
 
-/** The rule of the CDK's own validation that finds variables of `Fn::Sub` in plain text. */
+/** The CDK validation rule that reports `Fn::Sub` variables in plain strings. */
 const SUB_IS_REQUIRED = 'CloudFormation-Validate::E1029';
 
-/** The handler's outputs. The URI is not among them, because an answer has at most 4,096 bytes. */
+/** The handler's outputs. The URI is not among them, because a response is limited to 4,096 bytes. */
 const OUTPUTS = {
   bucketName: OutputType.STRING,
   objectKey: OutputType.STRING,
@@ -36,20 +36,20 @@ const OUTPUTS = {
 };
 
 /**
- * An object in a bucket: text, JSON or a file. One small function writes all objects of a stack at
- * deployment.
+ * An object in a bucket, written from a string, JSON or a file during deployment.
  *
- * A resource that uses one of the attributes waits until the object exists. Content and headers change in
- * place. Another bucket or key replaces the object. The object has the resource's physical id as user
- * metadata (`physical-resource-id`). With the resource, only an object with this id is deleted. An object
- * that somebody else has written there stays (see `overwrite`).
+ * All objects in a stack share one function. A resource that references any attribute waits until the object exists.
  *
- * Limits: for folders of files, use `BucketFolder`. S3 copies assets of up to 5 GB. No directory buckets. If
- * a token in the bucket's name or in the key gets another value and the template stays the same, the old
- * object stays, too, because the function has lost its rights to it.
+ * Changes to the content and headers are made in place. Changing the bucket or key replaces the object. The object
+ * carries the resource's physical ID in its user metadata (`physical-resource-id`), and deleting the resource deletes
+ * only an object with that ownership mark. See also `overwrite`.
+ *
+ * Limits: for a folder of files, use `BucketFolder`. Assets can be up to 5 GB. Directory buckets are not supported. If
+ * a token in the bucket name or key changes its value while the template stays the same, the old object is orphaned,
+ * because the function has lost its permissions for it.
  */
 export class BucketObject extends Construct {
-  /** Name of the bucket that holds the object. */
+  /** The name of the bucket that contains the object. */
   public readonly bucketName: string;
 
   /** The object's key. */
@@ -58,16 +58,16 @@ export class BucketObject extends Construct {
   /** The object's entity tag, without quotes. It changes with the content, but is not always an MD5 sum. */
   public readonly eTag: string;
 
-  /** The version that was written last. An empty string if the bucket keeps no versions. */
+  /** The ID of the version that was written last, or an empty string if the bucket is not versioned. */
   public readonly versionId: string;
 
-  /** SHA-256 of the content in base64, from S3. */
+  /** The base64-encoded SHA-256 checksum of the content. */
   public readonly checksumSha256: string;
 
-  /** Size of the content in bytes, as a number token. */
+  /** The size of the content in bytes, as a number token. */
   public readonly size: number;
 
-  /** `s3://<bucket>/<key>`. */
+  /** The object's S3 URI: `s3://<bucket>/<key>`. */
   public readonly s3Uri: string;
 
   /**
@@ -97,7 +97,7 @@ export class BucketObject extends Construct {
     const resource = new TypedCustomResource(this, 'Resource', {
       provider,
       resourceType: BUCKET_OBJECT_TYPE,
-      properties: { ...objectProperties(this, props), ...content.properties },
+      properties: { ...toResourceProperties(this, props), ...content.properties },
       outputs: OUTPUTS,
       removalPolicy: props.removalPolicy,
       serviceTimeout: props.serviceTimeout,
@@ -122,16 +122,16 @@ export class BucketObject extends Construct {
 }
 
 /**
- * The properties besides the content. Props that are not set are left out, so that a new prop in a later
- * version is no change.
+ * Returns all properties except the content. Props that are not set are omitted, so that adding a prop in a later
+ * version does not cause an update.
  */
-function objectProperties(scope: Construct, props: BucketObjectProps): Record<string, unknown> {
+function toResourceProperties(scope: Construct, props: BucketObjectProps): Record<string, unknown> {
   const { bucket, key } = props;
   return {
     bucketName: bucket.bucketName,
-    region: regionOf(scope, bucket),
+    region: findBucketRegion(scope, bucket),
     key,
-    keyIsEscaped: hasSpecials(key) ? true : undefined,
+    keyIsEscaped: hasPolicySyntax(key) ? true : undefined,
     contentType: props.contentType,
     cacheControl: props.cacheControl,
     contentDisposition: props.contentDisposition,

@@ -2,7 +2,7 @@
  * Names and values that the constructs in src/s3/ share with their handlers (lambda/s3/object/,
  * lambda/s3/folder/, lambda/s3/emptier/).
  *
- * They are frozen, like those in ../wire.ts, because a rollback runs an older bundle on newer resources. This
+ * They are frozen, like those in index.ts, because a rollback runs an older bundle on newer resources. This
  * file imports nothing.
  */
 
@@ -11,9 +11,9 @@ export const BUCKET_OBJECT_TYPE = 'Custom::BucketObject';
 export const BUCKET_EMPTIER_TYPE = 'Custom::BucketEmptier';
 export const BUCKET_FOLDER_TYPE = 'Custom::BucketFolder';
 
-/** Headers of some files of a folder. */
+/** The headers for some files of a folder. */
 export interface FileHeaders {
-  /** Which files: a pattern such as `*.html` or `assets/**`. */
+  /** A pattern that selects the files, such as `*.html` or `assets/**`. */
   readonly files: string;
   readonly contentType?: string;
   readonly cacheControl?: string;
@@ -21,12 +21,12 @@ export interface FileHeaders {
   readonly contentEncoding?: string;
 }
 
-/** What the construct of a folder sends to its function. */
+/** The properties that `BucketFolder` sends to its function. */
 export interface FolderProperties {
   readonly bucketName: string;
   /** The bucket's region, if it is not the function's. */
   readonly region?: string;
-  /** What all keys begin with: empty, or with a slash at its end. */
+  /** The prefix of all keys. It is empty, or ends with a slash. */
   readonly prefix: string;
   /** The archive with the files, as `<bucket>/<key>`. */
   readonly asset: string;
@@ -39,12 +39,12 @@ export interface FolderProperties {
   readonly prune?: boolean;
   readonly headers?: readonly FileHeaders[];
   readonly overwrite?: boolean;
-  /** The CloudFront distribution that shows the files. */
+  /** The CloudFront distribution that serves the files. */
   readonly distributionId?: string;
   readonly distributionPaths?: readonly string[];
 }
 
-/** The properties that the construct of an emptier sends to its function. */
+/** The properties that `BucketEmptier` sends to its function. */
 export interface EmptierProperties {
   readonly bucketName: string;
   /** The bucket's region, if it is not the function's. */
@@ -53,15 +53,15 @@ export interface EmptierProperties {
   readonly importedBucketName?: string;
 }
 
-/** Name of a bucket's tag. Its value is the logical id of the emptier that may empty the bucket. */
+/** The name of the bucket tag whose value is the logical ID of the emptier that may empty the bucket. */
 export const EMPTIER_TAG = 'cdk-custom-resource-kit:emptier';
 
-/** Name of user metadata with the physical id of the resource that wrote the object. */
+/** Name of user metadata with the physical ID of the resource that wrote the object. */
 export const ID_METADATA = 'physical-resource-id';
 
 /**
- * Name of the user metadata that says whose object a new resource has overwritten: its value is a physical
- * id, or `NOBODY`. If the creation is rolled back, the object is given back.
+ * Name of the user metadata with the former owner of an overwritten object: a physical ID, or `NO_OWNER`. If the
+ * creation of the new resource is rolled back, the object returns to that owner.
  */
 export const FORMER_ID_METADATA = 'former-resource-id';
 
@@ -83,19 +83,17 @@ export const BACKUP_SUFFIX = '.before-takeover';
 /** Name of the user metadata with the last revision of a folder that did not contain the file. */
 export const ADDED_AFTER_METADATA = 'added-after-revision';
 
-/** Stands for the id where no resource of this package has written an object. */
-export const NOBODY = 'nobody';
+/** Stands in for the physical ID if no resource of this package wrote the object. */
+export const NO_OWNER = 'nobody';
 
-/**
- * Name of the user metadata that says what an object was written from: a digest of the resource's properties.
- */
+/** Name of the user metadata with a digest of the properties that the object was written from. */
 export const DIGEST_METADATA = 'properties-digest';
 
-/** Name of the user metadata that tells when the request was sent that wrote an object of a folder. */
+/** Name of the user metadata with the time of the request that wrote a folder's object. */
 export const TURN_METADATA = 'request-turn';
 
 /**
- * Most bytes of content in a request, as JSON. Larger content becomes an asset. An Update holds the old and
- * the new content, and an asynchronous invocation once had at most 256 KB.
+ * The maximum size of content in a request, as JSON. Larger content becomes an asset. An Update contains both the old
+ * and the new content, and the payload of an asynchronous invocation used to be limited to 256 KB.
  */
 export const MAX_INLINE_BYTES = 100 * 1024;

@@ -1,7 +1,4 @@
-/**
- * Buckets that are emptied before they are deleted, and those that are not: the bundle that ships, with the
- * rights that the template gives it.
- */
+/** Deploys `BucketEmptier` with the shipped bundle and only the permissions in the template. */
 import { CreateMultipartUploadCommand, DeleteObjectCommand, ListBucketsCommand } from '@aws-sdk/client-s3';
 import { RemovalPolicy, type Stack } from 'aws-cdk-lib';
 import * as s3 from 'aws-cdk-lib/aws-s3';
@@ -30,7 +27,7 @@ beforeEach(() => {
 afterEach(async () => stack.close());
 
 interface Given {
-  /** Id of the emptier; undefined for none. */
+  /** The emptier's construct ID, or undefined for no emptier. */
   readonly emptier?: string;
   readonly name?: string;
   readonly sibling?: string;
@@ -48,7 +45,7 @@ const deploy = async ({ emptier, name = bucketName, sibling = 'one' }: Given) =>
     aSibling(scope, bucket, sibling);
   });
 
-/** Two versions of some objects, one deleted object, and an upload that nobody finishes. */
+/** Two versions of some objects, one deleted object, and an incomplete upload. */
 async function fill(objects: number): Promise<void> {
   for (let index = 0; index < objects; index += 50) {
     await Promise.all(

@@ -13,7 +13,7 @@ import { SimulatedBucket } from '../fakes/simulated-bucket';
 import { aCreate, aDelete, aSignedUrl } from '../support/requests';
 import { aRuntime } from '../support/runtime';
 
-/** What the stack has: a bucket, and the logical id of its emptier. */
+/** Whether the stack has a bucket, and the logical ID of its emptier. */
 interface Template {
   readonly bucket?: true;
   readonly emptier?: string;
@@ -49,40 +49,40 @@ afterAll(async () => {
   await s3.close();
 });
 
-test.each(DEPLOYMENTS)('%j → %j, which %s, and away', async (from, to, outcome) => {
+test.each(DEPLOYMENTS)('%j → %j, which %s, and then the deletion of the stack', async (from, to, outcome) => {
   await deploy({}, from);
   const left = await deploy(from, to, outcome);
   await deploy(left, {});
 });
 
-/** @returns what the stack has then */
+/** @returns the stack's resources afterwards */
 async function deploy(from: Template, to: Template, outcome?: 'succeeds' | 'fails'): Promise<Template> {
-  // UG/using-cfn-updating-stacks-monitor-stack.html: first what is new or changes, by their references.
+  // UG/using-cfn-updating-stacks-monitor-stack.html: new and changed resources come first, in dependency order.
   if (!from.bucket) s3.fill(to.bucket ? OBJECTS : 0);
   setTag(to);
-  if (to.emptier !== undefined && to.emptier !== from.emptier) await ask(aCreate, to.emptier);
+  if (to.emptier !== undefined && to.emptier !== from.emptier) await send(aCreate, to.emptier);
 
-  // Then what is in the stack no more is deleted, and a bucket after what refers to it.
+  // Then removed resources are deleted. A bucket is deleted after the resources that refer to it.
   const [stays, gone] = outcome === 'fails' ? [from, to] : [to, from];
   setTag(stays);
-  if (gone.emptier !== undefined && gone.emptier !== stays.emptier) await ask(aDelete, gone.emptier);
+  if (gone.emptier !== undefined && gone.emptier !== stays.emptier) await send(aDelete, gone.emptier);
   const isEmptied = !stays.bucket && gone.emptier !== undefined;
   expect(s3.size).toBe((from.bucket || to.bucket) && !isEmptied ? OBJECTS : 0);
   return stays;
 }
 
-/** The template puts it on the bucket. On one that is to be deleted, it stays as it was. */
+/** Applies the template's tag. A bucket that is about to be deleted keeps its old tag. */
 function setTag({ bucket, emptier }: Template): void {
   if (bucket) s3.tags = emptier === undefined ? {} : { [EMPTIER_TAG]: emptier };
 }
 
-async function ask(request: typeof aCreate, LogicalResourceId: string): Promise<void> {
+async function send(request: typeof aCreate, LogicalResourceId: string): Promise<void> {
   const stack = { stackStatus: async () => undefined, stackHasBucket: async () => true };
   const methods = createMethods({ ...realDeps, ...stack });
   const { kind }: KindHandler = defineHandler(bucketEmptier, methods);
-  const answers: string[] = [];
+  const responses: string[] = [];
   const put = async (_url: string, { body }: { readonly body: string }) => {
-    answers.push(body);
+    responses.push(body);
     return 200;
   };
   await aRuntime({}, { kindOf: () => kind!, put }).handle(
@@ -93,5 +93,5 @@ async function ask(request: typeof aCreate, LogicalResourceId: string): Promise<
       ResourceProperties: { bucketName: 'photos' },
     }),
   );
-  expect(JSON.parse(answers.join())).toMatchObject({ Status: 'SUCCESS' });
+  expect(JSON.parse(responses.join())).toMatchObject({ Status: 'SUCCESS' });
 }

@@ -1,4 +1,4 @@
-/** The function behind `BucketObject`, and as much of S3 as it needs. Objects are things, paths their ids. */
+/** The handler of `BucketObject`, and as much of S3 as it needs. Each object is a thing whose ID is its path. */
 import { Readable } from 'node:stream';
 import { S3Client } from '@aws-sdk/client-s3';
 import type { Thing, World } from './world';
@@ -19,24 +19,24 @@ const OWNER = 'x-amz-meta-physical-resource-id';
 const metadata = new WeakMap<Thing, Readonly<Record<string, string>>>();
 
 export function bucketObjects(world: World): HandlerDefinition {
-  const answer = (statusCode: number, headers: Readonly<Record<string, string>> = {}) => ({
+  const respond = (statusCode: number, headers: Readonly<Record<string, string>> = {}) => ({
     response: { statusCode, headers, body: Readable.from([]) },
   });
-  const etagOf = ({ born, size }: Thing) => `"${born}-${size}"`;
+  const toETag = ({ born, size }: Thing) => `"${born}-${size}"`;
   const handle = async ({ method, path: id, headers, body }: S3Request) => {
     const there = world.things.get(id);
-    const isRefused = headers['if-none-match']
+    const isRejected = headers['if-none-match']
       ? there
-      : headers['if-match'] && (!there || headers['if-match'] !== etagOf(there));
-    if (method === 'HEAD') return there ? answer(200, { ...metadata.get(there), etag: etagOf(there) }) : answer(404);
-    if (isRefused) world.hasConflict = true;
-    if (isRefused) return answer(412);
+      : headers['if-match'] && (!there || headers['if-match'] !== toETag(there));
+    if (method === 'HEAD') return there ? respond(200, { ...metadata.get(there), etag: toETag(there) }) : respond(404);
+    if (isRejected) world.hasConflict = true;
+    if (isRejected) return respond(412);
     if (method === 'DELETE') await world.remove(id);
-    if (method !== 'PUT') return answer(204);
+    if (method !== 'PUT') return respond(204);
     const size = Buffer.from(body instanceof Uint8Array ? body : String(body)).toString();
     const owner = String(headers[OWNER]);
     const written = await world.change(() => {
-      const born = there?.born ?? world.words.push(`(${id} is made)`);
+      const born = there?.born ?? world.words.push(`(${id} is created)`);
       const thing = { id, name: id.slice(-1), size, region: 'eu', mark: `/${owner.replace(/-.*/, '')} ${owner}`, born };
       world.things.set(id, thing);
       world.kept.delete(id);
@@ -46,7 +46,7 @@ export function bucketObjects(world: World): HandlerDefinition {
       );
       return thing;
     });
-    return answer(200, { etag: etagOf(written) });
+    return respond(200, { etag: toETag(written) });
   };
   let s3: S3Client | undefined;
   const connect = () =>

@@ -1,4 +1,4 @@
-/** What the construct sends. */
+/** The properties that `BucketEmptier` sends. */
 import * as v from 'valibot';
 import { defineResource } from '../../../src/contract';
 import { BUCKET_EMPTIER_TYPE, type EmptierProperties } from '../../../src/wire/s3';

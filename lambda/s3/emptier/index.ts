@@ -1,4 +1,4 @@
-/** The function behind `BucketEmptier`: empties buckets that are about to be deleted. */
+/** The handler of `BucketEmptier`. It empties buckets that are about to be deleted. */
 import { bucketEmptier } from './contract';
 import { createMethods } from './methods';
 import { defineHandler } from '../../runtime';

@@ -1,17 +1,18 @@
-/** What the resource does, request by request: nothing, until the bucket is about to be deleted. */
+/** The lifecycle methods of `BucketEmptier`. They do nothing until the bucket is about to be deleted. */
 import type { bucketEmptier } from './contract';
-import { abortUpload, unfinishedUploads } from './uploads';
-import { deleteVersions, pagesOfVersions } from './versions';
-import { reasonToStay } from './way-out';
-import { blockWriters, letWritersIn } from './writers';
+import { abortUpload, listUploads } from './uploads';
+import { deleteVersions, listVersionPages } from './versions';
+import { findReasonToKeep } from './way-out';
+import { blockWriters, unblockWriters } from './writers';
 import type { EmptierProperties } from '../../../src/wire/s3';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
+import { joinSentences } from '../../shared/reason';
 import { toRecord } from '../../shared/values';
 import { isMissing } from '../shared/errors';
 import { inParallel } from '../shared/in-parallel';
-import type { Deps, Place } from '../shared/place';
+import { withS3, type Deps, type S3Context } from '../shared/place';
 
-/** What was done so far. */
+/** The totals of all invocations so far. */
 interface Progress {
   deletedVersions: number;
   abortedUploads: number;
@@ -24,39 +25,35 @@ interface EmptierDeps extends Deps {
 
 type Request = PhysicalResourceRequest<Partial<EmptierProperties>>;
 
-/**
- * Requests to S3 at once: one lists, and the others delete what was listed, which takes S3 ten times as long.
- */
+/** The number of concurrent requests. One lists while the others delete, which takes S3 ten times as long. */
 const WORKERS = 16;
 
-/** This much of a run's time is left for returning what is pending, in milliseconds. */
-const RETURN_TIME = 2_000;
+/** The time at the end of an invocation that is reserved for returning `pending`. */
+const RETURN_TIME_MS = 2_000;
 
 export function createMethods(deps: EmptierDeps): MethodsFor<typeof bucketEmptier, Progress> {
   return {
-    create: ({ properties }) => expectNamedTwice(properties),
-    update: ({ properties }) => expectNamedTwice(properties),
-    // An emptier is nothing but a promise: there is nothing that could be gone.
+    create: ({ properties }) => checkImportedName(properties),
+    update: ({ properties }) => checkImportedName(properties),
+    // An emptier has no external state, so it always exists.
     read: () => ({}),
-    delete: async (request) => runFor(request, { deletedVersions: 0, abortedUploads: 0 }, deps),
-    poll: async (request) => runFor(request, request.pending, deps),
-    // No deleteUnknown: a Create that was cut off has made nothing, and its bucket may stay when
+    delete: async (request) => emptyUntilDeadline(request, { deletedVersions: 0, abortedUploads: 0 }, deps),
+    poll: async (request) => emptyUntilDeadline(request, request.pending, deps),
+    // There is no `deleteUnknown`. An interrupted Create has created nothing, and the bucket may stay in the stack when
     // CloudFormation cleans up after it.
   };
 }
 
-function expectNamedTwice({ bucketName, importedBucketName = bucketName }: EmptierProperties): void {
+function checkImportedName({ bucketName, importedBucketName = bucketName }: EmptierProperties): void {
   if (importedBucketName !== bucketName) {
     throw new Error(
-      `importedBucketName: expected the name of the bucket, "${bucketName}", got "${importedBucketName}"`,
+      `importedBucketName must be the bucket's name, "${bucketName}", but it is "${importedBucketName}".`,
     );
   }
 }
 
-/**
- * Empties the bucket as far as the time of one run goes; the next run begins by itself where this one ends.
- */
-async function runFor(
+/** Empties the bucket until the invocation runs out of time. The next invocation continues with what is left. */
+async function emptyUntilDeadline(
   request: Request,
   progress: Progress,
   deps: EmptierDeps,
@@ -69,65 +66,54 @@ async function runFor(
     deadline,
     logicalResourceId,
   } = request;
-  // The runtime also deletes what a failed Update has made: its bucket may have been there before.
+  // The runtime also calls `delete` to clean up after a failed Update. That bucket may have existed before.
   if (requestType !== 'Delete' || bucket === undefined) {
-    return log.info('left alone: nothing is about to be deleted', { bucket });
+    return log.info('Did not empty the bucket, because it is not about to be deleted.', { bucket });
   }
-  const timeIsUp = AbortSignal.timeout(Math.max(0, deadline.getTime() - deps.now() - RETURN_TIME));
-  const s3 = deps.connect(region);
-  const place: Place = {
-    s3,
-    bucket,
-    log,
-    signal: AbortSignal.any([signal, timeIsUp]),
-    deadline,
-    now: deps.now,
-    sleep: deps.sleep,
-  };
-  try {
-    const reason = await reasonToStay(place, {
-      importedBucketName,
-      logicalResourceId,
-      stackStatus: async () => deps.stackStatus(request.stackId),
-      isInStack: async () => deps.stackHasBucket(request.stackId, bucket),
-    });
-    if (reason !== undefined) return log.warn(`left alone: ${reason}`, { bucket });
-    await blockWriters(place, partitionOf(request.stackId));
-    await empty(place, progress);
-    log.info('the bucket is empty', { bucket, ...progress });
-    // CloudFormation does not delete an imported bucket: others go on to use it.
-    if (importedBucketName !== undefined) await letWritersIn({ ...place, signal });
-  } catch (error) {
-    // What is wrong besides is found again by the next run.
-    if (timeIsUp.aborted) return { pending: progress };
-    const { message, cause } = toRecord(error);
-    if (isMissing(cause)) return log.info('there is no such bucket', { bucket });
-    await letWritersIn({ ...place, signal });
-    throw new Error(
-      `${String(message)}. To delete the stack all the same, retain the bucket and ${logicalResourceId}`,
-      { cause },
-    );
-  } finally {
-    s3.destroy();
-  }
+  const timeIsUp = AbortSignal.timeout(Math.max(0, deadline.getTime() - deps.now() - RETURN_TIME_MS));
+  return withS3(request, deps, { bucket, region }, async (untilDeadline) => {
+    const context = { ...untilDeadline, signal: AbortSignal.any([signal, timeIsUp]) };
+    try {
+      const reason = await findReasonToKeep(context, {
+        importedBucketName,
+        logicalResourceId,
+        stackStatus: async () => deps.stackStatus(request.stackId),
+        isInStack: async () => deps.stackHasBucket(request.stackId, bucket),
+      });
+      if (reason !== undefined) return log.warn(`Did not empty the bucket, because ${reason}.`, { bucket });
+      await blockWriters(context, parsePartition(request.stackId));
+      await empty(context, progress);
+      log.info('The bucket is empty.', { bucket, ...progress });
+      // CloudFormation does not delete an imported bucket, so it has to accept writes again.
+      if (importedBucketName !== undefined) await unblockWriters(untilDeadline);
+    } catch (error) {
+      // If the error has another cause, the next invocation runs into it again.
+      if (timeIsUp.aborted) return { pending: progress };
+      const { message, cause } = toRecord(error);
+      if (isMissing(cause)) return log.info('The bucket does not exist.', { bucket });
+      await unblockWriters(untilDeadline);
+      const fix = `To delete the stack anyway, retain the bucket and ${logicalResourceId}.`;
+      throw new Error(joinSentences([String(message), fix]), { cause });
+    }
+  });
 }
 
-/** Uploads first: none of them can become an object afterwards. */
-async function empty(place: Place, progress: Progress): Promise<void> {
-  await inParallel(unfinishedUploads(place), WORKERS, async (upload) => {
-    await abortUpload(place, upload);
+/** Aborts uploads first, so that none of them can become an object afterwards. */
+async function empty(context: S3Context, progress: Progress): Promise<void> {
+  await inParallel(listUploads(context), WORKERS, async (upload) => {
+    await abortUpload(context, upload);
     progress.abortedUploads += 1;
   });
   let before: number;
   do {
     before = progress.deletedVersions;
-    await inParallel(pagesOfVersions(place), WORKERS, async (versions) => {
-      await deleteVersions(place, versions);
+    await inParallel(listVersionPages(context), WORKERS, async (versions) => {
+      await deleteVersions(context, versions);
       progress.deletedVersions += versions.length;
     });
-    // Only a pass that finds nothing is the last one: something may have been written meanwhile.
+    // Repeat until a pass finds nothing, because objects may have been written in the meantime.
   } while (progress.deletedVersions > before);
 }
 
-/** A stack's id is an ARN. */
-const partitionOf = (stackId: string): string => stackId.split(':')[1] ?? 'aws';
+/** A stack ID is an ARN. */
+const parsePartition = (stackId: string): string => stackId.split(':')[1] ?? 'aws';

@@ -1,4 +1,4 @@
-/** Unfinished uploads: their parts are kept, and any of them could still become an object. */
+/** Lists and aborts incomplete multipart uploads. S3 keeps their parts, and each could still become an object. */
 import {
   AbortMultipartUploadCommand,
   ListMultipartUploadsCommand,
@@ -6,12 +6,12 @@ import {
   type MultipartUpload,
 } from '@aws-sdk/client-s3';
 import { isMissing } from '../shared/errors';
-import { ENCODED, keyIn } from '../shared/keys';
-import { patiently } from '../shared/patience';
-import type { Place } from '../shared/place';
+import { ENCODED, decodeKey } from '../shared/keys';
+import { retryWhileDenied } from '../shared/patience';
+import type { S3Context } from '../shared/place';
 
-export async function* unfinishedUploads(place: Place): AsyncGenerator<MultipartUpload> {
-  const { s3, bucket, signal } = place;
+export async function* listUploads(context: S3Context): AsyncGenerator<MultipartUpload> {
+  const { s3, bucket, signal } = context;
   let from: { KeyMarker?: string; UploadIdMarker?: string } | undefined = {};
   while (from !== undefined) {
     const command: ListMultipartUploadsCommand = new ListMultipartUploadsCommand({
@@ -19,19 +19,19 @@ export async function* unfinishedUploads(place: Place): AsyncGenerator<Multipart
       ...ENCODED,
       ...from,
     });
-    const page: ListMultipartUploadsCommandOutput = await patiently('list the uploads of', place, async () =>
+    const page: ListMultipartUploadsCommandOutput = await retryWhileDenied('list the uploads of', context, async () =>
       s3.send(command, { abortSignal: signal }),
     );
-    for (const { Key, UploadId } of page.Uploads ?? []) yield { Key: keyIn(page, Key), UploadId };
-    const next = { KeyMarker: keyIn(page, page.NextKeyMarker), UploadIdMarker: page.NextUploadIdMarker };
+    for (const { Key, UploadId } of page.Uploads ?? []) yield { Key: decodeKey(page, Key), UploadId };
+    const next = { KeyMarker: decodeKey(page, page.NextKeyMarker), UploadIdMarker: page.NextUploadIdMarker };
     from = page.IsTruncated === true ? next : undefined;
   }
 }
 
-export async function abortUpload(place: Place, { Key, UploadId }: MultipartUpload): Promise<void> {
-  const { s3, bucket, signal } = place;
+export async function abortUpload(context: S3Context, { Key, UploadId }: MultipartUpload): Promise<void> {
+  const { s3, bucket, signal } = context;
   const command = new AbortMultipartUploadCommand({ Bucket: bucket, Key, UploadId });
-  await patiently('abort uploads of', place, async () => {
+  await retryWhileDenied('abort uploads of', context, async () => {
     try {
       await s3.send(command, { abortSignal: signal });
     } catch (error) {

@@ -1,4 +1,4 @@
-/** Versions of objects and delete markers: of a bucket that keeps none, the objects themselves. */
+/** Lists and deletes object versions and delete markers. In an unversioned bucket, each object is one version. */
 import {
   DeleteObjectCommand,
   DeleteObjectsCommand,
@@ -8,14 +8,15 @@ import {
   type ListObjectVersionsCommandOutput,
   type ObjectIdentifier,
 } from '@aws-sdk/client-s3';
+import { retry } from '../../shared/retry';
 import { isBusy } from '../shared/errors';
-import { ENCODED, isForXml, keyIn } from '../shared/keys';
-import { patiently } from '../shared/patience';
-import type { Place } from '../shared/place';
+import { ENCODED, isXmlSafe, decodeKey } from '../shared/keys';
+import { retryWhileDenied } from '../shared/patience';
+import type { S3Context } from '../shared/place';
 
-/** Page by page: S3 lists as many as it deletes with one request, 1,000. */
-export async function* pagesOfVersions(place: Place): AsyncGenerator<ObjectIdentifier[]> {
-  const { s3, bucket, signal } = place;
+/** Yields pages of up to 1,000 versions, which is also the limit of one `DeleteObjects` request. */
+export async function* listVersionPages(context: S3Context): AsyncGenerator<ObjectIdentifier[]> {
+  const { s3, bucket, signal } = context;
   let from: { KeyMarker?: string; VersionIdMarker?: string } | undefined = {};
   while (from !== undefined) {
     const command: ListObjectVersionsCommand = new ListObjectVersionsCommand({
@@ -23,54 +24,64 @@ export async function* pagesOfVersions(place: Place): AsyncGenerator<ObjectIdent
       ...ENCODED,
       ...from,
     });
-    const page: ListObjectVersionsCommandOutput = await patiently('list versions of', place, async () =>
+    const page: ListObjectVersionsCommandOutput = await retryWhileDenied('list versions of', context, async () =>
       s3.send(command, { abortSignal: signal }),
     );
     const listed = [...(page.Versions ?? []), ...(page.DeleteMarkers ?? [])];
-    const found = listed.map(({ Key, VersionId }) => ({ Key: keyIn(page, Key), VersionId }));
+    const found = listed.map(({ Key, VersionId }) => ({ Key: decodeKey(page, Key), VersionId }));
     if (found.length > 0) yield found;
-    const next = { KeyMarker: keyIn(page, page.NextKeyMarker), VersionIdMarker: page.NextVersionIdMarker };
+    const next = { KeyMarker: decodeKey(page, page.NextKeyMarker), VersionIdMarker: page.NextVersionIdMarker };
     from = page.IsTruncated === true ? next : undefined;
   }
 }
 
-/** Between tries while S3 is too busy, in milliseconds: doubled each time. */
-const FIRST_PAUSE = 500;
-const LONGEST_PAUSE = 8_000;
+const FIRST_PAUSE_MS = 500;
+const MAX_PAUSE_MS = 8_000;
+
+class ThrottledError extends Error {}
 
 /**
- * Deletes versions, those that S3 is too busy for until the time is up.
+ * Deletes versions. It retries those that S3 is too busy to delete until the time is up.
  *
- * @throws for a version that S3 refuses to delete
+ * @throws if S3 rejects the deletion of a version
  */
-export async function deleteVersions(place: Place, versions: readonly ObjectIdentifier[]): Promise<void> {
-  const { log, bucket, sleep, signal } = place;
-  let left = versions;
-  for (let pause = FIRST_PAUSE; ; pause = Math.min(pause * 2, LONGEST_PAUSE)) {
-    left = await patiently('delete versions of', place, async () => leftAfterDeletion(place, left));
-    if (left.length === 0) return;
-    log.warn('S3 is too busy: deleted again after a pause', { bucket, versions: left.length, pause });
-    await sleep(pause, signal);
-  }
+export async function deleteVersions(context: S3Context, versions: readonly ObjectIdentifier[]): Promise<void> {
+  const { log, bucket, sleep, signal } = context;
+  let remaining = versions;
+  const deleteRemaining = async (): Promise<void> => {
+    remaining = await retryWhileDenied('delete versions of', context, async () => tryToDelete(context, remaining));
+    if (remaining.length > 0) throw new ThrottledError(`S3 is too busy to delete ${remaining.length} versions.`);
+  };
+  await retry(deleteRemaining, {
+    firstPauseMs: FIRST_PAUSE_MS,
+    maxPauseMs: MAX_PAUSE_MS,
+    signal,
+    sleep,
+    choosePause: ({ error, pauseMs }) => {
+      if (!(error instanceof ThrottledError)) return undefined;
+      log.warn('S3 is too busy. Retrying after a pause.', { bucket, versions: remaining.length, pause: pauseMs });
+      return pauseMs;
+    },
+  });
 }
 
-/** @returns the versions that S3 was too busy for */
-async function leftAfterDeletion(
-  { s3, bucket, signal }: Place,
+/** @returns the versions that S3 was too busy to delete */
+async function tryToDelete(
+  { s3, bucket, signal }: S3Context,
   versions: readonly ObjectIdentifier[],
 ): Promise<readonly ObjectIdentifier[]> {
-  const together = versions.filter(({ Key = '' }) => isForXml(Key));
-  const alone = versions.filter(({ Key = '' }) => !isForXml(Key));
+  const together = versions.filter(({ Key = '' }) => isXmlSafe(Key));
+  const alone = versions.filter(({ Key = '' }) => !isXmlSafe(Key));
   try {
-    // A request for many versions names them in XML, a request for one in its URL.
+    // `DeleteObjects` has the keys in an XML body, whereas `DeleteObject` has the key in its URL.
     for (const { Key, VersionId } of alone) {
       await s3.send(new DeleteObjectCommand({ Bucket: bucket, Key, VersionId }), { abortSignal: signal });
     }
     if (together.length === 0) return [];
     const command = new DeleteObjectsCommand({ Bucket: bucket, Delete: { Objects: together, Quiet: true } });
     const { Errors = [] } = await s3.send(command, { abortSignal: signal });
-    const refusal = Errors.map(asException).find((error) => !isBusy(error));
-    if (refusal !== undefined) throw refusal;
+    const rejection = Errors.map(toException).find((error) => !isBusy(error));
+    if (rejection !== undefined) throw rejection;
     return Errors.map(({ Key, VersionId }) => ({ Key, VersionId }));
   } catch (error) {
     if (isBusy(error)) return versions;
@@ -79,7 +90,7 @@ async function leftAfterDeletion(
 }
 
 /**
- * The statuses that S3 answers with where it answers for one version alone:
+ * `DeleteObjects` reports only an error code for each version. These are the HTTP statuses of those codes:
  * https://docs.aws.amazon.com/AmazonS3/latest/API/ErrorResponses.html
  */
 const STATUSES: Readonly<Record<string, number>> = {
@@ -89,7 +100,7 @@ const STATUSES: Readonly<Record<string, number>> = {
   SlowDown: 503,
 };
 
-function asException({ Key, VersionId, Code = '', Message }: VersionError): S3ServiceException {
+function toException({ Key, VersionId, Code = '', Message }: VersionError): S3ServiceException {
   const httpStatusCode = STATUSES[Code] ?? 400;
   return new S3ServiceException({
     name: Code,

@@ -1,58 +1,57 @@
 /**
- * Whether a bucket is on its way out. Nothing else allows to empty it: an emptier gets a Delete, too, when it
- * is renamed, moved, or removed from the app while its bucket stays.
+ * Decides whether a bucket is about to be deleted, which is the only case in which it may be emptied. An emptier also
+ * receives a Delete when it is renamed, moved or removed from the app while its bucket stays.
  */
 import { GetBucketTaggingCommand } from '@aws-sdk/client-s3';
 import { EMPTIER_TAG } from '../../../src/wire/s3';
 import { formatError } from '../../shared/reason';
 import { isMissing } from '../shared/errors';
-import { patiently } from '../shared/patience';
-import type { Place } from '../shared/place';
+import { retryWhileDenied } from '../shared/patience';
+import type { S3Context } from '../shared/place';
 
-interface Question {
+interface Emptier {
   readonly importedBucketName?: string;
-  /** Of the emptier. */
   readonly logicalResourceId: string;
   stackStatus(): Promise<string | undefined>;
   isInStack(): Promise<boolean>;
 }
 
-/** @returns why the bucket has to be left alone; undefined if it can be emptied */
-export async function reasonToStay(
-  place: Place,
-  { importedBucketName, logicalResourceId, stackStatus, isInStack }: Question,
+/** @returns why the bucket must not be emptied, as a clause for the log; undefined if it may be emptied */
+export async function findReasonToKeep(
+  context: S3Context,
+  { importedBucketName, logicalResourceId, stackStatus, isInStack }: Emptier,
 ): Promise<string | undefined> {
   if (importedBucketName !== undefined) {
-    // Without the right to know it, as while IAM settles, nobody can tell: the bucket has other users.
-    const status = await stackStatus().catch((error: unknown) => `unknown: ${formatError(error)}`);
+    // If the status cannot be read, for example while a policy propagates, keep the objects. Others use the bucket.
+    const status = await stackStatus().catch((error: unknown) => `unknown (${formatError(error)})`);
     return status === 'DELETE_IN_PROGRESS'
       ? undefined
-      : `an imported bucket is emptied when its whole stack is deleted, and this one is ${status}`;
+      : `an imported bucket is emptied only when the whole stack is deleted, and the stack's status is ${status}`;
   }
-  // CloudFormation updates what stays before it deletes what goes: a bucket that stays has lost the tag by
-  // now, or has that of its new emptier.
-  if ((await tagOf(place)) !== logicalResourceId) return 'the bucket is not tagged for this emptier';
+  // CloudFormation updates the remaining resources before it deletes any. So a bucket that stays has lost its tag by
+  // now, or has the tag of its new emptier.
+  if ((await readEmptierTag(context)) !== logicalResourceId) return 'it is not tagged for this emptier';
   // A bucket that has left the stack, as with `cdk orphan`, keeps its tag.
   const isOwn = await isInStack().catch((cause: unknown) => {
     throw new Error(
-      `Cannot determine whether the bucket "${place.bucket}" is still in the stack. Let the ` +
-        'function reach CloudFormation, and call ListStackResources and DescribeStackEvents',
+      `Cannot determine whether the bucket "${context.bucket}" is still in the stack. Give the function a route to ` +
+        'CloudFormation, and allow it to call ListStackResources and DescribeStackEvents.',
       { cause },
     );
   });
-  return isOwn ? undefined : 'the bucket is no longer in the stack';
+  return isOwn ? undefined : 'it is no longer in the stack';
 }
 
-async function tagOf(place: Place): Promise<string | undefined> {
-  const { s3, bucket, signal } = place;
-  return patiently('read the tags of', place, async () => {
+async function readEmptierTag(context: S3Context): Promise<string | undefined> {
+  const { s3, bucket, signal } = context;
+  return retryWhileDenied('read the tags of', context, async () => {
     try {
       const { TagSet = [] } = await s3.send(new GetBucketTaggingCommand({ Bucket: bucket }), {
         abortSignal: signal,
       });
       return TagSet.find(({ Key }) => Key === EMPTIER_TAG)?.Value;
     } catch (error) {
-      // No tags, or no bucket.
+      // The bucket has no tags, or does not exist.
       if (isMissing(error)) return undefined;
       throw error;
     }

@@ -1,44 +1,41 @@
-/**
- * Keeps others from writing into a bucket while it is emptied: a statement in the bucket's policy, beside
- * those that are there.
- */
+/** Blocks writes to a bucket while it is emptied, by adding a statement to the bucket policy. */
 import { DeleteBucketPolicyCommand, GetBucketPolicyCommand, PutBucketPolicyCommand } from '@aws-sdk/client-s3';
 import { isRecord, toRecord } from '../../shared/values';
 import { isMissing } from '../shared/errors';
-import type { Place } from '../shared/place';
+import type { S3Context } from '../shared/place';
 
-/** Names the statement, so that it is found again. */
+/** Identifies the statement, so that it can be removed later. */
 const STATEMENT_ID = 'CustomResourceKitEmptiesThisBucket';
 
 /**
- * Without the right to change the policy, the bucket is emptied all the same.
+ * Never fails. If the policy cannot be changed, the bucket is emptied anyway.
  *
- * @param partition of AWS, such as `aws-cn`
+ * @param partition the AWS partition, such as `aws-cn`
  */
-export async function blockWriters(place: Place, partition: string): Promise<void> {
+export async function blockWriters(context: S3Context, partition: string): Promise<void> {
   const statement = {
     Sid: STATEMENT_ID,
     Effect: 'Deny',
     Principal: '*',
     Action: ['s3:PutObject', 's3:ReplicateObject'],
-    Resource: `arn:${partition}:s3:::${place.bucket}/*`,
+    Resource: `arn:${partition}:s3:::${context.bucket}/*`,
   };
-  await changeStatements(place, 'others may still write into the bucket', (others) => [...others, statement]);
+  await changeStatements(context, 'writes are not blocked', (others) => [...others, statement]);
 }
 
-export async function letWritersIn(place: Place): Promise<void> {
-  await changeStatements(place, 'nobody can write into the bucket', (others) => others);
+export async function unblockWriters(context: S3Context): Promise<void> {
+  await changeStatements(context, 'writes may still be blocked', (others) => others);
 }
 
-/** @param consequence of a failure, for the log */
+/** @param consequence what a failure leads to, as a clause for the log */
 async function changeStatements(
-  place: Place,
+  context: S3Context,
   consequence: string,
   change: (others: readonly unknown[]) => readonly unknown[],
 ): Promise<void> {
-  const { s3, bucket, signal, log } = place;
+  const { s3, bucket, signal, log } = context;
   try {
-    const policy = await policyOf(place);
+    const policy = await readPolicy(context);
     const statements = [policy.Statement ?? []].flat();
     const Statement = change(statements.filter((statement) => !isRecord(statement) || statement.Sid !== STATEMENT_ID));
     if (Statement.length === statements.length) return;
@@ -49,11 +46,11 @@ async function changeStatements(
       await s3.send(new PutBucketPolicyCommand({ Bucket: bucket, Policy }), { abortSignal: signal });
     }
   } catch (error) {
-    log.warn(`the bucket's policy could not be changed: ${consequence}`, { bucket, error });
+    log.warn(`Could not change the bucket policy, so ${consequence}.`, { bucket, error });
   }
 }
 
-async function policyOf({ s3, bucket, signal }: Place): Promise<Readonly<Record<string, unknown>>> {
+async function readPolicy({ s3, bucket, signal }: S3Context): Promise<Readonly<Record<string, unknown>>> {
   try {
     const { Policy = '{}' } = await s3.send(new GetBucketPolicyCommand({ Bucket: bucket }), {
       abortSignal: signal,

@@ -4,12 +4,12 @@ import { createInflateRaw, inflateRawSync } from 'node:zlib';
 import { GetObjectCommand } from '@aws-sdk/client-s3';
 import { locateDirectory, parseDirectory, TAIL_BYTES, type ZipEntry } from '../../../src/s3/zip-directory';
 import { find } from '../shared/find';
-import { patiently } from '../shared/patience';
-import { nameOf, type ObjectPlace } from '../shared/place';
-import { retried } from '../shared/retried';
+import { retryWhileDenied } from '../shared/patience';
+import { toS3Uri, type ObjectContext } from '../shared/place';
+import { retryTransient } from '../shared/retried';
 
-interface Archive extends ObjectPlace {
-  /** The last bytes, which are read first. They are all of a small archive. */
+interface Archive extends ObjectContext {
+  /** The last bytes, which are read first. For a small archive, that is the whole file. */
   readonly tail: Buffer;
   readonly tailStart: number;
 }
@@ -31,12 +31,12 @@ const LOCAL_HEADER_BYTES = 30;
 const MIN_ZLIB_CHUNK_BYTES = 64;
 
 /** @returns the files in the order of their data; undefined if the archive does not exist */
-export async function listArchive(place: ObjectPlace): Promise<readonly ArchivedFile[] | undefined> {
-  const archive = await openArchive(place);
+export async function listArchive(s3Context: ObjectContext): Promise<readonly ArchivedFile[] | undefined> {
+  const archive = await openArchive(s3Context);
   if (archive === undefined) return undefined;
   const directory = locateDirectory(archive.tail, archive.tailStart);
   if (directory === undefined) {
-    throw new Error(`The asset ${nameOf(place)} is not a zip archive. Pass a folder or a zip archive.`);
+    throw new Error(`The asset ${toS3Uri(s3Context)} is not a zip archive. Pass a folder or a zip archive.`);
   }
   const bytes = await readRange(archive, directory.start, directory.end);
   return parseDirectory(bytes, directory.start).map((entry) => ({ ...entry, archive }));
@@ -125,28 +125,28 @@ async function* extractData(range: AsyncIterable<Buffer>, { packedSize }: ZipEnt
 /** The lengths in a local header may differ from those in the directory. */
 const findData = (header: Buffer): number => LOCAL_HEADER_BYTES + header.readUInt16LE(26) + header.readUInt16LE(28);
 
-async function openArchive(place: ObjectPlace): Promise<Archive | undefined> {
-  const { s3, bucket, key, signal } = place;
+async function openArchive(s3Context: ObjectContext): Promise<Archive | undefined> {
+  const { s3, bucket, key, signal } = s3Context;
   const command = new GetObjectCommand({ Bucket: bucket, Key: key, Range: `bytes=-${TAIL_BYTES}` });
   const get = async (): Promise<Archive> => {
     const { Body, ContentRange = '' } = await s3.send(command, { abortSignal: signal });
     const tail = Buffer.from((await Body?.transformToByteArray()) ?? []);
-    return { ...place, tail, tailStart: Number(ContentRange.split('/')[1] ?? tail.length) - tail.length };
+    return { ...s3Context, tail, tailStart: Number(ContentRange.split('/')[1] ?? tail.length) - tail.length };
   };
   // S3 also denies access if the object does not exist, and in the first seconds of a new policy.
-  return retried(place, async () => get().catch(async () => ((await find(place)) ? get() : undefined)));
+  return retryTransient(s3Context, async () => get().catch(async () => ((await find(s3Context)) ? get() : undefined)));
 }
 
 async function readRange(archive: Archive, start: number, end: number): Promise<Buffer> {
   const { tail, tailStart } = archive;
   if (start >= tailStart) return tail.subarray(start - tailStart, end - tailStart);
-  return retried(archive, async () => Buffer.concat(await (await openRange(archive, start, end)).toArray()));
+  return retryTransient(archive, async () => Buffer.concat(await (await openRange(archive, start, end)).toArray()));
 }
 
-async function openRange(archive: ObjectPlace, start: number, end: number): Promise<Readable> {
+async function openRange(archive: ObjectContext, start: number, end: number): Promise<Readable> {
   const { s3, bucket, key, signal } = archive;
   const command = new GetObjectCommand({ Bucket: bucket, Key: key, Range: `bytes=${start}-${end - 1}` });
-  const { Body } = await patiently('read', archive, async () => s3.send(command, { abortSignal: signal }));
-  if (!(Body instanceof Readable)) throw new Error(`S3 returned no content for ${nameOf(archive)}.`);
+  const { Body } = await retryWhileDenied('read', archive, async () => s3.send(command, { abortSignal: signal }));
+  if (!(Body instanceof Readable)) throw new Error(`S3 returned no content for ${toS3Uri(archive)}.`);
   return Body;
 }

@@ -1,14 +1,14 @@
-/** What the construct sends. */
+/** The properties that `BucketFolder` sends, and the outputs that it reads. */
 import * as v from 'valibot';
 import { defineResource } from '../../../src/contract';
 import { BUCKET_FOLDER_TYPE, type FolderProperties } from '../../../src/wire/s3';
 
-const text = v.optional(v.string());
+const optionalString = v.optional(v.string());
 const strings = v.optional(v.array(v.string()));
 
 const properties: v.GenericSchema<FolderProperties> = v.object({
   bucketName: v.string(),
-  region: text,
+  region: optionalString,
   prefix: v.string(),
   asset: v.string(),
   moreAssets: strings,
@@ -20,15 +20,15 @@ const properties: v.GenericSchema<FolderProperties> = v.object({
     v.array(
       v.object({
         files: v.string(),
-        contentType: text,
-        cacheControl: text,
-        contentDisposition: text,
-        contentEncoding: text,
+        contentType: optionalString,
+        cacheControl: optionalString,
+        contentDisposition: optionalString,
+        contentEncoding: optionalString,
       }),
     ),
   ),
   overwrite: v.optional(v.boolean()),
-  distributionId: text,
+  distributionId: optionalString,
   distributionPaths: strings,
 });
 

@@ -1,18 +1,18 @@
-/** The headers of a file: by its name, and by the app's rules. */
+/** Derives a file's headers from its name and from the app's rules. */
 import type { PutObjectCommandInput } from '@aws-sdk/client-s3';
 import mime from 'mime';
-import { patternOf } from '../../../src/s3/file-pattern';
+import { compilePattern } from '../../../src/s3/file-pattern';
 import type { FileHeaders } from '../../../src/wire/s3';
 
 type HeaderName = 'CacheControl' | 'ContentDisposition' | 'ContentEncoding' | 'ContentType';
 export type Headers = Pick<PutObjectCommandInput, HeaderName>;
 
-/** Tells the headers of a file by its name. */
-export type HeadersOf = (name: string) => Headers;
+/** Returns the headers of a file, given its name. */
+export type HeaderLookup = (name: string) => Headers;
 
-/** @param rules if several set the same header, the last one counts */
-export function headersBy(rules: readonly FileHeaders[] = []): HeadersOf {
-  const matchers = rules.map(({ files, ...headers }) => ({ pattern: patternOf(files), headers }));
+/** @param rules if several set the same header, the last one wins */
+export function headersBy(rules: readonly FileHeaders[] = []): HeaderLookup {
+  const matchers = rules.map(({ files, ...headers }) => ({ pattern: compilePattern(files), headers }));
   return (name) => {
     const ordered: Omit<FileHeaders, 'files'> = Object.assign(
       {},
@@ -23,19 +23,19 @@ export function headersBy(rules: readonly FileHeaders[] = []): HeadersOf {
       ContentType: ordered.contentType ?? guessed.ContentType,
       CacheControl: ordered.cacheControl,
       ContentDisposition: ordered.contentDisposition,
-      // With an empty text, the file has no such header.
+      // With an empty string, the file has no such header.
       ContentEncoding: (ordered.contentEncoding ?? guessed.ContentEncoding) || undefined,
     };
   };
 }
 
-/** Extensions of files that are compressed for their way to the browser. */
+/** The extensions of precompressed files, which the browser decompresses. */
 const ENCODINGS: Readonly<Record<string, string>> = { br: 'br', gz: 'gzip', zst: 'zstd' };
 
 /**
  * Files that pages load. Other compressed files, such as `backup.tar.gz`, are archives, and stay compressed.
  */
-const PART_OF_PAGES = [
+const WEB_ASSET_TYPES = [
   /^text\/(?:html|css|javascript|plain|xml)$/,
   /^application\/(?:javascript|json|manifest\+json|wasm|xml)$/,
   /^image\/svg\+xml$/,
@@ -45,7 +45,7 @@ const PART_OF_PAGES = [
 function guess(name: string): Headers {
   const [, original = '', extension = ''] = /^(.+)\.(br|gz|zst)$/i.exec(name) ?? [];
   const type = mime.getType(original);
-  if (type !== null && PART_OF_PAGES.some((pattern) => pattern.test(type))) {
+  if (type !== null && WEB_ASSET_TYPES.some((pattern) => pattern.test(type))) {
     return { ContentType: type, ContentEncoding: ENCODINGS[extension.toLowerCase()] };
   }
   return { ContentType: mime.getType(name) ?? 'application/octet-stream' };

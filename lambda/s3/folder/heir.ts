@@ -5,17 +5,17 @@
 import { look } from './objects';
 import type { Found } from './plan';
 import { inParallel } from '../shared/in-parallel';
-import type { ObjectPlace, Place } from '../shared/place';
-import { retried } from '../shared/retried';
+import type { ObjectContext, S3Context } from '../shared/place';
+import { retryTransient } from '../shared/retried';
 import type { StackView } from '../shared/stack-view';
 
 const WORKERS = 32;
 
 /** Returns the heir, if this object shows one. */
-export type HeirRule = (found: Found, place: ObjectPlace) => Promise<string | undefined>;
+export type HeirRule = (found: Found, s3Context: ObjectContext) => Promise<string | undefined>;
 
 export async function findHeir(
-  place: Place,
+  s3Context: S3Context,
   prefix: string,
   names: readonly string[],
   rule: HeirRule,
@@ -23,8 +23,8 @@ export async function findHeir(
   let heir: string | undefined;
   await inParallel(names, WORKERS, async (name) => {
     if (heir !== undefined) return;
-    const object = { ...place, key: `${prefix}${name}` };
-    const found = await retried(object, async () => look(object));
+    const object = { ...s3Context, key: `${prefix}${name}` };
+    const found = await retryTransient(object, async () => look(object));
     const shown = found && (await rule(found, object));
     heir ??= shown;
   });
@@ -37,8 +37,8 @@ export async function findHeir(
  */
 export const overwrittenOwner =
   (id: string, stack: StackView): HeirRule =>
-  async (found, place) => {
+  async (found, s3Context) => {
     const { owner, takeover } = found;
     const other = owner === id ? takeover?.from : owner;
-    return other === undefined || stack.includes(other, place) ? undefined : other;
+    return other === undefined || stack.includes(other, s3Context) ? undefined : other;
   };

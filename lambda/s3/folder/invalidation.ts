@@ -32,9 +32,9 @@ interface Context {
 }
 
 /** Polls are at least 5 seconds apart, so this gives a new policy 90 seconds or more to propagate. */
-const PATIENT_FAILURES = 18;
+const MAX_DENIED_ATTEMPTS = 18;
 
-/** CloudFormation waits for an hour. The request has to end before that, to say what went wrong. */
+/** CloudFormation waits for an hour. The request has to end before that, to report the cause. */
 const MAX_REQUEST_MS = 55 * 60_000;
 
 /**
@@ -64,12 +64,12 @@ export async function invalidate(
   } catch (error) {
     const failures = (state.failures ?? 0) + 1;
     const cause = classify(error);
-    const retry = { invalidation: state.invalidation, failures };
-    log.warn('could not invalidate the caches', { distributionId, failures, error });
-    if (hasTime && cause !== 'permanent' && failures < PATIENT_FAILURES) return retry;
+    const retryState = { invalidation: state.invalidation, failures };
+    log.warn('Could not invalidate the caches.', { distributionId, failures, error });
+    if (hasTime && cause !== 'permanent' && failures < MAX_DENIED_ATTEMPTS) return retryState;
     if (isDelete || (await stack.isRollback()) === true) return undefined;
-    if (hasTime && cause === 'transient') return retry;
-    throw new Error(`could not invalidate the caches of distribution ${distributionId}`, { cause: error });
+    if (hasTime && cause === 'transient') return retryState;
+    throw new Error(`Could not invalidate the caches of distribution ${distributionId}.`, { cause: error });
   }
 }
 

@@ -8,12 +8,12 @@ import { defaultIdOf } from '../../../src/wire/default-id';
 import { canonicalJson } from '../../../src/wire/hash';
 import type { FolderProperties } from '../../../src/wire/s3';
 import type { ResourceRequest } from '../../runtime';
-import type { Place } from '../shared/place';
+import type { S3Context } from '../shared/place';
 
 export type FolderRequest = ResourceRequest<Partial<FolderProperties>>;
 
 export interface Context extends Pick<Writer, 'id' | 'turn' | 'stack'> {
-  readonly place: Place;
+  readonly s3Context: S3Context;
   readonly releases: Releases;
   /** Aborted when the invocation has to stop. */
   readonly signal: AbortSignal;
@@ -32,7 +32,7 @@ export async function planDeployment(
 ): Promise<Deployment> {
   const { properties } = request;
   const { prefix = '', overwrite = false, prune = true, keepPrevious = true } = properties;
-  const { place, releases, id, turn, stack } = context;
+  const { s3Context, releases, id, turn, stack } = context;
   const release = await releases.load(properties);
   if (release.files.size === 0) {
     throw new Error(
@@ -55,7 +55,7 @@ export async function planDeployment(
   const overwritten = old?.overwrite === true ? outdated : [];
   const getHeir = searchOnce(context, prefix, overwritten, overwrittenOwner(id, stack));
   return {
-    place,
+    s3Context,
     prefix,
     release,
     writer: { id, stack, turn, overwrite, previousRevision: previous?.revision, isSameRelease },
@@ -85,14 +85,14 @@ export async function planDeployment(
 export async function planDeletion(request: FolderRequest, context: Context, keptUntil?: string): Promise<Job> {
   const { properties, requestType } = request;
   const { prefix = '' } = properties;
-  const { place, releases, id, turn, stack } = context;
+  const { s3Context, releases, id, turn, stack } = context;
   const release = await tolerate(context, async () => releases.load(properties));
   const outdated = [...(release?.files.keys() ?? [])];
   // In an Update, this cleans up after a failed replacement. If in doubt, the file may be live.
   const isUndo = async (): Promise<boolean> => requestType !== 'Delete' || (await stack.isRollback()) !== false;
-  const getHeir = searchOnce(context, prefix, outdated, heirOfDeletedFolder(request, context, isUndo));
+  const getHeir = searchOnce(context, prefix, outdated, createDeletionHeirRule(request, context, isUndo));
   return {
-    place,
+    s3Context,
     prefix,
     writer: { id, stack, turn, overwrite: false, isSameRelease: false },
     groups: [],
@@ -114,47 +114,47 @@ export async function planDeletion(request: FolderRequest, context: Context, kep
  * | undoes what `overwrite` did to an owner outside the stack     | that owner            |
  * | any other                                                     | none                  |
  */
-function heirOfDeletedFolder(
+function createDeletionHeirRule(
   { properties, stackId }: FolderRequest,
   { id, stack }: Context,
   isUndo: () => Promise<boolean>,
 ): HeirRule {
   const { bucketName, prefix, overwrite = false, prune = true, keepPrevious = true } = properties;
-  return async (found, place) => {
+  return async (found, s3Context) => {
     const { owner, takeover, turn } = found;
     if (takeover?.from === id) {
       const logicalId = owner.slice(0, owner.lastIndexOf('-'));
-      const isSamePlace = owner === defaultIdOf({ stackId, logicalId }, { bucketName, prefix });
-      if (!isSamePlace || (prune && !keepPrevious)) return undefined;
-      return (await stack.isPending(takeover, place)) === true && !(await isUndo()) ? owner : undefined;
+      const isSameLocation = owner === defaultIdOf({ stackId, logicalId }, { bucketName, prefix });
+      if (!isSameLocation || (prune && !keepPrevious)) return undefined;
+      return (await stack.isPending(takeover, s3Context)) === true && !(await isUndo()) ? owner : undefined;
     }
     const mayOverwrite = overwrite || (owner === id && takeover !== undefined);
-    const former = mayOverwrite ? await overwrittenOwner(id, stack)(found, place) : undefined;
+    const former = mayOverwrite ? await overwrittenOwner(id, stack)(found, s3Context) : undefined;
     if (former === undefined) return undefined;
     // An object that an earlier invocation has given back still has its turn.
-    const mayBePending = takeover === undefined ? turn !== '' : (await stack.isPending(takeover, place)) !== false;
+    const mayBePending = takeover === undefined ? turn !== '' : (await stack.isPending(takeover, s3Context)) !== false;
     return mayBePending || (await isUndo()) ? former : undefined;
   };
 }
 
 /** Returns a function that searches for the heir when it is first called. */
 function searchOnce(
-  { place, signal }: Context,
+  { s3Context, signal }: Context,
   prefix: string,
   names: readonly string[],
   rule: HeirRule,
 ): () => Promise<string | undefined> {
   let search: Promise<string | undefined> | undefined;
-  return async () => (search ??= findHeir({ ...place, signal }, prefix, names, rule));
+  return async () => (search ??= findHeir({ ...s3Context, signal }, prefix, names, rule));
 }
 
 /** Reads a release that the request can do without, so that a lost or broken asset never blocks the stack. */
-async function tolerate<T>({ place, signal }: Context, read: () => Promise<T>): Promise<T | undefined> {
+async function tolerate<T>({ s3Context, signal }: Context, read: () => Promise<T>): Promise<T | undefined> {
   try {
     return await read();
   } catch (error) {
     if (signal.aborted) throw error;
-    place.log.warn('continuing without the files of the previous release', { error });
+    s3Context.log.warn('Could not read the previous release. Continuing without its files.', { error });
     return undefined;
   }
 }

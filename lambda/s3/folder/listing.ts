@@ -5,10 +5,10 @@
 import { ListObjectsV2Command } from '@aws-sdk/client-s3';
 import { isMissing } from '../shared/errors';
 import { inParallel } from '../shared/in-parallel';
-import { ENCODED, keyIn } from '../shared/keys';
-import { patiently } from '../shared/patience';
-import type { Place } from '../shared/place';
-import { retried } from '../shared/retried';
+import { ENCODED, decodeKey } from '../shared/keys';
+import { retryWhileDenied } from '../shared/patience';
+import type { S3Context } from '../shared/place';
+import { retryTransient } from '../shared/retried';
 
 /** A listing ends after this many keys that no release names. */
 export const MAX_UNKNOWN_KEYS = 10_000;
@@ -33,7 +33,7 @@ export interface ListOptions {
 }
 
 /** A directory without any of the named files is listed only if its first object is the folder's. */
-export async function listFolder(place: Place, { prefix, names, isOwn }: ListOptions): Promise<Listing> {
+export async function listFolder(s3Context: S3Context, { prefix, names, isOwn }: ListOptions): Promise<Listing> {
   const [known, used] = [new Set(names), new Set(names.flatMap(listDirectories))];
   const findUnused = (name: string): string | undefined =>
     listDirectories(name).find((directory) => !used.has(directory));
@@ -41,7 +41,7 @@ export async function listFolder(place: Place, { prefix, names, isOwn }: ListOpt
   const eTags = new Map<string, string>();
   let unknown = 0;
   for (let after: string | undefined; unknown + skipped.size < MAX_UNKNOWN_KEYS; ) {
-    const { objects, last } = await listPage(place, prefix, after);
+    const { objects, last } = await listPage(s3Context, prefix, after);
     await inParallel(
       [...objects.keys()].filter((name) => !known.has(name)),
       WORKERS,
@@ -79,11 +79,11 @@ interface Page {
   readonly last?: string;
 }
 
-async function listPage(place: Place, prefix: string, after: string | undefined): Promise<Page> {
-  const { s3, bucket, signal } = place;
+async function listPage(s3Context: S3Context, prefix: string, after: string | undefined): Promise<Page> {
+  const { s3, bucket, signal } = s3Context;
   const command = new ListObjectsV2Command({ Bucket: bucket, Prefix: prefix, StartAfter: after, ...ENCODED });
-  const list = await retried(place, async () =>
-    patiently('list', place, async () =>
+  const list = await retryTransient(s3Context, async () =>
+    retryWhileDenied('list', s3Context, async () =>
       s3.send(command, { abortSignal: signal }).catch((error: unknown) => {
         // The bucket is gone, and the files with it.
         if (isMissing(error)) return undefined;
@@ -92,7 +92,7 @@ async function listPage(place: Place, prefix: string, after: string | undefined)
     ),
   );
   const objects = (list?.Contents ?? []).map(
-    ({ Key, ETag = '' }) => [keyIn(list ?? {}, Key)?.slice(prefix.length) ?? '', ETag] as const,
+    ({ Key, ETag = '' }) => [decodeKey(list ?? {}, Key)?.slice(prefix.length) ?? '', ETag] as const,
   );
   // The S3 console stores an empty object for each directory that it creates.
   const files = objects.filter(([name]) => name !== '' && !name.endsWith('/'));

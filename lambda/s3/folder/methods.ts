@@ -9,8 +9,8 @@ import { Releases, type Release } from './release';
 import { Sync, type Job, type Position } from './sync';
 import type { FolderProperties } from '../../../src/wire/s3';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
-import type { Deps } from '../shared/place';
-import { retried } from '../shared/retried';
+import { withS3, type Deps } from '../shared/place';
+import { retryTransient } from '../shared/retried';
 import type { StackReader } from '../shared/stack-status';
 import { StackView } from '../shared/stack-view';
 
@@ -27,7 +27,7 @@ interface Outputs {
 
 const NO_FILES: Outputs = { revision: '', fileCount: 0 };
 
-/** What earlier invocations have done. After a failed upgrade, d5a1e96 reads `task`, `turn` and `next`. */
+/** What earlier invocations have done. After a failed upgrade, an older bundle reads `task`, `turn` and `next`. */
 interface Progress extends Position {
   readonly task: 'create' | 'update' | 'delete';
   readonly turn: string;
@@ -129,7 +129,7 @@ function findPreviousProperties(
   if (oldProperties.bucketName === properties.bucketName && oldProperties.prefix === properties.prefix) {
     return oldProperties;
   }
-  // After a replacement is undone, the old properties describe another place. This place has not changed.
+  // After a replacement is undone, the old properties describe another location. This one has not changed.
   return task === 'create' ? undefined : properties;
 }
 
@@ -151,7 +151,7 @@ async function finish(
 
 const describeRelease = ({ revision, files }: Release): Outputs => ({ revision, fileCount: files.size });
 
-/** In the rollback of an interrupted replacement, deletes what that has written in the other place. */
+/** In the rollback of an interrupted replacement, deletes what that has written in the other location. */
 async function deleteAbandonedFiles(request: OwnRequest, deps: FolderDeps): Promise<void> {
   const { abandonedPhysicalResourceId: id, oldProperties, log } = request;
   if (id === undefined) return;
@@ -163,7 +163,7 @@ async function deleteAbandonedFiles(request: OwnRequest, deps: FolderDeps): Prom
     const result = await run(deletion, { id, progress: begin('delete', request, deps), keptUntil }, deps);
     if ('pending' in result) throw new Error('There was no time to delete all of them.');
   } catch (error) {
-    log.warn('files of a replacement may be orphaned', { error });
+    log.warn('The files of an interrupted replacement may be orphaned.', { error });
   }
 }
 
@@ -172,11 +172,11 @@ async function findOwnFile(
   deps: FolderDeps,
 ): Promise<{ readonly turn: string; readonly outputs: Outputs } | undefined> {
   const { properties, physicalResourceId: id } = request;
-  return withContext(request, { id, turn: '' }, deps, async ({ place, releases }) => {
+  return withContext(request, { id, turn: '' }, deps, async ({ s3Context, releases }) => {
     const release = await releases.load(properties);
     for (const name of [...release.files.keys()].slice(0, MAX_READ_FILES)) {
-      const object = { ...place, key: `${properties.prefix}${name}` };
-      const found = await retried(object, async () => look(object));
+      const object = { ...s3Context, key: `${properties.prefix}${name}` };
+      const found = await retryTransient(object, async () => look(object));
       if (found?.owner === id) return { turn: found.turn, outputs: describeRelease(release) };
     }
     return undefined;
@@ -189,30 +189,24 @@ async function withContext<T>(
   deps: FolderDeps,
   use: (context: Context) => Promise<T>,
 ): Promise<T> {
-  const {
-    properties: { bucketName: bucket = '', region },
-    log,
-    deadline,
-  } = request;
-  const common = { log, deadline, now: deps.now, sleep: deps.sleep };
+  const { bucketName: bucket = '', region } = request.properties;
   // `read` has no turn, and cannot continue in another invocation.
   const reserve = writer.turn === '' ? 0 : RETURN_TIME;
-  const timeIsUp = AbortSignal.timeout(Math.max(0, deadline.getTime() - deps.now() - reserve));
+  const timeIsUp = AbortSignal.timeout(Math.max(0, request.deadline.getTime() - deps.now() - reserve));
   const signal = AbortSignal.any([request.signal, timeIsUp]);
   // Every request to S3 listens to the signal.
   setMaxListeners(0, signal, request.signal);
   // The SDK must not retry a write, because the function has to look at the object again first.
-  const [s3, assetsClient] = [deps.connect(region, 1), deps.connect()];
-  try {
-    return await use({
-      ...writer,
-      signal,
-      place: { ...common, s3, bucket, signal: request.signal },
-      releases: new Releases({ ...common, s3: assetsClient, signal }),
-      stack: new StackView(request, deps),
-    });
-  } finally {
-    s3.destroy();
-    assetsClient.destroy();
-  }
+  return withS3(request, deps, { bucket, region, maxAttempts: 1 }, async (s3Context) =>
+    // The assets are in the function's own region. Each names its bucket.
+    withS3(request, deps, { bucket: '' }, async (assets) =>
+      use({
+        ...writer,
+        signal,
+        s3Context,
+        releases: new Releases({ ...assets, signal }),
+        stack: new StackView(request, deps),
+      }),
+    ),
+  );
 }

@@ -6,15 +6,15 @@ import { DeleteObjectCommand } from '@aws-sdk/client-s3';
 import { isSmall, type ReadContent } from './archive';
 import { planForeignObject, type FileStep, type Found, type Removal } from './plan';
 import { put } from './put';
-import { ADDED_AFTER_METADATA, DIGEST_METADATA, NOBODY, TURN_METADATA } from '../../../src/wire/s3';
+import { ADDED_AFTER_METADATA, DIGEST_METADATA, NO_OWNER, TURN_METADATA } from '../../../src/wire/s3';
 import { matchesOldObject } from '../compat/old-folders';
 import { discardBackup, handOver, restoreBackup } from '../shared/backup';
-import { takenText } from '../shared/errors';
+import { describeKeyConflict } from '../shared/errors';
 import { find } from '../shared/find';
 import { formatOwnership, parseOwnership, type Takeover } from '../shared/ownership';
-import { patiently } from '../shared/patience';
-import type { ObjectPlace } from '../shared/place';
-import { retried } from '../shared/retried';
+import { retryWhileDenied } from '../shared/patience';
+import type { ObjectContext } from '../shared/place';
+import { retryTransient } from '../shared/retried';
 import type { StackView } from '../shared/stack-view';
 import { prepareTakeover } from '../shared/takeover';
 
@@ -34,12 +34,12 @@ export interface Writer {
 
 export class SupersededError extends Error {
   constructor() {
-    super('CloudFormation has abandoned this request: a newer one works on the folder.');
+    super('CloudFormation has abandoned this request, and a newer one is updating the folder.');
   }
 }
 
-export async function look(place: ObjectPlace): Promise<Found | undefined> {
-  const object = await find(place);
+export async function look(s3Context: ObjectContext): Promise<Found | undefined> {
+  const object = await find(s3Context);
   if (object === undefined) return undefined;
   const { ETag: eTag = '', ContentLength: size, Metadata = {} } = object;
   const { [TURN_METADATA]: turn = '', [DIGEST_METADATA]: digest = '' } = Metadata;
@@ -48,25 +48,25 @@ export async function look(place: ObjectPlace): Promise<Found | undefined> {
 }
 
 /**
- * Makes the object equal to the file.
+ * Brings the object up to date with the file.
  *
  * @returns whether this request has written it
  * @throws if someone else's object or a newer request is in the way
  */
 export async function writeFile(
-  place: ObjectPlace,
+  s3Context: ObjectContext,
   writer: Writer,
   step: FileStep,
   read: ReadContent,
 ): Promise<boolean> {
-  return retried(place, async (attempt) => {
+  return retryTransient(s3Context, async (attempt) => {
     // The key of a new file is usually free, and S3 rejects the upload if it is not.
     const isProbablyFree = attempt === 1 && step.change === 'added' && isSmall(step.file);
-    const found = isProbablyFree ? undefined : await look(place);
+    const found = isProbablyFree ? undefined : await look(s3Context);
     if (found?.owner === writer.id && found.turn > writer.turn) throw new SupersededError();
     const isOwnTurn = found?.owner === writer.id && found.turn === writer.turn;
     if (isOwnTurn && found.digest === step.digest()) return true;
-    const write = await prepareWrite(place, writer, step, found);
+    const write = await prepareWrite(s3Context, writer, step, found);
     if (write === undefined) return false;
     const { takeover, addedAfter } = write;
     const metadata = {
@@ -78,8 +78,8 @@ export async function writeFile(
     // The size rules out most other content. A wrong guess only costs a multipart upload.
     const hasSameContent = found?.size === step.file.size;
     const isTakeover = takeover !== undefined && found?.owner !== writer.id;
-    await put(place, { ...step, metadata, read }, found && { eTag: found.eTag, hasSameContent, isTakeover });
-    if (found?.takeover?.hasBackup === true && takeover?.hasBackup !== true) await discardBackup(place);
+    await put(s3Context, { ...step, metadata, read }, found && { eTag: found.eTag, hasSameContent, isTakeover });
+    if (found?.takeover?.hasBackup === true && takeover?.hasBackup !== true) await discardBackup(s3Context);
     return true;
   });
 }
@@ -91,7 +91,7 @@ interface Write {
 
 /** @returns undefined if the object stays as it is */
 async function prepareWrite(
-  place: ObjectPlace,
+  s3Context: ObjectContext,
   writer: Writer,
   step: FileStep,
   found: Found | undefined,
@@ -100,9 +100,9 @@ async function prepareWrite(
   const [{ change }, digest] = [step, step.digest()];
   const addedAfter = change === 'added' ? writer.previousRevision : undefined;
   if (found === undefined) return { addedAfter };
-  const isEqual = async (): Promise<boolean> => found.digest === digest || matchesOldObject(place, found, step);
+  const isEqual = async (): Promise<boolean> => found.digest === digest || matchesOldObject(s3Context, found, step);
   const prepare = async (): Promise<Takeover | undefined> =>
-    prepareTakeover(place, found, { id, overwrite, stack, isEqual });
+    prepareTakeover(s3Context, found, { id, overwrite, stack, isEqual });
   if (found.owner === id) {
     const isCurrent = found.digest === digest;
     // A new release rewrites an object with an old digest, so that it need not be downloaded every time.
@@ -112,15 +112,15 @@ async function prepareWrite(
     const takeover = (await prepare()) ?? found.takeover;
     return { takeover, addedAfter: isCurrent ? found.addedAfter : addedAfter };
   }
-  const isOwnerInStack = stack.includes(found.owner, place);
+  const isOwnerInStack = stack.includes(found.owner, s3Context);
   const action = planForeignObject(found, { id, overwrite, change, isOwnerInStack });
   if (action === 'write') return {};
   if (action === 'take over') return { takeover: await prepare(), addedAfter };
   // In a rollback, the object was there before the failed deployment, and a failure would block the stack.
   if (action === 'conflict' && (await stack.isRollback()) !== true) {
-    throw new Error(takenText(place, found.owner, 'exclude that file, choose another prefix'));
+    throw new Error(describeKeyConflict(s3Context, found.owner, 'Exclude that file, choose another prefix'));
   }
-  place.log.warn('left alone: someone else has written the object', { key: place.key, owner: found.owner });
+  s3Context.log.warn('Kept the object, because it has another owner.', { key: s3Context.key, owner: found.owner });
   return undefined;
 }
 
@@ -131,37 +131,40 @@ async function prepareWrite(
  * @returns `kept` also for an object that another resource took over from the folder
  */
 export async function removeObject(
-  place: ObjectPlace,
+  s3Context: ObjectContext,
   { id, turn, stack }: Writer,
   decide: (found: Found) => Promise<Removal>,
 ): Promise<'not found' | 'superseded' | 'kept' | 'removed'> {
-  const { s3, bucket, key, signal } = place;
-  return retried(place, async () => {
-    const found = await look(place);
+  const { s3, bucket, key, signal } = s3Context;
+  return retryTransient(s3Context, async () => {
+    const found = await look(s3Context);
     if (found === undefined) return 'not found';
     const { owner, takeover, eTag } = found;
     if (owner !== id) {
       if (takeover?.from !== id) return 'not found';
-      if (takeover.hasBackup) await discardBackup(place);
+      if (takeover.hasBackup) await discardBackup(s3Context);
       return 'kept';
     }
     if (found.turn > turn) return 'superseded';
     const removal = await decide(found);
     if (removal === 'keep') return 'kept';
-    if (takeover !== undefined && (removal === 'undo' || (await stack.isPending(takeover, place)) !== false)) {
-      await giveBack(place, eTag, takeover);
+    if (takeover !== undefined && (removal === 'undo' || (await stack.isPending(takeover, s3Context)) !== false)) {
+      await giveBack(s3Context, eTag, takeover);
       return 'removed';
     }
     const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: eTag });
-    if (typeof removal === 'object') await handOver(place, eTag, removal.heir);
-    else await patiently('delete', place, async () => s3.send(command, { abortSignal: signal }));
-    if (takeover?.hasBackup === true) await discardBackup(place);
+    if (typeof removal === 'object') await handOver(s3Context, eTag, removal.heir);
+    else await retryWhileDenied('delete', s3Context, async () => s3.send(command, { abortSignal: signal }));
+    if (takeover?.hasBackup === true) await discardBackup(s3Context);
     return 'removed';
   });
 }
 
-async function giveBack(place: ObjectPlace, eTag: string, { from, hasBackup }: Takeover): Promise<void> {
-  if (hasBackup && (await restoreBackup(place, eTag))) return;
-  await handOver(place, eTag, from);
-  if (from === NOBODY) place.log.warn('kept: the content that it overwrote is lost', { key: place.key });
+async function giveBack(s3Context: ObjectContext, eTag: string, { from, hasBackup }: Takeover): Promise<void> {
+  if (hasBackup && (await restoreBackup(s3Context, eTag))) return;
+  await handOver(s3Context, eTag, from);
+  if (from === NO_OWNER)
+    s3Context.log.warn('Kept the object, because the content that it overwrote cannot be restored.', {
+      key: s3Context.key,
+    });
 }

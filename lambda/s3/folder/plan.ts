@@ -1,17 +1,17 @@
 /**
- * Decides what happens to each key, from the object that the bucket holds there. The previous release is no
- * evidence of what the bucket holds. It tells a manual edit from a name collision, and names the files that
- * open pages may still load.
+ * Decides what happens to each key, from the object that the bucket holds there. The previous release is no evidence of
+ * what the bucket holds. It distinguishes a manual edit from a name collision, and names the files that open pages may
+ * still load.
  */
 import type { Version } from './release';
-import { NOBODY } from '../../../src/wire/s3';
+import { NO_OWNER } from '../../../src/wire/s3';
 import type { Ownership } from '../shared/ownership';
 
 /** An object in the bucket. */
 export interface Found extends Ownership {
   readonly eTag: string;
   readonly size: number | undefined;
-  /** Of the request that wrote it: see sync.ts. */
+  /** The turn of the request that wrote it: see sync.ts. */
   readonly turn: string;
   readonly digest: string;
   /** The last revision without this file, if an Update added it. */
@@ -76,7 +76,7 @@ export function planForeignObject(
 ): 'take over' | 'conflict' | 'write' | 'leave' {
   if (change === 'added') return overwrite || isOwnerInStack ? 'take over' : 'conflict';
   if (takeover?.from === id && !takeover.isForced) return 'write';
-  return change === 'changed' && owner === NOBODY ? 'write' : 'leave';
+  return change === 'changed' && owner === NO_OWNER ? 'write' : 'leave';
 }
 
 export interface RemovalFacts {

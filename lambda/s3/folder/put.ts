@@ -9,8 +9,8 @@ import {
 import type { ReadContent } from './archive';
 import type { Version } from './release';
 import type { Metadata } from '../shared/ownership';
-import { patiently } from '../shared/patience';
-import type { ObjectPlace } from '../shared/place';
+import { retryWhileDenied } from '../shared/patience';
+import type { ObjectContext } from '../shared/place';
 import { sendBody } from '../shared/send-body';
 
 export interface Upload extends Version {
@@ -38,14 +38,16 @@ interface Condition {
  * @param replaced undefined if the key must be free
  * @see https://docs.aws.amazon.com/AmazonS3/latest/API/API_Object.html
  */
-export async function put(place: ObjectPlace, upload: Upload, replaced: Replaced | undefined): Promise<void> {
+export async function put(s3Context: ObjectContext, upload: Upload, replaced: Replaced | undefined): Promise<void> {
   const condition = replaced === undefined ? { IfNoneMatch: '*' } : { IfMatch: replaced.eTag };
   const isMultipart = replaced?.hasSameContent === true && (replaced.isTakeover || !/-\d+"?$/.test(replaced.eTag));
-  await patiently('write', place, async () => (isMultipart ? putAsPart : putWhole)(place, upload, condition));
+  await retryWhileDenied('write', s3Context, async () =>
+    (isMultipart ? putAsPart : putWhole)(s3Context, upload, condition),
+  );
 }
 
-async function putWhole(place: ObjectPlace, upload: Upload, condition: Condition): Promise<void> {
-  const { s3, bucket: Bucket, key: Key, signal } = place;
+async function putWhole(s3Context: ObjectContext, upload: Upload, condition: Condition): Promise<void> {
+  const { s3, bucket: Bucket, key: Key, signal } = s3Context;
   const body = await readBody(upload);
   const command = new PutObjectCommand({
     Bucket,
@@ -58,8 +60,8 @@ async function putWhole(place: ObjectPlace, upload: Upload, condition: Condition
   await sendBody(body.Body, signal, async (abortSignal) => s3.send(command, { abortSignal }));
 }
 
-async function putAsPart(place: ObjectPlace, upload: Upload, condition: Condition): Promise<void> {
-  const { s3, bucket: Bucket, key: Key, signal } = place;
+async function putAsPart(s3Context: ObjectContext, upload: Upload, condition: Condition): Promise<void> {
+  const { s3, bucket: Bucket, key: Key, signal } = s3Context;
   const { UploadId } = await s3.send(
     new CreateMultipartUploadCommand({
       Bucket,
@@ -78,7 +80,7 @@ async function putAsPart(place: ObjectPlace, upload: Upload, condition: Conditio
     const end = new CompleteMultipartUploadCommand({ Bucket, Key, UploadId, MultipartUpload, ...condition });
     await s3.send(end, { abortSignal: signal });
   } catch (error) {
-    // S3 would keep the part and bill for it. If this fails too, the first error says more.
+    // S3 would keep the part and bill for it. If this fails too, the first error is more useful.
     await s3.send(new AbortMultipartUploadCommand({ Bucket, Key, UploadId })).catch(() => undefined);
     throw error;
   }

@@ -8,14 +8,14 @@ import { createExcludeTest } from '../../../src/s3/file-pattern';
 import { describeProblem } from '../../../src/s3/zip-directory';
 import type { FolderProperties } from '../../../src/wire/s3';
 import { inParallel } from '../shared/in-parallel';
-import { nameOf, type Place } from '../shared/place';
-import { retried } from '../shared/retried';
+import { toS3Uri, type S3Context } from '../shared/place';
+import { retryTransient } from '../shared/retried';
 
 export interface Release {
   readonly files: ReadonlyMap<string, ArchivedFile>;
   /** Changes with every file and every header. */
   readonly revision: string;
-  headersOf(name: string): Headers;
+  getHeaders(name: string): Headers;
   isExcluded(name: string): boolean;
 }
 
@@ -24,19 +24,19 @@ interface Hashes {
   readonly sha256: string;
   /** The MD5 hash in quotes: what S3 lists after a plain upload without a KMS key. */
   readonly eTag: string;
-  /** Only to notice a damaged archive. */
+  /** Used only to detect a damaged archive. */
   readonly crc32: number;
 }
 
-/** What an object must be. */
+/** The desired state of an object. */
 export interface Version extends Omit<Hashes, 'crc32'> {
   readonly file: ArchivedFile;
   readonly headers: Headers;
-  /** Of the content and the headers. Every object carries it as user metadata. */
+  /** A hash of the content and the headers. Every object carries it as user metadata. */
   digest(): string;
 }
 
-/** Ranges that are downloaded and hashed at once. */
+/** How many ranges are downloaded and hashed concurrently. */
 const WORKERS = 8;
 
 export const listAssets = ({ asset = '', moreAssets = [] }: Partial<FolderProperties>): readonly string[] => [
@@ -51,7 +51,7 @@ export class Releases {
   /** By the hash of the compressed data, so that a file in two releases is inflated once. */
   private readonly smallFiles = new Map<string, Hashes>();
 
-  constructor(private readonly place: Omit<Place, 'bucket' | 'key'>) {}
+  constructor(private readonly s3Context: Omit<S3Context, 'bucket' | 'key'>) {}
 
   /** @throws if an asset is missing, or has a file that cannot be deployed */
   async load(properties: Partial<FolderProperties>): Promise<Release> {
@@ -66,21 +66,21 @@ export class Releases {
     const omitted: string[] = [];
     for (const file of archives.flat()) {
       if (isExcluded(file.name)) omitted.push(file.name);
-      else if (file.problem !== undefined) throw new Error(describeProblem(file, nameOf(file.archive)));
+      else if (file.problem !== undefined) throw new Error(describeProblem(file, toS3Uri(file.archive)));
       else files.set(file.name, file);
     }
     const revision = hash('sha256', JSON.stringify([asset, headers, ...moreAssets, ...omitted])).slice(0, 16);
-    return { files, revision, headersOf: headersBy(headers), isExcluded };
+    return { files, revision, getHeaders: headersBy(headers), isExcluded };
   }
 
   /** Downloads and hashes the files of a release. */
-  async hash({ files, headersOf }: Release): Promise<ReadonlyMap<string, Version>> {
+  async hash({ files, getHeaders }: Release): Promise<ReadonlyMap<string, Version>> {
     const unknown = [...files.values()].filter((file) => !this.hashes.has(file)).map((file) => ({ file }));
     await inParallel(groupByRange(unknown), WORKERS, async (group) => {
-      this.place.signal.throwIfAborted();
+      this.s3Context.signal.throwIfAborted();
       const [{ file: first }] = group;
       if (!isSmall(first)) {
-        this.hashes.set(first, await retried(first.archive, async () => hashLargeFile(first)));
+        this.hashes.set(first, await retryTransient(first.archive, async () => hashLargeFile(first)));
         return;
       }
       const findData = await readGroup(group);
@@ -88,9 +88,9 @@ export class Releases {
     });
     return new Map(
       [...files].map(([name, file]) => {
-        const [hashes, headers] = [this.hashes.get(file), headersOf(name)];
+        const [hashes, headers] = [this.hashes.get(file), getHeaders(name)];
         if (hashes?.crc32 !== file.crc32) {
-          throw new Error(`The file "${name}" in ${nameOf(file.archive)} is damaged. Pack it again.`);
+          throw new Error(`The file "${name}" in ${toS3Uri(file.archive)} is damaged. Pack it again.`);
         }
         const { sha256, eTag } = hashes;
         const digest = (): string => hash('sha256', JSON.stringify([sha256, headers]));
@@ -113,7 +113,7 @@ export class Releases {
   /** @param asset `<bucket>/<key>` */
   private async list(asset: string): Promise<readonly ArchivedFile[]> {
     const [, bucket = '', key = ''] = /^([^/]+)\/(.+)$/s.exec(asset) ?? [];
-    if (!this.archives.has(asset)) this.archives.set(asset, listArchive({ ...this.place, bucket, key }));
+    if (!this.archives.has(asset)) this.archives.set(asset, listArchive({ ...this.s3Context, bucket, key }));
     const files = await this.archives.get(asset);
     if (files !== undefined) return files;
     throw new Error(`The asset ${asset} is not in its bucket. Deploy again, so that the CDK uploads it.`);

@@ -6,7 +6,7 @@
  *
  * 1. Every object carries the *turn* of the request that wrote it, which is the time of that request. No
  *    request changes an object with a newer turn.
- * 2. A file that differs between the two releases is written even if the bucket has the right content. So
+ * 2. A file that differs between the two releases is written even if the bucket has the same content. So
  *    after the rollback has handled a file, the abandoned Update cannot change it.
  * 3. That leaves the files that the Update adds. It writes one file before all others, and checks that file
  *    at the end. If the rollback has reached the file by then, the Update removes what it has added.
@@ -19,19 +19,19 @@ import { findHeir, overwrittenOwner } from './heir';
 import { listFolder, type Listing } from './listing';
 import { look, removeObject, SupersededError, writeFile, type Writer } from './objects';
 import { planUndo, type FileStep, type Found, type Removal } from './plan';
-import { BACKUP_SUFFIX, NOBODY } from '../../../src/wire/s3';
+import { BACKUP_SUFFIX, NO_OWNER } from '../../../src/wire/s3';
 import { inParallel } from '../shared/in-parallel';
-import type { ObjectPlace, Place } from '../shared/place';
-import { retried } from '../shared/retried';
+import type { ObjectContext, S3Context } from '../shared/place';
+import { retryTransient } from '../shared/retried';
 
-/** Objects at once. */
+/** How many objects are processed concurrently. */
 const WORKERS = 32;
 
 /** How long an older request may need for its first upload (rule 4). */
 const GRACE_MS = 8_000;
 
 export interface Job {
-  readonly place: Place;
+  readonly s3Context: S3Context;
   readonly prefix: string;
   readonly writer: Writer;
   /** The files of the release. Each group is complete before the next one begins. */
@@ -62,7 +62,7 @@ export class Sync {
   private first: string | undefined;
   private hasChanged: boolean;
   private hasRemoved = false;
-  /** Names that this invocation has found nothing to do about. */
+  /** The names for which this invocation found nothing to do. */
   private readonly kept = new Set<string>();
 
   /** @param signal aborted when this invocation has to stop, and leave the rest to the next one */
@@ -95,13 +95,13 @@ export class Sync {
       await this.removeLeftovers(this.hasRemoved ? undefined : listing);
     } catch (error) {
       if (error instanceof SupersededError) await this.withdraw();
-      else if (!this.job.place.signal.aborted) await this.checkFirstFile();
+      else if (!this.job.s3Context.signal.aborted) await this.checkFirstFile();
       throw error;
     }
     await this.checkFirstFile();
   }
 
-  /** One listing shows for a thousand files that their objects are intact. The others need a look each. */
+  /** One listing shows for a thousand files that their objects are intact. Each of the others needs a HEAD request. */
   private async skipIntactFiles(): Promise<Listing | undefined> {
     const unchanged = this.files.filter(({ change }) => change === 'unchanged');
     if (unchanged.length === 0) return undefined;
@@ -132,7 +132,7 @@ export class Sync {
   }
 
   private async removeOutdated(): Promise<void> {
-    const { outdated, place } = this.job;
+    const { outdated, s3Context } = this.job;
     const remove = async (names: readonly string[]): Promise<void> =>
       inParallel(names, WORKERS, async (name) => {
         await this.remove(name);
@@ -141,7 +141,7 @@ export class Sync {
     const remaining = outdated.filter((name) => !this.done.has(name));
     await remove(remaining);
     if (remaining.length === 0 || this.kept.size > 0 || this.hasChanged) return;
-    await place.sleep(GRACE_MS, this.signal);
+    await s3Context.sleep(GRACE_MS, this.signal);
     await remove(outdated);
   }
 
@@ -159,17 +159,17 @@ export class Sync {
       const names = [...eTags.keys()].filter((name) => !wanted.has(name) && !this.kept.has(name));
       await inParallel(names, WORKERS, async (name) => this.remove(name));
       if (isComplete || this.hasRemoved) continue;
-      this.job.place.log.warn('old files may be orphaned, because too many other objects are among them');
+      this.job.s3Context.log.warn('Old files may be orphaned, because the prefix has too many other objects.');
     }
   }
 
   private async list(): Promise<Listing> {
-    const { place, prefix, writer } = this.job;
+    const { s3Context, prefix, writer } = this.job;
     const isOwn = async (name: string): Promise<boolean> => {
       const found = await this.look(name, this.signal);
       return found?.owner === writer.id || found?.takeover?.from === writer.id;
     };
-    return listFolder({ ...place, signal: this.signal }, { prefix, names: this.steps, isOwn });
+    return listFolder({ ...s3Context, signal: this.signal }, { prefix, names: this.steps, isOwn });
   }
 
   private async remove(name: string): Promise<void> {
@@ -186,30 +186,30 @@ export class Sync {
     if (outcome === 'kept' || outcome === 'superseded') this.kept.add(name);
   }
 
-  /** Rule 3. A manual edit or a takeover of the file says nothing about a rollback. */
+  /** Rule 3. A manual edit or a takeover of the file is no evidence of a rollback. */
   private async checkFirstFile(): Promise<void> {
     if (this.first === undefined) return;
     const {
-      place: { signal },
+      s3Context: { signal },
       writer: { id, turn },
     } = this.job;
     const found = await this.look(this.first, signal);
     const isIntact =
       found?.owner === id
         ? found.turn <= turn
-        : found?.takeover?.from === id || (found?.owner === NOBODY && found.turn === '');
+        : found?.takeover?.from === id || (found?.owner === NO_OWNER && found.turn === '');
     if (isIntact) return;
     await this.withdraw();
     throw new SupersededError();
   }
 
   private async withdraw(): Promise<void> {
-    const { place, prefix, writer } = this.job;
+    const { s3Context, prefix, writer } = this.job;
     const heir = writer.overwrite
-      ? await findHeir(place, prefix, this.added, overwrittenOwner(writer.id, writer.stack))
+      ? await findHeir(s3Context, prefix, this.added, overwrittenOwner(writer.id, writer.stack))
       : undefined;
     await inParallel(this.added, WORKERS, async (name) => {
-      await removeObject(this.locate(name, place.signal), writer, async (found) => {
+      await removeObject(this.locate(name, s3Context.signal), writer, async (found) => {
         const isAdded = found.turn === writer.turn && found.addedAfter === writer.previousRevision;
         return isAdded ? planUndo(found, heir) : 'keep';
       });
@@ -217,12 +217,12 @@ export class Sync {
   }
 
   private async look(name: string, signal: AbortSignal): Promise<Found | undefined> {
-    const place = this.locate(name, signal);
-    return retried(place, async () => look(place));
+    const s3Context = this.locate(name, signal);
+    return retryTransient(s3Context, async () => look(s3Context));
   }
 
-  private locate(name: string, signal = this.signal): ObjectPlace {
-    const { place, prefix } = this.job;
-    return { ...place, signal, key: `${prefix}${name}` };
+  private locate(name: string, signal = this.signal): ObjectContext {
+    const { s3Context, prefix } = this.job;
+    return { ...s3Context, signal, key: `${prefix}${name}` };
   }
 }

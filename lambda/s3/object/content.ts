@@ -1,9 +1,9 @@
-/** What an object is to hold, and how: read from the properties. */
+/** Derives an object's content and headers from the resource's properties. */
 import { createHash } from 'node:crypto';
 import { StorageClass, type CopyObjectCommandInput } from '@aws-sdk/client-s3';
 import mime from 'mime';
 import type { ObjectProperties } from './contract';
-import { encodedKey } from './object-url';
+import { encodeKey } from './object-url';
 import { canonicalJson } from '../../../src/wire/hash';
 import { DIGEST_METADATA } from '../../../src/wire/s3';
 import { formatOwnership, type Takeover } from '../shared/ownership';
@@ -11,7 +11,7 @@ import { formatOwnership, type Takeover } from '../shared/ownership';
 /** Bytes to put, or an object to copy. */
 export type Content = { readonly bytes: Buffer; readonly checksumSha256: string } | { readonly copySource: string };
 
-/** The part of the request that puts and copies have in common. */
+/** The parameters that `PutObject` and `CopyObject` have in common. */
 export type Headers = Pick<
   CopyObjectCommandInput,
   | 'CacheControl'
@@ -25,22 +25,23 @@ export type Headers = Pick<
   | 'Tagging'
 >;
 
-/** @throws when there is none */
-export function contentOf({ text, json, assetBucketName, assetKey }: ObjectProperties): Content {
+/** @throws if the properties have no content */
+export function toContent({ text, json, assetBucketName, assetKey }: ObjectProperties): Content {
   if (assetBucketName !== undefined && assetKey !== undefined) {
-    return { copySource: `${assetBucketName}/${encodedKey(assetKey)}` };
+    return { copySource: `${assetBucketName}/${encodeKey(assetKey)}` };
   }
   const content = text ?? JSON.stringify(json);
-  if (content === undefined) throw new Error('content: expected text, JSON or an asset, got none');
+  if (content === undefined)
+    throw new Error('The object has no content. Set text, json, or assetBucketName and assetKey.');
   const bytes = Buffer.from(content, 'utf8');
   return { bytes, checksumSha256: createHash('sha256').update(bytes).digest('base64') };
 }
 
 /**
- * Tells contents and headers apart: a digest of all properties that say what the object is, and not where, or
- * what becomes of it.
+ * Hashes the properties that determine the object's content and headers. Its location and the options for overwriting
+ * and deleting it are left out.
  */
-export function digestOf({
+export function hashProperties({
   bucketName,
   region,
   key,
@@ -50,21 +51,21 @@ export function digestOf({
   json,
   ...written
 }: ObjectProperties): string {
-  // JSON is digested as text, since another order of its members is another content.
+  // JSON is hashed as a string, because a different field order is different content.
   return createHash('sha256')
     .update(canonicalJson({ ...written, json: JSON.stringify(json) }))
     .digest('hex');
 }
 
-/** What an object is to hold, and whose it is. */
+/** The desired state of an object, and its owner. */
 export interface Wanted {
   readonly properties: ObjectProperties;
-  /** The physical id of the resource. */
+  /** The physical ID of the resource. */
   readonly id: string;
   readonly takeover?: Takeover;
 }
 
-export function headersOf({ properties, id, takeover }: Wanted): Headers {
+export function toHeaders({ properties, id, takeover }: Wanted): Headers {
   const { key, contentType, defaultContentType = 'application/octet-stream', encryptionKeyArn, tags = {} } = properties;
   const tagging = Object.entries(tags)
     .map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`)
@@ -77,20 +78,20 @@ export function headersOf({ properties, id, takeover }: Wanted): Headers {
     Metadata: {
       ...properties.metadata,
       ...formatOwnership({ owner: id, takeover }),
-      [DIGEST_METADATA]: digestOf(properties),
+      [DIGEST_METADATA]: hashProperties(properties),
     },
-    StorageClass: storageClassOf(properties.storageClass),
+    StorageClass: parseStorageClass(properties.storageClass),
     ...(tagging === '' ? {} : { Tagging: tagging }),
     ...(encryptionKeyArn === undefined ? {} : { ServerSideEncryption: 'aws:kms', SSEKMSKeyId: encryptionKeyArn }),
   };
 }
 
-function storageClassOf(given: string | undefined): StorageClass | undefined {
+function parseStorageClass(given: string | undefined): StorageClass | undefined {
   if (given === undefined) return undefined;
   const known = Object.values(StorageClass).find((name) => name === given);
   if (known === undefined) {
     throw new Error(
-      `storageClass: expected one of ${Object.values(StorageClass).join(', ')}, got ${JSON.stringify(given)}`,
+      `storageClass must be one of ${Object.values(StorageClass).join(', ')}, but it is ${JSON.stringify(given)}.`,
     );
   }
   return known;

@@ -1,9 +1,9 @@
-/** What the construct sends and what it reads. */
+/** The properties that `BucketObject` sends, and the outputs that it reads. */
 import * as v from 'valibot';
 import { defineResource, type ContractOutputs, type ContractProperties } from '../../../src/contract';
 import { BUCKET_OBJECT_TYPE } from '../../../src/wire/s3';
 
-const texts = v.record(v.string(), v.string());
+const stringMap = v.record(v.string(), v.string());
 
 export const bucketObject = defineResource({
   resourceType: BUCKET_OBJECT_TYPE,
@@ -12,23 +12,23 @@ export const bucketObject = defineResource({
     /** The bucket's region, if it is not the function's. */
     region: v.optional(v.string()),
     key: v.string(),
-    /** The key was known at synthesis, and its wildcards have no meaning in the policy. */
+    /** The key was known at synthesis, so its wildcard characters are escaped in the policy. */
     keyIsEscaped: v.optional(v.boolean()),
 
-    /** One of three contents: text as it is, a value to write as JSON, or an object to copy. */
+    /** The content is one of these: a string, a value to write as JSON, or an asset to copy. */
     text: v.optional(v.string()),
     json: v.optional(v.unknown()),
     assetBucketName: v.optional(v.string()),
     assetKey: v.optional(v.string()),
 
     contentType: v.optional(v.string()),
-    /** The type of an object whose key does not tell it. */
+    /** The content type to use if the key has no known extension. */
     defaultContentType: v.optional(v.string()),
     cacheControl: v.optional(v.string()),
     contentDisposition: v.optional(v.string()),
     contentEncoding: v.optional(v.string()),
-    metadata: v.optional(texts),
-    tags: v.optional(texts),
+    metadata: v.optional(stringMap),
+    tags: v.optional(stringMap),
     encryptionKeyArn: v.optional(v.string()),
     storageClass: v.optional(v.string()),
 
@@ -50,5 +50,5 @@ export const bucketObject = defineResource({
 /** The properties of a Create or an Update. */
 export type ObjectProperties = ContractProperties<typeof bucketObject>;
 
-/** What the stack reads. */
+/** The attributes of the resource. */
 export type ObjectOutputs = ContractOutputs<typeof bucketObject>;

@@ -1,4 +1,4 @@
-/** The function behind `BucketObject`: puts objects into buckets, and deletes those that it put there. */
+/** The handler of `BucketObject`. It writes objects, and deletes only those that it wrote. */
 import { bucketObject } from './contract';
 import { createMethods } from './methods';
 import { defineHandler } from '../../runtime';

@@ -1,14 +1,14 @@
-/** What the resource does, request by request. */
+/** The lifecycle methods of `BucketObject`. */
 import type { Wanted } from './content';
 import type { bucketObject, ObjectProperties } from './contract';
 import { remove, removeVersions } from './remove';
-import { current, rewrite, tryToWrite, writeNew } from './write';
+import { readIfCurrent, rewrite, tryToWrite, writeNew } from './write';
 import type { MethodsFor, ResourceRequest } from '../../runtime';
 import { discardBackup, locateBackup, restoreBackup } from '../shared/backup';
 import { find } from '../shared/find';
 import { parseOwnership, type Takeover } from '../shared/ownership';
-import { nameOf, type Deps, type ObjectPlace } from '../shared/place';
-import { retried } from '../shared/retried';
+import { toS3Uri, withS3, type Deps, type ObjectContext } from '../shared/place';
+import { retryTransient } from '../shared/retried';
 import type { StackReader } from '../shared/stack-status';
 import { StackView } from '../shared/stack-view';
 
@@ -19,31 +19,31 @@ type ObjectDeps = Deps & StackReader;
 export function createMethods(deps: ObjectDeps): Methods {
   return {
     create: async (request) => {
-      refuseWildcards(request.properties);
+      rejectWildcards(request.properties);
       const id = request.defaultPhysicalResourceId;
       // After a checkpoint, a Create that fails has its object deleted. So the checkpoint comes after
       // the write. If the write fails, the key may still hold an object that the stack has retained.
       const onWritten = async (): Promise<void> => {
-        await request.checkpoint(id, (made) => made);
+        await request.checkpoint(id, (created) => created);
       };
-      return at(request, deps, async (place) => {
+      return withObject(request, deps, async (context) => {
         const { properties, stackId } = request;
         const stack = new StackView(request, deps);
-        const outputs = await writeNew(place, { properties, id }, { stackId, stack, onWritten });
+        const outputs = await writeNew(context, { properties, id }, { stackId, stack, onWritten });
         return { physicalResourceId: id, outputs };
       });
     },
 
-    // The key belongs to the resource: an Update overwrites what somebody else made of the object.
+    // The resource owns the key, so an Update overwrites changes from any other writer.
     update: async (request) =>
-      at(request, deps, async (place) => {
+      withObject(request, deps, async (context) => {
         const wanted = { properties: request.properties, id: request.physicalResourceId };
-        return { outputs: await rewrite(place, wanted, new StackView(request, deps)) };
+        return { outputs: await rewrite(context, wanted, new StackView(request, deps)) };
       }),
 
     read: async (request) =>
-      at(request, deps, async (place) => {
-        const outputs = await current(place, {
+      withObject(request, deps, async (context) => {
+        const outputs = await readIfCurrent(context, {
           properties: request.properties,
           id: request.physicalResourceId,
         });
@@ -68,7 +68,7 @@ async function deleteObject(
 ): Promise<void> {
   const { bucketName, key, ...others } = request.properties;
   if (bucketName === undefined || key === undefined) {
-    return request.log.warn('nothing to delete: the request names no object');
+    return request.log.warn('There is nothing to delete, because the request has no bucketName or key.');
   }
   const properties = { ...others, bucketName, key };
   // If in doubt, the object may be live.
@@ -79,70 +79,52 @@ async function deleteObject(
     // In an Update, the runtime cleans up after a failed replacement.
     return request.requestType !== 'Delete' || (await stack.isRollback()) !== false;
   };
-  return at({ ...request, properties }, deps, async (place) => release(place, { properties, id }, isUndo));
+  return withObject({ ...request, properties }, deps, async (context) => release(context, { properties, id }, isUndo));
 }
 
 /** Deletes the object, or gives it back to its former owner if the request undoes a takeover. */
 async function release(
-  place: ObjectPlace,
+  context: ObjectContext,
   { properties, id }: Wanted,
   isUndo: (takeover: Takeover) => Promise<boolean>,
 ): Promise<void> {
-  const { bucket, key, log } = place;
-  const found = await find(place);
+  const { bucket, key, log } = context;
+  const found = await find(context);
   const { owner, takeover } = parseOwnership(found?.Metadata);
   if (owner === id && takeover !== undefined && (await isUndo(takeover))) {
     const eTag = found?.ETag ?? '';
-    if (takeover.hasBackup && (await retried(place, async () => restoreBackup(place, eTag)))) return;
-    await tryToWrite(place, { properties, id: takeover.from }, { condition: { IfMatch: eTag } });
-    return log.warn('given back, with the content of this resource', { bucket, key, owner: takeover.from });
+    if (takeover.hasBackup && (await retryTransient(context, async () => restoreBackup(context, eTag)))) return;
+    await tryToWrite(context, { properties, id: takeover.from }, { condition: { IfMatch: eTag } });
+    return log.warn('Returned the object to its former owner, with the content of this resource.', {
+      bucket,
+      key,
+      owner: takeover.from,
+    });
   }
-  await (properties.deleteVersions === true ? removeVersions(place, id) : remove(place, id, found));
+  await (properties.deleteVersions === true ? removeVersions(context, id) : remove(context, id, found));
   if (takeover?.hasBackup !== true || (owner !== id && takeover.from !== id)) return;
-  await discardBackup(place);
+  await discardBackup(context);
   if (properties.deleteVersions !== true || takeover.from !== id) return;
-  await removeVersions(locateBackup(place), id).catch((error: unknown) =>
-    log.warn('could not delete the versions of a backup', { bucket, key, error }),
+  await removeVersions(locateBackup(context), id).catch((error: unknown) =>
+    log.warn('Could not delete the versions of a backup.', { bucket, key, error }),
   );
 }
 
-/** Works on the object of a request, with a connection of its own. */
-async function at<T>(
+/** Runs `work` on the object that the request names. */
+async function withObject<T>(
   request: ResourceRequest<ObjectProperties>,
   deps: Deps,
-  work: (place: ObjectPlace) => Promise<T>,
+  work: (context: ObjectContext) => Promise<T>,
 ): Promise<T> {
-  const {
-    properties: { bucketName, key, region },
-    log,
-    signal,
-    deadline,
-  } = request;
-  const s3 = deps.connect(region);
-  try {
-    return await work({
-      s3,
-      bucket: bucketName,
-      key,
-      log,
-      signal,
-      deadline,
-      now: deps.now,
-      sleep: deps.sleep,
-    });
-  } finally {
-    s3.destroy();
-  }
+  const { bucketName: bucket, key, region } = request.properties;
+  return withS3(request, deps, { bucket, region }, async (context) => work({ ...context, key }));
 }
 
-/**
- * Throws for a key that was not known at synth and holds wildcards or variables: nobody has escaped them in
- * the policy.
- */
-function refuseWildcards({ bucketName: bucket, key, keyIsEscaped }: ObjectProperties): void {
+/** Throws if a key that was a token at synthesis contains wildcards or variables, which the policy does not escape. */
+function rejectWildcards({ bucketName: bucket, key, keyIsEscaped }: ObjectProperties): void {
   if (keyIsEscaped === true || !/[*?]|\$\{/.test(key)) return;
   throw new Error(
-    'key: expected no "*", "?" or "${" in a key that is known at deployment only, ' +
-      `got ${nameOf({ bucket, key })}; write the key without a token, or choose another one`,
+    `The key of ${toS3Uri({ bucket, key })} comes from a token, so it cannot contain "*", "?" or "\${". ` +
+      'Use a literal key, or choose another key.',
   );
 }

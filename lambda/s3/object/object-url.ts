@@ -1,8 +1,8 @@
-/** Objects in URLs. */
-import type { ObjectPlace } from '../shared/place';
+/** Builds the URLs of objects. */
+import type { ObjectContext } from '../shared/place';
 
-/** Where S3 serves an object over HTTPS: by the rules that the client itself follows, in every partition. */
-export async function objectUrl({ s3, bucket, key }: ObjectPlace): Promise<string> {
+/** Returns the object's HTTPS URL. It uses the client's own endpoint rules, so it works in every partition. */
+export async function objectUrl({ s3, bucket, key }: ObjectContext): Promise<string> {
   const { endpointProvider, endpoint, region, forcePathStyle, useFipsEndpoint, useDualstackEndpoint } = s3.config;
   const custom = await endpoint?.();
   const { url } = endpointProvider({
@@ -15,11 +15,11 @@ export async function objectUrl({ s3, bucket, key }: ObjectPlace): Promise<strin
       custom &&
       `${custom.protocol}//${custom.hostname}${custom.port === undefined ? '' : `:${custom.port}`}${custom.path}`,
   });
-  return `${url.href.replace(/\/$/, '')}/${encodedKey(key)}`;
+  return `${url.href.replace(/\/$/, '')}/${encodeKey(key)}`;
 }
 
-/** A key in a URL: slashes stay, and everything that RFC 3986 reserves is encoded. */
-export function encodedKey(key: string): string {
+/** Encodes a key for a URL. Every character that RFC 3986 reserves is encoded, except the slash. */
+export function encodeKey(key: string): string {
   return encodeURIComponent(key)
     .replace(/%2F/g, '/')
     .replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`);

@@ -8,67 +8,68 @@ import {
 } from '@aws-sdk/client-s3';
 import { isConflict, isLocked, isMissing } from '../shared/errors';
 import { find } from '../shared/find';
-import { ENCODED, keyIn } from '../shared/keys';
+import { ENCODED, decodeKey } from '../shared/keys';
 import { parseOwnership } from '../shared/ownership';
-import { patiently } from '../shared/patience';
-import { nameOf, type ObjectPlace } from '../shared/place';
+import { retryWhileDenied } from '../shared/patience';
+import { toS3Uri, type ObjectContext } from '../shared/place';
 
-/** Deletes the object if it carries this id. "Not found" is deleted. */
+/** Deletes the object if it has this ownership mark. A missing object counts as deleted. */
 export async function remove(
-  place: ObjectPlace,
+  context: ObjectContext,
   id: string,
   found: HeadObjectCommandOutput | undefined,
 ): Promise<void> {
-  const { s3, bucket, key, log, signal } = place;
-  if (found === undefined) return log.info('nothing to delete: there is no such object', { bucket, key });
+  const { s3, bucket, key, log, signal } = context;
+  if (found === undefined)
+    return log.info('There is nothing to delete, because the object does not exist.', { bucket, key });
   const { owner } = parseOwnership(found.Metadata);
-  if (owner !== id) return log.warn("left alone: the object is somebody else's", { bucket, key, owner });
-  // With IfMatch, S3 deletes nothing that somebody else has written in between:
+  if (owner !== id) return log.warn('Kept the object, because it has another owner.', { bucket, key, owner });
+  // With IfMatch, S3 deletes nothing that another writer has stored in the meantime:
   // https://docs.aws.amazon.com/AmazonS3/latest/userguide/conditional-deletes.html
   const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: found.ETag });
-  return patiently('delete', place, async () => {
+  return retryWhileDenied('delete', context, async () => {
     try {
       await s3.send(command, { abortSignal: signal });
     } catch (error) {
       if (isMissing(error)) return;
       if (!isConflict(error)) throw error;
-      log.warn('left alone: somebody else has written the object just now', { bucket, key });
+      log.warn('Kept the object, because another writer has just replaced it.', { bucket, key });
     }
   });
 }
 
 /**
- * Deletes every version of the object that carries this id; then, if no other is left, what marks it as
- * deleted.
+ * Deletes every version of the object that has this ownership mark. If no other version remains, it also deletes the
+ * delete markers.
  *
- * @throws for versions that Object Lock protects, once all others are deleted
+ * @throws if Object Lock protects some versions, after it has deleted the others
  */
-export async function removeVersions(place: ObjectPlace, id: string): Promise<void> {
-  const { versions, markers } = await versionsOf(place);
+export async function removeVersions(context: ObjectContext, id: string): Promise<void> {
+  const { versions, markers } = await listVersions(context);
   const locked: HeadObjectCommandOutput[] = [];
   let others = 0;
   for (const { VersionId } of versions) {
-    const found = await find(place, { VersionId });
+    const found = await find(context, { VersionId });
     if (found === undefined) continue;
     if (parseOwnership(found.Metadata).owner !== id) others += 1;
-    else if (!(await removeVersion(place, VersionId))) locked.push(found);
+    else if (!(await removeVersion(context, VersionId))) locked.push(found);
   }
-  if (locked.length > 0) throw new Error(lockedText(place, locked));
+  if (locked.length > 0) throw new Error(describeLockedVersions(context, locked));
   if (others > 0) {
-    return place.log.warn('left alone: versions of somebody else', {
-      bucket: place.bucket,
-      key: place.key,
+    return context.log.warn('Kept the versions that have another owner.', {
+      bucket: context.bucket,
+      key: context.key,
       versions: others,
     });
   }
-  for (const { VersionId } of markers) await removeVersion(place, VersionId);
+  for (const { VersionId } of markers) await removeVersion(context, VersionId);
 }
 
 /** @returns false if Object Lock protects it */
-async function removeVersion(place: ObjectPlace, VersionId: string | undefined): Promise<boolean> {
-  const { s3, bucket, key, signal } = place;
+async function removeVersion(context: ObjectContext, VersionId: string | undefined): Promise<boolean> {
+  const { s3, bucket, key, signal } = context;
   const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, VersionId });
-  return patiently(`delete version ${VersionId ?? ''} of`, place, async () => {
+  return retryWhileDenied(`delete version ${VersionId ?? ''} of`, context, async () => {
     try {
       await s3.send(command, { abortSignal: signal });
       return true;
@@ -79,22 +80,24 @@ async function removeVersion(place: ObjectPlace, VersionId: string | undefined):
   });
 }
 
-function lockedText(place: ObjectPlace, locked: readonly HeadObjectCommandOutput[]): string {
+function describeLockedVersions(context: ObjectContext, locked: readonly HeadObjectCommandOutput[]): string {
   const ends = locked
     .flatMap(({ ObjectLockRetainUntilDate }) => ObjectLockRetainUntilDate ?? [])
     .map((date) => date.toISOString())
     .sort();
   const until = ends.length === 0 ? '' : ` until ${ends.at(-1)}`;
+  const count = locked.length === 1 ? '1 version' : `${locked.length} versions`;
   return (
-    `Object Lock protects ${locked.length} versions of ${nameOf(place)}${until}: wait until then or remove ` +
-    'legal holds, ' +
-    'or keep the object with removalPolicy RETAIN or without deleteVersions'
+    `Object Lock protects ${count} of ${toS3Uri(context)}${until}. Wait until the retention period ends, or remove ` +
+    'the legal hold. To keep the object instead, set removalPolicy to RETAIN, or remove deleteVersions.'
   );
 }
 
-/** All versions of exactly this key, and its delete markers. */
-async function versionsOf(place: ObjectPlace): Promise<{ versions: ObjectVersion[]; markers: DeleteMarkerEntry[] }> {
-  const { s3, bucket, key, signal } = place;
+/** Lists the versions and delete markers of exactly this key. */
+async function listVersions(
+  context: ObjectContext,
+): Promise<{ versions: ObjectVersion[]; markers: DeleteMarkerEntry[] }> {
+  const { s3, bucket, key, signal } = context;
   const versions: ObjectVersion[] = [];
   const markers: DeleteMarkerEntry[] = [];
   let from: { KeyMarker?: string; VersionIdMarker?: string } | undefined = {};
@@ -105,7 +108,7 @@ async function versionsOf(place: ObjectPlace): Promise<{ versions: ObjectVersion
       ...ENCODED,
       ...from,
     });
-    const page = await patiently('list versions of', place, async () => {
+    const page = await retryWhileDenied('list versions of', context, async () => {
       try {
         return await s3.send(command, { abortSignal: signal });
       } catch (error) {
@@ -114,11 +117,11 @@ async function versionsOf(place: ObjectPlace): Promise<{ versions: ObjectVersion
       }
     });
     if (page === undefined) break;
-    versions.push(...(page.Versions ?? []).filter(({ Key }) => keyIn(page, Key) === key));
-    markers.push(...(page.DeleteMarkers ?? []).filter(({ Key }) => keyIn(page, Key) === key));
-    // Versions of longer keys with the same beginning follow, perhaps thousands, and none of them is needed.
-    const goesOn = page.IsTruncated === true && keyIn(page, page.NextKeyMarker) === key;
-    from = goesOn ? { KeyMarker: key, VersionIdMarker: page.NextVersionIdMarker } : undefined;
+    versions.push(...(page.Versions ?? []).filter(({ Key }) => decodeKey(page, Key) === key));
+    markers.push(...(page.DeleteMarkers ?? []).filter(({ Key }) => decodeKey(page, Key) === key));
+    // Stop at the first longer key with this prefix, because thousands of its versions may follow.
+    const hasMore = page.IsTruncated === true && decodeKey(page, page.NextKeyMarker) === key;
+    from = hasMore ? { KeyMarker: key, VersionIdMarker: page.NextVersionIdMarker } : undefined;
   }
   return { versions, markers };
 }

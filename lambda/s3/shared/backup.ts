@@ -11,41 +11,44 @@ import { Readable } from 'node:stream';
 import { DeleteObjectCommand, GetObjectCommand, GetObjectTaggingCommand, PutObjectCommand } from '@aws-sdk/client-s3';
 import { find } from './find';
 import { replaceOwner } from './ownership';
-import { patiently } from './patience';
-import type { ObjectPlace } from './place';
+import { retryWhileDenied } from './patience';
+import type { ObjectContext } from './place';
 import { sendBody } from './send-body';
 import { BACKUP_SUFFIX } from '../../../src/wire/s3';
 
-export const locateBackup = (place: ObjectPlace): ObjectPlace => ({ ...place, key: `${place.key}${BACKUP_SUFFIX}` });
+export const locateBackup = (context: ObjectContext): ObjectContext => ({
+  ...context,
+  key: `${context.key}${BACKUP_SUFFIX}`,
+});
 
 /** @param eTag of the object to back up */
-export async function backUp(place: ObjectPlace, eTag: string, owner: string): Promise<void> {
-  await transfer(place, locateBackup(place), { sourceETag: eTag, owner });
+export async function backUp(context: ObjectContext, eTag: string, owner: string): Promise<void> {
+  await transfer(context, locateBackup(context), { sourceETag: eTag, owner });
 }
 
 /** Gives the object with this ETag to another owner, as it is. */
-export async function handOver(place: ObjectPlace, eTag: string, owner: string): Promise<void> {
-  await transfer(place, place, { sourceETag: eTag, targetETag: eTag, owner });
+export async function handOver(context: ObjectContext, eTag: string, owner: string): Promise<void> {
+  await transfer(context, context, { sourceETag: eTag, targetETag: eTag, owner });
 }
 
 /**
  * @param eTag of the object to replace
  * @returns false if there is no backup
  */
-export async function restoreBackup(place: ObjectPlace, eTag: string): Promise<boolean> {
-  const backup = locateBackup(place);
+export async function restoreBackup(context: ObjectContext, eTag: string): Promise<boolean> {
+  const backup = locateBackup(context);
   if ((await find(backup)) === undefined) return false;
-  await transfer(backup, place, { targetETag: eTag });
-  await discardBackup(place);
+  await transfer(backup, context, { targetETag: eTag });
+  await discardBackup(context);
   return true;
 }
 
 /** Never fails, because the permission for the backup may have gone with the takeover's `overwrite`. */
-export async function discardBackup(place: ObjectPlace): Promise<void> {
-  const { s3, bucket, key, signal, log } = locateBackup(place);
+export async function discardBackup(context: ObjectContext): Promise<void> {
+  const { s3, bucket, key, signal, log } = locateBackup(context);
   await s3
     .send(new DeleteObjectCommand({ Bucket: bucket, Key: key }), { abortSignal: signal })
-    .catch((error: unknown) => log.warn('could not delete a backup', { bucket, key, error }));
+    .catch((error: unknown) => log.warn('Could not delete a backup.', { bucket, key, error }));
 }
 
 interface Transfer {
@@ -59,9 +62,9 @@ interface Transfer {
  * Copies an object with its headers, tags, storage class and KMS key. It streams the content, because not
  * every S3-compatible server supports conditions on `CopyObject`.
  */
-async function transfer(source: ObjectPlace, target: ObjectPlace, options: Transfer): Promise<void> {
+async function transfer(source: ObjectContext, target: ObjectContext, options: Transfer): Promise<void> {
   const { s3, bucket: Bucket, key: Key, signal } = source;
-  await patiently('write', target, async () => {
+  await retryWhileDenied('write', target, async () => {
     const get = new GetObjectCommand({ Bucket, Key, IfMatch: options.sourceETag, ChecksumMode: 'ENABLED' });
     const { Body, TagCount = 0, Metadata = {}, ...object } = await s3.send(get, { abortSignal: signal });
     if (!(Body instanceof Readable)) throw new Error(`S3 returned no content for ${Key}.`);
@@ -85,7 +88,7 @@ async function transfer(source: ObjectPlace, target: ObjectPlace, options: Trans
   });
 }
 
-async function readTags({ s3, bucket: Bucket, key: Key, signal }: ObjectPlace): Promise<string> {
+async function readTags({ s3, bucket: Bucket, key: Key, signal }: ObjectContext): Promise<string> {
   const command = new GetObjectTaggingCommand({ Bucket, Key });
   const { TagSet = [] } = await s3.send(command, { abortSignal: signal });
   return TagSet.map((tag) => [tag.Key ?? '', tag.Value ?? ''].map(encodeURIComponent).join('=')).join('&');

@@ -1,18 +1,18 @@
-/** S3, as the function reaches it: with the credentials of its role, in the bucket's region. */
+/** Creates the S3 client, with the credentials of the function's role and in the bucket's region. */
 import { S3Client } from '@aws-sdk/client-s3';
 import { defaultProvider } from './environment-credentials';
 
-/** A connection that takes longer than this is tried again, in milliseconds. */
-const CONNECTION_TIMEOUT = 5_000;
+/** The SDK retries a connection that takes longer than this to open. */
+const CONNECTION_TIMEOUT_MS = 5_000;
 
-/** Times that a request is sent in all, when S3 is too busy or a connection breaks. */
+/** How often the SDK sends a request if S3 is busy or the connection breaks, including the first attempt. */
 const MAX_ATTEMPTS = 5;
 
 /**
- * Endpoints follow from the region, in every partition, and from `AWS_ENDPOINT_URL_S3` or `AWS_ENDPOINT_URL`:
- * behind such a URL no bucket has a host name of its own.
+ * The SDK derives the endpoint from the region, in every partition. `AWS_ENDPOINT_URL_S3` or `AWS_ENDPOINT_URL`
+ * overrides it. Such an endpoint has no host name for each bucket, so it needs path-style URLs.
  *
- * @param region the bucket's, if it is not the function's
+ * @param region the bucket's region, if it differs from the function's
  */
 export function createClient(region?: string, maxAttempts = MAX_ATTEMPTS): S3Client {
   const endpoint = process.env.AWS_ENDPOINT_URL_S3 || process.env.AWS_ENDPOINT_URL;
@@ -21,9 +21,9 @@ export function createClient(region?: string, maxAttempts = MAX_ATTEMPTS): S3Cli
     ...(endpoint ? { endpoint, forcePathStyle: true } : {}),
     credentials: defaultProvider(),
     maxAttempts,
-    // Uploads bring their own checksum. The SDK would send a stream without one in an encoding that only AWS
-    // and few other servers decode.
+    // Uploads provide their own checksum. Otherwise, the SDK would send a stream in an encoding that few servers other
+    // than AWS can decode.
     requestChecksumCalculation: 'WHEN_REQUIRED',
-    requestHandler: { connectionTimeout: CONNECTION_TIMEOUT },
+    requestHandler: { connectionTimeout: CONNECTION_TIMEOUT_MS },
   });
 }

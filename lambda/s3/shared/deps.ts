@@ -1,4 +1,4 @@
-/** The world as the functions of this folder's users meet it in Lambda. */
+/** The real S3 client and clock, which the handlers use in Lambda. */
 import { setTimeout } from 'node:timers/promises';
 import { createClient } from './client';
 import type { Deps } from './place';

@@ -1,117 +1,115 @@
-/** What S3's errors mean, and what to change. */
+/** Classifies S3's errors, and explains how to fix them. */
 import { S3ServiceException } from '@aws-sdk/client-s3';
-import { nameOf, type Place } from './place';
-import { NOBODY } from '../../../src/wire/s3';
+import { toS3Uri, type S3Context } from './place';
+import { NO_OWNER } from '../../../src/wire/s3';
 
 /**
- * What the client calls a 403 that is about rights. The answer to a HEAD request has no body that would name
- * the error.
+ * The names that the SDK gives to a 403 for missing permissions. They vary because the response to a HEAD request has
+ * no body that names the error.
  */
 const DENIED = ['AccessDenied', 'Forbidden', '403', 'Unknown', 'UnknownError'];
 
 const LOCKED = /object lock|WORM/i;
 
-export const isMissing = (error: unknown): boolean => statusOf(error) === 404;
+export const isMissing = (error: unknown): boolean => getStatus(error) === 404;
 
-export const isDenied = (error: unknown): boolean => statusOf(error) === 403 && DENIED.includes(nameOfError(error));
+export const isDenied = (error: unknown): boolean => getStatus(error) === 403 && DENIED.includes(getErrorName(error));
 
-/** S3 asks to slow down, or could not do it just now: it may the next time. */
-export const isBusy = (error: unknown): boolean => statusOf(error) >= 500;
+/** S3 is throttling or temporarily unavailable, so a retry may succeed. */
+export const isBusy = (error: unknown): boolean => getStatus(error) >= 500;
 
-/** Denied by Object Lock: no right changes that. */
-export const isLocked = (error: unknown): boolean => isDenied(error) && LOCKED.test(messageOfError(error));
+/** Denied by Object Lock, which no permission overrides. */
+export const isLocked = (error: unknown): boolean => isDenied(error) && LOCKED.test(getErrorMessage(error));
 
-/** Denied, but perhaps not for long: a policy that was attached seconds ago may not be in force yet. */
+/** Denied, but possibly only because a new policy has not propagated yet. */
 export const mayBeAllowedLater = (error: unknown): boolean =>
-  isDenied(error) && !isLocked(error) && !/explicit deny/i.test(messageOfError(error));
+  isDenied(error) && !isLocked(error) && !/explicit deny/i.test(getErrorMessage(error));
 
-/** The condition of a write was not met, or somebody else was writing. */
-export const isConflict = (error: unknown): boolean => [409, 412].includes(statusOf(error));
+/** The condition of a write was not met, or another write was in progress. */
+export const isConflict = (error: unknown): boolean => [409, 412].includes(getStatus(error));
 
-/** There is no such object: the one to copy, or the one that was to be overwritten. */
-export const isNoSuchKey = (error: unknown): boolean => nameOfError(error) === 'NoSuchKey';
+/** The object to copy or to overwrite does not exist. */
+export const isNoSuchKey = (error: unknown): boolean => getErrorName(error) === 'NoSuchKey';
 
 /**
- * Why nothing is written where an object of somebody else is.
+ * The error message for a key that already has an object of another owner.
  *
- * @param owner the resource that wrote the object, if one did
+ * @param owner the resource that wrote the object, if any
+ * @param fix the start of a sentence with the caller's own suggestions
  */
-export function takenText(place: Place, owner: string | undefined, fix: string): string {
-  const isUnknown = owner === undefined || owner === NOBODY;
+export function describeKeyConflict(context: S3Context, owner: string | undefined, fix: string): string {
+  const isUnknown = owner === undefined || owner === NO_OWNER;
   const whose = isUnknown ? 'this resource did not write' : `the resource ${owner} wrote`;
-  const all = `${fix} or delete that object; overwrite: true replaces it`;
-  return `${nameOf(place)} holds an object that ${whose}: ${all}`;
+  return `${toS3Uri(context)} holds an object that ${whose}. ${fix}, delete that object, or set overwrite: true to replace it.`;
 }
 
 /**
- * The error to report.
+ * Wraps an error in one that explains the cause and the fix.
  *
- * @param action what was tried, such as `write`
+ * @param action a verb phrase for what was attempted, such as `write`
  */
-export function explained(error: unknown, action: string, place: Place): Error {
-  return new Error(explanation(error, action, place), { cause: error });
+export function explainError(error: unknown, action: string, context: S3Context): Error {
+  return new Error(describeError(error, action, context), { cause: error });
 }
 
-function explanation(error: unknown, action: string, place: Place): string {
-  const { bucket } = place;
-  const name = nameOfError(error);
-  const message = messageOfError(error);
+function describeError(error: unknown, action: string, context: S3Context): string {
+  const { bucket } = context;
+  const uri = toS3Uri(context);
+  const name = getErrorName(error);
   if (name === 'NoSuchBucket') {
-    return `bucket "${bucket}" does not exist: create it before the object, or correct its name`;
+    return `The bucket "${bucket}" does not exist. Create it first, or correct its name.`;
   }
-  if (isElsewhere(error)) {
-    return (
-      `bucket "${bucket}" is in ${regionIn(error) ?? 'another region'}: import it with its region ` +
-      '(Bucket.fromBucketAttributes)'
-    );
+  if (isInOtherRegion(error)) {
+    const region = findRegion(error) ?? 'another region';
+    return `The bucket "${bucket}" is in ${region}. Import it with Bucket.fromBucketAttributes, and set its region.`;
   }
   if (isNoSuchKey(error)) {
-    return `the asset for ${nameOf(place)} is not in its bucket: deploy the app again, so that the CDK ` + 'uploads it';
+    return `The asset for ${uri} is not in its bucket. Deploy the app again, so that the CDK uploads it.`;
   }
   if (isLocked(error)) {
-    return `Object Lock protects ${nameOf(place)}: wait until its retention ends, or remove its legal hold`;
+    return `Object Lock protects ${uri}. Wait until the retention period ends, or remove the legal hold.`;
   }
   if (name.startsWith('KMS.')) {
-    return `the KMS key for ${nameOf(place)} cannot be used: enable it, or pass another encryptionKey`;
+    return `The KMS key for ${uri} cannot be used. Enable it, or pass another encryptionKey.`;
   }
-  if (isDenied(error) && message.includes('kms:')) {
+  if (isDenied(error) && getErrorMessage(error).includes('kms:')) {
     return (
-      `the KMS key for ${nameOf(place)} is denied: pass it as encryptionKey, and allow the provider's ` +
-      "role kms:GenerateDataKey and kms:Decrypt in the key's policy"
+      `Access to the KMS key for ${uri} is denied. Pass the key as encryptionKey, and allow kms:GenerateDataKey ` +
+      'and kms:Decrypt for handlerRole in the key policy.'
     );
   }
   if (isDenied(error)) {
     return (
-      `denied to ${action} ${nameOf(place)}: allow the provider's role in the bucket's policy, and look ` +
-      'for denials in the policies of the organization and of endpoints'
+      `Permission to ${action} ${uri} is denied. Allow handlerRole in the bucket policy, and check the ` +
+      'organization and VPC endpoint policies for a Deny.'
     );
   }
-  return `could not ${action} ${nameOf(place)}`;
+  return `Could not ${action} ${uri}.`;
 }
 
-/** S3 tells where the bucket is, one way or another. */
-function isElsewhere(error: unknown): boolean {
+/** S3 has several ways to report that a bucket is in another region. */
+function isInOtherRegion(error: unknown): boolean {
   return (
-    statusOf(error) === 301 ||
-    ['AuthorizationHeaderMalformed', 'IllegalLocationConstraintException'].includes(nameOfError(error)) ||
-    (statusOf(error) === 400 && regionIn(error) !== undefined)
+    getStatus(error) === 301 ||
+    ['AuthorizationHeaderMalformed', 'IllegalLocationConstraintException'].includes(getErrorName(error)) ||
+    (getStatus(error) === 400 && findRegion(error) !== undefined)
   );
 }
 
-function regionIn(error: unknown): string | undefined {
+function findRegion(error: unknown): string | undefined {
   if (!(error instanceof S3ServiceException)) return undefined;
   const header = error.$response?.headers['x-amz-bucket-region'];
   return header ?? /expecting '([a-z0-9-]+)'/.exec(error.message)?.[1];
 }
 
-function statusOf(error: unknown): number {
+function getStatus(error: unknown): number {
   return error instanceof S3ServiceException ? (error.$metadata.httpStatusCode ?? 0) : 0;
 }
 
-function nameOfError(error: unknown): string {
+function getErrorName(error: unknown): string {
   return error instanceof S3ServiceException ? error.name : '';
 }
 
-function messageOfError(error: unknown): string {
+function getErrorMessage(error: unknown): string {
   return error instanceof S3ServiceException ? error.message : '';
 }

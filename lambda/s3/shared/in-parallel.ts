@@ -1,9 +1,9 @@
-/** Work on many things, few of which are in memory. */
+/** Processes many items concurrently, with only a few of them in memory. */
 
 /**
- * Works on each item. The next one is made only when a worker is free for it, and none after a failure.
+ * Calls `work` for each item. The next item is read only when a worker is free, and none is read after a failure.
  *
- * @throws the first failure, when nothing is under way any more
+ * @throws the first error, after all running work has settled
  */
 export async function inParallel<T>(
   items: AsyncIterable<T> | Iterable<T>,
@@ -14,7 +14,7 @@ export async function inParallel<T>(
     yield* items;
   })();
   const worker = async (): Promise<void> => {
-    // Whoever fails ends the generator for all others.
+    // A worker that throws closes the generator for all others.
     for await (const item of queue) await work(item);
   };
   const results = await Promise.allSettled(Array.from({ length: workers }, worker));

@@ -1,23 +1,25 @@
 /**
- * Keys in lists: XML cannot hold every character of a key, so S3 is asked to encode them.
+ * XML cannot represent every character of a key, so listings are requested with URL-encoded keys.
  *
  * @see https://docs.aws.amazon.com/AmazonS3/latest/API/API_ListObjectVersions.html
  */
 import type { EncodingType } from '@aws-sdk/client-s3';
 
-/** For every command that lists. */
+/** Add this to the input of every list command. */
 export const ENCODED = { EncodingType: 'url' } as const;
 
 /**
- * A key or marker of a list, as it is. What plays S3 may not encode, and says so by leaving out
- * `EncodingType`.
+ * Decodes a key or marker from a listing. An S3-compatible server may not encode keys, and then omits `EncodingType`.
  */
-export function keyIn(list: { readonly EncodingType?: EncodingType }, encoded: string | undefined): string | undefined {
+export function decodeKey(
+  list: { readonly EncodingType?: EncodingType },
+  encoded: string | undefined,
+): string | undefined {
   return list.EncodingType === 'url' ? encoded && decodeURIComponent(encoded.replaceAll('+', ' ')) : encoded;
 }
 
-/** Control characters, what is no character, and white space that a reader of XML may drop. */
+/** Control characters, noncharacters, and white space that an XML parser may drop. */
 const CHANGED_BY_XML = /[\p{Cc}\ufffe\uffff]|^\s|\s$/u;
 
-/** Whether a key comes through a request in XML unchanged. */
-export const isForXml = (key: string): boolean => !CHANGED_BY_XML.test(key);
+/** Whether a key survives an XML request body unchanged. */
+export const isXmlSafe = (key: string): boolean => !CHANGED_BY_XML.test(key);

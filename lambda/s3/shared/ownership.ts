@@ -15,7 +15,7 @@ import {
   BACKUP_METADATA,
   FORMER_ID_METADATA,
   ID_METADATA,
-  NOBODY,
+  NO_OWNER,
   SUCCESSOR_ID_METADATA,
   TAKEN_AT_METADATA,
 } from '../../../src/wire/s3';
@@ -23,23 +23,23 @@ import {
 export type Metadata = Readonly<Record<string, string>>;
 
 export interface Ownership {
-  /** A physical ID, or `NOBODY` if no resource wrote the object. */
+  /** A physical ID, or `NO_OWNER` if no resource wrote the object. */
   readonly owner: string;
   readonly takeover?: Takeover;
 }
 
 export interface Takeover {
-  /** The former owner: a physical ID or `NOBODY`. */
+  /** The former owner: a physical ID or `NO_OWNER`. */
   readonly from: string;
   /** The new owner has `overwrite: true`. Otherwise, the former owner may take the object back. */
   readonly isForced: boolean;
   readonly hasBackup: boolean;
-  /** In milliseconds. d5a1e96 did not record it. */
+  /** In milliseconds. Older bundles did not record it. */
   readonly at?: number;
 }
 
 export function parseOwnership(metadata: Metadata = {}): Ownership {
-  const { [ID_METADATA]: mark = NOBODY, [FORMER_ID_METADATA]: former } = metadata;
+  const { [ID_METADATA]: mark = NO_OWNER, [FORMER_ID_METADATA]: former } = metadata;
   const successor = metadata[SUCCESSOR_ID_METADATA];
   const hasBackup = BACKUP_METADATA in metadata;
   const at = TAKEN_AT_METADATA in metadata ? Number(metadata[TAKEN_AT_METADATA]) : undefined;

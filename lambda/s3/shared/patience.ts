@@ -1,46 +1,43 @@
 /**
- * Tries again while access is denied, since a right may take seconds to be in force after it was granted.
+ * Retries while access is denied, because a new permission can take seconds to propagate.
  *
- * @see
- * https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot.html#troubleshoot_general_eventual-consistency
+ * @see https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot.html#troubleshoot_general_eventual-consistency
  */
-import { explained, mayBeAllowedLater } from './errors';
-import type { Place } from './place';
+import { explainError, mayBeAllowedLater } from './errors';
+import type { S3Context } from './place';
+import { retry } from '../../shared/retry';
 
-/** How long a policy may take to be in force, in milliseconds, counted from the first denial. */
-const WINDOW = 90_000;
+/** How long a policy may take to propagate, counted from the first denial. */
+const PROPAGATION_MS = 90_000;
 
-/** Between tries, in milliseconds: doubled each time. */
-const FIRST_PAUSE = 1_000;
-const LONGEST_PAUSE = 8_000;
+const FIRST_PAUSE_MS = 1_000;
+const MAX_PAUSE_MS = 8_000;
 
-/** Time that is kept to answer with what is denied, in milliseconds. */
-const RESERVE = 5_000;
+/** The time before the deadline that is reserved for reporting the denial. */
+const RESERVE_MS = 5_000;
 
 /**
- * Works on an object; while it is denied, again and again for a bounded time.
- *
- * @param action what is done, for messages
- * @throws an error that says what to change
+ * @param action a verb phrase for messages, such as `write`
+ * @throws an error that explains the failure and its fix. Its `cause` is the original error.
  */
-export async function patiently<T>(action: string, place: Place, work: () => Promise<T>): Promise<T> {
-  const { now, sleep, log, deadline, signal } = place;
+export async function retryWhileDenied<T>(action: string, context: S3Context, work: () => Promise<T>): Promise<T> {
+  const { bucket, key, now, sleep, log, deadline, signal } = context;
   let until: number | undefined;
-  for (let pause = FIRST_PAUSE; ; pause = Math.min(pause * 2, LONGEST_PAUSE)) {
-    try {
-      return await work();
-    } catch (error) {
-      until ??= Math.min(now() + WINDOW, deadline.getTime() - RESERVE);
-      if (!mayBeAllowedLater(error) || signal.aborted || now() + pause > until) {
-        throw explained(error, action, place);
-      }
-      log.warn(`denied to ${action}: tried again, since a policy takes time to be in force`, {
-        bucket: place.bucket,
-        key: place.key,
-        until: new Date(until).toISOString(),
-        error,
-      });
-      await sleep(pause);
-    }
+  try {
+    return await retry(work, {
+      firstPauseMs: FIRST_PAUSE_MS,
+      maxPauseMs: MAX_PAUSE_MS,
+      signal,
+      sleep: async (ms) => sleep(ms),
+      choosePause: ({ error, pauseMs }) => {
+        until ??= Math.min(now() + PROPAGATION_MS, deadline.getTime() - RESERVE_MS);
+        if (!mayBeAllowedLater(error) || now() + pauseMs > until) return undefined;
+        const fields = { action, bucket, key, until: new Date(until).toISOString(), error };
+        log.warn('Access is denied. Retrying, because a new policy takes time to propagate.', fields);
+        return pauseMs;
+      },
+    });
+  } catch (error) {
+    throw explainError(error, action, context);
   }
 }

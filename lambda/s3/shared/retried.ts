@@ -1,38 +1,38 @@
-/** Tries again after a broken connection, or if S3 is busy or another request was faster. */
+/** Retries after a broken connection, if S3 is busy, or if another request changed the object first. */
 import { S3ServiceException } from '@aws-sdk/client-s3';
 import { isBusy, isConflict, isNoSuchKey } from './errors';
-import type { Place } from './place';
+import type { S3Context } from './place';
+import { retry } from '../../shared/retry';
 import { toRecord } from '../../shared/values';
 
-const MOST_TRIES = 6;
-
-/** Between tries, in milliseconds: doubled each time. */
-const FIRST_PAUSE = 100;
+const MAX_ATTEMPTS = 6;
+const FIRST_PAUSE_MS = 200;
 
 /**
- * @param work gets the number of the try, from 1
- * @throws the last failure, and each that another try would not change
+ * @param work gets the number of the attempt, from 1
+ * @throws the error of the last attempt, or any error that a retry cannot fix
  */
-export async function retried<T>(place: Place, work: (tries: number) => Promise<T>): Promise<T> {
-  for (let tries = 1; ; tries += 1) {
-    try {
-      return await work(tries);
-    } catch (error) {
+export async function retryTransient<T>(context: S3Context, work: (attempt: number) => Promise<T>): Promise<T> {
+  const { bucket, key, log, signal, sleep } = context;
+  return retry(work, {
+    firstPauseMs: FIRST_PAUSE_MS,
+    signal,
+    sleep,
+    choosePause: ({ error, attempt, pauseMs }) => {
+      if (attempt === MAX_ATTEMPTS) return undefined;
       const cause = error instanceof Error && error.cause !== undefined ? error.cause : error;
-      const isOvertaken = isConflict(cause) || isNoSuchKey(cause);
-      if (tries === MOST_TRIES || place.signal.aborted || !(isOvertaken || isPassing(cause))) throw error;
-      // The other request is done by now.
-      if (isOvertaken) continue;
-      const pause = FIRST_PAUSE * 2 ** tries * (0.5 + Math.random());
-      const { bucket, key, log } = place;
-      log.warn('tried again after a pause', { bucket, key, pause: Math.round(pause), error });
-      await place.sleep(pause, place.signal);
-    }
-  }
+      // The other request has already finished, so there is nothing to wait for.
+      if (isConflict(cause) || isNoSuchKey(cause)) return 0;
+      if (!isTransient(cause)) return undefined;
+      const pause = pauseMs * (0.5 + Math.random());
+      log.warn('The request to S3 failed. Retrying after a pause.', { bucket, key, pause: Math.round(pause), error });
+      return pause;
+    },
+  });
 }
 
-/** S3 was busy, or a connection broke: its error has a code of Node.js, or is a time-out. */
-function isPassing(cause: unknown): boolean {
+/** Whether S3 was busy or the connection broke. A broken connection has a Node.js error code, or is a timeout. */
+function isTransient(cause: unknown): boolean {
   if (cause instanceof S3ServiceException) return isBusy(cause) || cause.name === 'RequestTimeout';
   const { code, name } = toRecord(cause);
   return code !== undefined || name === 'TimeoutError';

@@ -3,11 +3,11 @@
  * `undefined` if CloudFormation cannot be asked. The caller then leaves the object in the bucket.
  */
 import { findOwnerInStack, type Takeover } from './ownership';
-import type { ObjectPlace } from './place';
+import type { ObjectContext } from './place';
 import type { StackReader } from './stack-status';
 import type { ResourceRequest } from '../../runtime';
 
-type Location = Pick<ObjectPlace, 'bucket' | 'key'>;
+type Location = Pick<ObjectContext, 'bucket' | 'key'>;
 
 export class StackView {
   private status?: Promise<string | undefined>;
@@ -54,7 +54,7 @@ export class StackView {
     try {
       return await question(this.request.stackId);
     } catch (error) {
-      this.request.log.warn('cannot determine the state of the stack, so objects may be orphaned', { error });
+      this.request.log.warn('Cannot determine the state of the stack, so objects may be orphaned.', { error });
       return undefined;
     }
   }

@@ -1,7 +1,7 @@
-/** Keeps the way back to an object's former owner open, however many deployments fail in a row. */
+/** Records a takeover so that the object can return to its former owner, even after several failed deployments. */
 import { backUp } from './backup';
 import type { Ownership, Takeover } from './ownership';
-import type { ObjectPlace } from './place';
+import type { ObjectContext } from './place';
 import type { StackView } from './stack-view';
 
 export interface Replacement {
@@ -21,19 +21,19 @@ export interface Replacement {
  * @returns what the new object has to record
  */
 export async function prepareTakeover(
-  place: ObjectPlace,
+  context: ObjectContext,
   found: Ownership & { readonly eTag: string },
   replacement: Replacement,
 ): Promise<Takeover | undefined> {
   const { id, overwrite, stack } = replacement;
-  const isPending = found.takeover !== undefined && (await stack.isPending(found.takeover, place));
+  const isPending = found.takeover !== undefined && (await stack.isPending(found.takeover, context));
   if (isPending === undefined && found.owner === id) return found.takeover;
   const earlier = isPending === true ? found.takeover : undefined;
   const from = earlier?.from ?? found.owner;
   if (from === id) return undefined;
-  const takeover = { from, isForced: overwrite, at: place.now() };
+  const takeover = { from, isForced: overwrite, at: context.now() };
   if (earlier?.hasBackup === true) return { ...takeover, hasBackup: true };
-  const hasBackup = stack.includes(from, place) && !(await replacement.isEqual());
-  if (hasBackup) await backUp(place, found.eTag, from);
+  const hasBackup = stack.includes(from, context) && !(await replacement.isEqual());
+  if (hasBackup) await backUp(context, found.eTag, from);
   return { ...takeover, hasBackup };
 }

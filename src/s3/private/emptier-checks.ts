@@ -7,14 +7,15 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Construct } from 'constructs';
 import { BUCKET } from './object-checks';
 import { checkIs, misuse } from '../../private/checks';
+import { resolveResource } from '../../private/template-graph';
 import type { BucketEmptierProps } from '../bucket-emptier';
 
 /**
- * The bucket's resource, if the stack has one.
+ * Returns the bucket's resource, or undefined if the bucket is imported.
  *
- * @throws for a bucket of another stack, and for an imported one whose name is not confirmed
+ * @throws if the bucket is in another stack, or is imported and its name is not confirmed
  */
-export function ownBucket(
+export function findOwnBucket(
   scope: Construct,
   { bucket, importedBucketName }: BucketEmptierProps,
 ): s3.CfnBucket | undefined {
@@ -28,52 +29,50 @@ export function ownBucket(
   if (own !== theirs) {
     throw misuse(
       scope,
-      `bucket must be in the emptier's own stack, got one of ${theirs.node.path}; make the emptier there`,
+      `bucket must be in the same stack as the emptier, but it is in ${theirs.node.path}. Create the emptier there.`,
     );
   }
   if (importedBucketName === undefined) return resource;
-  throw misuse(
-    scope,
-    'importedBucketName must be left out for a bucket of the stack, got ' + `${JSON.stringify(importedBucketName)}`,
-  );
+  throw misuse(scope, 'importedBucketName is only for imported buckets, but this bucket is in the stack. Remove it.');
 }
 
-function checkImported(scope: Construct, bucketName: string, again: string | undefined): void {
-  if (again === undefined) {
+function checkImported(scope: Construct, bucketName: string, confirmedName: string | undefined): void {
+  if (confirmedName === undefined) {
     throw misuse(
       scope,
-      'importedBucketName must be the name of the imported bucket, got none; pass it to say that nobody else ' +
-        'needs what the bucket holds',
+      'An imported bucket requires importedBucketName. Set it to the name of the bucket to confirm that all of its ' +
+        'objects may be deleted.',
     );
   }
-  if (again !== bucketName && !Token.isUnresolved(again) && !Token.isUnresolved(bucketName)) {
+  if (confirmedName !== bucketName && !Token.isUnresolved(confirmedName) && !Token.isUnresolved(bucketName)) {
     throw misuse(
       scope,
-      `importedBucketName must be the name of the bucket, ${JSON.stringify(bucketName)}, got ` +
-        `${JSON.stringify(again)}; correct one of them`,
+      `importedBucketName must be the bucket's name, ${JSON.stringify(bucketName)}, but it is ` +
+        `${JSON.stringify(confirmedName)}. Correct one of them.`,
     );
   }
-  // CloudFormation deletes a nested stack that is renamed or removed, but others may go on using the bucket.
+  // CloudFormation deletes a nested stack that is renamed or removed, but others may still be using the bucket.
   if (Stack.of(scope).nestedStackParent === undefined) return;
   throw misuse(
     scope,
-    "bucket must be one of the nested stack's own, got an imported one; " + 'make the emptier in the top-level stack',
+    'An imported bucket cannot be emptied from a nested stack. Create the emptier in the top-level stack.',
   );
 }
 
 /**
- * The error about a bucket that CloudFormation would not delete, but leave empty.
+ * Returns an error if CloudFormation would retain the bucket after it has been emptied.
  *
- * Looks at the final template, because aspects and overrides can change the policies.
+ * This checks the final template, because aspects and overrides can change the policies.
  */
-export function retentionFaults(bucket: s3.CfnBucket): string[] {
-  const { Resources } = bucket.stack.resolve(bucket._toCloudFormation());
-  const { DeletionPolicy, UpdateReplacePolicy } = Resources[bucket.stack.resolve(bucket.logicalId)];
+export function validateRemovalPolicy(bucket: s3.CfnBucket): string[] {
+  const { DeletionPolicy, UpdateReplacePolicy } = resolveResource(bucket);
   const kept = [DeletionPolicy, UpdateReplacePolicy].find(
     (policy) => policy !== undefined && policy !== CfnDeletionPolicy.DELETE,
   );
   if (kept === undefined) return [];
-  const got = typeof kept === 'string' ? kept : JSON.stringify(kept);
-  const fix = 'set it, or remove the emptier, in a deployment before the bucket is replaced';
-  return [`bucket must have removalPolicy DESTROY to be emptied, got ${got}; ${fix}`];
+  const policy = typeof kept === 'string' ? kept : JSON.stringify(kept);
+  return [
+    `bucket must have removalPolicy DESTROY to be emptied, but its policy is ${policy}. Set DESTROY, or remove the ` +
+      'emptier. If you also want to replace the bucket, do that in a later deployment.',
+  ];
 }

@@ -1,6 +1,4 @@
-/**
- * Checks the props of a `BucketFolder`. Tokens pass.
- */
+/** Checks the props of a `BucketFolder`. Tokens are not checked. */
 import * as fs from 'fs';
 import { Token } from 'aws-cdk-lib';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
@@ -15,14 +13,14 @@ const DISTRIBUTION: Expected = {
   name: 'distribution',
   member: 'distributionId',
   allowed: 'a CloudFront distribution',
-  fix: 'pass Distribution.fromDistributionAttributes(…) for one that exists',
+  fix: 'To use an existing distribution, pass Distribution.fromDistributionAttributes(…).',
 };
 
 const ASSET: Expected = {
   name: 'assets',
   member: 's3ObjectKey',
   allowed: 'a list of CDK assets',
-  fix: "pass new Asset(this, 'Files', { path }) from aws-cdk-lib/aws-s3-assets",
+  fix: "Pass new Asset(this, 'Files', { path }) from aws-cdk-lib/aws-s3-assets.",
 };
 
 export function checkFolderProps(scope: Construct, props: BucketFolderProps): void {
@@ -73,40 +71,37 @@ function checkDistributionPaths(scope: Construct, props: BucketFolderProps): voi
 
 function checkPath(scope: Construct, folder: string | undefined): void {
   if (folder === undefined) throw misuse(scope, 'The folder has no files. Set path or assets.');
-  const allowed = 'path must be that of a folder or a zip archive';
-  if (typeof folder !== 'string') throw misuse(scope, `${allowed}, got ${typeof folder}; pass a text`);
+  if (typeof folder !== 'string') throw misuse(scope, `path must be a string, but its type is ${typeof folder}.`);
   const found = fs.statSync(folder, { throwIfNoEntry: false });
   if (found?.isDirectory() === true && fs.readdirSync(folder).length === 0) {
     // The deployment would delete the whole site.
-    throw misuse(
-      scope,
-      `path must hold files, got the empty folder ${JSON.stringify(folder)}; build the site before you ` + 'synthesize',
-    );
+    throw misuse(scope, `path is the empty folder ${JSON.stringify(folder)}. Build the site before you synthesize.`);
   }
   if (found?.isDirectory() === true || (found !== undefined && /\.zip$/i.test(folder))) return;
-  const got = `${found === undefined ? 'nothing at' : 'the file'} ${JSON.stringify(folder)}`;
-  throw misuse(scope, `${allowed}, got ${got}; build the site before you synthesize, or correct the path`);
+  const problem = `${JSON.stringify(folder)} ${found === undefined ? 'does not exist' : 'is another kind of file'}`;
+  const fix = 'Build the site before you synthesize, or correct the path.';
+  throw misuse(scope, `path must be a folder or a zip archive, but ${problem}. ${fix}`);
 }
 
 function checkPrefix(scope: Construct, prefix: string): void {
   if (Token.isUnresolved(prefix) || /^$|^[^/].*\/$/s.test(prefix)) return;
   const fixed = prefix.replace(/^\/+|\/+$/g, '');
-  const fix = fixed === '' ? 'leave it out' : `write ${JSON.stringify(`${fixed}/`)}`;
+  const fix = fixed === '' ? 'Omit it.' : `Use ${JSON.stringify(`${fixed}/`)}.`;
   const got = JSON.stringify(prefix);
-  throw misuse(scope, `prefix must end with a slash and not begin with one, got ${got}; ${fix}`);
+  throw misuse(scope, `prefix must end with a slash and not begin with one, but it is ${got}. ${fix}`);
 }
 
 function checkRule(scope: Construct, rule: FolderHeaders, name: string): void {
   const got = JSON.stringify(rule.files);
   if (typeof rule.files !== 'string' || rule.files === '') {
-    throw misuse(scope, `${name}.files must be a pattern, got ${got}; write "**" for all files`);
+    throw misuse(scope, `${name}.files must be a pattern, but it is ${got}. Use "**" for all files.`);
   }
   if (rule.files.startsWith('/')) {
-    const why = 'patterns are about paths within the folder';
-    throw misuse(scope, `${name}.files must not begin with a slash, got ${got}; ${why}`);
+    const why = 'Patterns are relative to the folder.';
+    throw misuse(scope, `${name}.files cannot begin with a slash, but it is ${got}. ${why}`);
   }
   const set = HEADERS.filter((header) => rule[header] !== undefined);
-  const fix = `set one of ${HEADERS.join(', ')}`;
-  if (set.length === 0) throw misuse(scope, `${name} must have a header, got none; ${fix}`);
+  const fix = `Set one of ${HEADERS.join(', ')}.`;
+  if (set.length === 0) throw misuse(scope, `${name} has no header. ${fix}`);
   for (const header of set) checkHeader(scope, `${name}.${header}`, rule[header]);
 }

@@ -6,7 +6,7 @@ import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
 import { misuse } from '../../private/checks';
 import type { BucketFolderProps } from '../bucket-folder-props';
-import { createExcludeTest, patternOf } from '../file-pattern';
+import { createExcludeTest, compilePattern } from '../file-pattern';
 import { describeProblem, locateDirectory, parseDirectory, TAIL_BYTES, ZipEntry } from '../zip-directory';
 
 /** The sources of a folder, in the order in which they override each other. */
@@ -31,22 +31,25 @@ export function checkFiles(scope: Construct, props: BucketFolderProps, assets: r
       const label = source !== undefined && asset === assets[0] ? JSON.stringify(source) : asset.node.path;
       const location = path.resolve(Stage.of(asset)?.outdir ?? '', asset.assetPath);
       const all = fs.statSync(location).isDirectory()
-        ? [...filesIn(location)]
+        ? [...listFiles(location)]
         : listArchive(scope, location, label, isExcluded);
       if (!all.every(isExcluded)) return all;
       // The deployment would delete the whole site.
-      const got = `got none in ${label}, or excluded ones only`;
       const prop = label === asset.node.path ? 'assets' : 'path';
-      throw misuse(scope, `${prop} must hold files, ${got}; build the site before you synthesize`);
+      throw misuse(
+        scope,
+        `${prop} must contain files, but ${label} is empty or has only excluded files. ` +
+          'Build the site before you synthesize.',
+      );
     })
     .flat();
   const files = staged.filter((name) => !isExcluded(name));
-  const fitsNone = (pattern: RegExp): boolean => !files.some((name) => pattern.test(name));
-  const unused = headers.map((rule) => rule.files).filter((pattern) => fitsNone(patternOf(pattern)));
+  const matchesNoFile = (pattern: RegExp): boolean => !files.some((name) => pattern.test(name));
+  const unused = headers.map((rule) => rule.files).filter((pattern) => matchesNoFile(compilePattern(pattern)));
   warnOfPatterns(scope, 'headers', unused, files);
   if (exclude.length > 0) {
     const isFolder = source !== undefined && fs.statSync(source).isDirectory();
-    const all = [...new Set([...staged, ...(isFolder ? filesIn(source) : [])])];
+    const all = [...new Set([...staged, ...(isFolder ? listFiles(source) : [])])];
     const matchesNone = (pattern: string): boolean =>
       !all.some(createExcludeTest([pattern.replace(/^!/, '')], compileGlob));
     warnOfPatterns(scope, 'exclude', exclude.filter(matchesNone), all);
@@ -93,47 +96,47 @@ function readDirectory(file: string): readonly ZipEntry[] | undefined {
   }
 }
 
-/** Names of the files in a folder, in the form of keys. */
-function* filesIn(folder: string, above: readonly string[] = []): Generator<string> {
+/** Lists the files in a folder, with slashes as in object keys. */
+function* listFiles(folder: string, above: readonly string[] = []): Generator<string> {
   const real = fs.realpathSync(folder);
-  // A link may lead back to a folder around it.
+  // A symbolic link may point to an enclosing folder.
   if (above.includes(real)) return;
   for (const entry of fs.readdirSync(folder, { withFileTypes: true })) {
-    const place = path.join(folder, entry.name);
-    const found = entry.isSymbolicLink() ? fs.statSync(place, { throwIfNoEntry: false }) : entry;
+    const location = path.join(folder, entry.name);
+    const found = entry.isSymbolicLink() ? fs.statSync(location, { throwIfNoEntry: false }) : entry;
     if (found?.isDirectory() !== true) yield entry.name;
-    else for (const name of filesIn(place, [...above, real])) yield `${entry.name}/${name}`;
+    else for (const name of listFiles(location, [...above, real])) yield `${entry.name}/${name}`;
   }
 }
 
 /** @param patterns patterns that match no file */
 function warnOfPatterns(scope: Construct, prop: string, patterns: readonly string[], files: readonly string[]): void {
   for (const pattern of new Set(patterns)) {
-    const what = `${prop}: the pattern ${JSON.stringify(pattern)} fits no file of the folder`;
-    const near = nearest(pattern, files)
+    const what = `The pattern ${JSON.stringify(pattern)} in ${prop} matches no file.`;
+    const near = findClosest(pattern, files)
       .map((name) => JSON.stringify(name))
       .join(', ');
-    const message = `${what}; the nearest are ${near}: correct it, or leave it out`;
+    const message = `${what} The closest files are ${near}. Correct the pattern, or remove it.`;
     Annotations.of(scope).addWarningV2('cdk-custom-resource-kit:patternFitsNoFile', message);
   }
 }
 
-/** Names for a message. */
-const MOST_NAMES = 3;
+/** How many file names a warning suggests. */
+const MAX_SUGGESTIONS = 3;
 
-function nearest(pattern: string, files: readonly string[]): readonly string[] {
-  const isAbout = (name: string): string => (pattern.includes('/') ? name : path.posix.basename(name));
-  const edits = new Map(files.map((name) => [name, editsToFit(pattern, isAbout(name))]));
+function findClosest(pattern: string, files: readonly string[]): readonly string[] {
+  const toMatchedPart = (name: string): string => (pattern.includes('/') ? name : path.posix.basename(name));
+  const edits = new Map(files.map((name) => [name, countEdits(pattern, toMatchedPart(name))]));
   const order = (one: string, other: string): number => (edits.get(one) ?? 0) - (edits.get(other) ?? 0);
   // Sorted by name, because each machine reads a folder in another order.
-  return [...files].sort().sort(order).slice(0, MOST_NAMES);
+  return [...files].sort().sort(order).slice(0, MAX_SUGGESTIONS);
 }
 
 /**
- * How many characters have to change until a pattern fits a name: Levenshtein's distance, in which `*` costs
- * nothing.
+ * Counts the characters that must change for a pattern to match a name. This is the Levenshtein distance, with `*` at
+ * no cost.
  */
-function editsToFit(pattern: string, name: string): number {
+function countEdits(pattern: string, name: string): number {
   let row = Array.from({ length: name.length + 1 }, (_, column) => column);
   for (const character of pattern) {
     const isStar = character === '*';

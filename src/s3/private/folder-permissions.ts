@@ -9,7 +9,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import * as assets from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
 import { decryptAssets, describeStack } from './object-rights';
-import { patternsOf } from './policy-text';
+import { toPolicyPatterns } from './policy-text';
 import { explained, inFindings } from '../../private/permissions/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import type { BucketFolderProps } from '../bucket-folder-props';
@@ -28,7 +28,7 @@ export function grantFolder(
 }
 
 function useFiles({ bucket, prefix = '' }: BucketFolderProps): iam.PolicyStatement[] {
-  const patterns = patternsOf(prefix).map((pattern) => `${pattern}*`);
+  const patterns = toPolicyPatterns(prefix).map((pattern) => `${pattern}*`);
   const actions = [
     's3:PutObject',
     's3:GetObject',

@@ -1,4 +1,4 @@
-/** Checks the props of a `BucketObject`. Tokens pass. */
+/** Checks the props of a `BucketObject`. Tokens are not checked. */
 import { Token } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkIs, Expected, misuse, Range } from '../../private/checks';
@@ -15,28 +15,26 @@ import {
 import { DIGEST_METADATA, ID_METADATA } from '../../wire/s3';
 import type { BucketObjectProps } from '../bucket-object-props';
 
-/**
- * The resource's own entries: a logical id, a dash and 16 digits for the id, and 64 digits for the digest.
- */
+/** The metadata that the resource adds. The ID is a logical ID, a dash and 16 digits. The digest has 64 digits. */
 const OWN_METADATA_BYTES = ID_METADATA.length + MAX_LOGICAL_ID + 1 + 16 + DIGEST_METADATA.length + 64;
 
-/** Headers of a PUT that are not the author's, with 1,000 characters for the role's security token. */
+/** The headers that the function adds to a PUT, including 1,000 characters for the role's security token. */
 const OWN_HEADER_BYTES = 2560;
 
 /** Props that S3 calls system metadata. Each is a header. */
 const SYSTEM_METADATA = ['contentType', 'cacheControl', 'contentDisposition', 'contentEncoding'] as const;
 
-/** The characters of a header. */
+/** The characters that a header can contain. */
 const PRINTABLE_ASCII = /^[\x20-\x7e]*$/;
 
 export const BUCKET: Expected = {
   name: 'bucket',
   member: 'bucketName',
   allowed: 'a bucket',
-  fix: 'pass Bucket.fromBucketName(…) for one that exists',
+  fix: 'To use an existing bucket, pass Bucket.fromBucketName(…).',
 };
 
-/** Throws for the first value that S3 would refuse. */
+/** Throws for the first value that S3 would reject. */
 export function checkObjectProps(scope: Construct, props: BucketObjectProps): void {
   const { bucket, key, source }: Partial<BucketObjectProps> = Object(props);
   checkIs(scope, bucket, BUCKET);
@@ -44,12 +42,12 @@ export function checkObjectProps(scope: Construct, props: BucketObjectProps): vo
     name: 'source',
     member: '_bind',
     allowed: 'an ObjectSource',
-    fix: 'pass ObjectSource.string(…), json(…) or asset(…)',
+    fix: 'Pass ObjectSource.string(…), json(…) or asset(…).',
   });
   checkKey(scope, key);
   for (const name of SYSTEM_METADATA) {
     const value = props[name];
-    if (value === '') throw misuse(scope, `${name} must not be empty, got ""; leave it out`);
+    if (value === '') throw misuse(scope, `${name} cannot be an empty string. Omit it instead.`);
     if (value !== undefined) checkHeader(scope, name, value);
   }
   checkMetadata(scope, props.metadata ?? {});
@@ -61,10 +59,10 @@ function checkKey(scope: Construct, key = ''): void {
   if (Token.isUnresolved(key)) return;
   const bytes = Buffer.byteLength(key, 'utf8');
   if (bytes < 1 || bytes > MAX_KEY_BYTES) {
-    throw misuse(scope, `key must be 1 to ${MAX_KEY_BYTES} bytes, got ${bytes}; choose another one`);
+    throw misuse(scope, `key must be 1 to ${MAX_KEY_BYTES} bytes long, but it has ${bytes}. Choose another key.`);
   }
   if (/\p{Surrogate}/u.test(key)) {
-    throw misuse(scope, 'key must be text that UTF-8 can hold, got half of a surrogate pair; choose another one');
+    throw misuse(scope, 'key contains an unpaired surrogate, which UTF-8 cannot encode. Choose another key.');
   }
 }
 
@@ -72,8 +70,8 @@ export function checkHeader(scope: Construct, name: string, value: unknown): voi
   if (Token.isUnresolved(value) || (typeof value === 'string' && PRINTABLE_ASCII.test(value))) return;
   throw misuse(
     scope,
-    `${name} must be printable US-ASCII, got ${JSON.stringify(value)}; encode other characters, for example ` +
-      'as in RFC 8187',
+    `${name} must be printable US-ASCII, but it is ${JSON.stringify(value)}. Encode other characters, ` +
+      'for example as in RFC 8187.',
   );
 }
 
@@ -84,16 +82,16 @@ function checkMetadata(scope: Construct, metadata: { readonly [name: string]: st
     if (!/^[A-Za-z0-9._-]+$/.test(name)) {
       throw misuse(
         scope,
-        `metadata must have names of letters, digits, "-", "_" and ".", got ${JSON.stringify(name)}; rename ` + 'it',
+        `The metadata name ${JSON.stringify(name)} is invalid. Use only letters, digits, "-", "_" and ".".`,
       );
     }
     const lower = name.toLowerCase();
     if (names.has(lower)) {
       const why =
         lower === ID_METADATA || lower === DIGEST_METADATA
-          ? 'which is kept for the resource'
-          : 'which is there twice, since S3 stores names in lower case';
-      throw misuse(scope, `metadata must not hold ${JSON.stringify(name)}, ${why}; rename it`);
+          ? 'is reserved for the resource'
+          : 'is a duplicate, because S3 stores names in lowercase';
+      throw misuse(scope, `The metadata name ${JSON.stringify(name)} ${why}. Rename it.`);
     }
     names.add(lower);
     checkHeader(scope, `metadata.${name}`, value);
@@ -102,42 +100,41 @@ function checkMetadata(scope: Construct, metadata: { readonly [name: string]: st
   if (bytes > MAX_METADATA_BYTES) {
     throw misuse(
       scope,
-      `metadata must be at most ${MAX_METADATA_BYTES - OWN_METADATA_BYTES} bytes, names and values together, ` +
-        `got ${bytes - OWN_METADATA_BYTES}; put it into the content`,
+      `The names and values in metadata total ${bytes - OWN_METADATA_BYTES} bytes, but the limit is ` +
+        `${MAX_METADATA_BYTES - OWN_METADATA_BYTES}. Move large values into the content.`,
     );
   }
 }
 
 /**
- * S3 counts all headers of a request together. In the header of the tags, other characters than US-ASCII have
- * 6 to 12 bytes.
+ * S3 limits the total size of a request's headers. In the tagging header, each non-ASCII character takes 6 to 12 bytes.
  */
 function checkHeaders(scope: Construct, props: BucketObjectProps): void {
-  const system = literals(SYSTEM_METADATA.map((name) => props[name]));
+  const system = joinLiterals(SYSTEM_METADATA.map((name) => props[name]));
   if (system.length > MAX_SYSTEM_METADATA_BYTES) {
-    const most = `at most ${MAX_SYSTEM_METADATA_BYTES} bytes together`;
-    throw misuse(scope, `${SYSTEM_METADATA.join(', ')} must be ${most}, got ${system.length}; shorten them`);
+    const size = `${system.length} bytes, but the limit is ${MAX_SYSTEM_METADATA_BYTES}`;
+    throw misuse(scope, `${SYSTEM_METADATA.join(', ')} total ${size}. Shorten them.`);
   }
-  const metadata = literals(Object.entries(props.metadata ?? {}).flat());
-  const tags = encodeURIComponent(literals(Object.entries(props.tags ?? {}).flat()));
-  const [most, { length }] = [MAX_HEADER_BYTES - OWN_HEADER_BYTES, system + metadata + tags];
-  if (length <= most) return;
-  const all = 'tags, metadata and other headers must';
-  throw misuse(scope, `${all} be at most ${most} encoded bytes together, got ${length}; shorten the tags`);
+  const metadata = joinLiterals(Object.entries(props.metadata ?? {}).flat());
+  const tags = encodeURIComponent(joinLiterals(Object.entries(props.tags ?? {}).flat()));
+  const [limit, { length }] = [MAX_HEADER_BYTES - OWN_HEADER_BYTES, system + metadata + tags];
+  if (length <= limit) return;
+  const size = `${length} bytes when encoded, but the limit is ${limit}`;
+  throw misuse(scope, `tags, metadata and other headers total ${size}. Shorten the tags.`);
 }
 
-/** The texts that are known at synth, joined. */
-function literals(texts: readonly (string | undefined)[]): string {
-  return texts.filter((text) => !Token.isUnresolved(text)).join('');
+/** Joins the strings that are known at synthesis. */
+function joinLiterals(values: readonly (string | undefined)[]): string {
+  return values.filter((value) => !Token.isUnresolved(value)).join('');
 }
 
 function checkTags(scope: Construct, tags: { readonly [key: string]: string }): void {
   const entries = Object.entries(tags);
   if (entries.length > MAX_TAGS) {
-    throw misuse(scope, `tags must be at most ${MAX_TAGS}, got ${entries.length}; leave some out`);
+    throw misuse(scope, `tags has ${entries.length} entries, but the limit is ${MAX_TAGS}. Remove some.`);
   }
   for (const [key, value] of entries) {
-    checkLength(scope, key, { name: `key ${JSON.stringify(key)} of tags`, min: 1, max: MAX_TAG_KEY });
+    checkLength(scope, key, { name: `The key ${JSON.stringify(key)} in tags`, min: 1, max: MAX_TAG_KEY });
     checkLength(scope, value, { name: `tags.${key}`, min: 0, max: MAX_TAG_VALUE });
   }
 }
@@ -148,10 +145,10 @@ function checkLength(
   { name, min, max }: Pick<Range<number>, 'name' | 'min' | 'max'>,
 ): void {
   if (/\p{Surrogate}/u.test(text)) {
-    throw misuse(scope, `${name} must be text that UTF-8 can hold, got half of a surrogate pair; correct it`);
+    throw misuse(scope, `${name} contains an unpaired surrogate, which UTF-8 cannot encode. Remove it.`);
   }
   // S3 counts characters, not UTF-16 units.
   const { length } = Array.from(text);
   if (Token.isUnresolved(text) || (length >= min && length <= max)) return;
-  throw misuse(scope, `${name} must be ${min} to ${max} characters, got ${length}; shorten it`);
+  throw misuse(scope, `${name} must be ${min} to ${max} characters long, but it has ${length}.`);
 }

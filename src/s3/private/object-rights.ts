@@ -1,9 +1,9 @@
-/** Grants the handler the rights that it needs for one object, and no others. */
+/** Grants the function the permissions that it needs for one object, and no others. */
 import { Aws, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as assets from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
-import { equalsKey, patternsOf } from './policy-text';
+import { equalsKey, toPolicyPatterns } from './policy-text';
 import { forAllResources } from '../../private/permissions/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import { BACKUP_SUFFIX } from '../../wire/s3';
@@ -13,14 +13,14 @@ const KMS_REASON =
   "the key that may encrypt the bucket of the CDK's assets is not known before; it may be used through S3 " +
   'alone, and for that bucket alone';
 
-/** Grants what the object needs. */
+/** Grants the permissions for the object's key, its stack and its KMS key. */
 export function grantObject(resource: TypedCustomResource, props: BucketObjectProps): void {
   const { grantPrincipal: principal } = resource;
   const { bucket, key, tags = {} } = props;
   grantKey(resource, props, key, Object.keys(tags).length > 0 ? ['s3:PutObjectTagging'] : []);
   for (const statement of describeStack(resource)) principal.addToPrincipalPolicy(statement);
   if (props.overwrite === true) grantTakeover(resource, props);
-  // S3 tells the checksum of an encrypted object only to those who may decrypt it.
+  // S3 returns the checksum of an encrypted object only to callers that can decrypt it.
   (props.encryptionKey ?? bucket.encryptionKey)?.grant(
     { grantPrincipal: principal },
     'kms:Decrypt',
@@ -28,7 +28,7 @@ export function grantObject(resource: TypedCustomResource, props: BucketObjectPr
   );
 }
 
-/** Grants what it takes to back up the former owner's object with its tags, and to restore it. */
+/** Grants the permissions to back up the former owner's object with its tags, and to restore it. */
 export function grantTakeover(resource: TypedCustomResource, props: BucketObjectProps): void {
   const tagging = ['s3:GetObjectTagging', 's3:PutObjectTagging'];
   for (const key of [props.key, `${props.key}${BACKUP_SUFFIX}`]) grantKey(resource, props, key, tagging);
@@ -41,9 +41,9 @@ function grantKey(
   moreActions: readonly string[],
 ): void {
   const actions = ['s3:PutObject', 's3:GetObject', 's3:DeleteObject', ...moreActions];
-  // The error about a protected version tells how long it is protected.
+  // `GetObjectRetention` lets the error for a locked version report when the lock expires.
   if (deleteVersions) actions.push('s3:GetObjectVersion', 's3:DeleteObjectVersion', 's3:GetObjectRetention');
-  const resources = patternsOf(key).map((pattern) => bucket.arnForObjects(pattern));
+  const resources = toPolicyPatterns(key).map((pattern) => bucket.arnForObjects(pattern));
   principal.addToPrincipalPolicy(new iam.PolicyStatement({ actions, resources }));
   // Without the permission to list, S3 denies access to an object that does not exist:
   // https://docs.aws.amazon.com/AmazonS3/latest/API/API_HeadObject.html
@@ -69,8 +69,8 @@ export function describeStack(scope: Construct): iam.PolicyStatement[] {
 }
 
 /**
- * Grants the right to read one asset, and to use the key of the assets' bucket. `cdk bootstrap` may have made
- * such a key, and no template knows it.
+ * Grants permission to read one asset, and to use the KMS key of the asset bucket. `cdk bootstrap` may have created
+ * such a key, whose ARN the template cannot know.
  *
  * @see https://docs.aws.amazon.com/kms/latest/developerguide/conditions-kms.html
  */
@@ -84,7 +84,7 @@ export function grantAsset(resource: TypedCustomResource, asset: assets.Asset): 
 }
 
 /**
- * @param arns of the objects and of the bucket. With a bucket key, the context names the bucket
+ * @param arns the ARNs of the objects and of the bucket. With an S3 Bucket Key, the encryption context names the bucket
  * (https://docs.aws.amazon.com/AmazonS3/latest/userguide/bucket-key.html).
  */
 export function decryptAssets(
@@ -92,7 +92,7 @@ export function decryptAssets(
   arns: { readonly StringEquals?: string[]; readonly StringLike?: string[] },
 ): iam.PolicyStatement {
   const { region } = Stack.of(resource);
-  // In China, the name of the service ends in another domain.
+  // In China, the service has another domain suffix.
   const viaS3 = { 'kms:ViaService': [`s3.${region}.${Aws.URL_SUFFIX}`, `s3.${region}.amazonaws.com`] };
   const context = 'kms:EncryptionContext:aws:s3:arn';
   return forAllResources(KMS_REASON, {

@@ -1,5 +1,5 @@
 /**
- * Settles at synth who writes a key that two constructs of a stack declare.
+ * Decides at synthesis which construct writes a key that two constructs in a stack declare.
  *
  * At deployment, a resource may take over an object from another one of its stack, because that is what a
  * rename looks like. If both stayed, the order of CloudFormation's requests would decide.

@@ -32,7 +32,7 @@ describe("the bucket's tag names the emptier that may empty it", () => {
   };
   const Key = 'cdk-custom-resource-kit:emptier';
 
-  test('by its logical id, whoever gave it that', () => {
+  test('by its logical ID, even if that is overridden', () => {
     expect(tagsWith(() => {})).toEqual([{ Key, Value: expect.stringMatching(/^Emptier/) }]);
     expect(tagsWith((emptier) => emptier.overrideLogicalId('Renamed'))).toEqual([{ Key, Value: 'Renamed' }]);
   });
@@ -64,7 +64,7 @@ test('cdk orphan finds the emptier among the resources of its bucket, and of no 
   expect(findBelow('Other')).toEqual(['AWS::S3::Bucket']);
 });
 
-test('the name of an imported bucket may hold tokens, and cdk-nag gets its reason all the same', () => {
+test('the name of an imported bucket can contain tokens, and cdk-nag still gets its reason', () => {
   const stack = aStack();
   const name = `exports-${Aws.ACCOUNT_ID}`;
   new BucketEmptier(stack, 'Emptier', {
@@ -102,14 +102,14 @@ test("the bucket's own policy is deleted before the bucket is emptied, even if i
 describe('it is an error', () => {
   test.each<[string, (stack: Stack) => unknown, string]>([
     [
-      'to empty an imported bucket that is not named twice',
+      'to empty an imported bucket whose name is not confirmed',
       (stack) => new BucketEmptier(stack, 'Emptier', { bucket: imported(stack) }),
-      'Stack/Emptier: importedBucketName must be the name of the imported bucket, got none; pass it to say that nobody else needs what the bucket holds',
+      'Stack/Emptier: An imported bucket requires importedBucketName. Set it to the name of the bucket to confirm that all of its objects may be deleted.',
     ],
     [
-      'to name another one the second time',
+      'to confirm another name',
       (stack) => new BucketEmptier(stack, 'Emptier', { bucket: imported(stack), importedBucketName: 'export' }),
-      'Stack/Emptier: importedBucketName must be the name of the bucket, "exports", got "export"; correct one of them',
+      `Stack/Emptier: importedBucketName must be the bucket's name, "exports", but it is "export". Correct one of them.`,
     ],
     [
       'to empty an imported bucket from a nested stack',
@@ -118,17 +118,17 @@ describe('it is an error', () => {
           bucket: imported(stack),
           importedBucketName: 'exports',
         }),
-      "Stack/Nested/Emptier: bucket must be one of the nested stack's own, got an imported one; make the emptier in the top-level stack",
+      'Stack/Nested/Emptier: An imported bucket cannot be emptied from a nested stack. Create the emptier in the top-level stack.',
     ],
     [
       'to empty a bucket of another stack',
       (stack) => new BucketEmptier(new Stack(stack.node.root, 'Other'), 'Emptier', { bucket: aBucket(stack) }),
-      "Other/Emptier: bucket must be in the emptier's own stack, got one of Stack; make the emptier there",
+      'Other/Emptier: bucket must be in the same stack as the emptier, but it is in Stack. Create the emptier there.',
     ],
     [
-      'to name a bucket of the stack twice',
+      'to set importedBucketName for a bucket of the stack',
       (stack) => new BucketEmptier(stack, 'Emptier', { bucket: aBucket(stack), importedBucketName: 'photos' }),
-      'Stack/Emptier: importedBucketName must be left out for a bucket of the stack, got "photos"',
+      'Stack/Emptier: importedBucketName is only for imported buckets, but this bucket is in the stack. Remove it.',
     ],
   ])('%s', (_name, define, message) => {
     expect(messageOf(() => define(aStack()))).toBe(message);
@@ -144,7 +144,7 @@ describe('it is an error', () => {
     retain(stack);
 
     expect(messageOf(() => resourcesOf(stack))).toContain(
-      '[Stack/Emptier] bucket must have removalPolicy DESTROY to be emptied, got Retain; set it, or remove the emptier',
+      '[Stack/Emptier] bucket must have removalPolicy DESTROY to be emptied, but its policy is Retain. Set DESTROY, or remove the emptier',
     );
   });
 });

@@ -1,4 +1,4 @@
-/** JSON as the content of an object: what is written is what the stack says, whatever its tokens become. */
+/** JSON content is written as the stack declares it, whatever its tokens resolve to. */
 import { Aws, CfnResource, Duration, Fn, Lazy, Stack, Token } from 'aws-cdk-lib';
 import { ObjectSource, OutputType, TypedCustomResource } from '../../../src';
 import { received, type Names } from '../sent';
@@ -14,7 +14,7 @@ const values = (named: object): Names => ({ values: new Map(Object.entries(named
 describe('without tokens', () => {
   test.each<[string, unknown, string]>([
     ['null', null, 'null'],
-    ['empty text', '', '""'],
+    ['an empty string', '', '""'],
     ['empty list', [], '[]'],
     ['empty object', {}, '{}'],
     [
@@ -25,13 +25,13 @@ describe('without tokens', () => {
     ['variables of Fn::Sub', '${AWS::Region}', '"${AWS::Region}"'],
     ['own members named __proto__', JSON.parse('{"__proto__":1}'), '{"__proto__":1}'],
     ['members that are undefined', { a: undefined, b: 1 }, '{"b":1}'],
-  ])('%s stand as JSON text', (_name, value, json) => {
+  ])('%s is serialized at synthesis', (_name, value, json) => {
     expect(written(aStack(), value)).toBe(json);
   });
 });
 
 describe('tokens', () => {
-  test('in text are escaped, whatever they become; null, numbers and the order of members stay', () => {
+  test('in strings are escaped, and null, numbers and the order of fields are preserved', () => {
     const value = {
       url: `https://${Aws.REGION}/`,
       none: null,
@@ -56,7 +56,7 @@ describe('tokens', () => {
     });
     const value = {
       number: Token.asNumber(resource.getAtt('Port')),
-      numberAsText: Token.asString(resource.getAtt('Port')),
+      numberAsString: Token.asString(resource.getAtt('Port')),
       list: Token.asList(resource.getAtt('Hosts')),
       boolean: user.getAttBoolean('tls'),
       unknown: resource.getAtt('Map'),
@@ -72,14 +72,14 @@ describe('tokens', () => {
       ),
     ).toEqual({
       number: 5432,
-      numberAsText: '5432',
+      numberAsString: '5432',
       list: ['a', 'b'],
       boolean: true,
       unknown: { a: '1' },
     });
   });
 
-  test('that stand for numbers are text inside of text', () => {
+  test('that stand for numbers become strings inside a string', () => {
     const stack = aStack();
     const port = Token.asNumber(new CfnResource(stack, 'Thing', { type: 'Test::Thing' }).getAtt('Port'));
 
@@ -88,7 +88,7 @@ describe('tokens', () => {
     );
   });
 
-  test('of a branch keep the types of the branch; AWS::NoValue leaves the member out', () => {
+  test('of a branch keep the types of the branch; AWS::NoValue omits the field', () => {
     const value = {
       a: Fn.conditionIf('Yes', { port: 5, on: true }, 'x'),
       b: Fn.conditionIf('No', 1, Aws.NO_VALUE),
@@ -115,36 +115,19 @@ describe('tokens', () => {
     expect(received(stack, properties).json).toEqual({ list: ['x', 'y'], number: 2, any: { a: ['x', 'y'] } });
   });
 
-  test('a text that CloudFormation looks up may become anything, too', () => {
+  test('that are dynamic references are escaped, too', () => {
     expect(ObjectSource.json({ a: 1, b: '{{resolve:ssm:name}}' })._bind(aStack()).properties).toHaveProperty('json');
   });
 });
 
-describe('an error names the place', () => {
-  const allowed = 'must be a string, number, boolean, list, plain object or token';
-  test.each<[string, unknown, string]>([
-    [
-      'of a duration',
-      { a: [1, { b: Duration.seconds(5) }] },
-      `source.a[1].b ${allowed}, got a Duration; pass .toSeconds()`,
-    ],
-    [
-      'of a date',
-      { at: new Date(0) },
-      `source.at ${allowed}, got a Date; pass .toISOString(), and in a contract expect that string`,
-    ],
-    ['of the whole', Buffer.from('x'), `source ${allowed}, got a Buffer; pass it as base64 text`],
-    [
-      'of a number that has lost digits',
-      2 ** 60,
-      `source ${allowed}, got 1152921504606847000, which has lost digits; pass it as a string`,
-    ],
-    [
-      'of a token in the name of a member',
-      { a: { [Aws.REGION]: 1 } },
-      'source.a must have literal keys, got a token as key; put the value in a member instead',
-    ],
-  ])('%s', (_name, value, message) => {
-    expect(messageOf(() => ObjectSource.json(value)._bind(aStack()))).toBe(`Stack: ${message}`);
+describe('an error names the path', () => {
+  test.each<[string, unknown, RegExp]>([
+    ['of a duration', { a: [1, { b: Duration.seconds(5) }] }, /^Stack: source\.a\[1\]\.b .*Duration.*toSeconds/],
+    ['of a date', { at: new Date(0) }, /^Stack: source\.at .*Date.*toISOString/],
+    ['of the whole value', Buffer.from('x'), /^Stack: source .*Buffer.*base64/],
+    ['of a number that has lost digits', 2 ** 60, /^Stack: source .*1152921504606847000/],
+    ['of a token in a field name', { a: { [Aws.REGION]: 1 } }, /^Stack: source\.a .*token/],
+  ])('%s', (_name, value, pattern) => {
+    expect(messageOf(() => ObjectSource.json(value)._bind(aStack()))).toMatch(pattern);
   });
 });

@@ -1,6 +1,4 @@
-/**
- * What the emptier does with a bucket, by the client that ships, against a server that answers as S3 does.
- */
+/** Runs the emptier with its real S3 client, against a server that imitates S3. */
 import { defineHandler } from '../../../../lambda/runtime';
 import { bucketEmptier } from '../../../../lambda/s3/emptier/contract';
 import { createMethods } from '../../../../lambda/s3/emptier/methods';
@@ -49,7 +47,7 @@ beforeEach(() => {
   stackHasBucket.mockResolvedValue(true);
 });
 
-/** An emptier that is there already. */
+/** An emptier that has already been created. */
 async function anEmptier(properties: object = {}, options: LocalResourceOptions = {}): Promise<LocalResource> {
   const methods = createMethods(deps);
   const emptier = new LocalResource(defineHandler(bucketEmptier, methods), { timeout: 60, ...options });
@@ -58,7 +56,7 @@ async function anEmptier(properties: object = {}, options: LocalResourceOptions 
   return emptier;
 }
 
-test('a bucket on its way out is emptied: writers are kept out, uploads aborted, versions and delete markers deleted, and looked for once more', async () => {
+test('a Delete blocks writes, aborts uploads, deletes versions and delete markers, and lists once more', async () => {
   s3.policy = JSON.stringify({ Version: '2012-10-17', Statement: THEIRS });
 
   const result = await (await anEmptier()).delete();
@@ -88,14 +86,14 @@ test('a bucket on its way out is emptied: writers are kept out, uploads aborted,
     ],
   });
   expect(result.logs).toContainEqual(
-    expect.objectContaining({ message: 'the bucket is empty', deletedVersions: 2500, abortedUploads: 2 }),
+    expect.objectContaining({ message: 'The bucket is empty.', deletedVersions: 2500, abortedUploads: 2 }),
   );
 });
 
 test.each([
   ['without a tag: the emptier was removed', { team: 'web' }],
   ['with the tag of another emptier: this one was renamed or moved', { [TAG]: 'theirs' }],
-])('a bucket stays as it is %s', async (_name, tags) => {
+])('a bucket is not emptied %s', async (_name, tags) => {
   const emptier = await anEmptier();
   s3.tags = tags;
 
@@ -136,7 +134,7 @@ test('an emptier whose Create was killed empties nothing: with --no-rollback, it
   expect(s3.operations).toEqual([]);
 });
 
-test('an imported bucket is emptied when the whole stack is deleted, and at no other time; then others may write again', async () => {
+test('an imported bucket is emptied when the whole stack is deleted, and at no other time; writes are then unblocked', async () => {
   s3.policy = JSON.stringify({ Version: '2012-10-17', Statement: [THEIRS] });
   const emptier = await anEmptier({ importedBucketName: 'photos' });
   status = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS';
@@ -165,14 +163,13 @@ test('an imported bucket stays when the status of the stack cannot be read, and 
   expect(logs).toContainEqual(
     expect.objectContaining({
       level: 'warn',
-      message:
-        'left alone: an imported bucket is emptied when its whole stack is deleted, and this one is unknown: AccessDenied',
+      message: expect.stringContaining('unknown (AccessDenied)'),
     }),
   );
   expect(s3.operations).toEqual([]);
 });
 
-test('keys that XML cannot hold, or changes, are deleted like others', async () => {
+test('keys that XML cannot represent are deleted like any others', async () => {
   s3.strangers = new Set([
     '\n',
     '\r',
@@ -193,14 +190,14 @@ test('keys that XML cannot hold, or changes, are deleted like others', async () 
   expect([...s3.strangers, s3.size, s3.uploads.size]).toEqual([0, 0]);
 });
 
-test('a bucket that is gone is empty', async () => {
+test('the Delete succeeds if the bucket does not exist', async () => {
   const emptier = await anEmptier({ importedBucketName: 'photos' });
   s3.tags = undefined;
 
   expect(await emptier.delete()).toMatchObject({ status: 'SUCCESS' });
 });
 
-test('versions that S3 is too busy for are deleted later, and no others again', async () => {
+test('only the versions that S3 was too busy to delete are retried', async () => {
   const asked = new Map<number, number>();
   s3.refusal = (index) => {
     asked.set(index, (asked.get(index) ?? 0) + 1);
@@ -215,21 +212,21 @@ test('versions that S3 is too busy for are deleted later, and no others again', 
   expect([asked.get(100), asked.get(101)]).toEqual([2, 1]);
 });
 
-test('what Object Lock protects fails the deletion with the way out, and others may write again', async () => {
+test('a locked version fails the Delete with the fix, and writes are unblocked', async () => {
   s3.refusal = (index) => (index === 7 ? LOCKED : undefined);
 
   const { status: deleted, reason } = await (await anEmptier()).delete();
 
   expect(deleted).toBe('FAILED');
-  expect(reason).toContain(
-    'Object Lock protects s3://photos: wait until its retention ends, or remove its legal hold. To delete the stack all the same, retain the bucket and Resource; ' +
-      'caused by: photos/2026/00000007.jpg (version v7): Access Denied because object protected by object lock.',
+  expect(reason).toMatch(
+    /^Object Lock protects s3:\/\/photos\. .* To delete the stack anyway, retain the bucket and Resource/,
   );
+  expect(reason).toContain(`photos/2026/00000007.jpg (version v7): ${LOCKED.message}`);
   expect(s3.policy).toBeUndefined();
 });
 
-test('what takes longer than a run goes on in the next one, and tells how far it is', async () => {
-  // Every version is refused until the second run has come.
+test('work that outlasts an invocation continues in the next one, and its progress is logged', async () => {
+  // S3 throttles all but the first 1,000 versions until the second invocation begins.
   s3.refusal = (index) =>
     index >= 1000 && s3.operations.filter((operation) => operation === 'GET tagging').length < 2
       ? { code: 'SlowDown', message: '' }
@@ -239,7 +236,7 @@ test('what takes longer than a run goes on in the next one, and tells how far it
 
   expect(result.reason).toBeUndefined();
   expect(s3.size).toBe(0);
-  // What was under way when the time was up is deleted, but not counted.
+  // Deletions that were in flight at the deadline are not counted.
   expect(result.logs).toContainEqual(
     expect.objectContaining({
       message: 'pending',

@@ -1,9 +1,9 @@
 /**
- * One folder's life in a stack, and what went wrong in it: a file that is not as the stack says, or one of
- * somebody else that was touched.
+ * Runs one lifecycle of a folder in a stack. It reports any file that differs from what the stack declares, and any
+ * change to an object of another owner.
  *
- * CloudFormation and the function run in this process, S3 is a server. Requests take their time there, so
- * that a rollback meets an update that still writes.
+ * CloudFormation and the function run in this process, and S3 is a server. Its requests are delayed, so that a rollback
+ * can overlap an update that is still writing.
  */
 import { createHash } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
@@ -35,7 +35,7 @@ export interface Step {
   readonly files: Readonly<Record<string, string | undefined>>;
   readonly cacheControl: string | undefined;
   readonly prefix: string;
-  /** Another one renames the construct. */
+  /** Changing it renames the construct. */
   readonly logicalId: string;
   readonly keepPrevious: boolean;
   readonly fault: (typeof FAULTS)[number] | 'none';
@@ -47,7 +47,7 @@ const NAMES = ['index.html', 'a.js', 'b.js', 'grüße/日本 %2B+#.css', 'docs/i
 
 const aContent = fc.constantFrom(undefined, undefined, 'one', 'two');
 
-export const aLife: fc.Arbitrary<readonly Step[]> = fc.array(
+export const aLifecycle: fc.Arbitrary<readonly Step[]> = fc.array(
   fc.record({
     // An app whose folder is empty cannot be synthesized.
     files: fc
@@ -63,22 +63,22 @@ export const aLife: fc.Arbitrary<readonly Step[]> = fc.array(
   { minLength: 2, maxLength: 4 },
 );
 
-/** What others have in the same folder. */
+/** Objects of other owners under the same prefix. */
 const THEIRS = { 'web/upload.png': 'theirs', 'web/uploads/a.png': 'theirs' };
 
-/** Pauses of the function are so much shorter than in Lambda. */
+/** The function's pauses are shorter than in Lambda by this factor. */
 const SPEED = 80;
 
 /**
- * In milliseconds: all of it is for returning and for the answer, which takes a fifth. Each further run is a
- * little longer, so that the work comes to its end on any machine.
+ * In milliseconds. All of it is reserved for returning and for the response, which takes a fifth. Each later invocation
+ * gets a little more, so that the work finishes on any machine.
  */
 const SHORTEST_RUN = RETURN_TIME / 0.8;
 
-/** Of a request to S3, in milliseconds. */
-const LONGEST_WAY = 2;
+/** The maximum delay of a request to S3. */
+const MAX_DELAY_MS = 2;
 
-const ANSWERS = 'https://cloudformation-custom-resource-response-useast1.s3.amazonaws.com';
+const RESPONSE_HOST = 'https://cloudformation-custom-resource-response-useast1.s3.amazonaws.com';
 
 /** Contents and cache headers by key. */
 type Objects = Readonly<Record<string, string>>;
@@ -87,7 +87,7 @@ const listFiles = (files: Step['files']): (readonly [string, string])[] =>
   Object.entries(files).flatMap(([name, text]) => (text === undefined ? [] : [[name, text] as const]));
 
 const listObjects = ({ files, prefix, cacheControl }: Step): Objects =>
-  Object.fromEntries(listFiles(files).map(([name, text]) => [`${prefix}${name}`, shown(text, cacheControl)]));
+  Object.fromEntries(listFiles(files).map(([name, text]) => [`${prefix}${name}`, describeObject(text, cacheControl)]));
 
 interface Process {
   isAlive: boolean;
@@ -96,13 +96,13 @@ interface Process {
   left: number;
 }
 
-export class Life {
+export class Lifecycle {
   private readonly cloud: ScriptedCloud;
   private readonly bucket: string;
   private readonly invocations = new Set<Promise<void>>();
   private step: Step | undefined;
   private readonly log: string[] = [];
-  /** A URL tells the second, and CloudFormation takes longer than that to turn back. */
+  /** A signed URL has its time in whole seconds, and CloudFormation takes longer than that to begin a rollback. */
   private sentAt = Date.now() - 1_000_000;
   /** Invocations in this deployment. */
   private runs = 0;
@@ -111,7 +111,7 @@ export class Life {
   /** An interrupted takeover may orphan a backup until a later deployment. */
   private mayHaveBackups = false;
 
-  /** @param number tells its bucket from those of other lives */
+  /** @param number distinguishes its bucket from those of other lifecycles */
   constructor(
     private readonly s3: TinyS3,
     private readonly client: S3Client,
@@ -136,7 +136,7 @@ export class Life {
     this.cloud.script = (request) => {
       this.sentAt += 1_000;
       void this.begin(
-        this.invoke({ ...request, ResponseURL: aSignedUrl(ANSWERS, this.sentAt) }, async (_url, { body }) => {
+        this.invoke({ ...request, ResponseURL: aSignedUrl(RESPONSE_HOST, this.sentAt) }, async (_url, { body }) => {
           this.cloud.answer(request, body);
           return 200;
         }),
@@ -156,12 +156,12 @@ export class Life {
       const { failed } = await this.cloud.deploy(this.template(step, index));
       this.step = undefined;
       const { status } = this.cloud.describe();
-      if (status === 'UPDATE_ROLLBACK_FAILED') return this.told(index, step, 'stuck');
+      if (status === 'UPDATE_ROLLBACK_FAILED') return this.describeProblem(index, step, 'stuck');
       while (this.invocations.size > 0) await Promise.all(this.invocations);
       const found = this.found();
       const wanted = failed ? this.wantedAfterRollback(before, found) : this.wanted(step, before);
       if (!isDeepStrictEqual(found, wanted)) {
-        return this.told(index, step, `expected ${JSON.stringify(wanted)}, got ${JSON.stringify(found)}`);
+        return this.describeProblem(index, step, `expected ${JSON.stringify(wanted)}, got ${JSON.stringify(found)}`);
       }
       if (!failed) this.held = step;
       if (status === 'ROLLBACK_COMPLETE') await this.cloud.destroy();
@@ -201,7 +201,7 @@ export class Life {
     return Object.fromEntries(
       own.map(([name, { text, headers }]) => [
         name.slice(this.bucket.length + 1),
-        shown(text, headers['cache-control']),
+        describeObject(text, headers['cache-control']),
       ]),
     );
   }
@@ -224,7 +224,7 @@ export class Life {
     return { ...Object.fromEntries(kept), ...THEIRS, ...(this.held && listObjects(this.held)) };
   }
 
-  private told(index: number, step: Step, problem: string): string {
+  private describeProblem(index: number, step: Step, problem: string): string {
     return `deployment ${index}, ${JSON.stringify(step)}: ${problem}\n${this.log.join('\n')}`;
   }
 
@@ -234,8 +234,8 @@ export class Life {
   }
 
   /**
-   * Calls the function in a process of its own, and the responder with what came of it: that answers, or lets
-   * the function be called again.
+   * Invokes the function in a simulated process, and passes the result to the responder, which either responds or
+   * schedules another invocation.
    */
   private async invoke(event: object, put: Put): Promise<void> {
     this.runs += 1;
@@ -291,7 +291,7 @@ async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
   for (let turns = ms / SPEED; turns > 0; turns -= 1) await setTimeout(1, undefined, { signal });
 }
 
-/** One client for all functions, since it takes time to make one. */
+/** One client for all functions, because creating one is slow. */
 export const connect = (s3: TinyS3): S3Client =>
   new S3Client({
     endpoint: s3.endpoint,
@@ -303,21 +303,21 @@ export const connect = (s3: TinyS3): S3Client =>
     requestChecksumCalculation: 'WHEN_REQUIRED',
   });
 
-/** S3 as one function finds it: slow, and with the fault of the deployment. */
+/** S3 as one invocation sees it: slow, and with the deployment's fault. */
 function asSeenBy(process: Process, s3: S3Client): S3Client {
   const send = async (command: never, options: never): Promise<unknown> => {
-    await setTimeout(Math.random() * LONGEST_WAY);
+    await setTimeout(Math.random() * MAX_DELAY_MS);
     process.left -= 1;
     if (process.fault === 'killed' && process.left < 0) process.isAlive = false;
     if (!process.isAlive) throw new Error('killed');
-    const answer = await s3.send(command, options);
-    // What was asked for is done all the same.
+    const response = await s3.send(command, options);
+    // S3 has already applied the request when the connection breaks.
     const isBroken = process.fault === 'connections break' && Math.random() < 0.1;
     if (isBroken) throw Object.assign(new Error('broken'), { code: 'ECONNRESET' });
-    return answer;
+    return response;
   };
   return Object.assign(Object.create(s3), { send, destroy: () => undefined });
 }
 
-const shown = (text: string, cacheControl: string | undefined): string =>
+const describeObject = (text: string, cacheControl: string | undefined): string =>
   cacheControl === undefined ? text : `${text}, ${cacheControl}`;

@@ -93,6 +93,8 @@ export function useServers(): void {
     // The function pauses for requests that may run at the same time. These tests send one at a time.
     jest.spyOn(timers, 'setTimeout').mockImplementation(async (ms = 0, ...rest) => setTimeout(ms / 100, ...rest));
     jest.spyOn(process.stdout, 'write').mockReturnValue(true);
+    // The SDK warns on the console whenever a streaming upload fails.
+    jest.spyOn(console, 'warn').mockReturnValue();
   });
   afterEach(async () => {
     jest.restoreAllMocks();

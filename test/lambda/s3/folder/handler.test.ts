@@ -92,8 +92,8 @@ describe('create', () => {
 
     expect(response).toMatchObject(
       failure(
-        's3://site/web/b.js holds an object that this resource did not write: ' +
-          'exclude that file, choose another prefix or delete that object; overwrite: true replaces it',
+        's3://site/web/b.js holds an object that this resource did not write. ' +
+          'Exclude that file, choose another prefix, delete that object, or set overwrite: true to replace it.',
       ),
     );
     expect(site()).toEqual({ 'b.js': 'theirs' });

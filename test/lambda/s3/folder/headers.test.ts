@@ -20,13 +20,13 @@ test('an empty encoding means that the file is not encoded', () => {
 });
 
 test('where several rules fit, later ones count, header by header', () => {
-  const headersOf = headersBy([
+  const getHeaders = headersBy([
     { files: '**', cacheControl: 'max-age=9', contentDisposition: 'inline' },
     { files: '*.html', cacheControl: 'no-cache' },
   ]);
 
-  expect(headersOf('docs/index.html')).toMatchObject({ CacheControl: 'no-cache', ContentDisposition: 'inline' });
-  expect(headersOf('a.js')).toMatchObject({ CacheControl: 'max-age=9' });
+  expect(getHeaders('docs/index.html')).toMatchObject({ CacheControl: 'no-cache', ContentDisposition: 'inline' });
+  expect(getHeaders('a.js')).toMatchObject({ CacheControl: 'max-age=9' });
 });
 
 test.each([
@@ -37,7 +37,7 @@ test.each([
   ['**', ['a', 'x/y', 'line\nend'], []],
   ['a+(b).[c]?{d}^$|\\', ['a+(b).[c]?{d}^$|\\', 'x/a+(b).[c]?{d}^$|\\'], ['ab.c']],
 ])('the pattern %j fits %j, not %j', (files, fitting, others) => {
-  const headersOf = headersBy([{ files, cacheControl: 'yes' }]);
+  const getHeaders = headersBy([{ files, cacheControl: 'yes' }]);
 
-  expect([...fitting, ...others].filter((name) => headersOf(name).CacheControl === 'yes')).toEqual(fitting);
+  expect([...fitting, ...others].filter((name) => getHeaders(name).CacheControl === 'yes')).toEqual(fitting);
 });

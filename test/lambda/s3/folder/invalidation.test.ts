@@ -73,7 +73,7 @@ test.each([
   [400, 'Throttling', 3],
   [400, 'TooManyInvalidationsInProgress', 3],
   [403, 'AccessDenied', 3],
-])('%d %s is retried, without touching the bucket again', async (status, code, times) => {
+])('%d %s is retryTransient, without touching the bucket again', async (status, code, times) => {
   const folder = await aSite();
   let failures = 0;
   cloudFront.failure = () => {
@@ -92,7 +92,7 @@ test.each([
   const folder = await aSite();
   cloudFront.failure = () => [status, code];
 
-  expect((await folder.update(next())).Reason).toContain('could not invalidate the caches of distribution E1');
+  expect((await folder.update(next())).Reason).toContain('Could not invalidate the caches of distribution E1');
   expect([await folder.rollBack(), await folder.delete()]).toMatchObject([SUCCESS, SUCCESS]);
 });
 

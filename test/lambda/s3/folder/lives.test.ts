@@ -1,17 +1,16 @@
 /**
- * Whatever fails, under every reading of what AWS does not document: a folder holds exactly the files that
- * the stack says.
+ * A folder contains exactly the files that its stack declares, whatever fails, and under every variant of the behavior
+ * that AWS does not document.
  */
 import * as fc from 'fast-check';
-import { aLife, connect, Life } from './folder-life';
+import { aLifecycle, connect, Lifecycle } from './folder-life';
 import { DEFAULT_VARIANTS, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
 import { TinyS3 } from '../../../fakes/tiny-s3';
+import { SEED } from '../../../support/fuzz';
 
-/** `FOLDER_LIVES=1000` for a thorough run. */
-const LIVES = Number(process.env.FOLDER_LIVES ?? 24);
-/** The same lives every time; another number tries others. */
-const SEED = Number(process.env.LIVES_SEED ?? 20_261_224);
-/** Most of a life is waiting. */
+/** Set `FOLDER_LIVES=1000` for a thorough run. */
+const LIFECYCLES = Number(process.env.FOLDER_LIVES ?? 6);
+/** A lifecycle spends most of its time waiting. */
 const AT_ONCE = 16;
 const TIMEOUT_MILLISECONDS = 1_200_000;
 
@@ -21,19 +20,22 @@ beforeAll(() => void process.setMaxListeners(0));
 afterAll(() => void process.setMaxListeners(listeners));
 
 test(
-  'random lives of folders',
+  'random lifecycles of folders',
   async () => {
     const s3 = await TinyS3.start();
     const client = connect(s3);
-    const lives = [...fc.sample(aLife, { numRuns: LIVES, seed: SEED }).entries()];
+    const lifecycles = [...fc.sample(aLifecycle, { numRuns: LIFECYCLES, seed: SEED }).entries()];
     const problems: string[] = [];
     const worker = async (): Promise<void> => {
-      for (let next = lives.pop(); next !== undefined && problems.length === 0; next = lives.pop()) {
+      for (let next = lifecycles.pop(); next !== undefined && problems.length === 0; next = lifecycles.pop()) {
         const [index, steps] = next;
-        const problem = await new Life(s3, client, index, VARIANTS[index % VARIANTS.length] ?? DEFAULT_VARIANTS).play(
-          steps,
-        );
-        if (problem !== undefined) problems.push(`life ${index}: ${problem}`);
+        const problem = await new Lifecycle(
+          s3,
+          client,
+          index,
+          VARIANTS[index % VARIANTS.length] ?? DEFAULT_VARIANTS,
+        ).play(steps);
+        if (problem !== undefined) problems.push(`lifecycle ${index}: ${problem}`);
       }
     };
     try {

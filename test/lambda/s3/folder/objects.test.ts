@@ -1,15 +1,15 @@
-/** Two requests at work on the same object: whatever S3 does first, that of the newer one stays. */
+/** Two requests race for the same object. In whatever order S3 handles them, the newer request wins. */
 import { hash } from 'node:crypto';
 import { S3Client } from '@aws-sdk/client-s3';
 import { removeObject, SupersededError, writeFile, type Writer } from '../../../../lambda/s3/folder/objects';
 import type { Change } from '../../../../lambda/s3/folder/plan';
-import type { ObjectPlace } from '../../../../lambda/s3/shared/place';
+import type { ObjectContext } from '../../../../lambda/s3/shared/place';
 import { StackView } from '../../../../lambda/s3/shared/stack-view';
 import { TinyS3 } from '../../../fakes/tiny-s3';
 
 const log = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
 let s3: TinyS3;
-let place: ObjectPlace;
+let place: ObjectContext;
 
 beforeAll(async () => {
   s3 = await TinyS3.start();
@@ -31,7 +31,7 @@ const aWriter = (turn: string): Writer => ({ id: 'Site-1', stack, turn, overwrit
 const [before, late, rollback] = [aWriter('1'), aWriter('2'), aWriter('3')];
 
 /**
- * @param meanwhile what happens after the request has looked at the object, and before S3 gets the new one
+ * @param meanwhile what happens after the request has read the object's metadata, and before S3 gets the new one
  */
 async function put(writer: Writer, text: string, change: Change, meanwhile?: () => Promise<unknown>): Promise<void> {
   const bytes = Buffer.from(text);
@@ -52,7 +52,7 @@ async function put(writer: Writer, text: string, change: Change, meanwhile?: () 
 
 const found = () => s3.objects.get('site/a.js')?.text;
 
-test('a late update does not write over what the rollback has written again, although it is the same', async () => {
+test('a late update does not overwrite what the rollback has rewritten, even with unchanged content', async () => {
   await put(before, 'old', 'added');
 
   await expect(put(late, 'new', 'changed', async () => put(rollback, 'old', 'changed'))).rejects.toThrow(
@@ -62,7 +62,7 @@ test('a late update does not write over what the rollback has written again, alt
   expect(found()).toBe('old');
 });
 
-test('nor when it had written once, and the answer was lost', async () => {
+test('a late update whose response was lost does not overwrite the rollback when it retries', async () => {
   await put(before, 'old', 'added');
   await put(late, 'new', 'changed');
 
@@ -73,7 +73,7 @@ test('nor when it had written once, and the answer was lost', async () => {
   expect(found()).toBe('old');
 });
 
-test('nor where the rollback came before it looked', async () => {
+test('a late update does not overwrite a rollback that finished before it began', async () => {
   await put(rollback, 'old', 'added');
 
   await expect(put(late, 'new', 'changed')).rejects.toThrow(SupersededError);
@@ -82,7 +82,7 @@ test('nor where the rollback came before it looked', async () => {
   expect(found()).toBe('old');
 });
 
-test('a late update does not delete what the rollback has brought back', async () => {
+test('a late update does not delete what the rollback has restored', async () => {
   await put(before, 'old', 'added');
   await put(rollback, 'old', 'added');
 
@@ -101,6 +101,6 @@ test('an object that is written again with the same content has another entity t
     expect(response.headers.get('x-amz-meta-request-turn')).toBe(turn);
   }
 
-  // Two ways of uploading, by turns.
+  // The two upload methods alternate.
   expect(tags.size).toBe(2);
 });

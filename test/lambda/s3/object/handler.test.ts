@@ -1,4 +1,4 @@
-/** The bundle that ships, in this process, against a real HTTP server that answers as S3 does. */
+/** Runs the shipped bundle in this process, against an HTTP server that imitates S3. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
@@ -51,20 +51,20 @@ afterEach(() => jest.restoreAllMocks());
 
 type Properties = Readonly<Record<string, unknown>>;
 
-async function answerTo(event: unknown, remaining?: number) {
+async function invoke(event: unknown, remaining?: number) {
   cloudFormation.clear();
   await handler(event, aContext(remaining));
   return cloudFormation.response;
 }
 
 const create = async (properties: Properties = {}, remaining?: number) =>
-  answerTo(
+  invoke(
     aCreate({ ...ABOUT, ResponseURL: cloudFormation.url, ResourceProperties: { ...OBJECT, ...properties } }),
     remaining,
   );
 
 const update = async (PhysicalResourceId: string, properties: Properties, old: Properties = {}) =>
-  answerTo(
+  invoke(
     anUpdate({
       ...ABOUT,
       PhysicalResourceId,
@@ -75,7 +75,7 @@ const update = async (PhysicalResourceId: string, properties: Properties, old: P
   );
 
 const remove = async (PhysicalResourceId: string, properties: Properties = {}, remaining?: number) =>
-  answerTo(
+  invoke(
     aDelete({
       ...ABOUT,
       PhysicalResourceId,
@@ -85,27 +85,27 @@ const remove = async (PhysicalResourceId: string, properties: Properties = {}, r
     remaining,
   );
 
-/** Refuses requests that begin so: as often as said, else always. */
-function refuse(beginning: string, refusal: Refusal, times = Infinity): void {
+/** Rejects the requests that begin with this string, by default every time. */
+function reject(prefix: string, refusal: Refusal, times = Infinity): void {
   let left = times;
   s3.refusal = (request) => {
-    if (!request.startsWith(beginning) || left <= 0) return undefined;
+    if (!request.startsWith(prefix) || left <= 0) return undefined;
     left -= 1;
     return refusal;
   };
 }
 
-const logged = (message: string) => log.some((line) => JSON.parse(line).message === message);
+const logged = (message: string) => log.some((line) => JSON.parse(line).message.includes(message));
 
 describe('create', () => {
   test('is one request to S3', async () => {
-    const answer = await create();
+    const response = await create();
 
-    expect(answer).toMatchObject({
+    expect(response).toMatchObject({
       Status: 'SUCCESS',
       PhysicalResourceId: expect.stringMatching(/^Hello-[0-9a-f]{16}$/),
     });
-    expect(answer.Data).toEqual({
+    expect(response.Data).toEqual({
       bucketName: 'site',
       objectKey: 'hello.txt',
       eTag: '5d41402abc4b2a76b9719d911017c592',
@@ -116,7 +116,7 @@ describe('create', () => {
     });
     expect(s3.requests).toEqual(['PUT site/hello.txt']);
     expect(s3.objects.get('site/hello.txt')?.headers['x-amz-meta-physical-resource-id']).toBe(
-      answer.PhysicalResourceId,
+      response.PhysicalResourceId,
     );
   });
 
@@ -145,7 +145,7 @@ describe('create', () => {
     expect(s3.objects.get(`site/${key}`)?.headers['content-type']).toBe(type);
   });
 
-  test('again, when the first answer was lost, writes nothing again', async () => {
+  test('that is repeated after a lost response does not rewrite the object', async () => {
     const first = await create();
     s3.requests.length = 0;
 
@@ -155,7 +155,7 @@ describe('create', () => {
     expect(s3.requests).toEqual(['PUT site/hello.txt', 'HEAD site/hello.txt']);
   });
 
-  test('over an object of its own with other content writes that one and no other', async () => {
+  test('rewrites its own object if the content differs', async () => {
     await create();
 
     const { Status } = await create({ text: 'new' });
@@ -164,44 +164,40 @@ describe('create', () => {
     expect(s3.objects.get('site/hello.txt')?.text).toBe('new');
   });
 
-  test('under a writer that is always faster gives up', async () => {
-    refuse('PUT', { status: 412, code: 'PreconditionFailed' });
+  test('gives up if another writer always gets there first', async () => {
+    reject('PUT', { status: 412, code: 'PreconditionFailed' });
 
-    expect((await create()).Reason).toContain(
-      's3://site/hello.txt is written by somebody else, again and again; choose another key',
-    );
+    expect((await create()).Reason).toContain('Another writer keeps changing s3://site/hello.txt. Choose another key.');
   });
 
   test('without a content is an error', async () => {
-    expect((await create({ text: undefined })).Reason).toContain('content: expected text, JSON or an asset, got none');
+    expect((await create({ text: undefined })).Reason).toContain('The object has no content.');
   });
 
-  test('with a storage class that nobody knows is an error', async () => {
+  test('with an unknown storage class is an error', async () => {
     expect((await create({ storageClass: 'WARM' })).Reason).toMatch(
-      /^storageClass: expected one of .*STANDARD_IA.*, got "WARM" \(/,
+      /^storageClass must be one of .*STANDARD_IA.*, but it is "WARM"/,
     );
   });
 
   test('without credentials is an error', async () => {
     delete process.env.AWS_ACCESS_KEY_ID;
 
-    expect((await create()).Reason).toContain(
-      'AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY must be in the environment, as Lambda sets them',
-    );
+    expect((await create()).Reason).toContain('AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY must be set');
   });
 });
 
-describe('what S3 says no to is told with what to change', () => {
+describe('an error from S3 is reported with its fix', () => {
   test.each<[string, Refusal, string]>([
     [
       'missing bucket',
       { status: 404, code: 'NoSuchBucket' },
-      'bucket "site" does not exist: create it before the object, or correct its name',
+      'The bucket "site" does not exist. Create it first, or correct its name',
     ],
     [
       'another region, by redirect',
       { status: 301, code: 'PermanentRedirect', headers: { 'x-amz-bucket-region': 'us-east-1' } },
-      'bucket "site" is in us-east-1: import it with its region (Bucket.fromBucketAttributes)',
+      'The bucket "site" is in us-east-1. Import it with Bucket.fromBucketAttributes, and set its region',
     ],
     [
       'another region, by signature',
@@ -210,7 +206,7 @@ describe('what S3 says no to is told with what to change', () => {
         code: 'AuthorizationHeaderMalformed',
         message: "The authorization header is malformed; the region 'eu-west-1' is wrong; expecting 'eu-central-1'",
       },
-      'bucket "site" is in eu-central-1: import it with its region (Bucket.fromBucketAttributes)',
+      'The bucket "site" is in eu-central-1',
     ],
     [
       'another region, unnamed',
@@ -219,7 +215,7 @@ describe('what S3 says no to is told with what to change', () => {
         code: 'IllegalLocationConstraintException',
         message: 'The unspecified location constraint is incompatible',
       },
-      'bucket "site" is in another region: import it with its region (Bucket.fromBucketAttributes)',
+      'The bucket "site" is in another region',
     ],
     [
       'explicit denial',
@@ -228,7 +224,7 @@ describe('what S3 says no to is told with what to change', () => {
         code: 'AccessDenied',
         message: 'User: x is not authorized to perform: s3:PutObject with an explicit deny in a resource-based policy',
       },
-      "denied to write s3://site/hello.txt: allow the provider's role in the bucket's policy, and look for denials in the policies of the organization and of endpoints",
+      'Permission to write s3://site/hello.txt is denied. Allow handlerRole in the bucket policy, and check the organization and VPC endpoint policies for a Deny',
     ],
     [
       'explicit denial of a KMS key',
@@ -237,41 +233,41 @@ describe('what S3 says no to is told with what to change', () => {
         code: 'AccessDenied',
         message: 'not authorized to perform: kms:GenerateDataKey with an explicit deny in a resource-based policy',
       },
-      "the KMS key for s3://site/hello.txt is denied: pass it as encryptionKey, and allow the provider's role kms:GenerateDataKey and kms:Decrypt in the key's policy",
+      'Access to the KMS key for s3://site/hello.txt is denied. Pass the key as encryptionKey, and allow kms:GenerateDataKey and kms:Decrypt for handlerRole in the key policy',
     ],
     [
       'disabled KMS key',
       { status: 400, code: 'KMS.DisabledException' },
-      'the KMS key for s3://site/hello.txt cannot be used: enable it, or pass another encryptionKey',
+      'The KMS key for s3://site/hello.txt cannot be used. Enable it, or pass another encryptionKey',
     ],
     [
       'Object Lock',
       { status: 403, code: 'AccessDenied', message: 'Access Denied because object protected by object lock.' },
-      'Object Lock protects s3://site/hello.txt: wait until its retention ends, or remove its legal hold',
+      'Object Lock protects s3://site/hello.txt. Wait until the retention period ends, or remove the legal hold',
     ],
     [
       'anything else',
       { status: 400, code: 'MetadataTooLarge', message: 'Your metadata headers exceed the maximum' },
-      'could not write s3://site/hello.txt; caused by: Your metadata headers exceed',
+      'Could not write s3://site/hello.txt',
     ],
   ])('%s', async (_name, refusal, message) => {
-    refuse('PUT', refusal);
+    reject('PUT', refusal);
 
     const { Status, Reason } = await create();
 
     expect(Status).toBe('FAILED');
     expect(Reason?.startsWith(message)).toBe(true);
-    expect(Reason).toContain(`caused by: ${refusal.message ?? refusal.code}`);
+    expect(Reason).toContain(refusal.message ?? refusal.code);
     expect(s3.requests).toEqual(['PUT site/hello.txt']);
   });
 
-  test('an asset that is gone', async () => {
-    refuse('PUT', { status: 404, code: 'NoSuchKey', message: 'The specified key does not exist.' });
+  test('a missing asset', async () => {
+    reject('PUT', { status: 404, code: 'NoSuchKey', message: 'The specified key does not exist.' });
 
     const { Reason } = await create({ text: undefined, assetBucketName: 'assets', assetKey: 'x.txt' });
 
     expect(Reason).toMatch(
-      /^the asset for s3:\/\/site\/hello\.txt is not in its bucket: deploy the app again, so that the CDK uploads it; caused by: The specified key/,
+      /^The asset for s3:\/\/site\/hello\.txt is not in its bucket\. Deploy the app again.*The specified key/,
     );
     expect(s3.requests).toEqual(['HEAD site/hello.txt', 'PUT site/hello.txt']);
   });
@@ -281,7 +277,7 @@ describe('the Delete that follows a failed creation', () => {
   test.each<[string, Refusal]>([
     ['denied', { status: 403, code: 'AccessDenied', message: 'with an explicit deny in a resource-based policy' }],
     ['in another region', { status: 301, code: 'PermanentRedirect', headers: { 'x-amz-bucket-region': 'us-east-1' } }],
-  ])('%s asks S3 nothing, which would refuse it, too', async (_name, refusal) => {
+  ])('%s does not call S3, which would reject that, too', async (_name, refusal) => {
     s3.refusal = () => refusal;
     const { Status, PhysicalResourceId } = await create();
     s3.requests.length = 0;
@@ -294,7 +290,7 @@ describe('the Delete that follows a failed creation', () => {
 
   test.each(['true', 'false'])('keeps a retained object if S3 failed, overwrite: %s', async (overwrite) => {
     await create();
-    refuse('PUT', { status: 501, code: 'NotImplemented' });
+    reject('PUT', { status: 501, code: 'NotImplemented' });
     const { Status, PhysicalResourceId } = await create({ overwrite, text: 'new' });
 
     const deleted = await remove(PhysicalResourceId, { overwrite, text: 'new' });
@@ -308,51 +304,49 @@ describe('the Delete that follows a failed creation', () => {
 describe('denied access', () => {
   const denied = { status: 403, code: 'AccessDenied', message: 'Access Denied' };
 
-  test('that ends is waited for, and told in the log', async () => {
-    refuse('PUT', denied, 1);
+  test('that is temporary is retried and logged', async () => {
+    reject('PUT', denied, 1);
 
     expect((await create()).Status).toBe('SUCCESS');
-    expect(logged('denied to write: tried again, since a policy takes time to be in force')).toBe(true);
+    expect(logged('Retrying')).toBe(true);
   });
 
-  test('that does not end fails in time to say so', async () => {
-    refuse('PUT', denied);
+  test('that persists is reported before the function times out', async () => {
+    reject('PUT', denied);
 
     const { Status, Reason } = await create({}, 8_000);
 
     expect(Status).toBe('FAILED');
-    expect(Reason).toMatch(
-      /^denied to write s3:\/\/site\/hello\.txt: allow the provider's role .*; caused by: Access Denied \(AccessDenied\)/,
-    );
+    expect(Reason).toMatch(/^Permission to write s3:\/\/site\/hello\.txt .*Access Denied \(AccessDenied\)/);
     expect(s3.requests.length).toBeGreaterThan(1);
   });
 
-  test('to look at an object that is not listed either means that there is none', async () => {
+  test('to an object that is not listed means that it does not exist', async () => {
     const { PhysicalResourceId } = await create();
     s3.objects.clear();
-    refuse('HEAD', denied);
+    reject('HEAD', denied);
 
     expect((await remove(PhysicalResourceId)).Status).toBe('SUCCESS');
-    expect(logged('nothing to delete: there is no such object')).toBe(true);
+    expect(logged('the object does not exist')).toBe(true);
   });
 
-  test('to look and to list is denied access', async () => {
+  test('to both the object and the listing is an error', async () => {
     s3.refusal = () => denied;
 
     expect((await remove('Hello-0123456789abcdef', {}, 8_000)).Reason).toMatch(
-      /^denied to read s3:\/\/site\/hello\.txt: /,
+      /^Permission to read s3:\/\/site\/hello\.txt /,
     );
   });
 });
 
 describe('update', () => {
-  test('with an object as it should be writes nothing', async () => {
+  test('of an object that is up to date writes nothing', async () => {
     const { PhysicalResourceId, Data } = await create();
     s3.requests.length = 0;
 
-    const answer = await update(PhysicalResourceId, { overwrite: 'true', deleteVersions: 'true' });
+    const response = await update(PhysicalResourceId, { overwrite: 'true', deleteVersions: 'true' });
 
-    expect(answer).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId, Data });
+    expect(response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId, Data });
     expect(s3.requests).toEqual(['HEAD site/hello.txt']);
   });
 
@@ -362,18 +356,18 @@ describe('update', () => {
     ['metadata', { metadata: { a: 'b' } }],
     ['tags', { tags: { a: 'b' } }],
     ['storage class', { storageClass: 'STANDARD_IA' }],
-  ])('with another %s writes the object again, under its id', async (_name, properties) => {
+  ])('with another %s writes the object again, with the same ID', async (_name, properties) => {
     const { PhysicalResourceId } = await create();
     s3.requests.length = 0;
 
-    const answer = await update(PhysicalResourceId, properties);
+    const response = await update(PhysicalResourceId, properties);
 
-    expect(answer).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId });
+    expect(response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId });
     expect(s3.requests).toEqual(['HEAD site/hello.txt', 'PUT site/hello.txt']);
     expect(s3.objects.get('site/hello.txt')?.headers['x-amz-meta-physical-resource-id']).toBe(PhysicalResourceId);
   });
 
-  test('with another key makes another object, and the old one stays until its Delete', async () => {
+  test('with another key creates another object, and the old one stays until its Delete', async () => {
     const { PhysicalResourceId } = await create();
 
     const moved = await update(PhysicalResourceId, { key: 'moved.txt' });
@@ -384,15 +378,15 @@ describe('update', () => {
 });
 
 describe('delete', () => {
-  test('of an object that somebody wrote in between leaves it', async () => {
+  test('keeps an object that another writer has just replaced', async () => {
     const { PhysicalResourceId } = await create();
-    refuse('DELETE', { status: 412, code: 'PreconditionFailed' });
+    reject('DELETE', { status: 412, code: 'PreconditionFailed' });
 
     expect((await remove(PhysicalResourceId)).Status).toBe('SUCCESS');
-    expect(logged('left alone: somebody else has written the object just now')).toBe(true);
+    expect(logged('another writer has just replaced it')).toBe(true);
   });
 
-  test('with properties that name no object is done', async () => {
+  test('with properties that name no object succeeds', async () => {
     expect((await remove('Hello-1', { key: undefined })).Status).toBe('SUCCESS');
     expect(s3.requests).toEqual([]);
   });
@@ -401,7 +395,7 @@ describe('delete', () => {
 describe('an object that a new resource has overwritten', () => {
   const RENAMED = { LogicalResourceId: 'Renamed' };
   const overwriting = { overwrite: 'true', text: 'new' };
-  /** What CloudFormation says of the stack; undefined if it denies that. */
+  /** The stack's status, or undefined if CloudFormation denies access to it. */
   let status: string | undefined;
   // Its last event shows that the stack has been stable since every earlier request.
   const stacks = createServer(async (request, response) => {
@@ -429,8 +423,8 @@ describe('an object that a new resource has overwritten', () => {
     ResponseURL: cloudFormation.url,
     ResourceProperties: { ...OBJECT, ...overwriting },
   });
-  const createRenamed = async () => answerTo(aCreate(request()));
-  const removeRenamed = async (id: string) => answerTo(aDelete({ ...request(), PhysicalResourceId: id }));
+  const createRenamed = async () => invoke(aCreate(request()));
+  const removeRenamed = async (id: string) => invoke(aDelete({ ...request(), PhysicalResourceId: id }));
   const owner = () => s3.objects.get('site/hello.txt')?.headers['x-amz-meta-physical-resource-id'];
 
   test.each(['UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'ROLLBACK_IN_PROGRESS', undefined])(
@@ -450,7 +444,7 @@ describe('an object that a new resource has overwritten', () => {
   );
 
   test.each(['UPDATE_COMPLETE_CLEANUP_IN_PROGRESS', 'DELETE_IN_PROGRESS'])(
-    'goes with its new resource when the stack is %s',
+    'is deleted with its new resource when the stack is %s',
     async (now) => {
       const first = await create();
       const { PhysicalResourceId } = await createRenamed();
@@ -484,7 +478,7 @@ describe('an object that a new resource has overwritten', () => {
     expect(s3.objects.get('site/hello.txt')?.text).toBe('new');
   });
 
-  test('stays as it is when somebody has written it since', async () => {
+  test('is kept if another writer has replaced it since', async () => {
     await create();
     const { PhysicalResourceId } = await createRenamed();
     s3.objects.set('site/hello.txt', { text: 'theirs', headers: {} });

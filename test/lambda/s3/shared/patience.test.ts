@@ -1,6 +1,6 @@
 import { S3ServiceException } from '@aws-sdk/client-s3';
 import { createClient } from '../../../../lambda/s3/shared/client';
-import { patiently } from '../../../../lambda/s3/shared/patience';
+import { retryWhileDenied } from '../../../../lambda/s3/shared/patience';
 
 const denied = new S3ServiceException({
   name: 'AccessDenied',
@@ -9,7 +9,7 @@ const denied = new S3ServiceException({
   $metadata: { httpStatusCode: 403 },
 });
 
-/** Time that passes only while somebody sleeps. */
+/** Time that passes only during `sleep`. */
 function aClock(deadline: number) {
   let now = 0;
   const warnings: unknown[] = [];
@@ -20,7 +20,7 @@ function aClock(deadline: number) {
     error: ignore,
     warn: (message: string, fields?: object) => void warnings.push({ message, ...fields }),
   };
-  const place = {
+  const context = {
     s3: createClient('eu-west-1'),
     bucket: 'b',
     key: 'k',
@@ -30,20 +30,19 @@ function aClock(deadline: number) {
     now: () => now,
     sleep: async (ms: number) => void (now += ms),
   };
-  return { place, warnings, elapsed: () => now };
+  return { context, warnings, elapsed: () => now };
 }
 
-test('denied access is tried again for 90 seconds at most', async () => {
-  const { place, warnings, elapsed } = aClock(600_000);
+test('denied access is retried for up to 90 seconds', async () => {
+  const { context, warnings, elapsed } = aClock(600_000);
 
-  await expect(patiently('write', place, async () => Promise.reject(denied))).rejects.toThrow(
-    "denied to write s3://b/k: allow the provider's role",
-  );
+  await expect(retryWhileDenied('write', context, async () => Promise.reject(denied))).rejects.toThrow('s3://b/k');
 
   expect(elapsed()).toBeLessThanOrEqual(90_000);
   expect(elapsed()).toBeGreaterThan(80_000);
   expect(warnings[0]).toEqual({
-    message: 'denied to write: tried again, since a policy takes time to be in force',
+    message: 'Access is denied. Retrying, because a new policy takes time to propagate.',
+    action: 'write',
     bucket: 'b',
     key: 'k',
     until: '1970-01-01T00:01:30.000Z',
@@ -51,32 +50,32 @@ test('denied access is tried again for 90 seconds at most', async () => {
   });
 });
 
-test('but not past the deadline: the message has to arrive', async () => {
-  const { place, elapsed } = aClock(20_000);
+test('retries stop before the deadline, so that the error can be reported', async () => {
+  const { context, elapsed } = aClock(20_000);
 
-  await expect(patiently('write', place, async () => Promise.reject(denied))).rejects.toThrow('denied to write');
+  await expect(retryWhileDenied('write', context, async () => Promise.reject(denied))).rejects.toThrow('s3://b/k');
 
   expect(elapsed()).toBeLessThanOrEqual(15_000);
 });
 
-test('nor when the time is up for another reason', async () => {
-  const { place, elapsed } = aClock(600_000);
+test('nothing is retried after the signal is aborted', async () => {
+  const { context, elapsed } = aClock(600_000);
   const signal = AbortSignal.abort();
 
-  await expect(patiently('write', { ...place, signal }, async () => Promise.reject(denied))).rejects.toThrow(
-    'denied to write',
+  await expect(retryWhileDenied('write', { ...context, signal }, async () => Promise.reject(denied))).rejects.toThrow(
+    's3://b/k',
   );
 
   expect(elapsed()).toBe(0);
 });
 
-test('the result of a later try is the result', async () => {
-  const { place, elapsed } = aClock(600_000);
-  let tries = 0;
+test('the result of a successful retry is returned', async () => {
+  const { context, elapsed } = aClock(600_000);
+  let attempts = 0;
 
-  const result = await patiently('write', place, async () => {
-    tries += 1;
-    return tries < 4 ? Promise.reject(denied) : tries;
+  const result = await retryWhileDenied('write', context, async () => {
+    attempts += 1;
+    return attempts < 4 ? Promise.reject(denied) : attempts;
   });
 
   expect([result, elapsed()]).toEqual([4, 1_000 + 2_000 + 4_000]);

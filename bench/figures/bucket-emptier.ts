@@ -51,8 +51,8 @@ export const measureBucketEmptier: Measure = async ({ node }): Promise<readonly 
       name: 'versions deleted while a stack is deleted',
       unit: 'versions/s',
       how:
-        `the whole deletion of a stack under LocalCloudFormation; in the place of S3 a server that takes ${LATENCIES.list} ms for a list and ${LATENCIES.delete} ms for a deletion of 1,000. ` +
-        `Ours: ${MILLION.toLocaleString('en-US')} in ${million.runs} runs of at most ${TIMEOUT_SECONDS} s. Theirs: ${FEW.toLocaleString('en-US')} in one`,
+        `the whole deletion of a stack under LocalCloudFormation; S3 is a server that takes ${LATENCIES.list} ms for a list and ${LATENCIES.delete} ms for a deletion of 1,000. ` +
+        `Ours: ${MILLION.toLocaleString('en-US')} in ${million.runs} invocations of at most ${TIMEOUT_SECONDS} s. Theirs: ${FEW.toLocaleString('en-US')} in one`,
       rows: [
         { subject: subjects[0], value: million.perSecond },
         { subject: subjects[1], value: few.perSecond },

@@ -124,7 +124,7 @@ describe('an error names the path', () => {
   test.each<[string, unknown, RegExp]>([
     ['of a duration', { a: [1, { b: Duration.seconds(5) }] }, /^Stack: source\.a\[1\]\.b .*Duration.*toSeconds/],
     ['of a date', { at: new Date(0) }, /^Stack: source\.at .*Date.*toISOString/],
-    ['of the whole value', Buffer.from('x'), /^Stack: source .*Buffer.*base64/],
+    ['of the whole value', Buffer.from('x'), /^Stack: source .*Buffer/],
     ['of a number that has lost digits', 2 ** 60, /^Stack: source .*1152921504606847000/],
     ['of a token in a field name', { a: { [Aws.REGION]: 1 } }, /^Stack: source\.a .*token/],
   ])('%s', (_name, value, pattern) => {

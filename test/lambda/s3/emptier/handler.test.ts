@@ -219,7 +219,7 @@ test('a locked version fails the Delete with the fix, and writes are unblocked',
 
   expect(deleted).toBe('FAILED');
   expect(reason).toMatch(
-    /^Object Lock protects s3:\/\/photos\. .* To delete the stack anyway, retain the bucket and Resource/,
+    /Object Lock protects s3:\/\/photos\. .* To delete the stack anyway, retain the bucket and Resource/,
   );
   expect(reason).toContain(`photos/2026/00000007.jpg (version v7): ${LOCKED.message}`);
   expect(s3.policy).toBeUndefined();

@@ -9,7 +9,7 @@ import { TinyS3 } from '../../../fakes/tiny-s3';
 import { SEED } from '../../../support/fuzz';
 
 /** Set `FOLDER_LIVES=1000` for a thorough run. */
-const LIFECYCLES = Number(process.env.FOLDER_LIVES ?? 6);
+const LIFECYCLES = Number(process.env.FOLDER_LIVES ?? 12);
 /** A lifecycle spends most of its time waiting. */
 const AT_ONCE = 16;
 const TIMEOUT_MILLISECONDS = 1_200_000;

@@ -135,6 +135,9 @@ export async function removeObject(
     const { owner, takeover, eTag } = found;
     if (owner !== id) {
       if (takeover?.from !== id) return 'not found';
+      // An earlier folder had this ID, and a cancelled Create may be taking the object back right now.
+      const isStale = await stack.isPending(takeover, place) === false && await stack.isRollback() === true;
+      if (isStale) return 'not found';
       if (takeover.hasBackup) await discardBackup(place);
       return 'kept';
     }

@@ -96,6 +96,17 @@ describe.each([
     });
 });
 
+test('the rollback of a rename back to an earlier name leaves the backup of its Create', async () => {
+  const first = await aFolder(release(1));
+  await aFolder(release(2), {}, 'Renamed');
+  await first.delete();
+  putManually('index.html.before-takeover', 'loads 2.js');
+
+  await first.delete(ROLLING_BACK);
+
+  expect(site()).toHaveProperty(['index.html.before-takeover']);
+});
+
 test('the rollback of an Update leaves the scripts of a page that it overwrote', async () => {
   putManually('index.html', 'theirs');
   const folder = await aFolder({ 'logo.svg': 'logo' });

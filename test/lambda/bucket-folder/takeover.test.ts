@@ -1,6 +1,7 @@
 /** Objects that change hands between folders and `BucketObject`s, and come back in a rollback. */
 import {
-  aFolder, aRelease, putManually, Resource, ROLLING_BACK, s3, site, stack, SUCCESS, useServers,
+  aFolder, aRelease, beginDeployment, putManually, Resource, ROLLING_BACK, s3, site, stack, SUCCESS,
+  useServers,
 } from './function';
 
 useServers();
@@ -61,6 +62,7 @@ test.each([['giver', 'taker'], ['taker', 'giver']] as const)(
       taker: await aFolder({ 'b.js': 'b' }, { prefix: 'web/docs/' }, 'Docs'),
     };
     const before = site();
+    await beginDeployment();
     await folders.taker.update(aRelease({ 'b.js': 'b', 'moved.js': 'new' }, { prefix: 'web/docs/' }));
     await folders.giver.update(aRelease({ 'a.js': 'a' }));
     expect(site()).toEqual({ ...before, 'docs/moved.js': 'new' });

@@ -110,7 +110,9 @@ async function main(): Promise<void> {
       ['d5a1e96 rolls back an upgrade with a rename', { version: 2, id: 'Renamed', fails: true }, deployed],
       ['an upgrade without the rename takes the files back', { version: 2 }, deployed],
     ]);
-    await play(s3, [['an upgrade with a rename succeeds', { version: 3, id: 'Renamed' }, release(3)]]);
+    await play(s3, [
+      ['a renamed folder inherits the files', { version: 3, id: 'Renamed' }, { ...deployed, ...release(3) }],
+    ]);
   } finally {
     await s3.close();
     rmSync(temporary, { recursive: true, force: true });

@@ -2,6 +2,7 @@
 import {
   aFolder,
   aRelease,
+  beginDeployment,
   putManually,
   Resource,
   ROLLING_BACK,
@@ -72,6 +73,7 @@ test.each([
     taker: await aFolder({ 'b.js': 'b' }, { prefix: 'web/docs/' }, 'Docs'),
   };
   const before = site();
+  await beginDeployment();
   await folders.taker.update(aRelease({ 'b.js': 'b', 'moved.js': 'new' }, { prefix: 'web/docs/' }));
   await folders.giver.update(aRelease({ 'a.js': 'a' }));
   expect(site()).toEqual({ ...before, 'docs/moved.js': 'new' });

@@ -8,7 +8,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { LocalCloudFormation } from '../../local';
 import { BucketEmptier, ResourceProvider } from '../../src';
-import { SimulatedBucket } from '../../test/fakes/simulated-bucket';
+import { FakeS3 } from '../../test/fakes/s3';
 import { newApp, type Template } from '../support/apps';
 import type { Figure, Measure } from '../support/figure';
 
@@ -79,7 +79,7 @@ interface Emptied {
 
 /** @throws unless the stack is gone and the bucket is empty */
 async function emptied(define: Define, versions: number, node: string): Promise<Emptied> {
-  const server = await SimulatedBucket.start(LATENCIES);
+  const server = await FakeS3.start({ latencies: LATENCIES });
   const app = newApp();
   const stack = new Stack(app, 'Stack', { env: { account: '123456789012', region: 'eu-west-1' } });
   define(stack);
@@ -98,20 +98,20 @@ async function emptied(define: Define, versions: number, node: string): Promise<
   });
   const memory = { first: 0, last: 0 };
   const watch = setInterval(() => {
-    const left = server.size / versions;
+    const left = server.bucket.size / versions;
     if (left > 0.9) memory.first = Math.max(memory.first, mostMemory());
     if (left < 0.1) memory.last = Math.max(memory.last, mostMemory());
   }, 500);
   try {
     await cloudFormation.deploy();
-    server.tags = readTags(assembly.getStackByName('Stack').template);
-    server.fill(versions);
+    server.bucket.tags = readTags(assembly.getStackByName('Stack').template);
+    server.bucket.fill(versions);
     runs = 0;
     const start = performance.now();
     const { status, reason } = await cloudFormation.destroy();
     const seconds = (performance.now() - start) / 1000;
-    if (status !== 'DELETE_COMPLETE' || server.size > 0)
-      throw new Error(`expected an empty bucket, got ${status} with ${server.size} versions: ${reason}`);
+    if (status !== 'DELETE_COMPLETE' || server.bucket.size > 0)
+      throw new Error(`expected an empty bucket, got ${status} with ${server.bucket.size} versions: ${reason}`);
     return { perSecond: versions / seconds, runs, memoryAtFirst: memory.first, memoryInTheEnd: memory.last };
   } finally {
     clearInterval(watch);

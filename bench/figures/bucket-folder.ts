@@ -4,7 +4,8 @@ import { randomBytes } from 'node:crypto';
 import { symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { BucketServer } from '../../test/fakes/bucket-server';
+import { FakeS3 } from '../../test/fakes/s3';
+import { computeEtag } from '../../test/fakes/s3/objects';
 import { aZip } from '../../test/fakes/zip';
 import type { Figure, Measure } from '../support/figure';
 import { median } from '../support/median';
@@ -34,20 +35,20 @@ interface Deployed {
 }
 
 /** Deploys the second asset over the first one, which is undefined for a first deployment. */
-type Deploy = (server: BucketServer, assets: readonly [string | undefined, string]) => Promise<Deployed>;
+type Deploy = (server: FakeS3, assets: readonly [string | undefined, string]) => Promise<Deployed>;
 
 export const measureBucketFolder: Measure = async ({ runs, node, folder }): Promise<readonly Figure[]> => {
   const deploys = [ours(node), await theirs(folder)] as const;
-  const server = await BucketServer.start();
+  const server = await FakeS3.start({ keepsContent: (name) => name === RESPONSE });
   try {
-    for (const version of [1, 2]) server.put(`assets/v${version}.zip`, aZip(site(version)));
+    for (const version of [1, 2]) put(server, `assets/v${version}.zip`, aZip(site(version)));
     const times = Math.min(runs, MOST_RUNS);
     const how = `from the start of the process, in the place of S3 an HTTP server on loopback; each of ${FILES.toLocaleString('en-US')} files has 10 kB`;
     const first = await compared(server, deploys, times, [undefined, 'v1.zip']);
     const changed = await compared(server, deploys, times, ['v1.zip', 'v2.zip']);
-    for (let index = 0; index < OTHERS; index += 1) server.put(`site/web/uploads/${index}`, Buffer.alloc(0));
+    for (let index = 0; index < OTHERS; index += 1) put(server, `site/web/uploads/${index}`, Buffer.alloc(0));
     const beside = await compared(server, deploys, 1, ['v1.zip', 'v2.zip']);
-    server.put('assets/large.zip', aZip({ 'film.mp4': randomBytes(LARGE_BYTES) }, { stored: true }));
+    put(server, 'assets/large.zip', aZip({ 'film.mp4': randomBytes(LARGE_BYTES) }, { stored: true }));
     const large = await compared(server, deploys, 1, [undefined, 'large.zip']);
     const rows = (deployed: readonly (Deployed | undefined)[], member: keyof Deployed) =>
       SUBJECTS.map((subject, index) => ({ subject, value: deployed[index]?.[member] }));
@@ -85,7 +86,7 @@ function site(version: number): Readonly<Record<string, string>> {
 
 /** Alternates between the two constructs. Each run starts from the objects of the first asset. */
 async function compared(
-  server: BucketServer,
+  server: FakeS3,
   deploys: readonly (Deploy | undefined)[],
   runs: number,
   assets: readonly [string | undefined, string],
@@ -95,14 +96,14 @@ async function compared(
     for (const [subject, deploy] of deploys.entries()) {
       if (deploy === undefined) continue;
       for (const name of server.objects.keys()) {
-        if (/^site\/web\/(?:pages|film)/.test(name)) server.delete(name);
+        if (/^site\/web\/(?:pages|film)/.test(name)) server.objects.delete(name);
       }
       const [old, asset] = assets;
       if (old !== undefined) await deploy(server, [undefined, old]);
       found[subject]?.push(await deploy(server, [old, asset]));
       const files = [...server.objects.keys()].filter((name) => /^site\/web\/(?:pages|film)/.test(name)).length;
-      if (!server.response.includes('SUCCESS') || files !== (asset === 'large.zip' ? 1 : FILES)) {
-        throw new Error(`${SUBJECTS[subject]}: expected all files of ${asset}, got ${files}: ${server.response}`);
+      if (!readResponse(server).includes('SUCCESS') || files !== (asset === 'large.zip' ? 1 : FILES)) {
+        throw new Error(`${SUBJECTS[subject]}: expected all files of ${asset}, got ${files}: ${readResponse(server)}`);
       }
     }
   }
@@ -114,6 +115,16 @@ async function compared(
           megabytes: median(all.map(({ megabytes }) => megabytes)),
         },
   );
+}
+
+/** Where both functions put their response to CloudFormation. */
+const RESPONSE = 'responses/request';
+
+const readResponse = (server: FakeS3): string => server.objects.get(RESPONSE)?.text ?? '';
+
+/** The ETag is stored, so that no request pays for hashing. */
+function put(server: FakeS3, name: string, bytes: Buffer): void {
+  server.objects.set(name, { text: '', bytes, headers: {}, etag: computeEtag(bytes) });
 }
 
 const REQUEST = {
@@ -137,14 +148,14 @@ function ours(node: string): Deploy {
         server.endpoint,
         JSON.stringify({
           ...REQUEST,
-          ResponseURL: `${server.endpoint}/answers/request?X-Amz-Signature=none`,
+          ResponseURL: `${server.endpoint}/${RESPONSE}?X-Amz-Signature=none`,
           ResourceType: 'Custom::BucketFolder',
           ResourceProperties: properties(asset),
           ...(old === undefined
             ? { RequestType: 'Create' }
             : {
                 RequestType: 'Update',
-                PhysicalResourceId: JSON.parse(server.response).PhysicalResourceId,
+                PhysicalResourceId: JSON.parse(readResponse(server)).PhysicalResourceId,
                 OldResourceProperties: properties(old),
               }),
         }),
@@ -171,7 +182,7 @@ async function theirs(folder: string): Promise<Deploy | undefined> {
           layer,
           JSON.stringify({
             ...REQUEST,
-            ResponseURL: `${server.endpoint}/answers/request?X-Amz-Signature=none`,
+            ResponseURL: `${server.endpoint}/${RESPONSE}?X-Amz-Signature=none`,
             ResourceType: 'Custom::CDKBucketDeployment',
             ResourceProperties: {
               SourceBucketNames: ['assets'],

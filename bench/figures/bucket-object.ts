@@ -13,7 +13,7 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
 import { build } from 'esbuild';
 import { BucketObject, ObjectSource } from '../../src';
-import { TinyS3 } from '../../test/fakes/tiny-s3';
+import { FakeS3 } from '../../test/fakes/s3';
 import { newApp, type Template } from '../support/apps';
 import { probe } from '../support/child';
 import type { Figure, Measure, Row } from '../support/figure';
@@ -140,7 +140,7 @@ function counted(declare: (stack: Stack, bucket: s3.IBucket) => void): (type: st
 }
 
 async function puts(runs: number, node: string, folder: string): Promise<Figure> {
-  const server = await TinyS3.start();
+  const server = await FakeS3.start();
   try {
     const cli = await commandLine(folder);
     const hello = join(folder, 'hello.txt');
@@ -169,7 +169,7 @@ async function puts(runs: number, node: string, folder: string): Promise<Figure>
   }
 }
 
-async function timed(server: TinyS3, put: () => Promise<unknown>): Promise<number> {
+async function timed(server: FakeS3, put: () => Promise<unknown>): Promise<number> {
   server.objects.clear();
   const start = performance.now();
   await put();

@@ -4,12 +4,12 @@
  */
 import { BUCKET, SIBLING, STACK_NAME, synthesize } from './demo-stack';
 import { DESTROYED, STEPS, TAKEN, THEIRS } from './steps';
-import { TinyS3 } from '../../test/fakes/tiny-s3';
+import { FakeS3 } from '../../test/fakes/s3';
 import type { Report } from '../report';
 import { runLifecycle } from '../run-lifecycle';
 
 async function main(): Promise<boolean> {
-  const s3 = await TinyS3.start();
+  const s3 = await FakeS3.start();
   s3.objects.set(`${BUCKET}/${TAKEN}`, { text: 'User-agent: *', headers: {} });
   try {
     return await runLifecycle({
@@ -43,7 +43,7 @@ async function checkConfig(report: Report, url: string, timeoutSeconds: number):
   report.check('API timeout', Object(config).api?.timeoutSeconds, timeoutSeconds);
 }
 
-function readTitles({ objects }: TinyS3): Record<string, unknown> {
+function readTitles({ objects }: FakeS3): Record<string, unknown> {
   return Object.fromEntries(
     [...objects].map(([name, { text }]) => [
       name.slice(BUCKET.length + 1),

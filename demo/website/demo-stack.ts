@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { App, CfnResource, DefaultStackSynthesizer } from 'aws-cdk-lib';
 import { WebsiteStack } from '../../examples/website/stack';
-import type { TinyS3 } from '../../test/fakes/tiny-s3';
+import type { FakeS3 } from '../../test/fakes/s3';
 import { zipped } from '../../test/fakes/zip';
 
 export const STACK_NAME = 'Website';
@@ -22,7 +22,7 @@ export interface DemoStackProps {
 }
 
 /** Synthesizes the stack, uploads its assets as `cdk deploy` would, and returns the folder of the cloud assembly. */
-export function synthesize(s3: TinyS3, outdir: string, { version, sibling }: DemoStackProps): string {
+export function synthesize(s3: FakeS3, outdir: string, { version, sibling }: DemoStackProps): string {
   const folder = `${outdir}-site`;
   mkdirSync(folder);
   writeFileSync(

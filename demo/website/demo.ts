@@ -4,11 +4,11 @@ import { takeScreenshot } from './screenshot';
 import { DESTROYED, STEPS } from './steps';
 import { Visitors } from './visitors';
 import { TinyCloudFront } from '../../test/fakes/tiny-cloud-front';
-import { TinyS3 } from '../../test/fakes/tiny-s3';
+import { FakeS3 } from '../../test/fakes/s3';
 import { runLifecycle } from '../run-lifecycle';
 
 async function main(): Promise<boolean> {
-  const [s3, cloudFront] = await Promise.all([TinyS3.start(), TinyCloudFront.start()]);
+  const [s3, cloudFront] = await Promise.all([FakeS3.start(), TinyCloudFront.start()]);
   const visitors = new Visitors(`${s3.endpoint}/${BUCKET}`);
   try {
     return await runLifecycle({
@@ -48,7 +48,7 @@ async function main(): Promise<boolean> {
   }
 }
 
-const listFiles = ({ objects }: TinyS3): readonly string[] =>
+const listFiles = ({ objects }: FakeS3): readonly string[] =>
   [...objects.keys()]
     .filter((name) => name.startsWith(`${BUCKET}/`))
     .map((name) => name.slice(BUCKET.length + 1))

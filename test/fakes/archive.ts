@@ -1,4 +1,4 @@
-/** What there is to restore: tables in the schema `archive`. */
+/** The data to restore: tables in the schema `archive`. */
 import type { EmbeddedDatabase } from './embedded-database';
 
 /**

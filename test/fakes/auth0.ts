@@ -1,6 +1,6 @@
-/** As much of Auth0 as its clients need, in memory, and the secret in AWS Secrets Manager that opens it. */
+/** A fake of Auth0's API for clients, and of the secret in AWS Secrets Manager that holds its credentials. */
 import { randomUUID } from 'node:crypto';
-import { HttpService, type Answer, type Asked } from './http-service';
+import { HttpService, type ServiceResponse, type ServiceRequest } from './http-service';
 
 const CREDENTIALS = { clientId: 'management', clientSecret: randomUUID() };
 const TOKEN = randomUUID();
@@ -11,25 +11,25 @@ export class Auth0 extends HttpService {
   /** By `client_id`. */
   readonly clients = new Map<string, Client>();
 
-  protected answer(asked: Asked): Answer {
-    if (asked.headers['x-amz-target'] === 'secretsmanager.GetSecretValue') {
+  protected respond(request: ServiceRequest): ServiceResponse {
+    if (request.headers['x-amz-target'] === 'secretsmanager.GetSecretValue') {
       return { status: 200, body: { SecretString: JSON.stringify(CREDENTIALS) } };
     }
     const {
       url: { pathname },
       body,
       headers,
-    } = asked;
+    } = request;
     if (pathname === '/oauth/token') {
       return body.client_secret === CREDENTIALS.clientSecret
         ? { status: 200, body: { access_token: TOKEN } }
         : { status: 401 };
     }
     if (headers.authorization !== `Bearer ${TOKEN}`) return { status: 401 };
-    return this.manage(asked, pathname.split('/')[4]);
+    return this.manage(request, pathname.split('/')[4]);
   }
 
-  private manage({ method, body }: Asked, id: string = randomUUID()): Answer {
+  private manage({ method, body }: ServiceRequest, id: string = randomUUID()): ServiceResponse {
     const client = this.clients.get(id);
     if (method !== 'POST' && client === undefined) {
       return { status: 404, body: { message: 'The client does not exist' } };

@@ -1,7 +1,7 @@
 /** A real PostgreSQL, compiled to WebAssembly, behind a real socket: https://pglite.dev */
 import { PGlite } from '@electric-sql/pglite';
 import { PGLiteSocketServer } from '@electric-sql/pglite-socket';
-import { HttpService, type Answer } from './http-service';
+import { HttpService, type ServiceResponse } from './http-service';
 
 /** Handlers, the demo's own queries, and one to spare. */
 const MAX_CONNECTIONS = 8;
@@ -12,9 +12,9 @@ export interface Role {
   readonly database: string | null;
 }
 
-/** Stands for AWS Secrets Manager: the database takes any password. */
+/** A fake AWS Secrets Manager. The database accepts any password. */
 class Secrets extends HttpService {
-  protected answer(): Answer {
+  protected respond(): ServiceResponse {
     return {
       status: 200,
       body: { SecretString: JSON.stringify({ username: 'postgres', password: 'embedded' }) },
@@ -23,7 +23,7 @@ class Secrets extends HttpService {
 }
 
 export class EmbeddedDatabase {
-  /** @param port 0 takes free ones; the secrets are at the port after it */
+  /** @param port the secrets are served on the next port. With 0, both use free ports */
   static async start(port = 0): Promise<EmbeddedDatabase> {
     const engine = await PGlite.create();
     const server = new PGLiteSocketServer({
@@ -53,7 +53,7 @@ export class EmbeddedDatabase {
     };
   }
 
-  /** The roles that were made in it, with the database each owns. */
+  /** The roles that were created in it, with the database each owns. */
   async roles(): Promise<readonly Role[]> {
     const { rows } = await this.engine.query<Role>(`
       SELECT rolname AS name, rolconnlimit AS connections, datname AS database

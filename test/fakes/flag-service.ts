@@ -1,11 +1,11 @@
 /** The HTTP service whose feature flags an example declares. */
-import { HttpService, type Answer, type Asked } from './http-service';
+import { HttpService, type ServiceResponse, type ServiceRequest } from './http-service';
 
 export class FlagService extends HttpService {
   /** By name: what was PUT. */
   readonly flags = new Map<string, Readonly<Record<string, unknown>>>();
 
-  protected answer({ method, url, body }: Asked): Answer {
+  protected respond({ method, url, body }: ServiceRequest): ServiceResponse {
     const name = decodeURIComponent(url.pathname.replace('/flags/', ''));
     const flag = this.flags.get(name);
     if (method === 'PUT') this.flags.set(name, body);

@@ -1,9 +1,9 @@
-/** A small HTTP service on this machine: it takes and gives JSON, and stands for one that handlers call. */
+/** The base of the fake JSON services that the examples' handlers call. */
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 
-export interface Asked {
+export interface ServiceRequest {
   readonly method: string;
   readonly url: URL;
   readonly headers: IncomingHttpHeaders;
@@ -11,7 +11,7 @@ export interface Asked {
   readonly body: Readonly<Record<string, unknown>>;
 }
 
-export interface Answer {
+export interface ServiceResponse {
   readonly status: number;
   /** Becomes JSON. */
   readonly body?: unknown;
@@ -20,8 +20,8 @@ export interface Answer {
 export abstract class HttpService {
   private readonly server = createServer((request, response) => void this.reply(request, response));
 
-  /** @param onAnswer is told of every request and its status */
-  constructor(private readonly onAnswer?: (line: string) => void) {}
+  /** @param onResponse is called for every request, with its status */
+  constructor(private readonly onResponse?: (line: string) => void) {}
 
   get url(): string {
     const address = this.server.address();
@@ -41,19 +41,19 @@ export abstract class HttpService {
     await once(this.server, 'close');
   }
 
-  protected abstract answer(asked: Asked): Answer;
+  protected abstract respond(request: ServiceRequest): ServiceResponse;
 
   private async reply(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = 'GET', headers } = request;
     const url = new URL(request.url ?? '/', this.url);
     const sent = await text(request);
-    const { status, body } = this.answer({
+    const { status, body } = this.respond({
       method,
       headers,
       url,
       body: sent === '' ? {} : Object(JSON.parse(sent)),
     });
-    this.onAnswer?.(`${method} ${url.pathname} ${status}`);
+    this.onResponse?.(`${method} ${url.pathname} ${status}`);
     response.writeHead(status, { 'content-type': 'application/json' });
     response.end(body === undefined ? undefined : JSON.stringify(body));
   }

@@ -1,4 +1,4 @@
-/** A real HTTP server in the place of S3: records every PUT and answers as the test says. */
+/** The server behind a `ResponseURL`. It records every PUT, and responds as the test chooses. */
 import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { aSignedUrl } from '../support/requests';
@@ -15,7 +15,7 @@ export interface ReceivedPut {
   readonly bytes: number;
 }
 
-/** What the server does with a PUT: a status, a cut connection, or nothing at all, ever. */
+/** What the server does with a PUT: return a status, reset the connection, or never finish. */
 export type Reply = number | 'reset' | 'hang' | 'headers-only';
 
 /** CloudFormation's response object. */

@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers';
 export interface SimulatedCall {
   /** As in the API reference: `RotateSecret`; of an API of resources, method and path. */
   readonly action: string;
-  /** Those of AWS Query and EC2 are texts with flat names. */
+  /** Those of AWS Query and EC2 are strings with flat names. */
   readonly parameters: Readonly<Record<string, any>>;
   /** The access key that signed the call. */
   readonly accessKeyId: string;
@@ -29,12 +29,12 @@ export interface RawResponse {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-type Answer = object | SimulatedError | RawResponse;
+type SimulatedResponse = object | SimulatedError | RawResponse;
 
-/** Tells EC2's calls from those of AWS Query. */
+/** Distinguishes EC2's calls from those of AWS Query. */
 const EC2_VERSION = '2016-11-15';
 
-const nothingToSay = (): object => ({});
+const respondEmpty = (): object => ({});
 
 export class SimulatedAws {
   static async start(): Promise<SimulatedAws> {
@@ -45,10 +45,10 @@ export class SimulatedAws {
 
   readonly calls: SimulatedCall[] = [];
   /**
-   * What is answered: an error, or what the API reference says. Lists of AWS Query have a `member`, those of
+   * Returns an error, or the response as the API reference shows it. Lists of AWS Query have a `member`, those of
    * EC2 an `item`.
    */
-  answer: (call: SimulatedCall) => Answer = nothingToSay;
+  answer: (call: SimulatedCall) => SimulatedResponse = respondEmpty;
 
   private readonly server: Server = createServer((request, response) => void this.reply(request, response));
 
@@ -87,29 +87,29 @@ export class SimulatedAws {
       body: bytes,
     };
     this.calls.push(call);
-    const answer = this.answer(call);
-    if ('raw' in answer) return void response.writeHead(answer.status ?? 200, answer.headers).end(answer.raw);
-    const failure = 'error' in answer ? answer : undefined;
+    const result = this.answer(call);
+    if ('raw' in result) return void response.writeHead(result.status ?? 200, result.headers).end(result.raw);
+    const failure = 'error' in result ? result : undefined;
     response.statusCode = failure === undefined ? 200 : 400;
     response.setHeader('content-type', isQuery ? 'text/xml' : 'application/x-amz-json-1.1');
     if (!isQuery) {
       const { error: __type, message } = failure ?? {};
-      return void response.end(JSON.stringify(failure === undefined ? answer : { __type, message }));
+      return void response.end(JSON.stringify(failure === undefined ? result : { __type, message }));
     }
     const { action } = call;
     const isEc2 = query.get('Version') === EC2_VERSION;
     if (failure === undefined) {
-      const result = isEc2 ? xmlOf(answer) : `<${action}Result>${xmlOf(answer)}</${action}Result>`;
-      return void response.end(`<${action}Response>${result}</${action}Response>`);
+      const xml = isEc2 ? toXml(result) : `<${action}Result>${toXml(result)}</${action}Result>`;
+      return void response.end(`<${action}Response>${xml}</${action}Response>`);
     }
     const error = `<Error><Code>${failure.error}</Code><Message>${failure.message ?? ''}</Message></Error>`;
     response.end(isEc2 ? `<Response><Errors>${error}</Errors></Response>` : `<ErrorResponse>${error}</ErrorResponse>`);
   }
 }
 
-function xmlOf(value: unknown): string {
+function toXml(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
   return Object.entries(value)
-    .flatMap(([name, member]) => [member].flat().map((one) => `<${name}>${xmlOf(one)}</${name}>`))
+    .flatMap(([name, member]) => [member].flat().map((one) => `<${name}>${toXml(one)}</${name}>`))
     .join('');
 }

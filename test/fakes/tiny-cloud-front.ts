@@ -1,7 +1,4 @@
-/**
- * As much of CloudFront as invalidations need: one distribution, whose caches are emptied when it is asked
- * for the second time.
- */
+/** A fake CloudFront with one distribution. An invalidation completes when it is polled for the second time. */
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -20,9 +17,9 @@ export class TinyCloudFront {
   readonly invalidations: (readonly string[])[] = [];
   /** Bucket and path of the only origin. */
   origin = { domainName: 'site.s3.eu-west-1.amazonaws.com', path: '' };
-  /** Asked before every request: the status and code of an error to return. */
+  /** Called before every request: the status and code of an error to return. */
   failure?: () => readonly [number, string] | undefined;
-  private asked = 0;
+  private polls = 0;
 
   private readonly server: Server = createServer(
     (request, response) =>
@@ -41,11 +38,11 @@ export class TinyCloudFront {
               `${API}><Origins><Quantity>1</Quantity><Items>${origin}</Items></Origins></DistributionConfig>`,
           );
         }
-        this.asked = request.method === 'POST' ? 0 : this.asked + 1;
+        this.polls = request.method === 'POST' ? 0 : this.polls + 1;
         if (request.method === 'POST') {
           this.invalidations.push([...body.matchAll(/<Path>([^<]*)/g)].map(([, path = '']) => path));
         }
-        const status = this.asked > 1 ? 'Completed' : 'InProgress';
+        const status = this.polls > 1 ? 'Completed' : 'InProgress';
         return response
           .writeHead(request.method === 'POST' ? 201 : 200)
           .end(`<Invalidation ${API}><Id>I1</Id><Status>${status}</Status></Invalidation>`);

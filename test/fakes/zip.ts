@@ -8,7 +8,7 @@ export interface ZipOptions {
   readonly stored?: boolean;
   /** Checksum and sizes come after the data, as where a file is packed while it is read. */
   readonly sizesBehind?: boolean;
-  /** Sizes and places in the fields for more than 4 GB. */
+  /** Sizes and offsets in the fields for more than 4 GB. */
   readonly zip64?: boolean;
 }
 

@@ -9,7 +9,7 @@ import { bucketEmptier } from '../../lambda/s3/emptier/contract';
 import { createMethods } from '../../lambda/s3/emptier/methods';
 import { realDeps } from '../../lambda/s3/shared/deps';
 import { EMPTIER_TAG } from '../../src/wire/s3';
-import { SimulatedBucket } from '../fakes/simulated-bucket';
+import { FakeS3 } from '../fakes/s3';
 import { aCreate, aDelete, aSignedUrl } from '../support/requests';
 import { aRuntime } from '../support/runtime';
 
@@ -37,10 +37,10 @@ const DEPLOYMENTS = TEMPLATES.flatMap((from) =>
 
 const OBJECTS = 3;
 
-let s3: SimulatedBucket;
+let s3: FakeS3;
 const environment = { ...process.env };
 beforeAll(async () => {
-  s3 = await SimulatedBucket.start();
+  s3 = await FakeS3.start();
   const credentials = { AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test' };
   Object.assign(process.env, { ...credentials, AWS_REGION: 'eu-west-1', AWS_ENDPOINT_URL: s3.endpoint });
 });
@@ -58,7 +58,7 @@ test.each(DEPLOYMENTS)('%j → %j, which %s, and then the deletion of the stack'
 /** @returns the stack's resources afterwards */
 async function deploy(from: Template, to: Template, outcome?: 'succeeds' | 'fails'): Promise<Template> {
   // UG/using-cfn-updating-stacks-monitor-stack.html: new and changed resources come first, in dependency order.
-  if (!from.bucket) s3.fill(to.bucket ? OBJECTS : 0);
+  if (!from.bucket) s3.bucket.fill(to.bucket ? OBJECTS : 0);
   setTag(to);
   if (to.emptier !== undefined && to.emptier !== from.emptier) await send(aCreate, to.emptier);
 
@@ -67,13 +67,13 @@ async function deploy(from: Template, to: Template, outcome?: 'succeeds' | 'fail
   setTag(stays);
   if (gone.emptier !== undefined && gone.emptier !== stays.emptier) await send(aDelete, gone.emptier);
   const isEmptied = !stays.bucket && gone.emptier !== undefined;
-  expect(s3.size).toBe((from.bucket || to.bucket) && !isEmptied ? OBJECTS : 0);
+  expect(s3.bucket.size).toBe((from.bucket || to.bucket) && !isEmptied ? OBJECTS : 0);
   return stays;
 }
 
 /** Applies the template's tag. A bucket that is about to be deleted keeps its old tag. */
 function setTag({ bucket, emptier }: Template): void {
-  if (bucket) s3.tags = emptier === undefined ? {} : { [EMPTIER_TAG]: emptier };
+  if (bucket) s3.bucket.tags = emptier === undefined ? {} : { [EMPTIER_TAG]: emptier };
 }
 
 async function send(request: typeof aCreate, LogicalResourceId: string): Promise<void> {

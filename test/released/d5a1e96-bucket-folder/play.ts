@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { App, aws_s3, CfnOutput, CfnResource, DefaultStackSynthesizer, Stack } from 'aws-cdk-lib';
-import { TinyS3, type StoredObject } from '../../fakes/tiny-s3';
-import { zipped } from '../../fakes/zip';
+import { FakeS3, type StoredObject } from '../../../test/fakes/s3';
+import { zipped } from '../../../test/fakes/zip';
 import { BucketFolder, BucketObject, ObjectSource } from 'cdk-custom-resource-kit';
 import { LocalCloudFormation } from 'cdk-custom-resource-kit/local';
 
@@ -25,7 +25,7 @@ interface Deployment {
 }
 
 /** Synthesizes the app, and uploads the folder's asset. */
-function synth(s3: TinyS3, { version, id = 'Site', fails, outdir }: Deployment): string {
+function synth(s3: FakeS3, { version, id = 'Site', fails, outdir }: Deployment): string {
   const folder = mkdtempSync(path.join(temporary, 'site-'));
   for (const [name, text] of Object.entries(release(version))) writeFileSync(path.join(folder, name), text);
   const app = new App({ outdir: outdir ?? `${folder}.out`, stackTraces: false, treeMetadata: false });
@@ -43,14 +43,14 @@ function synth(s3: TinyS3, { version, id = 'Site', fails, outdir }: Deployment):
   return directory;
 }
 
-const optionsFor = (s3: TinyS3) => ({
+const optionsFor = (s3: FakeS3) => ({
   pauseScale: 0.01,
   lambda: { environment: { AWS_ENDPOINT_URL: s3.endpoint, AWS_EC2_METADATA_DISABLED: 'true' } },
   failures: ({ logicalId, operation }: { logicalId: string; operation: string }) => (
     logicalId === 'Sibling' && operation === 'Create' ? 'no capacity' : undefined),
 });
 
-async function store(s3: TinyS3): Promise<void> {
+async function store(s3: FakeS3): Promise<void> {
   rmSync(DEPLOYED, { recursive: true, force: true });
   mkdirSync(DEPLOYED);
   const cloudFormation = new LocalCloudFormation(synth(s3, { version: 1 }), optionsFor(s3));
@@ -68,7 +68,7 @@ async function store(s3: TinyS3): Promise<void> {
 type Step = readonly [rule: string, deployment: Deployment, files: object];
 
 /** Plays deployments on top of what d5a1e96 has left, then destroys the stack. */
-async function play(s3: TinyS3, steps: readonly Step[]): Promise<void> {
+async function play(s3: FakeS3, steps: readonly Step[]): Promise<void> {
   const stored: [string, Omit<StoredObject, 'bytes'> & { bytes?: string }][] = (
     JSON.parse(readFileSync(path.join(DEPLOYED, 'buckets.json'), 'utf8')));
   for (const [name, { bytes, ...object }] of stored) {
@@ -97,7 +97,7 @@ async function play(s3: TinyS3, steps: readonly Step[]): Promise<void> {
 }
 
 async function main(): Promise<void> {
-  const s3 = await TinyS3.start();
+  const s3 = await FakeS3.start();
   const deployed = { ...release(1), ...release(2) };
   try {
     if (process.argv[2] === 'store') return await store(s3);

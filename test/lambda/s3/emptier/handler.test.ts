@@ -4,7 +4,7 @@ import { bucketEmptier } from '../../../../lambda/s3/emptier/contract';
 import { createMethods } from '../../../../lambda/s3/emptier/methods';
 import { realDeps } from '../../../../lambda/s3/shared/deps';
 import { LocalResource, type LocalResourceOptions } from '../../../../local';
-import { nothingIsRefused, SimulatedBucket } from '../../../fakes/simulated-bucket';
+import { FakeS3 } from '../../../fakes/s3';
 
 const TAG = 'cdk-custom-resource-kit:emptier';
 const THEIRS = {
@@ -16,14 +16,14 @@ const THEIRS = {
 };
 const LOCKED = { code: 'AccessDenied', message: 'Access Denied because object protected by object lock.' };
 
-let s3: SimulatedBucket;
+let s3: FakeS3;
 let status: string;
 const stackHasBucket = jest.fn<Promise<boolean>, []>();
 const deps = { ...realDeps, stackStatus: async () => status, stackHasBucket };
 const environment = { ...process.env };
 
 beforeAll(async () => {
-  s3 = await SimulatedBucket.start();
+  s3 = await FakeS3.start();
   Object.assign(process.env, {
     AWS_REGION: 'eu-west-1',
     AWS_ACCESS_KEY_ID: 'test',
@@ -36,13 +36,13 @@ afterAll(async () => {
   await s3.close();
 });
 beforeEach(() => {
-  s3.fill(2500);
-  s3.tags = { team: 'web', [TAG]: 'Resource' };
-  s3.policy = undefined;
-  s3.uploads = new Set(['one', 'two']);
-  s3.strangers.clear();
-  s3.refusal = nothingIsRefused;
-  s3.operations.length = 0;
+  s3.bucket.fill(2500);
+  s3.bucket.tags = { team: 'web', [TAG]: 'Resource' };
+  s3.bucket.policy = undefined;
+  s3.bucket.uploads = new Set(['one', 'two']);
+  s3.bucket.extraKeys.clear();
+  s3.bucket.rejectDeletion = () => undefined;
+  s3.bucket.operations.length = 0;
   status = 'DELETE_IN_PROGRESS';
   stackHasBucket.mockResolvedValue(true);
 });
@@ -52,18 +52,18 @@ async function anEmptier(properties: object = {}, options: LocalResourceOptions 
   const methods = createMethods(deps);
   const emptier = new LocalResource(defineHandler(bucketEmptier, methods), { timeout: 60, ...options });
   expect(await emptier.create({ bucketName: 'photos', ...properties })).toMatchObject({ status: 'SUCCESS' });
-  expect(s3.operations).toEqual([]);
+  expect(s3.bucket.operations).toEqual([]);
   return emptier;
 }
 
 test('a Delete blocks writes, aborts uploads, deletes versions and delete markers, and lists once more', async () => {
-  s3.policy = JSON.stringify({ Version: '2012-10-17', Statement: THEIRS });
+  s3.bucket.policy = JSON.stringify({ Version: '2012-10-17', Statement: THEIRS });
 
   const result = await (await anEmptier()).delete();
 
   expect(result.status).toBe('SUCCESS');
-  expect([s3.size, s3.uploads.size]).toEqual([0, 0]);
-  expect(s3.operations.slice(0, 6)).toEqual([
+  expect([s3.bucket.size, s3.bucket.uploads.size]).toEqual([0, 0]);
+  expect(s3.bucket.operations.slice(0, 6)).toEqual([
     'GET tagging',
     'GET policy',
     'PUT policy',
@@ -71,8 +71,8 @@ test('a Delete blocks writes, aborts uploads, deletes versions and delete marker
     'DELETE uploadId',
     'GET versions',
   ]);
-  expect(s3.operations.at(-1)).toBe('GET versions');
-  expect(JSON.parse(s3.policy)).toEqual({
+  expect(s3.bucket.operations.at(-1)).toBe('GET versions');
+  expect(JSON.parse(s3.bucket.policy)).toEqual({
     Version: '2012-10-17',
     Statement: [
       THEIRS,
@@ -95,12 +95,12 @@ test.each([
   ['with the tag of another emptier: this one was renamed or moved', { [TAG]: 'theirs' }],
 ])('a bucket is not emptied %s', async (_name, tags) => {
   const emptier = await anEmptier();
-  s3.tags = tags;
+  s3.bucket.tags = tags;
 
   expect(await emptier.delete()).toMatchObject({ status: 'SUCCESS' });
 
-  expect(s3.operations).toEqual(['GET tagging']);
-  expect(s3.size).toBe(2500);
+  expect(s3.bucket.operations).toEqual(['GET tagging']);
+  expect(s3.bucket.size).toBe(2500);
 });
 
 test('the Delete fails and deletes nothing if CloudFormation cannot confirm the bucket', async () => {
@@ -110,7 +110,7 @@ test('the Delete fails and deletes nothing if CloudFormation cannot confirm the 
   const { reason } = await emptier.delete();
 
   expect(reason).toContain('Cannot determine whether the bucket "photos" is still in the stack.');
-  expect(s3.size).toBe(2500);
+  expect(s3.bucket.size).toBe(2500);
 });
 
 test('an Update deletes nothing, not even when it fails after another bucket was named', async () => {
@@ -119,7 +119,7 @@ test('an Update deletes nothing, not even when it fails after another bucket was
   const { status: updated } = await emptier.update({ bucketName: 'videos', importedBucketName: 'video' });
 
   expect(updated).toBe('FAILED');
-  expect(s3.operations).toEqual([]);
+  expect(s3.bucket.operations).toEqual([]);
 });
 
 test('an emptier whose Create was killed empties nothing: with --no-rollback, its Delete may come while the bucket stays', async () => {
@@ -131,23 +131,23 @@ test('an emptier whose Create was killed empties nothing: with --no-rollback, it
   const created = await new LocalResource(defineHandler(bucketEmptier, methods)).create({ bucketName: 'photos' });
 
   expect(created.rollback).toMatchObject({ requestType: 'Delete', status: 'SUCCESS' });
-  expect(s3.operations).toEqual([]);
+  expect(s3.bucket.operations).toEqual([]);
 });
 
 test('an imported bucket is emptied when the whole stack is deleted, and at no other time; writes are then unblocked', async () => {
-  s3.policy = JSON.stringify({ Version: '2012-10-17', Statement: [THEIRS] });
+  s3.bucket.policy = JSON.stringify({ Version: '2012-10-17', Statement: [THEIRS] });
   const emptier = await anEmptier({ importedBucketName: 'photos' });
   status = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS';
   const other = await anEmptier({ importedBucketName: 'photos' });
 
   expect(await other.delete()).toMatchObject({ status: 'SUCCESS' });
-  expect(s3.size).toBe(2500);
+  expect(s3.bucket.size).toBe(2500);
 
   status = 'DELETE_IN_PROGRESS';
   expect(await emptier.delete()).toMatchObject({ status: 'SUCCESS' });
-  expect(s3.size).toBe(0);
-  expect(s3.operations).toContain('PUT policy');
-  expect(JSON.parse(s3.policy)).toEqual({ Version: '2012-10-17', Statement: [THEIRS] });
+  expect(s3.bucket.size).toBe(0);
+  expect(s3.bucket.operations).toContain('PUT policy');
+  expect(JSON.parse(s3.bucket.policy)).toEqual({ Version: '2012-10-17', Statement: [THEIRS] });
 });
 
 test('an imported bucket stays when the status of the stack cannot be read, and the Delete succeeds: the next one would find the whole stack being deleted', async () => {
@@ -166,11 +166,11 @@ test('an imported bucket stays when the status of the stack cannot be read, and 
       message: expect.stringContaining('unknown (AccessDenied)'),
     }),
   );
-  expect(s3.operations).toEqual([]);
+  expect(s3.bucket.operations).toEqual([]);
 });
 
 test('keys that XML cannot represent are deleted like any others', async () => {
-  s3.strangers = new Set([
+  s3.bucket.extraKeys = new Set([
     '\n',
     '\r',
     ' ',
@@ -187,19 +187,19 @@ test('keys that XML cannot represent are deleted like any others', async () => {
 
   expect(await (await anEmptier()).delete()).toMatchObject({ status: 'SUCCESS' });
 
-  expect([...s3.strangers, s3.size, s3.uploads.size]).toEqual([0, 0]);
+  expect([...s3.bucket.extraKeys, s3.bucket.size, s3.bucket.uploads.size]).toEqual([0, 0]);
 });
 
 test('the Delete succeeds if the bucket does not exist', async () => {
   const emptier = await anEmptier({ importedBucketName: 'photos' });
-  s3.tags = undefined;
+  s3.bucket.tags = undefined;
 
   expect(await emptier.delete()).toMatchObject({ status: 'SUCCESS' });
 });
 
 test('only the versions that S3 was too busy to delete are retried', async () => {
   const asked = new Map<number, number>();
-  s3.refusal = (index) => {
+  s3.bucket.rejectDeletion = (index) => {
     asked.set(index, (asked.get(index) ?? 0) + 1);
     return index % 100 === 0 && asked.get(index) === 1
       ? { code: 'SlowDown', message: 'Please reduce your request rate.' }
@@ -208,12 +208,12 @@ test('only the versions that S3 was too busy to delete are retried', async () =>
 
   expect((await (await anEmptier()).delete()).reason).toBeUndefined();
 
-  expect(s3.size).toBe(0);
+  expect(s3.bucket.size).toBe(0);
   expect([asked.get(100), asked.get(101)]).toEqual([2, 1]);
 });
 
 test('a locked version fails the Delete with the fix, and writes are unblocked', async () => {
-  s3.refusal = (index) => (index === 7 ? LOCKED : undefined);
+  s3.bucket.rejectDeletion = (index) => (index === 7 ? LOCKED : undefined);
 
   const { status: deleted, reason } = await (await anEmptier()).delete();
 
@@ -222,20 +222,20 @@ test('a locked version fails the Delete with the fix, and writes are unblocked',
     /Object Lock protects s3:\/\/photos\. .* To delete the stack anyway, retain the bucket and Resource/,
   );
   expect(reason).toContain(`photos/2026/00000007.jpg (version v7): ${LOCKED.message}`);
-  expect(s3.policy).toBeUndefined();
+  expect(s3.bucket.policy).toBeUndefined();
 });
 
 test('work that outlasts an invocation continues in the next one, and its progress is logged', async () => {
   // S3 throttles all but the first 1,000 versions until the second invocation begins.
-  s3.refusal = (index) =>
-    index >= 1000 && s3.operations.filter((operation) => operation === 'GET tagging').length < 2
+  s3.bucket.rejectDeletion = (index) =>
+    index >= 1000 && s3.bucket.operations.filter((operation) => operation === 'GET tagging').length < 2
       ? { code: 'SlowDown', message: '' }
       : undefined;
 
   const result = await (await anEmptier(undefined, { timeout: 5 })).delete();
 
   expect(result.reason).toBeUndefined();
-  expect(s3.size).toBe(0);
+  expect(s3.bucket.size).toBe(0);
   // Deletions that were in flight at the deadline are not counted.
   expect(result.logs).toContainEqual(
     expect.objectContaining({

@@ -20,7 +20,7 @@ import type { Put } from '../../../../lambda/shared/protocol/put';
 import { Secrets } from '../../../../lambda/shared/secrets';
 import type { Variants } from '../../../../local/cloudformation/protocol/variants';
 import { BACKUP_SUFFIX } from '../../../../src/wire/s3';
-import type { TinyS3 } from '../../../fakes/tiny-s3';
+import type { FakeS3 } from '../../../fakes/s3';
 import { aZip } from '../../../fakes/zip';
 import { ScriptedCloud, TOKEN } from '../../../local/support/scripted-cloud';
 import { aFailure, aSuccess } from '../../../support/records';
@@ -113,7 +113,7 @@ export class Lifecycle {
 
   /** @param number distinguishes its bucket from those of other lifecycles */
   constructor(
-    private readonly s3: TinyS3,
+    private readonly s3: FakeS3,
     private readonly client: S3Client,
     number: number,
     variants: Variants,
@@ -292,7 +292,7 @@ async function sleep(ms: number, signal?: AbortSignal): Promise<void> {
 }
 
 /** One client for all functions, because creating one is slow. */
-export const connect = (s3: TinyS3): S3Client =>
+export const connect = (s3: FakeS3): S3Client =>
   new S3Client({
     endpoint: s3.endpoint,
     region: 'eu-west-1',

@@ -7,7 +7,7 @@ import { text as readText } from 'node:stream/consumers';
 import { pollEvent, type Begun } from '../../../../lambda/shared/protocol/poll';
 import { startResponseServer, type ResponseBody, type ResponseServer } from '../../../fakes/response-server';
 import { TinyCloudFront } from '../../../fakes/tiny-cloud-front';
-import { TinyS3 } from '../../../fakes/tiny-s3';
+import { FakeS3 } from '../../../fakes/s3';
 import { aZip, type ZipOptions } from '../../../fakes/zip';
 import { aContext, aCreate, aDelete, anUpdate, type RequestEvent } from '../../../support/requests';
 
@@ -20,7 +20,7 @@ const bundle: Record<'bucketFolder' | 'bucketObject', Handler> = createRequire(_
 
 export const ROLLING_BACK = 'UPDATE_ROLLBACK_IN_PROGRESS';
 
-export let s3: TinyS3;
+export let s3: FakeS3;
 export let cloudFront: TinyCloudFront;
 interface Stack {
   /** What `DescribeStacks` returns; undefined to deny every call. */
@@ -79,7 +79,7 @@ export function useServers(): void {
     await cloudFormation.close();
   });
   beforeEach(async () => {
-    [s3, cloudFront] = await Promise.all([TinyS3.start(), TinyCloudFront.start()]);
+    [s3, cloudFront] = await Promise.all([FakeS3.start(), TinyCloudFront.start()]);
     Object.assign(stack, { status: 'UPDATE_IN_PROGRESS', stableAt: undefined, isNested: false, calls: 0 });
     process.env = {
       ...environment,

@@ -75,7 +75,7 @@ describe('create', () => {
   test('that fails before its first write leaves retained files', async () => {
     await aFolder(FILES);
     const again = new Resource();
-    s3.refusal = (request) => (/^PUT/.test(request) ? { status: 400, code: 'InvalidRequest' } : undefined);
+    s3.reject = (request) => (/^PUT/.test(request) ? { status: 400, code: 'InvalidRequest' } : undefined);
 
     const responses = [await again.create(aRelease(FILES)), await again.delete('ROLLBACK_IN_PROGRESS')];
 

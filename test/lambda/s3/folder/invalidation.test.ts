@@ -77,7 +77,7 @@ test.each([
   const folder = await aSite();
   let failures = 0;
   cloudFront.failure = () => {
-    if (failures === 0) s3.refusal = () => ({ status: 400, code: 'InvalidRequest' });
+    if (failures === 0) s3.reject = () => ({ status: 400, code: 'InvalidRequest' });
     return (failures += 1) <= times ? [status, code] : undefined;
   };
 

@@ -5,11 +5,11 @@
 import * as fc from 'fast-check';
 import { aLifecycle, connect, Lifecycle } from './folder-life';
 import { DEFAULT_VARIANTS, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
-import { TinyS3 } from '../../../fakes/tiny-s3';
+import { FakeS3 } from '../../../fakes/s3';
 import { SEED } from '../../../support/fuzz';
 
-/** Set `FOLDER_LIVES=1000` for a thorough run. */
-const LIFECYCLES = Number(process.env.FOLDER_LIVES ?? 12);
+/** Set `FOLDER_LIFECYCLES=1000` for a thorough run. */
+const LIFECYCLES = Number(process.env.FOLDER_LIFECYCLES ?? 12);
 /** A lifecycle spends most of its time waiting. */
 const AT_ONCE = 16;
 const TIMEOUT_MILLISECONDS = 1_200_000;
@@ -22,7 +22,7 @@ afterAll(() => void process.setMaxListeners(listeners));
 test(
   'random lifecycles of folders',
   async () => {
-    const s3 = await TinyS3.start();
+    const s3 = await FakeS3.start();
     const client = connect(s3);
     const lifecycles = [...fc.sample(aLifecycle, { numRuns: LIFECYCLES, seed: SEED }).entries()];
     const problems: string[] = [];

@@ -5,14 +5,14 @@ import { removeObject, SupersededError, writeFile, type Writer } from '../../../
 import type { Change } from '../../../../lambda/s3/folder/plan';
 import type { ObjectContext } from '../../../../lambda/s3/shared/place';
 import { StackView } from '../../../../lambda/s3/shared/stack-view';
-import { TinyS3 } from '../../../fakes/tiny-s3';
+import { FakeS3 } from '../../../fakes/s3';
 
 const log = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
-let s3: TinyS3;
+let s3: FakeS3;
 let place: ObjectContext;
 
 beforeAll(async () => {
-  s3 = await TinyS3.start();
+  s3 = await FakeS3.start();
   const credentials = { accessKeyId: 'test', secretAccessKey: 'test' };
   place = {
     s3: new S3Client({ endpoint: s3.endpoint, region: 'eu-west-1', credentials, forcePathStyle: true, maxAttempts: 1 }),

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import * as path from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
-import { TinyS3, type Refusal } from '../../../fakes/tiny-s3';
+import { FakeS3, type S3Error } from '../../../fakes/s3';
 import { aContext, aCreate, aDelete, anUpdate } from '../../../support/requests';
 
 const BUNDLE = path.join(__dirname, '../../../../assets/s3/index.js');
@@ -22,13 +22,13 @@ const ENVIRONMENT = {
 const OBJECT = { bucketName: 'site', key: 'hello.txt', text: 'hello', defaultContentType: 'text/plain' };
 const ABOUT = { ResourceType: 'Custom::BucketObject', LogicalResourceId: 'Hello' };
 
-let s3: TinyS3;
+let s3: FakeS3;
 let cloudFormation: ResponseServer;
 let log: string[];
 const environment = { ...process.env };
 
 beforeAll(async () => {
-  s3 = await TinyS3.start();
+  s3 = await FakeS3.start();
   cloudFormation = await startResponseServer();
 });
 afterAll(async () => {
@@ -40,7 +40,7 @@ beforeEach(() => {
   process.env = { ...environment, ...ENVIRONMENT, AWS_ENDPOINT_URL: s3.endpoint };
   s3.objects.clear();
   s3.requests.length = 0;
-  s3.refusal = () => undefined;
+  s3.reject = () => undefined;
   log = [];
   jest.spyOn(process.stdout, 'write').mockImplementation((line) => {
     log.push(String(line));
@@ -86,9 +86,9 @@ const remove = async (PhysicalResourceId: string, properties: Properties = {}, r
   );
 
 /** Rejects the requests that begin with this string, by default every time. */
-function reject(prefix: string, refusal: Refusal, times = Infinity): void {
+function reject(prefix: string, refusal: S3Error, times = Infinity): void {
   let left = times;
-  s3.refusal = (request) => {
+  s3.reject = (request) => {
     if (!request.startsWith(prefix) || left <= 0) return undefined;
     left -= 1;
     return refusal;
@@ -188,7 +188,7 @@ describe('create', () => {
 });
 
 describe('an error from S3 is reported with its fix', () => {
-  test.each<[string, Refusal, string]>([
+  test.each<[string, S3Error, string]>([
     [
       'missing bucket',
       { status: 404, code: 'NoSuchBucket' },
@@ -274,11 +274,11 @@ describe('an error from S3 is reported with its fix', () => {
 });
 
 describe('the Delete that follows a failed creation', () => {
-  test.each<[string, Refusal]>([
+  test.each<[string, S3Error]>([
     ['denied', { status: 403, code: 'AccessDenied', message: 'with an explicit deny in a resource-based policy' }],
     ['in another region', { status: 301, code: 'PermanentRedirect', headers: { 'x-amz-bucket-region': 'us-east-1' } }],
   ])('%s does not call S3, which would reject that, too', async (_name, refusal) => {
-    s3.refusal = () => refusal;
+    s3.reject = () => refusal;
     const { Status, PhysicalResourceId } = await create();
     s3.requests.length = 0;
 
@@ -331,7 +331,7 @@ describe('denied access', () => {
   });
 
   test('to both the object and the listing is an error', async () => {
-    s3.refusal = () => denied;
+    s3.reject = () => denied;
 
     expect((await remove('Hello-0123456789abcdef', {}, 8_000)).Reason).toMatch(
       /^Permission to read s3:\/\/site\/hello\.txt /,

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { findStack } from '../../../../local/cloudformation/assembly/cloud-assembly';
 import { publishAssets } from '../../../../local/cloudformation/assembly/publish-assets';
 import { locateDirectory, parseDirectory } from '../../../../src/s3/zip-directory';
-import { TinyS3 } from '../../../fakes/tiny-s3';
+import { FakeS3 } from '../../../fakes/s3';
 import { aFolder, removeTemporaryFolders } from '../../../src/support';
 import { writeAssembly } from '../../support/mini-assembly';
 
-let s3: TinyS3;
+let s3: FakeS3;
 beforeEach(async () => {
-  s3 = await TinyS3.start();
+  s3 = await FakeS3.start();
 });
 afterEach(async () => s3.close());
 afterAll(removeTemporaryFolders);
@@ -59,7 +59,7 @@ test('a folder becomes an archive of its files, with links followed', async () =
 
 test('a rejected upload is a warning', async () => {
   const warn = jest.spyOn(process, 'emitWarning').mockImplementation();
-  s3.refusal = () => ({ status: 403, code: 'SignatureDoesNotMatch' });
+  s3.reject = () => ({ status: 403, code: 'SignatureDoesNotMatch' });
 
   await publish();
 

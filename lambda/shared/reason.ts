@@ -44,7 +44,8 @@ export function formatError(thrown: unknown): string {
     messages.push(describeThrown(error));
     queue.unshift(...listCauses(error));
   }
-  return messages.join('; caused by: ');
+  // A period before the semicolon would end the sentence twice.
+  return messages.reduce((joined, cause) => `${joined.replace(/(?<![.])[.]$/, '')}; caused by: ${cause}`);
 }
 
 function describeThrown(thrown: unknown): string {

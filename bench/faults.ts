@@ -46,7 +46,7 @@ async function main(): Promise<void> {
       node,
       nodeMajor,
     });
-    process.stderr.write(verdict.right ? '.' : 'x');
+    process.stderr.write(verdict.passed ? '.' : 'x');
     return { scenario: scenario.name, column: column.title, verdict, puts: seen.puts, log: seen.log };
   });
   process.stderr.write('\n');

@@ -1,13 +1,13 @@
-export { isRecord, toRecord as membersOf } from '../lambda/shared/values';
+export { isRecord, toRecord } from '../lambda/shared/values';
 
 /** Returns the message of any thrown value, including errors from another realm, which test runners create. */
-export function messageOf(error: unknown): string {
+export function getErrorMessage(error: unknown): string {
   const { message }: { readonly message?: unknown } = Object(error);
   return typeof message === 'string' ? message : String(error);
 }
 
 /** Parses a string as JSON, or returns it unchanged if it is not JSON. */
-export function jsonOrText(json: string): unknown {
+export function tryParseJson(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch {

@@ -19,7 +19,7 @@ export interface OldCloudFormationOptions {
 }
 
 /** Converts deprecated options to the current ones. */
-export function withTodaysNames<Options extends OldCloudFormationOptions>(options: Options): Options {
+export function withCurrentNames<Options extends OldCloudFormationOptions>(options: Options): Options {
   if (options.serviceTimeoutScale === undefined) return options;
   return { longestWaitSeconds: MAX_SERVICE_TIMEOUT_SECONDS * options.serviceTimeoutScale, ...options };
 }

@@ -1,4 +1,4 @@
-import { ownWords } from './cloudformation/protocol/texts';
+import { stripBoilerplate } from './cloudformation/protocol/messages';
 import { StackResult } from './cloudformation/stack/descriptions';
 import { LocalResourceResult } from './in-process/result';
 
@@ -16,9 +16,9 @@ export function succeeded<Result extends LocalResourceResult | StackResult>(resu
   }
   if ('requestType' in result) {
     const { requestType, status, reason, error: cause } = result;
-    if (status === 'FAILED') throw new Error(`${requestType} failed: ${ownWords(reason ?? '')}`, { cause });
+    if (status === 'FAILED') throw new Error(`${requestType} failed: ${stripBoilerplate(reason ?? '')}`, { cause });
   } else if (result.failed) {
-    throw new Error(`${result.stackName}: ${result.status}, failed: ${ownWords(result.reason ?? '')}`);
+    throw new Error(`${result.stackName}: ${result.status}, failed: ${stripBoilerplate(result.reason ?? '')}`);
   }
   return result;
 }

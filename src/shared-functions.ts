@@ -5,7 +5,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { IConstruct } from 'constructs';
-import { misuse, spelled } from './private/checks';
+import { misuse, spellName } from './private/checks';
 
 /**
  * The responder's construct ID in its stack.
@@ -145,7 +145,7 @@ export function setSharedFunctionOptions(scope: IConstruct, options: SharedFunct
   throw misuse(
     scope,
     `Shared functions cannot be configured here, because ${responder.node.path} already exists. Call ` +
-      `${spelled('configureSharedFunctions')} before you create the first provider.`,
+      `${spellName('configureSharedFunctions')} before you create the first provider.`,
   );
 }
 

@@ -18,7 +18,7 @@ export function renderMatrix(cells: readonly Cell[], nodeVersion: string): strin
   const scenarios = [...new Set(cells.map(({ scenario }) => scenario))];
   const listCells = (column: string) => cells.filter((cell) => cell.column === column);
   const score = (column: string) =>
-    `${listCells(column).filter(({ verdict }) => verdict.right).length} of ${listCells(column).length}`;
+    `${listCells(column).filter(({ verdict }) => verdict.passed).length} of ${listCells(column).length}`;
   const rows = [
     ...scenarios.map((scenario) => [
       scenario,
@@ -44,8 +44,8 @@ export function renderMatrix(cells: readonly Cell[], nodeVersion: string): strin
 function describeCell(cell: Cell | undefined): string {
   if (cell === undefined) return '';
   const { verdict } = cell;
-  const time = verdict.answeredAfter === undefined ? '' : ` ${(verdict.answeredAfter / 1000).toFixed(1)} s`;
-  return verdict.right ? `✓ ${verdict.reason}${time}` : `✗ ${verdict.reason}`;
+  const time = verdict.respondedAfter === undefined ? '' : ` ${(verdict.respondedAfter / 1000).toFixed(1)} s`;
+  return verdict.passed ? `✓ ${verdict.reason}${time}` : `✗ ${verdict.reason}`;
 }
 
 function describeContentTypes(cells: readonly Cell[]): string {

@@ -3,12 +3,12 @@ import { BUCKET, SIBLING, STACK_NAME, synthesize, type DemoStackProps } from './
 import { takeScreenshot } from './screenshot';
 import { DESTROYED, STEPS } from './steps';
 import { Visitors } from './visitors';
-import { TinyCloudFront } from '../../test/fakes/tiny-cloud-front';
+import { FakeCloudFront } from '../../test/fakes/cloudfront';
 import { FakeS3 } from '../../test/fakes/s3';
 import { runLifecycle } from '../run-lifecycle';
 
 async function main(): Promise<boolean> {
-  const [s3, cloudFront] = await Promise.all([FakeS3.start(), TinyCloudFront.start()]);
+  const [s3, cloudFront] = await Promise.all([FakeS3.start(), FakeCloudFront.start()]);
   const visitors = new Visitors(`${s3.endpoint}/${BUCKET}`);
   try {
     return await runLifecycle({

@@ -13,20 +13,20 @@
 import { appendSentence, findCause, type Cause } from './cause';
 import { recoverFromLostPoll, type Unfinished } from './next-poll';
 import { describeLogLocation, type InvocationRecord } from './record';
-import { buildRelayedResponse } from './relayed-answer';
+import { buildRelayedResponse } from './relayed-response';
 import {
   ENDED_ERRORS,
   parsePlaceholderId,
   stripIdSuffix,
   MAX_RESPONSE_BYTES,
-  NOTHING_MADE,
+  NOTHING_CREATED,
   PENDING,
   UNKNOWN,
   type PlaceholderId,
 } from '../../src/wire';
-import type { Begun } from '../shared/protocol/poll';
+import type { PendingWork } from '../shared/protocol/poll';
 import type { ReceivedRequest } from '../shared/protocol/request';
-import { failed, succeeded, type Response } from '../shared/protocol/response';
+import { buildFailedResponse, buildSuccessResponse, type Response } from '../shared/protocol/response';
 import { Secrets } from '../shared/secrets';
 import { countJsonBytes, isRecord, isNonEmptyString, toRecord } from '../shared/values';
 
@@ -52,7 +52,7 @@ export function assessRecord(record: InvocationRecord): Finding {
   const { request, condition } = record;
   const fromRuntime = assessRuntimeResult(record);
   if (fromRuntime) return fromRuntime;
-  const isNothingToDelete = request.RequestType === 'Delete' && findPlaceholderId(request) === NOTHING_MADE;
+  const isNothingToDelete = request.RequestType === 'Delete' && findPlaceholderId(request) === NOTHING_CREATED;
   if (isNothingToDelete) return toKnown(acknowledgeDelete(request));
   if (condition !== 'Success') return assessFailure(record);
   // A function that responds to CloudFormation itself usually returns nothing.
@@ -90,7 +90,7 @@ function toGuessed(response: ReturnedResponse, { mayBeLate = true } = {}): Findi
 
 /** The response to a Delete that has finished, or that has nothing to delete. */
 function acknowledgeDelete(request: ReceivedRequest): Response {
-  return succeeded({ request, physicalId: request.PhysicalResourceId });
+  return buildSuccessResponse({ request, physicalId: request.PhysicalResourceId });
 }
 
 /** The placeholder ID in the request, if a failed Create left one. */
@@ -151,7 +151,7 @@ function assessFailure(record: InvocationRecord): Finding {
 }
 
 /** @param begun the operation that the function has started. By default, it is taken from the poll's event. */
-export function buildFailureResponse(record: InvocationRecord, cause: Cause, begun?: Begun): Response {
+export function buildFailureResponse(record: InvocationRecord, cause: Cause, begun?: PendingWork): Response {
   const { message, nothingCreated } = cause;
   const { request } = record;
   const { PhysicalResourceId: currentId, ResponseURL } = request;
@@ -159,11 +159,11 @@ export function buildFailureResponse(record: InvocationRecord, cause: Cause, beg
   const isOrphaned = currentId !== '' && newId !== undefined && newId !== currentId && !Existed;
   const secrets = new Secrets();
   secrets.addUrl(ResponseURL);
-  return failed({
+  return buildFailedResponse({
     request,
-    physicalId: currentId || (newId ?? (nothingCreated ? NOTHING_MADE : UNKNOWN)),
+    physicalId: currentId || (newId ?? (nothingCreated ? NOTHING_CREATED : UNKNOWN)),
     message: isOrphaned ? appendSentence(message, `"${stripIdSuffix(newId)}" may be orphaned.`) : message,
-    place: describeLogLocation(record),
+    logLocation: describeLogLocation(record),
     secrets,
   });
 }

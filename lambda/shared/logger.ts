@@ -2,7 +2,7 @@
 import { stringifyAny } from './any-json';
 import { formatError } from './reason';
 import type { Secrets } from './secrets';
-import { withSources } from './source-map';
+import { applySourceMaps } from './source-map';
 import type { Logger } from './types';
 
 interface LogTarget {
@@ -35,6 +35,6 @@ export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
 }
 
 function formatStack({ stack = '', cause }: Error): string {
-  const shown = withSources(stack);
+  const shown = applySourceMaps(stack);
   return cause === undefined ? shown : `${shown}\ncaused by: ${formatError(cause)}`;
 }

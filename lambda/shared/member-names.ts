@@ -17,7 +17,7 @@ export const METHOD_RESULT_FIELDS: MemberNames = {
   pending: 'pending',
 };
 
-export const OF_RELAYED_FUNCTIONS: MemberNames = {
+export const RELAYED_RESULT_FIELDS: MemberNames = {
   physicalResourceId: 'PhysicalResourceId',
   outputs: 'Data',
   noEcho: 'NoEcho',
@@ -29,9 +29,9 @@ export const OF_RELAYED_FUNCTIONS: MemberNames = {
  *
  * @param names the fields that the result can have
  */
-export function fixForMembers(unknown: readonly string[], names: MemberNames): string {
+export function suggestFields(unknown: readonly string[], names: MemberNames): string {
   if (names === METHOD_RESULT_FIELDS && unknown.includes('Status')) return 'To fail the request, throw an error.';
-  const others = names === METHOD_RESULT_FIELDS ? OF_RELAYED_FUNCTIONS : METHOD_RESULT_FIELDS;
+  const others = names === METHOD_RESULT_FIELDS ? RELAYED_RESULT_FIELDS : METHOD_RESULT_FIELDS;
   const meant = Object.entries(others)
     .filter(([, name]) => unknown.includes(name))
     .map(([member]) => Reflect.get(names, member));

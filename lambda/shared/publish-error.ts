@@ -1,4 +1,4 @@
-import { lastingChannel } from './channel';
+import { getPersistentChannel } from './channel';
 
 /** The diagnostics channel for errors that the handler throws. The response contains only their messages. */
 export const ERRORS = 'cdk-custom-resource-kit:error';
@@ -10,5 +10,5 @@ export interface PublishedError {
 
 /** Passes an error to the code that invoked the handler in this process, such as a unit test. */
 export function publishError(published: PublishedError): void {
-  lastingChannel(ERRORS).publish(published);
+  getPersistentChannel(ERRORS).publish(published);
 }

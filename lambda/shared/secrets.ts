@@ -10,7 +10,7 @@ const WORDS = /[^\s"'`<>]+/g;
 const URL_START = /https?[:%]/i;
 
 /** Replaces each signed URL with `[signed URL]`, because anyone who has the URL can respond to the request. */
-export function withoutSignedUrls(message: string): string {
+export function maskSignedUrls(message: string): string {
   return message.replace(WORDS, (word) => {
     if (!SIGNED.test(word)) return word;
     const before = word.slice(0, Math.max(0, word.search(URL_START)));
@@ -54,6 +54,6 @@ export class Secrets {
     // Mask the longest value first, because a shorter one may be its prefix.
     const values = [...this.#values].sort((one, other) => other.length - one.length);
     for (const value of values) shown = shown.replaceAll(value, '***');
-    return withoutSignedUrls(shown.slice(0, MAX_MESSAGE_LENGTH));
+    return maskSignedUrls(shown.slice(0, MAX_MESSAGE_LENGTH));
   }
 }

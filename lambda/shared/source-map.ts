@@ -8,7 +8,7 @@ const FRAME_LOCATION = /(?<=[(]|at (?:async )?)([^()\n]+):(\d+):(\d+)/g;
 const maps = new Map<string, SourceMap | undefined>();
 
 /** @param stack an error's stack trace */
-export function withSources(stack: string): string {
+export function applySourceMaps(stack: string): string {
   return stack.replace(FRAME_LOCATION, (location, file: string, line: string, column: string) => {
     if (!maps.has(file)) maps.set(file, loadSourceMap(file));
     const found = maps.get(file)?.findEntry(Number(line) - 1, Number(column) - 1);

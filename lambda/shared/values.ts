@@ -1,5 +1,5 @@
 /** Type guards and helpers for values of unknown type. */
-export { isPlain, typeName } from '../../src/contract/values';
+export { isPlain, describeType } from '../../src/contract/values';
 
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);

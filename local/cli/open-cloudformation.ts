@@ -6,7 +6,7 @@ import { UsageError } from './usage-error';
 import { AssemblyStack, findStack, readStacks } from '../cloudformation/assembly/cloud-assembly';
 import { StackState } from '../cloudformation/stack/stack-state';
 import { readStateFile } from '../cloudformation/stack/state-file';
-import { messageOf } from '../json';
+import { getErrorMessage } from '../json';
 import { LocalCloudFormation } from '../local-cloudformation';
 import { LocalCloudFormationOptions } from '../local-cloudformation-options';
 
@@ -58,6 +58,6 @@ export async function asUsageError<T>(prefix: string, work: () => T): Promise<Aw
   try {
     return await work();
   } catch (cause) {
-    throw new UsageError(`${prefix}: ${messageOf(cause)}`, undefined, { cause });
+    throw new UsageError(`${prefix}: ${getErrorMessage(cause)}`, undefined, { cause });
   }
 }

@@ -7,20 +7,20 @@ import { formatHelp, PROGRAM, readVersion } from './help';
 import { mask } from './output/mask';
 import { Io } from './output/screen';
 import { ExitCode, UsageError } from './usage-error';
-import { refuseOldNode } from '../../lambda/shared/refuse-old-node';
-import { messageOf, unreachable } from '../json';
+import { checkNodeVersion } from '../../lambda/shared/node-version';
+import { getErrorMessage, unreachable } from '../json';
 
 /** @param args the arguments after the program's name */
 export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
   try {
-    refuseOldNode();
+    checkNodeVersion();
     return await execute(parseCommandLine(args), io);
   } catch (error) {
     const hint =
       error instanceof UsageError
         ? `For usage, run npx ${PROGRAM} ${error.command === undefined ? '' : `${error.command} `}--help\n`
         : '';
-    io.stderr.write(mask(`${PROGRAM}: ${messageOf(error)}\n${hint}`));
+    io.stderr.write(mask(`${PROGRAM}: ${getErrorMessage(error)}\n${hint}`));
     return ExitCode.USAGE;
   }
 }

@@ -3,8 +3,8 @@ import { StringDecoder } from 'node:string_decoder';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { outOfScope, runInScope } from './call-scope';
 import { LambdaContext } from './lambda-context';
-import { isRecord, jsonOrText } from '../json';
-import { LineSplitter } from '../line-cutter';
+import { isRecord, tryParseJson } from '../json';
+import { LineSplitter } from '../line-splitter';
 
 const MS_PER_SECOND = 1000;
 
@@ -35,7 +35,7 @@ export type LocalLogEntry = Readonly<Record<string, unknown>>;
 export async function callHandler(handler: LambdaFunction, call: HandlerCall): Promise<CallEnd> {
   const decoder = new StringDecoder('utf8');
   const lines = new LineSplitter((line) => {
-    const value = jsonOrText(line);
+    const value = tryParseJson(line);
     if (line.trim() !== '') outOfScope(() => call.onLog(isRecord(value) ? value : { message: line }));
   });
   let timer: NodeJS.Timeout | undefined;

@@ -3,15 +3,15 @@ import { CallEnd, callHandler, LambdaFunction, LocalLogEntry } from './call-hand
 import { lambdaContext } from './lambda-context';
 import { DEFAULT_TIMEOUT_SECONDS, LocalResourceOptions } from './options';
 import { RuntimeNotes } from './runtime-notes';
-import { lastingChannel } from '../../lambda/shared/channel';
-import { waitingTimeOf } from '../../lambda/shared/protocol/deadline';
-import { pauseBeforePoll, pollEvent } from '../../lambda/shared/protocol/poll';
+import { getPersistentChannel } from '../../lambda/shared/channel';
+import { computeWaitingTime } from '../../lambda/shared/protocol/deadline';
+import { computePollDelay, buildPollEvent } from '../../lambda/shared/protocol/poll';
 import { parseRequest } from '../../lambda/shared/protocol/request';
 import { ERRORS, PublishedError } from '../../lambda/shared/publish-error';
 import { PENDING } from '../../src/wire';
 import { PendingAnswer } from '../cloudformation/protocol/ports';
 import { CustomResourceRequest } from '../cloudformation/protocol/request';
-import { isRecord, messageOf, unreachable } from '../json';
+import { isRecord, getErrorMessage, unreachable } from '../json';
 import { Activity } from '../lambda/activity';
 import { PendingResponse } from '../store/pending-response';
 import { ResponseStore } from '../store/response-store';
@@ -116,11 +116,11 @@ export class InProcessFunction {
       if (response?.Status !== PENDING) return { end, response };
       const { PhysicalResourceId, Pending, Existed } = response;
       const now = realNow();
-      const time = waitingTimeOf(parseRequest(event), now);
-      ageMs += pauseBeforePoll(time, now);
+      const time = computeWaitingTime(parseRequest(event), now);
+      ageMs += computePollDelay(time, now);
       const { url: ResponseURL } = (await this.responses()).open({ issuedAt: new Date(now - ageMs) });
       const begun = { PhysicalResourceId: String(PhysicalResourceId), Pending, Existed: Existed === true };
-      event = pollEvent(
+      event = buildPollEvent(
         { ...request, ResponseURL },
         { ...begun, Since: new Date(time.sentAt).toISOString(), Attempt, Lost: 0 },
       );
@@ -135,7 +135,7 @@ export class InProcessFunction {
       const { lambdaContext: publisher, error }: Partial<PublishedError> = Object(message);
       if (isRecord(publisher) && publisher.awsRequestId === context.awsRequestId) invocation.error ??= error;
     };
-    lastingChannel(ERRORS).subscribe(onError);
+    getPersistentChannel(ERRORS).subscribe(onError);
     const end = await callHandler(this.handler, {
       event: JSON.parse(JSON.stringify(event)),
       context,
@@ -146,7 +146,7 @@ export class InProcessFunction {
         onLog?.(entry);
       },
     });
-    lastingChannel(ERRORS).unsubscribe(onError);
+    getPersistentChannel(ERRORS).unsubscribe(onError);
     return end;
   }
 }
@@ -163,7 +163,7 @@ function describeEnd(end: CallEnd): string {
     case 'returned':
       return 'the handler returned';
     case 'threw':
-      return `the handler threw: ${messageOf(end.error)}`;
+      return `the handler threw: ${getErrorMessage(end.error)}`;
     case 'exited':
       return `the process would have ended with exit status ${end.status}`;
     case 'running':

@@ -5,7 +5,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { isPlain } from '../../src/contract/values';
-import { typesOf } from '../../src/wire/property-types';
+import { encodePropertyTypes } from '../../src/wire/property-types';
 import { CreateRequest, DeleteRequest, UpdateRequest } from '../cloudformation/protocol/request';
 import { stringifyObject } from '../cloudformation/template/stringify';
 import { toValueObject, ValueObject } from '../cloudformation/template/value';
@@ -94,7 +94,7 @@ export type SentProperties = ValueObject & { readonly ServiceToken: string };
  * @throws if a value cannot appear in a template, such as a function, a class instance or NaN
  */
 export function toSentProperties(properties: object, serviceToken: string): SentProperties {
-  const types = typesOf(properties);
+  const types = encodePropertyTypes(properties);
   return {
     ...stringifyObject(toValueObject(toPlain(properties, 'properties'), '/properties')),
     ...(types === undefined ? {} : { PropertyTypes: types }),

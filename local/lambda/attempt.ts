@@ -7,7 +7,7 @@ import { AttemptEnd, PhaseEnd } from './execution-environment';
 import { ProcessExit } from './function-process';
 import { InvocationOutcome, InvocationRecord } from './invocation';
 import { MAX_RESPONSE_PAYLOAD_BYTES, RuntimeInvocation } from './runtime-api';
-import { isRecord, jsonOrText, unreachable } from '../json';
+import { isRecord, tryParseJson, unreachable } from '../json';
 
 /** One event to run. */
 export type Attempt = Pick<RuntimeInvocation, 'requestId' | 'invokedFunctionArn' | 'payload'>;
@@ -26,7 +26,7 @@ export function toAttemptResult(
 ): AttemptResult {
   switch (response?.kind) {
     case 'response':
-      return { outcome: 'success', payload: jsonOrText(response.body) };
+      return { outcome: 'success', payload: tryParseJson(response.body) };
     case 'error':
       return reported('error', response.body);
     case 'too-large':
@@ -71,7 +71,7 @@ function failed(outcome: InvocationOutcome, errorType: string, errorMessage: str
 
 /** Wraps an error that the runtime reported. */
 function reported(outcome: InvocationOutcome, body: string): AttemptResult {
-  const payload = jsonOrText(body);
+  const payload = tryParseJson(body);
   const { errorType } = isRecord(payload) ? payload : {};
   return { outcome, payload, errorType: typeof errorType === 'string' ? errorType : 'Runtime.Unknown' };
 }

@@ -5,7 +5,7 @@ import { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { isRecord } from '../json';
-import { LineSplitter } from '../line-cutter';
+import { LineSplitter } from '../line-splitter';
 
 /** The program that runs a function. */
 export interface Program {

@@ -24,7 +24,7 @@ import { FunctionRunner } from './function-runner';
 import { InvocationRecord, InvocationResult, LogLine } from './invocation';
 import { LambdaHostOptions, QueuedEvent } from './lambda-host-options';
 import { Processes } from './processes';
-import { messageOf } from '../json';
+import { getErrorMessage } from '../json';
 import { Programs } from './runtimes/programs';
 
 const MS_PER_SECOND = 1000;
@@ -292,7 +292,7 @@ export class LambdaHost {
 
   private inBackground(work: () => Promise<void>): void {
     this.activity.track(work).catch((error: unknown) => {
-      if (!this.closing.signal.aborted) this.log(messageOf(error));
+      if (!this.closing.signal.aborted) this.log(getErrorMessage(error));
     });
   }
 

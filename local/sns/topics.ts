@@ -3,7 +3,7 @@
  *
  * https://docs.aws.amazon.com/sns/latest/api/API_Publish.html
  */
-import { messageOf } from '../json';
+import { getErrorMessage } from '../json';
 
 /** SNS's limit for the size of a message. */
 const MAX_MESSAGE_BYTES = 262_144;
@@ -197,7 +197,7 @@ function tryInvoke(delivery: TopicDelivery, { invoke }: DeliveryDependencies): s
     invoke(delivery);
     return undefined;
   } catch (error) {
-    return `client-error: ${messageOf(error)}`;
+    return `client-error: ${getErrorMessage(error)}`;
   }
 }
 

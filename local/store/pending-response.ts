@@ -1,7 +1,7 @@
 /** A presigned URL and the requests that were sent to it. It represents the S3 object that CloudFormation watches. */
 import { randomBytes } from 'node:crypto';
 import { IncomingHttpHeaders } from 'node:http';
-import { expired, notImplemented, PRECONDITION_FAILED, S3Error, SIGNATURE_DOES_NOT_MATCH } from './refusal';
+import { expired, notImplemented, PRECONDITION_FAILED, S3Error, SIGNATURE_DOES_NOT_MATCH } from './s3-error';
 
 const MS_PER_SECOND = 1000;
 

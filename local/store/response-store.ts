@@ -15,7 +15,7 @@ import {
   S3Error,
   formatErrorBody,
   SIGNATURE_DOES_NOT_MATCH,
-} from './refusal';
+} from './s3-error';
 import { formatAddress, listenOnLoopback } from '../loopback';
 
 /** Options for `ResponseStore.start`. */

@@ -7,13 +7,13 @@ import { AwsCallProps } from './aws-call-props';
 import { OutputType } from '../output-type';
 import { ProviderHandler } from '../provider-handler';
 import { ResourceProvider } from '../resource-provider';
-import { ownResource, TypedCustomResource } from '../typed-custom-resource';
+import { findCfnResource, TypedCustomResource } from '../typed-custom-resource';
 import { renderCall } from './private/calls';
 import { grantCalls } from './private/grants';
 import { renderOldDelete, serveRemainingResources, SINGLETON_LOGICAL_ID, takeOverRole } from './private/migration';
 import { CallOutputs } from './private/outputs';
 import { checkProps, chooseTimeout } from './private/props';
-import { spelled } from '../private/checks';
+import { spellName } from '../private/checks';
 import { getSharedProvider } from '../private/provider/shared-provider';
 import { AWS_CALL_TYPE, BINARY_PREFIX, fieldReference, SentCalls, TOKEN_REFERENCE } from '../wire/aws-call';
 
@@ -79,7 +79,7 @@ export class AwsCall extends Construct implements iam.IGrantable {
       outputs: types,
       removalPolicy: props.removalPolicy,
     });
-    const cfnResource = ownResource(resource);
+    const cfnResource = findCfnResource(resource);
     cfnResource.cfnOptions.condition = props.condition;
     // It may be shorter than the function's timeout: the function also stops when CloudFormation does.
     cfnResource.addPropertyOverride('ServiceTimeout', chooseTimeout(this, props).toSeconds());
@@ -176,7 +176,7 @@ function renderCalls(scope: Construct, props: AwsCallProps): SentCalls {
   const names = ['onCreate', 'onUpdate', 'onDelete', 'onRead'] as const;
   const [create, update, remove, read] = names.map((name) => {
     const call = props[name];
-    return call && renderCall(scope, spelled(name), call);
+    return call && renderCall(scope, spellName(name), call);
   });
   const { replaceOn = [], secretOutputs = [], deleteUnknown, rerunOn } = props;
   const { physicalResourceId: id, parameters } = create ?? update ?? {};

@@ -1,6 +1,6 @@
 /** The outputs of a contract: a table of names and types for the compiler, the construct and the runtime. */
 import type { Issue } from './issues';
-import { typeName } from './values';
+import { describeType } from './values';
 
 /** What the handler returns for each type of output. */
 export interface OutputValues {
@@ -67,7 +67,10 @@ export function listOutputs(table: OutputTable): readonly OutputDeclaration[] {
 /**
  * Describes the issues of the outputs that a handler returned. Values are never included, because they may be secret.
  */
-export function outputFaults(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly string[] {
+export function describeOutputIssues(
+  table: OutputTable,
+  returned: Readonly<Record<string, unknown>>,
+): readonly string[] {
   return findOutputIssues(table, returned).map(({ path, message }) => `${path}: ${message}`);
 }
 
@@ -99,6 +102,6 @@ function hasKind(value: unknown, kind: OutputKind, optional: boolean): boolean {
 
 function describeValue(value: unknown): string {
   if (value === undefined || value === null) return 'nothing';
-  if (!Array.isArray(value)) return typeName(value);
-  return `a list of ${[...new Set(value.map(typeName))].join(' and ')}`;
+  if (!Array.isArray(value)) return describeType(value);
+  return `a list of ${[...new Set(value.map(describeType))].join(' and ')}`;
 }

@@ -9,7 +9,7 @@ export function isPlain(value: unknown): value is Record<string, unknown> {
 }
 
 /** Describes the type of a value for an error message. It never includes the value, which may be secret. */
-export function typeName(value: unknown): string {
+export function describeType(value: unknown): string {
   if (value === undefined || value === null) return String(value);
   if (value === '') return 'an empty string';
   if (typeof value === 'number' && !Number.isFinite(value)) return String(value);

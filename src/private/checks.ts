@@ -28,7 +28,7 @@ export function misuse(where: Where, message: string, cause?: unknown): Error {
  * jsii reports the language in `JSII_AGENT`:
  * https://github.com/aws/jsii/blob/main/packages/%40jsii/python-runtime/src/jsii/_kernel/providers/process.py
  */
-export function spelled(name: string): string {
+export function spellName(name: string): string {
   const isPython = process.env.JSII_AGENT?.startsWith('Python/') === true;
   return isPython ? name.replace(/(?<!^)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`) : name;
 }
@@ -45,11 +45,11 @@ export interface Expected {
 /** Throws unless `value` has the member. */
 export function checkIs(where: Where, value: unknown, { name, member, allowed, fix }: Expected): void {
   if (Object(value)[member] !== undefined) return;
-  throw createValueError(where, { name, allowed, fix }, nameOf(value));
+  throw createValueError(where, { name, allowed, fix }, describeValue(value));
 }
 
 function createValueError(where: Where, { name, allowed, fix }: Omit<Expected, 'member'>, actual: string): Error {
-  return misuse(where, `${spelled(name)} must be ${allowed}, but it is ${actual}. ${toSentence(fix)}`);
+  return misuse(where, `${spellName(name)} must be ${allowed}, but it is ${actual}. ${toSentence(fix)}`);
 }
 
 function toSentence(clause: string): string {
@@ -57,7 +57,7 @@ function toSentence(clause: string): string {
 }
 
 /** Describes a value in a few words, for an error message. */
-export function nameOf(given: unknown): string {
+export function describeValue(given: unknown): string {
   if (typeof given === 'string') return Token.isUnresolved(given) ? 'a token' : JSON.stringify(given);
   if (Construct.isConstruct(given)) return given.node.path;
   if (typeof given === 'function') return 'a function';

@@ -1,6 +1,6 @@
 /** Validates a resource's declared outputs, and each output that the stack reads. */
 import { IConstruct } from 'constructs';
-import { misuse, nameOf, spelled, Where } from './checks';
+import { misuse, describeValue, spellName, Where } from './checks';
 import { OutputType } from '../output-type';
 import { OUTPUT_NAME } from '../wire';
 
@@ -30,7 +30,7 @@ export function checkOutputNames(where: Where, outputs: Outputs): void {
     if (!Object.values(OutputType).includes(type)) {
       throw misuse(
         where,
-        `The type of output ${JSON.stringify(name)} must be an OutputType, but it is ${nameOf(type)}. Use a value ` +
+        `The type of output ${JSON.stringify(name)} must be an OutputType, but it is ${describeValue(type)}. Use a value ` +
           'such as OutputType.STRING.',
       );
     }
@@ -38,7 +38,7 @@ export function checkOutputNames(where: Where, outputs: Outputs): void {
 }
 
 /** Joins the output names for the template, or returns undefined if there are none. */
-export function namesOf(outputs: Outputs): string | undefined {
+export function joinOutputNames(outputs: Outputs): string | undefined {
   return Object.keys(outputs).sort().join(',') || undefined;
 }
 
@@ -62,7 +62,7 @@ export function checkOutput(scope: IConstruct, outputs: Outputs, { name, wanted 
     throw misuse(
       scope,
       `The output ${JSON.stringify(name)} is a ${declared}, not a ${wanted}. Read it with ` +
-        `${spelled(GETTERS[declared])} instead of ${spelled(GETTERS[wanted])}.`,
+        `${spellName(GETTERS[declared])} instead of ${spellName(GETTERS[wanted])}.`,
     );
   }
 }

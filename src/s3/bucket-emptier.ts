@@ -6,7 +6,7 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Construct, IConstruct } from 'constructs';
 import { findOwnBucket, validateRemovalPolicy } from './private/emptier-checks';
 import { findBucketRegion } from './private/region';
-import { explained, inFindings } from '../private/permissions/permissions';
+import { createExplainedStatement, formatForFindings } from '../private/permissions/permissions';
 import { getSharedProvider } from '../private/provider/shared-provider';
 import { ProviderHandler } from '../provider-handler';
 import { SharedFunctionProps } from '../shared-functions';
@@ -147,7 +147,7 @@ function grantEmptying(principal: iam.IPrincipal, bucket: s3.IBucket): void {
   );
   const objects = bucket.arnForObjects('*');
   principal.addToPrincipalPolicy(
-    explained(
+    createExplainedStatement(
       {
         // Deleting a list of versions requires both delete permissions:
         // https://docs.aws.amazon.com/AmazonS3/latest/API/API_DeleteObjects.html
@@ -155,7 +155,7 @@ function grantEmptying(principal: iam.IPrincipal, bucket: s3.IBucket): void {
         resources: [objects],
       },
       {
-        [`AwsSolutions-IAM5[Resource::${inFindings(Stack.of(bucket).resolve(objects))}]`]:
+        [`AwsSolutions-IAM5[Resource::${formatForFindings(Stack.of(bucket).resolve(objects))}]`]:
           'all objects of the bucket are deleted',
       },
     ),

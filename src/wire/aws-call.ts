@@ -1,7 +1,7 @@
 /**
  * What `AwsCall` and its function (lambda/aws-call/) agree on.
  *
- * Frozen, as src/wire.ts is: a rollback runs an older bundle on newer resources. Imports nothing.
+ * Frozen, as index.ts is: a rollback runs an older bundle on newer resources. Imports nothing.
  */
 
 /** The resource type in the template, unless the app names another. */

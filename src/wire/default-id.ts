@@ -12,7 +12,7 @@ interface ResourceAddress {
 }
 
 /** @param identity the values that distinguish the thing from other things of the same resource */
-export function defaultIdOf({ stackId, logicalId }: ResourceAddress, identity: unknown): string {
+export function computeDefaultId({ stackId, logicalId }: ResourceAddress, identity: unknown): string {
   const digits = sha256([stackId, logicalId, canonicalJson(identity)].join('|')).slice(0, 16);
   return `${logicalId}-${digits}`;
 }

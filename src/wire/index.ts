@@ -52,7 +52,7 @@ export const CLOUDFORMATION_URL = new RegExp(
  * The placeholder ID of a failed Create that created nothing. The runtime acknowledges its Delete without calling the
  * handler.
  */
-export const NOTHING_MADE = 'cdk-custom-resource-kit::nothing-made';
+export const NOTHING_CREATED = 'cdk-custom-resource-kit::nothing-made';
 
 /** The placeholder ID of a failed Create that may have created a thing. Its Delete goes to `deleteUnknown`. */
 export const UNKNOWN = 'cdk-custom-resource-kit::unknown';
@@ -105,7 +105,7 @@ export const ID_WITH_HISTORY = /^(.*?)~~([0-9a-f]{8})(?:~~([0-9a-f]{8})~~(.+))?$
 export const stripIdSuffix = (physicalId: string): string => ID_WITH_HISTORY.exec(physicalId)?.[1] ?? physicalId;
 
 /** The ID that a failed Create responds with when it has no thing's ID. */
-export type PlaceholderId = typeof NOTHING_MADE | typeof UNKNOWN;
+export type PlaceholderId = typeof NOTHING_CREATED | typeof UNKNOWN;
 
 /** Classifies the placeholder ID of a failed Create. Returns undefined for the ID of a thing. */
 export const parsePlaceholderId = (
@@ -113,9 +113,9 @@ export const parsePlaceholderId = (
   stackId: string,
   logicalId: string,
 ): PlaceholderId | undefined => {
-  if (physicalId.startsWith(CDK_MARKER)) return NOTHING_MADE;
+  if (physicalId.startsWith(CDK_MARKER)) return NOTHING_CREATED;
   if (isGeneratedByCloudFormation(physicalId, stackId, logicalId)) return UNKNOWN;
-  return physicalId === NOTHING_MADE || physicalId === UNKNOWN ? physicalId : undefined;
+  return physicalId === NOTHING_CREATED || physicalId === UNKNOWN ? physicalId : undefined;
 };
 
 /**

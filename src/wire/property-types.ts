@@ -26,49 +26,49 @@
  */
 
 /** Represents a string, and any other value that is left as CloudFormation sends it. */
-export const TEXT = '""';
+export const STRING_TYPE = '""';
 
 /** Represents a list element that CloudFormation omits, which shifts the following elements forward. */
 const OMITTED_ELEMENT = 'left out';
-export const LEFT_OUT = JSON.stringify(OMITTED_ELEMENT);
+export const OMITTED_TYPE = JSON.stringify(OMITTED_ELEMENT);
 
 /** Returns the type of a token, and undefined for any other value. */
 export type TypeOfToken = (value: unknown) => string | undefined;
 
 /** Returns the value for `PropertyTypes`, or undefined if all properties are strings. */
-export function typesOf(properties: object, getTokenType?: TypeOfToken): string | undefined {
-  const types = typeOf(properties, getTokenType);
-  return types === TEXT ? undefined : types;
+export function encodePropertyTypes(properties: object, getTokenType?: TypeOfToken): string | undefined {
+  const types = encodeType(properties, getTokenType);
+  return types === STRING_TYPE ? undefined : types;
 }
 
 /** Returns the type of one value, as JSON. */
-export function typeOf(value: unknown, getTokenType: TypeOfToken = () => undefined): string {
+export function encodeType(value: unknown, getTokenType: TypeOfToken = () => undefined): string {
   const tokenType = getTokenType(value);
   if (tokenType !== undefined) return tokenType;
-  if (value === undefined) return LEFT_OUT;
+  if (value === undefined) return OMITTED_TYPE;
   if (value === null) return 'null';
   if (typeof value === 'number') return '0';
   if (typeof value === 'boolean') return 'false';
-  if (typeof value !== 'object') return TEXT;
+  if (typeof value !== 'object') return STRING_TYPE;
   return Array.isArray(value) ? encodeListType(value, getTokenType) : encodeObjectType(value, getTokenType);
 }
 
 function encodeListType(elements: readonly unknown[], getTokenType: TypeOfToken): string {
-  const types = elements.map((element) => typeOf(element, getTokenType));
-  return types.every((type) => type === TEXT) ? TEXT : `[${types.join(',')}]`;
+  const types = elements.map((element) => encodeType(element, getTokenType));
+  return types.every((type) => type === STRING_TYPE) ? STRING_TYPE : `[${types.join(',')}]`;
 }
 
 /** The names are sorted, because maps in some languages have a different order in each run. */
 function encodeObjectType(value: object, getTokenType: TypeOfToken): string {
   const members = Object.entries(value)
-    .map(([name, member]) => ({ name: JSON.stringify(name), type: typeOf(member, getTokenType) }))
-    .filter(({ type }) => type !== TEXT && type !== LEFT_OUT)
+    .map(([name, member]) => ({ name: JSON.stringify(name), type: encodeType(member, getTokenType) }))
+    .filter(({ type }) => type !== STRING_TYPE && type !== OMITTED_TYPE)
     .map(({ name, type }) => `${name}:${type}`);
-  return members.length === 0 ? TEXT : `{${members.sort().join(',')}}`;
+  return members.length === 0 ? STRING_TYPE : `{${members.sort().join(',')}}`;
 }
 
 /** Returns the properties of a request, with the types that they have in the stack. */
-export function restoredProperties(sent: unknown): Readonly<Record<string, unknown>> {
+export function restoreProperties(sent: unknown): Readonly<Record<string, unknown>> {
   return toRecord(restoreValue(stripReservedProperties(sent), parseTypes(toRecord(sent).PropertyTypes)));
 }
 
@@ -90,7 +90,7 @@ function parseTypes(json: unknown): unknown {
 function restoreValue(sent: unknown, type: unknown): unknown {
   if (type === null) return null;
   if (typeof sent === 'string') {
-    const scalar = scalarIn(sent);
+    const scalar = parseScalar(sent);
     return scalar !== undefined && typeof scalar === typeof type ? scalar : sent;
   }
   if (Array.isArray(sent)) {
@@ -108,7 +108,7 @@ function restoreValue(sent: unknown, type: unknown): unknown {
 const NUMBER = /^[+-]?\d+(?:\.\d+)?(?:e[+-]?\d+)?$/i;
 
 /** Parses a string as a number or a boolean. Returns undefined if it is neither. */
-export function scalarIn(value: string): number | boolean | undefined {
+export function parseScalar(value: string): number | boolean | undefined {
   if (value === 'true' || value === 'false') return value === 'true';
   return NUMBER.test(value) ? Number(value) : undefined;
 }

@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterAll(async () => ec2.close());
 beforeEach(async () => {
   for (const release of [1, 2, 3]) attachments.set(`tgw-attach-${release}`, 'pendingAcceptance');
-  ec2.answer = ({ action, parameters }) => {
+  ec2.respond = ({ action, parameters }) => {
     const id = parameters.TransitGatewayAttachmentId ?? parameters['TransitGatewayAttachmentIds.1'];
     const state = attachments.get(id);
     if (state === undefined) return { error: 'InvalidTransitGatewayAttachmentID.NotFound' };

@@ -48,7 +48,7 @@ export class SimulatedAws {
    * Returns an error, or the response as the API reference shows it. Lists of AWS Query have a `member`, those of
    * EC2 an `item`.
    */
-  answer: (call: SimulatedCall) => SimulatedResponse = respondEmpty;
+  respond: (call: SimulatedCall) => SimulatedResponse = respondEmpty;
 
   private readonly server: Server = createServer((request, response) => void this.reply(request, response));
 
@@ -87,7 +87,7 @@ export class SimulatedAws {
       body: bytes,
     };
     this.calls.push(call);
-    const result = this.answer(call);
+    const result = this.respond(call);
     if ('raw' in result) return void response.writeHead(result.status ?? 200, result.headers).end(result.raw);
     const failure = 'error' in result ? result : undefined;
     response.statusCode = failure === undefined ? 200 : 400;

@@ -36,7 +36,7 @@ const event = aCreate({ ResponseURL: URL });
 const update = anUpdate({ ResponseURL: URL, PhysicalResourceId: 'thing-1' });
 
 test('an expected response passes, and its time is reported', () => {
-  expect(verdict(SUCCESS, event, [aPut(event)])).toEqual({ right: true, reason: 'SUCCESS', answeredAfter: 20 });
+  expect(verdict(SUCCESS, event, [aPut(event)])).toEqual({ passed: true, reason: 'SUCCESS', respondedAfter: 20 });
 });
 
 test.each<[string, Expectation, RequestEvent, ObservedPut[], Partial<Observation>]>([
@@ -82,31 +82,31 @@ test.each<[string, Expectation, RequestEvent, ObservedPut[], Partial<Observation
     { log: '' },
   ],
 ])('fails: %s', (reason, expectation, request, puts, rest) => {
-  expect(verdict(expectation, request, puts, rest)).toMatchObject({ right: false, reason });
+  expect(verdict(expectation, request, puts, rest)).toMatchObject({ passed: false, reason });
 });
 
 test('a failed Create may use any ID to report that nothing was created', () => {
   expect(
     verdict(FAILED, event, [aPut(event, { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'nothing-made' })]),
-  ).toMatchObject({ right: true });
+  ).toMatchObject({ passed: true });
 });
 
 test('a response that S3 stored counts, even if its reply was lost', () => {
   const stored = aPut(event, {}, 'stored-without-reply');
 
-  expect(verdict(SUCCESS, event, [stored, aPut(event)])).toMatchObject({ right: true });
+  expect(verdict(SUCCESS, event, [stored, aPut(event)])).toMatchObject({ passed: true });
   expect(verdict(SUCCESS, event, [stored, aPut(event, { Status: 'FAILED', Reason: 'no' })])).toMatchObject({
-    right: false,
+    passed: false,
     reason: 'a second response has FAILED, ID "thing-1"',
   });
 });
 
 test('the same response may be sent twice', () => {
-  expect(verdict(SUCCESS, event, [aPut(event), aPut(event)])).toMatchObject({ right: true });
+  expect(verdict(SUCCESS, event, [aPut(event), aPut(event)])).toMatchObject({ passed: true });
 });
 
 test('a response that S3 always rejects passes if it is correct and the failure is reported', () => {
   expect(
     verdict({ status: 'SUCCESS', undeliverable: true }, event, [aPut(event, {}, 403)], { invocationFailed: true }),
-  ).toMatchObject({ right: true });
+  ).toMatchObject({ passed: true });
 });

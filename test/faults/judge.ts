@@ -9,11 +9,11 @@ import { RAN, type Expectation, type Scenario } from './scenario';
 import { parsePlaceholderId, MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES } from '../../src/wire';
 
 export interface Verdict {
-  readonly right: boolean;
+  readonly passed: boolean;
   /** What went wrong, or else the status of the response. */
   readonly reason: string;
   /** When the response arrived, in milliseconds. Undefined if none did. */
-  readonly answeredAfter?: number;
+  readonly respondedAfter?: number;
 }
 
 /** Strings that libraries send in place of an ID. They are the same for every resource, so they identify none. */
@@ -25,9 +25,9 @@ export function judge(scenario: Scenario, seen: Observation): Verdict {
   const [response] = listAccepted(seen.puts);
   const silence = seen.puts.length === 0 ? 'nothing sent' : `${seen.puts.length} sent, none accepted`;
   return {
-    right: fault === undefined,
+    passed: fault === undefined,
     reason: fault ?? (response === undefined ? silence : String(parseBody(response.body)?.Status)),
-    ...(response && { answeredAfter: response.at }),
+    ...(response && { respondedAfter: response.at }),
   };
 }
 

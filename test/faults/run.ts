@@ -48,11 +48,11 @@ async function main(): Promise<boolean> {
   for (const reason of reasons) process.stdout.write(`${NO_CASE} ${reason}\n`);
   for (const { title, cells: columnCells } of columns) {
     for (const [{ name }, cell] of columnCells)
-      if ('verdict' in cell && !cell.verdict.right)
+      if ('verdict' in cell && !cell.verdict.passed)
         process.stdout.write(`✗ ${name}, ${title}: ${cell.verdict.reason}\n`);
   }
   const verdicts = cells.flatMap((cell) => ('verdict' in cell ? cell.verdict : []));
-  const passed = verdicts.filter(({ right }) => right).length;
+  const passed = verdicts.filter((verdict) => verdict.passed).length;
   process.stdout.write(`${passed} passed, ${verdicts.length - passed} failed\n`);
   return passed === verdicts.length && passed > 0;
 }
@@ -91,8 +91,8 @@ function estimateSeconds({ timeoutSeconds = 0, replies = [], hasOldResponse = fa
 
 function formatCell(cell: Cell | undefined): string {
   if (cell === undefined || 'noCase' in cell) return NO_CASE;
-  const { right, reason, answeredAfter } = cell.verdict;
-  return `${right ? '✓' : '✗'} ${reason}${answeredAfter === undefined ? '' : ` ${(answeredAfter / 1000).toFixed(1)} s`}`;
+  const { passed, reason, respondedAfter } = cell.verdict;
+  return `${passed ? '✓' : '✗'} ${reason}${respondedAfter === undefined ? '' : ` ${(respondedAfter / 1000).toFixed(1)} s`}`;
 }
 
 main().then(

@@ -4,7 +4,7 @@ import type { Scenario } from './scenario';
 import { AwsEndpoint } from '../../local/aws-endpoint';
 import type { LambdaHost } from '../../local/lambda/lambda-host';
 import { StepFunctions } from '../../local/step-functions/step-functions';
-import { pollingDefinition } from '../../src/private/polling';
+import { createPollingDefinition } from '../../src/private/polling';
 import { STATE_MACHINE_VARIABLE } from '../../src/wire';
 
 const STATE_MACHINE = 'arn:aws:states:eu-west-1:123456789012:stateMachine:polling';
@@ -39,7 +39,7 @@ export class StateMachine {
         return host.invoke(functionArn, payload);
       },
     });
-    this.stepFunctions.put(STATE_MACHINE, JSON.stringify(pollingDefinition()));
+    this.stepFunctions.put(STATE_MACHINE, JSON.stringify(createPollingDefinition()));
   }
 
   throttle({ throttledCalls = {} }: Scenario): void {

@@ -1,7 +1,7 @@
 /** A response to CloudFormation's real host name reaches the local store, whichever client the handler uses. */
 import { LocalCloudFormation } from '../../local';
 import { oneResource } from './support/one-resource';
-import { HERE } from '../../local/cloudformation/events/stack-event';
+import { LOCAL_PREFIX } from '../../local/cloudformation/events/stack-event';
 
 const open: LocalCloudFormation[] = [];
 afterEach(async () => {
@@ -33,7 +33,7 @@ test('an error of a function is reported immediately, with the delay before its 
 
   await cloudFormation.deploy();
 
-  expect(reasons.filter((reason) => reason.startsWith(HERE)).slice(0, 2)).toEqual([
+  expect(reasons.filter((reason) => reason.startsWith(LOCAL_PREFIX)).slice(0, 2)).toEqual([
     expect.stringMatching(/0\.1 s.*no database/),
     expect.stringMatching(/0\.2 s.*no database/),
   ]);
@@ -78,7 +78,7 @@ test('a response that S3 rejects is reported with the reason', async () => {
   const { status, events } = await cloudFormation.deploy();
 
   expect(status).toBe('CREATE_COMPLETE');
-  expect(events.flatMap(({ reason = '' }) => (reason.startsWith(HERE) ? reason : []))).toEqual([
+  expect(events.flatMap(({ reason = '' }) => (reason.startsWith(LOCAL_PREFIX) ? reason : []))).toEqual([
     expect.stringContaining('403 SignatureDoesNotMatch'),
   ]);
 });

@@ -11,7 +11,7 @@ import { Topic } from 'aws-cdk-lib/aws-sns';
 import { LambdaSubscription } from 'aws-cdk-lib/aws-sns-subscriptions';
 import { AwsCustomResource, AwsCustomResourcePolicy, Provider } from 'aws-cdk-lib/custom-resources';
 import { Construct } from 'constructs';
-import { functionsBehind, move, synthesized } from './support/move';
+import { findProviderLogicalIds, move, synthesize } from './support/move';
 import { ProviderHandler, ProviderTransport, ResourceProvider, TypedCustomResource } from '../../src';
 
 jest.setTimeout(60_000);
@@ -111,10 +111,10 @@ function after(stack: Stack, old: Readonly<Record<string, string>>, published: '
 const SDK_CALL = 'SdkCall380E4582';
 
 test('every kind of provider migrates in place and rolls back, without deleting or recreating a thing', async () => {
-  const deployed = synthesized(before, 'before');
-  const old = functionsBehind(deployed);
-  const moved = synthesized((stack) => after(stack, old, 'as it was'), 'after');
-  const published = synthesized((stack) => after(stack, old, 'moved'), 'after');
+  const deployed = synthesize(before, 'before');
+  const old = findProviderLogicalIds(deployed);
+  const moved = synthesize((stack) => after(stack, old, 'as it was'), 'after');
+  const published = synthesize((stack) => after(stack, old, 'moved'), 'after');
 
   expect(await move(deployed, [moved, published])).toEqual([
     'CREATE_COMPLETE',

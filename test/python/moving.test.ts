@@ -10,7 +10,7 @@ import { CfnFunction, Code, Function, Runtime } from 'aws-cdk-lib/aws-lambda';
 import { Provider } from 'aws-cdk-lib/custom-resources';
 import { PYTHON } from './support';
 import { RelayProvider, TypedCustomResource } from '../../src';
-import { functionsBehind, move, synthesized } from '../local/support/move';
+import { findProviderLogicalIds, move, synthesize } from '../local/support/move';
 
 const folder = mkdtempSync(join(tmpdir(), 'moving-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -63,14 +63,14 @@ test.each([
       timeout: Duration.seconds(30),
       environment: { FILE },
     });
-  const before = synthesized((stack) => {
+  const before = synthesize((stack) => {
     new CustomResource(stack, 'User', { ...ofUser, serviceToken: serviceToken(aFunction(stack, code)) });
   }, 'before');
-  const after = synthesized((stack) => {
+  const after = synthesize((stack) => {
     const handler = aFunction(stack, RETURNS);
     const { defaultChild } = handler.node;
     if (defaultChild instanceof CfnFunction) {
-      defaultChild.overrideLogicalId(String(functionsBehind(before).User));
+      defaultChild.overrideLogicalId(String(findProviderLogicalIds(before).User));
     }
     new TypedCustomResource(stack, 'User', {
       ...ofUser,

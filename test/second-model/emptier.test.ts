@@ -4,7 +4,7 @@
  *
  * UG is https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide.
  */
-import { defineHandler, type KindHandler } from '../../lambda/runtime/define-handler';
+import { defineHandler, type DefinedHandler } from '../../lambda/runtime/define-handler';
 import { bucketEmptier } from '../../lambda/s3/emptier/contract';
 import { createMethods } from '../../lambda/s3/emptier/methods';
 import { realDeps } from '../../lambda/s3/shared/deps';
@@ -79,13 +79,13 @@ function setTag({ bucket, emptier }: Template): void {
 async function send(request: typeof aCreate, LogicalResourceId: string): Promise<void> {
   const stack = { stackStatus: async () => undefined, stackHasBucket: async () => true };
   const methods = createMethods({ ...realDeps, ...stack });
-  const { kind }: KindHandler = defineHandler(bucketEmptier, methods);
+  const { kind }: DefinedHandler = defineHandler(bucketEmptier, methods);
   const responses: string[] = [];
   const put = async (_url: string, { body }: { readonly body: string }) => {
     responses.push(body);
     return 200;
   };
-  await aRuntime({}, { kindOf: () => kind!, put }).handle(
+  await aRuntime({}, { findDefinition: () => kind!, put }).handle(
     request({
       LogicalResourceId,
       ResourceType: bucketEmptier.resourceType,

@@ -6,9 +6,9 @@ import { bucketObjects } from './objects';
 import { defineHandlers, type Fault, type Definitions, type Version, type World } from './world';
 import { respond } from '../../lambda/responder/respond';
 import { invoke } from '../../lambda/runtime/invoke';
-import { ResponseCache } from '../../lambda/runtime/protocol/past-answers';
+import { ResponseCache } from '../../lambda/runtime/protocol/response-cache';
 import { LastUpdates } from '../../lambda/runtime/update/last-updates';
-import type { HandlerDefinition } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition } from '../../lambda/runtime/work/definition';
 import { createLogger } from '../../lambda/shared/logger';
 import { Secrets } from '../../lambda/shared/secrets';
 import { aFailure } from '../support/records';
@@ -69,7 +69,7 @@ export class Provider {
       invoke(event, aContext(), {
         responseCache,
         lastUpdates: new LastUpdates(folder),
-        kindOf: (type) => definitions.get(type)!,
+        findDefinition: (type) => definitions.get(type)!,
         put: async (_url, { body }) => (isKilled ? 200 : take(body)),
         write: (line) => {
           if (!isKilled) write(line);

@@ -1,6 +1,6 @@
 /** The things in external services, and handlers for them that follow docs/ and examples/. */
 import * as z from 'zod';
-import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/definition';
 import { defineResource } from '../../src/contract';
 
 /** What a stack wants a thing to be. */

@@ -9,7 +9,7 @@ import {
   PhysicalResourceId,
   PhysicalResourceIdReference,
 } from 'aws-cdk-lib/custom-resources';
-import { aStack, messageOf, resourcesOf, theOne } from './support';
+import { aStack, captureMessage, getResources, theOne } from './support';
 import { AwsCall, OutputType, type AwsCallProps, type AwsChangeCall, type AwsStateCall } from '../../src';
 import { normalizeService } from '../../src/aws-call/model/names';
 import { findIamActions } from '../../src/aws-call/private/iam-actions';
@@ -34,7 +34,7 @@ function synthProperties(props: AwsCallProps): Record<string, any> {
   return theOne(stack, props.resourceType ?? 'Custom::AwsCall')[1];
 }
 
-const captureError = (props: AwsCallProps) => messageOf(() => new AwsCall(aStack(), 'Call', props));
+const captureError = (props: AwsCallProps) => captureMessage(() => new AwsCall(aStack(), 'Call', props));
 
 /** The actions and resources that the function is granted for its calls. */
 function listPermissions(stack: Stack): [unknown, unknown][] {
@@ -89,7 +89,7 @@ test('a migration does not silently drop the name of the function that it shares
   new AwsCustomResource(stack, 'Remaining', { onUpdate, policy, functionName: 'calls' });
   new AwsCall(stack, 'Call', { onUpdate, migratedFromAwsCustomResource: true });
 
-  expect(messageOf(() => Template.fromStack(stack))).toContain(
+  expect(captureMessage(() => Template.fromStack(stack))).toContain(
     'Pass the same functionName to the first migrated AwsCall.',
   );
 });
@@ -197,7 +197,7 @@ describe('a call whose IAM actions are unknown', () => {
   const statement = new iam.PolicyStatement({ actions: ['tomorrow:Start'], resources: ['*'] });
 
   test('is an error', () => {
-    expect(messageOf(() => synthProperties({ onCreate: { ...onCreate, service: 'SecretManager' } }))).toContain(
+    expect(captureMessage(() => synthProperties({ onCreate: { ...onCreate, service: 'SecretManager' } }))).toContain(
       'onCreate requires iamActions, because the IAM actions of secretmanager:Start are unknown. Look them up in the AWS Service Authorization Reference. Did you mean secrets-manager?',
     );
   });
@@ -231,7 +231,7 @@ test('a condition covers the resource, its kept outputs and its permissions', ()
   const condition = new CfnCondition(stack, 'Wanted', { expression: Fn.conditionEquals(Aws.REGION, 'eu-west-1') });
   new AwsCall(stack, 'Call', { onCreate: rotate, condition }).getResponseField('VersionId');
 
-  const conditional = Object.values<{ Type: string; Condition?: string }>(resourcesOf(stack)).filter(
+  const conditional = Object.values<{ Type: string; Condition?: string }>(getResources(stack)).filter(
     ({ Condition }) => Condition === 'Wanted',
   );
   expect(conditional.map(({ Type }) => Type).sort()).toEqual([
@@ -276,7 +276,7 @@ test('a migration keeps the logical IDs of the resource, its function and its ro
   const [logicalId, { ServiceToken }] = theOne(before, 'Custom::AWS');
   const [functionId, { Role }] = theOne(before, 'AWS::Lambda::Function');
   expect(theOne(after, 'Custom::AWS')).toEqual([logicalId, expect.objectContaining({ ServiceToken })]);
-  expect(resourcesOf(after)[functionId]?.Properties).toMatchObject({ Role });
+  expect(getResources(after)[functionId]?.Properties).toMatchObject({ Role });
 });
 
 describe('it is an error', () => {
@@ -373,7 +373,7 @@ describe('it is an error', () => {
     const call = new AwsCall(stack, 'Call', { ...calls, outputs: { ARN: OutputType.STRING }, secretOutputs: ['ARN'] });
     stack.exportValue(call.getAttString('ARN'), { name: 'Arn' });
 
-    expect(messageOf(() => Template.fromStack(stack))).toMatch(/"ARN".* export /);
+    expect(captureMessage(() => Template.fromStack(stack))).toMatch(/"ARN".* export /);
   });
 });
 

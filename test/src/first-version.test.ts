@@ -1,5 +1,5 @@
 import { Bucket } from 'aws-cdk-lib/aws-s3';
-import { aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf } from './support';
+import { aProvider, aStack, captureMessage, removeTemporaryFolders, getResources } from './support';
 import { BucketObject, ObjectSource, OutputType, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
@@ -18,7 +18,7 @@ test('a stack that was first deployed with 6b3743b keeps its logical IDs and pro
     outputs: { host: OutputType.STRING },
   });
 
-  const { User: user, ...resources } = resourcesOf(stack);
+  const { User: user, ...resources } = getResources(stack);
   expect(
     Object.keys(resources)
       .filter((id) => id.startsWith('Provider'))
@@ -42,7 +42,7 @@ test('numbers in a JSON object keep their type in such a stack', () => {
     source: ObjectSource.json({ region: stack.region, seconds: 10 }),
   });
 
-  const [config] = Object.values(resourcesOf(stack)).filter(({ Type }) => Type === 'Custom::BucketObject');
+  const [config] = Object.values(getResources(stack)).filter(({ Type }) => Type === 'Custom::BucketObject');
   expect(config?.Properties).toHaveProperty('PropertyTypes');
 });
 
@@ -50,7 +50,7 @@ test('any other version is an error', () => {
   const stack = aStack();
   stack.node.setContext(CONTEXT_KEY, 'v1');
 
-  expect(messageOf(() => aProvider(stack))).toContain(
+  expect(captureMessage(() => aProvider(stack))).toContain(
     `The context value ${CONTEXT_KEY} must be "6b3743b", but it is "v1". Omit it for stacks that were first ` +
       'deployed with a later version.',
   );

@@ -1,7 +1,7 @@
 /** The API that apps written for earlier versions call. */
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
-import { aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf } from './support';
+import { aProvider, aStack, captureMessage, removeTemporaryFolders, getResources } from './support';
 import { IResourceProvider, ResourceProvider, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
@@ -18,7 +18,7 @@ test('attachInlinePolicy attaches the policy to the role', () => {
 
   aProvider(stack).attachInlinePolicy(new iam.Policy(stack, 'Rights', { statements }));
 
-  const [policy] = Object.values(resourcesOf(stack)).filter(({ Type }) => Type === 'AWS::IAM::Policy');
+  const [policy] = Object.values(getResources(stack)).filter(({ Type }) => Type === 'AWS::IAM::Policy');
   expect(policy?.Properties.Roles).toEqual([{ Ref: expect.stringMatching(/^Provider.*Role$/) }]);
 });
 
@@ -28,7 +28,7 @@ test('attachInlinePolicy throws an error that shows the policy if the role is un
 
   const policy = new iam.Policy(stack, 'Rights', { statements });
 
-  expect(messageOf(() => provider.attachInlinePolicy(policy))).toMatch(
+  expect(captureMessage(() => provider.attachInlinePolicy(policy))).toMatch(
     /^Stack\/Provider: The role of an imported provider is unknown.*sqs:SendMessage/s,
   );
 });
@@ -44,7 +44,7 @@ test('a custom provider needs no attachInlinePolicy, and its principal receives 
   const user = new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User' });
   iam.Grant.addToPrincipal({ grantee: user, actions: ['sqs:SendMessage'], resourceArns: ['*'] });
 
-  const { User, ...others } = resourcesOf(stack);
+  const { User, ...others } = getResources(stack);
   expect(User?.Properties.ServiceToken).toBe(TOKEN);
   expect(Object.values(others).map(({ Properties }) => Properties.Roles)).toEqual([['company-provider']]);
 });

@@ -11,8 +11,8 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
-import { runLifecycle } from './played-life';
-import { aProvider, aStack, dependenciesOf, removeTemporaryFolders, theOne } from './support';
+import { runLifecycle } from './run-lifecycle';
+import { aProvider, aStack, listDependsOn, removeTemporaryFolders, theOne } from './support';
 import {
   BucketObject,
   ObjectSource,
@@ -110,7 +110,7 @@ test('permissions that move from the role to a separate policy are created befor
   const listActions = ({ Statement }: { Statement: { Action: string }[] }) => Statement.flatMap(({ Action }) => Action);
   expect(listActions(PolicyDocument)).toEqual(['logs:CreateLogStream', 'logs:PutLogEvents', 'kms:Decrypt']);
   expect(listActions(Policies[0].PolicyDocument)).toEqual(['lambda:InvokeFunction']);
-  expect(dependenciesOf(stack, theOne(stack, 'AWS::Lambda::Function', /^Provider/)[0])).toContain(separatePolicy);
+  expect(listDependsOn(stack, theOne(stack, 'AWS::Lambda::Function', /^Provider/)[0])).toContain(separatePolicy);
 });
 
 test('a grant can be added later, and removed again', async () => {

@@ -3,7 +3,7 @@ import { Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
-import { runLifecycle } from './played-life';
+import { runLifecycle } from './run-lifecycle';
 import { aProvider, removeTemporaryFolders } from './support';
 import { ResourceProvider, TypedCustomResource } from '../../src';
 

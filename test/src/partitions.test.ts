@@ -5,7 +5,7 @@ import { Duration, Stack } from 'aws-cdk-lib';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { RegionInfo } from 'aws-cdk-lib/region-info';
-import { aHandler, anApp, removeTemporaryFolders, resourcesOf } from './support';
+import { aHandler, anApp, removeTemporaryFolders, getResources } from './support';
 import { evaluateMembers } from '../../local/cloudformation/template/evaluate';
 import type { Scope } from '../../local/cloudformation/template/scope';
 import { toValueObject } from '../../local/cloudformation/template/value';
@@ -52,7 +52,7 @@ function inRegion(stack: Stack, { name: region, partition = '', domainSuffix = '
     stackOutput: ({ outputName }) => outputName,
   };
   return JSON.stringify(
-    Object.entries(resourcesOf(stack)).map(([id, { Properties }]) =>
+    Object.entries(getResources(stack)).map(([id, { Properties }]) =>
       evaluateMembers(toValueObject(Properties), scope, id),
     ),
   );

@@ -5,8 +5,8 @@ import { pathToFileURL } from 'url';
 import { Duration, Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { aFolder, anApp, aProject, aStack, messageOf, removeTemporaryFolders, ROOT, theOne } from './support';
-import { withSources } from '../../lambda/shared/source-map';
+import { aFolder, anApp, aProject, aStack, captureMessage, removeTemporaryFolders, ROOT, theOne } from './support';
+import { applySourceMaps } from '../../lambda/shared/source-map';
 import { EntryHandlerOptions, ProviderHandler, ResourceProvider, ResourceProviderProps } from '../../src';
 
 afterAll(removeTemporaryFolders);
@@ -184,7 +184,7 @@ describe('fromEntry', () => {
     const stack = String(run(staged, 'handler', {}));
 
     expect(stack).toContain('index.js:');
-    expect(withSources(stack)).toMatch(
+    expect(applySourceMaps(stack)).toMatch(
       /^Error: bob\n +at check \(lib\/check\.ts:4:\d+\)\n +at (?:\w+\.)?handler \(lib\/user\.ts:6:\d+\)\n/,
     );
     expect(JSON.parse(fs.readFileSync(path.join(staged, 'index.js.map'), 'utf8')).sources.sort()).toEqual([
@@ -225,7 +225,7 @@ describe('fromEntry', () => {
   test('a missing file is an error', () => {
     const folder = aProject({});
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toBe(
       `Stack/Provider: The handler entry ${folder}/user was not found, with or without an extension (.ts, .mts, ` +
         '.cts, .tsx, .js, .mjs, .cjs, .jsx). Correct the path.',
     );
@@ -234,7 +234,7 @@ describe('fromEntry', () => {
   test('a missing export is an error', () => {
     const folder = aProject({ 'user.ts': 'export const main = async () => {};' });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toBe(
       `Stack/Provider: The handler entry ${folder}/user.ts does not export "handler". Add that export, or set ` +
         'exportName.',
     );
@@ -243,7 +243,7 @@ describe('fromEntry', () => {
   test('a missing export of a CommonJS file is an error, too', () => {
     const folder = aProject({ 'user.js': 'exports.hander = async () => {};' });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toBe(
       `Stack/Provider: The handler entry ${folder}/user.js must export "handler" as a function, but its type is ` +
         'undefined. Create it with defineHandler, or set exportName.',
     );
@@ -256,7 +256,7 @@ describe('fromEntry', () => {
         exports.handler = defineHandler({ create: async () => {}, update: async () => {} });`,
     });
 
-    const message = messageOf(() => fromEntry(path.join(folder, 'user')));
+    const message = captureMessage(() => fromEntry(path.join(folder, 'user')));
 
     expect(message).toContain(`Stack/Provider: The handler entry ${folder}/user.js failed to load: defineHandler: `);
     expect(message).toMatch(/defineHandler: .*\bdelete\b/);
@@ -286,7 +286,7 @@ describe('fromEntry', () => {
         exports.handler = defineHandler({ create: async () => ({ pending: 1 }), poll: async () => {}, update: async () => {}, delete: async () => {} });`,
     });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toBe(
       `Stack/Provider: The handler entry ${folder}/user.js has a poll method, which requires totalTimeout on ` +
         'the provider. Set it to how long the work can take.',
     );
@@ -310,7 +310,7 @@ describe('fromEntry', () => {
   test('an invalid export name is an error', () => {
     const folder = aProject({ 'user.ts': SOURCE });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user'), { exportName: 'index.handler' }))).toBe(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user'), { exportName: 'index.handler' }))).toBe(
       'Stack/Provider: exportName must be the name of an export, but it is "index.handler". Pass an identifier, ' +
         'such as "handler".',
     );
@@ -319,7 +319,7 @@ describe('fromEntry', () => {
   test('a syntax error is reported with its location', () => {
     const folder = aProject({ 'user.ts': 'export const handler = async () => {' });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toBe(
       `Stack/Provider: The handler entry ${folder}/user.ts could not be bundled. Fix the source.\nuser.ts:1:36: ` +
         'Unexpected end of file',
     );
@@ -328,7 +328,7 @@ describe('fromEntry', () => {
   test('a missing package is an error that explains the fix', () => {
     const folder = aProject({ 'user.ts': `import 'no-such-package';\n${SOURCE}` });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toBe(
       `Stack/Provider: The handler entry ${folder}/user.ts could not be bundled. Install the missing package, ` +
         'or list it in externalModules if a layer provides it.\nuser.ts:1:7: Could not resolve "no-such-package"',
     );
@@ -340,7 +340,7 @@ describe('fromEntry', () => {
       'shared.ts': "import { Construct } from 'constructs';\nexport const TABLE = Construct.name;",
     });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toBe(
       'Stack/Provider: The handler imports the CDK: user.ts → shared.ts → constructs. Move constructs out of ' +
         'the files that the handler imports. From this library, import only cdk-custom-resource-kit/runtime and ' +
         'cdk-custom-resource-kit/contract.',
@@ -354,7 +354,7 @@ describe('fromEntry', () => {
       'node_modules/@acme/kit/lib/handler.js': "module.exports = require('aws-cdk-lib/aws-lambda').Function;",
     });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toContain(
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toContain(
       ' user.ts → @acme/kit → aws-cdk-lib/aws-lambda.',
     );
   });
@@ -369,7 +369,7 @@ describe('fromEntry', () => {
     const [folder, elsewhere] = [aFolder({ 'user.ts': SOURCE }), aFolder({})];
     const cwd = jest.spyOn(process, 'cwd').mockReturnValue(elsewhere);
     try {
-      expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toBe(
+      expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toBe(
         `Stack/Provider: Bundling ${folder}/user.ts requires esbuild, which cannot be resolved from that file or ` +
           `from ${elsewhere}. Run: npm install --save-dev esbuild`,
       );
@@ -387,7 +387,7 @@ describe('fromEntry', () => {
   test.each(['index.py', 'main.go', 'Handler.java'])('the entry %s is an error that suggests RelayProvider', (name) => {
     const entry = path.join(aFolder({ [name]: '' }), name);
 
-    expect(messageOf(() => fromEntry(entry))).toBe(
+    expect(captureMessage(() => fromEntry(entry))).toBe(
       `Stack/Provider: The handler entry ${entry} is not JavaScript or TypeScript. Create a lambda.Function for ` +
         'this code, and pass it to a RelayProvider.',
     );
@@ -396,7 +396,9 @@ describe('fromEntry', () => {
   test('a runtime of another language is an error', () => {
     const folder = aProject({ 'user.ts': SOURCE });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.PYTHON_3_13 }))).toMatch(
+    expect(
+      captureMessage(() => fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.PYTHON_3_13 })),
+    ).toMatch(
       /^Stack\/Provider: A handler from an entry requires a Node\.js runtime, but runtime is python3\.13\. .*RelayProvider/,
     );
   });
@@ -404,7 +406,9 @@ describe('fromEntry', () => {
   test('a Node.js that is too old is an error', () => {
     const folder = aProject({ 'user.ts': SOURCE });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.NODEJS_18_X }))).toBe(
+    expect(
+      captureMessage(() => fromEntry(path.join(folder, 'user'), {}, { runtime: lambda.Runtime.NODEJS_18_X })),
+    ).toBe(
       'Stack/Provider: runtime must be nodejs20.x or later, but it is nodejs18.x. Omit it to use the latest ' +
         'version.',
     );
@@ -474,7 +478,7 @@ describe('packages and handlers written for ES modules, and those written for Co
         export const handler = defineHandler({ create: async () => platform(), update: async () => {} });`,
     });
 
-    expect(messageOf(() => fromEntry(path.join(folder, 'user')))).toMatch(/user\.mjs .*defineHandler: /);
+    expect(captureMessage(() => fromEntry(path.join(folder, 'user')))).toMatch(/user\.mjs .*defineHandler: /);
   });
 });
 
@@ -494,7 +498,7 @@ describe('externalModules', () => {
 
   test('a static import that neither the runtime nor a layer has is an error', () => {
     expect(
-      messageOf(() => fromEntry(importing("import pg from 'pg';\nconsole.log(pg);"), { externalModules: ['pg'] })),
+      captureMessage(() => fromEntry(importing("import pg from 'pg';\nconsole.log(pg);"), { externalModules: ['pg'] })),
     ).toBe(
       'Stack/Provider: The external module "pg" is not in the Lambda runtime, and the function has no layers. ' +
         'Remove it from externalModules to bundle it, or add a layer that provides it.',
@@ -557,7 +561,7 @@ describe('fromAsset', () => {
       aProviderWith(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), { runtime }),
     ).not.toThrow();
     expect(
-      messageOf(() =>
+      captureMessage(() =>
         aProviderWith(ProviderHandler.fromAsset(folder, 'main.handler', { runtime }), {
           runtime: lambda.Runtime.NODEJS_22_X,
         }),
@@ -579,7 +583,7 @@ describe('fromAsset', () => {
     ['com.example.Users::handle', '"com.example.Users::handle"'],
     ['bootstrap', '"bootstrap"'],
   ])('without a runtime the handler %s is an error', (handler, got) => {
-    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(aFolder({ 'index.py': '' }), handler)))).toBe(
+    expect(captureMessage(() => aProviderWith(ProviderHandler.fromAsset(aFolder({ 'index.py': '' }), handler)))).toBe(
       `Stack/Provider: ${got} is not a Node.js handler, and runtime is not set. Create a lambda.Function for ` +
         'this code, and pass it to a RelayProvider. If the code responds to CloudFormation itself, set runtime ' +
         'instead.',
@@ -589,7 +593,7 @@ describe('fromAsset', () => {
   test('a missing folder is an error', () => {
     const folder = path.join(aFolder({}), 'dist');
 
-    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(folder, 'index.handler')))).toBe(
+    expect(captureMessage(() => aProviderWith(ProviderHandler.fromAsset(folder, 'index.handler')))).toBe(
       `Stack/Provider: The handler asset ${folder} does not exist. Build it first, or correct the path.`,
     );
   });
@@ -601,7 +605,7 @@ describe('fromAsset', () => {
   ])('a folder without the file of the handler is an error: %j', (files, got) => {
     const folder = aFolder(files);
 
-    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(folder, 'index.handler')))).toBe(
+    expect(captureMessage(() => aProviderWith(ProviderHandler.fromAsset(folder, 'index.handler')))).toBe(
       `Stack/Provider: The handler "index.handler" requires index.js or index.mjs or index.cjs, but ${folder} ` +
         `contains ${got}. Build the asset first, or correct the handler's file name.`,
     );
@@ -610,14 +614,14 @@ describe('fromAsset', () => {
   test('a source file is an error', () => {
     const file = path.join(aFolder({ 'user.ts': SOURCE }), 'user.ts');
 
-    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(file, 'user.handler')))).toBe(
+    expect(captureMessage(() => aProviderWith(ProviderHandler.fromAsset(file, 'user.handler')))).toBe(
       `Stack/Provider: The handler asset must be a folder or an archive, but ${file} is a source file. Pass its ` +
         'folder, or use ProviderHandler.fromEntry.',
     );
   });
 
   test.each(['handler', '.handler', 'index.', 'index.js'])('the handler %j is an error', (handler) => {
-    expect(messageOf(() => aProviderWith(ProviderHandler.fromAsset(aFolder({}), handler)))).toBe(
+    expect(captureMessage(() => aProviderWith(ProviderHandler.fromAsset(aFolder({}), handler)))).toBe(
       'Stack/Provider: handler must have the form <file>.<function>, such as "index.handler", but it is ' +
         `${JSON.stringify(handler)}.`,
     );

@@ -4,7 +4,7 @@ import { Template } from 'aws-cdk-lib/assertions';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { aHandler, aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf, theOne } from './support';
+import { aHandler, aProvider, aStack, captureMessage, removeTemporaryFolders, getResources, theOne } from './support';
 import { IResourceProvider, ProviderTransport, RelayProvider, ResourceProvider, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
@@ -70,7 +70,7 @@ describe('the properties of a request', () => {
     };
 
     expect(declare(limit - overhead)).not.toThrow();
-    expect(messageOf(declare(limit - overhead + 1))).toBe(
+    expect(captureMessage(declare(limit - overhead + 1))).toBe(
       `Stack/Thing: The properties are ${limit + 1} bytes, but the limit is ${limit}, because old and new ` +
         `properties must both fit in ${carrier}. Store large values in an asset, and pass its location.`,
     );
@@ -84,7 +84,9 @@ describe('the properties of a request', () => {
 
     expect(() => aResource(stack, provider, { flags: Array(9_990).fill(true) })).not.toThrow();
     expect(limit / each).toBeLessThan(10_020);
-    expect(messageOf(() => aResource(aStack(), provider, { flags: Array(10_020).fill(true) }))).toContain('130048');
+    expect(captureMessage(() => aResource(aStack(), provider, { flags: Array(10_020).fill(true) }))).toContain(
+      '130048',
+    );
   });
 
   test('count everything that is known during synthesis, even next to tokens', () => {
@@ -94,7 +96,7 @@ describe('the properties of a request', () => {
         late,
         flags: Array(9_000).fill(true),
       });
-      return messageOf(() => Template.fromStack(stack));
+      return captureMessage(() => Template.fromStack(stack));
     };
 
     expect(captureError(Lazy.any({ produce: () => 'x'.repeat(20_000) }))).toContain('130048');
@@ -107,7 +109,7 @@ describe('the environment', () => {
   const captureError = (length: number, declare: (provider: ResourceProvider) => void = () => undefined) => {
     const stack = aStack();
     declare(aProvider(stack, { environment: { LIST: 'x'.repeat(length), REGION: stack.region } }));
-    return messageOf(() => Template.fromStack(stack));
+    return captureMessage(() => Template.fromStack(stack));
   };
   const limit = 4096 - '{"LIST":"","REGION":""}'.length;
 
@@ -162,7 +164,7 @@ test("fifty polled providers stay within every role's quota, and each can be inv
     });
     new TypedCustomResource(stack, `Thing${index}`, { provider, resourceType: 'Custom::Thing' });
   }
-  const resources = Object.entries(resourcesOf(stack));
+  const resources = Object.entries(getResources(stack));
   const roles = resources.filter(([, { Type }]) => Type === 'AWS::IAM::Role');
   /** Replaces each reference with a string as long as the longest function ARN. */
   const substitute = (document: unknown) =>

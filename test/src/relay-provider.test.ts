@@ -10,13 +10,13 @@ import {
   aHandler,
   anApp,
   aStack,
-  dependenciesOf,
+  listDependsOn,
   listCreatedBefore,
-  messageOf,
+  captureMessage,
   removeTemporaryFolders,
-  resourcesOf,
+  getResources,
   theOne,
-  typesOf,
+  listTypes,
 } from './support';
 import { RelayProvider, RelayProviderProps, TypedCustomResource } from '../../src';
 
@@ -85,17 +85,17 @@ describe('withoutAlias, for a function that is already a ServiceToken', () => {
     const [id] = theOne(stack, FUNCTION, /^Handler/);
     const [settingsId, settings] = theOne(stack, CONFIG);
 
-    expect(resourcesOf(stack).User?.Properties.ServiceToken).toEqual({ 'Fn::GetAtt': [id, 'Arn'] });
-    expect(typesOf(stack)).not.toContain(ALIAS);
+    expect(getResources(stack).User?.Properties.ServiceToken).toEqual({ 'Fn::GetAtt': [id, 'Arn'] });
+    expect(listTypes(stack)).not.toContain(ALIAS);
     expect(settings).toMatchObject({ FunctionName: { Ref: id }, Qualifier: '$LATEST', MaximumRetryAttempts: 0 });
-    expect(dependenciesOf(stack, settingsId)).toContain(theOne(stack, POLICY)[0]);
-    expect(dependenciesOf(stack, 'User')).toContain(settingsId);
+    expect(listDependsOn(stack, settingsId)).toContain(theOne(stack, POLICY)[0]);
+    expect(listDependsOn(stack, 'User')).toContain(settingsId);
   });
 
   test('a function with asynchronous settings of its own is an error', () => {
     const stack = aStack();
 
-    expect(messageOf(() => aRelay(stack, aFunction(stack, { retryAttempts: 0 }), { withoutAlias: true }))).toBe(
+    expect(captureMessage(() => aRelay(stack, aFunction(stack, { retryAttempts: 0 }), { withoutAlias: true }))).toBe(
       'Stack/Relay: withoutAlias requires a function without asynchronous settings, but Stack/Handler has them. ' +
         'Remove its onSuccess, onFailure, retryAttempts and maxEventAge, and use it for only one provider.',
     );
@@ -108,8 +108,8 @@ describe('what a relay adds to a stack with a function', () => {
     aFunction(without);
     const stack = aStack();
     aRelay(stack, aFunction(stack));
-    const added = [...typesOf(stack)];
-    for (const type of typesOf(without)) added.splice(added.indexOf(type), 1);
+    const added = [...listTypes(stack)];
+    for (const type of listTypes(without)) added.splice(added.indexOf(type), 1);
 
     expect(added).toEqual([
       'AWS::IAM::Policy',
@@ -127,7 +127,7 @@ describe('what a relay adds to a stack with a function', () => {
     const provider = aRelay(stack, aFunction(stack));
     const [id, alias] = theOne(stack, ALIAS);
 
-    expect(resourcesOf(stack).User?.Properties.ServiceToken).toEqual({ Ref: id });
+    expect(getResources(stack).User?.Properties.ServiceToken).toEqual({ Ref: id });
     expect(stack.resolve(provider.serviceToken)).toEqual({ Ref: id });
     expect(alias).toEqual({
       Description: 'Handles custom resources (cdk-custom-resource-kit)',
@@ -166,7 +166,7 @@ describe('what a relay adds to a stack with a function', () => {
       },
     ]);
     expect(policy.Roles).toEqual([{ Ref: expect.stringMatching(/^HandlerServiceRole/) }]);
-    expect(dependenciesOf(stack, theOne(stack, CONFIG)[0])).toContain(id);
+    expect(listDependsOn(stack, theOne(stack, CONFIG)[0])).toContain(id);
   });
 
   test('the resource is created after the function, role, alias, configuration and policy', () => {
@@ -191,11 +191,11 @@ describe('what a relay adds to a stack with a function', () => {
 
     const { DependsOn: _before, ...before } = {
       DependsOn: [],
-      ...resourcesOf(without)[theOne(without, FUNCTION)[0]],
+      ...getResources(without)[theOne(without, FUNCTION)[0]],
     };
     const { DependsOn: _after, ...after } = {
       DependsOn: [],
-      ...resourcesOf(stack)[theOne(stack, FUNCTION, /^Handler/)[0]],
+      ...getResources(stack)[theOne(stack, FUNCTION, /^Handler/)[0]],
     };
     expect(after).toEqual(before);
   });
@@ -240,12 +240,12 @@ test('two relays of one function have an alias each, and share the responder', (
   const stack = aStack();
   const handler = aFunction(stack);
   for (const id of ['First', 'Second']) new RelayProvider(stack, id, { handler });
-  const names = Object.values(resourcesOf(stack))
+  const names = Object.values(getResources(stack))
     .filter(({ Type }) => Type === ALIAS)
     .map(({ Properties }) => Properties.Name);
 
   expect(new Set(names).size).toBe(2);
-  expect(typesOf(stack).filter((type) => type === FUNCTION)).toHaveLength(2);
+  expect(listTypes(stack).filter((type) => type === FUNCTION)).toHaveLength(2);
 });
 
 test('the name of the alias depends on the path of the construct alone', () => {
@@ -277,7 +277,7 @@ test('a function of another stack gets alias, policy and responder in the stack 
   const stack = new Stack(app, 'Stack');
   aRelay(stack, aFunction(functions));
 
-  expect(typesOf(stack)).toEqual([
+  expect(listTypes(stack)).toEqual([
     'AWS::IAM::Policy',
     'AWS::IAM::Role',
     ALIAS,
@@ -286,7 +286,7 @@ test('a function of another stack gets alias, policy and responder in the stack 
     'AWS::Logs::LogGroup',
     'Custom::DatabaseUser',
   ]);
-  expect(typesOf(functions)).toEqual(['AWS::IAM::Role', FUNCTION, 'AWS::Logs::LogGroup']);
+  expect(listTypes(functions)).toEqual(['AWS::IAM::Role', FUNCTION, 'AWS::Logs::LogGroup']);
 });
 
 test('works in a nested stack', () => {
@@ -294,14 +294,14 @@ test('works in a nested stack', () => {
   const nested = new NestedStack(stack, 'Nested');
   aRelay(nested, aFunction(nested));
 
-  expect(typesOf(nested)).toContain(ALIAS);
+  expect(listTypes(nested)).toContain(ALIAS);
 });
 
 describe('timeouts', () => {
   test('serviceTimeout is checked against the function', () => {
     const stack = aStack();
 
-    expect(messageOf(() => aRelay(stack, aFunction(stack), { serviceTimeout: Duration.seconds(59) }))).toMatch(
+    expect(captureMessage(() => aRelay(stack, aFunction(stack), { serviceTimeout: Duration.seconds(59) }))).toMatch(
       /^Stack\/Relay: serviceTimeout .*1 minute.*59 seconds/,
     );
   });
@@ -330,7 +330,7 @@ describe('timeouts', () => {
     const stack = aStack();
     aRelay(stack, aFunction(stack), { serviceTimeout: Duration.minutes(20) });
 
-    expect(resourcesOf(stack).User?.Properties.ServiceTimeout).toBe(1200);
+    expect(getResources(stack).User?.Properties.ServiceTimeout).toBe(1200);
   });
 
   test('the timeout of an imported function is unknown', () => {
@@ -343,7 +343,7 @@ describe('timeouts', () => {
   test('maxEventAge is from 5 minutes to 1 hour', () => {
     const stack = aStack();
 
-    expect(messageOf(() => aRelay(stack, aFunction(stack), { maxEventAge: Duration.minutes(4) }))).toMatch(
+    expect(captureMessage(() => aRelay(stack, aFunction(stack), { maxEventAge: Duration.minutes(4) }))).toMatch(
       /^Stack\/Relay: maxEventAge .*5 minutes.*1 hour.*4 minutes/,
     );
   });
@@ -361,7 +361,7 @@ describe('an imported function', () => {
   test('with an unknown role is an error that explains the fix and shows the policy', () => {
     const stack = inRegion();
 
-    expect(messageOf(() => aRelay(stack, imported(stack)))).toMatch(
+    expect(captureMessage(() => aRelay(stack, imported(stack)))).toMatch(
       new RegExp(
         "^Stack/Relay: The imported function's role is unknown, so policies cannot be attached to it\\. Import " +
           'the function with its role \\(Function\\.fromFunctionAttributes\\), or add this policy to the role and ' +
@@ -374,7 +374,7 @@ describe('an imported function', () => {
     const stack = inRegion();
     const role = iam.Role.fromRoleArn(stack, 'Role', ROLE_ARN, { mutable: false });
 
-    expect(messageOf(() => aRelay(stack, imported(stack, role)))).toMatch(
+    expect(captureMessage(() => aRelay(stack, imported(stack, role)))).toMatch(
       new RegExp(`^Stack/Relay: .*mutable: true.*roleHasPermissions.*\n${POLICY_PATTERN}$`),
     );
   });
@@ -397,19 +397,21 @@ describe('an imported function', () => {
     const otherAccount = inRegion('eu-west-1', '210987654321');
 
     expect(
-      messageOf(() => aRelay(otherRegion, lambda.Function.fromFunctionArn(otherRegion, 'Imported', FUNCTION_ARN))),
+      captureMessage(() => aRelay(otherRegion, lambda.Function.fromFunctionArn(otherRegion, 'Imported', FUNCTION_ARN))),
     ).toBe(
       "Stack/Relay: handler must be in the stack's region (us-east-1), but it is in eu-west-1. Create the " +
         'provider in a stack in eu-west-1, and import it by its serviceToken in the stacks that can use it.',
     );
     expect(
-      messageOf(() => aRelay(otherAccount, lambda.Function.fromFunctionArn(otherAccount, 'Imported', FUNCTION_ARN))),
+      captureMessage(() =>
+        aRelay(otherAccount, lambda.Function.fromFunctionArn(otherAccount, 'Imported', FUNCTION_ARN)),
+      ),
     ).toMatch(/^Stack\/Relay: handler .*account.*210987654321.*123456789012/);
   });
 });
 
 test('a ProviderHandler instead of a function is an error', () => {
-  expect(messageOf(() => aRelay(aStack(), Object(aHandler())))).toBe(
+  expect(captureMessage(() => aRelay(aStack(), Object(aHandler())))).toBe(
     'Stack/Relay: handler must be a Lambda function, but it is a ProviderHandler. To use a ProviderHandler, ' +
       'create a ResourceProvider instead.',
   );
@@ -419,7 +421,7 @@ describe('a version or an alias instead of a function is an error', () => {
   test('of the app', () => {
     const stack = aStack();
 
-    expect(messageOf(() => aRelay(stack, aFunction(stack).currentVersion))).toBe(
+    expect(captureMessage(() => aRelay(stack, aFunction(stack).currentVersion))).toBe(
       'Stack/Relay: handler must not be a version or an alias, but it is Stack/Handler/CurrentVersion. Pass the ' +
         'function itself, because the provider creates its own alias.',
     );
@@ -429,7 +431,7 @@ describe('a version or an alias instead of a function is an error', () => {
     const stack = inRegion();
 
     expect(
-      messageOf(() => aRelay(stack, lambda.Function.fromFunctionArn(stack, 'Imported', `${FUNCTION_ARN}:live`))),
+      captureMessage(() => aRelay(stack, lambda.Function.fromFunctionArn(stack, 'Imported', `${FUNCTION_ARN}:live`))),
     ).toMatch(new RegExp(`^Stack/Relay: handler .*alias.*${FUNCTION_ARN}:live`));
   });
 });
@@ -443,6 +445,6 @@ describe('permissions', () => {
 
     const [id, policy] = theOne(stack, 'AWS::IAM::ManagedPolicy');
     expect(policy.Roles).toEqual([{ Ref: expect.stringMatching(/^HandlerServiceRole/) }]);
-    expect(dependenciesOf(stack, 'User')).toContain(id);
+    expect(listDependsOn(stack, 'User')).toContain(id);
   });
 });

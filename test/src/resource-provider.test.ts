@@ -28,13 +28,13 @@ import {
   anApp,
   aProvider,
   aStack,
-  dependenciesOf,
+  listDependsOn,
   listCreatedBefore,
-  messageOf,
+  captureMessage,
   removeTemporaryFolders,
-  resourcesOf,
+  getResources,
   theOne,
-  typesOf,
+  listTypes,
 } from './support';
 import {
   ProviderHandler,
@@ -59,7 +59,7 @@ describe('what a provider adds to a stack', () => {
 
     aResource(stack, aProvider(stack));
 
-    expect(typesOf(stack)).toEqual([
+    expect(listTypes(stack)).toEqual([
       'AWS::IAM::Role',
       'AWS::IAM::Role',
       'AWS::Lambda::EventInvokeConfig',
@@ -74,13 +74,13 @@ describe('what a provider adds to a stack', () => {
   test('each further provider is four resources, since the responder is shared', () => {
     const stack = aStack();
     aProvider(stack);
-    const before = typesOf(stack).length;
+    const before = listTypes(stack).length;
 
     const other = new Stack(anApp(), 'Stack');
     aProvider(other);
     new ResourceProvider(other, 'Second', { handler: aHandler() });
 
-    expect(typesOf(other)).toHaveLength(before + 4);
+    expect(listTypes(other)).toHaveLength(before + 4);
   });
 
   test('grants add one policy, however many there are', () => {
@@ -90,8 +90,8 @@ describe('what a provider adds to a stack', () => {
     });
     s3.Bucket.fromBucketName(stack, 'Bucket', 'bucket').grantRead(provider);
 
-    expect(typesOf(stack)).toHaveLength(8);
-    expect(typesOf(stack)).toContain('AWS::IAM::ManagedPolicy');
+    expect(listTypes(stack)).toHaveLength(8);
+    expect(listTypes(stack)).toContain('AWS::IAM::ManagedPolicy');
   });
 
   test("its children and the responder's have fixed IDs", () => {
@@ -256,7 +256,7 @@ describe('props', () => {
     const stack = new Stack(anApp({ context: { 'cdk-custom-resource-kit:nodeRuntime': 'nodejs20.x' } }), 'Stack');
     aProvider(stack);
 
-    const functions = Object.values(resourcesOf(stack)).filter(({ Type }) => Type === FUNCTION);
+    const functions = Object.values(getResources(stack)).filter(({ Type }) => Type === FUNCTION);
     expect(functions.map(({ Properties }) => Properties.Runtime)).toEqual(['nodejs20.x', 'nodejs20.x']);
   });
 
@@ -429,7 +429,7 @@ describe('props', () => {
   test.each(cases)('%s is an error', (_name, props, message) => {
     const stack = aStack();
 
-    expect(messageOf(() => aProvider(stack, props(stack)))).toEqual(
+    expect(captureMessage(() => aProvider(stack, props(stack)))).toEqual(
       typeof message === 'string'
         ? `Stack/Provider: ${message}`
         : expect.stringMatching(`^Stack/Provider: ${message.source}`),
@@ -439,8 +439,10 @@ describe('props', () => {
   test('errors use the Python spelling of props in a Python app', () => {
     process.env.JSII_AGENT = 'Python/3.13.1';
     try {
-      expect(messageOf(() => aProvider(aStack(), { memorySize: 64 }))).toMatch(/^Stack\/Provider: memory_size /);
-      expect(messageOf(() => aProvider(aStack(), { environment: { 'A-B': '' } }))).toMatch(/^Stack\/Provider: Each /);
+      expect(captureMessage(() => aProvider(aStack(), { memorySize: 64 }))).toMatch(/^Stack\/Provider: memory_size /);
+      expect(captureMessage(() => aProvider(aStack(), { environment: { 'A-B': '' } }))).toMatch(
+        /^Stack\/Provider: Each /,
+      );
     } finally {
       delete process.env.JSII_AGENT;
     }
@@ -465,7 +467,7 @@ describe('role', () => {
       'lambda:InvokeFunction',
     ]);
     for (const dependent of [handlerFunction, config, 'User'])
-      expect(dependenciesOf(stack, dependent)).toContain(policy);
+      expect(listDependsOn(stack, dependent)).toContain(policy);
   });
 
   test('a role of another stack gets the policy from the stack of the provider, without a cycle', () => {
@@ -477,8 +479,8 @@ describe('role', () => {
 
     app.synth();
 
-    expect(typesOf(stack)).toContain('AWS::IAM::Policy');
-    expect(typesOf(roles)).toEqual([ROLE]);
+    expect(listTypes(stack)).toContain('AWS::IAM::Policy');
+    expect(listTypes(roles)).toEqual([ROLE]);
   });
 
   test('a mutable imported role gets the policies', () => {
@@ -490,10 +492,10 @@ describe('role', () => {
     });
     aResource(stack, provider);
 
-    const policies = Object.entries(resourcesOf(stack)).filter(([, resource]) => /Policy$/.test(resource.Type));
+    const policies = Object.entries(getResources(stack)).filter(([, resource]) => /Policy$/.test(resource.Type));
 
     expect(policies.map(([, policy]) => policy.Properties.Roles)).toEqual([['given'], ['given']]);
-    expect(dependenciesOf(stack, 'User')).toEqual(expect.arrayContaining(policies.map(([id]) => id)));
+    expect(listDependsOn(stack, 'User')).toEqual(expect.arrayContaining(policies.map(([id]) => id)));
   });
 
   test('an immutable role is an error that shows the policy', () => {
@@ -505,7 +507,7 @@ describe('role', () => {
       'arn:aws:logs:us-east-1:123456789012:log-group:users:*',
     );
 
-    const message = messageOf(() => aProvider(stack, { role, logGroup }));
+    const message = captureMessage(() => aProvider(stack, { role, logGroup }));
 
     expect(message).toBe(
       'Stack/Provider: The role cannot be modified, so policies cannot be attached to it. Import it with ' +
@@ -545,7 +547,7 @@ describe('role', () => {
       new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: ['arn:aws:s3:::b/k'] }),
     );
 
-    expect(typesOf(stack)).not.toContain('AWS::IAM::Policy');
+    expect(listTypes(stack)).not.toContain('AWS::IAM::Policy');
     Annotations.fromStack(stack).hasWarning(
       '/Stack/Provider',
       Match.stringLikeRegexp(
@@ -559,7 +561,7 @@ describe('role', () => {
     aProvider(stack);
     iam.PermissionsBoundary.of(stack).apply(iam.ManagedPolicy.fromAwsManagedPolicyName('PowerUserAccess'));
 
-    const roles = Object.values(resourcesOf(stack)).filter((resource) => resource.Type === ROLE);
+    const roles = Object.values(getResources(stack)).filter((resource) => resource.Type === ROLE);
 
     expect(roles.map((role) => role.Properties.PermissionsBoundary)).toHaveLength(2);
     for (const role of roles) expect(JSON.stringify(role.Properties.PermissionsBoundary)).toContain('PowerUserAccess');
@@ -620,7 +622,7 @@ describe('in a VPC', () => {
   test('connections without a VPC are an error', () => {
     const provider = aProvider(aStack());
 
-    expect(messageOf(() => provider.connections)).toBe(
+    expect(captureMessage(() => provider.connections)).toBe(
       'Stack/Provider: connections is only available for a provider in a VPC. Set vpc on the provider.',
     );
   });
@@ -637,14 +639,14 @@ describe('tracing and keys', () => {
       Action: ['xray:PutTelemetryRecords', 'xray:PutTraceSegments'],
       Resource: '*',
     });
-    expect(typesOf(stack)).toHaveLength(7);
+    expect(listTypes(stack)).toHaveLength(7);
   });
 
   test('disabled tracing adds nothing', () => {
     const stack = aStack();
     aProvider(stack, { tracing: lambda.Tracing.DISABLED });
 
-    expect(JSON.stringify(resourcesOf(stack))).not.toContain('xray');
+    expect(JSON.stringify(getResources(stack))).not.toContain('xray');
   });
 
   test('the function may decrypt its environment', () => {
@@ -700,7 +702,7 @@ describe('what depends on a provider', () => {
     aResource(stack, provider);
     new s3.Bucket(stack, 'Bucket').grantRead(provider);
 
-    expect(dependenciesOf(stack, 'User')).toContain(theOne(stack, 'AWS::IAM::ManagedPolicy')[0]);
+    expect(listDependsOn(stack, 'User')).toContain(theOne(stack, 'AWS::IAM::ManagedPolicy')[0]);
   });
 
   test("a resource does not depend on the provider's other children, so it can be one itself", () => {
@@ -709,7 +711,7 @@ describe('what depends on a provider', () => {
     aResource(provider, provider, 'First');
     aResource(provider, provider, 'Second');
 
-    for (const [id, resource] of Object.entries(resourcesOf(stack)).filter(
+    for (const [id, resource] of Object.entries(getResources(stack)).filter(
       ([, { Type }]) => Type === 'Custom::DatabaseUser',
     )) {
       expect(resource.DependsOn?.filter((dependency) => /First|Second/.test(dependency))).toEqual([]);
@@ -723,7 +725,7 @@ describe('what depends on a provider', () => {
     const topic = new sns.Topic(stack, 'Topic');
     topic.node.addDependency(provider);
 
-    expect(dependenciesOf(stack, theOne(stack, 'AWS::SNS::Topic')[0])).toEqual([
+    expect(listDependsOn(stack, theOne(stack, 'AWS::SNS::Topic')[0])).toEqual([
       theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0],
     ]);
   });
@@ -737,7 +739,7 @@ describe('what depends on a provider', () => {
     user.node.addDependency(bucket);
 
     expect(() => Template.fromStack(stack)).not.toThrow();
-    expect(dependenciesOf(stack, 'User')).toContain(theOne(stack, 'AWS::S3::Bucket')[0]);
+    expect(listDependsOn(stack, 'User')).toContain(theOne(stack, 'AWS::S3::Bucket')[0]);
   });
 
   test('a value that appears only in the environment is reported, because changing it invokes no handler', () => {
@@ -771,8 +773,8 @@ describe('what depends on a provider', () => {
     app.synth();
 
     expect(users.dependencies).toEqual([providers]);
-    expect(typesOf(users)).toEqual(['Custom::DatabaseUser']);
-    expect(JSON.stringify(resourcesOf(users).User?.Properties.ServiceToken)).toMatch(
+    expect(listTypes(users)).toEqual(['Custom::DatabaseUser']);
+    expect(JSON.stringify(getResources(users).User?.Properties.ServiceToken)).toMatch(
       /Fn::(ImportValue|GetStackOutput)|Ref/,
     );
   });
@@ -795,7 +797,7 @@ test('a provider cannot be deleted before the resources of other stacks, whateve
 
   app.synth();
 
-  expect(resourcesOf(users).User?.Properties.ServiceToken).toEqual({
+  expect(getResources(users).User?.Properties.ServiceToken).toEqual({
     'Fn::ImportValue': expect.stringMatching(/^Providers:/),
   });
 });
@@ -811,8 +813,8 @@ describe('environments', () => {
 
     app.synth();
 
-    expect(typesOf(stack).filter((type) => type === FUNCTION)).toHaveLength(2);
-    expect(typesOf(nested).filter((type) => type === FUNCTION)).toHaveLength(2);
+    expect(listTypes(stack).filter((type) => type === FUNCTION)).toHaveLength(2);
+    expect(listTypes(nested).filter((type) => type === FUNCTION)).toHaveLength(2);
   });
 
   test('tags with tokens reach the provider and leave the resource working', () => {
@@ -827,7 +829,7 @@ describe('environments', () => {
     const stack = new Stack(new App(), 'Stack');
     aResource(stack, aProvider(stack));
 
-    expect(typesOf(stack)).toHaveLength(8);
+    expect(listTypes(stack)).toHaveLength(8);
   });
 
   test('aspects reach the function', () => {
@@ -943,7 +945,7 @@ describe('getOrCreate', () => {
     ResourceProvider.getOrCreate(stack, 'P', { handler, environment: { TABLE: '1' } });
 
     expect(
-      messageOf(() =>
+      captureMessage(() =>
         ResourceProvider.getOrCreate(new Construct(stack, 'B'), 'P', {
           handler,
           memorySize: 512,
@@ -961,7 +963,7 @@ describe('getOrCreate', () => {
     const stack = aStack();
     new Construct(stack, 'ResourceProvider-P');
 
-    expect(messageOf(() => ResourceProvider.getOrCreate(stack, 'P', { handler: aHandler() }))).toBe(
+    expect(captureMessage(() => ResourceProvider.getOrCreate(stack, 'P', { handler: aHandler() }))).toBe(
       'Stack/ResourceProvider-P: This ID is needed for a shared provider, but it belongs to another construct ' +
         'or to another copy of this library. Choose a different uniqueId, or install only one copy (see npm ls ' +
         'cdk-custom-resource-kit).',
@@ -985,8 +987,8 @@ describe('fromResourceProviderAttributes', () => {
     });
     new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User' });
 
-    expect(resourcesOf(stack).User).toMatchObject({ Properties: { ServiceToken: arn, ServiceTimeout: 600 } });
-    expect(typesOf(stack)).toEqual(['Custom::User']);
+    expect(getResources(stack).User).toMatchObject({ Properties: { ServiceToken: arn, ServiceTimeout: 600 } });
+    expect(listTypes(stack)).toEqual(['Custom::User']);
     Annotations.fromStack(stack).hasNoWarning('*', Match.anyValue());
   });
 
@@ -994,7 +996,9 @@ describe('fromResourceProviderAttributes', () => {
     '%j is an error',
     (arn) => {
       expect(
-        messageOf(() => ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: arn })),
+        captureMessage(() =>
+          ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: arn }),
+        ),
       ).toBe(
         'Stack/Provider: serviceToken must be the ARN of a Lambda function or an SNS topic, but it is ' +
           `${JSON.stringify(arn)}. Pass the provider's full ARN.`,
@@ -1004,7 +1008,7 @@ describe('fromResourceProviderAttributes', () => {
 
   test('a FIFO topic is an error', () => {
     expect(
-      messageOf(() =>
+      captureMessage(() =>
         ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', { serviceToken: `${SNS_ARN}.fifo` }),
       ),
     ).toBe(
@@ -1015,7 +1019,7 @@ describe('fromResourceProviderAttributes', () => {
 
   test("an ARN of another region than the stack's is an error", () => {
     expect(
-      messageOf(() =>
+      captureMessage(() =>
         ResourceProvider.fromResourceProviderAttributes(inRegion('us-east-1'), 'Provider', {
           serviceToken: LAMBDA_ARN,
         }),
@@ -1059,7 +1063,7 @@ describe('fromResourceProviderAttributes', () => {
 
   test('serviceTimeout is checked', () => {
     expect(
-      messageOf(() =>
+      captureMessage(() =>
         ResourceProvider.fromResourceProviderAttributes(inRegion(), 'Provider', {
           serviceToken: LAMBDA_ARN,
           serviceTimeout: Duration.hours(2),

@@ -4,7 +4,7 @@ import { Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { anApp, aStack, messageOf, resourcesOf, ROOT, theOne } from './support';
+import { anApp, aStack, captureMessage, getResources, ROOT, theOne } from './support';
 import { getOrCreateResponder } from '../../src/responder';
 
 const FUNCTION = 'AWS::Lambda::Function';
@@ -56,7 +56,7 @@ test('it has no asynchronous settings, so Lambda retries its failures', () => {
   getOrCreateResponder(stack);
 
   expect(
-    Object.values(resourcesOf(stack))
+    Object.values(getResources(stack))
       .map((resource) => resource.Type)
       .sort(),
   ).toEqual(['AWS::IAM::Role', FUNCTION, 'AWS::Logs::LogGroup']);
@@ -66,7 +66,7 @@ test('another construct with its ID is an error', () => {
   const stack = aStack();
   new Construct(stack, 'CustomResourceKitResponder');
 
-  expect(messageOf(() => getOrCreateResponder(stack))).toBe(
+  expect(captureMessage(() => getOrCreateResponder(stack))).toBe(
     'Stack/CustomResourceKitResponder: This ID is reserved for the responder of cdk-custom-resource-kit. Give ' +
       'your construct a different ID.',
   );

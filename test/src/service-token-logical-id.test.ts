@@ -2,7 +2,7 @@
 import { CfnElement, Stack } from 'aws-cdk-lib';
 import * as sns from 'aws-cdk-lib/aws-sns';
 import { Provider } from 'aws-cdk-lib/custom-resources';
-import { anApp, aHandler, aProvider, aStack, messageOf, removeTemporaryFolders, resourcesOf } from './support';
+import { anApp, aHandler, aProvider, aStack, captureMessage, removeTemporaryFolders, getResources } from './support';
 import { ProviderTransport, ResourceProvider, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
@@ -12,7 +12,7 @@ const OLD = 'UserProviderframeworkonEvent2A3B4C5D';
 /** Returns the `ServiceToken` that a resource of the provider has in the template. */
 function renderServiceToken(stack: Stack, provider: ResourceProvider): unknown {
   new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User' });
-  return resourcesOf(stack).User?.Properties.ServiceToken;
+  return getResources(stack).User?.Properties.ServiceToken;
 }
 
 test('the function has the logical id that is given', () => {
@@ -21,12 +21,12 @@ test('the function has the logical id that is given', () => {
   expect(renderServiceToken(stack, aProvider(stack, { serviceTokenLogicalId: OLD }))).toEqual({
     'Fn::GetAtt': [OLD, 'Arn'],
   });
-  expect(resourcesOf(stack)[OLD]?.Type).toBe('AWS::Lambda::Function');
+  expect(getResources(stack)[OLD]?.Type).toBe('AWS::Lambda::Function');
 });
 
 test('the role and settings follow the function, so a renamed provider keeps its permissions and its responder', () => {
   const ids = (stack: Stack) =>
-    Object.entries(resourcesOf(stack))
+    Object.entries(getResources(stack))
       .filter(([id]) => id.startsWith('ProviderFunction'))
       .map(([id]) => id)
       .sort();
@@ -50,21 +50,21 @@ test('if the provider creates a topic, the topic gets the logical ID', () => {
       aProvider(stack, { serviceTokenLogicalId: OLD, transport: ProviderTransport.snsTopic() }),
     ),
   ).toEqual({ Ref: OLD });
-  expect(resourcesOf(stack)[OLD]?.Type).toBe('AWS::SNS::Topic');
+  expect(getResources(stack)[OLD]?.Type).toBe('AWS::SNS::Topic');
 });
 
 test('combining it with an existing topic is an error', () => {
   const stack = aStack();
   const transport = ProviderTransport.snsTopic({ topic: new sns.Topic(stack, 'Topic') });
 
-  expect(messageOf(() => aProvider(stack, { serviceTokenLogicalId: OLD, transport }))).toBe(
+  expect(captureMessage(() => aProvider(stack, { serviceTokenLogicalId: OLD, transport }))).toBe(
     "Stack/Provider: serviceTokenLogicalId cannot be combined with your own topic. Remove it: the topic's ARN " +
       'remains the ServiceToken.',
   );
 });
 
 test.each([`${OLD}.Arn`, 'arn:aws:lambda:eu-west-1:111122223333:function:old', ''])('%j is an error', (id) => {
-  expect(messageOf(() => aProvider(aStack(), { serviceTokenLogicalId: id }))).toBe(
+  expect(captureMessage(() => aProvider(aStack(), { serviceTokenLogicalId: id }))).toBe(
     `Stack/Provider: serviceTokenLogicalId must be letters and digits, but it is ${JSON.stringify(id)}. Copy ` +
       "the logical ID that the resources' ServiceToken refers to in the deployed template.",
   );
@@ -75,7 +75,7 @@ test('a token is an error, because its resource is still in the app', () => {
   const { defaultChild } = new sns.Topic(stack, 'Topic').node;
   const logicalId = CfnElement.isCfnElement(defaultChild) ? defaultChild.logicalId : '';
 
-  expect(messageOf(() => aProvider(stack, { serviceTokenLogicalId: logicalId }))).toMatch(
+  expect(captureMessage(() => aProvider(stack, { serviceTokenLogicalId: logicalId }))).toMatch(
     /^Stack\/Provider: serviceTokenLogicalId .*"\$\{Token/,
   );
 });
@@ -87,7 +87,7 @@ test('the ID of a construct that is still in the app is an error that names the 
   const [logicalId]: string[] = stack.resolve(old.serviceToken)['Fn::GetAtt'];
   new ResourceProvider(stack, 'New', { handler: aHandler(), serviceTokenLogicalId: logicalId });
 
-  expect(messageOf(() => app.synth())).toContain(
+  expect(captureMessage(() => app.synth())).toContain(
     `[Stack/New] serviceTokenLogicalId is "${logicalId}", but Stack/Old/framework-onEvent/Resource still uses ` +
       'that logical ID. Remove that construct from the app.',
   );

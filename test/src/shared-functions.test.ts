@@ -6,7 +6,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import * as s3 from 'aws-cdk-lib/aws-s3';
-import { aFolder, anApp, aProvider, messageOf, removeTemporaryFolders, resourcesOf } from './support';
+import { aFolder, anApp, aProvider, captureMessage, removeTemporaryFolders, getResources } from './support';
 import {
   AwsCall,
   BucketEmptier,
@@ -49,7 +49,7 @@ function readValues(
     emptiers: /^ResourceProviderBucketEmptier/,
     calls: /^ResourceProviderAwsCall/,
   };
-  const resources = Object.entries(resourcesOf(stack)).filter(([, { Type }]) => Type === type);
+  const resources = Object.entries(getResources(stack)).filter(([, { Type }]) => Type === type);
   return Object.fromEntries(
     Object.entries(owners).map(([owner, pattern]) => [
       owner,
@@ -130,7 +130,9 @@ test('options that come too late are an error', () => {
   aProvider(stack);
 
   expect(
-    messageOf(() => ResourceProvider.configureSharedFunctions(stack, { logRetention: logs.RetentionDays.ONE_YEAR })),
+    captureMessage(() =>
+      ResourceProvider.configureSharedFunctions(stack, { logRetention: logs.RetentionDays.ONE_YEAR }),
+    ),
   ).toBe(
     'Stack: Shared functions cannot be configured here, because Stack/CustomResourceKitResponder already ' +
       'exists. Call configureSharedFunctions before you create the first provider.',
@@ -188,7 +190,7 @@ describe.each(
   }),
 )('%s', (name, declare) => {
   const listFunctions = (stack: Stack): Record<string, any>[] =>
-    Object.entries(resourcesOf(stack))
+    Object.entries(getResources(stack))
       .filter(([id, { Type }]) => Type === 'AWS::Lambda::Function' && id.startsWith(`ResourceProvider${name}`))
       .map(([, { Properties }]) => Properties);
 
@@ -218,7 +220,7 @@ describe.each(
     const stack = new Stack(anApp(), 'Stack');
     declare(stack, 'First', {});
 
-    expect(messageOf(() => declare(stack, 'Second', { role: aRole(stack) }))).toBe(
+    expect(captureMessage(() => declare(stack, 'Second', { role: aRole(stack) }))).toBe(
       'Stack/Second: This resource shares its function with Stack/First, which configured a different role. Pass the same value to both, or set functionId to give this resource a separate function.',
     );
   });

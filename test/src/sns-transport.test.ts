@@ -7,12 +7,12 @@ import {
   anApp,
   aProvider,
   aStack,
-  dependenciesOf,
-  messageOf,
+  listDependsOn,
+  captureMessage,
   removeTemporaryFolders,
-  resourcesOf,
+  getResources,
   theOne,
-  typesOf,
+  listTypes,
 } from './support';
 import { ProviderTransport, ResourceProvider, SnsTopicOptions, TypedCustomResource } from '../../src';
 
@@ -61,16 +61,16 @@ describe('a topic that the provider creates', () => {
     const provider = aProvider(withLambda);
     new TypedCustomResource(withLambda, 'User', { provider, resourceType: 'Custom::DatabaseUser' });
 
-    const added = typesOf(aStackWith()).filter((type) => !typesOf(withLambda).includes(type));
+    const added = listTypes(aStackWith()).filter((type) => !listTypes(withLambda).includes(type));
 
     expect(added).toEqual(['AWS::Lambda::Permission', 'AWS::SNS::Subscription', TOPIC, POLICY]);
-    expect(typesOf(aStackWith())).toHaveLength(typesOf(withLambda).length + 4);
+    expect(listTypes(aStackWith())).toHaveLength(listTypes(withLambda).length + 4);
   });
 
   test('is the ServiceToken', () => {
     const stack = aStackWith();
 
-    expect(resourcesOf(stack).User?.Properties.ServiceToken).toEqual({ Ref: theOne(stack, TOPIC)[0] });
+    expect(getResources(stack).User?.Properties.ServiceToken).toEqual({ Ref: theOne(stack, TOPIC)[0] });
   });
 
   test('has the function as subscriber, with the envelope that names the time', () => {
@@ -130,11 +130,11 @@ describe('a topic that the provider creates', () => {
     const stack = aStackWith();
     const path = ['AWS::Lambda::EventInvokeConfig', 'AWS::Lambda::Permission', 'AWS::SNS::Subscription', TOPIC, POLICY];
 
-    expect(dependenciesOf(stack, 'User')).toEqual(expect.arrayContaining(path.map((type) => theOne(stack, type)[0])));
+    expect(listDependsOn(stack, 'User')).toEqual(expect.arrayContaining(path.map((type) => theOne(stack, type)[0])));
   });
 
   test('leaves the ServiceTimeout as it is: half an hour, not an hour', () => {
-    expect(resourcesOf(aStackWith()).User?.Properties.ServiceTimeout).toBe(1860);
+    expect(getResources(aStackWith()).User?.Properties.ServiceTimeout).toBe(1860);
   });
 
   test('leaves the destinations as they are: SNS invokes asynchronously, too', () => {
@@ -204,8 +204,8 @@ describe('publishers', () => {
       'managed key alias/aws/sns. Pass a customer managed key as encryptionKey, or encrypt your own topic with ' +
       'one.';
 
-    expect(messageOf(ofOwn)).toBe(message);
-    expect(messageOf(ofGiven)).toBe(message);
+    expect(captureMessage(ofOwn)).toBe(message);
+    expect(captureMessage(ofGiven)).toBe(message);
   });
 
   test.each([
@@ -221,7 +221,7 @@ describe('publishers', () => {
     'ou-ab12-11111111',
     'r-ab12',
   ])('"%s" is an error', (publisher) => {
-    expect(messageOf(() => aStackWith({ publishers: [publisher] }))).toBe(
+    expect(captureMessage(() => aStackWith({ publishers: [publisher] }))).toBe(
       'Stack/Provider: Each entry of publishers must be an account ID (12 digits) or an organization ID ("o-" ' +
         `and 10 to 32 letters and digits), but it is "${publisher}". Correct the ID.`,
     );
@@ -257,7 +257,7 @@ describe('publishers', () => {
     const stack = aStack();
     const encryptionKey = kms.Alias.fromAliasName(stack, 'Alias', 'alias/aws/sns');
 
-    expect(messageOf(() => aStackWith({ encryptionKey, publishers: [ORGANIZATION] }, stack))).toContain(
+    expect(captureMessage(() => aStackWith({ encryptionKey, publishers: [ORGANIZATION] }, stack))).toContain(
       'alias/aws/sns',
     );
   });
@@ -281,7 +281,7 @@ describe('publishers', () => {
     aStackWith({ topic: new sns.Topic(stack, 'Given'), publishers: ['111111111111'] }, stack);
 
     expect(allowed(theOne(stack, POLICY)[1].PolicyDocument)).toHaveLength(1);
-    expect(typesOf(stack)).not.toContain(KEY);
+    expect(listTypes(stack)).not.toContain(KEY);
   });
 
   test('leave TLS enforced', () => {
@@ -328,25 +328,25 @@ describe('an existing topic', () => {
     const [id, properties] = theOne(stack, TOPIC);
 
     expect(properties).toEqual({ DisplayName: 'Requests' });
-    expect(typesOf(stack)).not.toContain(POLICY);
-    expect(resourcesOf(stack).User?.Properties.ServiceToken).toEqual({ Ref: id });
+    expect(listTypes(stack)).not.toContain(POLICY);
+    expect(getResources(stack).User?.Properties.ServiceToken).toEqual({ Ref: id });
     expect(theOne(stack, 'AWS::Lambda::Permission')[1].SourceArn).toEqual({ Ref: id });
-    expect(dependenciesOf(stack, 'User')).toContain(id);
+    expect(listDependsOn(stack, 'User')).toContain(id);
   });
 
   test('that was imported is subscribed to', () => {
     const stack = inRegion('eu-west-1');
     aStackWith({ topic: sns.Topic.fromTopicArn(stack, 'Given', ARN) }, stack);
 
-    expect(resourcesOf(stack).User?.Properties.ServiceToken).toBe(ARN);
+    expect(getResources(stack).User?.Properties.ServiceToken).toBe(ARN);
     expect(theOne(stack, 'AWS::SNS::Subscription')[1].TopicArn).toBe(ARN);
-    expect(typesOf(stack)).not.toContain(TOPIC);
+    expect(listTypes(stack)).not.toContain(TOPIC);
   });
 
   test('of another region is an error', () => {
     const stack = inRegion('us-east-1');
 
-    expect(messageOf(() => aStackWith({ topic: sns.Topic.fromTopicArn(stack, 'Given', ARN) }, stack))).toBe(
+    expect(captureMessage(() => aStackWith({ topic: sns.Topic.fromTopicArn(stack, 'Given', ARN) }, stack))).toBe(
       `Stack/Provider: topic must be in the stack's region (us-east-1), but ${ARN} is in eu-west-1. ` +
         'CloudFormation does not call providers across regions, so pass a topic in us-east-1.',
     );
@@ -358,8 +358,8 @@ describe('an existing topic', () => {
     aStackWith({ topic: sns.Topic.fromTopicArn(stack, 'Given', topicArn) }, stack);
     aStackWith({ topic: sns.Topic.fromTopicArn(agnostic, 'Given', ARN) }, agnostic);
 
-    expect(resourcesOf(stack).User?.Properties.ServiceToken).toEqual({ Ref: 'Arn' });
-    expect(resourcesOf(agnostic).User?.Properties.ServiceToken).toBe(ARN);
+    expect(getResources(stack).User?.Properties.ServiceToken).toEqual({ Ref: 'Arn' });
+    expect(getResources(agnostic).User?.Properties.ServiceToken).toBe(ARN);
   });
 
   test('of another account is subscribed to', () => {
@@ -379,7 +379,7 @@ describe('an existing topic', () => {
       });
     const stack = new Stack(app, 'Stack', { env: { region: 'eu-west-1', account: '123456789012' } });
 
-    expect(messageOf(() => aStackWith({ topic: aTopic('us-east-1') }, stack))).toMatch(
+    expect(captureMessage(() => aStackWith({ topic: aTopic('us-east-1') }, stack))).toMatch(
       /^Stack\/Provider: topic .*eu-west-1.*In-us-east-1\/Given .*us-east-1/,
     );
 
@@ -387,7 +387,7 @@ describe('an existing topic', () => {
     aStackWith({ topic: aTopic('eu-west-1') }, other);
     const { TopicArn } = theOne(other, 'AWS::SNS::Subscription')[1];
     expect(JSON.stringify(TopicArn)).toContain('In-eu-west-1');
-    expect(resourcesOf(other).User?.Properties.ServiceToken).toEqual(TopicArn);
+    expect(getResources(other).User?.Properties.ServiceToken).toEqual(TopicArn);
   });
 
   test('that is a FIFO topic is an error', () => {
@@ -396,20 +396,20 @@ describe('an existing topic', () => {
       `Stack/Provider: topic is the FIFO topic ${name}, which CloudFormation cannot publish to. Use a standard ` +
       'topic.';
 
-    expect(messageOf(() => aStackWith({ topic: new sns.Topic(stack, 'Given', { fifo: true }) }, stack))).toBe(
+    expect(captureMessage(() => aStackWith({ topic: new sns.Topic(stack, 'Given', { fifo: true }) }, stack))).toBe(
       message('Stack/Given'),
     );
 
     const imported = inRegion('eu-west-1');
     const topic = sns.Topic.fromTopicArn(imported, 'Given', `${ARN}.fifo`);
-    expect(messageOf(() => aStackWith({ topic }, imported))).toBe(message(`${ARN}.fifo`));
+    expect(captureMessage(() => aStackWith({ topic }, imported))).toBe(message(`${ARN}.fifo`));
   });
 
   test('together with a key is an error', () => {
     const stack = aStack();
 
     expect(
-      messageOf(() => aStackWith({ topic: new sns.Topic(stack, 'Given'), encryptionKey: aKey(stack) }, stack)),
+      captureMessage(() => aStackWith({ topic: new sns.Topic(stack, 'Given'), encryptionKey: aKey(stack) }, stack)),
     ).toBe('Stack/Provider: encryptionKey cannot be combined with topic. Set the key on the topic instead.');
   });
 });
@@ -417,7 +417,9 @@ describe('an existing topic', () => {
 test('a key of another region is an error', () => {
   const stack = inRegion('us-east-1');
 
-  expect(messageOf(() => aStackWith({ encryptionKey: kms.Key.fromKeyArn(stack, 'Imported', KEY_ARN) }, stack))).toBe(
+  expect(
+    captureMessage(() => aStackWith({ encryptionKey: kms.Key.fromKeyArn(stack, 'Imported', KEY_ARN) }, stack)),
+  ).toBe(
     `Stack/Provider: encryptionKey must be in the stack's region (us-east-1), but ${KEY_ARN} is in eu-west-1. ` +
       'SNS cannot use keys across regions, so pass a key in us-east-1.',
   );
@@ -429,7 +431,7 @@ test('two providers can subscribe to one topic, but the second causes a warning,
   for (const id of ['First', 'Second'])
     new ResourceProvider(stack, id, { handler: aHandler(), transport: ProviderTransport.snsTopic({ topic }) });
 
-  expect(typesOf(stack).filter((type) => type === 'AWS::SNS::Subscription')).toHaveLength(2);
+  expect(listTypes(stack).filter((type) => type === 'AWS::SNS::Subscription')).toHaveLength(2);
   Annotations.fromStack(stack).hasNoWarning('/Stack/First', Match.anyValue());
   Annotations.fromStack(stack).hasWarning(
     '/Stack/Second',
@@ -446,7 +448,7 @@ test('shared providers with the same transport are one', () => {
   expect(ResourceProvider.getOrCreate(stack, 'Users', { ...props, transport: ProviderTransport.snsTopic() })).toBe(
     first,
   );
-  expect(messageOf(() => ResourceProvider.getOrCreate(stack, 'Users', props))).toContain('transport');
+  expect(captureMessage(() => ResourceProvider.getOrCreate(stack, 'Users', props))).toContain('transport');
 });
 
 test("another account's stack names the topic as its ServiceToken", () => {
@@ -454,5 +456,5 @@ test("another account's stack names the topic as its ServiceToken", () => {
   const provider = ResourceProvider.fromResourceProviderAttributes(stack, 'Provider', { serviceToken: ARN });
   new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::DatabaseUser' });
 
-  expect(resourcesOf(stack).User?.Properties.ServiceToken).toBe(ARN);
+  expect(getResources(stack).User?.Properties.ServiceToken).toBe(ARN);
 });

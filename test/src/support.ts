@@ -81,27 +81,27 @@ interface TemplateResource {
 const synthesized = new WeakMap<Stack, Record<string, TemplateResource>>();
 
 /** All resources of a stack, by logical ID. The first call synthesizes the stack, so finish defining it first. */
-export function resourcesOf(stack: Stack): Record<string, TemplateResource> {
+export function getResources(stack: Stack): Record<string, TemplateResource> {
   const resources = synthesized.get(stack) ?? Template.fromStack(stack).toJSON().Resources;
   synthesized.set(stack, resources);
   return resources;
 }
 
 /** The types of a stack's resources, sorted, as often as they occur. */
-export function typesOf(stack: Stack): string[] {
-  return Object.values(resourcesOf(stack))
+export function listTypes(stack: Stack): string[] {
+  return Object.values(getResources(stack))
     .map((resource) => resource.Type)
     .sort();
 }
 
 /** The logical IDs of the resources that `logicalId` depends on by `DependsOn`. */
-export function dependenciesOf(stack: Stack, logicalId: string): string[] {
-  return resourcesOf(stack)[logicalId]?.DependsOn ?? [];
+export function listDependsOn(stack: Stack, logicalId: string): string[] {
+  return getResources(stack)[logicalId]?.DependsOn ?? [];
 }
 
 /** The logical IDs of all resources that CloudFormation creates before `logicalId`, and deletes after it. */
 export function listCreatedBefore(stack: Stack, logicalId: string): string[] {
-  const resources = resourcesOf(stack);
+  const resources = getResources(stack);
   const found = new Set([logicalId]);
   for (const id of found) {
     const named = JSON.stringify(resources[id]).match(/(?<=")\w+(?=")/g) ?? [];
@@ -112,7 +112,7 @@ export function listCreatedBefore(stack: Stack, logicalId: string): string[] {
 
 /** The one resource of a type: its logical ID and properties. */
 export function theOne(stack: Stack, type: string, idPattern = /^/): [string, Record<string, any>] {
-  const found = Object.entries(resourcesOf(stack)).filter(
+  const found = Object.entries(getResources(stack)).filter(
     ([id, resource]) => resource.Type === type && idPattern.test(id),
   );
   const [entry] = found;
@@ -121,7 +121,7 @@ export function theOne(stack: Stack, type: string, idPattern = /^/): [string, Re
 }
 
 /** Returns the message of the error that a function throws. */
-export function messageOf(fails: () => unknown): string {
+export function captureMessage(fails: () => unknown): string {
   try {
     fails();
   } catch (error) {

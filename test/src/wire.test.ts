@@ -1,5 +1,5 @@
 import { RegionInfo } from 'aws-cdk-lib/region-info';
-import { CLOUDFORMATION_URL, parsePlaceholderId, NOTHING_MADE, RESOURCE_TYPE, UNKNOWN } from '../../src/wire';
+import { CLOUDFORMATION_URL, parsePlaceholderId, NOTHING_CREATED, RESOURCE_TYPE, UNKNOWN } from '../../src/wire';
 
 const STACK = 'arn:aws:cloudformation:us-east-1:123456789012:stack/shop/0f1e2d3c';
 
@@ -12,8 +12,8 @@ describe('the physical ID of a failed Create', () => {
     ['other-User-1ABCDEFGHIJK', undefined],
     ['shop-Other-1ABCDEFGHIJK', undefined],
     [UNKNOWN, UNKNOWN],
-    [NOTHING_MADE, NOTHING_MADE],
-    ['AWSCDK::CustomResourceProviderFramework::CREATE_FAILED', NOTHING_MADE],
+    [NOTHING_CREATED, NOTHING_CREATED],
+    ['AWSCDK::CustomResourceProviderFramework::CREATE_FAILED', NOTHING_CREATED],
   ])('%s is parsed as %p', (id, expected) => {
     expect(parsePlaceholderId(id, STACK, 'User')).toBe(expected);
   });

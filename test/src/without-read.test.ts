@@ -1,7 +1,7 @@
 /** Which handlers get `PropertyTypes` and `OutputNames`, and what that depends on. */
 import { Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
-import { anApp, aProject, removeTemporaryFolders, resourcesOf } from './support';
+import { anApp, aProject, removeTemporaryFolders, getResources } from './support';
 import { OutputType, ProviderHandler, ResourceProvider, TypedCustomResource } from '../../src';
 
 afterAll(removeTemporaryFolders);
@@ -25,7 +25,7 @@ function synthesize(handler: string, context: Record<string, unknown> = {}): Sta
   return stack;
 }
 
-const listProperties = (stack: Stack): string[] => Object.keys(resourcesOf(stack).Key?.Properties ?? {});
+const listProperties = (stack: Stack): string[] => Object.keys(getResources(stack).Key?.Properties ?? {});
 const findStringWarnings = (stack: Stack): unknown[] =>
   Annotations.fromStack(stack)
     .findWarning('/Stack/Provider', Match.stringLikeRegexp('propertiesAreStrings'))

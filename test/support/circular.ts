@@ -1,6 +1,6 @@
 /** Detects circular dependencies between the resources of a template. */
-import { creationOrder } from '../../local/cloudformation/stack/dependency-graph';
-import { callsIn, referencesOf } from '../../local/cloudformation/template/references';
+import { sortByDependencies } from '../../local/cloudformation/stack/dependency-graph';
+import { listCalls, listReferences } from '../../local/cloudformation/template/references';
 import { parseTemplate } from '../../local/cloudformation/template/template';
 
 /**
@@ -9,11 +9,11 @@ import { parseTemplate } from '../../local/cloudformation/template/template';
  */
 export function checkNotCircular(template: unknown): void {
   const { resources } = parseTemplate(template);
-  creationOrder(
+  sortByDependencies(
     new Map(
       [...resources].map(([id, { properties, dependsOn }]) => {
-        const named = callsIn(properties, () => true, '')
-          .flatMap(referencesOf)
+        const named = listCalls(properties, () => true, '')
+          .flatMap(listReferences)
           .map(({ name }) => name);
         return [id, new Set([...dependsOn, ...named].filter((name) => resources.has(name)))];
       }),

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { aContext } from './requests';
 import { invoke } from '../../lambda/runtime/invoke';
-import { ResponseCache } from '../../lambda/runtime/protocol/past-answers';
-import type { RuntimeDependencies } from '../../lambda/runtime/service';
+import { ResponseCache } from '../../lambda/runtime/protocol/response-cache';
+import type { RuntimeDependencies } from '../../lambda/runtime/serve';
 import { LastUpdates } from '../../lambda/runtime/update/last-updates';
-import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/definition';
 import { put } from '../../lambda/shared/protocol/put';
 
 export interface TestRuntime {
@@ -40,7 +40,7 @@ export function aRuntime(
     sleep: async () => new Promise((resolve) => void setImmediate(resolve)),
     write: (line) => void lines.push(line),
     endProcess: async (result) => void ends.push(result),
-    kindOf: () => definition,
+    findDefinition: () => definition,
     responseCache: new ResponseCache(),
     lastUpdates: new LastUpdates(mkdtempSync(join(tmpdir(), 'environment-'))),
     isInTest: false,

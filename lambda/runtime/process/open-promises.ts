@@ -6,7 +6,7 @@
  * @see https://nodejs.org/api/v8.html#promise-hooks
  */
 import type { Response } from '../../shared/protocol/response';
-import { withSources } from '../../shared/source-map';
+import { applySourceMaps } from '../../shared/source-map';
 
 /** Watching stops after this many promises, so that it never slows down a large job. */
 const MAX_PROMISES = 10_000;
@@ -113,7 +113,7 @@ function findHandlerLocation(frames: readonly string[]): string | undefined {
   for (const frame of frames) {
     // A constructor's promises are internal to it, and an "async" frame is not the caller.
     if (/^ +at (new (?!Promise )|async )/.test(frame)) return undefined;
-    const location = parseLocation(withSources(frame));
+    const location = parseLocation(applySourceMaps(frame));
     // Without a source map, a frame in the runtime's bundle may belong to any bundled library.
     if (location !== undefined && !/node_modules|^node:/.test(location) && !isInRuntimeFile(location)) return location;
   }

@@ -5,7 +5,7 @@
  * @see https://nodejs.org/api/diagnostics_channel.html#http
  * @see https://undici.nodejs.org/#/docs/api/DiagnosticsChannel
  */
-import { lastingChannel } from '../../shared/channel';
+import { getPersistentChannel } from '../../shared/channel';
 import { isNonEmptyString, toRecord } from '../../shared/values';
 
 /** The requests in flight and their hosts, for each invocation. */
@@ -39,13 +39,13 @@ export function watchRequests(): RequestWatch {
     'undici:request:headers': onEnd,
     'undici:request:error': onEnd,
   });
-  for (const [name, listener] of listeners) lastingChannel(name).subscribe(listener);
+  for (const [name, listener] of listeners) getPersistentChannel(name).subscribe(listener);
   return {
     methodsReturned: () => {
       if (watches.size === 1 && !wasLookingUp && isLookingUpAHost()) unresolvedHosts = ['a server'];
     },
     end: () => {
-      for (const [name, listener] of listeners) lastingChannel(name).unsubscribe(listener);
+      for (const [name, listener] of listeners) getPersistentChannel(name).unsubscribe(listener);
       watches.delete(open);
       const hosts = [...open].flatMap(([request, host]) => (toRecord(request).destroyed ? [] : host));
       return hosts.length > 0 ? [...new Set(hosts)] : unresolvedHosts;

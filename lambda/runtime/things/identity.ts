@@ -1,6 +1,6 @@
 /** Distinguishes things by the values of their `replaceOn` properties. */
 import type { ReadProperties } from '../../../src/contract/validate';
-import { defaultIdOf, extractFingerprint, FINGERPRINT_LENGTH } from '../../../src/wire/default-id';
+import { computeDefaultId, extractFingerprint, FINGERPRINT_LENGTH } from '../../../src/wire/default-id';
 import { canonicalJson, sha256 } from '../../../src/wire/hash';
 import { stripReservedProperties } from '../../../src/wire/property-types';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
@@ -53,7 +53,7 @@ export function computeIdentity(
 ): Identity {
   const names = listReplaceOnNames(replaceOn, properties);
   const values = stringifyScalars(Object.fromEntries(names.map((name) => [name, effectiveValue(properties, name)])));
-  const defaultId = defaultIdOf({ stackId: StackId, logicalId: LogicalResourceId }, values);
+  const defaultId = computeDefaultId({ stackId: StackId, logicalId: LogicalResourceId }, values);
   const isInvalid = properties.issues.length > 0;
   const listStrings = (from: object): readonly string[] =>
     Object.values(from).filter((value) => typeof value === 'string');

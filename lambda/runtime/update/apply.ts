@@ -9,10 +9,10 @@ import { formatError, failWith, joinSentences } from '../../shared/reason';
 import { isRecord, toRecord } from '../../shared/values';
 import { findEarlier, wasCreatedWith, isNamedBy, parsePhysicalId, type Thing } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
+import type { ResolvedProperties, RequestContext } from '../work/context';
 import { callCreate } from '../work/create';
 import type { Outcome } from '../work/outcome';
 import { findId, isPending } from '../work/result';
-import type { ResolvedProperties, RequestContext } from '../work/task';
 
 /** What `update` threw. It is wrapped because a method can throw `undefined`. */
 interface Failure {

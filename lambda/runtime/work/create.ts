@@ -1,10 +1,10 @@
 /** Calls the handler's `create`, for a Create or for an Update that needs a new thing. */
+import type { ResolvedProperties, RequestContext } from './context';
 import type { Outcome } from './outcome';
 import { findId } from './result';
-import type { ResolvedProperties, RequestContext } from './task';
 import type { Response } from '../../shared/protocol/response';
 import { failWith } from '../../shared/reason';
-import { isNonEmptyString, typeName } from '../../shared/values';
+import { isNonEmptyString, describeType } from '../../shared/values';
 import type { Awaitable } from '../types';
 
 /** @param recordId records the handler's ID of the new thing, and returns its physical ID */
@@ -24,7 +24,7 @@ export async function callCreate(
     if (isNonEmptyString(physicalResourceId)) return created;
     failWith(
       `The second argument of checkpoint must return the new thing's ID as a string, ` +
-        `but got ${typeName(physicalResourceId)}.`,
+        `but got ${describeType(physicalResourceId)}.`,
     );
   };
   const setPhysicalResourceId = (id: string): void => {

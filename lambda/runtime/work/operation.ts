@@ -2,15 +2,15 @@
  * Calls the handler's methods for a request, and catches their errors (`run`). ../update/plan.ts decides which methods
  * an Update calls. outcome.ts records what they have created, and builds the response.
  */
+import { resolveProperties, type ResolvedProperties, type RequestContext } from './context';
 import { callCreate } from './create';
-import { rejectResourceType } from './kind';
+import { rejectResourceType } from './definition';
 import { NO_POLL, Outcome } from './outcome';
 import { findId, isPending } from './result';
-import { resolveProperties, type ResolvedProperties, type RequestContext } from './task';
-import { parsePlaceholderId, NOTHING_MADE, UNKNOWN, type PlaceholderId } from '../../../src/wire';
+import { parsePlaceholderId, NOTHING_CREATED, UNKNOWN, type PlaceholderId } from '../../../src/wire';
 import { stripReservedProperties } from '../../../src/wire/property-types';
 import type { Poll } from '../../shared/protocol/poll';
-import { succeeded, type Response } from '../../shared/protocol/response';
+import { buildSuccessResponse, type Response } from '../../shared/protocol/response';
 import { publishError } from '../../shared/publish-error';
 import { failWith } from '../../shared/reason';
 import { parsePhysicalId, type Thing } from '../things/thing';
@@ -113,7 +113,7 @@ export class Operation {
 
   #respondDeleted(): Response {
     const { request } = this.#context;
-    return succeeded({ request, physicalId: request.PhysicalResourceId });
+    return buildSuccessResponse({ request, physicalId: request.PhysicalResourceId });
   }
 
   /** The result of `delete` is ignored, except for `{ pending }` if the handler has a `poll` method. */
@@ -129,7 +129,7 @@ export class Operation {
       definition: { handlers },
       log,
     } = this.#context;
-    if (this.#placeholderId === NOTHING_MADE) {
+    if (this.#placeholderId === NOTHING_CREATED) {
       log.info('delete was not called, because the failed Create did not create anything.', { PhysicalResourceId });
       return true;
     }

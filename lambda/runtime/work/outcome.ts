@@ -1,17 +1,23 @@
 /** Records the things that the handler's methods create during a request, and builds the response to CloudFormation. */
-import { toData, getReplaceOn } from './kind';
+import type { ResolvedProperties, RequestContext } from './context';
+import { toData, getReplaceOn } from './definition';
 import { isPending, parseResult } from './result';
-import type { ResolvedProperties, RequestContext } from './task';
 import {
   type PlaceholderId,
   parsePlaceholderId,
   ID_SEPARATOR,
   MAX_PHYSICAL_ID_BYTES,
-  NOTHING_MADE,
+  NOTHING_CREATED,
   UNKNOWN,
 } from '../../../src/wire';
-import { expectTimeToPoll, type Begun } from '../../shared/protocol/poll';
-import { failed, pending, describeInvocationLog, succeeded, type Response } from '../../shared/protocol/response';
+import { expectTimeToPoll, type PendingWork } from '../../shared/protocol/poll';
+import {
+  buildFailedResponse,
+  buildPendingResponse,
+  describeInvocationLog,
+  buildSuccessResponse,
+  type Response,
+} from '../../shared/protocol/response';
 import { formatError, failWith, joinSentences } from '../../shared/reason';
 import { countJsonBytes, isNonEmptyString, toRecord } from '../../shared/values';
 import { canReplace } from '../things/identity';
@@ -112,13 +118,13 @@ export class Outcome {
     const data = toData(definition, outputs, secrets);
     this.#warnOfMissingOutputs(Object.keys(data ?? {}));
     if (noEcho && data) secrets.addValues(Object.values(data).flat());
-    return succeeded({ request, physicalId, noEcho: this.#noEcho, data });
+    return buildSuccessResponse({ request, physicalId, noEcho: this.#noEcho, data });
   }
 
   /** Builds the response to a rollback whose thing no longer exists. */
   doneWithoutOutputs(): Response {
     const { request } = this.#context;
-    return succeeded({ request, physicalId: request.PhysicalResourceId, noEcho: this.#noEcho });
+    return buildSuccessResponse({ request, physicalId: request.PhysicalResourceId, noEcho: this.#noEcho });
   }
 
   /**
@@ -145,18 +151,18 @@ export class Outcome {
    *
    * @throws if the function cannot be polled
    */
-  pending(work: Begun): Response {
+  pending(work: PendingWork): Response {
     const { request, definition, waitingTime, now } = this.#context;
     if (!definition.handlers.poll) failWith(NO_POLL);
     const { RequestType: requestType } = request;
     expectTimeToPoll({ requestType, pending: work.Pending, time: waitingTime, now: now() });
-    return pending(request, work);
+    return buildPendingResponse(request, work);
   }
 
   /** Deletes the things that the request has created, unless CloudFormation will, and builds the FAILED response. */
   async failed(error: unknown): Promise<Response> {
     this.#problems.push(formatError(error));
-    let placeholderId: PlaceholderId = NOTHING_MADE;
+    let placeholderId: PlaceholderId = NOTHING_CREATED;
     for (const created of this.#listLeftToDelete()) {
       try {
         const returned = await this.#context.definition.handlers.delete(created.request);
@@ -225,12 +231,12 @@ export class Outcome {
   /** @param placeholderId the ID to use if a failed Create has not created a thing with a valid ID */
   #buildFailure(placeholderId: PlaceholderId): Response {
     const { request, lambdaContext, secrets } = this.#context;
-    return failed({
+    return buildFailedResponse({
       request,
       physicalId: this.#findFailureId() ?? placeholderId,
       noEcho: this.#noEcho,
       message: joinSentences(this.#problems),
-      place: describeInvocationLog(lambdaContext),
+      logLocation: describeInvocationLog(lambdaContext),
       secrets,
     });
   }

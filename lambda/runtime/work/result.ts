@@ -1,7 +1,7 @@
 /** Validates what a method returned: `{ physicalResourceId, outputs, noEcho, pending }`, or nothing. */
-import { fixForMembers, METHOD_RESULT_FIELDS } from '../../shared/member-names';
+import { suggestFields, METHOD_RESULT_FIELDS } from '../../shared/member-names';
 import { failWith } from '../../shared/reason';
-import { isRecord, isNonEmptyString, toRecord, typeName } from '../../shared/values';
+import { isRecord, isNonEmptyString, toRecord, describeType } from '../../shared/values';
 
 export interface Result {
   readonly outputs?: unknown;
@@ -14,20 +14,20 @@ export interface Result {
 export function parseResult(returned: unknown): Result {
   if (returned === undefined || returned === null) return { noEcho: false };
   const expected = 'The method must return { physicalResourceId, outputs, noEcho }';
-  if (!isRecord(returned)) failWith(`${expected}, but got ${typeName(returned)}.`);
+  if (!isRecord(returned)) failWith(`${expected}, but got ${describeType(returned)}.`);
   const { physicalResourceId, outputs, noEcho = false, pending, ...others } = returned;
   const unknown = Object.keys(others);
   if (unknown.length > 0) {
-    failWith(`${expected}, but got ${unknown.join(', ')}. ${fixForMembers(unknown, METHOD_RESULT_FIELDS)}`);
+    failWith(`${expected}, but got ${unknown.join(', ')}. ${suggestFields(unknown, METHOD_RESULT_FIELDS)}`);
   }
   if ('physicalResourceId' in returned && !isNonEmptyString(physicalResourceId)) {
-    failWith(`physicalResourceId must be a non-empty string, but got ${typeName(physicalResourceId)}.`);
+    failWith(`physicalResourceId must be a non-empty string, but got ${describeType(physicalResourceId)}.`);
   }
-  if (typeof noEcho !== 'boolean') failWith(`noEcho must be a boolean, but got ${typeName(noEcho)}.`);
+  if (typeof noEcho !== 'boolean') failWith(`noEcho must be a boolean, but got ${describeType(noEcho)}.`);
   // `pending: undefined` is probably a status that could not be read. If the runtime treated it as finished,
   // CloudFormation would delete the old thing too early.
   if ('pending' in returned && !isPending(returned)) {
-    failWith(`pending must be a state for poll, but got ${typeName(pending)}. Omit it when the work has finished.`);
+    failWith(`pending must be a state for poll, but got ${describeType(pending)}. Omit it when the work has finished.`);
   }
   return { outputs, noEcho, pending };
 }

@@ -8,8 +8,8 @@ import { sha256 } from '../../../src/wire/hash';
 import { defineHandler } from '../../runtime';
 import type { Found } from '../folder/plan';
 import type { Version } from '../folder/release';
-import { retryWhileDenied } from '../shared/patience';
-import type { ObjectContext } from '../shared/place';
+import type { ObjectContext } from '../shared/context';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 
 /** That version had a second resource for each folder. The upgrade deletes it. */
 export const previousAssetHandler = defineHandler(

@@ -1,16 +1,16 @@
 /** The lifecycle methods of `BucketEmptier`. They do nothing until the bucket is about to be deleted. */
 import type { bucketEmptier } from './contract';
+import { findReasonToKeep } from './reason-to-keep';
 import { abortUpload, listUploads } from './uploads';
 import { deleteVersions, listVersionPages } from './versions';
-import { findReasonToKeep } from './way-out';
 import { blockWriters, unblockWriters } from './writers';
 import type { EmptierProperties } from '../../../src/wire/s3';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
 import { joinSentences } from '../../shared/reason';
 import { toRecord } from '../../shared/values';
+import { withS3, type Deps, type S3Context } from '../shared/context';
 import { isMissing } from '../shared/errors';
 import { inParallel } from '../shared/in-parallel';
-import { withS3, type Deps, type S3Context } from '../shared/place';
 
 /** The totals of all invocations so far. */
 interface Progress {

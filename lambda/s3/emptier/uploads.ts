@@ -5,10 +5,10 @@ import {
   type ListMultipartUploadsCommandOutput,
   type MultipartUpload,
 } from '@aws-sdk/client-s3';
+import type { S3Context } from '../shared/context';
 import { isMissing } from '../shared/errors';
 import { ENCODED, decodeKey } from '../shared/keys';
-import { retryWhileDenied } from '../shared/patience';
-import type { S3Context } from '../shared/place';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 
 export async function* listUploads(context: S3Context): AsyncGenerator<MultipartUpload> {
   const { s3, bucket, signal } = context;

@@ -9,10 +9,10 @@ import {
   type ObjectIdentifier,
 } from '@aws-sdk/client-s3';
 import { retry } from '../../shared/retry';
+import type { S3Context } from '../shared/context';
 import { isBusy } from '../shared/errors';
 import { ENCODED, isXmlSafe, decodeKey } from '../shared/keys';
-import { retryWhileDenied } from '../shared/patience';
-import type { S3Context } from '../shared/place';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 
 /** Yields pages of up to 1,000 versions, which is also the limit of one `DeleteObjects` request. */
 export async function* listVersionPages(context: S3Context): AsyncGenerator<ObjectIdentifier[]> {

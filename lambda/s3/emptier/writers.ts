@@ -1,8 +1,8 @@
 /** Blocks writes to a bucket while it is emptied, by adding a statement to the bucket policy. */
 import { DeleteBucketPolicyCommand, GetBucketPolicyCommand, PutBucketPolicyCommand } from '@aws-sdk/client-s3';
 import { isRecord, toRecord } from '../../shared/values';
+import type { S3Context } from '../shared/context';
 import { isMissing } from '../shared/errors';
-import type { S3Context } from '../shared/place';
 
 /** Identifies the statement, so that it can be removed later. */
 const STATEMENT_ID = 'CustomResourceKitEmptiesThisBucket';

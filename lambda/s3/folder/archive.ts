@@ -3,10 +3,10 @@ import { pipeline, Readable } from 'node:stream';
 import { createInflateRaw, inflateRawSync } from 'node:zlib';
 import { GetObjectCommand } from '@aws-sdk/client-s3';
 import { locateDirectory, parseDirectory, TAIL_BYTES, type ZipEntry } from '../../../src/s3/zip-directory';
+import { toS3Uri, type ObjectContext } from '../shared/context';
 import { find } from '../shared/find';
-import { retryWhileDenied } from '../shared/patience';
-import { toS3Uri, type ObjectContext } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { retryTransient } from '../shared/retry-transient';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 
 interface Archive extends ObjectContext {
   /** The last bytes, which are read first. For a small archive, that is the whole file. */

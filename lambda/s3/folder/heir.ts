@@ -4,9 +4,9 @@
  */
 import { look } from './objects';
 import type { Found } from './plan';
+import type { ObjectContext, S3Context } from '../shared/context';
 import { inParallel } from '../shared/in-parallel';
-import type { ObjectContext, S3Context } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { retryTransient } from '../shared/retry-transient';
 import type { StackView } from '../shared/stack-view';
 
 const WORKERS = 32;

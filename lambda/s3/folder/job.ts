@@ -4,11 +4,11 @@ import type { Writer } from './objects';
 import { planFiles, planRemoval, planUndo, type Removal } from './plan';
 import { listAssets, type Release, type Releases, type Version } from './release';
 import type { Job } from './sync';
-import { defaultIdOf } from '../../../src/wire/default-id';
+import { computeDefaultId } from '../../../src/wire/default-id';
 import { canonicalJson } from '../../../src/wire/hash';
 import type { FolderProperties } from '../../../src/wire/s3';
 import type { ResourceRequest } from '../../runtime';
-import type { S3Context } from '../shared/place';
+import type { S3Context } from '../shared/context';
 
 export type FolderRequest = ResourceRequest<Partial<FolderProperties>>;
 
@@ -124,7 +124,7 @@ function createDeletionHeirRule(
     const { owner, takeover, turn } = found;
     if (takeover?.from === id) {
       const logicalId = owner.slice(0, owner.lastIndexOf('-'));
-      const isSameLocation = owner === defaultIdOf({ stackId, logicalId }, { bucketName, prefix });
+      const isSameLocation = owner === computeDefaultId({ stackId, logicalId }, { bucketName, prefix });
       if (!isSameLocation || (prune && !keepPrevious)) return undefined;
       return (await stack.isPending(takeover, s3Context)) === true && !(await isUndo()) ? owner : undefined;
     }

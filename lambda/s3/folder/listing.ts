@@ -3,12 +3,12 @@
  * listing skips directories that the folder does not use, and has a limit.
  */
 import { ListObjectsV2Command } from '@aws-sdk/client-s3';
+import type { S3Context } from '../shared/context';
 import { isMissing } from '../shared/errors';
 import { inParallel } from '../shared/in-parallel';
 import { ENCODED, decodeKey } from '../shared/keys';
-import { retryWhileDenied } from '../shared/patience';
-import type { S3Context } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { retryTransient } from '../shared/retry-transient';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 
 /** A listing ends after this many keys that no release names. */
 export const MAX_UNKNOWN_KEYS = 10_000;

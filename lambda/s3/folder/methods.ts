@@ -9,8 +9,8 @@ import { Releases, type Release } from './release';
 import { Sync, type Job, type Position } from './sync';
 import type { FolderProperties } from '../../../src/wire/s3';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
-import { withS3, type Deps } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { withS3, type Deps } from '../shared/context';
+import { retryTransient } from '../shared/retry-transient';
 import type { StackReader } from '../shared/stack-status';
 import { StackView } from '../shared/stack-view';
 

@@ -9,12 +9,12 @@ import { put } from './put';
 import { ADDED_AFTER_METADATA, DIGEST_METADATA, NO_OWNER, TURN_METADATA } from '../../../src/wire/s3';
 import { matchesOldObject } from '../compat/old-folders';
 import { discardBackup, handOver, restoreBackup } from '../shared/backup';
+import type { ObjectContext } from '../shared/context';
 import { describeKeyConflict } from '../shared/errors';
 import { find } from '../shared/find';
 import { formatOwnership, parseOwnership, type Takeover } from '../shared/ownership';
-import { retryWhileDenied } from '../shared/patience';
-import type { ObjectContext } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { retryTransient } from '../shared/retry-transient';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 import type { StackView } from '../shared/stack-view';
 import { prepareTakeover } from '../shared/takeover';
 

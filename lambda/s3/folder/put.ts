@@ -8,9 +8,9 @@ import {
 } from '@aws-sdk/client-s3';
 import type { ReadContent } from './archive';
 import type { Version } from './release';
+import type { ObjectContext } from '../shared/context';
 import type { Metadata } from '../shared/ownership';
-import { retryWhileDenied } from '../shared/patience';
-import type { ObjectContext } from '../shared/place';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 import { sendBody } from '../shared/send-body';
 
 export interface Upload extends Version {

@@ -7,9 +7,9 @@ import { headersBy, type Headers } from './headers';
 import { createExcludeTest } from '../../../src/s3/file-pattern';
 import { describeProblem } from '../../../src/s3/zip-directory';
 import type { FolderProperties } from '../../../src/wire/s3';
+import { toS3Uri, type S3Context } from '../shared/context';
 import { inParallel } from '../shared/in-parallel';
-import { toS3Uri, type S3Context } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { retryTransient } from '../shared/retry-transient';
 
 export interface Release {
   readonly files: ReadonlyMap<string, ArchivedFile>;

@@ -20,9 +20,9 @@ import { listFolder, type Listing } from './listing';
 import { look, removeObject, SupersededError, writeFile, type Writer } from './objects';
 import { planUndo, type FileStep, type Found, type Removal } from './plan';
 import { BACKUP_SUFFIX, NO_OWNER } from '../../../src/wire/s3';
+import type { ObjectContext, S3Context } from '../shared/context';
 import { inParallel } from '../shared/in-parallel';
-import type { ObjectContext, S3Context } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { retryTransient } from '../shared/retry-transient';
 
 /** How many objects are processed concurrently. */
 const WORKERS = 32;

@@ -5,10 +5,10 @@ import { remove, removeVersions } from './remove';
 import { readIfCurrent, rewrite, tryToWrite, writeNew } from './write';
 import type { MethodsFor, ResourceRequest } from '../../runtime';
 import { discardBackup, locateBackup, restoreBackup } from '../shared/backup';
+import { toS3Uri, withS3, type Deps, type ObjectContext } from '../shared/context';
 import { find } from '../shared/find';
 import { parseOwnership, type Takeover } from '../shared/ownership';
-import { toS3Uri, withS3, type Deps, type ObjectContext } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { retryTransient } from '../shared/retry-transient';
 import type { StackReader } from '../shared/stack-status';
 import { StackView } from '../shared/stack-view';
 

@@ -1,5 +1,5 @@
 /** Builds the URLs of objects. */
-import type { ObjectContext } from '../shared/place';
+import type { ObjectContext } from '../shared/context';
 
 /** Returns the object's HTTPS URL. It uses the client's own endpoint rules, so it works in every partition. */
 export async function objectUrl({ s3, bucket, key }: ObjectContext): Promise<string> {

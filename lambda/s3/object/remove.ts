@@ -6,12 +6,12 @@ import {
   type HeadObjectCommandOutput,
   type ObjectVersion,
 } from '@aws-sdk/client-s3';
+import { toS3Uri, type ObjectContext } from '../shared/context';
 import { isConflict, isLocked, isMissing } from '../shared/errors';
 import { find } from '../shared/find';
 import { ENCODED, decodeKey } from '../shared/keys';
 import { parseOwnership } from '../shared/ownership';
-import { retryWhileDenied } from '../shared/patience';
-import { toS3Uri, type ObjectContext } from '../shared/place';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 
 /** Deletes the object if it has this ownership mark. A missing object counts as deleted. */
 export async function remove(

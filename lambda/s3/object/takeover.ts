@@ -3,10 +3,10 @@ import type { HeadObjectCommandOutput } from '@aws-sdk/client-s3';
 import { hashProperties, type Wanted } from './content';
 import { DIGEST_METADATA } from '../../../src/wire/s3';
 import { discardBackup } from '../shared/backup';
+import { toS3Uri, type ObjectContext } from '../shared/context';
 import { isConflict, isDenied, isNoSuchKey } from '../shared/errors';
 import { parseOwnership } from '../shared/ownership';
-import { toS3Uri, type ObjectContext } from '../shared/place';
-import { retryTransient } from '../shared/retried';
+import { retryTransient } from '../shared/retry-transient';
 import type { StackView } from '../shared/stack-view';
 import { prepareTakeover } from '../shared/takeover';
 

@@ -6,11 +6,11 @@ import { objectUrl } from './object-url';
 import { takeOver } from './takeover';
 import { DIGEST_METADATA } from '../../../src/wire/s3';
 import { discardBackup } from '../shared/backup';
+import { toS3Uri, type ObjectContext } from '../shared/context';
 import { isConflict, isNoSuchKey, describeKeyConflict } from '../shared/errors';
 import { find } from '../shared/find';
 import { findOwnerInStack, parseOwnership } from '../shared/ownership';
-import { retryWhileDenied } from '../shared/patience';
-import { toS3Uri, type ObjectContext } from '../shared/place';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 import type { StackView } from '../shared/stack-view';
 
 /**

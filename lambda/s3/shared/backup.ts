@@ -9,10 +9,10 @@
  */
 import { Readable } from 'node:stream';
 import { DeleteObjectCommand, GetObjectCommand, GetObjectTaggingCommand, PutObjectCommand } from '@aws-sdk/client-s3';
+import type { ObjectContext } from './context';
 import { find } from './find';
 import { replaceOwner } from './ownership';
-import { retryWhileDenied } from './patience';
-import type { ObjectContext } from './place';
+import { retryWhileDenied } from './retry-while-denied';
 import { sendBody } from './send-body';
 import { BACKUP_SUFFIX } from '../../../src/wire/s3';
 

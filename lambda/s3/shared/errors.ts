@@ -1,6 +1,6 @@
 /** Classifies S3's errors, and explains how to fix them. */
 import { S3ServiceException } from '@aws-sdk/client-s3';
-import { toS3Uri, type S3Context } from './place';
+import { toS3Uri, type S3Context } from './context';
 import { NO_OWNER } from '../../../src/wire/s3';
 
 /**

@@ -1,9 +1,9 @@
 /** Reads the headers and metadata of an object. */
 import { HeadObjectCommand, ListObjectsV2Command, type HeadObjectCommandOutput } from '@aws-sdk/client-s3';
+import type { ObjectContext } from './context';
 import { isDenied, isMissing } from './errors';
 import { ENCODED, decodeKey } from './keys';
-import { retryWhileDenied } from './patience';
-import type { ObjectContext } from './place';
+import { retryWhileDenied } from './retry-while-denied';
 
 /**
  * @param input selects a version, or requests the checksum

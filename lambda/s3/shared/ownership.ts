@@ -10,7 +10,7 @@
  * The last row keeps the former mark because a failed upgrade is rolled back by the older bundle. That bundle
  * deletes every object with the new resource's mark, which would empty the site of a renamed folder.
  */
-import { defaultIdOf } from '../../../src/wire/default-id';
+import { computeDefaultId } from '../../../src/wire/default-id';
 import {
   BACKUP_METADATA,
   FORMER_ID_METADATA,
@@ -81,8 +81,8 @@ export function findOwnerInStack(
   { bucket: bucketName, key }: { bucket: string; key: string },
 ): 'BucketFolder' | 'BucketObject' | undefined {
   const resource = { stackId, logicalId: owner.slice(0, owner.lastIndexOf('-')) };
-  if (owner === defaultIdOf(resource, { bucketName, key })) return 'BucketObject';
+  if (owner === computeDefaultId(resource, { bucketName, key })) return 'BucketObject';
   const prefixes = ['', ...[...key.matchAll(/\//g)].map(({ index }) => key.slice(0, index + 1))];
-  const isFolder = prefixes.some((prefix) => owner === defaultIdOf(resource, { bucketName, prefix }));
+  const isFolder = prefixes.some((prefix) => owner === computeDefaultId(resource, { bucketName, prefix }));
   return isFolder ? 'BucketFolder' : undefined;
 }

@@ -2,8 +2,8 @@
  * What one request knows of its stack. It asks CloudFormation each question at most once, and returns
  * `undefined` if CloudFormation cannot be asked. The caller then leaves the object in the bucket.
  */
+import type { ObjectContext } from './context';
 import { findOwnerInStack, type Takeover } from './ownership';
-import type { ObjectContext } from './place';
 import type { StackReader } from './stack-status';
 import type { ResourceRequest } from '../../runtime';
 

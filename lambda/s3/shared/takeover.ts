@@ -1,7 +1,7 @@
 /** Records a takeover so that the object can return to its former owner, even after several failed deployments. */
 import { backUp } from './backup';
+import type { ObjectContext } from './context';
 import type { Ownership, Takeover } from './ownership';
-import type { ObjectContext } from './place';
 import type { StackView } from './stack-view';
 
 export interface Replacement {

@@ -23,15 +23,15 @@ export interface Timetable {
 }
 
 export function computeTimetable(request: ReceivedRequest, lambdaContext: unknown, now: number): Timetable {
-  const waitingTime = waitingTimeOf(request, now);
-  const invocationEndsAt = now + (remainingMs(lambdaContext) ?? Infinity);
+  const waitingTime = computeWaitingTime(request, now);
+  const invocationEndsAt = now + (getRemainingMs(lambdaContext) ?? Infinity);
   const responseDueAt = Math.min(invocationEndsAt, waitingTime.endsAt);
   const deadline = responseDueAt - reserveResponseTime(responseDueAt - now);
   return { receivedAt: now, waitingTime, deadline, responseDueAt, invocationEndsAt };
 }
 
 /** Returns the time until Lambda ends the invocation. Undefined outside Lambda. */
-export function remainingMs(lambdaContext: unknown): number | undefined {
+export function getRemainingMs(lambdaContext: unknown): number | undefined {
   const { getRemainingTimeInMillis } = toRecord(lambdaContext);
   if (typeof getRemainingTimeInMillis !== 'function') return undefined;
   return Number(getRemainingTimeInMillis.call(lambdaContext));
@@ -39,7 +39,7 @@ export function remainingMs(lambdaContext: unknown): number | undefined {
 
 type Dated = Pick<ReceivedRequest, 'poll' | 'publishedAt' | 'ResourceProperties' | 'ResponseURL'>;
 
-export function waitingTimeOf(request: Dated, now: number): WaitingTime {
+export function computeWaitingTime(request: Dated, now: number): WaitingTime {
   const { ResponseURL, publishedAt, poll, ResourceProperties } = request;
   const signed = parseSigV4Time(ResponseURL) ?? parseSigV2Time(ResponseURL);
   const sentAt = Math.min(signed ?? parseTime(publishedAt) ?? parseTime(poll?.Since) ?? now, now);

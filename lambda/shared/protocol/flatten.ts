@@ -1,13 +1,13 @@
 /** Converts outputs to the form that CloudFormation reads: a flat object of strings and lists of strings. */
 import { failWith } from '../reason';
-import { isPlain, typeName } from '../values';
+import { isPlain, describeType } from '../values';
 
 export type Data = Readonly<Record<string, string | string[]>>;
 
 /** @throws unless the outputs are an object literal or parsed JSON */
 export function expectPlainOutputs(outputs: unknown): Readonly<Record<string, unknown>> {
   if (isPlain(outputs)) return outputs;
-  failWith(`The outputs must be a plain object such as { name: value }, but got ${typeName(outputs)}.`);
+  failWith(`The outputs must be a plain object such as { name: value }, but got ${describeType(outputs)}.`);
 }
 
 /** @throws an error that names the output and the fix, if a value cannot be sent without loss */
@@ -54,6 +54,6 @@ const FIX =
 /** Numbers and booleans become strings. Other values are rejected, because they would not arrive intact. */
 function stringifyScalar(value: unknown, key: string): string {
   if (typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return String(value);
-  const what = isPlain(value) ? 'an object in a list, or a circular reference' : typeName(value);
+  const what = isPlain(value) ? 'an object in a list, or a circular reference' : describeType(value);
   failWith(`The output "${key}" has an unsupported type: ${what}. ${FIX}`);
 }

@@ -24,7 +24,7 @@ import { isRecord, isNonEmptyString, toRecord } from '../values';
  *
  * The function reports it to the responder, which passes it back in every poll.
  */
-export interface Begun {
+export interface PendingWork {
   /** The thing's ID in CloudFormation. */
   readonly PhysicalResourceId: string;
   /** What the method returned as `pending`. */
@@ -34,7 +34,7 @@ export interface Begun {
 }
 
 /** What the responder knows about a pending request. */
-export interface Poll extends Begun {
+export interface Poll extends PendingWork {
   /** When CloudFormation sent the request. */
   readonly Since: string;
   /**
@@ -60,7 +60,7 @@ export interface PollEvent {
   readonly Request: object;
 }
 
-export function pollEvent(request: object, poll: Poll): PollEvent {
+export function buildPollEvent(request: object, poll: Poll): PollEvent {
   return { RequestType: POLL, Poll: poll, Request: request };
 }
 
@@ -69,7 +69,7 @@ export function isPollEvent(event: unknown): event is PollEvent {
   return RequestType === POLL && isNonEmptyString(toRecord(poll).PhysicalResourceId) && isRecord(Request);
 }
 
-export const LEAST_PAUSE_MS = 5_000;
+export const MIN_POLL_DELAY_MS = 5_000;
 const MAX_POLL_DELAY_MS = 60_000;
 
 /**
@@ -78,8 +78,8 @@ const MAX_POLL_DELAY_MS = 60_000;
  * The stack therefore continues soon after short work, and an hour of work is not polled a thousand times. Only the
  * last poll may come sooner.
  */
-export function pauseBeforePoll(time: WaitingTime, now: number): number {
-  const pause = Math.min(MAX_POLL_DELAY_MS, Math.max(LEAST_PAUSE_MS, (now - time.sentAt) / 10));
+export function computePollDelay(time: WaitingTime, now: number): number {
+  const pause = Math.min(MAX_POLL_DELAY_MS, Math.max(MIN_POLL_DELAY_MS, (now - time.sentAt) / 10));
   return Math.min(pause, computeLastPollTime(time) - now);
 }
 

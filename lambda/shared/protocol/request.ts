@@ -6,7 +6,7 @@
  */
 import { isPollEvent, type Poll } from './poll';
 import type { Properties, RequestType } from '../types';
-import { isRecord, isNonEmptyString, toRecord, typeName } from '../values';
+import { isRecord, isNonEmptyString, toRecord, describeType } from '../values';
 
 /** The first sentence of the error for an event that fails validation. */
 export const INVALID_REQUEST = 'The event is not a valid CloudFormation request.';
@@ -67,7 +67,7 @@ function parseFields(event: unknown): ReceivedRequest {
   const asSent = toRecord(event);
   const problems: string[] = [];
   const expect = (isValid: boolean, field: string, expected: string): void => {
-    if (!isValid) problems.push(`${field} must be ${expected}, but got ${typeName(asSent[field])}.`);
+    if (!isValid) problems.push(`${field} must be ${expected}, but got ${describeType(asSent[field])}.`);
   };
   const readString = (field: string): string => {
     const value = asSent[field];

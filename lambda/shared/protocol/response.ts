@@ -1,6 +1,6 @@
 /** Builds responses for CloudFormation, with only the fields that it defines, in at most 4,096 bytes. */
 import type { Data } from './flatten';
-import type { Begun } from './poll';
+import type { PendingWork } from './poll';
 import type { ReceivedRequest } from './request';
 import { MAX_RESPONSE_BYTES, PENDING } from '../../../src/wire';
 import { stripUnreadable, failWith, truncateMiddle, appendFix } from '../reason';
@@ -8,7 +8,7 @@ import type { Secrets } from '../secrets';
 import { countJsonBytes, toRecord } from '../values';
 
 /** The field names are CloudFormation's. */
-export interface Response extends Partial<Begun> {
+export interface Response extends Partial<PendingWork> {
   readonly Status: 'SUCCESS' | 'FAILED' | typeof PENDING;
   readonly Reason?: string;
   readonly PhysicalResourceId: string;
@@ -27,7 +27,7 @@ interface Success {
 }
 
 /** @throws an error that lists the size of each output, if the response is too large */
-export function succeeded({ request, physicalId, noEcho, data }: Success): Response {
+export function buildSuccessResponse({ request, physicalId, noEcho, data }: Success): Response {
   const response = {
     Status: 'SUCCESS' as const,
     ...copyIds(request),
@@ -52,7 +52,7 @@ export function succeeded({ request, physicalId, noEcho, data }: Success): Respo
  *
  * @throws if the `pending` state is too large
  */
-export function pending(request: ReceivedRequest, work: Begun): Response {
+export function buildPendingResponse(request: ReceivedRequest, work: PendingWork): Response {
   const response: Response = { Status: PENDING, ...copyIds(request), ...work };
   if (countJsonBytes(response) <= MAX_RESPONSE_BYTES) return response;
   const fix = 'Store large values in S3 or SSM, and return their location.';
@@ -66,11 +66,11 @@ interface Failure {
   /** What went wrong. It comes first in the reason, and is truncated if the response would be too large. */
   readonly message: string;
   /** Where to find the log. It is appended to the reason. */
-  readonly place: string;
+  readonly logLocation: string;
   readonly secrets: Secrets;
 }
 
-export function failed(failure: Failure): Response {
+export function buildFailedResponse(failure: Failure): Response {
   const { request, physicalId, noEcho, message, secrets } = failure;
   const response = {
     Status: 'FAILED' as const,
@@ -79,10 +79,11 @@ export function failed(failure: Failure): Response {
     NoEcho: resolveNoEcho(request, noEcho),
   };
   const quotes = 2;
-  const room = MAX_RESPONSE_BYTES - countJsonBytes({ ...response, Reason: failure.place }) + quotes;
+  const room = MAX_RESPONSE_BYTES - countJsonBytes({ ...response, Reason: failure.logLocation }) + quotes;
   return {
     ...response,
-    Reason: truncateMiddle(stripUnreadable(secrets.mask(stripUnreadable(appendFix(message)))), room) + failure.place,
+    Reason:
+      truncateMiddle(stripUnreadable(secrets.mask(stripUnreadable(appendFix(message)))), room) + failure.logLocation,
   };
 }
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { createEvent, deleteEvent, updateEvent } from '../../in-process/raw-events';
-import { isRecord, jsonOrText } from '../../json';
+import { isRecord, tryParseJson } from '../../json';
 import { InvocationResult } from '../../lambda/invocation';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { PendingResponse } from '../../store/pending-response';
@@ -93,7 +93,7 @@ export function redirectResponse(event: unknown, url: string): unknown {
 
 function redirectRecord(record: unknown, url: string): unknown {
   if (!isRecord(record) || !isRecord(record.Sns) || typeof record.Sns.Message !== 'string') return record;
-  const request = jsonOrText(record.Sns.Message);
+  const request = tryParseJson(record.Sns.Message);
   if (!isRequest(request)) return record;
   return { ...record, Sns: { ...record.Sns, Message: JSON.stringify(redirectResponse(request, url)) } };
 }
@@ -126,7 +126,7 @@ export function createReport(
   return {
     payload,
     functionError,
-    response: body === undefined ? undefined : jsonOrText(body),
+    response: body === undefined ? undefined : tryParseJson(body),
     refused: refused.map(({ status, why }) => `${status} ${why}`),
   };
 }

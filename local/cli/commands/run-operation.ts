@@ -4,7 +4,7 @@ import { AssemblyStack } from '../../cloudformation/assembly/cloud-assembly';
 import { StackEvent } from '../../cloudformation/events/stack-event';
 import { StackResult } from '../../cloudformation/stack/descriptions';
 import { lockStateFile } from '../../cloudformation/stack/state-file';
-import { isRecord, jsonOrText, messageOf } from '../../json';
+import { isRecord, tryParseJson, getErrorMessage } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { OperationCommand } from '../arguments/command-line';
@@ -112,7 +112,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     if (app === undefined) return await once();
     for (;;) {
       // Keep watching if CloudFormation rejects the deployment. The next change to the app may fix it.
-      await once().catch((error: unknown) => io.stderr.write(`${messageOf(error)}\n`));
+      await once().catch((error: unknown) => io.stderr.write(`${getErrorMessage(error)}\n`));
       if (isInterrupted) return ExitCode.INTERRUPTED;
       await app.nextSynthesis();
     }
@@ -141,6 +141,6 @@ async function selectStacks(operation: OperationCommand): Promise<readonly Named
 
 /** Extracts a warning of the handler or the runtime from a log line. Warnings are printed even without `--logs`. */
 function findWarning(line: LogLine): LogLine | undefined {
-  const entry = jsonOrText(line.message);
+  const entry = tryParseJson(line.message);
   return isRecord(entry) && entry.level === 'warn' ? { ...line, message: String(entry.message) } : undefined;
 }

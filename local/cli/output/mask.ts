@@ -1,17 +1,15 @@
 /** Masks signed URLs in the output, because anyone who has one can respond to its request. */
-import { withoutSignedUrls } from '../../../lambda/shared/secrets';
-import { escapeXml } from '../../store/refusal';
+import { maskSignedUrls } from '../../../lambda/shared/secrets';
+import { escapeXml } from '../../store/s3-error';
 
-export { withoutSignedUrls as mask };
+export { maskSignedUrls as mask };
 
 /** Serializes a value as one line of JSON, with the signed URLs in its strings masked. */
 export function toMaskedJson(value: unknown): string | undefined {
-  return JSON.stringify(value, (_, member: unknown) =>
-    typeof member === 'string' ? withoutSignedUrls(member) : member,
-  );
+  return JSON.stringify(value, (_, member: unknown) => (typeof member === 'string' ? maskSignedUrls(member) : member));
 }
 
 /** Masks signed URLs, and escapes the string for HTML content and attributes. */
 export function escape(value: string): string {
-  return escapeXml(withoutSignedUrls(value)).replaceAll('"', '&quot;').replaceAll("'", '&#39;');
+  return escapeXml(maskSignedUrls(value)).replaceAll('"', '&quot;').replaceAll("'", '&#39;');
 }

@@ -1,5 +1,5 @@
 /** Tracks the resources that an operation is waiting for. */
-import { HERE, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
+import { LOCAL_PREFIX, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
 import { PendingWork } from '../../step-functions/step-functions';
 
 /** Shorter waits show no progress, because the line would only flash. */
@@ -34,7 +34,7 @@ export class Progress {
     const before = this.waiting.get(key);
     if (!status.endsWith('_IN_PROGRESS')) this.waiting.delete(key);
     else if (before?.status !== status) this.waiting.set(key, { logicalId, status, since: timestamp.getTime() });
-    else if (reason?.startsWith(HERE) === true) before.news = reason.slice(HERE.length);
+    else if (reason?.startsWith(LOCAL_PREFIX) === true) before.news = reason.slice(LOCAL_PREFIX.length);
   }
 
   observePending({ stackId, logicalId, pending }: PendingWork): void {

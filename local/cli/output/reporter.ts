@@ -5,9 +5,9 @@ import { Screen } from './screen';
 import { stripIdSuffix } from '../../../src/wire';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
-import { ownWords } from '../../cloudformation/protocol/texts';
+import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { StackResult } from '../../cloudformation/stack/descriptions';
-import { jsonOrText, membersOf } from '../../json';
+import { tryParseJson, toRecord } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 import { HostMessage } from '../../lambda/lambda-host-options';
 
@@ -43,7 +43,7 @@ export class TextReporter implements Reporter {
   log(line: LogLine | HostMessage): void {
     const source = 'functionName' in line ? line.functionName : 'lambda';
     const head = `${line.time.toISOString().slice(11, 19)} | ${source} | `;
-    const { error, ...entry } = membersOf(jsonOrText(line.message));
+    const { error, ...entry } = toRecord(tryParseJson(line.message));
     const hasTrace = typeof error === 'string' && error.includes('\n');
     const message = hasTrace ? `${JSON.stringify(entry)}\n${error}` : line.message;
     this.screen.write(
@@ -64,7 +64,7 @@ export class TextReporter implements Reporter {
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
       this.screen.write(`\nOutputs:\n${entries.map(([name, value]) => `${stackName}.${name} = ${value}\n`).join('')}`);
-    const why = reason === undefined ? '' : `: ${ownWords(reason)}`;
+    const why = reason === undefined ? '' : `: ${stripBoilerplate(reason)}`;
     const detail = failed ? `, failed${why}` : events.length === 0 ? ', nothing to do' : '';
     this.screen.write(`\n${stackName}: ${status}${detail}\n`);
   }

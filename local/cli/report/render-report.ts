@@ -1,8 +1,8 @@
 /** Renders the report as a self-contained page, without scripts, fonts or other files. */
 import { STYLE } from './style';
 import { buildAxis, Bar, listFailures, Row, formatSeconds, buildTimeline } from './timeline';
-import { isCustomResource, outcomeOf, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
-import { AROUND_THE_MESSAGE } from '../../cloudformation/protocol/texts';
+import { isCustomResource, classifyStatus, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
+import { REASON_BOILERPLATE } from '../../cloudformation/protocol/messages';
 import { escape } from '../output/mask';
 
 /** This policy prevents the page from running or loading anything, even if the escaping has a bug. */
@@ -22,7 +22,7 @@ export function renderReport(events: readonly StackEvent[]): string {
   return renderPage(
     `${stack.stackName}: ${stack.status}`,
     `
-<h1>${escape(stack.stackName)} <mark class="${outcomeOf(stack.status)}">${stack.status}</mark></h1>
+<h1>${escape(stack.stackName)} <mark class="${classifyStatus(stack.status)}">${stack.status}</mark></h1>
 <small>${start.toISOString().slice(0, 19).replace('T', ' ')} UTC, took ${formatSeconds(durationMs)}</small>
 ${failures.length === 0 ? '' : '<h2>What failed</h2>'}
 ${failures.map((failure) => renderFailure(failure, start)).join('\n')}
@@ -59,7 +59,7 @@ function renderPage(title: string, contents: string): string {
 function renderFailure({ logicalId, type, status, timestamp, reason = '' }: StackEvent, start: Date): string {
   return `<article>
 <h3>${escape(logicalId)}<small>${escape(type)}, ${status} at ${since(start, timestamp)}</small></h3>
-<p class="reason">${escape(reason).replace(AROUND_THE_MESSAGE, '<span class="quiet">$&</span>')}</p>
+<p class="reason">${escape(reason).replace(REASON_BOILERPLATE, '<span class="quiet">$&</span>')}</p>
 </article>`;
 }
 
@@ -97,7 +97,7 @@ function renderEvent(
   start: Date,
 ): string {
   return (
-    `<tr><th scope="row">${escape(logicalId)}<small>${escape(type)}</small></th><td class="${outcomeOf(status)}">${breakable(status)}</td>` +
+    `<tr><th scope="row">${escape(logicalId)}<small>${escape(type)}</small></th><td class="${classifyStatus(status)}">${breakable(status)}</td>` +
     `<td title="${timestamp.toISOString()}">${since(start, timestamp)}</td><td class="reason">${escape(`${physicalId}\n${reason}`.trim())}</td></tr>`
   );
 }

@@ -1,6 +1,6 @@
 /** Computes the contents of a report. They depend only on the operation's events. */
-import { Outcome, outcomeOf, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
-import { CREATION_CANCELLED, UPDATE_CANCELLED } from '../../cloudformation/protocol/texts';
+import { StatusCategory, classifyStatus, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
+import { CREATION_CANCELLED, UPDATE_CANCELLED } from '../../cloudformation/protocol/messages';
 
 /** One operation on one resource. */
 export interface Bar {
@@ -10,7 +10,7 @@ export interface Bar {
   /** The last status that was reported for the operation. */
   readonly status: StackEvent['status'];
   /** `cancelled` means that the operation failed only because another one had failed. */
-  readonly outcome: Outcome | 'cancelled';
+  readonly outcome: StatusCategory | 'cancelled';
 }
 
 /** One resource, or the stack itself. */
@@ -42,7 +42,7 @@ export function buildTimeline(events: readonly StackEvent[]) {
 /** Returns the events that explain a failure. */
 export function listFailures(events: readonly StackEvent[]): readonly StackEvent[] {
   const failures = events.filter(
-    (event) => ['failed', 'rolled-back'].includes(outcomeOf(event.status)) && explainsFailure(event),
+    (event) => ['failed', 'rolled-back'].includes(classifyStatus(event.status)) && explainsFailure(event),
   );
   // A deletion is attempted several times. Only its last failure is shown.
   return [...new Map(failures.map((event) => [`${toResourceKey(event)}|${event.status}`, event])).values()];
@@ -76,7 +76,7 @@ function buildBars(events: readonly StackEvent[], start: Date, durationMs: numbe
         from: open?.from ?? now,
         to: now,
         status,
-        outcome: isCancellation(reason) ? 'cancelled' : outcomeOf(status),
+        outcome: isCancellation(reason) ? 'cancelled' : classifyStatus(status),
       });
       open = undefined;
     }
@@ -86,7 +86,7 @@ function buildBars(events: readonly StackEvent[], start: Date, durationMs: numbe
 }
 
 /** Infers the outcome of a stack's phase from the next one, such as a rollback or the cleanup after an update. */
-function inferOutcome(status: StackEvent['status'], next: StackEvent['status']): Outcome {
+function inferOutcome(status: StackEvent['status'], next: StackEvent['status']): StatusCategory {
   if (next.includes('ROLLBACK') && !status.includes('ROLLBACK')) return 'failed';
   if (next.includes('CLEANUP')) return status.includes('ROLLBACK') ? 'rolled-back' : 'complete';
   return 'unfinished';

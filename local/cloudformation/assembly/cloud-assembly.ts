@@ -6,8 +6,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { isRecord, membersOf } from '../../json';
-import { creationOrder } from '../stack/dependency-graph';
+import { isRecord, toRecord } from '../../json';
+import { sortByDependencies } from '../stack/dependency-graph';
 
 /** A folder, or an object with a `directory`, such as the result of the CDK's `app.synth()`. */
 export type CloudAssembly = string | { readonly directory: string };
@@ -47,11 +47,11 @@ export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
       new Set(Array.isArray(given) ? given.filter((other) => artifacts.has(other)) : []),
     ]),
   );
-  return creationOrder(dependencies).flatMap((id) => {
+  return sortByDependencies(dependencies).flatMap((id) => {
     const artifact = artifacts.get(id) ?? {};
     if (artifact.type === 'aws:cloudformation:stack') return [parseStack(id, artifact, directory)];
     if (artifact.type !== 'cdk:cloud-assembly') return [];
-    const { directoryName = `assembly-${id}` } = membersOf(artifact.properties);
+    const { directoryName = `assembly-${id}` } = toRecord(artifact.properties);
     return readStacks(join(directory, String(directoryName)));
   });
 }
@@ -97,12 +97,12 @@ function readArtifacts(directory: string): ReadonlyMap<string, Artifact> {
   const file = join(directory, 'manifest.json');
   if (!existsSync(file))
     throw new Error(`"${directory}" contains no manifest.json. Specify the folder that cdk synth writes.`);
-  const { artifacts } = membersOf(readJson(file));
-  return new Map(Object.entries(membersOf(artifacts)).map(([id, artifact]) => [id, membersOf(artifact)]));
+  const { artifacts } = toRecord(readJson(file));
+  return new Map(Object.entries(toRecord(artifacts)).map(([id, artifact]) => [id, toRecord(artifact)]));
 }
 
 function parseStack(id: string, artifact: Artifact, directory: string): AssemblyStack {
-  const properties = membersOf(artifact.properties);
+  const properties = toRecord(artifact.properties);
   const templateFile = asString(properties.templateFile);
   if (templateFile === undefined) {
     throw new Error(`The artifact "${id}" in "${directory}" has no templateFile. Run cdk synth again.`);
@@ -131,15 +131,15 @@ export interface PublishedFile {
 
 /** Lists the files in the assembly's asset manifests. Their paths are relative to the assembly's folder. */
 export function listPublishedFiles(directory: string): readonly PublishedFile[] {
-  const listEntries = (value: unknown) => Object.values(membersOf(value)).map(membersOf);
+  const listEntries = (value: unknown) => Object.values(toRecord(value)).map(toRecord);
   const manifests = [...readArtifacts(directory).values()]
     .filter(({ type }) => type === 'cdk:asset-manifest')
-    .flatMap(({ properties }) => asString(membersOf(properties).file) ?? [])
-    .map((file) => membersOf(readJson(join(directory, file))));
+    .flatMap(({ properties }) => asString(toRecord(properties).file) ?? [])
+    .map((file) => toRecord(readJson(join(directory, file))));
   return manifests
     .flatMap(({ files }) => listEntries(files))
     .flatMap(({ source, destinations }) => {
-      const { path } = membersOf(source);
+      const { path } = toRecord(source);
       if (typeof path !== 'string') return [];
       return listEntries(destinations).map(({ bucketName, objectKey }) => ({
         bucketName: String(bucketName),

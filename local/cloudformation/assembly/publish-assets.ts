@@ -6,7 +6,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { listPublishedFiles, type AssemblyStack, type PublishedFile } from './cloud-assembly';
 import { zipFolder } from './zip-folder';
-import { membersOf } from '../../json';
+import { toRecord } from '../../json';
 import { partition } from '../stack/template-scope';
 
 export interface Destination {
@@ -34,13 +34,13 @@ export async function publishAssets(stack: AssemblyStack, destination: Destinati
 
 /** Finds the files whose keys appear in a template, or in the templates of its nested stacks. */
 function findUsedFiles(directory: string, file: string, all: readonly PublishedFile[]): PublishedFile[] {
-  const { Resources } = membersOf(JSON.parse(readFileSync(join(directory, file), 'utf8')));
-  return Object.values(membersOf(Resources))
-    .map(membersOf)
+  const { Resources } = toRecord(JSON.parse(readFileSync(join(directory, file), 'utf8')));
+  return Object.values(toRecord(Resources))
+    .map(toRecord)
     .flatMap(({ Type, Properties }) => {
       // A function's environment may name an asset that the function reads.
       const isCode = RUN_FROM_ASSEMBLY.test(String(Type));
-      const json = JSON.stringify((isCode ? membersOf(Properties).Environment : Properties) ?? {});
+      const json = JSON.stringify((isCode ? toRecord(Properties).Environment : Properties) ?? {});
       const used = all.filter(({ objectKey }) => json.includes(objectKey));
       if (Type !== 'AWS::CloudFormation::Stack') return used;
       return used.flatMap((each) =>

@@ -1,10 +1,10 @@
 /** Prints stack events in the format of the CDK CLI and the CloudFormation console. */
-import { HERE, isCustomResource, Outcome, outcomeOf, StackEvent } from './stack-event';
-import { ownWords } from '../protocol/texts';
+import { LOCAL_PREFIX, isCustomResource, StatusCategory, classifyStatus, StackEvent } from './stack-event';
+import { stripBoilerplate } from '../protocol/messages';
 
 /** ANSI foreground colors. Node's `styleText` is not used because it inspects stdout, whatever the actual output is. */
 const [RED, GREEN, YELLOW, BLUE] = [31, 32, 33, 34];
-const COLORS: Readonly<Record<Outcome, number>> = {
+const COLORS: Readonly<Record<StatusCategory, number>> = {
   complete: GREEN,
   deleted: GREEN,
   failed: RED,
@@ -70,7 +70,7 @@ export class StackEventPrinter {
     const status = this.paint(event.status, event.status.padEnd(STATUS_WIDTH));
     const head = `${time} | ${status} | ${event.type.padEnd(TYPE_WIDTH)} | ${event.logicalId}${this.formatDuration(event)}`;
     if (event.reason === undefined) return head;
-    const reason = this.options.verbose === true ? event.reason : ownWords(event.reason);
+    const reason = this.options.verbose === true ? event.reason : stripBoilerplate(event.reason);
     return `${head}\n${reason
       .split('\n')
       .map((line) => INDENT + this.paint(event.status, line))
@@ -90,12 +90,13 @@ export class StackEventPrinter {
   }
 
   private paint(status: StackEvent['status'], text: string): string {
-    return this.color ? `\u001b[${COLORS[outcomeOf(status)]}m${text}\u001b[39m` : text;
+    return this.color ? `\u001b[${COLORS[classifyStatus(status)]}m${text}\u001b[39m` : text;
   }
 }
 
 function isNotable({ type, status, reason = '' }: StackEvent): boolean {
-  if (reason.startsWith(HERE) || status.endsWith('_FAILED') || status.endsWith('ROLLBACK_IN_PROGRESS')) return true;
+  if (reason.startsWith(LOCAL_PREFIX) || status.endsWith('_FAILED') || status.endsWith('ROLLBACK_IN_PROGRESS'))
+    return true;
   return isCustomResource(type) && !status.endsWith('_IN_PROGRESS');
 }
 

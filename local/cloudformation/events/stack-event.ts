@@ -2,7 +2,7 @@
 export const STACK_TYPE = 'AWS::CloudFormation::Stack';
 
 /** The prefix of reasons that only the simulator reports, such as a stand-in or a failure while it waits. */
-export const HERE = 'here: ';
+export const LOCAL_PREFIX = 'here: ';
 
 export function isCustomResource(type: string): boolean {
   return type.startsWith('Custom::') || type === 'AWS::CloudFormation::CustomResource';
@@ -33,10 +33,10 @@ export interface StackEvent {
 }
 
 /** A group of statuses. `unfinished` means that the operation is still running, or that no event reports its end. */
-export type Outcome = 'complete' | 'deleted' | 'failed' | 'rolled-back' | 'kept' | 'unfinished';
+export type StatusCategory = 'complete' | 'deleted' | 'failed' | 'rolled-back' | 'kept' | 'unfinished';
 
 /** Classifies a status. A rollback counts as `rolled-back` from the moment that it starts. */
-export function outcomeOf(status: StackStatus | ResourceStatus): Outcome {
+export function classifyStatus(status: StackStatus | ResourceStatus): StatusCategory {
   if (status.endsWith('_FAILED')) return 'failed';
   if (status.endsWith('_SKIPPED')) return 'kept';
   if (status.includes('ROLLBACK')) return 'rolled-back';

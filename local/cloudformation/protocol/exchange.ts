@@ -5,10 +5,10 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-customresource.html (`ServiceTimeout`)
  */
 import { setTimeout as delay } from 'node:timers/promises';
+import { CREATION_CANCELLED, describeTimeout, UPDATE_CANCELLED } from './messages';
 import { RemoteProviders, Settings } from './ports';
 import { CustomResourceRequest, readResponse, UnsentRequest } from './request';
-import { CREATION_CANCELLED, describeTimeout, UPDATE_CANCELLED } from './texts';
-import { messageOf } from '../../json';
+import { getErrorMessage } from '../../json';
 import { OnRetry } from '../../lambda/async-invocation';
 import { Outcome, ResourceRequest } from '../resources/resource-provider';
 
@@ -87,7 +87,7 @@ export async function exchange(
         outcome: { ok: false, reason: request.RequestType === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED },
       };
     const cause: unknown = givenUp.signal.aborted ? givenUp.signal.reason : error;
-    return { request, outcome: { ok: false, reason: messageOf(cause) } };
+    return { request, outcome: { ok: false, reason: getErrorMessage(cause) } };
   } finally {
     finished.abort();
   }

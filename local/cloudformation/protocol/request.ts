@@ -3,10 +3,10 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref.html
  */
-import { describeFailedResponse, INVALID_PHYSICAL_ID, RESPONSE_TOO_LONG } from './texts';
+import { describeFailedResponse, INVALID_PHYSICAL_ID, RESPONSE_TOO_LONG } from './messages';
 import { isNonEmptyString } from '../../../lambda/shared/values';
 import { MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES, MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
-import { isRecord, jsonOrText } from '../../json';
+import { isRecord, tryParseJson } from '../../json';
 import { Outcome } from '../resources/resource-provider';
 import { toValueObject, ValueObject } from '../template/value';
 
@@ -65,7 +65,7 @@ export function parseServiceTimeout({
  */
 export function readResponse(body: string, request: CustomResourceRequest): Outcome {
   if (Buffer.byteLength(body) > MAX_RESPONSE_BYTES) return rejectResponse(RESPONSE_TOO_LONG);
-  const response = jsonOrText(body);
+  const response = tryParseJson(body);
   if (!isRecord(response)) return rejectResponse('Invalid response: the body is not a JSON object');
   for (const field of ['RequestId', 'StackId', 'LogicalResourceId'] as const) {
     if (response[field] !== request[field])

@@ -19,9 +19,9 @@ import {
   ResourceUpdate,
   Success,
 } from './resource-provider';
-import { messageOf } from '../../json';
+import { getErrorMessage } from '../../json';
+import { CREATION_CANCELLED, REPLACEMENT_WITHOUT_ROLLBACK, UPDATE_CANCELLED } from '../protocol/messages';
 import { Settings } from '../protocol/ports';
-import { CREATION_CANCELLED, REPLACEMENT_WITHOUT_ROLLBACK, UPDATE_CANCELLED } from '../protocol/texts';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
 import { isList, toMembers, isSameValue, Value, ValueObject } from '../template/value';
@@ -140,7 +140,7 @@ export class AwsResourceProvider implements ResourceProvider {
       const outcome = await work();
       return strict && outcome.ok && outcome.standIn !== undefined ? rejectOperation(outcome.standIn) : outcome;
     } catch (error) {
-      return rejectOperation(messageOf(error));
+      return rejectOperation(getErrorMessage(error));
     }
   }
 

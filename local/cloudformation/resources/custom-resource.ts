@@ -13,10 +13,10 @@ import {
   ResourceUpdate,
 } from './resource-provider';
 import { RELAY_ALIAS_PREFIX } from '../../../src/wire';
-import { restoredProperties } from '../../../src/wire/property-types';
+import { restoreProperties } from '../../../src/wire/property-types';
 import { exchange, Exchanged, ExchangeSettings } from '../protocol/exchange';
+import { describeMissingAttribute, stripBoilerplate, SERVICE_TOKEN_CHANGED } from '../protocol/messages';
 import { CustomResourceRequest, parseServiceTimeout, UnsentRequest } from '../protocol/request';
-import { describeMissingAttribute, ownWords, SERVICE_TOKEN_CHANGED } from '../protocol/texts';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
 import { stringifyObject } from '../template/stringify';
@@ -122,7 +122,7 @@ export class CustomResourceProvider implements ResourceProvider {
     const attributes = Object.fromEntries(
       request.attributesRead.map((name) => [name, `${outcome.physicalId}-${name}`]),
     );
-    const standIn = `The function needs a layer, and layers are not supported locally: ${ownWords(outcome.reason)}`;
+    const standIn = `The function needs a layer, and layers are not supported locally: ${stripBoilerplate(outcome.reason)}`;
     return { ok: true, physicalId: outcome.physicalId, attributes, noEcho: false, standIn };
   }
 
@@ -149,7 +149,7 @@ function listRelayedFalseProperties({
   ResourceProperties,
 }: UnsentRequest): readonly string[] {
   if (RequestType === 'Delete' || !ServiceToken.includes(RELAY_ALIAS_PREFIX)) return [];
-  const properties = restoredProperties(ResourceProperties);
+  const properties = restoreProperties(ResourceProperties);
   return Object.keys(properties).filter((name) => properties[name] === false);
 }
 

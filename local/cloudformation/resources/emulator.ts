@@ -8,7 +8,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ResourceDeletion, ResourceRequest, Success } from './resource-provider';
 import { sha256 } from '../../../src/wire/hash';
-import { jsonOrText, membersOf } from '../../json';
+import { tryParseJson, toRecord } from '../../json';
 import { Value } from '../template/value';
 
 const POLL_MS = 100;
@@ -165,14 +165,14 @@ export class Emulator {
    */
   async ssmParameter(name: string, region: string): Promise<string | undefined> {
     const response = await this.ask('ssm', region, 'AmazonSSM.GetParameter', { Name: name });
-    const { Value: value } = membersOf(membersOf(response).Parameter);
+    const { Value: value } = toRecord(toRecord(response).Parameter);
     return typeof value === 'string' ? value : undefined;
   }
 
   /** Calls a service that uses the JSON protocol. */
   private async ask(service: string, region: string, target: string, request: object): Promise<unknown> {
     const headers = { 'Content-Type': 'application/x-amz-json-1.1', 'X-Amz-Target': target };
-    return jsonOrText(await this.post({ service, region, headers, body: JSON.stringify(request) }));
+    return tryParseJson(await this.post({ service, region, headers, body: JSON.stringify(request) }));
   }
 
   /** Calls CloudFormation, and returns the body of the response even if it is an error. */

@@ -5,10 +5,10 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { LocalType } from './aws-resource';
-import { isRecord, jsonOrText } from '../../json';
+import { isRecord, tryParseJson } from '../../json';
 import { PendingResponse, StoredPut } from '../../store/pending-response';
+import { CREATION_CANCELLED } from '../protocol/messages';
 import { Settings } from '../protocol/ports';
-import { CREATION_CANCELLED } from '../protocol/texts';
 
 const POLL_MS = 100;
 const MS_PER_SECOND = 1000;
@@ -61,7 +61,7 @@ export function createWaitConditionTypes({
 function parseSignals(puts: readonly StoredPut[]): ReadonlyMap<string, unknown> {
   return new Map(
     puts.map(({ body }) => {
-      const signal = jsonOrText(body);
+      const signal = tryParseJson(body);
       const { Status, UniqueId, Data, Reason } = isRecord(signal) ? signal : {};
       // https://github.com/aws-samples/vpn-gateway-strongswan/issues/28
       const id = String(UniqueId);

@@ -9,7 +9,7 @@ import { StackFailure, StackOperation, Step } from './operation';
 import { evaluateOutputs } from './outputs';
 import { Plan } from './plan';
 import { UnfinishedUpdate } from './stack-state';
-import { CREATION_CANCELLED, describeFailedResources, UPDATE_CANCELLED } from '../protocol/texts';
+import { CREATION_CANCELLED, describeFailedResources, UPDATE_CANCELLED } from '../protocol/messages';
 
 /** @returns the reason for the failure, or undefined if the stack was created */
 export async function createStack(operation: StackOperation): Promise<string | undefined> {

@@ -3,12 +3,12 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cfn-console-delete-stack.html
  */
-import { creationOrder, inParallel } from './dependency-graph';
+import { sortByDependencies, inParallel } from './dependency-graph';
 import { StackOperation } from './operation';
 import { Plan } from './plan';
 import { ResourceState, StackState } from './stack-state';
 import { isCustomResource } from '../events/stack-event';
-import { describeFailedResources } from '../protocol/texts';
+import { describeFailedResources } from '../protocol/messages';
 import { Phase } from '../resources/resource-provider';
 import { DeletionPolicy } from '../template/template';
 
@@ -67,7 +67,7 @@ export async function deleteResources(
   const dependencies = new Map(
     [...things].map(([id, { dependsOn }]) => [id, new Set([...dependsOn].filter((other) => things.has(other)))]),
   );
-  const due = creationOrder(dependencies)
+  const due = sortByDependencies(dependencies)
     .flatMap((id) => things.get(id) ?? [])
     .reverse();
   const failed = await processDependentsFirst(due, async (thing) => {

@@ -15,7 +15,7 @@ export type Dependencies = ReadonlyMap<string, ReadonlySet<string>>;
  * @throws TemplateError `Circular dependency between resources: [A, B]`, which lists the members of every cycle and the
  * resources between them
  */
-export function creationOrder(dependencies: Dependencies): readonly string[] {
+export function sortByDependencies(dependencies: Dependencies): readonly string[] {
   const done = new Set<string>();
   while (done.size < dependencies.size) {
     const waiting = [...dependencies.keys()].filter((id) => !done.has(id));

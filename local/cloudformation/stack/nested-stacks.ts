@@ -17,7 +17,7 @@ import { createPlanWithSsm, SsmSource } from './ssm-parameters';
 import { isPaused, createStackState, ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { StackIdentity } from './template-scope';
 import { cleanUpUpdate, updateResources } from './update-stack';
-import { messageOf } from '../../json';
+import { getErrorMessage } from '../../json';
 import { AssemblyFolder, listPublishedFiles, readTemplate } from '../assembly/cloud-assembly';
 import { Ids } from '../protocol/ports';
 import {
@@ -54,7 +54,7 @@ export class NestedStackProvider implements ResourceProvider {
 
   async create(request: ResourceRequest): Promise<Outcome> {
     const identity = this.createIdentity(request);
-    const plan = await this.plan(identity, request).catch(messageOf);
+    const plan = await this.plan(identity, request).catch(getErrorMessage);
     if (typeof plan === 'string') return rejectOperation(plan);
     const child = createStackState(identity, plan, request.stack.stackId);
     this.settings.stacks.set(child.stackName, child);
@@ -75,7 +75,7 @@ export class NestedStackProvider implements ResourceProvider {
     const child = this.findExisting(physicalId);
     if (child === undefined) return rejectOperation(`Stack with id ${physicalId} does not exist`);
     if (phase === 'rollback') return child.update === undefined ? toSuccess(child) : this.rollBack(child, child.update);
-    const plan = await this.plan(child, request, child).catch(messageOf);
+    const plan = await this.plan(child, request, child).catch(getErrorMessage);
     if (typeof plan === 'string') return rejectOperation(plan);
     if (!isPaused(child) && isSamePlan(child.plan, plan)) return toSuccess(child);
     const operation = this.settings.operation(child);

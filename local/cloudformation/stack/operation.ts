@@ -10,8 +10,15 @@ import { Plan, PlannedResource } from './plan';
 import { createStackScope } from './scope';
 import { describeSsmStandIns, SsmSource, resolveSsmReferences } from './ssm-parameters';
 import { ResourceState, StackState } from './stack-state';
-import { messageOf } from '../../json';
-import { HERE, isCustomResource, ResourceStatus, STACK_TYPE, StackEvent, StackStatus } from '../events/stack-event';
+import { getErrorMessage } from '../../json';
+import {
+  LOCAL_PREFIX,
+  isCustomResource,
+  ResourceStatus,
+  STACK_TYPE,
+  StackEvent,
+  StackStatus,
+} from '../events/stack-event';
 import { Settings } from '../protocol/ports';
 import { Registry } from '../resources/registry';
 import { Outcome, Phase, Success } from '../resources/resource-provider';
@@ -218,13 +225,14 @@ export class StackOperation {
       const rejection = this.settings.strict === true ? describeSsmStandIns(properties) : undefined;
       return rejection ?? { ...resource, properties };
     } catch (error) {
-      return messageOf(error);
+      return getErrorMessage(error);
     }
   }
 
   /** Reports stand-ins among the properties, and builds the request. Its reports become events with `status`. */
   private prepare<R extends PlannedResource>(resource: R, status: ResourceStatus, physicalId?: string) {
-    const report = (message: string) => this.resourceStatus(resource, status, { physicalId, reason: HERE + message });
+    const report = (message: string) =>
+      this.resourceStatus(resource, status, { physicalId, reason: LOCAL_PREFIX + message });
     const standIns = describeSsmStandIns(resource.properties);
     if (standIns !== undefined) report(standIns);
     return { ...resource, stack: this.stack, phase: 'forward', report } as const;
@@ -256,5 +264,5 @@ export class StackOperation {
 }
 
 function describeStandIn({ standIn }: Success): string | undefined {
-  return standIn && `${HERE}Using a stand-in. ${standIn}`;
+  return standIn && `${LOCAL_PREFIX}Using a stand-in. ${standIn}`;
 }

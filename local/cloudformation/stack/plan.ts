@@ -4,14 +4,14 @@
  *
  * Anything that CloudFormation would reject before it changes the stack is rejected here.
  */
-import { creationOrder, Dependencies } from './dependency-graph';
+import { sortByDependencies, Dependencies } from './dependency-graph';
 import { PSEUDO_PARAMETERS, StackIdentity, createTemplateScope, unresolved } from './template-scope';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { getCondition, evaluateConditions } from '../template/conditions';
 import { evaluate, SUPPORTED_FUNCTIONS, unsupported } from '../template/evaluate';
 import { parseIntrinsicCall } from '../template/functions/intrinsic';
 import { ParameterValues, resolveParameters } from '../template/parameters';
-import { callsIn, FunctionCall, Reference, referencesOf } from '../template/references';
+import { listCalls, FunctionCall, Reference, listReferences } from '../template/references';
 import { Scope } from '../template/scope';
 import { OutputDefinition, parseTemplate, ResourceDefinition, Template } from '../template/template';
 import { isList, isObject, isSameValue, TemplateError, Value } from '../template/value';
@@ -76,21 +76,21 @@ export function createPlan(stack: StackIdentity, source: PlanSource, before?: Pl
   const outputs = [...template.outputs.values()].filter(({ name, condition }) => isTrue(condition, `/Outputs/${name}`));
 
   const names: Names = { template, resources: definitions };
-  const findCalls = (value: Value, path: string): readonly FunctionCall[] => callsIn(value, scope.condition, path);
+  const findCalls = (value: Value, path: string): readonly FunctionCall[] => listCalls(value, scope.condition, path);
   const inOutputs = outputs.flatMap(({ name, value }) => findCalls(value, `/Outputs/${name}/Value`));
-  checkReferences(inOutputs.flatMap(referencesOf), names, 'Outputs');
+  checkReferences(inOutputs.flatMap(listReferences), names, 'Outputs');
   const inResources = new Map(
     [...definitions].map(([id, { properties }]) => [id, findCalls(properties, `/Resources/${id}/Properties`)]),
   );
   const calls = [...inOutputs, ...[...inResources.values()].flat()];
-  const references = calls.flatMap(referencesOf);
+  const references = calls.flatMap(listReferences);
   const resources = new Map(
     [...definitions].map(([id, definition]): [string, PlannedResource] => [
       id,
       {
         ...definition,
         folder,
-        dependsOn: listDependencies(definition, inResources.get(id)?.flatMap(referencesOf) ?? [], names),
+        dependsOn: listDependencies(definition, inResources.get(id)?.flatMap(listReferences) ?? [], names),
         attributesRead: [...new Set(references.flatMap(({ name, attribute = [] }) => (name === id ? attribute : [])))],
       },
     ]),
@@ -112,7 +112,7 @@ export function createPlan(stack: StackIdentity, source: PlanSource, before?: Pl
     outputs,
     dependencies,
     imports,
-    order: creationOrder(dependencies),
+    order: sortByDependencies(dependencies),
   };
 }
 

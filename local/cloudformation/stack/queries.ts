@@ -4,7 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_Operations.html
  */
 import { StackState } from './stack-state';
-import { escapeXml } from '../../store/refusal';
+import { escapeXml } from '../../store/s3-error';
 
 /** @returns undefined for any other action, and for a stack that is not local */
 export function respondToQuery(query: URLSearchParams, stacks: readonly StackState[]): string | undefined {

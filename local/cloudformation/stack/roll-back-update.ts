@@ -11,7 +11,7 @@ import { inParallel } from './dependency-graph';
 import { StackOperation, UpdateKind } from './operation';
 import { ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { STACK_TYPE } from '../events/stack-event';
-import { describeFailedResources } from '../protocol/texts';
+import { describeFailedResources } from '../protocol/messages';
 
 /**
  * @param reason the reason in the stack's own event

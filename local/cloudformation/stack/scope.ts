@@ -11,7 +11,7 @@ import { createTemplateScope, unresolved } from './template-scope';
 import { isCustomResource } from '../events/stack-event';
 import { Registry } from '../resources/registry';
 import { getCondition } from '../template/conditions';
-import { callsIn, referencesOf } from '../template/references';
+import { listCalls, listReferences } from '../template/references';
 import { Scope } from '../template/scope';
 import { UnavailableValueError } from '../template/value';
 
@@ -35,8 +35,8 @@ export function createStackScope(
     condition,
     attribute,
     standIn: (value, path) => {
-      const read = callsIn(value, condition, path)
-        .flatMap(referencesOf)
+      const read = listCalls(value, condition, path)
+        .flatMap(listReferences)
         .find(
           ({ name, attribute: of }) =>
             of !== undefined &&

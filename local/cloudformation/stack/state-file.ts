@@ -19,7 +19,7 @@ import { hostname } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { StackState } from './stack-state';
 import { isStateVersion2, readStateVersion2 } from './state-version-2';
-import { isRecord, jsonOrText, messageOf } from '../../json';
+import { isRecord, tryParseJson, getErrorMessage } from '../../json';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { findAsset } from '../assembly/function-code';
 import { StackStatus } from '../events/stack-event';
@@ -40,7 +40,7 @@ export function readStateFile(file: string): SavedState {
   try {
     state = parseState(readFileSync(file, 'utf8'), dirname(resolve(file)));
   } catch (cause) {
-    throw new Error(`Cannot read "${file}" (${messageOf(cause)}). ${fix}`, { cause });
+    throw new Error(`Cannot read "${file}" (${getErrorMessage(cause)}). ${fix}`, { cause });
   }
   if (state !== undefined) return state;
   throw new Error(`"${file}" is not a state file, or a newer version of this package wrote it. ${fix}`);
@@ -130,7 +130,7 @@ function replace(target: string, write: (draft: string) => void): void {
  */
 export function lockStateFile(file: string): () => void {
   const lock = `${resolveFile(file)}.lock`;
-  const holder = existsSync(lock) ? jsonOrText(readFileSync(lock, 'utf8')) : undefined;
+  const holder = existsSync(lock) ? tryParseJson(readFileSync(lock, 'utf8')) : undefined;
   const isOurs = isRecord(holder) && holder.host === hostname();
   if (isOurs && !isRunning(Number(holder.process))) rmSync(lock, { force: true });
   try {

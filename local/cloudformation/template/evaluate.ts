@@ -6,7 +6,7 @@
 import { Intrinsic, parseIntrinsicCall } from './functions/intrinsic';
 import { listFunctions } from './functions/lists';
 import { lookupFunctions } from './functions/lookups';
-import { stringFunctions } from './functions/texts';
+import { stringFunctions } from './functions/strings';
 import { Scope } from './scope';
 import { isList, isObject, NO_VALUE, NoValue, TemplateError, Value, ValueObject } from './value';
 

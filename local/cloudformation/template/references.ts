@@ -5,7 +5,7 @@
  */
 import { parseIntrinsicCall } from './functions/intrinsic';
 import { parseGetAtt, parseIf, splitAtFirstDot } from './functions/lookups';
-import { listSubReferences } from './functions/texts';
+import { listSubReferences } from './functions/strings';
 import { Scope } from './scope';
 import { isList, isObject, Value } from './value';
 
@@ -26,8 +26,8 @@ export interface FunctionCall {
 }
 
 /** Lists every function call in the value. For `Fn::If`, only the branch that `condition` selects counts. */
-export function callsIn(value: Value, condition: Scope['condition'], path: string): readonly FunctionCall[] {
-  const below = (member: Value, key: string | number) => callsIn(member, condition, `${path}/${key}`);
+export function listCalls(value: Value, condition: Scope['condition'], path: string): readonly FunctionCall[] {
+  const below = (member: Value, key: string | number) => listCalls(member, condition, `${path}/${key}`);
   if (isList(value)) return value.flatMap(below);
   if (!isObject(value)) return [];
   const call = parseIntrinsicCall(value, path);
@@ -40,7 +40,7 @@ export function callsIn(value: Value, condition: Scope['condition'], path: strin
 }
 
 /** Lists the names that a call refers to, which are its implicit dependencies. */
-export function referencesOf({ name, argument, path }: FunctionCall): readonly Reference[] {
+export function listReferences({ name, argument, path }: FunctionCall): readonly Reference[] {
   switch (name) {
     case 'Ref':
       return typeof argument === 'string' ? [{ name: argument, kind: 'Ref', path }] : [];

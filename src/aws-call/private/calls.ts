@@ -3,7 +3,7 @@ import { Token } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkWithInstalledSdk } from './installed-sdk';
 import { isPlain } from '../../contract/values';
-import { misuse, spelled } from '../../private/checks';
+import { misuse, spellName } from '../../private/checks';
 import { BINARY_PREFIX, MAP_ENTRIES, SentCreate, SentLook } from '../../wire/aws-call';
 import { AwsChangeCall, AwsStateCall } from '../aws-api-call';
 import { normalizeAction, normalizeService } from '../model/names';
@@ -23,7 +23,7 @@ export function renderCall(scope: Construct, where: string, call: AnyCall): Sent
     service,
     action: normalizeAction(service, call.action),
     parameters: encodeParameters(call.parameters),
-    waitFor: waitFor && renderCall(scope, `${where}.${spelled('waitFor')}`, waitFor),
+    waitFor: waitFor && renderCall(scope, `${where}.${spellName('waitFor')}`, waitFor),
     physicalResourceId: physicalResourceId?.id,
     physicalResourceIdPath: physicalResourceId?.responsePath,
   };
@@ -39,9 +39,9 @@ export function encodeParameters(parameters: object | undefined): Record<string,
 
 function findProblem(call: SentLook & SentCreate): string | undefined {
   const listGiven = (...names: (keyof typeof call)[]): string[] =>
-    names.filter((name) => call[name] !== undefined).map(spelled);
+    names.filter((name) => call[name] !== undefined).map(spellName);
   for (const name of ['ignoreErrorCodesMatching', 'retryErrorCodesMatching'] as const) {
-    if (!isPattern(call[name])) return `${spelled(name)} is not a regular expression: ${call[name]}`;
+    if (!isPattern(call[name])) return `${spellName(name)} is not a regular expression: ${call[name]}`;
   }
   const [besideWaiter] = listGiven('path', 'values', 'pendingValues', 'untilGone');
   if (call.waiter !== undefined && besideWaiter !== undefined) {
@@ -50,7 +50,7 @@ function findProblem(call: SentLook & SentCreate): string | undefined {
   const [needsPath] = listGiven('values', 'pendingValues');
   if (call.path === undefined && needsPath !== undefined) return `${needsPath} requires path.`;
   if (call.pendingValues !== undefined && call.values === undefined && !call.untilGone) {
-    return `${spelled('pendingValues')} requires values or ${spelled('untilGone')}.`;
+    return `${spellName('pendingValues')} requires values or ${spellName('untilGone')}.`;
   }
   if (call.expect?.some(({ values, empty }) => values !== undefined && empty)) {
     return 'expect cannot combine values with empty. Remove one of them.';

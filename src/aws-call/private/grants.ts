@@ -3,8 +3,8 @@ import { Annotations, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { findIamActions, SERVICES } from './iam-actions';
-import { misuse, spelled } from '../../private/checks';
-import { explained } from '../../private/permissions/permissions';
+import { misuse, spellName } from '../../private/checks';
+import { createExplainedStatement } from '../../private/permissions/permissions';
 import { ProviderPrincipal } from '../../private/permissions/provider-principal';
 import { AwsApiCall } from '../aws-api-call';
 import { AwsCallProps } from '../aws-call-props';
@@ -32,10 +32,10 @@ export function grantCalls(scope: Grantee, props: AwsCallProps): void {
 
 function listCalls(props: AwsCallProps): [string, AwsApiCall][] {
   const calls = (['onCreate', 'onUpdate', 'onDelete'] as const).flatMap((name) => [
-    { where: spelled(name), call: props[name] },
-    { where: `${spelled(name)}.${spelled('waitFor')}`, call: props[name]?.waitFor },
+    { where: spellName(name), call: props[name] },
+    { where: `${spellName(name)}.${spellName('waitFor')}`, call: props[name]?.waitFor },
   ]);
-  return [...calls, { where: spelled('onRead'), call: props.onRead }].flatMap(
+  return [...calls, { where: spellName('onRead'), call: props.onRead }].flatMap(
     ({ where, call }): [string, AwsApiCall][] => (call === undefined ? [] : [[where, call]]),
   );
 }
@@ -68,14 +68,14 @@ function grantCall(scope: Grantee, where: string, call: AwsApiCall, props: AwsCa
   const actions = call.iamActions ?? findIamActions(service, action);
   if (actions.length === 0) {
     return (
-      `${where} requires ${spelled('iamActions')}, because the IAM actions of ${service}:${action} are ` +
+      `${where} requires ${spellName('iamActions')}, because the IAM actions of ${service}:${action} are ` +
       `unknown. Look them up in the AWS Service Authorization Reference.${suggestion}`
     );
   }
   const reasons = { 'AwsSolutions-IAM5[Resource::*]': `the app gives ${service}:${action} all resources` };
   scope.grantPrincipal.addToPrincipalPolicy(
     resources.includes('*')
-      ? explained({ actions, resources }, reasons)
+      ? createExplainedStatement({ actions, resources }, reasons)
       : new iam.PolicyStatement({ actions, resources }),
   );
   return undefined;

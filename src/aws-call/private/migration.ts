@@ -8,7 +8,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { AwsCustomResource } from 'aws-cdk-lib/custom-resources';
 import { IConstruct } from 'constructs';
 import { encodeParameters } from './calls';
-import { misuse, spelled } from '../../private/checks';
+import { misuse, spellName } from '../../private/checks';
 import { SETTINGS_ID } from '../../private/provider/function';
 import { resolveResource } from '../../private/template-graph';
 import { whenComplete } from '../../private/when-complete';
@@ -70,10 +70,10 @@ function checkSameSettings(provider: ResourceProvider, singleton: lambda.Functio
   });
   for (const name of ['functionName', 'vpc'] as const) {
     if (theirs?.[name] === undefined || isDeepStrictEqual(theirs[name], ours?.[name])) continue;
-    const props = name === 'vpc' ? `vpc and ${spelled('vpcSubnets')}` : spelled(name);
+    const props = name === 'vpc' ? `vpc and ${spellName('vpcSubnets')}` : spellName(name);
     throw misuse(
       provider,
-      `A remaining AwsCustomResource sets ${spelled(name)} for the function that it now ` +
+      `A remaining AwsCustomResource sets ${spellName(name)} for the function that it now ` +
         `shares with the migrated AwsCalls. Pass the same ${props} to the first migrated AwsCall. If the ` +
         'deployed function does not have that setting, remove it from the AwsCustomResource instead.',
     );

@@ -4,12 +4,12 @@ import { Annotations, CfnResource, Lazy } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkWithInstalledSdk } from './installed-sdk';
 import { OutputType } from '../../output-type';
-import { misuse, spelled } from '../../private/checks';
-import { checkOutput, checkOutputNames, namesOf } from '../../private/outputs';
+import { misuse, spellName } from '../../private/checks';
+import { checkOutput, checkOutputNames, joinOutputNames } from '../../private/outputs';
 import { whenComplete } from '../../private/when-complete';
 import { IResourceProvider } from '../../resource-provider-ref';
-import { findExposedSecrets } from '../../typed/shown-secrets';
-import { ownResource, TypedCustomResource } from '../../typed-custom-resource';
+import { findExposedSecrets } from '../../typed/exposed-secrets';
+import { findCfnResource, TypedCustomResource } from '../../typed-custom-resource';
 import { KEPT_OUTPUT_TYPE, keepsOutputs, SentCalls, SentKeptOutput } from '../../wire/aws-call';
 
 export interface CallResource {
@@ -49,7 +49,7 @@ export class CallOutputs {
     types[path] = type;
     const prefix = calls.read === undefined ? '' : 'read.';
     cfnResource.addPropertyOverride(`${prefix}outputPaths`, Object.keys(types).sort());
-    cfnResource.addPropertyOverride('OutputNames', namesOf(types));
+    cfnResource.addPropertyOverride('OutputNames', joinOutputNames(types));
     this.sources.set(path, keepsOutputs(calls) ? this.keep(path, type) : resource);
   }
 
@@ -63,7 +63,7 @@ export class CallOutputs {
     const { create, update, read } = this.call.calls;
     const source = read ?? create ?? update;
     if (source === undefined) {
-      const calls = ['onCreate', 'onUpdate', 'onRead'].map(spelled).join(', ');
+      const calls = ['onCreate', 'onUpdate', 'onRead'].map(spellName).join(', ');
       throw misuse(this.scope, `The output "${path}" requires one of ${calls}.`);
     }
     const { service, action } = source;
@@ -80,7 +80,7 @@ export class CallOutputs {
     if (SECRET_NAME.test(path)) {
       const message =
         `The output "${path}" becomes a resource property, which the stack's events show. ` +
-        `If it is secret, list it in ${spelled('secretOutputs')}.`;
+        `If it is secret, list it in ${spellName('secretOutputs')}.`;
       Annotations.of(this.scope).addWarningV2('cdk-custom-resource-kit:unmaskedOutput', message);
     }
     const properties: SentKeptOutput = {
@@ -95,7 +95,7 @@ export class CallOutputs {
       properties: { ...properties },
       outputs: { [path]: type },
     });
-    const own = ownResource(keeper);
+    const own = findCfnResource(keeper);
     // So the value survives if the app renames the construct and overrides the logical ID of its resource.
     own.overrideLogicalId(
       Lazy.uncachedString({
@@ -111,6 +111,6 @@ export class CallOutputs {
   private checkSecret(path: string): string[] {
     const resource = this.sources.get(path);
     if (resource !== undefined) return findExposedSecrets(resource, [path]);
-    return [`${spelled('secretOutputs')} lists "${path}", which is not an output. Add it to outputs.`];
+    return [`${spellName('secretOutputs')} lists "${path}", which is not an output. Add it to outputs.`];
   }
 }

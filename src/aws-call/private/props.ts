@@ -1,7 +1,7 @@
 /** Checks the props of an `AwsCall` that concern more than one call. */
 import { Annotations, Duration, Token } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
-import { checkDuration, misuse, spelled } from '../../private/checks';
+import { checkDuration, misuse, spellName } from '../../private/checks';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../private/quotas';
 import { ID_REFERENCE } from '../../wire/aws-call';
 import { AwsCallProps } from '../aws-call-props';
@@ -38,7 +38,7 @@ function pollsSecrets({ secretOutputs = [], onCreate, onUpdate }: AwsCallProps):
   return secretOutputs.length > 0 && (onCreate?.waitFor ?? onUpdate?.waitFor) !== undefined;
 }
 
-const spellNames = (message: string): string => message.replace(/\b[a-z]+[A-Z]\w+/g, spelled);
+const spellNames = (message: string): string => message.replace(/\b[a-z]+[A-Z]\w+/g, spellName);
 
 /** As `Date.now()` or `toISOString()` writes it. */
 function containsCurrentTime(id = ''): boolean {

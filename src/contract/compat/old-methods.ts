@@ -1,6 +1,6 @@
 /** The members that a contract had in version 6b3743b. They delegate to the current implementation. */
 import type { Validated } from './old-names';
-import { restoredProperties } from '../../wire/property-types';
+import { restoreProperties } from '../../wire/property-types';
 import type { AnyContract } from '../contract';
 import { toRedactedIssue } from '../issues';
 import { findOutputIssues } from '../outputs';
@@ -30,7 +30,7 @@ export function addOldMembers(contract: AnyContract): AnyContract {
   const standard = contract.properties['~standard'];
   const methods: Omit<OldMembers<unknown>, 'propertiesSchema'> = {
     coerceProperties(sent) {
-      const properties = restoredProperties(sent);
+      const properties = restoreProperties(sent);
       const result = standard.validate(properties);
       if (!('then' in result)) return convertScalars(properties, result.issues ?? []);
       // An unhandled rejection would end the process.

@@ -5,7 +5,7 @@ import { Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { USE_A_RELAY } from './entry';
-import { misuse, spelled } from '../checks';
+import { misuse, spellName } from '../checks';
 
 /** The location of the code, and the method that Lambda calls. */
 export interface AssetSource {
@@ -30,7 +30,7 @@ export function createAssetCode(scope: IConstruct, source: AssetSource, runtime?
     throw misuse(
       scope,
       `The handler asset must be a folder or an archive, but ${asset} is a source file. Pass its folder, or use ` +
-        `ProviderHandler.${spelled('fromEntry')}.`,
+        `ProviderHandler.${spellName('fromEntry')}.`,
     );
   }
   if (Token.isUnresolved(source.handler)) return lambda.Code.fromAsset(asset);

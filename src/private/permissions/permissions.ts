@@ -45,7 +45,7 @@ export function decrypt(key: kms.IKey): iam.PolicyStatement {
  * @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-vpc.html
  */
 export function manageNetworkInterfaces(): iam.PolicyStatement {
-  return forAllResources(
+  return createWildcardStatement(
     'Lambda manages the network interfaces of a function in a VPC with the role of the function, and their ' +
       'ids are not known before',
     {
@@ -63,7 +63,7 @@ export function manageNetworkInterfaces(): iam.PolicyStatement {
 
 /** @see https://docs.aws.amazon.com/service-authorization/latest/reference/list_awsx-ray.html */
 export function sendTraces(): iam.PolicyStatement {
-  return forAllResources('X-Ray defines no resource-level rights for sending traces', {
+  return createWildcardStatement('X-Ray defines no resource-level rights for sending traces', {
     actions: ['xray:PutTelemetryRecords', 'xray:PutTraceSegments'],
   });
 }
@@ -72,15 +72,15 @@ export function sendTraces(): iam.PolicyStatement {
 const explanations = new WeakMap<iam.PolicyStatement, Readonly<Record<string, string>>>();
 
 /** Formats a resolved ARN as cdk-nag does in its findings, with references in angle brackets. */
-export function inFindings(arn: unknown): string {
+export function formatForFindings(arn: unknown): string {
   if (typeof arn === 'string') return arn;
   const { Ref: name, 'Fn::GetAtt': attribute, 'Fn::Join': join } = Object(arn);
-  if (Array.isArray(join)) return join[1].map(inFindings).join(join[0]);
+  if (Array.isArray(join)) return join[1].map(formatForFindings).join(join[0]);
   return `<${name ?? [attribute].flat().join('.')}>`;
 }
 
 /** Creates a statement, and records the reasons for acknowledging its cdk-nag findings, by rule. */
-export function explained(
+export function createExplainedStatement(
   props: iam.PolicyStatementProps,
   reasons: Readonly<Record<string, string>>,
 ): iam.PolicyStatement {
@@ -90,11 +90,11 @@ export function explained(
 }
 
 /** Creates a statement for all resources, and records why it needs the wildcard. */
-export function forAllResources(
+export function createWildcardStatement(
   reason: string,
   props: Omit<iam.PolicyStatementProps, 'resources'>,
 ): iam.PolicyStatement {
-  return explained({ ...props, resources: ['*'] }, { 'AwsSolutions-IAM5[Resource::*]': reason });
+  return createExplainedStatement({ ...props, resources: ['*'] }, { 'AwsSolutions-IAM5[Resource::*]': reason });
 }
 
 export function isExplained(statement: iam.PolicyStatement): boolean {

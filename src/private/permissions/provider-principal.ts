@@ -7,7 +7,7 @@ import { CfnResource } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct, DependencyGroup } from 'constructs';
 import { GivenRole } from './attach-policy';
-import { GrantedPermissions, Holder } from './granted-rights';
+import { GrantedPermissions, Holder } from './granted-permissions';
 
 export class ProviderPrincipal implements iam.IPrincipal {
   /** Creates a provider's principal. All of the provider's resources must depend on `pendingPolicies`. */

@@ -1,8 +1,8 @@
 /** Checks that CloudFormation can transport a custom resource's properties. */
 import { IConstruct } from 'constructs';
-import { faultsOf } from './transportable';
+import { validateValue } from './transportable';
 import { RESERVED_PROPERTIES } from '../../wire';
-import { misuse, nameOf } from '../checks';
+import { misuse, describeValue } from '../checks';
 
 /** The resource that the properties are for. It does not exist yet, because they are its constructor's arguments. */
 export interface Site {
@@ -13,7 +13,7 @@ export interface Site {
 /** Throws for the first property that CloudFormation cannot transport. */
 export function checkProperties({ scope, path }: Site, properties: Record<string, unknown>): void {
   if (typeof properties !== 'object' || Array.isArray(properties)) {
-    throw misuse(path, `properties must be an object, but it is ${nameOf(properties)}. Give each value a name.`);
+    throw misuse(path, `properties must be an object, but it is ${describeValue(properties)}. Give each value a name.`);
   }
   for (const name of RESERVED_PROPERTIES) {
     if (properties[name] !== undefined) {
@@ -24,6 +24,6 @@ export function checkProperties({ scope, path }: Site, properties: Record<string
       );
     }
   }
-  const [error] = faultsOf(properties, { scope, path: 'properties' });
+  const [error] = validateValue(properties, { scope, path: 'properties' });
   if (error !== undefined) throw misuse(path, error);
 }

@@ -9,7 +9,7 @@ import {
   Tokenization,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { faultsOf } from './transportable';
+import { validateValue } from './transportable';
 
 /** Returns an error for each invalid value that a token in the properties produces. */
 export function validateProducedValues(scope: IConstruct, properties: Record<string, unknown>): string[] {
@@ -37,7 +37,7 @@ class ProducedValues extends DefaultTokenResolver {
     // null.
     const errors = isInner
       ? []
-      : faultsOf(produced, { scope: context.scope, path: formatPath(context), isProduced: true });
+      : validateValue(produced, { scope: context.scope, path: formatPath(context), isProduced: true });
     this.errors.push(...errors);
     // Resolving an invalid value can throw.
     return errors.length > 0 ? undefined : postProcessor.postProcess(context.resolve(produced), context);

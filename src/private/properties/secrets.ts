@@ -68,7 +68,7 @@ function warnOfParameters(scope: IConstruct, functions: readonly Leaf[]): void {
 function findSecretParameters(stack: Stack): Map<string, string> {
   const found = new Map<string, string>();
   const inParent = stack.nestedStackParent === undefined ? found : findSecretParameters(stack.nestedStackParent);
-  for (const [name, value] of parametersGivenTo(stack)) {
+  for (const [name, value] of listNestedStackParameters(stack)) {
     const secret = containsSecret(value) ? 'a secret' : findParameter(value, inParent);
     if (secret !== undefined) found.set(name, `${secret} of the parent stack (passed as parameter ${name})`);
   }
@@ -84,7 +84,7 @@ function findSecretParameters(stack: Stack): Map<string, string> {
  * Lists the parameters that a nested stack receives from its parent, including those that the CDK creates for
  * references.
  */
-export function parametersGivenTo({
+export function listNestedStackParameters({
   nestedStackParent: parent,
   nestedStackResource: resource,
 }: Stack): [string, unknown][] {

@@ -14,7 +14,7 @@ import {
 } from 'aws-cdk-lib';
 import { hasUnresolved } from './transportable';
 import { isPlain } from '../../contract/values';
-import { LEFT_OUT, TEXT, typeOf, typesOf } from '../../wire/property-types';
+import { OMITTED_TYPE, STRING_TYPE, encodeType, encodePropertyTypes } from '../../wire/property-types';
 
 /** Represents null, which a template cannot contain. `PropertyTypes` marks this string as null. */
 const NULL = Token.asAny('null');
@@ -31,9 +31,9 @@ export function markAsBoolean(reference: Reference): IResolvable {
 /** @param properties must already have passed `checkProperties` */
 export function toTemplateProperties(properties: object): Record<string, unknown> {
   const members = encodeMemberNulls(properties);
-  if (!hasUnresolved(members)) return { ...members, PropertyTypes: typesOf(members) };
+  if (!hasUnresolved(members)) return { ...members, PropertyTypes: encodePropertyTypes(members) };
   const types = Lazy.uncachedString({
-    produce: (context) => typesOf(members, (value) => inferTokenType(value, context)),
+    produce: (context) => encodePropertyTypes(members, (value) => inferTokenType(value, context)),
   });
   return { ...members, PropertyTypes: types };
 }
@@ -54,7 +54,7 @@ function inferTokenType(value: unknown, context: IResolveContext): string | unde
   if (value === NULL) return 'null';
   if (booleanReferences.has(value)) return 'false';
   if (value.typeHint === ResolutionTypeHint.NUMBER) return '0';
-  return typeOf(value.resolve(context), (produced) => inferTokenType(produced, context));
+  return encodeType(value.resolve(context), (produced) => inferTokenType(produced, context));
 }
 
 /**
@@ -65,11 +65,11 @@ function inferTokenType(value: unknown, context: IResolveContext): string | unde
 function inferIntrinsicType(value: unknown, context: IResolveContext): string | undefined {
   const [[name = '', argument] = [], ...others] = isPlain(value) ? Object.entries(value) : [];
   if (others.length > 0 || !/^(?:Ref|Fn::.+)$/.test(name)) return undefined;
-  if (name === 'Ref' && argument === 'AWS::NoValue') return LEFT_OUT;
-  if (name !== 'Fn::If' || !Array.isArray(argument)) return TEXT;
+  if (name === 'Ref' && argument === 'AWS::NoValue') return OMITTED_TYPE;
+  if (name !== 'Fn::If' || !Array.isArray(argument)) return STRING_TYPE;
   const [condition, ...branches] = argument;
-  const [then = TEXT, otherwise = TEXT] = branches.map((branch) =>
-    typeOf(branch, (produced) => inferTokenType(produced, context)),
+  const [then = STRING_TYPE, otherwise = STRING_TYPE] = branches.map((branch) =>
+    encodeType(branch, (produced) => inferTokenType(produced, context)),
   );
   return then === otherwise ? then : Fn.conditionIf(condition, then, otherwise).toString();
 }

@@ -2,7 +2,7 @@
 import { Duration, Size, Token } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
 import { isIntrinsic, isSecret, SECRET_MESSAGE } from './secrets';
-import { isPlain, typeName } from '../../contract/values';
+import { isPlain, describeType } from '../../contract/values';
 
 /** The location of a value. */
 export interface ValueLocation {
@@ -23,7 +23,7 @@ export interface ValueLocation {
  * Returns an error for each unsupported part of a value. Tokens are accepted here, because produced.ts checks them
  * during synthesis.
  */
-export function faultsOf(value: unknown, location: ValueLocation): string[] {
+export function validateValue(value: unknown, location: ValueLocation): string[] {
   const { scope, path, isProduced = false, ancestors = [] } = location;
   // Check this first, because a stack looks like a token: both have a `resolve` method.
   if (Construct.isConstruct(value)) return [describeUnsupported(path, value)];
@@ -38,27 +38,29 @@ export function faultsOf(value: unknown, location: ValueLocation): string[] {
 
   const inside = { ...location, ancestors: [...ancestors, value] };
   if (Array.isArray(value)) {
-    return Array.from(value).flatMap((element, index) => faultsOf(element, { ...inside, path: `${path}[${index}]` }));
+    return Array.from(value).flatMap((element, index) =>
+      validateValue(element, { ...inside, path: `${path}[${index}]` }),
+    );
   }
   // The template would not contain the key that the handler expects.
   if (Object.keys(value).some((key) => Token.isUnresolved(key))) {
     return [`${path} must have literal keys, but one of its keys is a token. Pass the token as a value instead.`];
   }
   const members = Object.entries(value).filter(([, member]) => member !== undefined);
-  return members.flatMap(([key, member]) => faultsOf(member, { ...inside, path: `${path}.${key}` }));
+  return members.flatMap(([key, member]) => validateValue(member, { ...inside, path: `${path}.${key}` }));
 }
 
 /** Whether a value, or any value nested in it, passes a test. */
-export function holds(value: unknown, test: (value: unknown) => boolean): boolean {
+export function containsMatch(value: unknown, test: (value: unknown) => boolean): boolean {
   return (
     test(value) ||
-    (typeof value === 'object' && value !== null && Object.values(value).some((member) => holds(member, test)))
+    (typeof value === 'object' && value !== null && Object.values(value).some((member) => containsMatch(member, test)))
   );
 }
 
 /** Whether a value is or contains something that is only known at deployment: a token or an intrinsic function. */
 export function hasUnresolved(value: unknown): boolean {
-  return holds(value, (part) => Token.isUnresolved(part) || isIntrinsic(part));
+  return containsMatch(value, (part) => Token.isUnresolved(part) || isIntrinsic(part));
 }
 
 function isScalar(value: unknown): boolean {
@@ -67,16 +69,16 @@ function isScalar(value: unknown): boolean {
 }
 
 function describeUnsupported(path: string, value: unknown): string {
-  return formatRejection(path, describeType(value), suggestFix(value));
+  return formatRejection(path, describeRejectedType(value), suggestFix(value));
 }
 
 function formatRejection(path: string, actual: string, fix: string): string {
   return `${path} must be a string, number, boolean, list, plain object or token, but it is ${actual}. ${fix}`;
 }
 
-function describeType(value: unknown): string {
+function describeRejectedType(value: unknown): string {
   if (typeof value === 'number' && Number.isInteger(value)) return `${value}, which has lost precision`;
-  const type = typeName(value);
+  const type = describeType(value);
   const hasNoArticle = value === undefined || value === null || typeof value === 'number' || type.startsWith('a ');
   return hasNoArticle ? type : `a ${type}`;
 }

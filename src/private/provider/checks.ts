@@ -3,7 +3,16 @@ import { Annotations, Duration, Size, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { ResourceProviderProps } from '../../resource-provider-props';
-import { checkDuration, checkIs, checkPattern, checkWholeNumber, Expected, misuse, nameOf, spelled } from '../checks';
+import {
+  checkDuration,
+  checkIs,
+  checkPattern,
+  checkWholeNumber,
+  Expected,
+  misuse,
+  describeValue,
+  spellName,
+} from '../checks';
 import { isSecret } from '../properties/secrets';
 import { measureSentBytes } from '../properties/size';
 import {
@@ -138,7 +147,7 @@ function checkEnvironment(scope: IConstruct, { environment = {} }: ResourceProvi
     if (typeof value === 'string' || Token.isUnresolved(value)) continue;
     throw misuse(
       scope,
-      `The environment variable ${name} must be a string, but it is ${nameOf(value)}. Give it a value, or omit ` +
+      `The environment variable ${name} must be a string, but it is ${describeValue(value)}. Give it a value, or omit ` +
         'it.',
     );
   }
@@ -172,10 +181,10 @@ function checkNetwork(scope: IConstruct, props: ResourceProviderProps): void {
   const { vpc, vpcSubnets, securityGroups, allowAllOutbound } = props;
   const [needsVpc] = listDefinedNames({ vpcSubnets, securityGroups, allowAllOutbound });
   if (vpc === undefined && needsVpc !== undefined) {
-    throw misuse(scope, `${spelled(needsVpc)} requires vpc. Pass the VPC as well.`);
+    throw misuse(scope, `${spellName(needsVpc)} requires vpc. Pass the VPC as well.`);
   }
   if (allowAllOutbound !== undefined && securityGroups !== undefined) {
-    const [option, groups] = ['allowAllOutbound', 'securityGroups'].map(spelled);
+    const [option, groups] = ['allowAllOutbound', 'securityGroups'].map(spellName);
     throw misuse(scope, `${option} cannot be combined with ${groups}. Set it on the security groups instead.`);
   }
 }
@@ -188,7 +197,7 @@ function checkLogs(
   if (logGroup === undefined || conflicting === undefined) return;
   throw misuse(
     scope,
-    `${spelled(conflicting)} cannot be combined with ${spelled('logGroup')}. Configure the log group itself ` +
+    `${spellName(conflicting)} cannot be combined with ${spellName('logGroup')}. Configure the log group itself ` +
       'instead.',
   );
 }

@@ -5,7 +5,7 @@ import * as logs from 'aws-cdk-lib/aws-logs';
 import { Construct } from 'constructs';
 import { ResourceProviderProps } from '../../resource-provider-props';
 import { attachPolicy } from '../permissions/attach-policy';
-import { waitsFor } from '../permissions/custom-resources-before';
+import { waitsFor } from '../permissions/custom-resource-dependencies';
 import {
   acknowledge,
   decrypt,

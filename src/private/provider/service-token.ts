@@ -11,7 +11,7 @@ import {
   Tokenization,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { areKnownToDiffer, misuse, spelled } from '../checks';
+import { areKnownToDiffer, misuse, spellName } from '../checks';
 
 /**
  * `arn:<partition>:lambda:<region>:<account>:function:<name>[:<qualifier>]` or
@@ -27,7 +27,7 @@ export function checkServiceToken(scope: IConstruct, serviceToken: string): void
     if (Tokenization.reverseString(others).tokens.some(mayChange)) warn(scope);
     return;
   }
-  const name = spelled('serviceToken');
+  const name = spellName('serviceToken');
   const match = SERVICE_TOKEN.exec(serviceToken);
   if (match === null) {
     throw misuse(

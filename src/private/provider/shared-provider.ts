@@ -5,7 +5,7 @@ import { listDifferences } from './same-props';
 import { ResourceProvider } from '../../resource-provider';
 import { ResourceProviderProps } from '../../resource-provider-props';
 import { overrideOptions, getSharedFunctionOptions, SharedFunctionProps } from '../../shared-functions';
-import { checkPattern, misuse, spelled } from '../checks';
+import { checkPattern, misuse, spellName } from '../checks';
 
 /** What a class of ready-made resources decides about its function. The app can override `memorySize`. */
 export interface SharedFunction extends ResourceProviderProps {
@@ -73,7 +73,7 @@ export function getSharedProvider(
   throw misuse(
     resource,
     `This resource shares its function with ${configuration.first.node.path}, which configured a different ` +
-      `${conflicts.map(spelled).join(' and ')}. Pass the same value to both, or set ${spelled('functionId')} ` +
+      `${conflicts.map(spellName).join(' and ')}. Pass the same value to both, or set ${spellName('functionId')} ` +
       'to give this resource a separate function.',
   );
 }

@@ -4,7 +4,7 @@ import { Token } from 'aws-cdk-lib';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
 import { BUCKET, checkHeader } from './object-checks';
-import { checkIs, Expected, misuse, spelled } from '../../private/checks';
+import { checkIs, Expected, misuse, spellName } from '../../private/checks';
 import type { BucketFolderProps, FolderHeaders } from '../bucket-folder-props';
 
 const HEADERS = ['contentType', 'cacheControl', 'contentDisposition', 'contentEncoding'] as const;
@@ -33,7 +33,7 @@ export function checkFolderProps(scope: Construct, props: BucketFolderProps): vo
   if (props.prune === false && props.keepPrevious === false) {
     throw misuse(
       scope,
-      `prune: false keeps old files, but ${spelled('keepPrevious')}: false deletes them. ` + 'Remove one of the two.',
+      `prune: false keeps old files, but ${spellName('keepPrevious')}: false deletes them. ` + 'Remove one of the two.',
     );
   }
   checkPrefix(scope, prefix);
@@ -54,7 +54,7 @@ function checkAsset(scope: Construct, asset: Asset): void {
 function checkDistributionPaths(scope: Construct, props: BucketFolderProps): void {
   const { distribution, distributionPaths } = props;
   if (distributionPaths === undefined) return;
-  const name = spelled('distributionPaths');
+  const name = spellName('distributionPaths');
   if (distribution === undefined) throw misuse(scope, `${name} requires distribution.`);
   if (Token.isUnresolved(distributionPaths)) return;
   if (distributionPaths.length === 0) {

@@ -8,9 +8,9 @@ import { Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as assets from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
-import { decryptAssets, describeStack } from './object-rights';
-import { toPolicyPatterns } from './policy-text';
-import { explained, inFindings } from '../../private/permissions/permissions';
+import { decryptAssets, describeStack } from './object-permissions';
+import { toPolicyPatterns } from './policy-keys';
+import { createExplainedStatement, formatForFindings } from '../../private/permissions/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import type { BucketFolderProps } from '../bucket-folder-props';
 
@@ -81,6 +81,9 @@ function listObjects(bucketArn: string, patterns: string[]): iam.PolicyStatement
 
 /** Adds the reason for cdk-nag. */
 function withWildcards(scope: IConstruct, why: string, props: iam.PolicyStatementProps): iam.PolicyStatement {
-  const found = (props.resources ?? []).map((resource) => inFindings(Stack.of(scope).resolve(resource)));
-  return explained(props, Object.fromEntries(found.map((arn) => [`AwsSolutions-IAM5[Resource::${arn}]`, why])));
+  const found = (props.resources ?? []).map((resource) => formatForFindings(Stack.of(scope).resolve(resource)));
+  return createExplainedStatement(
+    props,
+    Object.fromEntries(found.map((arn) => [`AwsSolutions-IAM5[Resource::${arn}]`, why])),
+  );
 }

@@ -6,7 +6,7 @@
  */
 import { Annotations, CfnResource, Stack } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
-import { grantTakeover } from './object-rights';
+import { grantTakeover } from './object-permissions';
 import { whenComplete } from '../../private/when-complete';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import type { BucketFolderProps } from '../bucket-folder-props';

@@ -11,8 +11,8 @@ import type { Construct } from 'constructs';
 import { CALLS, DIFFERENCES, REFS, type Call } from './differential-calls';
 import { aResource, useSimulatedAws } from './support';
 import { AwsCall } from '../../../src';
-import { restoredProperties } from '../../../src/wire/property-types';
 import { resolveResource } from '../../../src/private/template-graph';
+import { restoreProperties } from '../../../src/wire/property-types';
 
 const THEIR_HANDLER = path.join(
   require.resolve('aws-cdk-lib/package.json'),
@@ -24,7 +24,7 @@ const stack = new Stack(new App(), 'Stack');
 const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['*'] });
 
 beforeEach(() => {
-  aws.answer = () => ({ raw: '' });
+  aws.respond = () => ({ raw: '' });
   jest.spyOn(console, 'log').mockImplementation(() => {});
   // Their handler responds to CloudFormation on port 443 only.
   jest
@@ -89,7 +89,7 @@ async function sendThroughBoth([service, action, parameters]: Call) {
   const theirs = takeRequests();
 
   const { status, reason } = await aResource().create(
-    restoredProperties(render(new AwsCall(stack, `Ours${id}`, { onCreate, policy }))),
+    restoreProperties(render(new AwsCall(stack, `Ours${id}`, { onCreate, policy }))),
   );
   expect({ status, reason }).toEqual({ status: 'SUCCESS' });
   return { theirs, ours: takeRequests() };

@@ -31,7 +31,7 @@ test('a thing is created, updated and deleted, and an ignored error counts as su
 
   succeeded(await resource.create(alias('acme')));
   expect(await resource.update(alias('acme-test'))).toMatchObject({ status: 'SUCCESS', replaced: false });
-  aws.answer = () => ({ error: 'NoSuchEntity' });
+  aws.respond = () => ({ error: 'NoSuchEntity' });
   expect(await resource.delete()).toMatchObject({ status: 'SUCCESS' });
 
   expect(aws.calls.map(({ action, parameters }) => [action, parameters.AccountAlias])).toEqual([
@@ -43,7 +43,7 @@ test('a thing is created, updated and deleted, and an ignored error counts as su
 
 test('it waits until a field has the value, at a path that depends on the previous response', async () => {
   let looks = 0;
-  aws.answer = ({ action }) => {
+  aws.respond = ({ action }) => {
     if (action === 'RotateSecret') return { VersionId: 'v2' };
     looks += 1;
     return {
@@ -61,7 +61,7 @@ test('it waits until a field has the value, at a path that depends on the previo
 });
 
 test('a state that means failure fails the resource, and names the call', async () => {
-  aws.answer = ({ action }) => (action === 'DescribeSecret' ? { OwningService: 'failed' } : {});
+  aws.respond = ({ action }) => (action === 'DescribeSecret' ? { OwningService: 'failed' } : {});
   const waitFor = { ...secret('DescribeSecret'), path: 'OwningService', values: ['done'], failureValues: ['failed'] };
 
   const { reason } = await aResource().create({ create: { ...secret('RotateSecret'), waitFor } });
@@ -70,7 +70,7 @@ test('a state that means failure fails the resource, and names the call', async 
 });
 
 test('a state that is never reached ends with a reason that names the call, and its last value', async () => {
-  aws.answer = ({ action }) => (action === 'DescribeSecret' ? { OwningService: 'in-progress' } : {});
+  aws.respond = ({ action }) => (action === 'DescribeSecret' ? { OwningService: 'in-progress' } : {});
   const waitFor = { ...secret('DescribeSecret'), path: 'OwningService', values: ['done'] };
 
   const { reason } = await aResource().create({ create: { ...secret('RotateSecret'), waitFor } });
@@ -81,7 +81,7 @@ test('a state that is never reached ends with a reason that names the call, and 
 
 test("one of AWS's own waiters checks once in each poll", async () => {
   const states = ['Pending', 'Pending', 'Active'];
-  aws.answer = ({ action }) => (/GET .*configuration/.test(action) ? { State: states.shift() } : {});
+  aws.respond = ({ action }) => (/GET .*configuration/.test(action) ? { State: states.shift() } : {});
   const parameters = { FunctionName: 'worker' };
   const waitFor = { service: 'lambda', action: 'GetFunctionConfiguration', parameters, waiter: 'FunctionActive' };
 
@@ -98,7 +98,7 @@ describe('a call is retried', () => {
   test.each(['ThrottlingException', 'CallRateLimitExceededException', 'TooManyRequestException'])(
     'after %s',
     async (name) => {
-      aws.answer = failing(4, name);
+      aws.respond = failing(4, name);
       succeeded(await aResource().create({ create: secret('RotateSecret') }));
       expect(aws.calls).toHaveLength(5);
     },
@@ -109,19 +109,19 @@ describe('a call is retried', () => {
     ['a denial by a proxy', 403, 'lambda', 'PublishVersion', { FunctionName: 'f' }, '<html>Forbidden</html>'],
     ['throttling', 429, 'lambda', 'PublishVersion', { FunctionName: 'f' }, ''],
   ])('after %s that has only a status', async (_name, status, service, action, parameters, raw) => {
-    aws.answer = () => (aws.calls.length <= 3 ? { status, raw } : { raw: '' });
+    aws.respond = () => (aws.calls.length <= 3 ? { status, raw } : { raw: '' });
     succeeded(await aResource().create({ create: { service, action, parameters } }));
     expect(aws.calls).toHaveLength(4);
   });
 
   test('while a new permission propagates', async () => {
-    aws.answer = failing(5, 'AccessDeniedException');
+    aws.respond = failing(5, 'AccessDeniedException');
     succeeded(await aResource().create({ create: secret('RotateSecret') }));
     expect(aws.calls).toHaveLength(6);
   });
 
   test('after errors that the app names', async () => {
-    aws.answer = failing(5, 'InvalidRequestException');
+    aws.respond = failing(5, 'InvalidRequestException');
     succeeded(
       await aResource().create({ create: { ...secret('RotateSecret'), retryErrorCodesMatching: 'InvalidRequest' } }),
     );
@@ -137,7 +137,7 @@ describe('a call is retried', () => {
       },
     });
     succeeded(await resource.create(props('one')));
-    aws.answer = failing(30, 'InvalidRequestException');
+    aws.respond = failing(30, 'InvalidRequestException');
 
     succeeded(await resource.update(props('two')));
 
@@ -145,12 +145,12 @@ describe('a call is retried', () => {
   });
 
   test('but not after an explicit deny, or for longer than a permission takes to propagate', async () => {
-    aws.answer = failing(1, 'AccessDeniedException', 'with an explicit deny in a service control policy');
+    aws.respond = failing(1, 'AccessDeniedException', 'with an explicit deny in a service control policy');
     const { reason } = await aResource().create({ create: secret('RotateSecret') });
     expect(reason).toContain('secrets-manager:RotateSecret is denied. Check the ARNs in resources');
     expect(aws.calls).toHaveLength(1);
 
-    aws.answer = () => ({ error: 'AccessDeniedException' });
+    aws.respond = () => ({ error: 'AccessDeniedException' });
     expect(await aResource().create({ create: secret('RotateSecret') })).toMatchObject({ status: 'FAILED' });
     expect(aws.calls.length).toBeLessThan(20);
   });
@@ -161,7 +161,7 @@ test('outputs are the declared fields of the read call, also after an update, an
     ...secret('DescribeSecret'),
     outputPaths: ['ARN', 'RotationRules.AutomaticallyAfterDays', 'Tags.0.Value'],
   };
-  aws.answer = ({ action }) =>
+  aws.respond = ({ action }) =>
     action !== 'DescribeSecret'
       ? {}
       : {
@@ -182,7 +182,7 @@ test('outputs are the declared fields of the read call, also after an update, an
 });
 
 test('secret outputs are masked', async () => {
-  aws.answer = () => ({ SecretString: 'hunter2' });
+  aws.respond = () => ({ SecretString: 'hunter2' });
   const read = { ...secret('GetSecretValue'), outputPaths: ['SecretString'], noEcho: true };
 
   const created = succeeded(await aResource().create({ read }));
@@ -192,7 +192,7 @@ test('secret outputs are masked', async () => {
 });
 
 test('the ID from a response is used by later calls, also inside a string', async () => {
-  aws.answer = ({ action }) => (action === 'CreateSecret' ? { ARN: 'arn:db' } : {});
+  aws.respond = ({ action }) => (action === 'CreateSecret' ? { ARN: 'arn:db' } : {});
   const resource = aResource();
   const calls = (name: string) => ({
     create: { ...secret('CreateSecret', { Name: 'db' }), physicalResourceIdPath: 'ARN' },
@@ -216,7 +216,7 @@ test('the ID from a response is used by later calls, also inside a string', asyn
 test('a failed update is rolled back by the same call with the old parameters', async () => {
   const resource = aResource();
   succeeded(await resource.create(alias('acme')));
-  aws.answer = ({ parameters }) => (parameters.AccountAlias === 'taken' ? { error: 'EntityAlreadyExists' } : {});
+  aws.respond = ({ parameters }) => (parameters.AccountAlias === 'taken' ? { error: 'EntityAlreadyExists' } : {});
 
   expect(await resource.update(alias('taken'))).toMatchObject({ status: 'FAILED', rollback: { status: 'SUCCESS' } });
 
@@ -238,7 +238,7 @@ test('a create that is delivered twice sends one call', async () => {
 });
 
 test('a thing that fails to get ready is deleted', async () => {
-  aws.answer = ({ action }) => (action === 'DescribeSecret' ? { error: 'ResourceNotFoundException' } : {});
+  aws.respond = ({ action }) => (action === 'DescribeSecret' ? { error: 'ResourceNotFoundException' } : {});
   const waitFor = { ...secret('DescribeSecret'), path: 'ARN' };
 
   const created = await aResource().create({
@@ -251,7 +251,7 @@ test('a thing that fails to get ready is deleted', async () => {
 });
 
 test("a role is assumed in the function's own region, and then signs the call", async () => {
-  aws.answer = ({ action }) =>
+  aws.respond = ({ action }) =>
     action === 'AssumeRole'
       ? { Credentials: { AccessKeyId: 'THEIRS', SecretAccessKey: 'secret', SessionToken: 'token' } }
       : {};
@@ -340,7 +340,7 @@ test.each([
 });
 
 test('a failed onUpdate does not repeat onCreate because onRead misses the new value', async () => {
-  aws.answer = ({ parameters }) =>
+  aws.respond = ({ parameters }) =>
     parameters.Description === 'bad' ? { error: 'InvalidParameterException' } : { Description: 'good' };
   const describing = (Description: string) => ({
     create: secret('CreateSecret', { Name: 'db', Description }),
@@ -355,7 +355,7 @@ test('a failed onUpdate does not repeat onCreate because onRead misses the new v
 });
 
 test('ignoreErrorCodesMatching also covers a role that can no longer be assumed', async () => {
-  aws.answer = () => ({ error: 'AccessDenied' });
+  aws.respond = () => ({ error: 'AccessDenied' });
   const remove = {
     ...secret('DeleteSecret'),
     assumedRoleArn: 'arn:aws:iam::111111111111:role/gone',

@@ -10,8 +10,8 @@ import { useSimulatedAws } from './support';
 import { createHandler } from '../../../lambda/aws-call/handler';
 import { LocalResource, succeeded } from '../../../local';
 import { AwsCall, type AwsCallProps, type AwsChangeCall } from '../../../src';
-import { restoredProperties } from '../../../src/wire/property-types';
 import { resolveResource } from '../../../src/private/template-graph';
+import { restoreProperties } from '../../../src/wire/property-types';
 
 const aws = useSimulatedAws();
 
@@ -22,7 +22,7 @@ let versions = 0;
 
 beforeEach(() => {
   things.clear();
-  aws.answer = ({ action, parameters: { Name, SecretId, RoleArn }, accessKeyId, region }) => {
+  aws.respond = ({ action, parameters: { Name, SecretId, RoleArn }, accessKeyId, region }) => {
     const key = `${accessKeyId}/${region}/${Name ?? SecretId}`;
     if (action === 'DescribeStacks') return { Stacks: { member: { StackStatus: stackStatus } } };
     if (action === 'AssumeRole') return { Credentials: { AccessKeyId: RoleArn.split(':')[4], SecretAccessKey: 's' } };
@@ -48,7 +48,7 @@ function render(declare: AwsCallProps | ((stack: Stack) => void)): object {
   else new AwsCall(stack, 'Call', { resources: ['*'], ...declare });
   const resource = stack.node.findChild('Call').node.defaultChild?.node.defaultChild as CfnResource;
   const { Properties = {} } = resolveResource(resource);
-  return restoredProperties(Properties);
+  return restoreProperties(Properties);
 }
 
 /**

@@ -9,7 +9,7 @@ const table = (action: string) => ({ service: 'dynamodb', action, parameters: { 
 
 describe('a successful response fails the resource', () => {
   test('if an invoked function has thrown, unless that is ignored', async () => {
-    aws.answer = () => ({
+    aws.respond = () => ({
       headers: { 'x-amz-function-error': 'Unhandled' },
       raw: '{"errorMessage":"access denied to table 7"}',
     });
@@ -38,7 +38,7 @@ describe('a successful response fails the resource', () => {
     [{ path: 'Payload.*.error', empty: true }, '[{},{"error":"full"}]', 'Payload.*.error is "full"'],
     [{ path: 'Payload.*.id' }, '[{"id":1},{}]', 'Payload.*.id is missing, expected a value.'],
   ])('unless it meets %j: %s', async (check, raw, reason) => {
-    aws.answer = () => ({ raw });
+    aws.respond = () => ({ raw });
 
     const result = await aResource().create({ create: { ...invoke, expect: [check] } });
 
@@ -98,7 +98,7 @@ describe('a wait', () => {
     ],
     ['with a waiter may wait for an error', { waiter: 'TableNotExists' }, [status('DELETING'), notFound], 'SUCCESS'],
   ])('%s', async (_name, condition, responses, result) => {
-    aws.answer = () => responses[aws.calls.length - 2] ?? {};
+    aws.respond = () => responses[aws.calls.length - 2] ?? {};
 
     const created = await aResource().create({
       create: { ...table('UpdateTable'), waitFor: { ...table('DescribeTable'), ...condition } },
@@ -108,7 +108,7 @@ describe('a wait', () => {
   });
 
   test('keeps the outputs of the main call', async () => {
-    aws.answer = ({ action }) =>
+    aws.respond = ({ action }) =>
       action === 'UpdateTable' ? { TableDescription: { TableId: 'id' } } : status('ACTIVE');
     const create = { ...table('UpdateTable'), waitFor: { ...table('DescribeTable'), ...active } };
 
@@ -119,7 +119,7 @@ describe('a wait', () => {
 });
 
 test('onRead with a waiter finds the thing, and has outputs', async () => {
-  aws.answer = () => ({ Table: { TableStatus: 'ACTIVE', TableId: 'id' } });
+  aws.respond = () => ({ Table: { TableStatus: 'ACTIVE', TableId: 'id' } });
   const read = { ...table('DescribeTable'), waiter: 'TableExists', outputPaths: ['Table.TableId'] };
 
   expect(succeeded(await aResource().create({ read })).data).toEqual({ 'Table.TableId': 'id' });
@@ -135,7 +135,7 @@ test.each<[string, string | Uint8Array, string]>([
   ['Body.vpc', '{"vpc":{"id":1}}', '{"id":1}'],
   ['LastModified', '', '2030-01-02T03:04:05.000Z'],
 ])('the output %s of an object with the body %j is %s', async (path, raw, value) => {
-  aws.answer = () => ({ raw, headers: { 'last-modified': 'Wed, 02 Jan 2030 03:04:05 GMT' } });
+  aws.respond = () => ({ raw, headers: { 'last-modified': 'Wed, 02 Jan 2030 03:04:05 GMT' } });
 
   const { data } = succeeded(await aResource().create({ read: { ...getObject, outputPaths: [path] } }));
 
@@ -143,7 +143,7 @@ test.each<[string, string | Uint8Array, string]>([
 });
 
 test('a large body fails only the outputs that need it', async () => {
-  aws.answer = () => ({ raw: Buffer.alloc(7_000_000), headers: { etag: 'tag' } });
+  aws.respond = () => ({ raw: Buffer.alloc(7_000_000), headers: { etag: 'tag' } });
 
   expect(succeeded(await aResource().create({ read: { ...getObject, outputPaths: ['ETag'] } })).data).toEqual({
     ETag: 'tag',
@@ -157,14 +157,14 @@ test.each([
   ['onCreate', { create: invoke, outputPaths: ['Payload.versoin'] }],
   ['onRead', { read: { ...invoke, outputPaths: ['Payload.versoin'] } }],
 ])('%s is not repeated for an output that its response lacks', async (_name, properties) => {
-  aws.answer = () => ({ raw: '{"version":1}' });
+  aws.respond = () => ({ raw: '{"version":1}' });
 
   expect((await aResource().create(properties)).reason).toContain('no Payload.versoin');
   expect(aws.calls).toHaveLength(1);
 });
 
 test('a lookup runs again in every update, and so its outputs are current', async () => {
-  aws.answer = () => ({ Description: `call ${aws.calls.length}` });
+  aws.respond = () => ({ Description: `call ${aws.calls.length}` });
   const properties = { create: secret('DescribeSecret'), outputPaths: ['Description'] };
   const resource = aResource();
   succeeded(await resource.create(properties));
@@ -175,7 +175,7 @@ test('a lookup runs again in every update, and so its outputs are current', asyn
 });
 
 test('onUpdate runs again only for an output that is new', async () => {
-  aws.answer = () => ({ ARN: 'arn', Name: 'db' });
+  aws.respond = () => ({ ARN: 'arn', Name: 'db' });
   const update = secret('RotateSecret');
   const resource = aResource();
   succeeded(await resource.create({ update, outputPaths: ['ARN'] }));

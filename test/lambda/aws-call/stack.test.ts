@@ -59,7 +59,7 @@ function aCloudFormation(first: CloudAssembly, variants: Partial<Variants> = {})
 
 test('a thing is created, waited for, updated and deleted, and its outputs are read', async () => {
   let looks = 0;
-  aws.answer = ({ action }) =>
+  aws.respond = ({ action }) =>
     action === 'DescribeSecret' ? { ARN: 'arn:db', RotationEnabled: (looks += 1) > 2 } : {};
   const props = (days: number): AwsCallProps => ({
     onUpdate: {
@@ -94,7 +94,7 @@ test.each([
 ])(
   'when a sibling fails while the thing is waited for, it is deleted only if no other resource can have its name: %s',
   async (deleteUnknown, changes) => {
-    aws.answer = () => ({ RotationEnabled: false });
+    aws.respond = () => ({ RotationEnabled: false });
     const waitFor = { ...secret('describeSecret'), path: 'RotationEnabled', values: ['true'] };
     const onCreate = {
       ...secret('createSecret', { Name: 'db' }),
@@ -126,7 +126,7 @@ function synthesize(declare: (stack: Stack) => Construct, isFailing = false): Cl
 }
 
 test('the outputs of a creation survive updates and rollbacks, and the creation is not repeated for them', async () => {
-  aws.answer = ({ action, parameters }) => {
+  aws.respond = ({ action, parameters }) => {
     if (parameters.Name === 'taken') return { error: 'ResourceExistsException' };
     return action === 'CreateSecret' ? { VersionId: `version of ${parameters.Name}` } : {};
   };
@@ -179,7 +179,7 @@ test.each(['none', 'new'] as const)(
   'a replacement that is rolled back loses nothing (rollbackPhysicalId: %s)',
   async (rollbackPhysicalId) => {
     const things = new Set<string>();
-    aws.answer = ({ action, parameters: { SecretId } }) => {
+    aws.respond = ({ action, parameters: { SecretId } }) => {
       things[action === 'DeleteSecret' ? 'delete' : 'add'](SecretId);
       return { Name: SecretId };
     };
@@ -220,7 +220,7 @@ const listCalls = (): string[] =>
   aws.calls.map(({ action, parameters }) => `${action} ${parameters.Name ?? parameters.SecretId}`);
 
 test('a migration repeats no call, deletes what it removes, and keeps serving the AwsCustomResources that remain', async () => {
-  aws.answer = ({ parameters: { Name, SecretId } }) => ({ Name, SecretString: `value of ${SecretId}` });
+  aws.respond = ({ parameters: { Name, SecretId } }) => ({ Name, SecretString: `value of ${SecretId}` });
   const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] });
   const named = (Name: string) => ({
     onCreate: { ...secret('createSecret', { Name }), physicalResourceId: PhysicalResourceId.fromResponse('Name') },
@@ -268,7 +268,7 @@ test('a migration repeats no call, deletes what it removes, and keeps serving th
 });
 
 test("the last migrated AwsCall gets its onDelete, although aws-cdk-lib's function returns", async () => {
-  aws.answer = () => ({});
+  aws.respond = () => ({});
   const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['arn:db'] });
   const physicalResourceId = PhysicalResourceId.of('db');
   const props = {

@@ -22,7 +22,7 @@ export function useSimulatedAws(): SimulatedAws {
   });
   beforeEach(() => {
     aws.calls.length = 0;
-    aws.answer = () => ({});
+    aws.respond = () => ({});
   });
   return aws;
 }

@@ -1,11 +1,11 @@
 /** Runs handlers that have a contract, with a readable log and a real HTTP server that stands in for S3. */
 import type { LambdaHandler } from '../../../lambda/runtime';
-import type { KindHandler } from '../../../lambda/runtime/define-handler';
+import type { DefinedHandler } from '../../../lambda/runtime/define-handler';
 import { aRuntime, type TestRuntime } from '../../support/runtime';
 
 /** The runtime for a handler that `defineHandler` returned. */
 export function served(handler: LambdaHandler): TestRuntime {
-  const { kind }: KindHandler = handler;
+  const { kind }: DefinedHandler = handler;
   if (kind === undefined) throw new Error('The handler was not created by defineHandler.');
-  return aRuntime({}, { kindOf: () => kind });
+  return aRuntime({}, { findDefinition: () => kind });
 }

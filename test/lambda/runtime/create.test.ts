@@ -1,8 +1,8 @@
 import { defaultId, fingerprint } from './default-id';
 import type { CreateRequest } from '../../../lambda/runtime';
-import { typeName } from '../../../lambda/shared/values';
-import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
-import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/noting';
+import { describeType } from '../../../lambda/shared/values';
+import { NOTHING_CREATED, UNKNOWN } from '../../../src/wire';
+import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/recording-handler';
 import { LOGICAL_ID, STACK_ID } from '../../support/requests';
 
 const requests = useRequests();
@@ -39,7 +39,7 @@ describe('the response', () => {
 
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
-      PhysicalResourceId: NOTHING_MADE,
+      PhysicalResourceId: NOTHING_CREATED,
       Reason: `AlreadyExists: alias is taken${LOG_LOCATION}`,
     });
   });
@@ -48,7 +48,7 @@ describe('the response', () => {
 
   test.each<[string, unknown, unknown]>([
     ['a string', 'bob', `${EXPECTED} string.${LOG_LOCATION}`],
-    ['a list', ['bob'], expect.stringContaining(typeName([]))],
+    ['a list', ['bob'], expect.stringContaining(describeType([]))],
     [
       'an unknown field',
       { output: {} },
@@ -173,7 +173,7 @@ describe('a checkpoint', () => {
 
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
-      PhysicalResourceId: NOTHING_MADE,
+      PhysicalResourceId: NOTHING_CREATED,
       Reason: `"bob" exists${LOG_LOCATION}`,
     });
   });
@@ -200,7 +200,7 @@ describe('a thing with an invalid ID is deleted immediately', () => {
     expect(calls).toEqual(['create', `delete ${id}`]);
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
-      PhysicalResourceId: NOTHING_MADE,
+      PhysicalResourceId: NOTHING_CREATED,
       Reason,
     });
   });
@@ -323,7 +323,7 @@ test('eight concurrent requests each get their own response', async () => {
       .map(({ PhysicalResourceId, Reason }) => `${PhysicalResourceId} ${Reason?.split(' (')[0]}`)
       .sort(),
   ).toEqual([
-    ...['1', '3', '5', '7'].map((name) => `${NOTHING_MADE} early ${name}`),
+    ...['1', '3', '5', '7'].map((name) => `${NOTHING_CREATED} early ${name}`),
     ...['0', '2', '4', '6'].map((name) => `id-${name} late ${name}`),
   ]);
 });
@@ -347,7 +347,7 @@ test('a create that throws after setPhysicalResourceId deletes nothing, and the 
 
   await handle(create());
 
-  expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: NOTHING_MADE });
+  expect(requests.server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: NOTHING_CREATED });
   expect(runtime.log).toContainEqual(
     expect.objectContaining({ level: 'warn', message: expect.stringContaining('"d-1"') }),
   );

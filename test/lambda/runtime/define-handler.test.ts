@@ -78,7 +78,7 @@ test('methods keep their `this`, so that a class can be a handler', async () => 
   }
   const users = new Users();
 
-  await aRuntime({}, { kindOf: () => ({ handlers: users }), put: async () => 200 }).handle(
+  await aRuntime({}, { findDefinition: () => ({ handlers: users }), put: async () => 200 }).handle(
     aCreate({ ResponseURL: 'https://s3.example/key' }),
   );
 

@@ -1,7 +1,7 @@
 import { defaultId } from './default-id';
 import type { PhysicalResourceRequest } from '../../../lambda/runtime';
-import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
-import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/noting';
+import { NOTHING_CREATED, UNKNOWN } from '../../../src/wire';
+import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/recording-handler';
 import { LOGICAL_ID } from '../../support/requests';
 
 const requests = useRequests();
@@ -54,7 +54,7 @@ test("a delete that throws fails with the request's ID", async () => {
 });
 
 describe('after a failed Create', () => {
-  test.each([NOTHING_MADE, 'AWSCDK::CustomResourceProviderFramework::MISSING_PHYSICAL_ID'])(
+  test.each([NOTHING_CREATED, 'AWSCDK::CustomResourceProviderFramework::MISSING_PHYSICAL_ID'])(
     'that created nothing (%s), the handler is not called',
     async (id) => {
       const { handle, calls } = aRecordingHandler({ deleteUnknown: 'delete' });

@@ -1,8 +1,8 @@
 import { EventEmitter, once } from 'node:events';
 import { INVALID_REQUEST } from '../../../lambda/shared/protocol/request';
-import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
+import { NOTHING_CREATED, UNKNOWN } from '../../../src/wire';
 import { startResponseServer, type ResponseServer } from '../../fakes/response-server';
-import { fails } from '../../support/noting';
+import { fails } from '../../support/recording-handler';
 import { aContext, aCreate, aDelete, anSnsEvent, anUpdate, aSignedUrl, SIGNATURE } from '../../support/requests';
 import { aRuntime } from '../../support/runtime';
 
@@ -50,7 +50,7 @@ describe('requests that violate the protocol', () => {
     expect(create).not.toHaveBeenCalled();
     expect(server.response).toMatchObject({
       Status: 'FAILED',
-      PhysicalResourceId: NOTHING_MADE,
+      PhysicalResourceId: NOTHING_CREATED,
       Reason: expect.stringContaining(`${INVALID_REQUEST} ${reason}`),
     });
   });

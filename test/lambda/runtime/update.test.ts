@@ -1,8 +1,8 @@
 import { defaultId, fingerprint, digest } from './default-id';
 import type { PhysicalResourceRequest, ResourceRequest } from '../../../lambda/runtime';
-import type { Methods } from '../../../lambda/runtime/work/kind';
-import { NOTHING_MADE, UNKNOWN } from '../../../src/wire';
-import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/noting';
+import type { Methods } from '../../../lambda/runtime/work/definition';
+import { NOTHING_CREATED, UNKNOWN } from '../../../src/wire';
+import { fails, aRecordingHandler, LOG_LOCATION, useRequests } from '../../support/recording-handler';
 import { aContext, LOGICAL_ID } from '../../support/requests';
 
 const requests = useRequests();
@@ -117,7 +117,7 @@ describe('an Update whose update method returns another ID', () => {
 });
 
 describe('an Update of a resource whose Create has failed', () => {
-  test.each([NOTHING_MADE, UNKNOWN, GENERATED_ID, 'AWSCDK::CustomResourceProviderFramework::CREATE_FAILED'])(
+  test.each([NOTHING_CREATED, UNKNOWN, GENERATED_ID, 'AWSCDK::CustomResourceProviderFramework::CREATE_FAILED'])(
     '%s: creates the thing',
     async (id) => {
       const { handle, calls } = aRecordingHandler();

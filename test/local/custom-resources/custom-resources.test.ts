@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { OWN_CODE, table } from './cases';
-import { lifeOf } from './life';
+import { runLifecycle } from './lifecycle';
 
 test.each(OWN_CODE)('$name is created, updated and destroyed', async ({ add }) => {
-  expect(await lifeOf(add)).toEqual({
+  expect(await runLifecycle(add)).toEqual({
     statuses: ['CREATE_COMPLETE', 'UPDATE_COMPLETE', 'DELETE_COMPLETE'],
     reason: undefined,
   });
@@ -17,7 +17,7 @@ describe('in a project without the AWS SDK', () => {
   afterEach(() => process.chdir(directory));
 
   test.each(OWN_CODE.slice(1, 3))('$name also runs', async ({ add }) => {
-    expect((await lifeOf(add)).reason).toBeUndefined();
+    expect((await runLifecycle(add)).reason).toBeUndefined();
   });
 });
 

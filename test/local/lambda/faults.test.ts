@@ -156,10 +156,10 @@ describe('processes', () => {
         request.on('timeout', () => { request.destroy(); resolve('no response'); });
         request.on('error', (error) => resolve(error.message));
       });
-      exports.handler = async ({ patienceMs }) => [
-        await get(${port}, patienceMs),
+      exports.handler = async ({ timeoutMs }) => [
+        await get(${port}, timeoutMs),
         await get(${otherPort}, 30000),
-        await fetch('http://127.0.0.1:${port}', { signal: AbortSignal.timeout(patienceMs) }).then((response) => response.status, (error) => error.name),
+        await fetch('http://127.0.0.1:${port}', { signal: AbortSignal.timeout(timeoutMs) }).then((response) => response.status, (error) => error.name),
       ];`;
     const isolated = aFunction(code, { network: { routes: { [`127.0.0.1:${port}`]: 'nowhere' } } });
     const free = aFunction(code);
@@ -167,12 +167,12 @@ describe('processes', () => {
     host.putFunction(free);
 
     try {
-      expect((await host.invoke(isolated.functionArn, { patienceMs: 300 })).payload).toEqual([
+      expect((await host.invoke(isolated.functionArn, { timeoutMs: 300 })).payload).toEqual([
         'no response',
         204,
         'TimeoutError',
       ]);
-      expect((await host.invoke(free.functionArn, { patienceMs: 5000 })).payload).toEqual([200, 204, 200]);
+      expect((await host.invoke(free.functionArn, { timeoutMs: 5000 })).payload).toEqual([200, 204, 200]);
     } finally {
       for (const one of [server, other]) one.close().closeAllConnections();
     }

@@ -12,7 +12,7 @@ type Add = (stack: Stack) => void;
  * Synthesizes the stack `Demo`. Its last resource is updated after all custom resources, so its failure rolls them
  * back.
  */
-export function synthesized(add: Add, version: string) {
+export function synthesize(add: Add, version: string) {
   const app = anApp();
   const stack = new Stack(app, 'Demo', { env: { region: 'eu-west-1', account: '111122223333' } });
   add(stack);
@@ -24,10 +24,10 @@ export function synthesized(add: Add, version: string) {
   return app.synth();
 }
 
-type Assembly = ReturnType<typeof synthesized>;
+type Assembly = ReturnType<typeof synthesize>;
 
 /** Returns the logical ID that each resource's `ServiceToken` refers to, by the resource's own logical ID. */
-export function functionsBehind(assembly: Assembly): Record<string, string> {
+export function findProviderLogicalIds(assembly: Assembly): Record<string, string> {
   const resources: Record<string, any> = assembly.getStackByName('Demo').template.Resources;
   const tokens = Object.entries(resources).map(([id, { Properties }]) => [
     id,

@@ -13,7 +13,7 @@ import { Match, Template } from 'aws-cdk-lib/assertions';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { BucketEmptier } from '../../../src';
-import { aStack, dependenciesOf, messageOf, resourcesOf, theOne } from '../support';
+import { aStack, listDependsOn, captureMessage, getResources, theOne } from '../support';
 
 const aBucket = (stack: Stack, props: s3.BucketProps = {}) =>
   new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY, ...props });
@@ -96,7 +96,7 @@ test("the bucket's own policy is deleted before the bucket is emptied, even if i
   );
 
   const [policy] = theOne(stack, 'AWS::S3::BucketPolicy');
-  expect(dependenciesOf(stack, policy)).toEqual([theOne(stack, 'Custom::BucketEmptier')[0]]);
+  expect(listDependsOn(stack, policy)).toEqual([theOne(stack, 'Custom::BucketEmptier')[0]]);
 });
 
 describe('it is an error', () => {
@@ -131,7 +131,7 @@ describe('it is an error', () => {
       'Stack/Emptier: importedBucketName is only for imported buckets, but this bucket is in the stack. Remove it.',
     ],
   ])('%s', (_name, define, message) => {
-    expect(messageOf(() => define(aStack()))).toBe(message);
+    expect(captureMessage(() => define(aStack()))).toBe(message);
   });
 
   test.each<[string, (stack: Stack) => void]>([
@@ -143,7 +143,7 @@ describe('it is an error', () => {
     new BucketEmptier(stack, 'Emptier', { bucket: aBucket(stack) });
     retain(stack);
 
-    expect(messageOf(() => resourcesOf(stack))).toContain(
+    expect(captureMessage(() => getResources(stack))).toContain(
       '[Stack/Emptier] bucket must have removalPolicy DESTROY to be emptied, but its policy is Retain. Set DESTROY, or remove the emptier',
     );
   });

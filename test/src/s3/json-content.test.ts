@@ -1,12 +1,12 @@
 /** JSON content is written as the stack declares it, whatever its tokens resolve to. */
 import { Aws, CfnResource, Duration, Fn, Lazy, Stack, Token } from 'aws-cdk-lib';
 import { ObjectSource, OutputType, TypedCustomResource } from '../../../src';
-import { received, type Names } from '../sent';
-import { aProvider, aStack, messageOf } from '../support';
+import { receiveProperties, type Names } from '../sent';
+import { aProvider, aStack, captureMessage } from '../support';
 
 /** The JSON that the handler writes. */
 function written(stack: Stack, value: unknown, names?: Names): string {
-  const { text, json } = received(stack, ObjectSource.json(value)._bind(stack).properties, names);
+  const { text, json } = receiveProperties(stack, ObjectSource.json(value)._bind(stack).properties, names);
   return typeof text === 'string' ? text : JSON.stringify(json);
 }
 const values = (named: object): Names => ({ values: new Map(Object.entries(named)) });
@@ -112,7 +112,7 @@ describe('tokens', () => {
     const { properties } = source._bind(stack);
     late.push('x', 'y');
 
-    expect(received(stack, properties).json).toEqual({ list: ['x', 'y'], number: 2, any: { a: ['x', 'y'] } });
+    expect(receiveProperties(stack, properties).json).toEqual({ list: ['x', 'y'], number: 2, any: { a: ['x', 'y'] } });
   });
 
   test('that are dynamic references are escaped, too', () => {
@@ -128,6 +128,6 @@ describe('an error names the path', () => {
     ['of a number that has lost digits', 2 ** 60, /^Stack: source .*1152921504606847000/],
     ['of a token in a field name', { a: { [Aws.REGION]: 1 } }, /^Stack: source\.a .*token/],
   ])('%s', (_name, value, pattern) => {
-    expect(messageOf(() => ObjectSource.json(value)._bind(aStack()))).toMatch(pattern);
+    expect(captureMessage(() => ObjectSource.json(value)._bind(aStack()))).toMatch(pattern);
   });
 });

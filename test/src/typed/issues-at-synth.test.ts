@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { StandardSchema } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
 import { findIssuesAtSynth } from '../../../src/typed/issues-at-synth';
-import { messageOf } from '../support';
+import { captureMessage } from '../support';
 
 const schema = z
   .object({
@@ -75,7 +75,7 @@ test('an error that the schema throws is ignored if there is a token, and rethro
   });
 
   expect(issues({ a: 'x', b: Aws.REGION }, fragile)).toEqual([]);
-  expect(messageOf(() => issues({ a: 'x' }, fragile))).toBe(
+  expect(captureMessage(() => issues({ a: 'x' }, fragile))).toBe(
     'The schema threw an error instead of reporting an issue: no',
   );
 });

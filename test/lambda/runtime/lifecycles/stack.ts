@@ -6,14 +6,14 @@ import { renderProperties, VERSIONS, type Declared, type Version } from './contr
 import type { Fault, Process, Service } from './service';
 import { respond } from '../../../../lambda/responder/respond';
 import { invoke } from '../../../../lambda/runtime/invoke';
-import { ResponseCache } from '../../../../lambda/runtime/protocol/past-answers';
+import { ResponseCache } from '../../../../lambda/runtime/protocol/response-cache';
 import { LastUpdates } from '../../../../lambda/runtime/update/last-updates';
 import { createLogger } from '../../../../lambda/shared/logger';
 import type { Put } from '../../../../lambda/shared/protocol/put';
 import { Secrets } from '../../../../lambda/shared/secrets';
 import type { CustomResourceRequest } from '../../../../local/cloudformation/protocol/request';
 import type { Variants } from '../../../../local/cloudformation/protocol/variants';
-import { stripIdSuffix, NOTHING_MADE } from '../../../../src/wire';
+import { stripIdSuffix, NOTHING_CREATED } from '../../../../src/wire';
 import { aThing, ScriptedCloud } from '../../../local/support/scripted-cloud';
 import { aFailure, aSuccess } from '../../../support/records';
 import { aContext } from '../../../support/requests';
@@ -119,12 +119,12 @@ export class Stack {
 
   async #handle(request: CustomResourceRequest): Promise<void> {
     if (this.circumstances.isUpdatedAfterFailedCreate && request.RequestType === 'Create') {
-      return this.cloud.answer(request, { PhysicalResourceId: NOTHING_MADE });
+      return this.cloud.respond(request, { PhysicalResourceId: NOTHING_CREATED });
     }
     const put: Put = async (_url, { body }) => {
       const { PhysicalResourceId: id, ...rest }: { PhysicalResourceId: string } = JSON.parse(body);
       const isAdopted = this.circumstances.isAdopted === true && request.RequestType === 'Create';
-      this.cloud.answer(request, { ...rest, PhysicalResourceId: isAdopted ? stripIdSuffix(id) : id });
+      this.cloud.respond(request, { ...rest, PhysicalResourceId: isAdopted ? stripIdSuffix(id) : id });
       return 200;
     };
     await this.#invoke({ ...request, ResponseURL: `${ORIGIN}/key?X-Amz-Signature=${(this.#count += 1)}` }, put);
@@ -147,7 +147,7 @@ export class Stack {
     const [sleep, write] = [async (): Promise<void> => {}, (): void => {}];
     let hoursPassed = 0;
     const returned = await invoke(event, aContext(), {
-      kindOf: () => {
+      findDefinition: () => {
         // Once the work has begun, an hour has passed, so a method that waits is interrupted at once.
         hoursPassed = this.service.fault === 'create times out' ? 1 : 0;
         return { contract: version.contract, handlers: this.service.createMethods(process, version) };

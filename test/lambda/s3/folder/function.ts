@@ -4,9 +4,9 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import * as path from 'node:path';
 import { text as readText } from 'node:stream/consumers';
-import { pollEvent, type Begun } from '../../../../lambda/shared/protocol/poll';
+import { buildPollEvent, type PendingWork } from '../../../../lambda/shared/protocol/poll';
+import { FakeCloudFront } from '../../../fakes/cloudfront';
 import { startResponseServer, type ResponseBody, type ResponseServer } from '../../../fakes/response-server';
-import { TinyCloudFront } from '../../../fakes/tiny-cloud-front';
 import { FakeS3 } from '../../../fakes/s3';
 import { aZip, type ZipOptions } from '../../../fakes/zip';
 import { aContext, aCreate, aDelete, anUpdate, type RequestEvent } from '../../../support/requests';
@@ -21,7 +21,7 @@ const bundle: Record<'bucketFolder' | 'bucketObject', Handler> = createRequire(_
 export const ROLLING_BACK = 'UPDATE_ROLLBACK_IN_PROGRESS';
 
 export let s3: FakeS3;
-export let cloudFront: TinyCloudFront;
+export let cloudFront: FakeCloudFront;
 interface Stack {
   /** What `DescribeStacks` returns; undefined to deny every call. */
   status?: string;
@@ -79,7 +79,7 @@ export function useServers(): void {
     await cloudFormation.close();
   });
   beforeEach(async () => {
-    [s3, cloudFront] = await Promise.all([FakeS3.start(), TinyCloudFront.start()]);
+    [s3, cloudFront] = await Promise.all([FakeS3.start(), FakeCloudFront.start()]);
     Object.assign(stack, { status: 'UPDATE_IN_PROGRESS', stableAt: undefined, isNested: false, calls: 0 });
     process.env = {
       ...environment,
@@ -156,13 +156,13 @@ export class Resource {
     const handler = bundle[`bucket${this.type}`];
     cloudFormation.clear();
     s3.requests.length = 0;
-    let returned: { readonly answer?: Begun & ResponseBody } = Object(
+    let returned: { readonly answer?: PendingWork & ResponseBody } = Object(
       await handler(event, aContext(this.remainingTime)),
     );
     for (let Attempt = 1; returned.answer?.Status === 'PENDING'; Attempt += 1) {
       const poll = { ...returned.answer, Since: new Date().toISOString(), Attempt, Lost: 0 };
       const Existed = event.RequestType !== 'Create';
-      returned = Object(await handler(pollEvent(event, { ...poll, Existed }), aContext()));
+      returned = Object(await handler(buildPollEvent(event, { ...poll, Existed }), aContext()));
     }
     const response = returned.answer ?? cloudFormation.response;
     this.id = response.PhysicalResourceId;

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { S3Client } from '@aws-sdk/client-s3';
 import { removeObject, SupersededError, writeFile, type Writer } from '../../../../lambda/s3/folder/objects';
 import type { Change } from '../../../../lambda/s3/folder/plan';
-import type { ObjectContext } from '../../../../lambda/s3/shared/place';
+import type { ObjectContext } from '../../../../lambda/s3/shared/context';
 import { StackView } from '../../../../lambda/s3/shared/stack-view';
 import { FakeS3 } from '../../../fakes/s3';
 

@@ -1,4 +1,4 @@
-import { outcomeOf } from '../../../../local/cloudformation/events/stack-event';
+import { classifyStatus } from '../../../../local/cloudformation/events/stack-event';
 
 test.each([
   ['CREATE_FAILED', 'failed'],
@@ -11,5 +11,5 @@ test.each([
   ['UPDATE_COMPLETE_CLEANUP_IN_PROGRESS', 'unfinished'],
   ['CREATE_IN_PROGRESS', 'unfinished'],
 ] as const)('%s is %s', (status, outcome) => {
-  expect(outcomeOf(status)).toBe(outcome);
+  expect(classifyStatus(status)).toBe(outcome);
 });

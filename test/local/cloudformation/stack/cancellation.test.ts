@@ -64,7 +64,7 @@ describe('when another resource fails during a Create', () => {
     const cloud = new ScriptedCloud(silentCreate, failing('Create'));
     const result = await cloud.deploy(aTemplate({}, { Sibling: SIBLING }));
 
-    cloud.answer(cloud.requests[0], { PhysicalResourceId: 'created-late' });
+    cloud.respond(cloud.requests[0], { PhysicalResourceId: 'created-late' });
     await new Promise(setImmediate);
 
     expect(result.status).toBe('ROLLBACK_COMPLETE');
@@ -140,7 +140,7 @@ describe('with requestsInFlight: wait', () => {
     await settled();
     expect(cloud.sent()).toEqual(['Create']);
 
-    cloud.answer(cloud.requests[0], { PhysicalResourceId: 'created-late' });
+    cloud.respond(cloud.requests[0], { PhysicalResourceId: 'created-late' });
     const result = await deployment;
 
     expect(cloud.sent()).toEqual(['Create', 'Delete created-late']);
@@ -166,7 +166,7 @@ describe('with requestsInFlight: wait', () => {
     const deployment = cloud.deploy(aTemplate({}, { Sibling: SIBLING }));
     await settled();
 
-    cloud.answer(cloud.requests[0], { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'half' });
+    cloud.respond(cloud.requests[0], { Status: 'FAILED', Reason: 'no', PhysicalResourceId: 'half' });
     const result = await deployment;
 
     expect(cloud.sent()).toEqual(['Create', 'Delete half']);
@@ -200,7 +200,7 @@ describe('with requestsInFlight: wait', () => {
     const deployment = cloud.deploy(aTemplate({ Id: 'b' }, { Sibling: { ...SIBLING, Properties: { Value: 'new' } } }));
     await settled();
 
-    cloud.answer(cloud.requests[0], { PhysicalResourceId: 'thing-2' });
+    cloud.respond(cloud.requests[0], { PhysicalResourceId: 'thing-2' });
     const result = await deployment;
 
     expect(cloud.sent()).toEqual(['Update thing-1', 'Delete thing-2']);
@@ -218,7 +218,7 @@ test('deletions run at the same time and are not cancelled', async () => {
   const destruction = cloud.destroy();
   await new Promise(setImmediate);
   expect(cloud.sent()).toEqual(['B Delete thing-1', 'A Delete thing-1']);
-  cloud.answer(cloud.requests[1], { PhysicalResourceId: 'x' });
+  cloud.respond(cloud.requests[1], { PhysicalResourceId: 'x' });
 
   expect((await destruction).status).toBe('DELETE_FAILED');
   expect(Object.keys(cloud.describe().resources)).toEqual(['B']);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { creationOrder, Dependencies } from '../../../../local/cloudformation/stack/dependency-graph';
+import { sortByDependencies, Dependencies } from '../../../../local/cloudformation/stack/dependency-graph';
 import { SEED } from '../../../support/fuzz';
 
 function graph(edges: Record<string, readonly string[]>): Dependencies {
@@ -7,7 +7,7 @@ function graph(edges: Record<string, readonly string[]>): Dependencies {
 }
 
 test("resources without dependencies keep the template's order", () => {
-  expect(creationOrder(graph({ B: [], A: [], C: [] }))).toEqual(['B', 'A', 'C']);
+  expect(sortByDependencies(graph({ B: [], A: [], C: [] }))).toEqual(['B', 'A', 'C']);
 });
 
 test('each resource comes after everything it depends on, whatever the graph', () => {
@@ -22,7 +22,7 @@ test('each resource comes after everything it depends on, whatever the graph', (
     );
   fc.assert(
     fc.property(acyclic, (dependencies) => {
-      const order = creationOrder(dependencies);
+      const order = sortByDependencies(dependencies);
       expect([...order].sort()).toEqual([...dependencies.keys()].sort());
       for (const [id, needed] of dependencies) {
         for (const other of needed) expect(order.indexOf(other)).toBeLessThan(order.indexOf(id));
@@ -42,6 +42,6 @@ test.each([
 ])(
   'the error for a cycle lists its members, but not the resources that merely depend on it',
   (dependencies, message) => {
-    expect(() => creationOrder(dependencies)).toThrow(new Error(message));
+    expect(() => sortByDependencies(dependencies)).toThrow(new Error(message));
   },
 );

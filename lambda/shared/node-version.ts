@@ -2,7 +2,7 @@
 const MIN_VERSION = { major: 20, minor: 16 };
 
 /** @throws if Node.js is too old, because the handler could not respond, and CloudFormation would wait for an hour */
-export function refuseOldNode(version: string = process.version): void {
+export function checkNodeVersion(version: string = process.version): void {
   const [major = 0, minor = 0] = version.slice(1).split('.').map(Number);
   if (major > MIN_VERSION.major || (major === MIN_VERSION.major && minor >= MIN_VERSION.minor)) return;
   throw new Error(

@@ -8,7 +8,7 @@ import { anApp } from '../../src/support';
  *
  * @returns the final status of each operation up to the first failure, and the reason for that failure
  */
-export async function lifeOf(
+export async function runLifecycle(
   add: Case['add'],
   options: LocalCloudFormationOptions = {},
 ): Promise<{ readonly statuses: readonly string[]; readonly reason?: string }> {

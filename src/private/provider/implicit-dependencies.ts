@@ -7,7 +7,7 @@
 import { CfnResource, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
-import { CustomResourceDependencies } from '../permissions/custom-resources-before';
+import { CustomResourceDependencies } from '../permissions/custom-resource-dependencies';
 import { createValueMatcher } from '../template-graph';
 
 /** The resource types that can give the function access: policies of any service, and security group rules. */

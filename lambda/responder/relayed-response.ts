@@ -6,17 +6,22 @@ import {
   parsePlaceholderId,
   ID_SEPARATOR,
   MAX_PHYSICAL_ID_BYTES,
-  NOTHING_MADE,
+  NOTHING_CREATED,
   UNKNOWN,
 } from '../../src/wire';
-import { defaultIdOf } from '../../src/wire/default-id';
-import { fixForMembers, OF_RELAYED_FUNCTIONS } from '../shared/member-names';
+import { computeDefaultId } from '../../src/wire/default-id';
+import { suggestFields, RELAYED_RESULT_FIELDS } from '../shared/member-names';
 import { flatten } from '../shared/protocol/flatten';
 import { expectRequest, type ReceivedRequest } from '../shared/protocol/request';
-import { failed, pending, succeeded, type Response } from '../shared/protocol/response';
+import {
+  buildFailedResponse,
+  buildPendingResponse,
+  buildSuccessResponse,
+  type Response,
+} from '../shared/protocol/response';
 import { formatError, failWith } from '../shared/reason';
 import { Secrets } from '../shared/secrets';
-import { countJsonBytes, isRecord, isNonEmptyString, toRecord, typeName } from '../shared/values';
+import { countJsonBytes, isRecord, isNonEmptyString, toRecord, describeType } from '../shared/values';
 
 const EXPECTED = 'The function must return { PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }';
 
@@ -41,7 +46,7 @@ export function buildRelayedResponse(record: InvocationRecord): Response {
     const { physicalId, orphanedId } = findRemains(request, result);
     const cause = formatError(error);
     const message = orphanedId === undefined ? cause : appendSentence(cause, `"${orphanedId}" may be orphaned.`);
-    return failed({ request, physicalId, message, place: describeLogLocation(record), secrets });
+    return buildFailedResponse({ request, physicalId, message, logLocation: describeLogLocation(record), secrets });
   }
 }
 
@@ -50,8 +55,8 @@ function buildDeleteResponse(request: ReceivedRequest, result: unknown): Respons
   const { PhysicalResourceId } = request;
   const { Pending } = toRecord(result);
   throwIfFailed(result);
-  if (!isAbsent(Pending)) return pending(request, { PhysicalResourceId, Pending, Existed: true });
-  return succeeded({ request, physicalId: PhysicalResourceId });
+  if (!isAbsent(Pending)) return buildPendingResponse(request, { PhysicalResourceId, Pending, Existed: true });
+  return buildSuccessResponse({ request, physicalId: PhysicalResourceId });
 }
 
 function buildCreateOrUpdateResponse(request: ReceivedRequest, result: unknown): Response {
@@ -63,9 +68,9 @@ function buildCreateOrUpdateResponse(request: ReceivedRequest, result: unknown):
   const physicalId = isAbsent(id) ? chooseFallbackId(request) : validateId(id, request);
   if (!isAbsent(Pending)) {
     const Existed = physicalId === request.PhysicalResourceId;
-    return pending(request, { PhysicalResourceId: physicalId, Pending, Existed });
+    return buildPendingResponse(request, { PhysicalResourceId: physicalId, Pending, Existed });
   }
-  return succeeded({ request, physicalId, noEcho, data: isAbsent(Data) ? undefined : flatten(Data) });
+  return buildSuccessResponse({ request, physicalId, noEcho, data: isAbsent(Data) ? undefined : flatten(Data) });
 }
 
 /** Some languages serialize an omitted member as null. */
@@ -93,12 +98,12 @@ function checkResult(result: unknown): void {
     );
   }
   if (result !== null && !isRecord(result)) {
-    failWith(`${EXPECTED}, but returned ${Array.isArray(result) ? '' : 'a '}${typeName(result)}.`);
+    failWith(`${EXPECTED}, but returned ${Array.isArray(result) ? '' : 'a '}${describeType(result)}.`);
   }
   const { Status = 'SUCCESS', ...members } = toRecord(result);
   const unknown = Object.keys(members).filter((name) => !KNOWN_MEMBERS.includes(name));
   if (unknown.length > 0) {
-    failWith(`${EXPECTED}, but returned ${unknown.join(', ')}. ${fixForMembers(unknown, OF_RELAYED_FUNCTIONS)}`);
+    failWith(`${EXPECTED}, but returned ${unknown.join(', ')}. ${suggestFields(unknown, RELAYED_RESULT_FIELDS)}`);
   }
   if (Status === 'SUCCESS' || Status === null) return;
   failWith(`Status must be "SUCCESS" or "FAILED", but is ${JSON.stringify(Status)}.`);
@@ -125,7 +130,7 @@ function chooseFallbackId(request: ReceivedRequest): string {
   if (poll) return poll.PhysicalResourceId;
   // No thing exists after a failed Create, so an Update that succeeds has created it and needs a new ID.
   if (currentId !== '' && findPlaceholderId(currentId, request) === undefined) return currentId;
-  return defaultIdOf({ stackId: StackId, logicalId: LogicalResourceId }, {});
+  return computeDefaultId({ stackId: StackId, logicalId: LogicalResourceId }, {});
 }
 
 interface Remains {
@@ -157,7 +162,7 @@ function findUsableId(result: unknown, request: ReceivedRequest): string | undef
 function chooseFailedCreateId(request: ReceivedRequest, result: unknown): string {
   const { PhysicalResourceId: id = null, Status } = toRecord(result);
   if (id !== null || result === undefined) return UNKNOWN;
-  return Status === 'FAILED' && request.poll === undefined ? NOTHING_MADE : chooseFallbackId(request);
+  return Status === 'FAILED' && request.poll === undefined ? NOTHING_CREATED : chooseFallbackId(request);
 }
 
 /** The placeholder ID that an ID stands for, if a failed Create left it. */

@@ -1,7 +1,7 @@
 /** Retries after a broken connection, if S3 is busy, or if another request changed the object first. */
 import { S3ServiceException } from '@aws-sdk/client-s3';
+import type { S3Context } from './context';
 import { isBusy, isConflict, isNoSuchKey } from './errors';
-import type { S3Context } from './place';
 import { retry } from '../../shared/retry';
 import { toRecord } from '../../shared/values';
 

@@ -1,10 +1,10 @@
 /** The context of a request, and what its properties mean for the handler's methods and for the thing. */
-import { validateProperties, getReplaceOn, type HandlerDefinition } from './kind';
+import { validateProperties, getReplaceOn, type HandlerDefinition } from './definition';
 import type { Issue } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
-import { asGiven } from '../../../src/contract/validate';
+import { skipValidation } from '../../../src/contract/validate';
 import { sha256 } from '../../../src/wire/hash';
-import { stripReservedProperties, restoredProperties } from '../../../src/wire/property-types';
+import { stripReservedProperties, restoreProperties } from '../../../src/wire/property-types';
 import type { WaitingTime } from '../../shared/protocol/deadline';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
 import { joinSentences } from '../../shared/reason';
@@ -53,8 +53,10 @@ export async function resolveProperties(context: RequestContext): Promise<Resolv
   const { ResourceProperties: sent, OldResourceProperties: oldSent } = request;
   const isUpdate = RequestType === 'Update';
   const replaceOn = getReplaceOn(definition);
-  const properties = await validateProperties(definition, restoredProperties(sent));
-  const oldProperties = isUpdate ? await validateProperties(definition, restoredProperties(oldSent)) : asGiven({});
+  const properties = await validateProperties(definition, restoreProperties(sent));
+  const oldProperties = isUpdate
+    ? await validateProperties(definition, restoreProperties(oldSent))
+    : skipValidation({});
   const wanted = computeIdentity(request, { sent, properties }, replaceOn);
   const before = computeIdentity(request, { sent: oldSent, properties: oldProperties }, replaceOn);
   // A retried deployment has the same RequestId (https://github.com/aws/aws-cdk/issues/35957), but a different

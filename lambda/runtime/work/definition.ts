@@ -1,7 +1,7 @@
 /** A handler's definition: its methods and its optional contract. */
 import type { AnyContract } from '../../../src/contract';
-import { outputFaults } from '../../../src/contract/outputs';
-import { asGiven, readProperties, type ReadProperties } from '../../../src/contract/validate';
+import { describeOutputIssues } from '../../../src/contract/outputs';
+import { skipValidation, readProperties, type ReadProperties } from '../../../src/contract/validate';
 import { flatten, expectPlainOutputs, type Data } from '../../shared/protocol/flatten';
 import { failWith } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
@@ -38,7 +38,7 @@ export function rejectResourceType(resourceType: string, supported: readonly str
 
 /** Validates properties against the contract. Without a contract, they pass through unchanged. Never throws. */
 export async function validateProperties({ contract }: HandlerDefinition, given: Properties): Promise<ReadProperties> {
-  return contract ? readProperties(contract.properties, given) : asGiven(given);
+  return contract ? readProperties(contract.properties, given) : skipValidation(given);
 }
 
 /**
@@ -52,7 +52,7 @@ export function toData({ contract }: HandlerDefinition, outputs: unknown, secret
   const returned = expectPlainOutputs(outputs ?? {});
   // This comes first, because the errors below must not reveal secrets.
   secrets.addValues(contract.secretOutputs.flatMap((name) => returned[name] ?? []));
-  const faults = outputFaults(contract.outputs, returned);
+  const faults = describeOutputIssues(contract.outputs, returned);
   if (faults.length === 0) return flatten(returned);
   failWith(`The outputs of ${contract.resourceType} do not match its contract: ${faults.join('; ')}`);
 }

@@ -58,7 +58,7 @@ export function describeFailedResources(verb: 'create' | 'update' | 'delete', lo
 }
 
 /** Matches what CloudFormation and the runtime add around a handler's message, and CloudFormation's timeout advice. */
-export const AROUND_THE_MESSAGE = new RegExp(
+export const REASON_BOILERPLATE = new RegExp(
   [
     '^Received response status .*? Message returned: ',
     ' \\((?:log group|RequestId:) [^)]*\\)',
@@ -68,6 +68,6 @@ export const AROUND_THE_MESSAGE = new RegExp(
 );
 
 /** Shortens a reason to the handler's own message. Events keep the full reason. */
-export function ownWords(reason: string): string {
-  return reason.replace(AROUND_THE_MESSAGE, '');
+export function stripBoilerplate(reason: string): string {
+  return reason.replace(REASON_BOILERPLATE, '');
 }

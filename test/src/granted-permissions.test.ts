@@ -3,10 +3,18 @@ import { Template } from 'aws-cdk-lib/assertions';
 import * as dynamodb from 'aws-cdk-lib/aws-dynamodb';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
-import { runLifecycle } from './played-life';
-import { aProvider, aStack, dependenciesOf, messageOf, removeTemporaryFolders, resourcesOf, theOne } from './support';
+import { runLifecycle } from './run-lifecycle';
+import {
+  aProvider,
+  aStack,
+  listDependsOn,
+  captureMessage,
+  removeTemporaryFolders,
+  getResources,
+  theOne,
+} from './support';
 import { BucketObject, ObjectSource, OutputType, ResourceProvider, TypedCustomResource } from '../../src';
-import { explained } from '../../src/private/permissions/permissions';
+import { createExplainedStatement } from '../../src/private/permissions/permissions';
 import { whenComplete } from '../../src/private/when-complete';
 
 afterAll(removeTemporaryFolders);
@@ -38,7 +46,7 @@ describe('the permissions of many resources', () => {
 
     const [policy, { PolicyDocument }] = theOne(stack, POLICY);
     expect(PolicyDocument.Statement).toHaveLength(1);
-    for (const name of ['A', 'B', 'C']) expect(dependenciesOf(stack, name)).toContain(policy);
+    for (const name of ['A', 'B', 'C']) expect(listDependsOn(stack, name)).toContain(policy);
   });
 
   test('are dependencies only of the resources that were granted them', () => {
@@ -47,7 +55,7 @@ describe('the permissions of many resources', () => {
     for (const name of ['A', 'B']) aUser(stack, provider, name).grantPrincipal.addToPrincipalPolicy(connectAs(name));
     aUser(stack, provider, 'C');
 
-    expect(dependenciesOf(stack, 'C')).toEqual([theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0]]);
+    expect(listDependsOn(stack, 'C')).toEqual([theOne(stack, 'AWS::Lambda::EventInvokeConfig')[0]]);
   });
 
   test('can refer to something that does not exist, as a grant on a table without indexes does', () => {
@@ -66,7 +74,7 @@ describe('the permissions of many resources', () => {
     const provider = aProvider(stack);
     s3.Bucket.fromBucketName(stack, 'Bucket', 'scripts').grantRead(provider, '報告/*');
 
-    expect(messageOf(() => stack.node.root instanceof App && stack.node.root.synth())).toContain(
+    expect(captureMessage(() => stack.node.root instanceof App && stack.node.root.synth())).toContain(
       'Stack/Provider: A policy contains "報", but IAM only allows characters up to U+00FF. Replace it with "*".',
     );
   });
@@ -96,11 +104,11 @@ describe('the permissions of many resources', () => {
     );
 
     const [secondPolicy = ''] =
-      Object.entries(resourcesOf(stack)).find(
+      Object.entries(getResources(stack)).find(
         ([, resource]) => resource.Type === POLICY && JSON.stringify(resource).includes('iam:GetUser'),
       ) ?? [];
-    expect(dependenciesOf(stack, 'Second')).toContain(secondPolicy);
-    expect(dependenciesOf(stack, 'First')).not.toContain(secondPolicy);
+    expect(listDependsOn(stack, 'Second')).toContain(secondPolicy);
+    expect(listDependsOn(stack, 'First')).not.toContain(secondPolicy);
   });
 
   test('stay in one policy if an aspect grants the same permission again', () => {
@@ -110,7 +118,7 @@ describe('the permissions of many resources', () => {
     first.grantPrincipal.addToPrincipalPolicy(connectAs('bob'));
     whenComplete(second, () => second.grantPrincipal.addToPrincipalPolicy(connectAs('bob')));
 
-    expect(dependenciesOf(stack, 'Second')).toContain(theOne(stack, POLICY)[0]);
+    expect(listDependsOn(stack, 'Second')).toContain(theOne(stack, POLICY)[0]);
   });
 
   test('stay in one policy if a permission is granted with and without a cdk-nag reason', () => {
@@ -118,12 +126,12 @@ describe('the permissions of many resources', () => {
     const provider = aProvider(stack);
     const sendsTraces = { actions: ['xray:PutTraceSegments'], resources: ['*'] };
     aUser(stack, provider, 'First').grantPrincipal.addToPrincipalPolicy(
-      explained(sendsTraces, { 'AwsSolutions-IAM5[Resource::*]': 'there are no others' }),
+      createExplainedStatement(sendsTraces, { 'AwsSolutions-IAM5[Resource::*]': 'there are no others' }),
     );
     aUser(stack, provider, 'Second').grantPrincipal.addToPrincipalPolicy(new iam.PolicyStatement(sendsTraces));
 
     const [policy] = theOne(stack, POLICY);
-    for (const name of ['First', 'Second']) expect(dependenciesOf(stack, name)).toContain(policy);
+    for (const name of ['First', 'Second']) expect(listDependsOn(stack, name)).toContain(policy);
   });
 
   // This takes a few seconds, but the number of resources is the point.
@@ -140,7 +148,7 @@ describe('the permissions of many resources', () => {
     for (let n = 0; n < 200; n += 1)
       aUser(stack, provider, `User${n}`).grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
 
-    const resources = Object.values(resourcesOf(stack));
+    const resources = Object.values(getResources(stack));
     const policies = resources.filter(({ Type }) => Type === POLICY);
     expect(resources.length).toBeLessThan(330);
     expect(policies.length).toBeLessThan(10);
@@ -154,7 +162,7 @@ describe('the permissions of many resources', () => {
     const provider = aProvider(stack);
     for (let n = 0; n < 500; n += 1) provider.grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
 
-    expect(messageOf(() => resourcesOf(stack))).toBe(
+    expect(captureMessage(() => getResources(stack))).toBe(
       'Stack/Provider: The permissions of these resources do not fit into the policies of one role. Grant what many resources need once, ' +
         'for example with a common prefix in the ARN. Or move some resources to a second provider, which for a ready-made resource means setting functionId.',
     );
@@ -167,7 +175,7 @@ describe('the permissions of many resources', () => {
       for (let n = 0; n < 40; n += 1) provider.grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
     });
 
-    expect(messageOf(() => resourcesOf(stack))).toMatch(/^Stack\/Provider: .*functionId/);
+    expect(captureMessage(() => getResources(stack))).toMatch(/^Stack\/Provider: .*functionId/);
   });
 
   test('go into inline policies when a chain of resources needs more policies than the role has slots', () => {
@@ -188,7 +196,7 @@ describe('the permissions of many resources', () => {
     template.resourceCountIs(POLICY, 5);
     template.resourceCountIs('AWS::IAM::Policy', 15);
     for (let n = 0; n < 20; n += 1) {
-      expect(dependenciesOf(stack, `Next${n}`).filter((id) => id.includes('Rights'))).toHaveLength(1);
+      expect(listDependsOn(stack, `Next${n}`).filter((id) => id.includes('Rights'))).toHaveLength(1);
     }
   });
 

@@ -20,7 +20,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct, DependencyGroup } from 'constructs';
 import { attachPolicy, GivenRole } from './attach-policy';
 import { estimateCharacters } from './characters';
-import { CustomResourceDependencies } from './custom-resources-before';
+import { CustomResourceDependencies } from './custom-resource-dependencies';
 import { packStatements } from './packed-statements';
 import { acknowledge, isExplained } from './permissions';
 import { misuse } from '../checks';

@@ -3,18 +3,18 @@
  * the deadline, which is 1 to 10 seconds before the response is due (shared/protocol/deadline.ts). A request that
  * Lambda delivers again gets the earlier response.
  */
+import type { RequestContext } from './context';
 import { Operation } from './operation';
-import type { RequestContext } from './task';
-import { NOTHING_MADE } from '../../../src/wire';
+import { NOTHING_CREATED } from '../../../src/wire';
 import type { Timetable } from '../../shared/protocol/deadline';
 import { SERVICE_TIMEOUT, describePollTimeout } from '../../shared/protocol/poll';
 import { expectRequest, type CustomResourceRequest, type ReceivedRequest } from '../../shared/protocol/request';
-import { failed, describeInvocationLog, type Response } from '../../shared/protocol/response';
+import { buildFailedResponse, describeInvocationLog, type Response } from '../../shared/protocol/response';
 import { publishError } from '../../shared/publish-error';
 import { formatDuration, formatError } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import { runWithPromiseWatch } from '../process/open-promises';
-import type { RuntimeDependencies } from '../service';
+import type { RuntimeDependencies } from '../serve';
 import type { Logger } from '../types';
 
 /**
@@ -57,9 +57,17 @@ export async function handleRequest(invocation: Invocation, dependencies: Runtim
     const response = await dependencies.responseCache.getOrCompute(request, work);
     return { response, stillRunning };
   } catch (error) {
-    const physicalId = request.PhysicalResourceId || NOTHING_MADE;
+    const physicalId = request.PhysicalResourceId || NOTHING_CREATED;
     const message = formatError(error);
-    return { response: failed({ request, physicalId, message, place: describeInvocationLog(lambdaContext), secrets }) };
+    return {
+      response: buildFailedResponse({
+        request,
+        physicalId,
+        message,
+        logLocation: describeInvocationLog(lambdaContext),
+        secrets,
+      }),
+    };
   }
 }
 
@@ -75,7 +83,7 @@ async function runOperation(
     log,
   } = invocation;
   const { lastUpdates, isInTest, isLocal, now, sleep } = dependencies;
-  const definition = dependencies.kindOf(request.ResourceType);
+  const definition = dependencies.findDefinition(request.ResourceType);
   secrets.addNames(definition.contract?.secretOutputs ?? []);
 
   const times = { deadline: new Date(deadline), waitingTime, now };

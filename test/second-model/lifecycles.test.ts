@@ -5,7 +5,7 @@
  * `SECOND_LIFECYCLES=20000 npx jest test/second-model` plays more of them, and `FUZZ_SEED` selects others. A failing
  * lifecycle is shrunk and printed. Pass it as `SECOND_LIFECYCLE='{"deployments":…}'` to play it again.
  */
-import { aLifecycle, play, shrink } from './life';
+import { aLifecycle, play, shrink } from './lifecycle';
 import { Recreated, Stack, type Deployment } from './stack';
 import { World } from './world';
 

@@ -1,4 +1,4 @@
-import { reserveResponseTime, waitingTimeOf } from '../../../../lambda/shared/protocol/deadline';
+import { reserveResponseTime, computeWaitingTime } from '../../../../lambda/shared/protocol/deadline';
 import { aSignedUrl, anOldSignedUrl } from '../../../support/requests';
 
 const NOW = Date.parse('2026-11-30T12:00:00Z');
@@ -18,7 +18,7 @@ describe('CloudFormation has been waiting since', () => {
     ['now, if the date is invalid', 'https://s3/key?X-Amz-Date=yesterday', 'yesterday', NOW],
     ['now, if the date is in the future', aSignedUrl('https://s3', NOW + 60_000), undefined, NOW],
   ])('%s', (_case, ResponseURL, publishedAt, expected) => {
-    expect(waitingTimeOf({ ResponseURL, publishedAt, ResourceProperties: {} }, NOW).sentAt).toBe(expected);
+    expect(computeWaitingTime({ ResponseURL, publishedAt, ResourceProperties: {} }, NOW).sentAt).toBe(expected);
   });
 });
 
@@ -31,7 +31,7 @@ test.each<[unknown, number]>([
   ['soon', 3_600],
   [true, 3_600],
 ])('with a ServiceTimeout of %p, CloudFormation waits %d s', (ServiceTimeout, seconds) => {
-  const { sentAt, endsAt } = waitingTimeOf({ ResponseURL: '', ResourceProperties: { ServiceTimeout } }, NOW);
+  const { sentAt, endsAt } = computeWaitingTime({ ResponseURL: '', ResourceProperties: { ServiceTimeout } }, NOW);
 
   expect(endsAt - sentAt).toBe(seconds * 1000);
 });

@@ -3,8 +3,8 @@
  *
  * @see https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot.html#troubleshoot_general_eventual-consistency
  */
+import type { S3Context } from './context';
 import { explainError, mayBeAllowedLater } from './errors';
-import type { S3Context } from './place';
 import { retry } from '../../shared/retry';
 
 /** How long a policy may take to propagate, counted from the first denial. */

@@ -5,7 +5,7 @@
 import { Annotations, CfnCondition, CfnParameter, CfnResource, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
-import { isServed } from './reach';
+import { isServed } from './implicit-dependencies';
 import { findReferences, findResourceReferences, FoundReference } from '../template-graph';
 
 /**

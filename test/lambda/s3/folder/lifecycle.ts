@@ -12,7 +12,7 @@ import { S3Client } from '@aws-sdk/client-s3';
 import * as fc from 'fast-check';
 import { respond } from '../../../../lambda/responder/respond';
 import { defineHandler } from '../../../../lambda/runtime';
-import type { KindHandler } from '../../../../lambda/runtime/define-handler';
+import type { DefinedHandler } from '../../../../lambda/runtime/define-handler';
 import { bucketFolder } from '../../../../lambda/s3/folder/contract';
 import { createMethods, RETURN_TIME } from '../../../../lambda/s3/folder/methods';
 import { createLogger } from '../../../../lambda/shared/logger';
@@ -137,7 +137,7 @@ export class Lifecycle {
       this.sentAt += 1_000;
       void this.begin(
         this.invoke({ ...request, ResponseURL: aSignedUrl(RESPONSE_HOST, this.sentAt) }, async (_url, { body }) => {
-          this.cloud.answer(request, body);
+          this.cloud.respond(request, body);
           return 200;
         }),
       );
@@ -243,7 +243,7 @@ export class Lifecycle {
     const fault = isKilledOnce ? undefined : this.step?.fault;
     const process: Process = { isAlive: true, fault, left: this.step?.moment ?? 0 };
     const write = (line: string): void => void this.log.push(line);
-    const { kind }: KindHandler = defineHandler(
+    const { kind }: DefinedHandler = defineHandler(
       bucketFolder,
       createMethods({
         connect: () => asSeenBy(process, this.client),
@@ -262,7 +262,7 @@ export class Lifecycle {
     const runtime = aRuntime(
       {},
       {
-        kindOf: () => kind ?? { handlers: aHandler() },
+        findDefinition: () => kind ?? { handlers: aHandler() },
         put: async (...sent) => (process.isAlive ? put(...sent) : 200),
         write,
       },

@@ -3,8 +3,8 @@ import { Aws, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as assets from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
-import { equalsKey, toPolicyPatterns } from './policy-text';
-import { forAllResources } from '../../private/permissions/permissions';
+import { equalsKey, toPolicyPatterns } from './policy-keys';
+import { createWildcardStatement } from '../../private/permissions/permissions';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import { BACKUP_SUFFIX } from '../../wire/s3';
 import type { BucketObjectProps } from '../bucket-object-props';
@@ -95,7 +95,7 @@ export function decryptAssets(
   // In China, the service has another domain suffix.
   const viaS3 = { 'kms:ViaService': [`s3.${region}.${Aws.URL_SUFFIX}`, `s3.${region}.amazonaws.com`] };
   const context = 'kms:EncryptionContext:aws:s3:arn';
-  return forAllResources(KMS_REASON, {
+  return createWildcardStatement(KMS_REASON, {
     actions: ['kms:Decrypt'],
     conditions: {
       StringEquals: { ...viaS3, ...(arns.StringEquals && { [context]: arns.StringEquals }) },

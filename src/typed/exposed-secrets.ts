@@ -7,7 +7,7 @@
  * @see https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/crpg-ref-responses.html
  */
 import { CfnOutput, CfnResource, NestedStack, Stack } from 'aws-cdk-lib';
-import { parametersGivenTo } from '../private/properties/secrets';
+import { listNestedStackParameters } from '../private/properties/secrets';
 import { TypedCustomResource } from '../typed-custom-resource';
 
 const FIX = "Pass it directly to the resource that needs it, or store it in a secret and return the secret's ARN.";
@@ -38,7 +38,7 @@ function findExposures(stack: Stack, names: readonly string[]): string[] {
   return [
     ...own,
     ...nested.flatMap((child) => {
-      const parameters = parametersGivenTo(child)
+      const parameters = listNestedStackParameters(child)
         .filter(([, value]) => refersTo(value, names))
         .map(([name]) => name);
       return findExposures(child, parameters);

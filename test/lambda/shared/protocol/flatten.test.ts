@@ -1,5 +1,5 @@
 import { flatten } from '../../../../lambda/shared/protocol/flatten';
-import { typeName } from '../../../../lambda/shared/values';
+import { describeType } from '../../../../lambda/shared/values';
 
 const FIX =
   'Return a string, number or boolean, a list of these, or a plain object. Encode binary data as base64, and other values as JSON.';
@@ -62,7 +62,7 @@ test.each<[string, object, string, string]>([
   ['symbol', { s: Symbol('s') }, 's', 'symbol'],
   ['NaN', { n: NaN }, 'n', 'NaN'],
   ['Infinity', { n: Infinity }, 'n', 'Infinity'],
-  ['a list in a list', { l: ['a', ['b']] }, 'l[1]', `: ${typeName([])}`],
+  ['a list in a list', { l: ['a', ['b']] }, 'l[1]', `: ${describeType([])}`],
   ['null in a list', { l: ['a', null] }, 'l[1]', 'null'],
   ['a hole in a list', { l: Object.assign([], { length: 1 }) }, 'l[0]', 'undefined'],
 ])('%s is an error that names the output and its type', (_case, outputs, name, type) => {
@@ -87,7 +87,7 @@ test.each([[[1, 2]], ['ok'], [null], [7], [new Map()], [Promise.resolve()]])(
   'outputs that are %p are an error',
   (outputs) => {
     expect(() => flatten(outputs)).toThrow(
-      new Error(`The outputs must be a plain object such as { name: value }, but got ${typeName(outputs)}.`),
+      new Error(`The outputs must be a plain object such as { name: value }, but got ${describeType(outputs)}.`),
     );
   },
 );

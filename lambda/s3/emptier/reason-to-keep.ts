@@ -5,9 +5,9 @@
 import { GetBucketTaggingCommand } from '@aws-sdk/client-s3';
 import { EMPTIER_TAG } from '../../../src/wire/s3';
 import { formatError } from '../../shared/reason';
+import type { S3Context } from '../shared/context';
 import { isMissing } from '../shared/errors';
-import { retryWhileDenied } from '../shared/patience';
-import type { S3Context } from '../shared/place';
+import { retryWhileDenied } from '../shared/retry-while-denied';
 
 interface Emptier {
   readonly importedBucketName?: string;

@@ -5,10 +5,10 @@
 import { invoke } from './invoke';
 import { endProcess } from './process/crash';
 import type { LambdaHandler } from './types';
-import { refuseOldNode } from '../shared/refuse-old-node';
-import { ResponseCache } from './protocol/past-answers';
+import { checkNodeVersion } from '../shared/node-version';
+import { ResponseCache } from './protocol/response-cache';
 import { LastUpdates } from './update/last-updates';
-import type { HandlerDefinition } from './work/kind';
+import type { HandlerDefinition } from './work/definition';
 import { put, type Put } from '../shared/protocol/put';
 
 /** What the runtime needs from its environment, and the state that it keeps between invocations. */
@@ -21,7 +21,7 @@ export interface RuntimeDependencies {
   /** Whether the handler runs locally, either in a unit test or in the Lambda host in local/. */
   readonly isLocal: boolean;
   /** Returns the methods and the contract for a resource type. */
-  kindOf(resourceType: string): HandlerDefinition;
+  findDefinition(resourceType: string): HandlerDefinition;
   now(): number;
   sleep(ms: number): Promise<void>;
   /** Writes one line to the log. */
@@ -35,11 +35,11 @@ export interface RuntimeDependencies {
 }
 
 export function serve(lookUp: (resourceType: string) => HandlerDefinition): LambdaHandler {
-  refuseOldNode();
+  checkNodeVersion();
   const isInTest = process.env.AWS_LAMBDA_RUNTIME_API === undefined;
   const dependencies: RuntimeDependencies = {
     put,
-    kindOf: lookUp,
+    findDefinition: lookUp,
     endProcess,
     responseCache: new ResponseCache(),
     lastUpdates: new LastUpdates(),

@@ -5,9 +5,9 @@ import { text } from 'node:stream/consumers';
 
 const API = 'xmlns="http://cloudfront.amazonaws.com/doc/2020-05-31/"';
 
-export class TinyCloudFront {
-  static async start(): Promise<TinyCloudFront> {
-    const cloudFront = new TinyCloudFront();
+export class FakeCloudFront {
+  static async start(): Promise<FakeCloudFront> {
+    const cloudFront = new FakeCloudFront();
     cloudFront.server.listen(0, '127.0.0.1');
     await once(cloudFront.server, 'listening');
     return cloudFront;

@@ -1,7 +1,7 @@
 /** A handler that records its calls, behind the runtime and a real response server. */
 import { aCreate, aDelete, anUpdate, type RequestEvent } from './requests';
 import { aRuntime, type TestRuntime } from './runtime';
-import type { HandlerDefinition } from '../../lambda/runtime/work/kind';
+import type { HandlerDefinition } from '../../lambda/runtime/work/definition';
 import { startResponseServer, type ResponseServer } from '../fakes/response-server';
 
 /** The log location for `aContext`, which ends every failure reason. */

@@ -1,6 +1,6 @@
 import { S3ServiceException } from '@aws-sdk/client-s3';
 import { createClient } from '../../../../lambda/s3/shared/client';
-import { retryWhileDenied } from '../../../../lambda/s3/shared/patience';
+import { retryWhileDenied } from '../../../../lambda/s3/shared/retry-while-denied';
 
 const denied = new S3ServiceException({
   name: 'AccessDenied',

@@ -3,7 +3,7 @@
  * that AWS does not document.
  */
 import * as fc from 'fast-check';
-import { aLifecycle, connect, Lifecycle } from './folder-life';
+import { aLifecycle, connect, Lifecycle } from './lifecycle';
 import { DEFAULT_VARIANTS, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
 import { FakeS3 } from '../../../fakes/s3';
 import { SEED } from '../../../support/fuzz';

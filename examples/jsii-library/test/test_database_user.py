@@ -1,4 +1,5 @@
 """Tests the library as Python users install it, from its wheel."""
+
 import pytest
 from aws_cdk import App, CfnOutput, Stack, Token
 from aws_cdk.assertions import Match, Template
@@ -33,9 +34,14 @@ def test_all_users_of_a_stack_share_one_provider(stack):
 def test_the_prebuilt_handler_is_in_the_package(stack):
     DatabaseUser(stack, "User", user_name="bob")
 
-    Template.from_stack(stack).has_resource_properties("AWS::Lambda::Function", {
-        "Handler": "index.handler", "Code": {"S3Key": Match.string_like_regexp(r"^[0-9a-f]{64}\.zip$")}, "Timeout": 300,
-    })
+    Template.from_stack(stack).has_resource_properties(
+        "AWS::Lambda::Function",
+        {
+            "Handler": "index.handler",
+            "Code": {"S3Key": Match.string_like_regexp(r"^[0-9a-f]{64}\.zip$")},
+            "Timeout": 300,
+        },
+    )
 
 
 def test_a_property_that_the_contract_rejects_is_an_error_at_synth(stack):

@@ -3,6 +3,7 @@
 The handler's return value or exception becomes the response to CloudFormation. Never log the event, because
 anyone with its ResponseURL can respond.
 """
+
 import json
 import os
 from urllib.error import HTTPError
@@ -20,7 +21,7 @@ def handler(event, _context):
     name = properties["Name"]
     # The ownership mark is stored in the flag. It keeps a Delete away from another owner's flag with the same name, and
     # lets a Create adopt the flag of an interrupted one.
-    owner = f'{event["StackId"]}/{event["LogicalResourceId"]}'
+    owner = f"{event['StackId']}/{event['LogicalResourceId']}"
     flag = call("GET", name)
     is_ours = flag is None or flag["owner"] == owner
 

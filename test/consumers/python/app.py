@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The CDK app. The context key `handlers` names the folder with the prebuilt handlers."""
+
 from aws_cdk import App
 
 from consumer.objects_stack import ObjectsStack

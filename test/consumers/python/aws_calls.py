@@ -3,6 +3,7 @@
 
 Each release is a separate assembly. The last one fails.
 """
+
 from aws_cdk import App, CfnOutput, Duration, Stack, Stage
 from aws_cdk import aws_lambda as lambda_
 from aws_cdk.aws_iam import PolicyStatement, Role
@@ -100,9 +101,7 @@ class CallsStack(Stack):
                 action="updateServiceSetting",
                 parameters={"SettingId": setting, "SettingValue": value},
             ),
-            on_delete=AwsChangeCall(
-                service="SSM", action="resetServiceSetting", parameters={"SettingId": setting}
-            ),
+            on_delete=AwsChangeCall(service="SSM", action="resetServiceSetting", parameters={"SettingId": setting}),
             resources=[f"arn:aws:ssm:{self.region}:{self.account}:servicesetting{setting}"],
         )
 
@@ -150,9 +149,7 @@ class CallsStack(Stack):
                 parameters=alias,
                 ignore_error_codes_matching="NoSuchEntity",
             ),
-            on_read=AwsStateCall(
-                service="IAM", action="listAccountAliases", path="AccountAliases", values=[name]
-            ),
+            on_read=AwsStateCall(service="IAM", action="listAccountAliases", path="AccountAliases", values=[name]),
             outputs={"AccountAliases.0": OutputType.STRING},
             resources=["*"],
         )

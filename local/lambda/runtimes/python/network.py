@@ -3,6 +3,7 @@
 Every Python client connects through `socket` and encrypts with `ssl`. Programs that the function starts are not
 affected.
 """
+
 import errno
 import json
 import os

@@ -1,4 +1,5 @@
 """Runs before a function's code. Warns if that code imports a package that is only installed locally."""
+
 import json
 import os
 import sys

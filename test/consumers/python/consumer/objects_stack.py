@@ -1,4 +1,5 @@
 """An object whose content is known only at deployment, and a parameter that uses its attributes."""
+
 from aws_cdk import CfnOutput, Fn, Stack, Token
 from aws_cdk import aws_s3 as s3
 from aws_cdk import aws_ssm as ssm

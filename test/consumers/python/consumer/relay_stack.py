@@ -1,4 +1,5 @@
 """A resource whose requests go directly to a Python function."""
+
 from pathlib import Path
 
 from aws_cdk import CfnOutput, Duration, Stack, Token

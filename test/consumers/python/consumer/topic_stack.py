@@ -1,7 +1,14 @@
 """A user of a provider whose requests come through a topic."""
+
 from aws_cdk import CfnOutput, Stack
 from aws_cdk import aws_lambda as lambda_
-from cdk_custom_resource_kit import OutputType, ProviderHandler, ProviderTransport, ResourceProvider, TypedCustomResource
+from cdk_custom_resource_kit import (
+    OutputType,
+    ProviderHandler,
+    ProviderTransport,
+    ResourceProvider,
+    TypedCustomResource,
+)
 from constructs import Construct
 
 

@@ -1,4 +1,5 @@
 """Two users with a directly invoked provider. One has outputs of every type, which are the other's properties."""
+
 from aws_cdk import CfnOutput, Duration, Fn, RemovalPolicy, Stack, Token
 from aws_cdk import aws_lambda as lambda_
 from cdk_custom_resource_kit import OutputType, ProviderHandler, ResourceProvider, TypedCustomResource

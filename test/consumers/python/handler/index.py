@@ -2,6 +2,7 @@
 
 Never log the event, because its ResponseURL is a secret.
 """
+
 import re
 
 

@@ -1,4 +1,5 @@
 """Shared fixtures: a folder with a handler, and an empty stack."""
+
 import pytest
 from aws_cdk import App, Stack
 

@@ -1,4 +1,5 @@
 """Errors reach Python users with the construct's path and the names that they need for a fix."""
+
 import pytest
 from aws_cdk import Duration
 from aws_cdk import aws_lambda as lambda_
@@ -38,14 +39,18 @@ def test_an_output_of_another_type(user):
 
 def test_a_property_that_cannot_be_sent(stack, provider):
     with pytest.raises(RuntimeError) as error:
-        TypedCustomResource(stack, "Wait", provider=provider, resource_type="Custom::Wait", properties={"for": Duration.minutes(1)})
+        TypedCustomResource(
+            stack, "Wait", provider=provider, resource_type="Custom::Wait", properties={"for": Duration.minutes(1)}
+        )
 
     assert_message(error, "Shop/Wait", "properties.for", "Duration", "toSeconds()")
 
 
 def test_a_function_where_a_provider_belongs(stack):
     code = lambda_.Code.from_inline("def handler(event, context): return {}")
-    function = lambda_.Function(stack, "Function", code=code, handler="index.handler", runtime=lambda_.Runtime.PYTHON_3_13)
+    function = lambda_.Function(
+        stack, "Function", code=code, handler="index.handler", runtime=lambda_.Runtime.PYTHON_3_13
+    )
 
     with pytest.raises(RuntimeError) as error:
         TypedCustomResource(stack, "Wait", provider=function, resource_type="Custom::Wait")
@@ -65,6 +70,8 @@ def test_a_property_of_another_type(stack, provider):
 
 def test_a_handler_that_is_not_built(stack, handler_folder):
     with pytest.raises(RuntimeError) as error:
-        ResourceProvider(stack, "Provider", handler=ProviderHandler.from_asset(f"{handler_folder}/built", "index.handler"))
+        ResourceProvider(
+            stack, "Provider", handler=ProviderHandler.from_asset(f"{handler_folder}/built", "index.handler")
+        )
 
     assert_message(error, "Shop/Provider", f"{handler_folder}/built")

@@ -1,4 +1,5 @@
 """Follows docs/python.md with the command that pip installed. run.sh copies the page next to the app."""
+
 import json
 import os
 import re
@@ -20,7 +21,9 @@ def test_the_first_resource_is_deployed_and_destroyed_as_printed(tmp_path):
     for name, code in re.findall(r"```py\n# (\S+)\n(.*?)```", Path("python.md").read_text(), re.DOTALL):
         (tmp_path / name).write_text(code)
     with open(tmp_path / "handler/index.py", "a") as handler:
-        handler.write("import iniconfig  # only the virtual environment has it, for pytest\nprint(iniconfig.__file__)\n")
+        handler.write(
+            "import iniconfig  # only the virtual environment has it, for pytest\nprint(iniconfig.__file__)\n"
+        )
 
     run(sys.executable, "app.py")
     deployed = run(COMMAND, "deploy", "cdk.out", "--state", "local.json", "--logs")

@@ -1,4 +1,5 @@
 """Fails or runs long, depending on the property Do. A Delete always succeeds."""
+
 import os
 import sys
 import time

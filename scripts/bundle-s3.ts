@@ -20,15 +20,15 @@ function collectLicenses({ inputs }: Metafile): string {
       (file) => /^node_modules\/(?:.*\/node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? [],
     ),
   );
-  const byText = new Map<string, string[]>();
+  const byLicense = new Map<string, string[]>();
   for (const folder of [...folders].sort()) {
     const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
     if (file === undefined) throw new Error(`${folder} has no license file to ship with its code.`);
     const text = readFileSync(join(folder, file), 'utf8').trim();
-    byText.set(text, [...(byText.get(text) ?? []), `${name} ${version}`]);
+    byLicense.set(text, [...(byLicense.get(text) ?? []), `${name} ${version}`]);
   }
-  return [...byText].map(([text, names]) => `${names.join(', ')}:\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`);
+  return [...byLicense].map(([text, names]) => `${names.join(', ')}:\n\n${text}\n`).join(`\n${'-'.repeat(80)}\n\n`);
 }
 
 async function main(): Promise<void> {

@@ -18,7 +18,7 @@ require(file)
       RequestType: 'Create',
       RequestId: 'request',
       StackId: 'arn:aws:cloudformation:eu-west-1:123456789012:stack/bench/0f1e2d3c',
-      ResponseURL: `${endpoint}/answers/request?X-Amz-Signature=none`,
+      ResponseURL: `${endpoint}/responses/request?X-Amz-Signature=none`,
       ResourceType: 'Custom::AWS',
       LogicalResourceId: 'Call',
       ResourceProperties: { ServiceToken: 'token', ...JSON.parse(properties) },

@@ -14,7 +14,7 @@ require(bundle)
       RequestType: 'Create',
       RequestId: 'request',
       StackId: 'arn:aws:cloudformation:eu-west-1:123456789012:stack/bench/0f1e2d3c',
-      ResponseURL: `${endpoint}/answers/request?X-Amz-Signature=none`,
+      ResponseURL: `${endpoint}/responses/request?X-Amz-Signature=none`,
       ResourceType: 'Custom::BucketObject',
       LogicalResourceId: 'Object',
       ResourceProperties: { ServiceToken: 'token', bucketName: 'site', key: 'hello.txt', text: 'hello' },

@@ -86,12 +86,12 @@ const remove = async (PhysicalResourceId: string, properties: Properties = {}, r
   );
 
 /** Rejects the requests that begin with this string, by default every time. */
-function reject(prefix: string, refusal: S3Error, times = Infinity): void {
+function reject(prefix: string, error: S3Error, times = Infinity): void {
   let left = times;
   s3.reject = (request) => {
     if (!request.startsWith(prefix) || left <= 0) return undefined;
     left -= 1;
-    return refusal;
+    return error;
   };
 }
 
@@ -250,14 +250,14 @@ describe('an error from S3 is reported with its fix', () => {
       { status: 400, code: 'MetadataTooLarge', message: 'Your metadata headers exceed the maximum' },
       'Could not write s3://site/hello.txt',
     ],
-  ])('%s', async (_name, refusal, message) => {
-    reject('PUT', refusal);
+  ])('%s', async (_name, error, message) => {
+    reject('PUT', error);
 
     const { Status, Reason } = await create();
 
     expect(Status).toBe('FAILED');
     expect(Reason?.startsWith(message)).toBe(true);
-    expect(Reason).toContain(refusal.message ?? refusal.code);
+    expect(Reason).toContain(error.message ?? error.code);
     expect(s3.requests).toEqual(['PUT site/hello.txt']);
   });
 
@@ -277,8 +277,8 @@ describe('the Delete that follows a failed creation', () => {
   test.each<[string, S3Error]>([
     ['denied', { status: 403, code: 'AccessDenied', message: 'with an explicit deny in a resource-based policy' }],
     ['in another region', { status: 301, code: 'PermanentRedirect', headers: { 'x-amz-bucket-region': 'us-east-1' } }],
-  ])('%s does not call S3, which would reject that, too', async (_name, refusal) => {
-    s3.reject = () => refusal;
+  ])('%s does not call S3, which would reject that, too', async (_name, error) => {
+    s3.reject = () => error;
     const { Status, PhysicalResourceId } = await create();
     s3.requests.length = 0;
 

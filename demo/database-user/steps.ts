@@ -51,7 +51,7 @@ export const STEPS: readonly Step[] = [
     reason: /the sibling could not be created/,
   },
   {
-    title: 'A handler that exits: the responder reports the failure',
+    title: 'A handler that calls process.exit: the failure is still reported',
     props: { userName: 'shop', connections: 20, sibling: 'exit' },
     status: 'UPDATE_ROLLBACK_COMPLETE',
     roles: [SHOP],

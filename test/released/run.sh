@@ -50,7 +50,7 @@ compare_jsii() {
   mkdir "$1/jsii"
   cp "$1/api/jsii.json" "$1/jsii/.jsii"
   cp "$kit/package.json" "$1/jsii"
-  "$root/scripts/tools/node_modules/.bin/jsii-diff" "$1/jsii" "$kit"
+  "$root/scripts/tools/node_modules/.bin/jsii-diff" "$1/jsii" current
 }
 
 # check NAME COMMAND...
@@ -65,6 +65,12 @@ if [ "${1:-}" = store ]; then
 fi
 
 "$root/scripts/install.sh" scripts/tools
+# The package is marked experimental, but is held to the rules for a stable API. jsii-diff treats the stored assemblies
+# as stable, and would report the label itself as a breaking change.
+mkdir current
+cp "$kit/package.json" current
+node >current/.jsii -p "JSON.stringify(JSON.parse(fs.readFileSync('$kit/.jsii')), (name, value) => (
+  name === 'stability' && value === 'experimental' ? 'stable' : value))"
 check 'the programs compile' "$bin/tsc" --project .
 for folder in */api; do
   version=$(dirname "$folder")

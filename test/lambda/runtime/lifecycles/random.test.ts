@@ -102,7 +102,7 @@ function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
   return { ...step, version, key, size, zone, takenKey, presence, attemptedKey };
 }
 
-/** docs/faults.md, "Limits": the replacements that a reverse Update cannot take back. */
+/** docs/rollbacks.md: the replacements that a reverse Update cannot take back. */
 function isBeyondReverseUpdate(step: Step, scenario: Scenario, lifecycle: Lifecycle): boolean {
   const { key, zone, attemptedKey = key } = step;
   const { held } = lifecycle;

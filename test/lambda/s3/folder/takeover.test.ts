@@ -158,7 +158,7 @@ describe('a BucketObject', () => {
 
     await renamed.delete(ROLLING_BACK);
 
-    expect(s3.objects).toEqual(before);
+    expect(new Map(s3.objects)).toEqual(before);
   });
 
   test('that is renamed and changed leaves no backup after the deployment', async () => {

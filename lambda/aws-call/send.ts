@@ -72,7 +72,7 @@ export async function send(call: SentCall, run: Run): Promise<unknown> {
 }
 
 /**
- * Only warns of parameters that do not fit. `checkCalls` has rejected them in new calls, and an old
+ * Only warns of parameters that do not fit. `findInvalidCall` detects them in new calls, and an old
  * `onDelete` that has one must not block the deletion of its stack.
  */
 export function prepareInput(command: CallableFunction, call: SentCall, run: Run): unknown {

@@ -55,7 +55,7 @@ export class Outcome {
   /**
    * Records a new thing.
    *
-   * @param ID the handler's ID for the thing
+   * @param id the handler's ID for the thing
    * @returns the thing's ID in CloudFormation
    * @throws if the ID is invalid
    */

@@ -1,4 +1,5 @@
 /** What an `AwsCall` does for each request. update/plan.ts decides what an Update does. */
+import { Adoptions, isSurelyOwn } from './adoptions';
 import { findInvalidCall } from './check';
 import { hasNewFixedId } from './compare';
 import { findFields, listReferencedFields } from './fields';
@@ -18,7 +19,6 @@ import {
   wouldDeleteItself,
 } from './update/apply';
 import type { Change } from './update/change';
-import { deletesById } from './update/names';
 import { CANNOT_REPLACE } from './update/reasons';
 import { RejectedCalls } from './update/rejected-calls';
 import type { SentCalls, SentChange, SentCreate } from '../../src/wire/aws-call';
@@ -44,6 +44,7 @@ interface Waiting {
 
 export function createMethods(deps: Deps): Handlers<Waiting> {
   const rejectedCalls = new RejectedCalls();
+  const adoptions = new Adoptions();
   const runFor = (request: PhysicalResourceRequest): Run =>
     createRun(deps, request, toThingId(request.physicalResourceId));
 
@@ -67,7 +68,9 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
         if (id === undefined) throw new Error(`${describeMissingId(call)} The new thing may be orphaned.`);
         // The runtime rejects the current thing's ID, and deletes nothing.
         if (replacement && wouldDeleteItself(replacement, id)) return replacement.currentId;
-        return toRuntimeId(id, replacement?.currentId);
+        const runtimeId = toRuntimeId(id, replacement?.currentId);
+        adoptions.record(request, runtimeId, received);
+        return runtimeId;
       });
       checkResponse(call, response, { ...run, id });
       return finish(calls, 'create', response, { ...run, id });
@@ -95,13 +98,19 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
       if ('postponedBy' in attempt) return postpone(call, 'update', attempt.postponedBy, run);
 
       const id = call === calls.update ? await chooseUpdatedId(update, attempt.result, run) : undefined;
-      // If the rest fails, the log then names the new thing.
-      if (id !== undefined) request.setPhysicalResourceId(id);
+      if (id !== undefined) {
+        adoptions.record(request, id, attempt.result);
+        // If the rest fails, the log then names the new thing.
+        request.setPhysicalResourceId(id);
+      }
       checkResponse(call, attempt.result, run);
       return finish(calls, 'update', attempt.result, { ...run, id: id ?? run.id });
     },
 
-    delete: async (request) => change(parseCalls(request.properties), 'delete', runFor(request)),
+    delete: async (request) => {
+      const [calls, run] = [parseCalls(request.properties), runFor(request)];
+      return (await adoptions.mustKeep(request, calls, run)) ? undefined : change(calls, 'delete', run);
+    },
 
     deleteUnknown: async (request) => {
       const calls = parseCalls(request.properties);
@@ -149,14 +158,7 @@ function findCall({ create, update, delete: remove }: SentCalls, step: Step): Se
   return { create: create ?? update, update: update ?? create, delete: remove }[step];
 }
 
-/**
- * Whether `onDelete` may run after a response that failed `expect`. Such a response may report that the name
- * is another owner's, unless the service or the runtime has chosen it.
- */
-function isSurelyOwn(calls: SentCalls, call: SentCreate): boolean {
-  return calls.deleteUnknown === true || (deletesById(calls) && call.physicalResourceId === undefined);
-}
-
+/** `onDelete` does not run after a response that fails `expect`, because that may report that the name is taken. */
 function checkUnrecordedCreation(calls: SentCalls, response: unknown, run: Run): void {
   const call = findCall(calls, 'create');
   try {

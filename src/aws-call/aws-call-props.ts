@@ -83,7 +83,7 @@ export interface AwsCallProps extends SharedFunctionProps {
    * Whether to call `onDelete` after an interrupted or cancelled creation, whose outcome is unknown.
    *
    * Set this only for names that no other owner can have, because the interrupted call may have been rejected
-   * for a name that was taken.
+   * for a name that was taken. A rollback then also calls `onDelete` after a creation that may have ignored an error.
    *
    * @default false
    */

@@ -9,7 +9,7 @@ import { IAM } from '@aws-sdk/client-iam';
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { SimulatedAws } from '../fakes/simulated-aws';
 import { editShape } from '../lambda/aws-call/lifecycles/lifecycle';
-import { HOST, type Shape } from '../lambda/aws-call/lifecycles/shapes';
+import { buildCalls, HOST, type Shape } from '../lambda/aws-call/lifecycles/shapes';
 import { captureResponses, cloudFormation, SmallStack } from '../lambda/aws-call/lifecycles/stack';
 import type { Construct } from '../lambda/aws-call/lifecycles/templates';
 
@@ -239,4 +239,17 @@ test.each<[string, Partial<Shape>, Step[], { ours: string[]; theirs?: string[] }
   ],
 ])('%s', async (_name, first, steps, { ours, theirs = ours }) => {
   expect({ ours: await play(first, steps, false), theirs: await play(first, steps, true) }).toEqual({ ours, theirs });
+});
+
+test.each<[Construct, string[]]>([
+  ['AwsCall', ['blue=theirs']],
+  ['AwsCustomResource', []],
+])('the rollback of an %s that has ignored "already exists" leaves %j', async (construct, expected) => {
+  await fetch(`${process.env.AWS_ENDPOINT_URL}/moto-api/reset`, { method: 'POST' });
+  await secrets.createSecret({ Name: 'blue', Description: 'theirs' });
+  const { onCreate } = buildCalls(BLUE);
+  const props = { onCreate: onCreate && { ...onCreate, ignoreErrorCodesMatching: 'ResourceExistsException' } };
+
+  expect(await new SmallStack().deploy({ ...BLUE, props }, construct, true)).toEqual({ status: 'rolled back' });
+  expect(await SERVICES.secret?.list()).toEqual(expected);
 });

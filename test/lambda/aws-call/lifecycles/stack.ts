@@ -40,6 +40,8 @@ export interface Result {
 /** What `DescribeStacks` is to report. */
 export const cloudFormation = { status: '' };
 
+const ROLLBACK_CLEANUP = 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS';
+
 let response: Response | undefined;
 let isCapturing = false;
 
@@ -125,6 +127,7 @@ export class SmallStack {
     const next = { ...wanted, id };
     if (Status === 'SUCCESS' && !siblingFails) {
       this.resource = next;
+      cloudFormation.status = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS';
       // The function has the new code by now.
       if (old && id !== current?.id) await this.send('Delete', old, undefined, construct);
       return { status: 'deployed' };
@@ -133,6 +136,7 @@ export class SmallStack {
     const reason = Status === 'SUCCESS' ? undefined : Reason;
     cloudFormation.status = old ? 'UPDATE_ROLLBACK_IN_PROGRESS' : 'ROLLBACK_IN_PROGRESS';
     if (id !== current?.id) {
+      if (old) cloudFormation.status = ROLLBACK_CLEANUP;
       const deleted = await this.send('Delete', next, undefined, old?.construct);
       return { status: old || deleted.Status === 'SUCCESS' ? 'rolled back' : 'stuck', reason };
     }
@@ -156,6 +160,7 @@ export class SmallStack {
     const { Status, PhysicalResourceId: id, Reason } = await this.send('Update', original, failed);
     if (Status !== 'SUCCESS') return { status: 'stuck', reason: Reason };
     this.resource = { ...original, id };
+    cloudFormation.status = ROLLBACK_CLEANUP;
     if (id !== failed.id) await this.send('Delete', failed, undefined, original.construct);
     return { status: 'rolled back' };
   }

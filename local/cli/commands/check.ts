@@ -70,7 +70,8 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
     io.stderr.write('Deleting what the check has created. Press Ctrl+C again to exit immediately.\n');
     interrupted.abort(new Error('The check was interrupted.'));
   };
-  process.on('SIGINT', interrupt);
+  // A CI job that is cancelled or times out gets SIGTERM.
+  process.on('SIGINT', interrupt).on('SIGTERM', interrupt);
   const deployed: string[] = [];
   try {
     const found = await deploy(cloudFormation, { command, stack, standIns, emulated, deployed });
@@ -90,7 +91,7 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
     }
     const left = [...needed.listLeft(), ...((await emulated?.deleteRetained()) ?? [])];
     for (const line of left) io.stderr.write(mask(`warning: ${line}\n`));
-    process.off('SIGINT', interrupt);
+    process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
     await cloudFormation.close();
   }
 }

@@ -1,8 +1,10 @@
 /** Checks Node.js files without an app. test/python/check-file.test.ts checks those in Python. */
-import { mkdirSync, symlinkSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { checkUpdates } from '../handler-file/check-files';
 import { writeFiles } from '../handler-file/write-files';
+import { runProcess } from '../support/run-cli';
 
 test('a CommonJS file gets cfn-response, reads the files beside it, and shows its ignored change', async () => {
   const file = writeFiles({
@@ -66,3 +68,31 @@ test('a file with defineHandler passes behind a ResourceProvider', async () => {
 
   expect(result).toEqual({ code: 0, output: expect.stringContaining('behind a ResourceProvider'), things: [] });
 }, 120_000);
+
+test.each([
+  ['Ctrl+C', false],
+  ['SIGTERM', true],
+])('after %s, the check deletes what it has created', async (_signal, terminates) => {
+  const folder = mkdtempSync(join(tmpdir(), 'things-'));
+  const file = writeFiles({
+    'index.js': `
+      const fs = require('fs');
+      exports.onEvent = async ({ RequestType, ResourceProperties: { Name } }) => {
+        const file = process.env.FOLDER + '/' + Name;
+        if (RequestType === 'Delete') return fs.rmSync(file, { force: true });
+        fs.writeFileSync(file, 'text');
+        console.log('has written');
+        await new Promise((resolve) => setTimeout(resolve, 500));
+        return { PhysicalResourceId: Name };
+      };`,
+  });
+  const options = ['--logs', '--env', `FOLDER=${folder}`, '--observe', 'cat "$FOLDER/$PHYSICAL_ID"'];
+
+  const { code, stderr } = await runProcess(['check', file, '--example', '{"Name":"note"}', ...options], {
+    interruptedAfter: 'has written',
+    terminates,
+  });
+
+  expect(stderr).toContain('Deleting what the check has created.');
+  expect([code, readdirSync(folder)]).toEqual([130, []]);
+});

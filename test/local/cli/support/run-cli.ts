@@ -34,11 +34,12 @@ export async function runCli(words: readonly string[], { stdin = '' } = {}): Pro
 /**
  * @param readsLittle closes standard output after its first chunk
  * @param interruptedAfter the output after which Ctrl+C is pressed
+ * @param terminates sends SIGTERM instead
  * @param isImpatient presses Ctrl+C again as soon as the CLI has reacted to the first one
  */
 export async function runProcess(
   words: readonly string[],
-  { stdin = '', readsLittle = false, interruptedAfter = '', isImpatient = false } = {},
+  { stdin = '', readsLittle = false, interruptedAfter = '', terminates = false, isImpatient = false } = {},
 ): Promise<Finished> {
   const child = spawn(process.execPath, ['--require', require.resolve('tsx/cjs'), MAIN, ...words]);
   child.stdin.on('error', () => undefined);
@@ -48,7 +49,7 @@ export async function runProcess(
     const look = (data: unknown): void => {
       if (!String(data).includes(after)) return;
       stream.off('data', look);
-      child.kill('SIGINT');
+      child.kill(terminates ? 'SIGTERM' : 'SIGINT');
     };
     stream.on('data', look);
   };

@@ -19,14 +19,17 @@ export interface HandlerFileOptions {
 
 const SOURCE_FILE = /\.(py|[cm]?[jt]s)$/;
 const IDENTIFIER = /^[A-Za-z_$][\w$]*$/;
+const FILE_AND_NAME = /^(.+):([A-Za-z_$][\w$]*)$/;
 const FILE_OPTIONS = ['handler', 'style', 'is-complete', 'resource-type'] as const;
 
 /** @returns undefined if the first argument is a cloud assembly */
 export function parseHandlerFile(options: ReadOptions): HandlerFileOptions | undefined {
   const [file = '', further] = options.positionals;
   const stats = statSync(file, { throwIfNoEntry: false });
+  const [, path = '', name] = FILE_AND_NAME.exec(file) ?? [];
+  if (stats === undefined && SOURCE_FILE.test(path)) reject(`Pass only the file "${path}", and add --handler ${name}.`);
   if (stats === undefined ? !SOURCE_FILE.test(file) : stats.isDirectory()) {
-    const unused = FILE_OPTIONS.find((name) => options.has(name));
+    const unused = FILE_OPTIONS.find((option) => options.has(option));
     return unused && reject(`--${unused} applies only to a handler file. Remove it, because the app defines this.`);
   }
   checkFile(file);
@@ -58,7 +61,7 @@ function parseStyle(given: string | undefined): Style | undefined {
 function parseIsComplete(given: string | undefined, handlerFile: string): HandlerFileOptions['isComplete'] {
   if (given === undefined) return undefined;
   if (IDENTIFIER.test(given)) return { file: handlerFile, name: given };
-  const [, file = given, name] = /^(.+):([A-Za-z_$][\w$]*)$/.exec(given) ?? [];
+  const [, file = given, name] = FILE_AND_NAME.exec(given) ?? [];
   checkFile(file);
   return { file, name };
 }

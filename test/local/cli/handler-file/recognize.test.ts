@@ -75,3 +75,12 @@ test("a handler file's option is rejected with an app", async () => {
 
   expect([code, stderr]).toEqual([2, expect.stringContaining('--style applies only to a handler file')]);
 });
+
+test("a function's name after the file is rejected with the option that takes it", async () => {
+  const { code, stderr } = await runCli(['check', 'index.py:main', '--example', '{}']);
+
+  expect([code, stderr]).toEqual([
+    2,
+    expect.stringContaining('Pass only the file "index.py", and add --handler main.'),
+  ]);
+});

@@ -35,8 +35,9 @@ export class DatabaseUserStack extends Stack {
     super(scope, id, props);
 
     const admin = Secret.fromSecretNameV2(this, 'Admin', props.adminSecretName);
-    // The application reads its password from the same secret.
-    const password = new DatabaseSecret(this, 'Password', { username: props.userName });
+    // The application reads its password from the same secret. Each name gets its own, because changing a secret's
+    // username generates another password, and a rollback would leave the old user with one that nobody knows.
+    const password = new DatabaseSecret(this, `Password-${props.userName}`, { username: props.userName });
     const provider = new ResourceProvider(this, 'Provider', {
       handler: ProviderHandler.fromEntry(path.join(__dirname, 'handler')),
       environment: { PGHOST: props.databaseHost, PGPORT: '5432', ADMIN_SECRET: admin.secretName, ...RDS_TLS },

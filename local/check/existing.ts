@@ -126,14 +126,14 @@ export async function lookFor(
 ): Promise<Look> {
   const { likely, others } = listCandidates(properties);
   const ids = [...new Set([getUnusedId(resource), ...likely, ...others])].slice(0, MAX_CANDIDATES + 1);
-  const answers = new Map<string, boolean | undefined>();
-  for (const id of ids) answers.set(id, await finder.finds(id));
-  const found = ids.filter((id) => answers.get(id) === true);
+  const exists = new Map<string, boolean | undefined>();
+  for (const id of ids) exists.set(id, await finder.finds(id));
+  const found = ids.filter((id) => exists.get(id) === true);
   const referenced = found.filter((id) => others.includes(id) && !likely.includes(id));
   const taken = found.filter((id) => !referenced.includes(id)).reverse();
   // If every ID finds something, the thing is found by its properties, and no ID is its name.
   const byProperties = taken.filter((id) => id === getUnusedId(resource));
-  const free = ids.filter((id) => answers.get(id) === false);
+  const free = ids.filter((id) => exists.get(id) === false);
   return { ...finder, taken: byProperties.length > 0 ? byProperties : taken, referenced, free };
 }
 

@@ -1,6 +1,6 @@
 /** Generates, plays and shrinks the lifecycle of a stack. */
 import { createHash } from 'node:crypto';
-import { Stack, Stuck, Wrong, type Deployment, type Readings } from './stack';
+import { KnownLimit, Stack, Wrong, type Deployment, type Readings } from './stack';
 import { STRANGER, World, type Fault, type Thing, type Version } from './world';
 import { SEED } from '../support/fuzz';
 
@@ -26,7 +26,7 @@ export async function play({ deployments, ...readings }: Lifecycle): Promise<rea
     check(stack, world);
     return undefined;
   } catch (error) {
-    if (error instanceof Stuck) return undefined;
+    if (error instanceof KnownLimit) return undefined;
     if (error instanceof Wrong) return [error.message, ...world.words];
     throw error;
   }

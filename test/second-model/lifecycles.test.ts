@@ -6,7 +6,7 @@
  * lifecycle is shrunk and printed. Pass it as `SECOND_LIFECYCLE='{"deployments":…}'` to play it again.
  */
 import { aLifecycle, play, shrink } from './lifecycle';
-import { Recreated, Stack, type Deployment } from './stack';
+import { KnownLimit, Recreated, Stack, Stuck, type Deployment } from './stack';
 import { World } from './world';
 
 const { SECOND_LIFECYCLES = '150', SECOND_LIFECYCLE } = process.env;
@@ -215,6 +215,67 @@ test.each<[string, Deployment[]]>([
   for (const deployment of deployments) await stack.deploy(deployment);
 
   expect(world.things.size).toBe(2);
+});
+
+describe('the known limits of a thing that was deleted outside the stack', () => {
+  const drifted = (name: string, size: string): Deployment => ({ template: { [name]: { size } }, drift: name });
+
+  test.each([
+    ['is created again', {}, 1],
+    ['is not created again once replaceOn has changed', regions, 0],
+  ])('a thing with the default ID %s', async (_outcome, version, count) => {
+    const world = new World();
+    const stack = new Stack(world, {});
+    await stack.deploy({ template: { Database: {} } });
+    await stack.deploy({ version, template: { Database: {} } });
+
+    await stack.deploy({ version, ...drifted('Database', '5') });
+
+    expect(world.things.size).toBe(count);
+  });
+
+  test('the rollback of a paused deployment fails', async () => {
+    const stack = new Stack(new World(), {});
+    await stack.deploy({ template: { Cluster: {} } });
+    await stack.deploy({ ...drifted('Cluster', '5'), noRollback: true });
+
+    await expect(stack.deploy({})).rejects.toThrow(Stuck);
+  });
+
+  test('a rollback that two processes receive orphans a new thing, which the log reports', async () => {
+    const world = new World();
+    const stack = new Stack(world, {});
+    await stack.deploy({ template: { Client: {} } });
+
+    await stack.deploy({ ...drifted('Client', '5'), faults: { 0: 'rejected', 1: 'twice at once' } });
+    await stack.destroy();
+
+    expect(world.things.size).toBe(1);
+    expect(world.words.join()).toContain('has been created again');
+  });
+});
+
+describe('a deployment goes back to a retained thing, and is rolled back', () => {
+  const deployments: Deployment[] = [
+    { template: { Record: { retain: true } } },
+    { template: { Record: { name: 'b' } } },
+    { template: { Record: { size: '1' } }, siblingFails },
+  ];
+  const deployAll = async (stack: Stack): Promise<void> => {
+    for (const deployment of deployments) await stack.deploy(deployment);
+  };
+
+  test('the newer thing is kept if the rollback is only a Delete', async () => {
+    const world = new World();
+
+    await deployAll(new Stack(world, {}));
+
+    expect([...world.things.values()].map(({ name }) => name)).toEqual(['b']);
+  });
+
+  test('known limit of the reverse Update: the newer thing gets another physical ID', async () => {
+    await expect(deployAll(new Stack(new World(), { reverseUpdate: 'new' }))).rejects.toThrow(KnownLimit);
+  });
 });
 
 test(`${SECOND_LIFECYCLE ?? `${SECOND_LIFECYCLES} lifecycles`}: nothing is lost, or orphaned or stuck without a cause`, async () => {

@@ -66,8 +66,11 @@ export class Wrong extends Error {}
 /** A thing that should have been kept was created again, and has lost its data. */
 export class Recreated extends Wrong {}
 
-/** A rollback has failed where docs/rollbacks.md allows that. The lifecycle ends here. */
-export class Stuck extends Error {}
+/** The lifecycle has met a limit that the manual lists, and ends here. */
+export class KnownLimit extends Error {}
+
+/** A rollback has failed where docs/rollbacks.md allows that. */
+export class Stuck extends KnownLimit {}
 
 const ORIGIN = 'https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com';
 
@@ -205,7 +208,12 @@ export class Stack {
     for (;;) {
       const after = await this.provide(name, before, { ...now, physicalId, thing }, 'rollback');
       // UG/using-cfn-updating-stacks-continueupdaterollback.html: it can be continued when the cause is gone.
-      if (!after.hasFailed) return after;
+      if (after.hasFailed) continue;
+      // docs/internals/rollback-requests.md: `create` adopts the newer thing, but cannot restore its physical ID.
+      if (isOlder && after.thing?.born === before.thing?.born && after.physicalId !== before.physicalId) {
+        throw new KnownLimit();
+      }
+      return after;
     }
   }
 
@@ -239,9 +247,15 @@ export class Stack {
     const isMissing = before !== undefined && !world.find(before.physicalId);
     if (Status === 'FAILED' && !hasCause) {
       const wasReplaced = before?.physicalId !== this.stable?.resources.get(name)?.physicalId;
-      if (phase && ((isMissing && readings.isCold) || wasReplaced)) throw new Stuck();
-      // Only a thing whose ID cannot be predicted is not created again.
-      const staysMissing = isMissing && !phase && getType(name) !== 'Database';
+      // docs/internals/planner.md: no note shows a rollback in a new environment, or one that follows a pause.
+      const hasNoNote = readings.isCold || isDeepStrictEqual(before?.properties, properties);
+      if (phase && ((isMissing && hasNoNote) || wasReplaced)) throw new Stuck();
+      // Only a thing whose ID cannot be predicted is not created again. A default ID depends on `replaceOn`.
+      const keys = listKeys(getType(name), this.version);
+      const isPredictable =
+        getType(name) === 'Database' &&
+        isDeepStrictEqual(keys, this.keysAtCreation.get(before?.physicalId ?? '') ?? keys);
+      const staysMissing = isMissing && !phase && !isPredictable;
       // docs/internals/planner.md: the rules for the reverse Update reject a return to a thing that was let go.
       const isAmbiguous = !phase && this.hasChangedContract && world.mayBeOrphaned.size > 0;
       if (!staysMissing && !isAmbiguous) throw new Wrong(`${name} failed without a cause.`);
@@ -341,7 +355,9 @@ export class Stack {
     const isInterrupted = fault !== undefined && fault !== 'rejected' && !fault.startsWith('twice');
     const wasMissing = event.RequestType === 'Update' && !world.find(String(event.PhysicalResourceId));
     for (const { born } of world.things.values()) {
-      const mayBeOrphaned = isInterrupted || (wasMissing && response.Status === 'FAILED');
+      // docs/internals/rare-failures.md: one process skips the rollback of a missing thing, and the other creates it.
+      const isSplit = phase !== '' && fault === 'twice at once';
+      const mayBeOrphaned = isInterrupted || (wasMissing && (response.Status === 'FAILED' || isSplit));
       if (born > bornBefore && mayBeOrphaned) world.mayBeOrphaned.add(born);
     }
 

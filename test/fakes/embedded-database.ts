@@ -1,4 +1,5 @@
 /** A real PostgreSQL, compiled to WebAssembly, behind a real socket: https://pglite.dev */
+import { setFlagsFromString } from 'node:v8';
 import { PGlite } from '@electric-sql/pglite';
 import { PGLiteSocketServer } from '@electric-sql/pglite-socket';
 import { HttpService, type ServiceResponse } from './http-service';
@@ -25,6 +26,8 @@ class Secrets extends HttpService {
 export class EmbeddedDatabase {
   /** @param port the secrets are served on the next port. With 0, both use free ports */
   static async start(port = 0): Promise<EmbeddedDatabase> {
+    // It runs too briefly to repay the optimization of its WebAssembly, which takes as long as the rest of its start.
+    setFlagsFromString('--no-wasm-tier-up --no-wasm-dynamic-tiering');
     const engine = await PGlite.create();
     const server = new PGLiteSocketServer({
       db: engine,

@@ -19,5 +19,4 @@ python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' || fail "python3 m
 cd "$root"
 export TEST_PYTHON=$venv/bin/python
 # The embedded database uses dynamic imports. The flag is an argument because functions would inherit NODE_OPTIONS.
-# It runs too briefly to repay the optimization of its WebAssembly, which --liftoff-only skips.
-node --liftoff-only --experimental-vm-modules --no-warnings node_modules/jest/bin/jest.js --ci --config "$here/jest.config.json" "$@"
+node --experimental-vm-modules --no-warnings node_modules/jest/bin/jest.js --ci --config "$here/jest.config.json" "$@"

@@ -13,7 +13,8 @@ const PROGRAM = 'node_modules/@electric-sql/pglite-socket/dist/scripts/server.js
 export class Postgres {
   static async start(): Promise<Postgres> {
     const port = await findFreePort();
-    const server = spawn(process.execPath, [PROGRAM, `--port=${port}`, '--max-connections=8'], {
+    // It runs too briefly to repay the optimization of its WebAssembly, which --liftoff-only skips.
+    const server = spawn(process.execPath, ['--liftoff-only', PROGRAM, `--port=${port}`, '--max-connections=8'], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     for await (const line of createInterface({ input: server.stdout })) {

@@ -108,8 +108,10 @@ async function prepareWrite(
     // A new release rewrites an object with an old digest, so that it need not be downloaded every time.
     if (change === 'unchanged' && (isCurrent || (isSameRelease && (await isEqual())))) return undefined;
     if (change !== 'added') return { takeover: await prepare() };
-    // An earlier attempt wrote the object, or it was kept from an earlier release.
-    const takeover = (await prepare()) ?? found.takeover;
+    // An earlier attempt wrote the object, or it was kept from an earlier release. The takeover of a kept object is
+    // final, and a rollback must not give the object back to an owner that has since gone.
+    const mayBeRetry = addedAfter === undefined || found.addedAfter === addedAfter;
+    const takeover = (await prepare()) ?? (mayBeRetry ? found.takeover : undefined);
     return { takeover, addedAfter: isCurrent ? found.addedAfter : addedAfter };
   }
   const isOwnerInStack = stack.includes(found.owner, s3Context);

@@ -148,6 +148,26 @@ test('the rollback of an Update leaves the scripts of a page that it overwrote',
 });
 
 test.each([
+  ['a rename', {}, async () => aFolder(release(1), {}, 'Former')],
+  ['overwrite', OVERWRITE, async () => putManually('1.js', 'theirs')],
+])('a rollback deletes a file that it added again, although %s once took its key over', async (_how, more, prepare) => {
+  const former = await prepare();
+  await beginDeployment();
+  const folder = await aFolder(release(1), more);
+  await former?.delete();
+  await beginDeployment();
+  await folder.update(aRelease(release(2), more));
+  await beginDeployment();
+  await folder.update(aRelease({ ...release(3), '1.js': 'failed' }, more));
+
+  await folder.rollBack();
+  expect(site()).toEqual(release(2));
+
+  await folder.delete();
+  expect(site()).toEqual({});
+});
+
+test.each([
   [{ prune: 'false' }, ['1.js', '2.js', '3.js'], ['1.js', '2.js', '3.js', '4.js']],
   [{}, ['1.js', '2.js', '3.js'], ['3.js', '4.js']],
   [{ keepPrevious: 'false' }, ['3.js'], ['4.js']],

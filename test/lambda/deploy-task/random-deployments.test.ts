@@ -44,9 +44,10 @@ async function play(variants: Partial<Variants>, rollback: boolean, kind: Kind, 
   let kept: KeptRun | undefined;
   let stable: KeptRun | undefined;
   // A limit: if a rollback sends an Update with the new physical ID, lambda/aws-call/kept-output.ts cannot always tell
-  // it from a deployment that does not run the job. The output is then that of the last run that has succeeded.
-  const mayKeepLastOutput = variants.rollbackPhysicalId === 'new';
-  let lastSerial: string | undefined;
+  // it from a deployment that does not run the job. The output is then that of a run that was rolled back, until
+  // another run is kept.
+  const mayKeepLaterOutput = variants.rollbackPhysicalId === 'new';
+  const succeeded: string[] = [];
 
   for (const { version, timeoutSeconds, fault, isRolledBack } of steps) {
     const isChange = version !== kept?.version;
@@ -62,7 +63,10 @@ async function play(variants: Partial<Variants>, rollback: boolean, kind: Kind, 
 
     const hasFailed = isSibling || (isChange && fault !== 'none');
     expect([result.failed, result.reason]).toEqual([hasFailed, hasFailed ? expect.any(String) : undefined]);
-    if (isChange && !isEndless && fault !== 'job') [kept, lastSerial] = [{ version, serial }, serial];
+    if (isChange && !isEndless && fault !== 'job') {
+      kept = { version, serial };
+      succeeded.push(serial);
+    }
     if (!hasFailed) stable = kept;
     if (hasFailed && !rollback && isRolledBack) result = await stack.rollBack();
     const isStable = !hasFailed || rollback || isRolledBack;
@@ -71,7 +75,7 @@ async function play(variants: Partial<Variants>, rollback: boolean, kind: Kind, 
     const started = jobs.slice(before).map(({ start }) => /\bv\d\b/.exec(start.request)?.[0]);
     expect({ started, leftRunning }).toEqual({ started: isChange ? [version] : [], leftRunning: 0 });
     if (isStable) expect(result.status).toMatch(/_COMPLETE$/);
-    const serials = [kept?.serial, ...(mayKeepLastOutput ? [lastSerial] : [])];
+    const serials = mayKeepLaterOutput ? succeeded.slice(succeeded.indexOf(kept?.serial ?? '')) : [kept?.serial];
     if (isStable && kept && outputTypes) expect(serials).toContain(result.outputs.serial);
   }
 

@@ -86,6 +86,8 @@ export class Stack {
   private faults: (Fault | undefined)[] = [];
   /** A deployment without a rollback has failed. */
   private isPaused = false;
+  /** docs/internals/planner.md: the note in `/tmp` does not show this rollback, as it follows a pause or new code. */
+  private lacksNote = false;
   private hasChangedContract = false;
   private readonly requestIds = new Map<string, string>();
   /** For each physical ID, the `replaceOn` that applied when it first appeared in a response. */
@@ -175,6 +177,7 @@ export class Stack {
 
   /** UG/using-cfn-updating-stacks-monitor-stack.html: updated resources are restored, and new ones are deleted. */
   private async rollBack(): Promise<void> {
+    this.lacksNote = this.isPaused || !isDeepStrictEqual(this.stable?.version, this.version);
     this.isPaused = false;
     if (this.stable) this.run(this.stable.version); // First, because the resources depend on it.
     const surplus: [string, Resource][] = [];
@@ -187,6 +190,7 @@ export class Stack {
       const known = [now.physicalId, after?.physicalId];
       if (before && !known.includes(before.physicalId)) surplus.push([name, before]);
     }
+    this.lacksNote = false;
     for (const [name, resource] of surplus) await this.remove(name, resource);
     // A rollback need not restore a thing that was deleted outside the stack before the deployment.
     for (const [name, resource] of this.resources) {
@@ -247,9 +251,7 @@ export class Stack {
     const isMissing = before !== undefined && !world.find(before.physicalId);
     if (Status === 'FAILED' && !hasCause) {
       const wasReplaced = before?.physicalId !== this.stable?.resources.get(name)?.physicalId;
-      // docs/internals/planner.md: no note shows a rollback in a new environment, or one that follows a pause.
-      const hasNoNote = readings.isCold || isDeepStrictEqual(before?.properties, properties);
-      if (phase && ((isMissing && hasNoNote) || wasReplaced)) throw new Stuck();
+      if (phase && ((isMissing && (readings.isCold || this.lacksNote)) || wasReplaced)) throw new Stuck();
       // Only a thing whose ID cannot be predicted is not created again. A default ID depends on `replaceOn`.
       const keys = listKeys(getType(name), this.version);
       const isPredictable =

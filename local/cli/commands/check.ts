@@ -70,8 +70,9 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
     io.stderr.write('Deleting what the check has created. Press Ctrl+C again to exit immediately.\n');
     interrupted.abort(new Error('The check was interrupted.'));
   };
-  // A CI job that is cancelled or times out gets SIGTERM.
-  process.on('SIGINT', interrupt).on('SIGTERM', interrupt);
+  // A CI job that is cancelled or times out gets SIGTERM, possibly twice: on its own, and with its process group.
+  const terminate = (): void => (interrupted.signal.aborted ? undefined : interrupt());
+  process.on('SIGINT', interrupt).on('SIGTERM', terminate);
   const deployed: string[] = [];
   try {
     const found = await deploy(cloudFormation, { command, stack, standIns, emulated, deployed });
@@ -91,7 +92,7 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
     }
     const left = [...needed.listLeft(), ...((await emulated?.deleteRetained()) ?? [])];
     for (const line of left) io.stderr.write(mask(`warning: ${line}\n`));
-    process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
+    process.off('SIGINT', interrupt).off('SIGTERM', terminate);
     await cloudFormation.close();
   }
 }

@@ -71,7 +71,7 @@ test('a file with defineHandler passes behind a ResourceProvider', async () => {
 
 test.each([
   ['Ctrl+C', false],
-  ['SIGTERM', true],
+  ['two SIGTERMs', true],
 ])('after %s, the check deletes what it has created', async (_signal, terminates) => {
   const folder = mkdtempSync(join(tmpdir(), 'things-'));
   const file = writeFiles({
@@ -91,6 +91,7 @@ test.each([
   const { code, stderr } = await runProcess(['check', file, '--example', '{"Name":"note"}', ...options], {
     interruptedAfter: 'has written',
     terminates,
+    isImpatient: terminates,
   });
 
   expect(stderr).toContain('Deleting what the check has created.');

@@ -47,10 +47,12 @@ export class Adoptions {
     const phase = await tryToReadPhase(request, run);
     const isRemoval = phase === 'deleting' || phase === 'cleaning-up';
     if (origin === 'adopted' ? isRemoval : phase !== 'cleaning-up-rollback') return false;
-    run.log.warn(
-      `onDelete was skipped, because "${run.id}" may have existed before this resource, whose creation ignores ` +
-        'errors. If it did not, it is orphaned. If no other owner can have its name, set deleteUnknown.',
-    );
+    const cause =
+      origin === 'adopted'
+        ? 'was not created by this resource: its call has failed with an error that it ignores.'
+        : 'may have existed before this resource, whose creation ignores errors. If it did not, it is orphaned. ' +
+          'If no other owner can have its name, set deleteUnknown.';
+    run.log.warn(`onDelete was skipped, because "${run.id}" ${cause}`);
     return true;
   }
 }

@@ -9,7 +9,7 @@ import { IAM } from '@aws-sdk/client-iam';
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { SimulatedAws } from '../fakes/simulated-aws';
 import { editShape } from '../lambda/aws-call/lifecycles/lifecycle';
-import { buildCalls, HOST, type Shape } from '../lambda/aws-call/lifecycles/shapes';
+import { buildCalls, HOST, SECRET, type Shape } from '../lambda/aws-call/lifecycles/shapes';
 import { captureResponses, cloudFormation, SmallStack } from '../lambda/aws-call/lifecycles/stack';
 import type { Construct } from '../lambda/aws-call/lifecycles/templates';
 
@@ -121,19 +121,9 @@ interface Step extends Partial<Shape> {
   readonly migrates?: boolean;
 }
 
-const BLUE: Shape = {
-  family: 'secret',
-  calls: 'onCreate',
-  id: 'name',
-  idOn: 'onCreate',
-  deletesBy: 'name',
-  names: ['blue'],
-  setting: 'small',
-};
-
 /** Returns the status and the things after each deployment but the first, and after the stack's deletion. */
 async function play(first: Partial<Shape>, steps: readonly Step[], isPeer: boolean): Promise<string[]> {
-  let shape = { ...BLUE, ...first };
+  let shape = { ...SECRET, ...first };
   const service = SERVICES[shape.family];
   if (service === undefined) throw new Error(`moto cannot play ${shape.family}.`);
   await fetch(`${process.env.AWS_ENDPOINT_URL}/moto-api/reset`, { method: 'POST' });
@@ -247,9 +237,9 @@ test.each<[Construct, string[]]>([
 ])('the rollback of an %s that has ignored "already exists" leaves %j', async (construct, expected) => {
   await fetch(`${process.env.AWS_ENDPOINT_URL}/moto-api/reset`, { method: 'POST' });
   await secrets.createSecret({ Name: 'blue', Description: 'theirs' });
-  const { onCreate } = buildCalls(BLUE);
+  const { onCreate } = buildCalls(SECRET);
   const props = { onCreate: onCreate && { ...onCreate, ignoreErrorCodesMatching: 'ResourceExistsException' } };
 
-  expect(await new SmallStack().deploy({ ...BLUE, props }, construct, true)).toEqual({ status: 'rolled back' });
+  expect(await new SmallStack().deploy({ ...SECRET, props }, construct, true)).toEqual({ status: 'rolled back' });
   expect(await SERVICES.secret?.list()).toEqual(expected);
 });

@@ -1,21 +1,11 @@
 /** A creation that ignores "already exists", judged by the secrets that exist afterwards. */
 import { Account, useFakeClients } from './lifecycles/services';
-import { buildCalls, type Shape } from './lifecycles/shapes';
+import { buildCalls, SECRET, type Shape } from './lifecycles/shapes';
 import { captureResponses, SmallStack } from './lifecycles/stack';
 import type { AwsCallProps, AwsChangeCall } from '../../../src';
 
 useFakeClients();
 captureResponses();
-
-const SECRET: Shape = {
-  family: 'secret',
-  calls: 'onCreate',
-  id: 'name',
-  idOn: 'onCreate',
-  deletesBy: 'name',
-  names: ['blue'],
-  setting: 'small',
-};
 
 function anAdopter(name: string, call: Partial<AwsChangeCall> = {}, props: Partial<AwsCallProps> = {}): Shape {
   const shape = { ...SECRET, names: [name] };

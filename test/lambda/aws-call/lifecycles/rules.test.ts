@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { editShape } from './lifecycle';
 import { Account, useFakeClients } from './services';
-import { BAD_SETTING, buildCalls, type Shape } from './shapes';
+import { BAD_SETTING, buildCalls, SECRET, type Shape } from './shapes';
 import { captureResponses, SmallStack } from './stack';
 import * as planner from '../../../../lambda/aws-call/update/plan';
 import type { AwsChangeCall } from '../../../../src';
@@ -28,15 +28,7 @@ interface Story {
   readonly endsWithout: string;
 }
 
-const BLUE: Shape = {
-  family: 'secret',
-  calls: 'onCreate',
-  id: 'constant',
-  idOn: 'onCreate',
-  deletesBy: 'name',
-  names: ['blue'],
-  setting: 'small',
-};
+const BLUE: Shape = { ...SECRET, id: 'constant' };
 const GREEN = { names: ['green'] };
 const LARGE = { setting: 'large' };
 const UPSERT = { calls: 'upsert', idOn: 'both' } as const;

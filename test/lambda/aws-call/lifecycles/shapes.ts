@@ -48,6 +48,17 @@ export interface Shape {
   readonly hasTypo?: boolean;
 }
 
+/** The plainest shape: a secret that is created and deleted by its name, which is also the physical ID. */
+export const SECRET: Shape = {
+  family: 'secret',
+  calls: 'onCreate',
+  id: 'name',
+  idOn: 'onCreate',
+  deletesBy: 'name',
+  names: ['blue'],
+  setting: 'small',
+};
+
 /** A DynamoDB table, a secret and a role that exist outside the stack. */
 export const HOST = 'host';
 

@@ -102,6 +102,18 @@ describe('the execution environment that has sent the creation', () => {
     },
   );
 
+  test.each([
+    ['unreachable', ['taken']],
+    ['granted', []],
+  ] as const)('deletes an adopted thing with its stack only if it can ask: %s leaves %j', async (access, left) => {
+    anAccount('taken', access);
+    const stack = new SmallStack();
+    await stack.deploy(anAdopter('taken'), 'AwsCall');
+
+    expect(await stack.destroy()).toEqual({ status: 'deployed' });
+    expect(listNames()).toEqual(left);
+  });
+
   test('keeps an adopted thing if a later step of the replacement fails', async () => {
     anAccount();
     const stack = new SmallStack();

@@ -50,6 +50,7 @@ store() {
     ['docs', 'locationInModule', 'symbolId', 'readme', 'dependencyClosure'].includes(name) ? undefined : value))"
   for stored in "$1/api" "$1/deployed" */deployed/"$1"*; do
     rm -rf "${here:?}/$stored"
+    mkdir -p "$(dirname "$here/$stored")"
     cp -r "$stored" "$here/$stored"
   done
 }

@@ -1,0 +1,2 @@
+const result = await Promise.resolve('migrated');
+export const handler = async () => result;

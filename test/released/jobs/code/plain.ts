@@ -1,0 +1,1 @@
+export const handler = async (): Promise<string> => 'migrated';

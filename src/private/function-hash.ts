@@ -4,6 +4,7 @@
  * | part of the code                                          | counts by                                   |
  * |-----------------------------------------------------------|---------------------------------------------|
  * | an asset, or an image with a digest                       | its hash, wherever it is stored             |
+ * | the Python module in the asset of a job                   | nothing, so that an upgrade runs no job     |
  * | a layer of this app                                       | its content, not its ARN                    |
  * | a literal                                                 | its value                                   |
  * | a secret, or a value of another stack                     | its expression, because it cannot be copied |
@@ -13,6 +14,7 @@ import { createHash } from 'crypto';
 import { Annotations, AssetStaging, CfnParameter, CfnResource, Lazy, Reference, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
+import { excludeLibraryCode } from './bundling/built-code';
 import { findRootStack } from './permissions/stack-queries';
 import { findReferencedResources, resolveKeepingReferences } from './template-graph';
 
@@ -102,7 +104,8 @@ class CodeDigest {
 
   public compute(source: CfnResource | string, { includeEnvironment }: FunctionHashOptions): string {
     if (typeof source !== 'string') this.warnOfSkippedBundling(source);
-    const resolved = resolveKeepingReferences(source, this.fn, this.references);
+    const given = resolveKeepingReferences(source, this.fn, this.references);
+    const resolved = typeof source === 'string' ? given : excludeLibraryCode(source, given);
     const { Code, Handler, ImageConfig, Layers, Environment } = Object(resolved);
     const code = typeof source === 'string' ? resolved : { Code: dropLocation(Code), Handler, ImageConfig, Layers };
     const described = [this.describe(code, true), includeEnvironment ? this.describe(Environment, false) : undefined];
@@ -111,7 +114,9 @@ class CodeDigest {
 
   public computeForProperties(resource: CfnResource, names: readonly string[]): string {
     this.warnOfSkippedBundling(resource);
-    const resolved = Object(resolveKeepingReferences(resource, resource, this.references));
+    const resolved = Object(
+      excludeLibraryCode(resource, resolveKeepingReferences(resource, resource, this.references)),
+    );
     return this.finish(names.map((name) => this.describe(resolved[name], false)));
   }
 

@@ -170,6 +170,20 @@ describe('the function', () => {
     expect(() => new TypedCustomResource(Stack.of(provider), 'Thing', props)).toThrow("Lambda's invocation record");
   });
 
+  test("the version of a job changes with its own files, and is that of 0.2.0 whatever the module's are", () => {
+    const released = '874961fa98fd7e0881f582d580645bf69b062c082ed0da0d3450cbc6783fcadb';
+    const readVersion = (code: string): unknown => {
+      const stack = aStack();
+      new DeployTask(stack, 'Task', {
+        job: Job.fromHandler(ProviderHandler.fromPython(anEntry({ 'index.py': code }))),
+      });
+      return Object.values(Template.fromStack(stack).findResources('Custom::DeployTask'))[0]?.Properties.version;
+    };
+
+    expect(readVersion('def handler(event, context): pass')).toBe(released);
+    expect(readVersion('def handler(event, context): return 1')).not.toBe(released);
+  });
+
   test('a plain handler causes a warning for a provider, but not for a job', () => {
     const entry = anEntry({ 'index.py': 'def handler(event, context): return {}' });
     const stack = aStack();

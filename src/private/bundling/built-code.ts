@@ -20,6 +20,7 @@ import {
   Stack,
 } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
+import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
 import { sha256 } from '../../wire/hash';
 
@@ -27,6 +28,8 @@ import { sha256 } from '../../wire/hash';
 export interface BuiltCode {
   /** Changes with the code, and is the same on every machine. */
   readonly hash: string;
+  /** Stands for `hash` in the version of a job, if an upgrade of this library would change that. */
+  readonly jobHash?: string;
   /** Writes the asset's files to an empty folder. */
   write(folder: string): void;
 }
@@ -39,6 +42,9 @@ const NOT_BUILT: BuiltCode = { hash: 'not built', write: () => {} };
 
 const builds = new WeakMap<IConstruct, () => BuiltCode>();
 
+/** The `jobHash` of each function's staged code. */
+const jobHashes = new WeakMap<IConstruct, string>();
+
 /**
  * @param scope the provider or job
  * @param build is called when the function is created, later, or never, but not again after it has returned. It gets
@@ -49,7 +55,9 @@ export function createBuiltCode(scope: IConstruct, build: (resource: lambda.CfnF
     let built: BuiltCode | undefined;
     const buildOnce = (): BuiltCode => (built ??= build(resource));
     builds.set(scope, buildOnce);
-    return stage(resource.stack, resource.stack.bundlingRequired ? buildOnce() : NOT_BUILT);
+    const staged = resource.stack.bundlingRequired ? buildOnce() : NOT_BUILT;
+    if (staged.jobHash !== undefined) jobHashes.set(resource, staged.jobHash);
+    return stage(resource.stack, staged);
   });
 }
 
@@ -92,8 +100,7 @@ export function findBuiltCodeHash(provider: IConstruct): string | undefined {
   const build = builds.get(provider);
   if (build === undefined) return undefined;
   try {
-    // This is the hash that aws-cdk-lib gives the asset under its own synthesizers.
-    return sha256(build().hash + JSON.stringify({ image: IMAGE, local: {} }));
+    return toAssetHash(build().hash);
   } catch (error) {
     return Lazy.uncachedString({
       produce: ({ scope }) => {
@@ -102,6 +109,19 @@ export function findBuiltCodeHash(provider: IConstruct): string | undefined {
       },
     });
   }
+}
+
+/** Makes the resolved properties of a job's function independent of this library's own files in its asset. */
+export function excludeLibraryCode(resource: IConstruct, resolved: unknown): unknown {
+  const jobHash = jobHashes.get(resource);
+  const asset = resource.node.scope?.node.tryFindChild('Code');
+  if (jobHash === undefined || !(asset instanceof Asset)) return resolved;
+  return JSON.parse(JSON.stringify(resolved).split(asset.assetHash).join(toAssetHash(jobHash)));
+}
+
+/** The hash that aws-cdk-lib gives the asset under its own synthesizers. */
+function toAssetHash(hash: string): string {
+  return sha256(hash + JSON.stringify({ image: IMAGE, local: {} }));
 }
 
 function stage(stack: Stack, { hash, write }: BuiltCode): lambda.Code {

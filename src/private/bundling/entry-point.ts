@@ -5,6 +5,9 @@ import * as path from 'path';
  * Lambda reports only an error's message, and that becomes the reason in the stack's events. Drizzle and `fetch` keep
  * what went wrong in `cause`, and a failed connection keeps it in `errors`. The cause comes first, because a long reason
  * is truncated. The proxy keeps the handler's `length` and properties, which Lambda's runtime inspects.
+ *
+ * This code is frozen, as are the banners in format.ts. It is minified with the author's, so a change would run every
+ * job again. test/released compares the versions of jobs.
  */
 const REPORT_CAUSES = `
 const explain = (error) => {

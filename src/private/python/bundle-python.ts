@@ -12,6 +12,7 @@ import type { HandlerConfig, HandlerContext } from '../../provider-handler';
 import { BuiltCode, createBuiltCode } from '../bundling/built-code';
 import { hashFiles, NamedFile, writeLayout } from '../bundling/layout';
 import { misuse } from '../checks';
+import { listFrozenModuleFiles } from '../compat/python-module';
 import { MAX_UNZIPPED_CODE_BYTES } from '../quotas';
 import { resolveResource } from '../template-graph';
 
@@ -37,11 +38,16 @@ function buildPython(scope: IConstruct, source: PythonSource, resource: lambda.C
   const own = listSources(scope, source);
   if (!isJob) warnOfPlainHandler(scope, own);
   warnOfApp(scope, own);
-  const files = readFiles(scope, own, listPackages(scope, source, platform));
+  const { library, others } = readFiles(scope, own, listPackages(scope, source, platform));
+  const files = sortByName([...others, ...library]);
   if (files.some(({ name }) => name.endsWith('.so'))) {
     scope.node.addValidation({ validate: () => validatePlatform(resource, platform) });
   }
-  return { hash: hashFiles(files), write: (root) => writeLayout(root, { bundleFolder: '', code: [], extras: files }) };
+  return {
+    hash: hashFiles(files),
+    jobHash: isJob ? hashFiles(sortByName([...others, ...listFrozenModuleFiles()])) : undefined,
+    write: (root) => writeLayout(root, { bundleFolder: '', code: [], extras: files }),
+  };
 }
 
 /** It is not an error, because an installed package may define the handler. */
@@ -77,16 +83,19 @@ function validatePlatform(resource: lambda.CfnFunction, platform: Platform): str
   ];
 }
 
-/** Reads the asset's files in the order of their names. */
-function readFiles(scope: IConstruct, own: FileList, packages: FileList): NamedFile[] {
+/** Reads the asset's files: those of `custom_resource_kit`, and the others. */
+function readFiles(scope: IConstruct, own: FileList, packages: FileList): Record<'library' | 'others', NamedFile[]> {
   checkNoConflict(scope, own, packages);
   // The module must match the responder, so this copy replaces any other.
   const others = [...packages, ...own].filter(([name]) => !/^custom_resource_kit[/-]/.test(name));
-  const files = [...others, ...listFiles(scope, MODULE_FOLDER, (file) => path.basename(file) === '__pycache__')];
-  checkSize(scope, files);
-  return files
-    .map(([name, file]) => ({ name, contents: fs.readFileSync(file) }))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  const library = [...listFiles(scope, MODULE_FOLDER, (file) => path.basename(file) === '__pycache__')];
+  checkSize(scope, [...others, ...library]);
+  const read = ([name, file]: readonly [string, string]): NamedFile => ({ name, contents: fs.readFileSync(file) });
+  return { library: library.map(read), others: others.map(read) };
+}
+
+function sortByName(files: NamedFile[]): NamedFile[] {
+  return files.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 function listPackages(scope: IConstruct, source: PythonSource, platform: Platform): FileList {

@@ -8,6 +8,7 @@ import { CLIENT_CONFIG, loadSdk, type Job, type JobState } from './job';
 import { linkConsole, linkLog, quoteJob, readRegion } from './reason';
 import { classifyInvocation } from './setbacks';
 import type { SentExecution } from '../../src/wire/deploy-task';
+import { appendCauses } from '../shared/lambda-error';
 import { isNonEmptyString, toRecord } from '../shared/values';
 
 export function createExecutionJob({ stateMachineArn, functionArn, input = {}, settings = {} }: SentExecution): Job {
@@ -99,7 +100,7 @@ function toState(name: string, { status, output, error, cause }: DescribeExecuti
 
 /**
  * The cause of a failed task is the JSON of its service's response, with the job's input, environment or stack trace.
- * Only the message is taken from it: that of a function, an ECS task, or a nested execution.
+ * Only the message is taken from it: that of a function with its causes, an ECS task, or a nested execution.
  */
 function summarizeCause(cause: unknown): string | undefined {
   if (!isNonEmptyString(cause)) return undefined;
@@ -107,7 +108,8 @@ function summarizeCause(cause: unknown): string | undefined {
   // The errors of Step Functions itself end with the state's input.
   if (typeof parsed !== 'object') return cause.replace(/ '?[[{]+\\?".*|(?<= input) '.*/s, ' …');
   const { errorMessage, StoppedReason, Cause, message } = toRecord(parsed);
-  return [errorMessage, StoppedReason, message].find(isNonEmptyString) ?? summarizeCause(Cause);
+  const summary = [errorMessage, StoppedReason, message].find(isNonEmptyString) ?? summarizeCause(Cause);
+  return appendCauses(summary ?? '', parsed);
 }
 
 function parseJson(json = ''): unknown {

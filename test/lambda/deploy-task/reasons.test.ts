@@ -311,3 +311,16 @@ describe('the link', () => {
     }
   });
 });
+
+test("a function's error is reported with its cause, whose password is masked", async () => {
+  const cause = {
+    errorType: 'NpgsqlException',
+    errorMessage: 'No route to Host=db;Password=hunter2',
+    stackTrace: ['at X'],
+  };
+  const error = { errorType: 'DbUpdateException', errorMessage: 'See the inner exception.', cause };
+
+  expect(readCause(await fail(anInvocation(), failExecution(error.errorType, error)))).toMatch(
+    /: DbUpdateException: See the inner exception; caused by: No route to Host=db;Password=[*]{4} [(]NpgsqlException[)]$/,
+  );
+});

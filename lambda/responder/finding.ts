@@ -14,6 +14,7 @@ import { appendSentence, findCause, type Cause } from './cause';
 import { recoverFromLostPoll, type Unfinished } from './next-poll';
 import { describeLogLocation, type InvocationRecord } from './record';
 import { buildRelayedResponse } from './relayed-response';
+import { normalizeResult } from './relayed-result';
 import {
   ENDED_ERRORS,
   parsePlaceholderId,
@@ -108,7 +109,9 @@ function findPlaceholderId({
  * With `withoutAlias`, the ARN does not show that the function is relayed, but the `Status` that it returns does.
  */
 function returnsItsResponse({ isRelayed, result }: InvocationRecord): boolean {
-  return isRelayed || isNonEmptyString(toRecord(result).Status);
+  const { Status } = toRecord(normalizeResult(result));
+  // In another letter case, only CloudFormation's values show it.
+  return isRelayed || isNonEmptyString(toRecord(result).Status) || Status === 'SUCCESS' || Status === 'FAILED';
 }
 
 /** Assesses a function that is not relayed and does not use this package's runtime. It may have responded itself. */
@@ -118,10 +121,12 @@ function assessForeignResult(record: InvocationRecord): Finding {
   const isCleanup = request.RequestType === 'Delete' && findPlaceholderId(request) !== undefined;
   if (isCleanup) return toGuessed(acknowledgeDelete(request));
   if (leavesThisPackage(request)) return { kind: 'responded' };
+  // A record does not show the function's language.
   const message =
-    'The function returned without responding to CloudFormation. ' +
-    'Define its handler with `defineHandler` from cdk-custom-resource-kit/runtime, use a `RelayProvider`, ' +
-    'or return { Status: "SUCCESS", PhysicalResourceId, Data } for every request, including a Delete.';
+    'The function returned without responding to CloudFormation, so what it has created may be orphaned. ' +
+    'In Python, a function that calls a `Handler` must return its result: `return helper(event, context)`. ' +
+    'In Node.js, define the handler with cdk-custom-resource-kit/runtime. For any other function, use a ' +
+    '`RelayProvider`, or return { Status: "SUCCESS", PhysicalResourceId, Data } for every request, including a Delete.';
   return toGuessed(buildFailureResponse(record, { message }));
 }
 

@@ -1,6 +1,7 @@
 /** Builds the response from the return value of a relayed function, which may be written in any language. */
 import { appendSentence } from './cause';
 import { describeLogLocation, type InvocationRecord } from './record';
+import { listUnknownFields, normalizeResult } from './relayed-result';
 import {
   type PlaceholderId,
   parsePlaceholderId,
@@ -29,20 +30,18 @@ const EXPECTED = 'The function must return { PhysicalResourceId, Data, NoEcho } 
 /** Lambda's records hold at least 256 KB. Half is for the request, half for the result. */
 const MAX_RETURNED_BYTES = 131_072;
 
-/** A function that used to respond to CloudFormation itself may also return these members. They have no effect. */
-const REPEATED = ['RequestId', 'StackId', 'LogicalResourceId'];
-
-const KNOWN_MEMBERS = ['PhysicalResourceId', 'Data', 'NoEcho', 'Status', 'Reason', 'Pending', 'Existed', ...REPEATED];
-
 const FINGERPRINT_SUFFIX = new RegExp(`(?<=.)${ID_SEPARATOR}[0-9a-f]{${FINGERPRINT_LENGTH}}$`);
 
 export function buildRelayedResponse(record: InvocationRecord): Response {
-  const { request, result } = record;
+  const { request, result: returned } = record;
+  const result = normalizeResult(returned);
   try {
     expectRequest(request);
-    return request.RequestType === 'Delete'
-      ? buildDeleteResponse(request, result)
-      : buildCreateOrUpdateResponse(request, result);
+    if (request.RequestType === 'Delete') return buildDeleteResponse(request, result);
+    throwIfFailed(result);
+    checkResult(returned, result);
+    checkIdOfMove(request, returned, result);
+    return buildCreateOrUpdateResponse(request, result);
   } catch (error) {
     const secrets = new Secrets();
     secrets.addUrl(request.ResponseURL);
@@ -59,28 +58,36 @@ function buildDeleteResponse(request: ReceivedRequest, result: unknown): Respons
   const { PhysicalResourceId } = request;
   const { Pending } = toRecord(result);
   throwIfFailed(result);
-  if (!isAbsent(Pending)) return buildPendingResponse(request, { PhysicalResourceId, Pending, Existed: true });
+  if (Pending !== undefined) return buildPendingResponse(request, { PhysicalResourceId, Pending, Existed: true });
   return buildSuccessResponse({ request, physicalId: PhysicalResourceId });
 }
 
 function buildCreateOrUpdateResponse(request: ReceivedRequest, result: unknown): Response {
-  throwIfFailed(result);
-  checkResult(result);
-  const { PhysicalResourceId: id, Data, NoEcho, Pending, Existed: isRenamed } = toRecord(result);
-  const noEcho = NoEcho ?? false;
-  if (typeof noEcho !== 'boolean') failWith(`NoEcho must be true or false, but is ${JSON.stringify(NoEcho)}.`);
-  const physicalId = isAbsent(id) ? chooseFallbackId(request) : validateId(id, request);
-  if (!isAbsent(Pending)) {
+  const { PhysicalResourceId: id, Data, NoEcho: noEcho = false, Pending, Existed: isRenamed } = toRecord(result);
+  if (typeof noEcho !== 'boolean') failWith(`NoEcho must be true or false, but is ${JSON.stringify(noEcho)}.`);
+  const physicalId = id === undefined ? chooseFallbackId(request) : validateId(id, request);
+  if (Pending !== undefined) {
     // The Python module reports a thing that has only got a new ID, because a failed poll must not delete it.
     const Existed = physicalId === request.PhysicalResourceId || isRenamed === true;
     return buildPendingResponse(request, { PhysicalResourceId: physicalId, Pending, Existed });
   }
-  return buildSuccessResponse({ request, physicalId, noEcho, data: isAbsent(Data) ? undefined : flatten(Data) });
+  return buildSuccessResponse({ request, physicalId, noEcho, data: Data === undefined ? undefined : flatten(Data) });
 }
 
-/** Some languages serialize an omitted member as null. */
-function isAbsent(value: unknown): boolean {
-  return value === undefined || value === null;
+/**
+ * aws-cdk-lib's `Provider` ignores a field such as `physicalResourceId`, and generates an ID. If the move from it began
+ * to use that field, CloudFormation would send a Delete for the generated ID, and so for the live thing.
+ */
+function checkIdOfMove(request: ReceivedRequest, returned: unknown, result: unknown): void {
+  const { PhysicalResourceId: currentId, OldResourceProperties, RequestType } = request;
+  // This package's resources always have a ServiceTimeout. Other resources rarely do.
+  const isMove = RequestType === 'Update' && !('ServiceTimeout' in OldResourceProperties);
+  const { PhysicalResourceId: id = currentId } = toRecord(result);
+  if (!isMove || id === currentId || id === toRecord(returned).PhysicalResourceId) return;
+  failWith(
+    `The function returned the ID ${JSON.stringify(id)} in a field that the previous provider has ignored, so the ` +
+      `resource has the ID "${currentId}". A new ID would delete the thing. Return no ID from an Update that keeps it.`,
+  );
 }
 
 function throwIfFailed(result: unknown): void {
@@ -93,10 +100,10 @@ function throwIfFailed(result: unknown): void {
  * @throws unless the result is an object with known members, or `null`, which Lambda reports for a function that
  * returns nothing
  */
-function checkResult(result: unknown): void {
+function checkResult(returned: unknown, result: unknown): void {
   if (result === undefined)
     failWith("The function's result was too large for Lambda's invocation record. Return less data.");
-  const bytes = countJsonBytes(result);
+  const bytes = countJsonBytes(returned);
   if (bytes >= MAX_RETURNED_BYTES) {
     failWith(
       `The function must return less than ${MAX_RETURNED_BYTES} bytes, but returned ${bytes}. Return less data.`,
@@ -105,12 +112,12 @@ function checkResult(result: unknown): void {
   if (result !== null && !isRecord(result)) {
     failWith(`${EXPECTED}, but returned ${Array.isArray(result) ? '' : 'a '}${describeType(result)}.`);
   }
-  const { Status = 'SUCCESS', ...members } = toRecord(result);
-  const unknown = Object.keys(members).filter((name) => !KNOWN_MEMBERS.includes(name));
+  const { Status = 'SUCCESS' } = toRecord(result);
+  const unknown = listUnknownFields(result);
   if (unknown.length > 0) {
     failWith(`${EXPECTED}, but returned ${unknown.join(', ')}. ${suggestFields(unknown, RELAYED_RESULT_FIELDS)}`);
   }
-  if (Status === 'SUCCESS' || Status === null) return;
+  if (Status === 'SUCCESS') return;
   failWith(`Status must be "SUCCESS" or "FAILED", but is ${JSON.stringify(Status)}.`);
 }
 
@@ -166,8 +173,8 @@ function findUsableId(result: unknown, request: ReceivedRequest): string | undef
 
 /** The ID for a failed Create that returned no usable one. A function that fails without an ID has created nothing. */
 function chooseFailedCreateId(request: ReceivedRequest, result: unknown): string {
-  const { PhysicalResourceId: id = null, Status } = toRecord(result);
-  if (id !== null || result === undefined) return UNKNOWN;
+  const { PhysicalResourceId: id, Status } = toRecord(result);
+  if (id !== undefined || result === undefined) return UNKNOWN;
   return Status === 'FAILED' && request.poll === undefined ? NOTHING_CREATED : chooseFallbackId(request);
 }
 

@@ -31,6 +31,11 @@ copy_app() {
   cp -r "$here/$1" "$work/$1"
 }
 
+# print_sample LANGUAGE: prints the function in that language from the manual.
+print_sample() {
+  sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/{/^\`\`\`/!p}" "$root/docs/any-language.md"
+}
+
 # context [RELAY]: prints the apps' context. Only the TypeScript app needs RELAY, which describes the relayed function.
 context() {
   printf '{"handlers":"%s"%s}' "$work/handlers" "${1:+,\"relay\":$1}"
@@ -100,6 +105,7 @@ python() {
 java() {
   copy_app java
   cd "$work/java"
+  print_sample java >app/src/test/java/com/example/users/UserHandler.java
   # The optimizing compiler costs a short run more than it saves.
   export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
   # An earlier build may have the same version, and Maven would use its cached copy.
@@ -133,6 +139,9 @@ go() {
   synthesize go command go run .
   compare go "$work/go/handler/build" bootstrap provided.al2023
   deploy go Users Topic Relay
+  print_sample go >sample/main.go
+  command go build -tags lambda.norpc -o sample/build/bootstrap ./sample
+  if (cd "$root" && npx tsx "$here/go-sample.ts" "$work/go/sample/build"); then add_results 1 0; else add_results 0 1; fi
 }
 
 typescript

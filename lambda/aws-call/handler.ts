@@ -7,14 +7,15 @@ import { plannedUpdate, prepareUpdate } from './update/apply';
 import { createDeployTaskHandler } from '../deploy-task/handler';
 import { isDeployTask } from '../deploy-task/properties';
 import { defineHandler, type LambdaHandler } from '../runtime';
+import { OWN_IDS } from '../shared/own-ids';
 import { toRecord } from '../shared/values';
 
 export function createHandler(deps: Deps): LambdaHandler {
-  const awsCall = defineHandler(createMethods(deps));
+  const awsCall = defineHandler({ ...OWN_IDS, ...createMethods(deps) });
   // Its physical IDs have no suffix, because aws-cdk-lib's code deletes them if the migration is rolled back.
-  const migration = defineHandler({ ...createMethods(deps), replaceOn: [] });
-  const keptOutput = defineHandler(keptOutputMethods);
-  const awsCustomResource = defineHandler(createAwsCustomResourceMethods(deps));
+  const migration = defineHandler({ ...OWN_IDS, ...createMethods(deps), replaceOn: [] });
+  const keptOutput = defineHandler({ ...OWN_IDS, ...keptOutputMethods });
+  const awsCustomResource = defineHandler({ ...OWN_IDS, ...createAwsCustomResourceMethods(deps) });
   const deployTask = createDeployTaskHandler(deps);
   return async (event, context) => {
     const { RequestType, ResourceProperties } = toRecord(event);

@@ -6,6 +6,7 @@ import { Run, type Running, type RunRequest } from './run';
 import type { SentTask } from '../../src/wire/deploy-task';
 import type { Deps } from '../aws-call/send';
 import { defineHandler, type LambdaHandler } from '../runtime';
+import { OWN_IDS } from '../shared/own-ids';
 import { isRollbackPhase, readRootPhase, type StackPhase } from '../shared/stack-phase';
 
 /** The phases in which a stack deletes all of its resources. In any other, a Delete may be that of a rename. */
@@ -16,6 +17,8 @@ export function createDeployTaskHandler(deps: Deps): LambdaHandler {
     task.runs === 'destroy' ? undefined : new Run(task, request, deps).abandon();
 
   return defineHandler<Running>({
+    ...OWN_IDS,
+
     create: async (request) => {
       const task = parseTask(request.properties);
       if (task.runs === 'destroy') return {};

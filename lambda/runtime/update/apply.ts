@@ -1,11 +1,13 @@
 /** Carries out what the planner (plan.ts) decides for an Update. */
 import type { Facts, Lookup, Observation } from './facts';
-import type { UpdateNote } from './last-updates';
+import { hasFailed, type UpdateNote } from './last-updates';
 import { planUpdate } from './plan';
-import { describeMissingThing } from './reasons';
+import { describeMissingThing, describeSameId } from './reasons';
 import { listRetainedIds } from './retained';
+import { judgeReturnedId } from './returned-id';
 import { isDefaultId } from '../../../src/wire/default-id';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
+import { DECIDES_IDS } from '../../shared/own-ids';
 import type { Response } from '../../shared/protocol/response';
 import { formatError, failWith, joinSentences } from '../../shared/reason';
 import { isRecord, toRecord } from '../../shared/values';
@@ -160,7 +162,7 @@ export class Update {
       if (!isCurrent || signal.aborted) throw error;
       return this.run({ error });
     }
-    const id = findId(returned) ?? announcedId ?? thing.id;
+    const id = this.#chooseId(request, findId(returned) ?? announcedId ?? thing.id);
     const existing = [thing, current].find((known) => known?.id === id);
     if (existing === undefined) {
       // The runtime never deletes this thing after a failure, because `update` may only have renamed it.
@@ -174,6 +176,23 @@ export class Update {
     if (abandonedPhysicalResourceId !== undefined) await this.#cleanUpAbandoned(abandonedPhysicalResourceId);
     else if (isCurrent) this.#warnOfRenameInPlace(thing);
     return response;
+  }
+
+  /** @returns the handler's ID of the thing after an `update` that has returned `id` */
+  #chooseId(request: PhysicalResourceRequest, id: string): string {
+    const { definition, log } = this.context;
+    if (id === request.physicalResourceId || DECIDES_IDS in definition.handlers) return id;
+    // The old properties of a rollback are those of the failed Update. The thing has the new `replaceOn` values,
+    // or `update` would not have been called for it.
+    const { reverses } = this.#note;
+    const settled = Object.fromEntries(this.resolved.differences.map(({ name, now }) => [name, now]));
+    const undoesFailure = reverses !== undefined && hasFailed(reverses);
+    const oldProperties = undoesFailure ? request.properties : { ...request.oldProperties, ...settled };
+    const verdict = judgeReturnedId({ ...request, oldProperties }, id, definition);
+    if (verdict.action === 'take') return id;
+    if (verdict.action === 'fail') failWith(verdict.reason);
+    log.warn(verdict.warning);
+    return request.physicalResourceId;
   }
 
   /** What `read` returns, without the thing's properties. */
@@ -206,8 +225,7 @@ export class Update {
         wasCreatedWith(current, resolved.before) ||
         isNamedBy(current, resolved.before);
       if (!dependsOnProperties) return current.physicalId;
-      const method = nameCreateMethod(context.definition);
-      failWith(`${method} returned "${id}", the ID of the thing to be replaced. A new thing needs another ID.`);
+      failWith(describeSameId(id, resolved.differences, context.definition));
     };
     outcome.protect(await listRetainedIds(context, resolved, { current, goneId }));
     this.#note.record('creating');

@@ -1,6 +1,9 @@
-/** The error messages of the planner (plan.ts). */
+/** The error messages of an Update that the runtime rejects. */
 import type { Facts } from './facts';
+import { DECIDES_IDS } from '../../shared/own-ids';
+import type { Difference } from '../things/identity';
 import type { Thing } from '../things/thing';
+import { nameCreateMethod, type HandlerDefinition } from '../work/definition';
 
 const START_OVER = 'remove the resource from the stack, deploy, and add it again';
 
@@ -25,4 +28,18 @@ export function describeUnknownValues({ current, differences, observed }: Facts)
     `To get a new thing instead, ${START_OVER}.`,
     IN_A_ROLLBACK,
   ].join(' ');
+}
+
+/** A replacement has returned the current ID, as for a user with the same name in another pool. */
+export function describeSameId(id: string, differences: readonly Difference[], definition: HandlerDefinition): string {
+  const problem = `${nameCreateMethod(definition)} returned "${id}", the ID of the thing to be replaced.`;
+  // The users of a ready-made resource cannot change its methods.
+  if (DECIDES_IDS in definition.handlers) return `${problem} A new thing needs another ID.`;
+  const names = differences.map(({ name }) => name).join(' and ');
+  const inPlace =
+    definition.handlers.update === 'replace' ? 'write an update method' : `remove ${names} from replaceOn`;
+  return (
+    `${problem} Nothing was deleted, so "${id}" with the new ${names} may be orphaned. If that is a separate thing, ` +
+    `delete it, and return an ID that includes ${names}. Otherwise, ${inPlace}.`
+  );
 }

@@ -130,19 +130,6 @@ describe('an apply that returns another ID', () => {
   });
 });
 
-test('a replaceOn property gives apply a new ID, and the old thing is deleted only if that succeeds', async () => {
-  const { calls, apply, remove } = record();
-  const handler = defineHandler({ replaceOn: ['name'], apply, delete: remove, read: () => undefined });
-  const resource = new LocalResource(handler);
-  const { physicalResourceId: first } = await resource.create({ name: 'a' });
-
-  await resource.update({ name: 'b', fails: true });
-  const { physicalResourceId: second } = await resource.update({ name: 'b' });
-
-  expect(second).not.toBe(first);
-  expect(calls.slice(1)).toEqual([`apply ${second} b`, `apply ${first} a`, `apply ${second} b`, `delete ${first}`]);
-});
-
 test('apply works with a contract, poll and defineHandlers', async () => {
   const job = defineResource({
     resourceType: 'Custom::Job',

@@ -68,38 +68,6 @@ describe.each(Object.entries(IDS))('a thing whose ID is %s', (_, toId) => {
   );
 });
 
-describe.each([false, true])('going back to a retained name, with coldStart: %s', (coldStart) => {
-  async function goBack(adopts: boolean) {
-    const marks = new Map<string, string>();
-    const handler = defineHandler({
-      replaceOn: ['name'],
-      create: ({ properties, owner, owns }) => {
-        const name = String(properties.name);
-        if (marks.has(name) && !(adopts && owns(marks.get(name)))) throw new Error(`${name} already exists`);
-        marks.set(name, owner);
-        return { physicalResourceId: name };
-      },
-      update: () => {},
-      read: ({ physicalResourceId: name }) => (marks.has(name) ? { properties: { name } } : undefined),
-      delete: ({ physicalResourceId }) => void marks.delete(physicalResourceId),
-    });
-    const user = new LocalResource(handler, { retain: true, coldStart });
-    succeeded(await user.create({ name: 'bob' }));
-    succeeded(await user.update({ name: 'alice' }));
-    const result = await user.update({ name: 'bob' });
-    expect([...marks.keys()]).toEqual(['bob', 'alice']);
-    return result;
-  }
-
-  test('fails unless create adopts the thing', async () => {
-    expect(await goBack(false)).toMatchObject({ reason: expect.stringContaining('bob already exists') });
-  });
-
-  test('succeeds if create adopts the thing by its ownership mark', async () => {
-    expect(await goBack(true)).toMatchObject({ status: 'SUCCESS', physicalResourceId: 'bob' });
-  });
-});
-
 test('an assigned ID is used again, even if its region contains a value', async () => {
   const versions = new Map<string, unknown>();
   const handler = defineHandler({

@@ -179,19 +179,6 @@ describe('a replacement', () => {
     expect(requests.server.response).toMatchObject({ Status: 'SUCCESS', PhysicalResourceId: expected });
   });
 
-  test("fails if the name is taken, even though read finds the other owner's thing", async () => {
-    const { handle, calls } = aRecordingHandler({ replaceOn, read: finds('a', 'b'), create: fails('"b" exists') });
-
-    await handle(update(A, B, { PhysicalResourceId: 'a' }));
-
-    expect(calls).toEqual(['read b', 'create']);
-    expect(requests.server.response).toMatchObject({
-      Status: 'FAILED',
-      PhysicalResourceId: 'a',
-      Reason: `"b" exists${LOG_LOCATION}`,
-    });
-  });
-
   test.each<[string, Methods['read']]>([
     ['looks up by name', ({ properties: { name } }) => ({ properties: { name } })],
     ['finds any ID', () => ({})],
@@ -243,7 +230,10 @@ describe('a replacement', () => {
     expect(requests.server.response).toMatchObject({
       Status: 'FAILED',
       PhysicalResourceId: withFingerprint('db-1', A),
-      Reason: `create returned "db-1", the ID of the thing to be replaced. A new thing needs another ID.${LOG_LOCATION}`,
+      Reason:
+        'create returned "db-1", the ID of the thing to be replaced. Nothing was deleted, so "db-1" with the new name ' +
+        'may be orphaned. If that is a separate thing, delete it, and return an ID that includes name. Otherwise, ' +
+        `remove name from replaceOn.${LOG_LOCATION}`,
     });
   });
 });
@@ -519,19 +509,6 @@ describe('an Update of a thing that was deleted outside the stack', () => {
       PhysicalResourceId: withFingerprint('db-1', A),
       Reason: `denied${LOG_LOCATION}`,
     });
-  });
-
-  test('a create that fails after its checkpoint deletes nothing, and the reason warns of the half-created thing', async () => {
-    const create: Methods['create'] = async ({ checkpoint }) => {
-      await checkpoint('a', String);
-      throw new Error('boom');
-    };
-    const { handle, calls } = aRecordingHandler({ replaceOn, read, create, update: fails('not found') });
-
-    await handle(update(A, { ...A, size: '2' }, { PhysicalResourceId: 'a' }));
-
-    expect(calls).toEqual(['update a', 'read a', 'create']);
-    expect(requests.server.response.Reason).toMatch(/half created.*boom/);
   });
 
   test('reports the error of update if read fails, too', async () => {

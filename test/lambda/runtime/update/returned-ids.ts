@@ -1,0 +1,46 @@
+/** Updates whose `update` returns another ID. test/python/module/vectors.ts passes them to the Python module. */
+import type { Properties } from '../../../../lambda/runtime';
+
+const BEFORE = {
+  pool: 'p1',
+  name: 'bob',
+  other: 'ann',
+  size: 1,
+  count: 4,
+  empty: '',
+  config: { login: 'eve', ttl: 1 },
+};
+const RESIZED = { size: 2 };
+
+type Row = readonly [rule: string, oldId: string, newId: string, change: Properties];
+
+const KEPT: readonly Row[] = [
+  ['no property has changed', 'u-1', 'u-2', {}],
+  ['the new ID is an unchanged value', 'generated', 'bob', RESIZED],
+  ['it ends with one after a slash', 'generated', 'users/bob', RESIZED],
+  ['it ends with one after a colon', 'generated', 'arn:users:bob', RESIZED],
+  ['it has the value in another case', 'generated', 'BOB', RESIZED],
+  ['the value is a number', 'generated', '4', RESIZED],
+  ['the value is nested beside a changed one', 'generated', 'eve', { config: { login: 'eve', ttl: 2 } }],
+  ['the name becomes an ARN', 'bob', 'arn:users:p1/bob', RESIZED],
+  ['the ARN becomes a name', 'arn:users:p1/bob', 'bob', RESIZED],
+];
+
+const TAKEN: readonly Row[] = [
+  ['the new ID is a changed value', 'generated', 'joe', { name: 'joe' }],
+  ['it is assigned', 'u-1', 'u-2', RESIZED],
+  ['it ends with an unchanged value inside a word', 'generated', 'jimbob', RESIZED],
+  ['it ends with a slash, and a property is empty', 'generated', 'users/', RESIZED],
+  ['the same name has a new parent', 'p1/bob', 'p2/bob', { pool: 'p2' }],
+  ['the name gains a parent that has changed', 'bob', 'p2/bob', { pool: 'p2' }],
+  ['the name loses a parent that has changed', 'p1/bob', 'bob', { pool: '' }],
+  ['a setting selects another of two names', 'bob', 'ann', RESIZED],
+  ['a revision equals a count', 'family:3', 'family:4', RESIZED],
+];
+
+const toCase =
+  (action: string) =>
+  ([rule, oldId, newId, change]: Row) =>
+    ({ action, rule, ids: [oldId, newId], before: BEFORE, change }) as const;
+
+export const RETURNED_IDS = [...KEPT.map(toCase('keep')), ...TAKEN.map(toCase('take'))];

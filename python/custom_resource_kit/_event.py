@@ -41,6 +41,8 @@ class Event:
     """Empty in a Create."""
     properties: dict[str, object]
     old_properties: dict[str, object]
+    output_names: tuple[str, ...]
+    """The outputs that the stack declares."""
     idempotency_token: str
     expires_at: float
     """When CloudFormation stops waiting for the response."""
@@ -63,6 +65,7 @@ def parse_event(event: Mapping[str, Any]) -> Event:
             raise KeyError("RequestType")
         # A retried deployment has the same RequestId (https://github.com/aws/aws-cdk/issues/35957), but another URL.
         token = hash_parts(*(event[name] for name in ("StackId", "RequestId", "LogicalResourceId", "ResponseURL")))
+        sent = event.get("ResourceProperties") or {}
         return Event(
             request_type=event["RequestType"],
             request_id=event["RequestId"],
@@ -70,8 +73,9 @@ def parse_event(event: Mapping[str, Any]) -> Event:
             logical_id=event["LogicalResourceId"],
             resource_type=event["ResourceType"],
             physical_id="" if event["RequestType"] == "Create" else event["PhysicalResourceId"],
-            properties=restore_properties(event.get("ResourceProperties") or {}),
+            properties=restore_properties(sent),
             old_properties=restore_properties(event.get("OldResourceProperties") or {}),
+            output_names=tuple(filter(None, str(sent.get("OutputNames", "")).split(","))),
             idempotency_token=token[:_TOKEN_LENGTH],
             expires_at=_compute_expiry(event),
             poll=poll,

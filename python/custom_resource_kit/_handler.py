@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Generic, Literal, TypeVar, overload
 
 from ._event import parse_event
+from ._fields import list_field_names
 from ._operation import Definition, Operation
-from ._properties import list_field_names
 from ._request import ReadResult, Request, Result
 
 P = TypeVar("P")
@@ -62,7 +62,10 @@ class Handler(Generic[P]):
         return self._register(function, "poll")
 
     def read(self, function: Callable[[Request[P]], F]) -> Callable[[Request[P]], F]:
-        """Looks up the thing by `physical_resource_id`, and returns None if it does not exist."""
+        """Looks up the thing by `physical_resource_id`, and returns None if it does not exist.
+
+        It is called if `update` has failed, and if the ID does not show the thing's `replace_on` values.
+        """
         return self._register(function, "read")
 
     def __call__(self, event: Mapping[str, Any], context: Any) -> dict[str, Any]:

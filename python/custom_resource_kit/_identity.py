@@ -18,7 +18,8 @@ from typing import Any, Literal
 
 from ._event import Event
 from ._failure import RequestError
-from ._properties import Parser, convert_to_json, find_key, is_model, list_field_names
+from ._fields import match_fields
+from ._properties import Parser, convert_to_json
 from ._wire import (
     ID_SEPARATOR,
     MAX_PHYSICAL_ID_BYTES,
@@ -65,6 +66,10 @@ class Identity:
         """Whether a physical ID shows that its thing was created with these values."""
         return self._is_name(physical_id) or split_physical_id(physical_id)[1] == self._fingerprint
 
+    def is_named(self, thing_id: str) -> bool:
+        """Whether an ID is one of these values. Case is ignored, because some services convert names to lower case."""
+        return any(isinstance(value, str) and value.lower() == thing_id.lower() for value in self.key.values())
+
     def format_physical_id(self, thing_id: str) -> str:
         """Builds the ID that CloudFormation receives for a new thing."""
         if ID_SEPARATOR in thing_id or parse_placeholder_id(thing_id, self.event.stack_id, self.event.logical_id):
@@ -97,6 +102,12 @@ def compute_identity(event: Event, given: Mapping[str, object], kind: object, re
     return Identity(event, replace_on, properties, parser.issues, parser.ignored, values)
 
 
+def list_changes(now: Mapping[str, object], before: Mapping[str, object]) -> tuple[str, ...]:
+    return tuple(
+        name for name in {**now, **before} if (name in now, now.get(name)) != (name in before, before.get(name))
+    )
+
+
 def _is_json(value: object) -> bool:
     try:
         json.dumps(value, allow_nan=False)
@@ -107,6 +118,5 @@ def _is_json(value: object) -> bool:
 
 def _find_given(given: Mapping[str, object], name: str, kind: Any) -> object:
     """The stack's value, for a field that has been converted to something else, such as a date or a SecretStr."""
-    alias = kind.model_fields[name].validation_alias if is_model(kind) else None
-    key = alias if isinstance(alias, str) and alias in given else find_key(given, name, list_field_names(kind) or [])
+    key = match_fields(kind, given).get(name)
     return None if key is None else given[key]

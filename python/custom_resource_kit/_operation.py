@@ -13,10 +13,11 @@ from typing import Any
 from ._deadline import DeadlineExceeded, compute_deadline, interrupt_at
 from ._event import Event, Poll
 from ._failure import RequestError, log, report_failure
-from ._identity import Identity, ReplaceOn, compute_identity
+from ._identity import Identity, ReplaceOn, compute_identity, list_changes
 from ._request import ReadResult, Request, Result
 from ._response import Response, build_success
-from ._update import decide_by_id, decide_by_values, find_renaming_property, list_changes
+from ._returned_id import choose_id
+from ._update import LastUpdates, describe_missing_thing, describe_same_id, needs_new_thing
 from ._wire import NOTHING_CREATED, UNKNOWN, split_physical_id
 
 _FAILURES = (Exception, DeadlineExceeded, SystemExit)
@@ -30,8 +31,7 @@ class Definition:
     properties: object
     replace_on: ReplaceOn
     functions: dict[str, Callable[[Request[Any]], object]] = field(default_factory=dict)
-    rejected: dict[tuple[str, str, str], object] = field(default_factory=dict)
-    """The new and old properties of each resource's last Update, if it failed before anything was changed."""
+    last_updates: LastUpdates = field(default_factory=LastUpdates)
 
 
 class Operation:
@@ -61,7 +61,7 @@ class Operation:
         if self._event.request_type == "Create":
             self._validate()
             return self._create()
-        return self._create() if self._needs_new_thing() else self._update()
+        return self._update()
 
     def _validate(self) -> None:
         replace_on = self._definition.replace_on
@@ -77,58 +77,88 @@ class Operation:
         if self._wanted.ignored:
             log.warning("The handler's type does not declare %s.", ", ".join(self._wanted.ignored))
 
-    def _needs_new_thing(self) -> bool:
-        event, rejected = self._event, self._definition.rejected
-        resource = (event.stack_id, event.logical_id, event.physical_id)
-        undoes_rejected = rejected.get(resource) == (event.old_properties, event.properties)
-        rejected[resource] = (event.properties, event.old_properties)
-        self._validate()
-        is_needed = decide_by_id(self._wanted, self._before)
-        if is_needed is None and undoes_rejected:
-            # What made the Update fail would also fail its rollback, and the stack would be stuck.
-            is_needed = False
-        if is_needed is None:
-            found = self._read()
-            is_needed = decide_by_values(self._wanted, self._before, found.properties if found else None)
-        del rejected[resource]
-        return is_needed
-
     def _create(self) -> Response:
-        request = replace(self._build_request(self._wanted.default_id), _checkpoints=self._created)
-        returned = self._functions["create"](request)
-        thing_id = _find_id(returned) or (self._created or [request.physical_resource_id])[-1]
+        thing_id, returned = self._call_create(self._created)
         self._created.append(thing_id)
         if thing_id == self._current_id:
-            raise RequestError(
-                f'{self._name("create")} returned "{thing_id}", the ID of the thing to be replaced. '
-                "A new thing needs another ID. List only the properties that make a separate thing in replace_on."
-            )
+            raise RequestError(f'{self._name("create")} returned "{thing_id}", the ID of the thing to be replaced.')
         return self._succeed(self._wanted.format_physical_id(thing_id), _expect_result(self._name("create"), returned))
 
+    def _call_create(self, checkpoints: list[str]) -> tuple[str, object]:
+        """Returns the new thing's ID, and the function's result."""
+        request = replace(self._build_request(self._wanted.default_id), _checkpoints=checkpoints)
+        returned = self._functions["create"](request)
+        return _find_id(returned) or (checkpoints or [request.physical_resource_id])[-1], returned
+
     def _update(self) -> Response:
+        is_rollback = self._definition.last_updates.begin(self._event)
+        self._validate()
+        if needs_new_thing(self._wanted, self._before, self._read, is_rollback=is_rollback):
+            return self._create()
         if "update" not in self._functions:
             # Every change replaces the thing, so this is a rollback, or only the resource's timeout has changed.
-            found = self._read() or ReadResult()
+            found = self._read(self._current_id, self._wanted) or ReadResult()
             return self._succeed(self._event.physical_id, Result(outputs=found.outputs, no_echo=found.no_echo))
-        # The thing existed before this request, so a checkpoint does not have it deleted.
-        returned = self._functions["update"](self._build_request(self._current_id))
-        result, thing_id = _expect_result(self._name("update"), returned), _find_id(returned)
-        if thing_id is None or thing_id == self._current_id:
-            return self._succeed(self._event.physical_id, result)
-        if "apply" not in self._functions or "delete" not in self._functions:
-            return self._succeed(self._wanted.format_physical_id(thing_id), result)
-        # CloudFormation would delete the old ID, which may be the thing that `apply` has just changed.
-        if name := find_renaming_property(self._wanted, self._before, self._current_id, thing_id):
+        try:
+            # The thing existed before this request, so a checkpoint does not have it deleted.
+            returned = self._functions["update"](self._build_request(self._current_id))
+        except Exception as error:
+            if not self._is_missing():
+                raise
+            if is_rollback:
+                log.warning('"%s" seems to be gone, so there is nothing to roll back.', self._current_id)
+                return self._succeed(self._event.physical_id, Result())
+            returned = self._recreate(error)
+        result = _expect_result(self._name("update"), returned)
+        returned_id = _find_id(returned) or self._current_id
+        thing_id = choose_id(self._wanted, self._before, returned_id, self._functions, is_rollback=is_rollback)
+        is_same = thing_id == self._current_id
+        response = self._succeed(
+            self._event.physical_id if is_same else self._wanted.format_physical_id(thing_id), result
+        )
+        if not is_rollback:
+            self._definition.last_updates.forget(self._event)
+        return response
+
+    def _is_missing(self) -> bool:
+        """Whether the thing was deleted outside the stack."""
+        try:
+            return "read" in self._functions and self._read(self._current_id, self._wanted) is None
+        except Exception as error:
+            # The error of `update` is the one that the user needs to see.
+            report_failure(error, self._functions.values())
+            return False
+
+    def _recreate(self, error: Exception) -> object:
+        """Creates a missing thing again, but only under its ID.
+
+        `read` may be wrong, for example about a throttled call. So no checkpoint has the thing deleted, and another ID
+        fails the Update, because it would make CloudFormation delete the original.
+        """
+        missing = describe_missing_thing(self._current_id)
+        if self._current_id not in (self._wanted.default_id, *self._wanted.values.values()):
+            raise RequestError(f"{report_failure(error, self._functions.values())} {missing}")
+        checkpoints: list[str] = []
+        try:
+            thing_id, returned = self._call_create(checkpoints)
+        except Exception as cause:
+            if not checkpoints:
+                raise
             raise RequestError(
-                f'apply returned the ID "{thing_id}" for "{self._current_id}", because {name} has changed. Nothing was '
-                f'deleted. If "{thing_id}" is a separate thing, add {name} to replace_on. Otherwise, return the same '
-                "ID every time, or none."
-            )
-        # An ID with a timestamp differs every time, so a failure would fail the rollback as well.
-        log.warning('apply returned the ID "%s", but "%s" is kept. Use replace_on.', thing_id, self._current_id)
-        return self._succeed(self._event.physical_id, result)
+                f'"{checkpoints[-1]}" was missing, and may now be half created. If it is, delete it before you deploy '
+                f"again. {report_failure(cause, self._functions.values())}"
+            ) from None
+        if thing_id != self._current_id:
+            name = self._name("create")
+            raise RequestError(f'{missing} {name} returned another ID, "{thing_id}", which may be orphaned.')
+        # If `read` does not find the new thing either, the old one was never missing.
+        if _expect_result(self._name("create"), returned).pending is None and self._is_missing():
+            raise error
+        log.warning('"%s" was gone, and has been created again.', thing_id)
+        return returned
 
     def _delete(self) -> Response:
+        self._definition.last_updates.forget(self._event)
         placeholder_id = self._event.placeholder_id
         name = "delete" if placeholder_id is None else "delete_unknown"
         if placeholder_id == NOTHING_CREATED or name not in self._functions:
@@ -154,8 +184,9 @@ class Operation:
             )
         return self._succeed(poll.physical_id, _expect_result("poll", returned))
 
-    def _read(self) -> ReadResult | None:
-        found = self._functions["read"](self._build_request(self._current_id)) if "read" in self._functions else None
+    def _read(self, thing_id: str, identity: Identity) -> ReadResult | None:
+        request = replace(self._build_request(thing_id), properties=identity.properties)
+        found = self._functions["read"](request) if "read" in self._functions else None
         if found is None or isinstance(found, ReadResult):
             return found
         raise RequestError(f"read must return a ReadResult or None, but returned {type(found).__name__}.")
@@ -179,6 +210,8 @@ class Operation:
     def _fail(self, error: BaseException) -> Response:
         """A failed Update keeps its ID, because another ID has cost users the original thing (aws/aws-cdk#19188)."""
         reasons = [report_failure(error, self._functions.values())]
+        if self._current_id in self._created:
+            reasons.append(describe_same_id(self._current_id, self._wanted, self._before))
         created = [one for one in dict.fromkeys(reversed(self._created)) if one != self._current_id]
         physical_id: str | None = self._event.physical_id
         if self._event.request_type == "Create":

@@ -9,6 +9,7 @@ import typing
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ._fields import is_model, list_field_names, match_fields, rename_for_pydantic, unwrap
 from ._wire import parse_scalar
 
 _KINDS = {str: "a string", bool: "a boolean", int: "a whole number", float: "a number", list: "a list", dict: "a dict"}
@@ -26,13 +27,10 @@ class Parser:
         """The paths of the properties that the type does not declare."""
 
     def parse(self, kind: Any, value: Any, path: str = "properties") -> Any:
+        kind = unwrap(kind)
         origin, arguments = typing.get_origin(kind) or kind, typing.get_args(kind)
         if kind in (Any, object):
             return value
-        if (aliased := getattr(kind, "__supertype__", None) or getattr(kind, "__value__", None)) is not None:
-            return self.parse(aliased, value, path)
-        if origin is typing.Annotated or _is_key_qualifier(origin):
-            return self.parse(arguments[0], value, path)
         if origin in (typing.Union, types.UnionType):
             return self._parse_union(arguments, value, path)
         if origin is typing.Literal or isinstance(kind, enum.EnumMeta):
@@ -82,7 +80,8 @@ class Parser:
         self.ignored += best.ignored
         return parsed
 
-    def _parse_model(self, kind: Any, value: dict[str, object], path: str) -> object:
+    def _parse_model(self, kind: Any, given: dict[str, object], path: str) -> object:
+        value = rename_for_pydantic(kind, given, path, self.ignored)
         try:
             return kind.model_validate(value)
         except Exception as error:
@@ -95,8 +94,7 @@ class Parser:
 
     def _parse_record(self, kind: Any, value: dict[str, object], path: str) -> object:
         """Parses a dataclass or a TypedDict."""
-        hints, names = typing.get_type_hints(kind, include_extras=True), list_field_names(kind) or []
-        keys = {name: find_key(value, name, names) for name in names}
+        hints, keys = typing.get_type_hints(kind, include_extras=True), match_fields(kind, value)
         self.ignored += [f"{path}.{key}" for key in value if key not in keys.values()]
         members = {}
         for name, key in keys.items():
@@ -126,37 +124,6 @@ class Parser:
     def _reject(self, expected: str, value: object, path: str) -> object:
         self.issues.append(f"{path} must be {expected}, but is {_KINDS.get(type(value), 'None')}")
         return value
-
-
-def is_model(kind: object) -> bool:
-    """Whether a type is a model of pydantic 2, which is never imported here."""
-    return hasattr(kind, "model_validate")
-
-
-def list_field_names(kind: Any) -> list[str] | None:
-    """Returns None unless the type is a dataclass, a TypedDict or a pydantic model."""
-    if is_model(kind):
-        return list(kind.model_fields)
-    if dataclasses.is_dataclass(kind):
-        return [one.name for one in dataclasses.fields(kind) if one.init]
-    # `typing.is_typeddict` does not know the TypedDict of typing_extensions.
-    return list(kind.__annotations__) if hasattr(kind, "__required_keys__") else None
-
-
-def find_key(given: Mapping[str, object], name: str, names: Sequence[str] = ()) -> str | None:
-    """Finds a field in the properties. `create_db` also matches `createDb` and `CreateDb`, as other languages write it.
-
-    :param names: the names of all fields, each of which matches only itself
-    """
-    if name in given:
-        return name
-    plain = name.replace("_", "").lower()
-    return next((key for key in given if key not in names and key.replace("_", "").lower() == plain), None)
-
-
-def _is_key_qualifier(origin: object) -> bool:
-    """These come from typing_extensions in older versions of Python."""
-    return getattr(origin, "_name", None) in ("Required", "NotRequired", "ReadOnly")
 
 
 def _is_required(kind: Any, name: str, hint: object) -> bool:

@@ -21,7 +21,7 @@ class Result:
     """What `apply`, `create`, `update`, `delete` and `poll` may return. `None` is the same as `Result()`."""
 
     physical_resource_id: str | None = None
-    """The ID of a new thing. The default is the ID from `checkpoint`, or else the request's."""
+    """The ID of a new thing. The default is the ID from `checkpoint`, or else the request's. `update` omits it."""
     outputs: object = None
     """A dict, a dataclass or a pydantic model. The stack reads its members as attributes."""
     no_echo: bool = False

@@ -10,7 +10,7 @@ import math
 from collections.abc import Iterator
 
 from ._event import Event
-from ._failure import RequestError
+from ._failure import RequestError, log
 from ._properties import convert_to_json
 from ._request import Result
 from ._wire import MAX_RESPONSE_BYTES, count_json_bytes, stringify_scalar
@@ -33,6 +33,10 @@ def build_success(event: Event, physical_id: str, result: Result, *, existed: bo
         if not isinstance(result.no_echo, bool):
             raise RequestError(f"no_echo must be True or False, but is {result.no_echo!r}.")
         data = flatten(result.outputs)
+        # This is no failure, because the template may not read them. If it does, CloudFormation fails the stack.
+        if missing := [name for name in event.output_names if name not in data]:
+            got = f"only {', '.join(data)}" if data else "no outputs"
+            log.warning("The stack declares the outputs %s, but the handler returned %s.", ", ".join(missing), got)
         response |= {"NoEcho": result.no_echo, "Data": data}
         if (size := count_json_bytes({**response, **copied})) > MAX_RESPONSE_BYTES:
             sizes = ", ".join(f"{name} ({count_json_bytes(value)})" for name, value in data.items())

@@ -6,7 +6,7 @@ import json
 import time
 import uuid
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from ._properties import convert_to_json
@@ -102,14 +102,17 @@ class LocalResource:
         self._state = None
 
     def import_thing(self, physical_resource_id: str, properties: object = None, /, **members: object) -> None:
-        """Starts from a resource that another handler has created, to test a migration. It sends no request."""
+        """Starts from a resource that another handler has created, to test a move to this one. It sends no request.
+
+        The move causes an Update even if no property changes, so `update()` without arguments then plays it.
+        """
         self._expect_missing()
-        self._state = _State(physical_resource_id, _merge(properties, {}, members), {})
+        self._state = _State(physical_resource_id, _merge(properties, {}, members), {}, is_imported=True)
 
     def _send_update(self, properties: object, changes: Mapping[str, object]) -> _State:
         old = self._expect_state()
         wanted = _merge(properties, old.properties, changes)
-        if _encode(wanted) == _encode(old.properties):
+        if _encode(wanted) == _encode(old.properties) and not old.is_imported:
             return old
         response = self._send("Update", wanted, old.physical_id, old.properties)
         if response["Status"] == "FAILED":
@@ -118,7 +121,8 @@ class LocalResource:
         return _read_state(response, wanted)
 
     def _roll_back(self, old: _State, attempted: Mapping[str, object], reason: str) -> None:
-        self._state = _read_state(self._send_or_stick("Update", old, attempted, after=reason), old.properties)
+        response = self._send_or_stick("Update", old, attempted, after=reason)
+        self._state = replace(_read_state(response, old.properties), is_imported=old.is_imported)
         if self._state.physical_id != old.physical_id:
             self._clean_up(old)
 
@@ -180,6 +184,7 @@ class _State:
     physical_id: str
     properties: Mapping[str, object]
     outputs: Outputs
+    is_imported: bool = False
 
 
 @dataclass(frozen=True)

@@ -32,7 +32,45 @@ def _samples(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 @pytest.mark.parametrize("name", re.findall(r"^def (test_\w+)", GUIDE, re.MULTILINE))
 def test_each_sample_test_passes(name: str) -> None:
-    getattr(import_module("test_topic"), name)()
+    (module,) = [module for code, module, _ in BLOCKS if f"def {name}(" in code]
+    getattr(import_module(module), name)()
+
+
+def test_the_decorated_handler_works_and_does_not_log_the_event(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("POWERTOOLS_LOGGER_LOG_EVENT", "true")
+
+    assert LocalResource(import_module("index").handler).create(name="orders") == {"url": "topics/orders"}
+    assert "ResponseURL" not in capsys.readouterr().out
+
+
+def test_a_moved_topic_is_renamed_and_deleted() -> None:
+    broker, resource = import_module("broker"), LocalResource(import_module("after").handler)
+    broker.create("orders")
+    resource.import_thing("Shop_Topic_K3J9QX2A", Name="orders", RetentionDays=7)
+    resource.update()
+    assert broker.find("orders")["retention_days"] == 7
+
+    resource.update(Name="sales")
+    assert (resource.physical_resource_id, broker.find("orders")) == ("sales", None)
+
+    resource.delete()
+    assert broker.find("sales") is None
+
+
+def test_with_read_a_client_that_was_deleted_by_hand_does_not_leave_the_stack_stuck() -> None:
+    oauth, sample = import_module("oauth"), import_module("oauth_client")
+    exec(next(code for code, _, is_continued in BLOCKS if is_continued), vars(sample))
+    resource = LocalResource(sample.handler)
+    oauth.delete(resource.create(realm="shop", scopes=[])["client_id"])
+
+    with pytest.raises(DeploymentFailed, match="seems to be gone"):
+        resource.update(scopes=["read"])
+    resource.delete()
+    resource.create(realm="shop", scopes=["read"])
+
+    assert len(oauth.list_clients("shop")) == 1
 
 
 @pytest.mark.parametrize("properties", [{"name": "payments"}, {"name": "a", "retention_days": "long"}])

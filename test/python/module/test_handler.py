@@ -160,15 +160,20 @@ class TestUpdate:
 
         assert (resource.physical_resource_id, deleted) == ("a", [])
 
-    def test_a_replacement_with_the_old_id_fails_and_deletes_nothing(self) -> None:
-        deleted: list[str] = []
-        resource = LocalResource(a_handler(deleted, ["name", "size"], apply=name_it))
-        resource.create(name="a", size=1)
+    def test_an_undeclared_property_that_changes_lets_update_return_a_new_id(self) -> None:
+        @dataclass
+        class Key:
+            name: str
 
-        with pytest.raises(DeploymentFailed, match="needs another ID"):
-            resource.update(size=2)
+        handler = Handler(Key)
+        handler.create(lambda _: Result(physical_resource_id="k-1"))
+        handler.update(lambda _: Result(physical_resource_id="k-2"))
+        resource = LocalResource(handler)
+        resource.create(name="a", rotation=1)
 
-        assert deleted == []
+        resource.update(rotation=2)
+
+        assert resource.physical_resource_id == "k-2"
 
     def test_a_failed_poll_keeps_a_thing_that_update_has_only_renamed(self) -> None:
         deleted: list[str] = []
@@ -267,6 +272,36 @@ class TestUpdate:
             resource.update(name="b")
 
         assert resource.physical_resource_id == "legacy-7"
+
+
+class TestMissingThing:
+    """test/scenarios has the ordinary cases. Here `read` is wrong, so the thing may still exist."""
+
+    def fail_update(self, **functions: Any) -> str:
+        deleted: list[str] = []
+        resource = LocalResource(
+            a_handler(
+                deleted,
+                update=lambda request: throw("denied") if request.properties["size"] == 2 else None,
+                **functions,
+            )
+        )
+        resource.import_thing("a", name="a", size=1)
+        with pytest.raises(DeploymentFailed) as failure:
+            resource.update(size=2)
+        assert (deleted, resource.physical_resource_id) == ([], "a")
+        return str(failure.value)
+
+    def test_another_id_from_create_is_named_as_an_orphan(self) -> None:
+        reason = self.fail_update(
+            create=lambda request: Result(physical_resource_id=request.checkpoint("b")), read=lambda _: None
+        )
+
+        assert 'create returned another ID, "b", which may be orphaned' in reason
+
+    @pytest.mark.parametrize("read", [lambda _: None, lambda _: throw("throttled")])
+    def test_the_error_of_update_is_reported_if_read_never_finds_a_thing(self, read: Any) -> None:
+        assert "ValueError: denied" in self.fail_update(create=lambda _: Result(physical_resource_id="a"), read=read)
 
 
 class TestRequest:

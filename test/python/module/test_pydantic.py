@@ -1,6 +1,8 @@
 """Properties and outputs that are pydantic models."""
 
+from dataclasses import dataclass
 from datetime import date
+from typing import Annotated, Any
 
 import pytest
 from custom_resource_kit import Handler, Request, Result
@@ -59,3 +61,89 @@ def test_a_delete_runs_with_properties_that_the_model_rejects() -> None:
     response = build_handler(deleted)(an_event("Delete", {"seats": "0"}, PhysicalResourceId="a"), CONTEXT)
 
     assert (response["Status"], deleted[0].key, deleted[0].seats) == ("SUCCESS", None, "0")
+
+
+class Rule(pydantic.BaseModel):
+    max_age: int = 0
+
+
+@dataclass
+class Window:
+    start_hour: int = 0
+
+
+class Table(pydantic.BaseModel):
+    deletion_protection: bool = False
+    key: str = pydantic.Field(default="", validation_alias=pydantic.AliasChoices("hash_key", "pk"))
+    rule: Rule | None = None
+    rules: list[Rule] | None = None
+    by_name: dict[str, Rule] | None = None
+    window: Annotated[Window, "daily"] | str = ""
+    tags: dict[str, str] | None = None
+
+
+def parse(kind: type, properties: dict[str, object]) -> Any:
+    seen: list[Request[Any]] = []
+    handler = Handler(kind)
+    handler.apply(seen.append)
+    LocalResource(handler).create(properties)
+    return seen[0].properties
+
+
+@pytest.mark.parametrize(
+    ("given", "expected"),
+    [
+        ({"deletionProtection": True}, {"deletion_protection": True}),
+        ({"DeletionProtection": "true"}, {"deletion_protection": True}),
+        ({"HashKey": "id"}, {"hash_key": "id"}),
+        ({"pk": "id"}, {"hash_key": "id"}),
+        ({"Rule": {"maxAge": 1}}, {"rule": {"max_age": 1}}),
+        ({"rules": [{"maxAge": 1}]}, {"rules": [{"max_age": 1}]}),
+        ({"byName": {"myRule": {"MaxAge": 1}}}, {"by_name": {"myRule": {"max_age": 1}}}),
+        ({"window": {"startHour": 1}}, {"window": {"start_hour": 1}}),
+        ({"Tags": {"costCenter": "a"}}, {"tags": {"costCenter": "a"}}),
+    ],
+)
+def test_a_field_matches_other_spellings_at_any_depth(
+    given: dict[str, object], expected: dict[str, object], caplog: pytest.LogCaptureFixture
+) -> None:
+    assert parse(Table, given) == Table.model_validate(expected) != Table()
+    assert caplog.messages == []
+
+
+def test_an_undeclared_property_causes_a_warning(caplog: pytest.LogCaptureFixture) -> None:
+    parse(Table, {"deletionProtected": True, "rules": [{"age": 1}]})
+
+    assert caplog.messages == [
+        "The handler's type does not declare properties.deletionProtected, properties.rules[0].age."
+    ]
+
+
+def test_the_setting_for_extra_properties_applies_to_undeclared_ones_only(caplog: pytest.LogCaptureFixture) -> None:
+    class Strict(Rule, extra="forbid"): ...
+
+    class Open(Rule, extra="allow"): ...
+
+    assert parse(Strict, {"maxAge": 1}).max_age == 1
+    assert parse(Open, {"maxAge": 1, "other": 2}).model_dump() == {"max_age": 1, "other": 2}
+    assert caplog.messages == []
+    with pytest.raises(DeploymentFailed, match=r"properties\.other"):
+        parse(Strict, {"other": 2})
+
+
+def test_a_validator_still_finds_a_property_under_the_name_in_the_stack() -> None:
+    class Converted(Rule):
+        @pydantic.model_validator(mode="before")
+        @classmethod
+        def convert(cls, given: dict[str, Any]) -> dict[str, Any]:
+            return {"max_age": given["maxAge"] * 60}
+
+    assert parse(Converted, {"maxAge": 2}).max_age == 120
+
+
+def test_the_alias_of_a_part_of_a_property_still_works() -> None:
+    class Flat(pydantic.BaseModel):
+        age: int = pydantic.Field(validation_alias=pydantic.AliasPath("rule", "maxAge"))
+        name: str = pydantic.Field(validation_alias=pydantic.AliasPath("rule", "name"))
+
+    assert vars(parse(Flat, {"Rule": {"maxAge": 1, "name": "a"}})) == {"age": 1, "name": "a"}

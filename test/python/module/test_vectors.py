@@ -12,6 +12,7 @@ from custom_resource_kit._denied import _may_be_allowed_later
 from custom_resource_kit._event import parse_event
 from custom_resource_kit._failure import RequestError
 from custom_resource_kit._response import flatten
+from custom_resource_kit.testing import LocalResource
 from support import CONTEXT
 
 VECTORS = json.loads(Path(os.environ["VECTORS"]).read_text(encoding="utf-8"))
@@ -76,3 +77,16 @@ def test_the_same_errors_are_retried() -> None:
         error = type("ClientError", (Exception,), {"response": {"Error": {"Code": vector["name"]}}})(vector["message"])
 
         assert _may_be_allowed_later(error) == vector["isRetried"], vector
+
+
+@pytest.mark.parametrize("vector", VECTORS["returnedIds"], ids=lambda vector: vector["rule"])
+def test_the_id_from_update_is_kept_or_taken_alike(vector: dict[str, Any]) -> None:
+    (old_id, new_id), handler = vector["ids"], Handler()
+    handler.create(lambda _: None)
+    handler.update(lambda _: Result(physical_resource_id=new_id))
+    resource = LocalResource(handler)
+    resource.import_thing(old_id, vector["before"])
+
+    resource.update(**vector["change"])
+
+    assert resource.physical_resource_id == (old_id if vector["action"] == "keep" else new_id)

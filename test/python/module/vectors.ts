@@ -15,6 +15,7 @@ import {
   UNKNOWN,
 } from '../../../src/wire';
 import { encodePropertyTypes } from '../../../src/wire/property-types';
+import { RETURNED_IDS } from '../../lambda/runtime/update/returned-ids';
 import { SEED } from '../../support/fuzz';
 import { aCreate, anOldSignedUrl, aSignedUrl, LOGICAL_ID, SERVICE_TOKEN, STACK_ID } from '../../support/requests';
 import { aRuntime } from '../../support/runtime';
@@ -102,6 +103,7 @@ async function main(): Promise<void> {
     marks: MARKS,
     creates,
     expiries,
+    returnedIds: RETURNED_IDS,
     ids: IDS.map((physicalId) => ({
       ...parsePhysicalId(physicalId),
       placeholder: parsePlaceholderId(physicalId, STACK_ID, LOGICAL_ID),

@@ -1,0 +1,140 @@
+"""Matches the properties of a request with the fields of a dataclass, a TypedDict or a pydantic model.
+
+One rule holds for all of them: `create_db` also matches `createDb` and `CreateDb`, as other languages write it. If a
+field of a model has an alias, the rule applies to that.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import types
+import typing
+from collections.abc import Collection, Mapping
+from typing import Any
+
+
+def is_model(kind: object) -> bool:
+    """Whether a type is a model of pydantic 2, which is never imported here."""
+    return hasattr(kind, "model_validate")
+
+
+def list_field_names(kind: Any) -> list[str] | None:
+    """Returns None unless the type is a dataclass, a TypedDict or a pydantic model."""
+    if is_model(kind):
+        return list(kind.model_fields)
+    if dataclasses.is_dataclass(kind):
+        return [one.name for one in dataclasses.fields(kind) if one.init]
+    # `typing.is_typeddict` does not know the TypedDict of typing_extensions.
+    return list(kind.__annotations__) if hasattr(kind, "__required_keys__") else None
+
+
+def unwrap(kind: Any) -> Any:
+    """Returns the type behind a NewType, a type alias, `Annotated`, or a qualifier such as `NotRequired`."""
+    if (aliased := getattr(kind, "__supertype__", None) or getattr(kind, "__value__", None)) is not None:
+        return unwrap(aliased)
+    origin = typing.get_origin(kind)
+    # The qualifiers come from typing_extensions in older versions of Python.
+    is_qualifier = getattr(origin, "_name", None) in ("Required", "NotRequired", "ReadOnly")
+    return unwrap(typing.get_args(kind)[0]) if origin is typing.Annotated or is_qualifier else kind
+
+
+def find_key(given: Mapping[str, object], name: str, names: Collection[str] = ()) -> str | None:
+    """Finds a field in the properties.
+
+    :param names: the names of all fields, each of which matches only itself
+    """
+    if name in given:
+        return name
+    plain = name.replace("_", "").lower()
+    return next((key for key in given if key not in names and key.replace("_", "").lower() == plain), None)
+
+
+def match_fields(kind: Any, given: Mapping[str, object]) -> dict[str, str | None]:
+    """Returns the key of each field's property, or None if the stack passes none."""
+    return {name: match[1] if match else None for name, match in _match_names(kind, given).items()}
+
+
+def rename_for_pydantic(kind: Any, value: Any, path: str, ignored: list[str]) -> Any:
+    """Gives properties the names that pydantic expects, at any depth. It would drop the others without an error.
+
+    :param ignored: receives the paths of the properties that no field matches
+    """
+    kind = unwrap(kind)
+    origin, arguments = typing.get_origin(kind), typing.get_args(kind)
+    if getattr(kind, "__pydantic_root_model__", False):
+        return rename_for_pydantic(kind.model_fields["root"].annotation, value, path, ignored)
+    if origin in (typing.Union, types.UnionType):
+        return rename_for_pydantic(_choose_option(arguments, value), value, path, ignored)
+    if isinstance(value, list) and arguments:
+        kinds = arguments if len(arguments) == len(value) and ... not in arguments else [arguments[0]] * len(value)
+        return [rename_for_pydantic(kinds[n], one, f"{path}[{n}]", ignored) for n, one in enumerate(value)]
+    if isinstance(value, dict) and list_field_names(kind) is not None:
+        return _rename_members(kind, value, path, ignored)
+    if isinstance(value, dict) and arguments:
+        return {key: rename_for_pydantic(arguments[-1], one, f"{path}.{key}", ignored) for key, one in value.items()}
+    return value
+
+
+def _choose_option(options: tuple[Any, ...], value: object) -> Any:
+    """Returns the option of a union that uses most of the value, as for a dataclass."""
+
+    def count_ignored(kind: Any) -> int:
+        ignored: list[str] = []
+        rename_for_pydantic(kind, value, "", ignored)
+        return len(ignored)
+
+    return min((one for one in map(unwrap, options) if _may_hold(one, value)), key=count_ignored, default=Any)
+
+
+def _may_hold(kind: Any, value: object) -> bool:
+    origin = typing.get_origin(kind) or kind
+    is_mapping = list_field_names(kind) is not None or (isinstance(origin, type) and issubclass(origin, Mapping))
+    is_sequence = origin is not typing.Literal and bool(typing.get_args(kind)) and not is_mapping
+    return is_mapping if isinstance(value, dict) else is_sequence
+
+
+def _rename_members(kind: Any, given: dict[str, object], path: str, ignored: list[str]) -> dict[str, object]:
+    matches = {name: match for name, match in _match_names(kind, given).items() if match}
+    unmatched = [key for key in given if all(key != one for _, one in matches.values())]
+    extra = getattr(kind, "model_config", {}).get("extra")
+    # A validator of the whole model may read the properties under the stack's names.
+    validators = getattr(getattr(kind, "__pydantic_decorators__", None), "model_validators", {})
+    reads_given = extra != "forbid" and any(one.info.mode != "after" for one in validators.values())
+    renamed = {key: given[key] for key in (given if reads_given else unmatched)}
+    ignored += [f"{path}.{key}" for key in unmatched if extra != "allow"]
+    for name, (expected, key) in matches.items():
+        renamed[expected] = rename_for_pydantic(_find_annotation(kind, name), given[key], f"{path}.{key}", ignored)
+    return renamed
+
+
+def _match_names(kind: Any, given: Mapping[str, object]) -> dict[str, tuple[str, str] | None]:
+    """Returns, for each field, the name under which the type accepts it, and the key of its property."""
+    accepted = {name: _list_accepted_names(kind, name) for name in list_field_names(kind) or []}
+    taken = {one for names in accepted.values() for one in names}
+    matches: dict[str, tuple[str, str] | None] = {}
+    for name, names in accepted.items():
+        candidates = [one for one in names if one in given] or names
+        matches[name] = next(((one, key) for one in candidates if (key := find_key(given, one, taken))), None)
+    return matches
+
+
+def _list_accepted_names(kind: Any, name: str) -> list[str]:
+    """https://docs.pydantic.dev/latest/concepts/alias/"""
+    fields = kind.model_fields if is_model(kind) else {}
+    alias = fields[name].validation_alias if name in fields else None
+    if alias is None:
+        return [name]
+    # An `AliasChoices` lists strings and `AliasPath`s, each of which begins with the name of a property.
+    aliases = [one if isinstance(one, str) else one.path[0] for one in getattr(alias, "choices", [alias])]
+    by_name = kind.model_config.get("populate_by_name") or kind.model_config.get("validate_by_name")
+    return [*aliases, name] if by_name else aliases
+
+
+def _find_annotation(kind: Any, name: str) -> Any:
+    if not is_model(kind):
+        return typing.get_type_hints(kind)[name]
+    field = kind.model_fields[name]
+    alias = field.validation_alias
+    # With an `AliasPath`, the field's type is only that of a part of the property.
+    has_path = any(hasattr(one, "path") for one in getattr(alias, "choices", [alias]))
+    return Any if has_path else getattr(field, "annotation", Any)

@@ -10,7 +10,7 @@ import type { Variants } from '../../local/cloudformation/protocol/variants';
 import type { ValueObject } from '../../local/cloudformation/template/value';
 import { UNKNOWN } from '../../src/wire/index';
 import { aThing, ScriptedCloud } from '../local/support/scripted-cloud';
-import { aRuntime, type TestRuntime } from '../support/runtime';
+import { aRuntime } from '../support/runtime';
 
 export const RETAIN = { DeletionPolicy: 'Retain', UpdateReplacePolicy: 'Retain' };
 
@@ -32,9 +32,15 @@ export function loadSample(page: string, file: string, api: object): DefinedHand
 export const aResource = (properties: Record<string, unknown>, attributes: object = {}) =>
   aThing(properties, { DependsOn: ['Code'], ...attributes });
 
+/** Handles a request, and returns the body of its response. */
+export type Process = (request: CustomResourceRequest) => Promise<string>;
+
+/** A provider's code: a handler of the runtime, or any other. */
+export type Code = DefinedHandler | { startEnvironment(): Process };
+
 export interface Deployment {
   /** @default - the code of the previous deployment */
-  readonly code?: DefinedHandler;
+  readonly code?: Code;
   /** Another resource fails after all others have finished. */
   readonly siblingFails?: boolean;
   readonly noRollback?: boolean;
@@ -48,13 +54,13 @@ export class InProcessStack {
   failsInRollback: string | undefined;
   /** Sees each operation on a resource that is not a custom resource. */
   onOperation: ((logicalId: string, operation: string, properties: ValueObject) => void) | undefined;
-  private readonly versions: DefinedHandler[];
+  private readonly versions: Code[];
   private version = 0;
-  private environment: TestRuntime | undefined;
+  private environment: ((request: CustomResourceRequest) => Promise<unknown>) | undefined;
   private request: CustomResourceRequest | undefined;
   private deployments = 0;
 
-  constructor(code: DefinedHandler, variants: Partial<Variants> = {}) {
+  constructor(code: Code, variants: Partial<Variants> = {}) {
     this.versions = [code];
     this.cloud = new ScriptedCloud((request) => this.invoke(request), {
       ...variants,
@@ -99,12 +105,21 @@ export class InProcessStack {
   }
 
   private invoke(request: CustomResourceRequest): undefined {
-    const { kind } = this.versions[this.version]!;
     this.request = request;
-    this.environment ??= aRuntime(
+    this.environment ??= this.startEnvironment(this.versions[this.version]!);
+    void this.environment(request);
+    return undefined;
+  }
+
+  private startEnvironment(code: Code): (request: CustomResourceRequest) => Promise<unknown> {
+    if ('startEnvironment' in code) {
+      const handle = code.startEnvironment();
+      return async (request) => this.cloud.respond(request, await handle(request));
+    }
+    return aRuntime(
       {},
       {
-        findDefinition: () => kind!,
+        findDefinition: () => code.kind!,
         put: async (url, { body }) => {
           this.cloud.respond(
             this.cloud.requests.find(({ ResponseURL }) => ResponseURL === url),
@@ -113,8 +128,6 @@ export class InProcessStack {
           return 200;
         },
       },
-    );
-    void this.environment.handle(request);
-    return undefined;
+    ).handle;
   }
 }

@@ -1,0 +1,186 @@
+/** Builds the handler of a scenario: in TypeScript, as a relayed function, and as another library had it. */
+import type { Service, Shape, User } from './scenario';
+import { assessRecord } from '../../lambda/responder/finding';
+import { parseRecord } from '../../lambda/responder/record';
+import { defineHandler, type PhysicalResourceRequest, type Properties } from '../../lambda/runtime';
+import type { DefinedHandler } from '../../lambda/runtime/define-handler';
+import type { LastUpdates } from '../../lambda/runtime/update/last-updates';
+import type { CustomResourceRequest } from '../../local/cloudformation/protocol/request';
+import type { Process } from '../readme/in-process-stack';
+import { aFailure, aSuccess, relayed } from '../support/records';
+import { aRuntime } from '../support/runtime';
+
+export interface Kind {
+  readonly name: 'typescript' | 'python' | 'relayed';
+  /**
+   * Starts a process with the handler.
+   *
+   * @param warnings receives the warnings in its log
+   * @param lastUpdates the note in the /tmp of its execution environment
+   */
+  start(shape: Shape, service: Service, warnings: string[], lastUpdates: LastUpdates): Process;
+}
+
+/** The part of a request that the service's functions need. A relayed function builds it from its event. */
+interface Request extends Pick<PhysicalResourceRequest, 'properties' | 'physicalResourceId'> {
+  readonly owner: string;
+}
+
+/** The mark of another owner's user. */
+export const THEIRS = 'theirs';
+
+export function addUser(service: Service, id: string, { pool, name }: Properties, owner: string): User {
+  service.created += 1;
+  const user = { number: service.created, id, pool: String(pool), name: String(name), owner, size: 'new' };
+  service.users.push(user);
+  return user;
+}
+
+/** What the methods do. ../python/handlers/scenarios.py has the same functions. */
+function createMethods(shape: Shape, service: Service) {
+  const findByName = ({ properties }: Request): User | undefined =>
+    service.users.find(({ pool, name }) => pool === properties.pool && name === properties.name);
+  const find = (request: Request): User | undefined => {
+    const isInPool = ({ pool }: User): boolean => shape.id !== 'name' || pool === request.properties.pool;
+    const byId = service.users.find((user) => user.id === request.physicalResourceId && isInPool(user));
+    return shape.lookup === 'properties' ? findByName(request) : byId;
+  };
+  const findOwn = (request: Request): User | undefined => [find(request)].find((user) => user?.owner !== THEIRS);
+  const chooseId = ({ properties: { pool, name }, physicalResourceId }: Request): string =>
+    ({
+      name: String(name),
+      path: `${pool}/${name}`,
+      arn: `arn:users:${pool}/${name}`,
+      assigned: `u-${service.created + 1}`,
+      constant: 'users',
+      default: physicalResourceId,
+    })[shape.id];
+  const configure = (user: User, request: Request) => {
+    if (request.properties.size === 'bad') throw new Error('The size is rejected.');
+    user.size = String(request.properties.size);
+    return { physicalResourceId: shape.id === 'assigned' ? user.id : chooseId(request), outputs: { size: user.size } };
+  };
+  const create = async (request: Request, checkpoint: (id: string) => unknown) => {
+    const existing = shape.id === 'assigned' ? undefined : findByName(request);
+    if (existing && shape.adopts && existing.owner === request.owner) return configure(existing, request);
+    if (existing) throw new Error(`${existing.name} already exists`);
+    const user = addUser(service, chooseId(request), request.properties, request.owner);
+    await checkpoint(user.id);
+    return configure(user, request);
+  };
+  const apply = async (request: Request, checkpoint: (id: string) => unknown) => {
+    const user = findOwn(request);
+    return user ? configure(user, request) : create(request, checkpoint);
+  };
+  const update = async (request: Request) => {
+    if (shape.updateReturns === 'id') return apply(request, () => {});
+    const user = findOwn(request);
+    if (user === undefined) throw new Error('There is no such user.');
+    const { outputs } = configure(user, request);
+    return shape.updateReturns === 'outputs' ? { outputs } : {};
+  };
+  // Neither looks at the mark of a user that it finds by name, so only the library protects another owner's.
+  const read = (request: Request) => {
+    const user = shape.lookup === 'properties' ? find(request) : findOwn(request);
+    return user && { properties: { pool: user.pool, name: user.name, size: user.size } };
+  };
+  const remove = (request: Request): void => {
+    const user = find(request);
+    service.users = service.users.filter((one) => one !== user);
+  };
+  return { create, apply, update, read, remove, find };
+}
+
+function define(shape: Shape, service: Service): DefinedHandler {
+  const { create, apply, update, read, remove } = createMethods(shape, service);
+  const { replaceOn, recreateIfMissing } = shape;
+  const common = { replaceOn, recreateIfMissing, delete: remove, read: shape.hasRead ? read : undefined };
+  if (shape.form === 'apply') {
+    return defineHandler({
+      ...common,
+      apply: async (request) => apply(request, (id) => request.checkpoint(id, String)),
+    });
+  }
+  return defineHandler({
+    ...common,
+    create: async (request) =>
+      create({ ...request, physicalResourceId: request.defaultPhysicalResourceId }, (id) =>
+        request.checkpoint(id, String),
+      ),
+    update,
+  });
+}
+
+export const TYPESCRIPT: Kind = {
+  name: 'typescript',
+  start(shape, service, warnings, lastUpdates): Process {
+    // Without `read`, `defineHandler` warns on the console.
+    const silence = jest.spyOn(console, 'warn').mockReturnValue();
+    const { kind: definition } = define(shape, service);
+    silence.mockRestore();
+    let response = '';
+    const runtime = aRuntime(
+      {},
+      {
+        lastUpdates,
+        ...(definition && { findDefinition: () => definition }),
+        write: (line) => {
+          const { level, message } = JSON.parse(line);
+          if (level === 'warn') warnings.push(message);
+        },
+        put: async (_url, { body }) => {
+          response = body;
+          return 200;
+        },
+      },
+    );
+    return async (request) => runtime.handle(request).then(() => response);
+  },
+};
+
+/** Returns the response that the real responder sends for the record of an invocation. */
+export function respond(record: unknown): string {
+  const finding = assessRecord(parseRecord(record));
+  if (!('response' in finding)) throw new Error(`The responder does not respond: ${finding.kind}`);
+  return JSON.stringify(finding.response);
+}
+
+function toRequest(event: CustomResourceRequest): Request {
+  const physicalResourceId = event.RequestType === 'Create' ? '' : event.PhysicalResourceId;
+  return { properties: event.ResourceProperties, physicalResourceId, owner: event.LogicalResourceId };
+}
+
+/** A function that follows docs/any-language.md: it replaces a thing itself, and guards its Delete. */
+export const RELAYED: Kind = {
+  name: 'relayed',
+  start(shape, service): Process {
+    const { create, update, remove, find } = createMethods(shape, service);
+    const handle = async (event: CustomResourceRequest): Promise<unknown> => {
+      const request = toRequest(event);
+      const { physicalResourceId: id, properties } = request;
+      if (event.RequestType === 'Delete') {
+        return shape.lookup === 'id' || id === properties.name ? remove(request) : undefined;
+      }
+      const isCurrent = event.RequestType === 'Update' && find(request)?.name === properties.name;
+      const result: { physicalResourceId?: string; outputs?: object } = await (isCurrent
+        ? update(request)
+        : create(request, () => {}));
+      return { PhysicalResourceId: result.physicalResourceId, Data: result.outputs };
+    };
+    return async (event) =>
+      handle(event).then(
+        (result) => respond(relayed(aSuccess(event, JSON.parse(JSON.stringify(result ?? null))))),
+        (error: Error) => respond(relayed(aFailure(event, error.name, error.message))),
+      );
+  },
+};
+
+/** The handler before a move. It goes by the properties, and keeps its ID. */
+export function startForeignHandler(id: string, service: Service): Process {
+  return async ({ RequestType, RequestId, StackId, LogicalResourceId, ResourceProperties: properties }) => {
+    const user = service.users.find(({ name }) => name === properties.name) ?? addUser(service, id, properties, '');
+    user.size = String(properties.size);
+    if (RequestType === 'Delete') service.users = service.users.filter((one) => one !== user);
+    return JSON.stringify({ Status: 'SUCCESS', RequestId, StackId, LogicalResourceId, PhysicalResourceId: id });
+  };
+}

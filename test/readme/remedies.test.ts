@@ -545,18 +545,18 @@ test('the handler for a generated ID keeps, renames and deletes a moved thing', 
     putRecord: async (name: string, record: unknown) => void records.set(name, record),
     deleteRecord: async (name: string) => void records.delete(name),
   };
-  const record = new LocalResource(loadSample('migrating.md', 'moved-record.handler.ts', api));
-  await record.importThing('7c9e6679-7425-40de-944b-e07fc1f90ae7', { name: 'www', value: '192.0.2.1' });
+  const moved = new LocalResource(loadSample('migrating.md', 'moved-record.handler.ts', api));
+  await moved.importThing('7c9e6679-7425-40de-944b-e07fc1f90ae7', { name: 'www', value: '192.0.2.1' });
 
-  expect(await record.update({ name: 'www', value: '192.0.2.1' })).toMatchObject({
+  expect(await moved.update({ name: 'www', value: '192.0.2.1' })).toMatchObject({
     status: 'SUCCESS',
     replaced: false,
   });
   expect([...records.keys()]).toEqual(['www']);
 
-  succeeded(await record.update({ name: 'shop', value: '192.0.2.1' }));
+  succeeded(await moved.update({ name: 'shop', value: '192.0.2.1' }));
   expect([...records.keys()]).toEqual(['shop']);
 
-  succeeded(await record.delete());
+  succeeded(await moved.delete());
   expect(records.size).toBe(0);
 });

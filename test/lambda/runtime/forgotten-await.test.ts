@@ -13,6 +13,9 @@ import { defineHandler } from '../../../lambda/runtime';
 import { LocalResource } from '../../../local';
 import { aContext, aCreate } from '../../support/requests';
 import { aRuntime } from '../../support/runtime';
+import { watchPromises } from '../../support/promise-watch';
+
+watchPromises();
 
 /** A function timeout that even a busy machine does not reach. */
 const PATIENT = { timeout: 900 };

@@ -3,6 +3,9 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { createPlainHandler } from './support/plain';
 import { check } from './support/run';
 import { defineHandler } from '../../../lambda/runtime';
+import { watchPromises } from '../../support/promise-watch';
+
+watchPromises();
 
 const SAFE = { broken: [], leftovers: [] };
 const SIZES = [{ bytes: 4 }, { bytes: 8 }];

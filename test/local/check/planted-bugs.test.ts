@@ -3,6 +3,9 @@ import { Broker, createQueueHandler, QUEUES, type QueueBug } from './support/bro
 import { check, skipAllBut } from './support/run';
 import { createHookHandler, HOOKS, Webhooks, type HookBug } from './support/webhooks';
 import type { RuleName } from '../../../local';
+import { watchPromises } from '../../support/promise-watch';
+
+watchPromises();
 
 let broker: Broker;
 let webhooks: Webhooks;

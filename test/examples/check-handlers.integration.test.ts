@@ -6,6 +6,9 @@ import { Cloudflare } from '../fakes/cloudflare';
 import { DynamoDb } from '../fakes/dynamodb';
 import { HttpService } from '../fakes/http-service';
 import { Postgres } from '../support/postgres';
+import { watchPromises } from '../support/promise-watch';
+
+watchPromises();
 
 jest.setTimeout(120_000);
 

@@ -109,14 +109,18 @@ function findPlaceholderId({
  * With `withoutAlias`, the ARN does not show that the function is relayed, but the `Status` that it returns does.
  */
 function returnsItsResponse({ isRelayed, result }: InvocationRecord): boolean {
-  const { Status } = toRecord(normalizeResult(result));
-  // In another letter case, only CloudFormation's values show it.
-  return isRelayed || isNonEmptyString(toRecord(result).Status) || Status === 'SUCCESS' || Status === 'FAILED';
+  return isRelayed || isNonEmptyString(toRecord(result).Status);
 }
 
 /** Assesses a function that is not relayed and does not use this package's runtime. It may have responded itself. */
 function assessForeignResult(record: InvocationRecord): Finding {
-  const { request } = record;
+  const { request, result } = record;
+  // A `status` in another letter case may also come from a function that has responded itself.
+  const { Status } = toRecord(normalizeResult(result));
+  if (Status === 'SUCCESS' || Status === 'FAILED') {
+    const response = buildRelayedResponse(record);
+    return response.Status === PENDING ? assessResponse(response) : toGuessed(response);
+  }
   // The function has deleted whatever a failed Create may have left.
   const isCleanup = request.RequestType === 'Delete' && findPlaceholderId(request) !== undefined;
   if (isCleanup) return toGuessed(acknowledgeDelete(request));

@@ -12,6 +12,8 @@ import {
   UNKNOWN,
 } from '../../src/wire';
 import { computeDefaultId, FINGERPRINT_LENGTH } from '../../src/wire/default-id';
+import { canonicalJson } from '../../src/wire/hash';
+import { stripReservedProperties } from '../../src/wire/property-types';
 import { suggestFields, RELAYED_RESULT_FIELDS } from '../shared/member-names';
 import { flatten } from '../shared/protocol/flatten';
 import { expectRequest, type ReceivedRequest } from '../shared/protocol/request';
@@ -30,6 +32,8 @@ const EXPECTED = 'The function must return { PhysicalResourceId, Data, NoEcho } 
 /** Lambda's records hold at least 256 KB. Half is for the request, half for the result. */
 const MAX_RETURNED_BYTES = 131_072;
 
+const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+
 const FINGERPRINT_SUFFIX = new RegExp(`(?<=.)${ID_SEPARATOR}[0-9a-f]{${FINGERPRINT_LENGTH}}$`);
 
 export function buildRelayedResponse(record: InvocationRecord): Response {
@@ -40,7 +44,7 @@ export function buildRelayedResponse(record: InvocationRecord): Response {
     if (request.RequestType === 'Delete') return buildDeleteResponse(request, result);
     throwIfFailed(result);
     checkResult(returned, result);
-    checkIdOfMove(request, returned, result);
+    if (isIgnoredId(record)) failWith(describeIgnoredId(request, result));
     return buildCreateOrUpdateResponse(request, result);
   } catch (error) {
     const secrets = new Secrets();
@@ -48,7 +52,9 @@ export function buildRelayedResponse(record: InvocationRecord): Response {
     const { physicalId, orphanedId } = findRemains(request, result);
     const cause = formatError(error);
     const message =
-      orphanedId === undefined ? cause : appendSentence(cause, `"${stripIdSuffix(orphanedId)}" may be orphaned.`);
+      orphanedId === undefined || isIgnoredId(record)
+        ? cause
+        : appendSentence(cause, `"${stripIdSuffix(orphanedId)}" may be orphaned.`);
     return buildFailedResponse({ request, physicalId, message, logLocation: describeLogLocation(record), secrets });
   }
 }
@@ -75,18 +81,25 @@ function buildCreateOrUpdateResponse(request: ReceivedRequest, result: unknown):
 }
 
 /**
- * aws-cdk-lib's `Provider` ignores a field such as `physicalResourceId`, and generates an ID. If the move from it began
- * to use that field, CloudFormation would send a Delete for the generated ID, and so for the live thing.
+ * aws-cdk-lib's `Provider` ignores a field such as `physicalResourceId`, and uses the request's ID. If the move from it
+ * began to use that field, CloudFormation would send a Delete for the old ID, and so for the live thing.
  */
-function checkIdOfMove(request: ReceivedRequest, returned: unknown, result: unknown): void {
-  const { PhysicalResourceId: currentId, OldResourceProperties, RequestType } = request;
-  // This package's resources always have a ServiceTimeout. Other resources rarely do.
-  const isMove = RequestType === 'Update' && !('ServiceTimeout' in OldResourceProperties);
-  const { PhysicalResourceId: id = currentId } = toRecord(result);
-  if (!isMove || id === currentId || id === toRecord(returned).PhysicalResourceId) return;
-  failWith(
-    `The function returned the ID ${JSON.stringify(id)} in a field that the previous provider has ignored, so the ` +
-      `resource has the ID "${currentId}". A new ID would delete the thing. Return no ID from an Update that keeps it.`,
+function isIgnoredId({ request, result }: InvocationRecord): boolean {
+  const { PhysicalResourceId: currentId, ResourceProperties: now, OldResourceProperties: before } = request;
+  const { PhysicalResourceId: id = currentId } = toRecord(normalizeResult(result));
+  if (!UUID.test(currentId) || id === currentId || id === toRecord(result).PhysicalResourceId) return false;
+  // A move adds the `ServiceTimeout` that this package's resources always have, or changes no other property.
+  const isUnchanged = canonicalJson(stripReservedProperties(now)) === canonicalJson(stripReservedProperties(before));
+  return (
+    request.RequestType === 'Update' && (isUnchanged || ('ServiceTimeout' in now && !('ServiceTimeout' in before)))
+  );
+}
+
+function describeIgnoredId({ PhysicalResourceId: currentId }: ReceivedRequest, result: unknown): string {
+  return (
+    `The function returned the ID ${JSON.stringify(toRecord(result).PhysicalResourceId)} in a field that aws-cdk-lib's ` +
+    `Provider has ignored, so the resource has the ID "${currentId}". A new ID would delete the thing. ` +
+    'Return no ID from an Update that keeps it.'
   );
 }
 

@@ -21,6 +21,9 @@ def is_model(kind: object) -> bool:
 def list_field_names(kind: Any) -> list[str] | None:
     """Returns None unless the type is a dataclass, a TypedDict or a pydantic model."""
     if is_model(kind):
+        if not getattr(kind, "__pydantic_complete__", True):
+            # pydantic itself resolves a forward reference only in the first validation.
+            kind.model_rebuild(raise_errors=False)
         return list(kind.model_fields)
     if dataclasses.is_dataclass(kind):
         return [one.name for one in dataclasses.fields(kind) if one.init]
@@ -55,7 +58,7 @@ def match_fields(kind: Any, given: Mapping[str, object]) -> dict[str, str | None
 
 
 def rename_for_pydantic(kind: Any, value: Any, path: str, ignored: list[str]) -> Any:
-    """Gives properties the names that pydantic expects, at any depth. It would drop the others without an error.
+    """Adds properties under the names that pydantic expects, at any depth. It would drop them without an error.
 
     :param ignored: receives the paths of the properties that no field matches
     """
@@ -76,14 +79,23 @@ def rename_for_pydantic(kind: Any, value: Any, path: str, ignored: list[str]) ->
 
 
 def _choose_option(options: tuple[Any, ...], value: object) -> Any:
-    """Returns the option of a union that uses most of the value, as for a dataclass."""
+    """Returns the option of a union whose `Literal` fields fit, and which uses most of the value."""
 
-    def count_ignored(kind: Any) -> int:
+    def rank(kind: Any) -> tuple[bool, int]:
         ignored: list[str] = []
         rename_for_pydantic(kind, value, "", ignored)
-        return len(ignored)
+        return isinstance(value, dict) and _has_other_literal(kind, value), len(ignored)
 
-    return min((one for one in map(unwrap, options) if _may_hold(one, value)), key=count_ignored, default=Any)
+    return min((one for one in map(unwrap, options) if _may_hold(one, value)), key=rank, default=Any)
+
+
+def _has_other_literal(kind: Any, given: dict[str, object]) -> bool:
+    for name, key in match_fields(kind, given).items():
+        hint = unwrap(_find_annotation(kind, name))
+        allowed = [getattr(one, "value", one) for one in typing.get_args(hint)]
+        if key is not None and typing.get_origin(hint) is typing.Literal and given[key] not in allowed:
+            return True
+    return False
 
 
 def _may_hold(kind: Any, value: object) -> bool:
@@ -97,10 +109,8 @@ def _rename_members(kind: Any, given: dict[str, object], path: str, ignored: lis
     matches = {name: match for name, match in _match_names(kind, given).items() if match}
     unmatched = [key for key in given if all(key != one for _, one in matches.values())]
     extra = getattr(kind, "model_config", {}).get("extra")
-    # A validator of the whole model may read the properties under the stack's names.
-    validators = getattr(getattr(kind, "__pydantic_decorators__", None), "model_validators", {})
-    reads_given = extra != "forbid" and any(one.info.mode != "after" for one in validators.values())
-    renamed = {key: given[key] for key in (given if reads_given else unmatched)}
+    # The stack's names stay if they can, because a validator or an inherited alias generator may rely on them.
+    renamed = {key: given[key] for key in (unmatched if extra == "forbid" else given)}
     ignored += [f"{path}.{key}" for key in unmatched if extra != "allow"]
     for name, (expected, key) in matches.items():
         renamed[expected] = rename_for_pydantic(_find_annotation(kind, name), given[key], f"{path}.{key}", ignored)
@@ -119,7 +129,6 @@ def _match_names(kind: Any, given: Mapping[str, object]) -> dict[str, tuple[str,
 
 
 def _list_accepted_names(kind: Any, name: str) -> list[str]:
-    """https://docs.pydantic.dev/latest/concepts/alias/"""
     fields = kind.model_fields if is_model(kind) else {}
     alias = fields[name].validation_alias if name in fields else None
     if alias is None:
@@ -132,7 +141,11 @@ def _list_accepted_names(kind: Any, name: str) -> list[str]:
 
 def _find_annotation(kind: Any, name: str) -> Any:
     if not is_model(kind):
-        return typing.get_type_hints(kind)[name]
+        try:
+            return typing.get_type_hints(kind)[name]
+        except NameError:
+            # pydantic also resolves the names of a function's scope.
+            return Any
     field = kind.model_fields[name]
     alias = field.validation_alias
     # With an `AliasPath`, the field's type is only that of a part of the property.

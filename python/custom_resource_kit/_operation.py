@@ -95,30 +95,37 @@ class Operation:
         self._validate()
         if needs_new_thing(self._wanted, self._before, self._read, is_rollback=is_rollback):
             return self._create()
-        if "update" not in self._functions:
-            # Every change replaces the thing, so this is a rollback, or only the resource's timeout has changed.
-            found = self._read(self._current_id, self._wanted) or ReadResult()
-            return self._succeed(self._event.physical_id, Result(outputs=found.outputs, no_echo=found.no_echo))
-        try:
-            # The thing existed before this request, so a checkpoint does not have it deleted.
-            returned = self._functions["update"](self._build_request(self._current_id))
-        except Exception as error:
-            if not self._is_missing():
-                raise
-            if is_rollback:
-                log.warning('"%s" seems to be gone, so there is nothing to roll back.', self._current_id)
-                return self._succeed(self._event.physical_id, Result())
-            returned = self._recreate(error)
-        result = _expect_result(self._name("update"), returned)
-        returned_id = _find_id(returned) or self._current_id
+        result = self._change(is_rollback=is_rollback)
+        returned_id = _find_id(result) or self._current_id
         thing_id = choose_id(self._wanted, self._before, returned_id, self._functions, is_rollback=is_rollback)
-        is_same = thing_id == self._current_id
-        response = self._succeed(
-            self._event.physical_id if is_same else self._wanted.format_physical_id(thing_id), result
-        )
+        if thing_id != self._current_id:
+            return self._succeed(self._wanted.format_physical_id(thing_id), result)
+        response = self._succeed(self._event.physical_id, result)
         if not is_rollback:
             self._definition.last_updates.forget(self._event)
         return response
+
+    def _change(self, *, is_rollback: bool) -> Result:
+        """Makes the current thing match the properties."""
+        if "update" not in self._functions:
+            # Every change replaces the thing, so this is a rollback, or only the resource's timeout has changed.
+            found = self._read(self._current_id, self._wanted) or ReadResult()
+            return Result(outputs=found.outputs, no_echo=found.no_echo)
+        # The thing existed before this request, so a checkpoint of `apply` only reports its ID.
+        request = self._build_request(self._current_id)
+        try:
+            returned = self._functions["update"](request)
+        except Exception as error:
+            if not self._is_missing():
+                raise
+            if not is_rollback:
+                return _expect_result(self._name("create"), self._recreate(error))
+            log.warning('"%s" seems to be gone, so there is nothing to roll back.', self._current_id)
+            return Result()
+        result = _expect_result(self._name("update"), returned)
+        if "apply" in self._functions and request._checkpoints and _find_id(result) is None:
+            return replace(result, physical_resource_id=request._checkpoints[-1])
+        return result
 
     def _is_missing(self) -> bool:
         """Whether the thing was deleted outside the stack."""

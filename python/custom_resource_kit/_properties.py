@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import enum
 import types
@@ -85,6 +86,10 @@ class Parser:
         try:
             return kind.model_validate(value)
         except Exception as error:
+            # A model that forbids other names may convert those of the stack itself.
+            with contextlib.suppress(Exception):
+                if value != given and kind.model_config.get("extra") == "forbid":
+                    return kind.model_validate(given)
             errors: Any = error.errors() if hasattr(error, "errors") else [{"loc": (), "msg": error}]
             self.issues += [f"{'.'.join(map(str, (path, *one['loc'])))}: {one['msg']}" for one in errors]
         model = kind.model_construct(**value)

@@ -9,6 +9,7 @@ row that applies decides, as in lambda/runtime/update/returned-id.ts:
 | `apply`, with a `delete` | the IDs contain the old and the new value of a property      | fails            |
 | `apply`, with a `delete` | they differ in another way, such as by a timestamp           | keeps the old ID |
 | any                      | no property has changed                                      | keeps the old ID |
+| any                      | the IDs end with the old and the new value of a property     | takes the new ID |
 | any                      | only the new ID is an unchanged value, or ends with one      | keeps the old ID |
 | any                      | both do, and one is a longer form of the other, as an ARN is | keeps the old ID |
 | any                      | otherwise                                                    | takes the new ID |
@@ -34,11 +35,12 @@ def choose_id(wanted: Identity, before: Identity, new_id: str, functions: Collec
     :param functions: the names of the handler's functions
     """
     old_id = split_physical_id(wanted.event.physical_id)[0]
-    if new_id == old_id:
-        return old_id
     # The old properties of a rollback are those of the failed Update. The thing has the new `replace_on` values, or
     # `update` would not have been called for it.
     old_values = wanted.values if is_rollback else before.values | wanted.key
+    if new_id == old_id:
+        _warn_of_rename_in_place(wanted.values, old_values, old_id)
+        return old_id
     if "apply" in functions and "delete" in functions:
         if name := _find_property_in_ids(wanted.values, old_values, old_id, new_id):
             raise RequestError(
@@ -64,6 +66,14 @@ def choose_id(wanted: Identity, before: Identity, new_id: str, functions: Collec
     return old_id
 
 
+def _warn_of_rename_in_place(values: Values, old_values: Values, thing_id: str) -> None:
+    if name := next((one for one in list_changes(values, old_values) if old_values.get(one) == thing_id), None):
+        log.warning(
+            f"{name} has changed, but the physical ID keeps its old value. If it names the thing, change it back and "
+            "deploy, add it to replace_on and deploy, then change it again."
+        )
+
+
 def _has_changed(wanted: Identity, before: Identity) -> bool:
     """A property that the handler's type does not declare also counts, because it may be there to cause an Update."""
     if wanted.ignored or before.ignored:
@@ -82,17 +92,25 @@ def _find_property_in_ids(values: Values, old_values: Values, old_id: str, new_i
 
 
 def _names_same_thing(values: Values, old_values: Values, old_id: str, new_id: str) -> bool:
+    def ends_with(thing_id: str, name: object) -> bool:
+        return isinstance(name, str) and _find_prefix(thing_id, name) is not None
+
+    def is_parent(prefix: str | None, value: object) -> bool:
+        return prefix is not None and value != "" and value in (prefix, prefix[:-1])
+
     pairs = list(_pair_values(values, old_values))
-    unchanged = [now for now, old in pairs if now == old and isinstance(now, str)]
+    changes = [(now, old) for now, old in pairs if now != old]
+    if any(ends_with(new_id, now) and ends_with(old_id, old) for now, old in changes):
+        return False
     is_old_named, is_new_named = (
-        any(_find_prefix(thing_id, value) is not None for value in unchanged) for thing_id in (old_id, new_id)
+        any(now == old and ends_with(one, now) for now, old in pairs) for one in (old_id, new_id)
     )
     if not (is_old_named and is_new_named):
         return is_new_named
-    # `admin` and `pool-1/admin` are one thing, unless this Update has moved it to that pool.
-    prefix = _find_prefix(*sorted((old_id, new_id), key=len, reverse=True))
-    changed = [value for now, old in pairs if now != old for value in (now, old)]
-    return prefix is not None and not any(_contains(prefix, value) for value in changed)
+    # `admin` and `pool-1/admin` are one thing, unless this Update has moved it to that pool, or out of it.
+    added, removed = _find_prefix(new_id, old_id), _find_prefix(old_id, new_id)
+    has_moved = any(is_parent(added, now) or is_parent(removed, old) for now, old in changes)
+    return (added, removed) != (None, None) and not has_moved
 
 
 def _pair_values(now: object, before: object) -> Iterator[tuple[object, object]]:

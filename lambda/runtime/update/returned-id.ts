@@ -10,6 +10,7 @@
  * | `apply`, with a `delete` | the IDs contain the old and the new value of a property      | fails            |
  * | `apply`, with a `delete` | they differ in another way, such as by a timestamp           | keeps the old ID |
  * | any                      | no property has changed                                      | keeps the old ID |
+ * | any                      | the IDs end with the old and the new value of a property     | takes the new ID |
  * | any                      | only the new ID is an unchanged value, or ends with one      | keeps the old ID |
  * | any                      | both do, and one is a longer form of the other, as an ARN is | keeps the old ID |
  * | any                      | otherwise                                                    | takes the new ID |
@@ -63,13 +64,17 @@ function findPropertyInIds(change: Change, newId: string): string | undefined {
 
 function namesSameThing({ physicalResourceId: oldId, properties, oldProperties }: Change, newId: string): boolean {
   const pairs = pairValues(properties, oldProperties);
-  const unchanged = pairs.flatMap(([now, before]) => (now === before ? toStrings(now) : []));
-  const changed = pairs.flatMap((pair) => (pair[0] === pair[1] ? [] : pair.flatMap(toStrings)));
-  const isNamed = (id: string): boolean => unchanged.some((value) => findPrefix(id, value) !== undefined);
+  const changes = pairs.filter(([now, before]) => now !== before);
+  const endsWith = (id: string, name = ''): boolean => findPrefix(id, name) !== undefined;
+  if (changes.some(([now, before]) => endsWith(newId, now) && endsWith(oldId, before))) return false;
+  const isNamed = (id: string): boolean => pairs.some(([now, before]) => now === before && endsWith(id, now));
   if (!isNamed(newId) || !isNamed(oldId)) return isNamed(newId);
-  // `admin` and `pool-1/admin` are one thing, unless this Update has moved it to that pool.
-  const prefix = findPrefix(newId, oldId) ?? findPrefix(oldId, newId);
-  return prefix !== undefined && !containsValue({ id: prefix }, { strings: changed });
+  // `admin` and `pool-1/admin` are one thing, unless this Update has moved it to that pool, or out of it.
+  const [added, removed] = [findPrefix(newId, oldId), findPrefix(oldId, newId)];
+  const isParent = (prefix?: string, value?: string): boolean =>
+    !!value && [prefix, prefix?.slice(0, -1)].includes(value);
+  const hasMoved = changes.some(([now, before]) => isParent(added, now) || isParent(removed, before));
+  return (added ?? removed) !== undefined && !hasMoved;
 }
 
 /** Pairs the new and the old value of each property, at any depth of objects. */

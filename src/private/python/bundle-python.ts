@@ -45,7 +45,7 @@ function buildPython(scope: IConstruct, source: PythonSource, resource: lambda.C
   }
   return {
     hash: hashFiles(files),
-    jobHash: isJob ? hashFiles(sortByName([...others, ...listFrozenModuleFiles()])) : undefined,
+    jobHash: isJob ? hashJob(others) : undefined,
     write: (root) => writeLayout(root, { bundleFolder: '', code: [], extras: files }),
   };
 }
@@ -92,6 +92,12 @@ function readFiles(scope: IConstruct, own: FileList, packages: FileList): Record
   checkSize(scope, [...others, ...library]);
   const read = ([name, file]: readonly [string, string]): NamedFile => ({ name, contents: fs.readFileSync(file) });
   return { library: library.map(read), others: others.map(read) };
+}
+
+/** Neither the module counts, nor the metadata of its wheel, if the job's requirements list that. */
+function hashJob(files: readonly NamedFile[]): string {
+  const own = files.filter(({ name }) => !name.startsWith('cdk_custom_resource_kit_handler-'));
+  return hashFiles(sortByName([...own, ...listFrozenModuleFiles()]));
 }
 
 function sortByName(files: NamedFile[]): NamedFile[] {

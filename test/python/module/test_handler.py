@@ -175,6 +175,49 @@ class TestUpdate:
 
         assert resource.physical_resource_id == "k-2"
 
+    def test_a_checkpoint_of_apply_reports_a_rename_without_replace_on(self) -> None:
+        def apply(request: Request[Any]) -> None:
+            request.checkpoint(request.properties["name"])
+
+        resource = LocalResource(a_handler([], apply=apply))
+        resource.create(name="a")
+
+        with pytest.raises(DeploymentFailed, match="add name to replace_on"):
+            resource.update(name="b")
+
+    def test_a_changed_name_that_stays_the_id_causes_a_warning(self, caplog: pytest.LogCaptureFixture) -> None:
+        resource = LocalResource(a_handler([], apply=lambda _: None))
+        resource.import_thing("a", name="a")
+
+        resource.update(name="b")
+
+        assert "name has changed, but the physical ID keeps its old value" in caplog.text
+
+    def test_a_retry_is_not_taken_for_a_rollback_in_the_process_that_saw_only_the_rollback(self) -> None:
+        handler = a_handler([], "all", create=name_it, read=lambda _: ReadResult(properties={"name": "a"}))
+        rollback, retry = (
+            an_event("Update", {"name": new}, OldResourceProperties={"name": old}, PhysicalResourceId="legacy-7")
+            for old, new in ("ba", "ab")
+        )
+
+        ids = [handler(event, CONTEXT)["PhysicalResourceId"] for event in (rollback, retry)]
+
+        assert [one.split("~~")[0] for one in ids] == ["legacy-7", "arn:b"]
+
+    def test_the_rollback_of_a_failed_poll_keeps_a_generated_id(self) -> None:
+        deleted: list[str] = []
+
+        def update(request: Request[Any]) -> Result:
+            name = request.properties["name"]
+            return Result(physical_resource_id=name, pending=1 if name == "b" else None)
+
+        resource = LocalResource(a_handler(deleted, create=name_it, update=update, poll=lambda _: throw()))
+        resource.import_thing("legacy-7", name="a")
+        with pytest.raises(DeploymentFailed):
+            resource.update(name="b")
+
+        assert (resource.physical_resource_id, deleted) == ("legacy-7", [])
+
     def test_a_failed_poll_keeps_a_thing_that_update_has_only_renamed(self) -> None:
         deleted: list[str] = []
 

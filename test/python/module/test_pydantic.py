@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 import pytest
 from custom_resource_kit import Handler, Request, Result
@@ -11,6 +11,7 @@ from support import CONTEXT, an_event
 
 pytest.importorskip("pydantic_core", exc_type=ImportError)
 pydantic = pytest.importorskip("pydantic")
+to_camel = pytest.importorskip("pydantic.alias_generators").to_camel
 
 
 class License(pydantic.BaseModel):
@@ -125,14 +126,15 @@ def test_the_setting_for_extra_properties_applies_to_undeclared_ones_only(caplog
     class Open(Rule, extra="allow"): ...
 
     assert parse(Strict, {"maxAge": 1}).max_age == 1
-    assert parse(Open, {"maxAge": 1, "other": 2}).model_dump() == {"max_age": 1, "other": 2}
+    assert parse(Open, {"maxAge": 1, "other": 2}).model_dump() == {"max_age": 1, "maxAge": 1, "other": 2}
     assert caplog.messages == []
     with pytest.raises(DeploymentFailed, match=r"properties\.other"):
         parse(Strict, {"other": 2})
 
 
-def test_a_validator_still_finds_a_property_under_the_name_in_the_stack() -> None:
-    class Converted(Rule):
+@pytest.mark.parametrize("extra", ["ignore", "forbid"])
+def test_a_validator_still_finds_a_property_under_the_name_in_the_stack(extra: Any) -> None:
+    class Converted(Rule, extra=extra):
         @pydantic.model_validator(mode="before")
         @classmethod
         def convert(cls, given: dict[str, Any]) -> dict[str, Any]:
@@ -147,3 +149,38 @@ def test_the_alias_of_a_part_of_a_property_still_works() -> None:
         name: str = pydantic.Field(validation_alias=pydantic.AliasPath("rule", "name"))
 
     assert vars(parse(Flat, {"Rule": {"maxAge": 1, "name": "a"}})) == {"age": 1, "name": "a"}
+
+
+@pytest.mark.parametrize("extra", ["ignore", "forbid"])
+def test_a_nested_dataclass_inherits_the_alias_generator(extra: Any) -> None:
+    class Schedule(pydantic.BaseModel, alias_generator=to_camel, extra=extra):
+        daily_window: Window
+
+    assert parse(Schedule, {"dailyWindow": {"startHour": 3}}).daily_window == Window(3)
+
+
+@pytest.mark.parametrize("kind", ["plain", "aliased"])
+def test_the_literal_selects_the_option_of_a_union(kind: str) -> None:
+    class Plain(pydantic.BaseModel):
+        kind: Literal["plain"]
+        max_size: int = 0
+
+    class Aliased(pydantic.BaseModel):
+        kind: Literal["aliased"]
+        max_size: int = pydantic.Field(default=0, alias="MAX_SIZE")
+
+    class Store(pydantic.BaseModel):
+        limit: Plain | Aliased = pydantic.Field(discriminator="kind")
+
+    assert parse(Store, {"limit": {"kind": kind, "maxSize": 5}}).limit.max_size == 5
+
+
+class Early(pydantic.BaseModel):
+    late: "Late"
+
+
+class Late(Rule): ...
+
+
+def test_a_forward_reference_is_matched_in_the_first_request() -> None:
+    assert parse(Early, {"late": {"maxAge": 1}}).late.max_age == 1

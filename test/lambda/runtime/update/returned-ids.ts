@@ -23,11 +23,14 @@ const KEPT: readonly Row[] = [
   ['the value is a number', 'generated', '4', RESIZED],
   ['the value is nested beside a changed one', 'generated', 'eve', { config: { login: 'eve', ttl: 2 } }],
   ['the name becomes an ARN', 'bob', 'arn:users:p1/bob', RESIZED],
+  ['the ARN contains the value of a setting', 'bob', 'arn:users:us-east-1:2:p2/bob', { size: 2, pool: 'users' }],
+  ['the name gains a prefix that a setting had', 'bob', 'p1/bob', { pool: 'p2' }],
   ['the ARN becomes a name', 'arn:users:p1/bob', 'bob', RESIZED],
 ];
 
 const TAKEN: readonly Row[] = [
   ['the new ID is a changed value', 'generated', 'joe', { name: 'joe' }],
+  ['the name is changed to an unchanged value', 'bob', 'ann', { name: 'ann' }],
   ['it is assigned', 'u-1', 'u-2', RESIZED],
   ['it ends with an unchanged value inside a word', 'generated', 'jimbob', RESIZED],
   ['it ends with a slash, and a property is empty', 'generated', 'users/', RESIZED],

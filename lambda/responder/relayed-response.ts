@@ -123,7 +123,7 @@ function checkResult(returned: unknown, result: unknown): void {
     );
   }
   if (result !== null && !isRecord(result)) {
-    failWith(`${EXPECTED}, but returned ${Array.isArray(result) ? '' : 'a '}${describeType(result)}.`);
+    failWith(`${EXPECTED}, but returned ${Array.isArray(result) || result === '' ? '' : 'a '}${describeType(result)}.`);
   }
   const { Status = 'SUCCESS' } = toRecord(result);
   const unknown = listUnknownFields(result);

@@ -22,14 +22,20 @@ export function normalizeResult(result: unknown): unknown {
   if (!isRecord(result)) return result;
   // The Python module always adds `Existed` to a pending result, whose state may be any value.
   const isSet = ([name, value]: readonly [string, unknown]): boolean => {
-    if (findField(name) === undefined) return true;
     if (findField(name) !== 'Pending') return value !== null && value !== '';
     return value !== null && ('Existed' in result || (value !== '' && value !== false));
   };
   const fields = Object.entries(result).filter(isSet);
   // A Delete may pass on the response of some API, whose `status` or `pending` is not meant for CloudFormation.
-  const renamed = listUnknownFields(result).length > 0 ? [] : fields.map(([name, value]) => [findField(name), value]);
-  return Object.fromEntries([...renamed, ...fields]);
+  const renamed =
+    listUnknownFields(Object.fromEntries(fields)).length > 0
+      ? []
+      : fields.map(([name, value]) => [findField(name), value]);
+  const normalized = Object.fromEntries([...renamed, ...fields]);
+  // The constants of an enum in .NET are written `Success` and `Failed`.
+  const { Status } = normalized;
+  const isStatus = typeof Status === 'string' && /^(?:SUCCESS|FAILED)$/i.test(Status);
+  return isStatus ? { ...normalized, Status: Status.toUpperCase() } : normalized;
 }
 
 export function listUnknownFields(result: unknown): readonly string[] {

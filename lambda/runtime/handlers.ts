@@ -61,8 +61,8 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
    * new properties swapped.
    *
    * Return a `physicalResourceId` only if the method has created another thing. If the ID changes, CloudFormation
-   * deletes the old thing, or the new one if the deployment fails. The old ID is kept, with a warning, if no property
-   * has changed, or if only the new ID is the value of an unchanged property, or ends with it after `/` or `:`.
+   * deletes the old thing, or the new one if the deployment fails. The old ID is kept, with a warning, if the
+   * properties show no new thing: for example, if none has changed, or if only the new ID is an unchanged value.
    *
    * With `'replace'`, every change calls `create` for a new thing, and CloudFormation deletes the old one after
    * updating the whole stack. Declare `read` as well: it supplies the outputs and `noEcho` whenever an Update keeps the

@@ -95,6 +95,10 @@ class Parser:
         model = kind.model_construct(**value)
         for name in kind.model_fields:
             vars(model).setdefault(name, None)
+        # The valid fields are still converted, or a Delete would get "false" for False, and a dict for a model.
+        for name in list(model.model_fields_set):
+            with contextlib.suppress(Exception):
+                kind.__pydantic_validator__.validate_assignment(model, name, getattr(model, name))
         return model
 
     def _parse_record(self, kind: Any, value: dict[str, object], path: str) -> object:

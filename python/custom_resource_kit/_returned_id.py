@@ -10,6 +10,7 @@ row that applies decides, as in lambda/runtime/update/returned-id.ts:
 | `apply`, with a `delete` | they differ in another way, such as by a timestamp           | keeps the old ID |
 | any                      | no property has changed                                      | keeps the old ID |
 | any                      | the IDs end with the old and the new value of a property     | takes the new ID |
+| any                      | the old ID was generated, and the new has no changed value   | keeps the old ID |
 | any                      | only the new ID is an unchanged value, or ends with one      | keeps the old ID |
 | any                      | both do, and one is a longer form of the other, as an ARN is | keeps the old ID |
 | any                      | otherwise                                                    | takes the new ID |
@@ -28,6 +29,12 @@ Values = dict[str, object]
 
 _SMALL_NUMBER = re.compile(r"[0-9]{1,4}")  # A count may equal the revision at the end of an ARN by chance.
 
+# The default IDs of crhelper, `cfnresponse` (a log stream) and `Provider` (a request ID). A service may assign the
+# last. This is a guess, so it may only prevent a deletion.
+_GENERATED = re.compile(
+    r"[A-Za-z][\w-]*_[A-Za-z0-9]+_[A-Z0-9]{8}|\d{4}/\d\d/\d\d/.*\][0-9a-f]+|[0-9a-f]{8}-[0-9a-f-]{27}"
+)
+
 
 def choose_id(wanted: Identity, before: Identity, new_id: str, functions: Collection[str], *, is_rollback: bool) -> str:
     """Returns the thing's ID after the Update.
@@ -40,6 +47,15 @@ def choose_id(wanted: Identity, before: Identity, new_id: str, functions: Collec
     old_values = wanted.values if is_rollback else before.values | wanted.key
     if new_id == old_id:
         _warn_of_rename_in_place(wanted.values, old_values, old_id)
+        if (
+            "delete" in functions
+            and _GENERATED.fullmatch(wanted.event.physical_id)
+            and not _has_changed(wanted, before)
+        ):
+            log.warning(
+                f'If another library has generated the ID "{old_id}", it does not lead to the thing. '
+                "Then delete must go by the properties, or the thing will be orphaned."
+            )
         return old_id
     if "apply" in functions and "delete" in functions:
         if name := _find_property_in_ids(wanted.values, old_values, old_id, new_id):
@@ -53,7 +69,7 @@ def choose_id(wanted: Identity, before: Identity, new_id: str, functions: Collec
     elif not _has_changed(wanted, before):
         because = "no property has changed"
     elif _names_same_thing(wanted.values, old_values, old_id, new_id):
-        because = "the property that names the thing has not changed"
+        because = "the changed properties do not show a new thing"
     else:
         if "delete" in functions:
             log.warning('update returned the new ID "%s", so CloudFormation will delete "%s".', new_id, old_id)
@@ -102,6 +118,9 @@ def _names_same_thing(values: Values, old_values: Values, old_id: str, new_id: s
     changes = [(now, old) for now, old in pairs if now != old]
     if any(ends_with(new_id, now) and ends_with(old_id, old) for now, old in changes):
         return False
+    is_explained = any(_contains(new_id, now) and not _SMALL_NUMBER.fullmatch(str(now)) for now, _ in changes)
+    if _GENERATED.fullmatch(old_id) and not _GENERATED.fullmatch(new_id) and not is_explained:
+        return True
     is_old_named, is_new_named = (
         any(now == old and ends_with(one, now) for now, old in pairs) for one in (old_id, new_id)
     )

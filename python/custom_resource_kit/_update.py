@@ -97,6 +97,12 @@ def _identify_by_read(wanted: Identity, before: Identity, read: Read, thing_id: 
     if found_as_old is None:
         # Such a `read` also finds an ID that was never used, which proves nothing.
         return wanted if read(f"{wanted.event.logical_id}-{'0' * 16}", wanted) is None else None
+    if identify(found_as_old) is before and not before.is_named(thing_id) and not wanted.is_named(thing_id):
+        names = ", ".join(list_changes(wanted.key, before.key))
+        raise RequestError(
+            f"read found one thing with the old {names}, and another with the new. Nothing was changed. "
+            f"Choose a {names} that is not taken. {_IN_A_ROLLBACK}"
+        )
     return wanted if identify(found_as_old) is wanted else None
 
 
@@ -112,5 +118,6 @@ def describe_same_id(thing_id: str, wanted: Identity, before: Identity) -> str:
     names = " and ".join(list_changes(wanted.key, before.key))
     return (
         f'Nothing was deleted, so "{thing_id}" with the new {names} may be orphaned. If that is a separate thing, '
-        f"delete it, and return an ID that includes {names}. Otherwise, do not list {names} in replace_on."
+        f"delete it, and return an ID that includes {names}. delete must still accept the old IDs. If it is the same "
+        f"thing, do not list {names} in replace_on."
     )

@@ -359,6 +359,15 @@ const MOVES: readonly Scenario[] = [
     steps: [{ foreignId: CRHELPER }, {}, { taken: 'ann' }, { name: 'ann' }],
     statuses: ['ok', 'ok', 'rolled back'],
     users: ['#1 a/bob 1', '#2 a/ann theirs'],
+    reports: /Choose a name that is not taken/,
+  },
+  {
+    name: 'the move of a generated ID warns that delete must go by the properties, although update returns no ID',
+    shape: { ...WITH_UPDATE, lookup: 'properties' },
+    steps: [{ foreignId: CRHELPER }, {}],
+    statuses: ['ok', 'ok'],
+    users: ['#1 a/bob 1'],
+    reports: /generated the ID "Demo_User_K3J9QX2A".* delete must go by the properties/,
   },
   {
     name: 'the rename of a moved thing fails, and is retried',

@@ -2,9 +2,9 @@
 import type { Facts, Lookup, Observation } from './facts';
 import { hasFailed, type UpdateNote } from './last-updates';
 import { planUpdate } from './plan';
-import { describeMissingThing, describeSameId } from './reasons';
+import { describeGeneratedId, describeMissingThing, describeSameId } from './reasons';
 import { listRetainedIds } from './retained';
-import { judgeReturnedId } from './returned-id';
+import { isGenerated, judgeReturnedId } from './returned-id';
 import { isDefaultId } from '../../../src/wire/default-id';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import { DECIDES_IDS } from '../../shared/own-ids';
@@ -181,7 +181,12 @@ export class Update {
   /** @returns the handler's ID of the thing after an `update` that has returned `id` */
   #chooseId(request: PhysicalResourceRequest, id: string): string {
     const { definition, log } = this.context;
-    if (id === request.physicalResourceId || DECIDES_IDS in definition.handlers) return id;
+    if (DECIDES_IDS in definition.handlers) return id;
+    if (id === request.physicalResourceId) {
+      const isMove = request.changed.length === 0 && isGenerated(this.current?.physicalId ?? '');
+      if (isMove && !definition.lacksDelete) log.warn(describeGeneratedId(id));
+      return id;
+    }
     // The old properties of a rollback are those of the failed Update. The thing has the new `replaceOn` values,
     // or `update` would not have been called for it.
     const { reverses } = this.#note;

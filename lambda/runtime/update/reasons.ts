@@ -1,7 +1,7 @@
-/** The error messages of an Update that the runtime rejects. */
+/** The messages about an Update that the runtime rejects, or warns of. */
 import type { Facts } from './facts';
 import { DECIDES_IDS } from '../../shared/own-ids';
-import type { Difference } from '../things/identity';
+import { compareObserved, type Difference } from '../things/identity';
 import type { Thing } from '../things/thing';
 import { nameCreateMethod, type HandlerDefinition } from '../work/definition';
 
@@ -20,6 +20,12 @@ export function describeUnknownValues({ current, differences, observed }: Facts)
   const isMissing = observed.current?.exists === false && observed.currentAsOld?.exists !== true;
   if (isMissing) return describeMissingThing(current);
   const names = differences.map(({ name }) => name).join(', ');
+  const [withNew, withOld] = [observed.current, observed.currentAsOld].map((one) =>
+    compareObserved(one?.properties, differences),
+  );
+  if (withNew === 'new' && withOld === 'old') {
+    return `read found one thing with the old ${names}, and another with the new. Nothing was changed. Choose a ${names} that is not taken. ${IN_A_ROLLBACK}`;
+  }
   const omitted = differences.filter(({ isGiven }) => !isGiven).map(({ name }) => name);
   return [
     `Cannot determine whether "${current?.id}" already has the new ${names}. Nothing was changed.`,
@@ -40,6 +46,13 @@ export function describeSameId(id: string, differences: readonly Difference[], d
     definition.handlers.update === 'replace' ? 'write an update method' : `remove ${names} from replaceOn`;
   return (
     `${problem} Nothing was deleted, so "${id}" with the new ${names} may be orphaned. If that is a separate thing, ` +
-    `delete it, and return an ID that includes ${names}. Otherwise, ${inPlace}.`
+    `delete it, and return an ID that includes ${names}. delete must still accept the old IDs. If it is the same thing, ${inPlace}.`
+  );
+}
+
+export function describeGeneratedId(id: string): string {
+  return (
+    `If another library has generated the ID "${id}", it does not lead to the thing. ` +
+    'Then delete must go by the properties, or the thing will be orphaned.'
   );
 }

@@ -11,6 +11,7 @@
  * | `apply`, with a `delete` | they differ in another way, such as by a timestamp           | keeps the old ID |
  * | any                      | no property has changed                                      | keeps the old ID |
  * | any                      | the IDs end with the old and the new value of a property     | takes the new ID |
+ * | any                      | the old ID was generated, and the new has no changed value   | keeps the old ID |
  * | any                      | only the new ID is an unchanged value, or ends with one      | keeps the old ID |
  * | any                      | both do, and one is a longer form of the other, as an ARN is | keeps the old ID |
  * | any                      | otherwise                                                    | takes the new ID |
@@ -49,7 +50,16 @@ export function judgeReturnedId(
     return { action: 'fail', reason };
   }
   if (changed.length === 0) return keep('no property has changed');
-  return namesSameThing(change, id) ? keep('the property that names the thing has not changed') : { action: 'take' };
+  return namesSameThing(change, id) ? keep('the changed properties do not show a new thing') : { action: 'take' };
+}
+
+/** The default IDs of crhelper, `cfnresponse` (a log stream) and `Provider` (a request ID). A service may assign the last. */
+const GENERATED =
+  /^(?:[A-Za-z][\w-]*_[A-Za-z0-9]+_[A-Z0-9]{8}|\d{4}[/]\d\d[/]\d\d[/].*\][0-9a-f]+|[0-9a-f]{8}-[0-9a-f-]{27})$/;
+
+/** Whether another library seems to have generated an ID. This is a guess, so it may only prevent a deletion. */
+export function isGenerated(id: string): boolean {
+  return GENERATED.test(id);
 }
 
 /** Finds a changed property whose old value is part of the old ID, and whose new value is part of the new ID. */
@@ -67,6 +77,8 @@ function namesSameThing({ physicalResourceId: oldId, properties, oldProperties }
   const changes = pairs.filter(([now, before]) => now !== before);
   const endsWith = (id: string, name = ''): boolean => findPrefix(id, name) !== undefined;
   if (changes.some(([now, before]) => endsWith(newId, now) && endsWith(oldId, before))) return false;
+  const newValues = changes.flatMap(([now]) => (now === undefined || SMALL_NUMBER.test(now) ? [] : now));
+  if (isGenerated(oldId) && !isGenerated(newId) && !containsValue({ id: newId }, { strings: newValues })) return true;
   const isNamed = (id: string): boolean => pairs.some(([now, before]) => now === before && endsWith(id, now));
   if (!isNamed(newId) || !isNamed(oldId)) return isNamed(newId);
   // `admin` and `pool-1/admin` are one thing, unless this Update has moved it to that pool, or out of it.

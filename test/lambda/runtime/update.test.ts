@@ -232,8 +232,8 @@ describe('a replacement', () => {
       PhysicalResourceId: withFingerprint('db-1', A),
       Reason:
         'create returned "db-1", the ID of the thing to be replaced. Nothing was deleted, so "db-1" with the new name ' +
-        'may be orphaned. If that is a separate thing, delete it, and return an ID that includes name. Otherwise, ' +
-        `remove name from replaceOn.${LOG_LOCATION}`,
+        'may be orphaned. If that is a separate thing, delete it, and return an ID that includes name. ' +
+        `delete must still accept the old IDs. If it is the same thing, remove name from replaceOn.${LOG_LOCATION}`,
     });
   });
 });

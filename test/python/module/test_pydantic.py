@@ -184,3 +184,19 @@ class Late(Rule): ...
 
 def test_a_forward_reference_is_matched_in_the_first_request() -> None:
     assert parse(Early, {"late": {"maxAge": 1}}).late.max_age == 1
+
+
+def test_a_delete_gets_converted_values_although_a_new_field_is_missing() -> None:
+    class Newer(Table):
+        region: str
+
+    deleted: list[Request[Newer]] = []
+    handler = Handler(Newer)
+    handler.delete(deleted.append)
+
+    handler(
+        an_event("Delete", {"deletionProtection": "false", "rule": {"maxAge": "1"}}, PhysicalResourceId="a"), CONTEXT
+    )
+
+    properties = deleted[0].properties
+    assert (properties.deletion_protection, properties.rule, properties.region) == (False, Rule(max_age=1), None)

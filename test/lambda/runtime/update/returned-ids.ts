@@ -12,6 +12,9 @@ const BEFORE = {
 };
 const RESIZED = { size: 2 };
 
+const REQUEST_ID = '7c9e6679-7425-40de-944b-e07fc1f90ae7';
+const SECRET = 'arn:aws:secretsmanager:us-east-2:1:secret:bob-Ichnlo';
+
 type Row = readonly [rule: string, oldId: string, newId: string, change: Properties];
 
 const KEPT: readonly Row[] = [
@@ -22,6 +25,9 @@ const KEPT: readonly Row[] = [
   ['it has the value in another case', 'generated', 'BOB', RESIZED],
   ['the value is a number', 'generated', '4', RESIZED],
   ['the value is nested beside a changed one', 'generated', 'eve', { config: { login: 'eve', ttl: 2 } }],
+  ['crhelper has generated the old ID', 'my-shop_Secret1A2B_K3J9QX2A', SECRET, RESIZED],
+  ['cfnresponse has generated it', '2026/01/02/[$LATEST]0f1e2d3c', SECRET, RESIZED],
+  ['Provider has generated it', REQUEST_ID, SECRET, RESIZED],
   ['the name becomes an ARN', 'bob', 'arn:users:p1/bob', RESIZED],
   ['the ARN contains the value of a setting', 'bob', 'arn:users:us-east-1:2:p2/bob', { size: 2, pool: 'users' }],
   ['the name gains a prefix that a setting had', 'bob', 'p1/bob', { pool: 'p2' }],
@@ -31,6 +37,8 @@ const KEPT: readonly Row[] = [
 const TAKEN: readonly Row[] = [
   ['the new ID is a changed value', 'generated', 'joe', { name: 'joe' }],
   ['the name is changed to an unchanged value', 'bob', 'ann', { name: 'ann' }],
+  ['it contains a changed value, and the old ID was generated', REQUEST_ID, 'secret:joe-Ichnlo', { name: 'joe' }],
+  ['a service has assigned two UUIDs', REQUEST_ID, REQUEST_ID.replace('7c', '8d'), RESIZED],
   ['it is assigned', 'u-1', 'u-2', RESIZED],
   ['it ends with an unchanged value inside a word', 'generated', 'jimbob', RESIZED],
   ['it ends with a slash, and a property is empty', 'generated', 'users/', RESIZED],

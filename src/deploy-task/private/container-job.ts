@@ -163,8 +163,9 @@ function chooseNetwork(where: JobScope, options: EcsTaskJobOptions): Network | u
 
 function createSecurityGroup({ task, idPrefix }: JobScope, vpc: ec2.IVpc): ec2.SecurityGroup {
   const group = new ec2.SecurityGroup(task, `${idPrefix}SecurityGroup`, { vpc });
-  // `connections.allowTo` would recommend a prop of this group, which the app cannot set.
-  Annotations.of(group).acknowledgeWarning('@aws-cdk/aws-ec2:ipv4IgnoreEgressRule');
+  // `connections.allowTo` would recommend a prop of this group, which the app cannot set. Older versions of
+  // aws-cdk-lib accept the acknowledgement only from a scope above the group.
+  Annotations.of(task).acknowledgeWarning('@aws-cdk/aws-ec2:ipv4IgnoreEgressRule');
   return group;
 }
 

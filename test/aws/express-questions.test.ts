@@ -4,7 +4,7 @@ import { EXPRESS_QUESTIONS } from './express-questions';
 import { ProbeStack } from './probe';
 import { SimulatedAccount } from './simulated-account';
 
-// rollback-questions.test.ts covers the other questions that are asked in both modes.
+// rollback-questions.integration.test.ts covers the other questions that are asked in both modes.
 const IDS = ['retriedCreateExpress', 'newDestinationExpress', 'updatedFunctionExpress', 'continuedRollbackExpress'];
 
 async function ask(id: string, account: SimulatedAccount) {

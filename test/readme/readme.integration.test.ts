@@ -1,6 +1,6 @@
 /**
  * Every code sample in README.md and docs/ compiles as printed. docs/first-contract.md and the unit tests of
- * docs/testing.md also run, as their reader would run them. quick-start.test.ts runs the README's.
+ * docs/testing.md also run, as their reader would run them. quick-start.integration.test.ts runs the README's.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';

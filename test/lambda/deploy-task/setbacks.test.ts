@@ -1,8 +1,17 @@
 /** Which failures are tried again. The errors and stop codes are those of the AWS SDK's models. */
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { TaskStopCode, type Task } from '@aws-sdk/client-ecs';
+import * as codebuild from '@aws-sdk/client-codebuild';
+import * as ecs from '@aws-sdk/client-ecs';
+import * as sfn from '@aws-sdk/client-sfn';
 import { aBuild, aContainer, anExecution, anInvocation, aResource, aTask, DENIED, useWorld } from './support';
+import {
+  classifyInvocation,
+  classifyPlacement,
+  classifyStartError,
+  classifyStoppedTask,
+  type Setback,
+} from '../../../lambda/deploy-task/setbacks';
 import type { SentJob } from '../../../src/wire/deploy-task';
 import type { Course } from '../../fakes/jobs';
 
@@ -130,34 +139,49 @@ async function rejectStart(job: SentJob, action: string, response: object): Prom
 }
 
 const rejectInvocation = (error: string, cause: string): Course => ({ execution: { status: 'FAILED', error, cause } });
-const stopEarly = (task: Task): Course => ({ task: { startedAt: undefined, containers: [{ name: 'app' }], ...task } });
-const failToStart = (stoppedReason: string, task: Task = {}): Course =>
+const stopEarly = (task: ecs.Task): Course => ({
+  task: { startedAt: undefined, containers: [{ name: 'app' }], ...task },
+});
+const failToStart = (stoppedReason: string, task: ecs.Task = {}): Course =>
   stopEarly({ stopCode: 'TaskFailedToStart', stoppedReason, ...task });
 const ENI_TIMEOUT = 'Timeout waiting for network interface provisioning to complete.';
 
+const toVerdict = (setback: Setback | undefined): keyof Verdicts => (setback === undefined ? 'final' : 'retried');
+const judgeTask = ({ task, failures = [] }: Course): keyof Verdicts =>
+  toVerdict(task ? classifyStoppedTask(task) : classifyPlacement(failures.map(({ reason }) => reason).join()));
+
+/** `classifyStartError` never sees these. Denials are retried before it, and the other two lead to an existing job. */
+const HANDLED_EARLIER = [
+  'AccessDeniedException',
+  'KmsAccessDeniedException',
+  'ConflictException',
+  'ExecutionAlreadyExists',
+];
+
+/** Classifies the AWS SDK's own error. One error of each verdict also goes through a whole deployment. */
+function judgeStart(client: object, job: SentJob, action: 'RunTask' | 'StartBuild' | 'StartExecution') {
+  const played = [TABLE[action].retried.at(-1), TABLE[action].final[0], ...HANDLED_EARLIER];
+  return async (error: string): Promise<keyof Verdicts> =>
+    played.includes(error)
+      ? rejectStart(job, action, { error })
+      : toVerdict(classifyStartError(Reflect.construct(Reflect.get(client, error), [{ message: '', $metadata: {} }])));
+}
+
 describe.each<[keyof typeof TABLE, string[], (name: string) => Promise<keyof Verdicts>]>([
-  ['RunTask', listModeledErrors('ecs', 'RunTask'), async (error) => rejectStart(aContainer(), 'RunTask', { error })],
-  [
-    'StartBuild',
-    listModeledErrors('codebuild', 'StartBuild'),
-    async (error) => rejectStart(aBuild(), 'StartBuild', { error }),
-  ],
-  [
-    'StartExecution',
-    listModeledErrors('sfn', 'StartExecution'),
-    async (error) => rejectStart(anExecution(), 'StartExecution', { error }),
-  ],
+  ['RunTask', listModeledErrors('ecs', 'RunTask'), judgeStart(ecs, aContainer(), 'RunTask')],
+  ['StartBuild', listModeledErrors('codebuild', 'StartBuild'), judgeStart(codebuild, aBuild(), 'StartBuild')],
+  ['StartExecution', listModeledErrors('sfn', 'StartExecution'), judgeStart(sfn, anExecution(), 'StartExecution')],
   [
     'Invoke',
     listModeledErrors('lambda', 'Invoke'),
-    async (name) => playFirst(anInvocation(), rejectInvocation(`Lambda.${name}`, 'A message')),
+    async (name) => toVerdict(classifyInvocation(`Lambda.${name}`, 'A message')),
   ],
   [
     'stopCode',
-    Object.values(TaskStopCode),
+    Object.values(ecs.TaskStopCode),
     async (name) => {
-      const stopCode = Object.values(TaskStopCode).find((code) => code === name);
-      return playFirst(aContainer(), stopEarly({ stopCode, stoppedReason: ENI_TIMEOUT }));
+      const stopCode = Object.values(ecs.TaskStopCode).find((code) => code === name);
+      return judgeTask(stopEarly({ stopCode, stoppedReason: ENI_TIMEOUT }));
     },
   ],
 ])('%s', (kind, modeled, play) => {
@@ -194,8 +218,8 @@ test.each<[string, Course, keyof Verdicts]>([
     stopEarly({ stopCode: 'InfrastructureHealth', containers: [{ name: 'app', runtimeId: '1' }] }),
     'final',
   ],
-])('a task, if %s', async (_, course, verdict) => {
-  expect(await playFirst(aContainer(), course)).toBe(verdict);
+])('a task, if %s', (_, course, verdict) => {
+  expect(judgeTask(course)).toBe(verdict);
 });
 
 const UNNAMED = 'The cause could not be determined because Lambda did not return an error type.';
@@ -212,8 +236,24 @@ test.each<[string, string, keyof Verdicts]>([
   ['Lambda.Unknown', `${UNNAMED} Returned payload: ${JSON.stringify({ errorMessage: NOT_ALLOWED })}`, 'final'],
   ['Lambda.AccessDeniedException', JSON.stringify({ errorMessage: NOT_ALLOWED }), 'final'],
   ['TooManyRequestsException', JSON.stringify({ errorMessage: 'Rate exceeded' }), 'final'],
-])('a function, after %s: %s', async (error, cause, verdict) => {
-  expect(await playFirst(anInvocation(), rejectInvocation(error, cause))).toBe(verdict);
+])('a function, after %s: %s', (error, cause, verdict) => {
+  expect(toVerdict(classifyInvocation(error, cause))).toBe(verdict);
+});
+
+test.each<[string, SentJob, Course, keyof Verdicts]>([
+  ['a task that is not placed', aContainer(), { failures: [{ reason: 'ATTRIBUTE' }, { reason: 'AGENT' }] }, 'retried'],
+  ['a task that is not placed', aContainer(), { failures: [{ reason: 'ATTRIBUTE' }] }, 'final'],
+  ['a task that stops', aContainer(), failToStart(ENI_TIMEOUT), 'retried'],
+  ['a task that stops', aContainer(), failToStart('CannotPullContainerError: shop:2: not found'), 'final'],
+  [
+    'a function',
+    anInvocation(),
+    rejectInvocation('Lambda.AWSLambdaException', formatCause(403, 'AccessDenied')),
+    'retried',
+  ],
+  ['a function', anInvocation(), rejectInvocation('Lambda.ServiceException', 'A message'), 'final'],
+])('a deployment follows the verdict for %s (%#)', async (_, job, course, verdict) => {
+  expect(await playFirst(job, course)).toBe(verdict);
 });
 
 test("the app's state machine is not started again, because its earlier states have run", async () => {

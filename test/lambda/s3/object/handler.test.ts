@@ -424,7 +424,8 @@ describe('an object that a new resource has overwritten', () => {
     ResourceProperties: { ...OBJECT, ...overwriting },
   });
   const createRenamed = async () => invoke(aCreate(request()));
-  const removeRenamed = async (id: string) => invoke(aDelete({ ...request(), PhysicalResourceId: id }));
+  // With more time, the function would retry for most of a minute if CloudFormation denies its query.
+  const removeRenamed = async (id: string) => invoke(aDelete({ ...request(), PhysicalResourceId: id }), 8_000);
   const owner = () => s3.objects.get('site/hello.txt')?.headers['x-amz-meta-physical-resource-id'];
 
   test.each(['UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS', 'ROLLBACK_IN_PROGRESS', undefined])(

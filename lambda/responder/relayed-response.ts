@@ -25,14 +25,12 @@ import {
 } from '../shared/protocol/response';
 import { formatError, failWith } from '../shared/reason';
 import { Secrets } from '../shared/secrets';
-import { countJsonBytes, isRecord, isNonEmptyString, toRecord, describeType } from '../shared/values';
+import { countJsonBytes, isRecord, isNonEmptyString, toRecord, describeType, UUID } from '../shared/values';
 
 const EXPECTED = 'The function must return { PhysicalResourceId, Data, NoEcho } or { Status: "FAILED", Reason }';
 
 /** Lambda's records hold at least 256 KB. Half is for the request, half for the result. */
 const MAX_RETURNED_BYTES = 131_072;
-
-const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 const FINGERPRINT_SUFFIX = new RegExp(`(?<=.)${ID_SEPARATOR}[0-9a-f]{${FINGERPRINT_LENGTH}}$`);
 

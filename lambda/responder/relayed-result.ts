@@ -27,11 +27,9 @@ export function normalizeResult(result: unknown): unknown {
   };
   const fields = Object.entries(result).filter(isSet);
   // A Delete may pass on the response of some API, whose `status` or `pending` is not meant for CloudFormation.
-  const renamed =
-    listUnknownFields(Object.fromEntries(fields)).length > 0
-      ? []
-      : fields.map(([name, value]) => [findField(name), value]);
-  const normalized = Object.fromEntries([...renamed, ...fields]);
+  const given = Object.fromEntries(fields);
+  if (listUnknownFields(given).length > 0) return given;
+  const normalized = { ...Object.fromEntries(fields.map(([name, value]) => [findField(name), value])), ...given };
   // The constants of an enum in .NET are written `Success` and `Failed`.
   const { Status } = normalized;
   const isStatus = typeof Status === 'string' && /^(?:SUCCESS|FAILED)$/i.test(Status);

@@ -19,3 +19,5 @@ export function isNonEmptyString(value: unknown): value is string {
 export function countJsonBytes(value: unknown): number {
   return Buffer.byteLength(JSON.stringify(value) ?? '');
 }
+
+export const UUID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;

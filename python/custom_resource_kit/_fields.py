@@ -57,36 +57,58 @@ def match_fields(kind: Any, given: Mapping[str, object]) -> dict[str, str | None
     return {name: match[1] if match else None for name, match in _match_names(kind, given).items()}
 
 
-def rename_for_pydantic(kind: Any, value: Any, path: str, ignored: list[str]) -> Any:
-    """Adds properties under the names that pydantic expects, at any depth. It would drop them without an error.
+@dataclasses.dataclass(frozen=True)
+class Renamer:
+    """Adds properties under the names that pydantic expects, at any depth. It would drop them without an error."""
 
-    :param ignored: receives the paths of the properties that no field matches
-    """
-    kind = unwrap(kind)
-    origin, arguments = typing.get_origin(kind), typing.get_args(kind)
-    if getattr(kind, "__pydantic_root_model__", False):
-        return rename_for_pydantic(kind.model_fields["root"].annotation, value, path, ignored)
-    if origin in (typing.Union, types.UnionType):
-        return rename_for_pydantic(_choose_option(arguments, value), value, path, ignored)
-    if isinstance(value, list) and arguments:
-        kinds = arguments if len(arguments) == len(value) and ... not in arguments else [arguments[0]] * len(value)
-        return [rename_for_pydantic(kinds[n], one, f"{path}[{n}]", ignored) for n, one in enumerate(value)]
-    if isinstance(value, dict) and list_field_names(kind) is not None:
-        return _rename_members(kind, value, path, ignored)
-    if isinstance(value, dict) and arguments:
-        return {key: rename_for_pydantic(arguments[-1], one, f"{path}.{key}", ignored) for key, one in value.items()}
-    return value
+    ignored: list[str]
+    """Receives the paths of the properties that no field matches."""
+    config: Mapping[str, object] = dataclasses.field(default_factory=dict)
+    """The settings of the enclosing model, which a dataclass or a TypedDict in it inherits."""
 
+    def rename(self, kind: Any, value: Any, path: str) -> Any:
+        kind = unwrap(kind)
+        origin, arguments = typing.get_origin(kind), typing.get_args(kind)
+        if getattr(kind, "__pydantic_root_model__", False):
+            return self.rename(kind.model_fields["root"].annotation, value, path)
+        if origin in (typing.Union, types.UnionType):
+            return self.rename(self._choose_option(arguments, value), value, path)
+        if isinstance(value, list) and arguments:
+            kinds = arguments if len(arguments) == len(value) and ... not in arguments else [arguments[0]] * len(value)
+            return [self.rename(kinds[n], one, f"{path}[{n}]") for n, one in enumerate(value)]
+        if isinstance(value, dict) and list_field_names(kind) is not None:
+            config = kind.model_config if is_model(kind) else getattr(kind, "__pydantic_config__", None) or self.config
+            return dataclasses.replace(self, config=config)._rename_members(kind, value, path)
+        if isinstance(value, dict) and arguments:
+            return {key: self.rename(arguments[-1], one, f"{path}.{key}") for key, one in value.items()}
+        return value
 
-def _choose_option(options: tuple[Any, ...], value: object) -> Any:
-    """Returns the option of a union whose `Literal` fields fit, and which uses most of the value."""
+    def _choose_option(self, options: tuple[Any, ...], value: object) -> Any:
+        """Returns the option of a union that keeps most of the value, and whose `Literal` fields fit."""
 
-    def rank(kind: Any) -> tuple[bool, int]:
-        ignored: list[str] = []
-        rename_for_pydantic(kind, value, "", ignored)
-        return isinstance(value, dict) and _has_other_literal(kind, value), len(ignored)
+        def rank(kind: Any) -> tuple[bool, int, bool]:
+            trial = dataclasses.replace(self, ignored=[])
+            trial.rename(kind, value, "")
+            is_other = isinstance(value, dict) and _has_other_literal(kind, value)
+            return is_other, len(trial.ignored), list_field_names(kind) is not None
 
-    return min((one for one in map(unwrap, options) if _may_hold(one, value)), key=rank, default=Any)
+        return min((one for one in map(unwrap, options) if _may_hold(one, value)), key=rank, default=Any)
+
+    def _rename_members(self, kind: Any, given: dict[str, object], path: str) -> dict[str, object]:
+        extra = self.config.get("extra")
+        validators = getattr(getattr(kind, "__pydantic_decorators__", None), "model_validators", {}).values()
+        converts_names = extra == "forbid" and any(one.info.mode != "after" for one in validators)
+        # Only a model lists the aliases that a generator has given to its fields.
+        if converts_names or (self.config.get("alias_generator") and not is_model(kind)):
+            return given
+        matches = {name: match for name, match in _match_names(kind, given).items() if match}
+        unmatched = [key for key in given if all(key != one for _, one in matches.values())]
+        self.ignored.extend(f"{path}.{key}" for key in unmatched if extra != "allow")
+        # The stack's names stay if they can, because a validator may read them.
+        renamed = {key: given[key] for key in (unmatched if extra == "forbid" else given)}
+        for name, (expected, key) in matches.items():
+            renamed[expected] = self.rename(_find_annotation(kind, name), given[key], f"{path}.{key}")
+        return renamed
 
 
 def _has_other_literal(kind: Any, given: dict[str, object]) -> bool:
@@ -103,18 +125,6 @@ def _may_hold(kind: Any, value: object) -> bool:
     is_mapping = list_field_names(kind) is not None or (isinstance(origin, type) and issubclass(origin, Mapping))
     is_sequence = origin is not typing.Literal and bool(typing.get_args(kind)) and not is_mapping
     return is_mapping if isinstance(value, dict) else is_sequence
-
-
-def _rename_members(kind: Any, given: dict[str, object], path: str, ignored: list[str]) -> dict[str, object]:
-    matches = {name: match for name, match in _match_names(kind, given).items() if match}
-    unmatched = [key for key in given if all(key != one for _, one in matches.values())]
-    extra = getattr(kind, "model_config", {}).get("extra")
-    # The stack's names stay if they can, because a validator or an inherited alias generator may rely on them.
-    renamed = {key: given[key] for key in (unmatched if extra == "forbid" else given)}
-    ignored += [f"{path}.{key}" for key in unmatched if extra != "allow"]
-    for name, (expected, key) in matches.items():
-        renamed[expected] = rename_for_pydantic(_find_annotation(kind, name), given[key], f"{path}.{key}", ignored)
-    return renamed
 
 
 def _match_names(kind: Any, given: Mapping[str, object]) -> dict[str, tuple[str, str] | None]:

@@ -10,7 +10,7 @@ import typing
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ._fields import is_model, list_field_names, match_fields, rename_for_pydantic, unwrap
+from ._fields import Renamer, is_model, list_field_names, match_fields, unwrap
 from ._wire import parse_scalar
 
 _KINDS = {str: "a string", bool: "a boolean", int: "a whole number", float: "a number", list: "a list", dict: "a dict"}
@@ -82,23 +82,23 @@ class Parser:
         return parsed
 
     def _parse_model(self, kind: Any, given: dict[str, object], path: str) -> object:
-        value = rename_for_pydantic(kind, given, path, self.ignored)
+        value = Renamer(self.ignored).rename(kind, given, path)
         try:
             return kind.model_validate(value)
         except Exception as error:
-            # A model that forbids other names may convert those of the stack itself.
-            with contextlib.suppress(Exception):
-                if value != given and kind.model_config.get("extra") == "forbid":
-                    return kind.model_validate(given)
             errors: Any = error.errors() if hasattr(error, "errors") else [{"loc": (), "msg": error}]
             self.issues += [f"{'.'.join(map(str, (path, *one['loc'])))}: {one['msg']}" for one in errors]
         model = kind.model_construct(**value)
         for name in kind.model_fields:
             vars(model).setdefault(name, None)
         # The valid fields are still converted, or a Delete would get "false" for False, and a dict for a model.
-        for name in list(model.model_fields_set):
+        given_model = model.model_copy()
+        for name in given_model.model_fields_set:
+            # On a copy, because each assignment also runs the validators of the whole model.
+            trial = given_model.model_copy()
             with contextlib.suppress(Exception):
-                kind.__pydantic_validator__.validate_assignment(model, name, getattr(model, name))
+                kind.__pydantic_validator__.validate_assignment(trial, name, getattr(trial, name))
+            vars(model)[name] = getattr(trial, name)
         return model
 
     def _parse_record(self, kind: Any, value: dict[str, object], path: str) -> object:

@@ -29,11 +29,12 @@ Values = dict[str, object]
 
 _SMALL_NUMBER = re.compile(r"[0-9]{1,4}")  # A count may equal the revision at the end of an ARN by chance.
 
-# The default IDs of crhelper, `cfnresponse` (a log stream) and `Provider` (a request ID). A service may assign the
-# last. This is a guess, so it may only prevent a deletion.
-_GENERATED = re.compile(
-    r"[A-Za-z][\w-]*_[A-Za-z0-9]+_[A-Z0-9]{8}|\d{4}/\d\d/\d\d/.*\][0-9a-f]+|[0-9a-f]{8}-[0-9a-f-]{27}"
-)
+_UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+# The default IDs of crhelper, `cfnresponse` (a log stream) and `Provider` (a request ID). This is a guess, so it may
+# only prevent a deletion.
+_GENERATED = re.compile(r"[A-Za-z][\w-]*_[A-Za-z0-9]+_[A-Z0-9]{8}|\d{4}/\d\d/\d\d/.*\][0-9a-f]+|" + _UUID.pattern)
+# A region counts as one word, or every ARN in `us-east-1` would seem to be built from the value `1`.
+_WORD = re.compile(r"[a-z]{2}(?:-[a-z]+)?-(?:north|south|east|west|central)+-\d\b|[^\W_]+")
 
 
 def choose_id(wanted: Identity, before: Identity, new_id: str, functions: Collection[str], *, is_rollback: bool) -> str:
@@ -118,8 +119,10 @@ def _names_same_thing(values: Values, old_values: Values, old_id: str, new_id: s
     changes = [(now, old) for now, old in pairs if now != old]
     if any(ends_with(new_id, now) and ends_with(old_id, old) for now, old in changes):
         return False
-    is_explained = any(_contains(new_id, now) and not _SMALL_NUMBER.fullmatch(str(now)) for now, _ in changes)
-    if _GENERATED.fullmatch(old_id) and not _GENERATED.fullmatch(new_id) and not is_explained:
+    new_values = [now for now, _ in changes if now not in [old for _, old in pairs]]
+    is_explained = any(_contains(new_id, one) and not _SMALL_NUMBER.fullmatch(str(one)) for one in new_values)
+    # Two UUIDs are more likely assigned by a service.
+    if _GENERATED.fullmatch(old_id) and not is_explained and not all(map(_UUID.fullmatch, (old_id, new_id))):
         return True
     is_old_named, is_new_named = (
         any(now == old and ends_with(one, now) for now, old in pairs) for one in (old_id, new_id)
@@ -155,6 +158,6 @@ def _find_prefix(thing_id: str, name: str) -> str | None:
 
 def _contains(thing_id: str, value: object) -> bool:
     def split(phrase: str) -> set[str]:
-        return set(re.findall(r"[^\W_]+", re.sub(r"^\w+://", "", phrase.lower())))
+        return set(_WORD.findall(re.sub(r"^\w+://", "", phrase.lower())))
 
     return isinstance(value, str) and bool(split(value)) and split(value) <= split(thing_id)

@@ -16,7 +16,7 @@
  * | any                      | both do, and one is a longer form of the other, as an ARN is | keeps the old ID |
  * | any                      | otherwise                                                    | takes the new ID |
  */
-import { isPlain, toRecord } from '../../shared/values';
+import { isPlain, toRecord, UUID } from '../../shared/values';
 import { containsValue } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
 import type { HandlerDefinition } from '../work/definition';
@@ -53,13 +53,12 @@ export function judgeReturnedId(
   return namesSameThing(change, id) ? keep('the changed properties do not show a new thing') : { action: 'take' };
 }
 
-/** The default IDs of crhelper, `cfnresponse` (a log stream) and `Provider` (a request ID). A service may assign the last. */
-const GENERATED =
-  /^(?:[A-Za-z][\w-]*_[A-Za-z0-9]+_[A-Z0-9]{8}|\d{4}[/]\d\d[/]\d\d[/].*\][0-9a-f]+|[0-9a-f]{8}-[0-9a-f-]{27})$/;
+/** The default IDs of crhelper, `cfnresponse` (a log stream) and `Provider` (a request ID). */
+const GENERATED = [/^[A-Za-z][\w-]*_[A-Za-z0-9]+_[A-Z0-9]{8}$/, /^\d{4}[/]\d\d[/]\d\d[/].*\][0-9a-f]+$/, UUID];
 
 /** Whether another library seems to have generated an ID. This is a guess, so it may only prevent a deletion. */
 export function isGenerated(id: string): boolean {
-  return GENERATED.test(id);
+  return GENERATED.some((format) => format.test(id));
 }
 
 /** Finds a changed property whose old value is part of the old ID, and whose new value is part of the new ID. */
@@ -77,8 +76,10 @@ function namesSameThing({ physicalResourceId: oldId, properties, oldProperties }
   const changes = pairs.filter(([now, before]) => now !== before);
   const endsWith = (id: string, name = ''): boolean => findPrefix(id, name) !== undefined;
   if (changes.some(([now, before]) => endsWith(newId, now) && endsWith(oldId, before))) return false;
-  const newValues = changes.flatMap(([now]) => (now === undefined || SMALL_NUMBER.test(now) ? [] : now));
-  if (isGenerated(oldId) && !isGenerated(newId) && !containsValue({ id: newId }, { strings: newValues })) return true;
+  const isNew = (value: string): boolean => !SMALL_NUMBER.test(value) && !pairs.some(([, before]) => before === value);
+  const isExplained = containsValue({ id: newId }, { strings: changes.flatMap(([now]) => now ?? []).filter(isNew) });
+  // Two UUIDs are more likely assigned by a service.
+  if (isGenerated(oldId) && !isExplained && ![oldId, newId].every((id) => UUID.test(id))) return true;
   const isNamed = (id: string): boolean => pairs.some(([now, before]) => now === before && endsWith(id, now));
   if (!isNamed(newId) || !isNamed(oldId)) return isNamed(newId);
   // `admin` and `pool-1/admin` are one thing, unless this Update has moved it to that pool, or out of it.

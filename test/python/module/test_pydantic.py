@@ -200,3 +200,17 @@ def test_a_delete_gets_converted_values_although_a_new_field_is_missing() -> Non
 
     properties = deleted[0].properties
     assert (properties.deletion_protection, properties.rule, properties.region) == (False, Rule(max_age=1), None)
+
+
+def test_a_dataclass_in_a_model_that_forbids_other_names_matches_other_spellings() -> None:
+    class Schedule(pydantic.BaseModel, extra="forbid"):
+        window: Window
+
+    assert parse(Schedule, {"Window": {"startHour": 3}}).window == Window(3)
+
+
+def test_a_dict_in_a_union_keeps_its_keys() -> None:
+    class Limits(pydantic.BaseModel):
+        limit: Rule | dict[str, int]
+
+    assert parse(Limits, {"limit": {"maxAge": 3}}).limit == {"maxAge": 3}

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { LocalCloudFormation } from '../../local';
-import { RelayProvider, TypedCustomResource } from '../../src';
+import { OutputType, RelayProvider, TypedCustomResource } from '../../src';
 
 const [build = ''] = process.argv.slice(2);
 const USERS = mkdtempSync(`${build}-users-`);
@@ -21,7 +21,12 @@ function synthesize(Name: string): string {
     environment: { USERS },
   });
   const provider = new RelayProvider(stack, 'Provider', { handler });
-  const user = new TypedCustomResource(stack, 'User', { provider, resourceType: 'Custom::User', properties: { Name } });
+  const user = new TypedCustomResource(stack, 'User', {
+    provider,
+    resourceType: 'Custom::User',
+    properties: { Name },
+    outputs: { Login: OutputType.STRING },
+  });
   new CfnOutput(stack, 'Id', { value: user.ref });
   new CfnOutput(stack, 'Login', { value: user.getAttString('Login') });
   return app.synth().directory;

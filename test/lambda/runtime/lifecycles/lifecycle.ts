@@ -1,9 +1,11 @@
 /** Plays the deployments of one resource, and judges each by what then exists in the service. */
 import { DEFAULT_ZONE, VERSIONS, type Declared, type VersionName } from './contracts';
+import type { Exception } from './exceptions';
 import { Service, STRANGER, type Author, type Fault, type Thing } from './service';
 import { Stack, type Circumstances, type Deployed, type Presence } from './stack';
 import { selectVariants, type Variants } from '../../../../local/cloudformation/protocol/variants';
 import { stripIdSuffix } from '../../../../src/wire';
+import { Exceptions } from '../../../support/tally';
 
 /** One deployment, and what happens before it. */
 export interface Step extends Declared {
@@ -33,21 +35,21 @@ export interface Held {
   readonly thing?: Thing;
 }
 
-/** After these faults, CloudFormation may not learn the ID of a new thing, or gives up deleting it. */
-const ORPHANING: readonly (Fault | undefined)[] = [
-  'create fails half-way',
-  'create is killed',
-  'create times out',
-  'poll is killed',
-  'parallel sibling fails',
-  'delete fails',
-  'update and read fail',
-];
+const ORPHANING: { readonly [fault in Fault]?: Exception } = {
+  'create fails half-way': 'orphan-half-way',
+  'create is killed': 'orphan-killed',
+  'create times out': 'orphan-timed-out',
+  'poll is killed': 'orphan-killed',
+  'parallel sibling fails': 'orphan-cancelled',
+  'delete fails': 'orphan-delete-fails',
+  'update and read fail': 'orphan-outage',
+};
 
 export class Lifecycle {
   /** Each loss, and each success that hides something. */
   readonly problems: string[] = [];
   readonly endings: Ending[] = [];
+  readonly exceptions = new Exceptions<Exception>();
   readonly service: Service;
   held?: Held;
   hasEditedContract = false;
@@ -69,10 +71,13 @@ export class Lifecycle {
     this.hasEditedContract ||= this.held !== undefined && this.held.step.version !== step.version;
     const attempt = step.attemptedKey === undefined ? undefined : { ...step, key: step.attemptedKey };
     const deployed = await this.#stack.deploy(VERSIONS[version], step, presence, attempt);
-    const ending = deployed.wasSkipped ? 'stuck' : deployed.hasFailed ? 'rolled back' : 'deployed';
+    const ending = deployed.remedy === 'skip' ? 'stuck' : deployed.hasFailed ? 'rolled back' : 'deployed';
     const { physicalId = '', cloud } = this.#stack;
     const thing = service.things.get(stripIdSuffix(physicalId));
+    const isRejected = deployed.hasFailed && !['new-thing', undefined].includes(deployed.failedRule);
+    this.exceptions.applyIf('rejected-without-fault', isRejected && !step.fault && !attempt && step.size !== '');
     const problems = [
+      this.#judgeStuck(step, deployed),
       deployed.hasFailed ? this.#judgeRollback(thing, deployed) : this.#judgeSuccess(thing, step),
       ...this.#judgeOthers(thing, step, deployed),
     ];
@@ -104,72 +109,92 @@ export class Lifecycle {
     service.fault = fault ?? (attemptedKey === undefined ? undefined : 'sibling fails');
   }
 
-  #judgeRollback(thing: Thing | undefined, { wasSkipped }: Deployed): string | undefined {
+  /** A stuck stack needs one of the causes in exceptions.ts. */
+  #judgeStuck({ fault, version, attemptedKey }: Step, { remedy, failedRule = '' }: Deployed): string | undefined {
+    if (remedy === undefined) return undefined;
+    const { exceptions, held } = this;
+    const { read, isCold, isShared, rollbackPhysicalId = 'none' } = this.scenario;
+    const editsContract = version !== held?.step.version;
+    // Other code runs in another environment. A shared provider gets its old code when the user restores the contract.
+    const lacksNote = isCold || attemptedKey !== undefined || editsContract;
+    const isMissing = held?.thing === undefined;
+    const cannotRead =
+      ['none', 'finds any ID'].includes(read) || fault === 'read fails' || fault === 'update and read fail';
+    const strikesHandler = fault !== undefined && !fault.includes('sibling');
+    const needsReuse = ['new-thing', 'ambiguous-return', 'ambiguous-default-id'].includes(failedRule);
+    const isKnown =
+      exceptions.applyIf('stuck-during-fault', remedy === 'continue' && strikesHandler) ||
+      exceptions.applyIf('stuck-shared-contract', remedy === 'restore the contract' && isShared && editsContract) ||
+      exceptions.applyIf('stuck-missing-unread', isMissing && cannotRead) ||
+      exceptions.applyIf('stuck-missing', isMissing && lacksNote) ||
+      exceptions.applyIf('stuck-unknown-values', failedRule === 'values-unknown' && lacksNote) ||
+      exceptions.applyIf('stuck-reverse', rollbackPhysicalId !== 'none' && needsReuse);
+    return isKnown ? undefined : `the stack is stuck without a known cause (${failedRule})`;
+  }
+
+  #judgeRollback(thing: Thing | undefined, { remedy }: Deployed): string | undefined {
     const original = this.held?.thing;
     if (original === undefined) return undefined;
     if (this.service.things.get(original.id)?.data !== original.data) return 'the original thing is lost';
     // AWS has the user restore a skipped resource by hand:
     // https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_ContinueUpdateRollback.html
-    if (wasSkipped) return void (thing?.data === original.data && Object.assign(thing, original));
+    if (remedy === 'skip') return void (thing?.data === original.data && Object.assign(thing, original));
     if (thing?.data !== original.data) return 'the rollback does not return to the original thing';
+    const isInPlace = thing.key === original.key && thing.zone === original.zone;
     const isRestored =
-      thing.size === original.size && (thing.isMoved || (thing.key === original.key && thing.zone === original.zone));
+      thing.size === original.size && (isInPlace || this.exceptions.applyIf('stays-moved', thing.isMoved));
     return isRestored ? undefined : `the rollback leaves ${JSON.stringify(thing)}`;
   }
 
-  #judgeSuccess(identified: Thing | undefined, step: Step): string | undefined {
+  #judgeSuccess(thing: Thing | undefined, step: Step): string | undefined {
     const { key, size, zone = DEFAULT_ZONE, version = 'first', presence } = step;
     // If no property changes, CloudFormation sends no request.
     const isAsked = this.#stack.cloud.requests.length > 0;
     const isPlaceholder = this.scenario.isUpdatedAfterFailedCreate && this.held === undefined;
     if (presence === 'removed' || !isAsked || isPlaceholder) return undefined;
-    // A handler that goes by name works on whichever thing of its own has that name.
-    const named = this.scenario.read === 'by name' ? this.service.findByName(key) : undefined;
-    const thing = identified ?? (named?.mark === STRANGER ? undefined : named);
     if (thing === undefined) return 'a success hides a missing thing';
     if (size === '') return 'invalid properties were deployed';
     const original = this.held?.thing;
-    // A contract that gains a property does not move existing things, nor does writing out its default.
     const keepsZone = !VERSIONS[version].hasZones || zone === (this.held?.step.zone ?? DEFAULT_ZONE);
-    const isAsDeclared =
-      thing.size === size && (thing.isMoved || (thing.key === key && (keepsZone || thing.zone === zone)));
-    if (!isAsDeclared) return `a success leaves ${JSON.stringify(thing)}`;
-    const isSameThing =
-      original &&
-      !original.isMoved &&
-      original.key === key &&
-      original.zone === thing.zone &&
-      (step.attemptedKey ?? key) === key;
-    return isSameThing && original.data !== thing.data ? 'the thing was created again without need' : undefined;
+    const isInPlace = thing.key === key && (thing.zone === zone || this.exceptions.applyIf('keeps-zone', keepsZone));
+    if (thing.size !== size || !isInPlace) return `a success leaves ${JSON.stringify(thing)}`;
+    const isRecreated = original?.key === key && original.zone === thing.zone && original.data !== thing.data;
+    const hasTriedOtherKey = (step.attemptedKey ?? key) !== key;
+    if (!isRecreated || this.exceptions.applyIf('recreated-after-attempt', hasTriedOtherKey)) return undefined;
+    return 'the thing was created again without need';
   }
 
-  *#judgeOthers(thing: Thing | undefined, { fault }: Step, deployed: Deployed): Iterable<string> {
-    const { hasFailed, wasSkipped } = deployed;
+  *#judgeOthers(thing: Thing | undefined, step: Step, deployed: Deployed): Iterable<string> {
+    const { exceptions } = this;
     const { things, used } = this.service;
     for (const [kept, json] of this.#kept) {
-      // docs/faults.md: once the stack has taken a retained thing back, a rollback treats that as new.
       const isTakenBack = kept.mark !== STRANGER && used.has(kept);
-      if (isTakenBack && (kept === thing || !things.has(kept.id))) this.#kept.delete(kept);
-      else if (isTakenBack) this.#kept.set(kept, JSON.stringify(kept));
+      const [isGone, now] = [!things.has(kept.id), JSON.stringify(kept)];
+      if (isTakenBack && (kept === thing || exceptions.applyIf('retained-deleted', isGone))) this.#kept.delete(kept);
+      else if (exceptions.applyIf('retained-changed', isTakenBack && now !== json)) this.#kept.set(kept, now);
       else if (things.get(kept.id) !== kept) yield `${json} was deleted`;
-      else if (JSON.stringify(kept) !== json) yield `${json} was changed`;
+      else if (now !== json) yield `${json} was changed`;
     }
-    if (thing?.mark === STRANGER && this.held?.thing) yield 'the stack has adopted the thing of another owner';
-    // If `create` does not give a missing thing its old ID, the runtime dares not delete the new one.
-    // Nor does it delete a failed replacement that may be a retained thing, if `read` cannot rule that out.
-    const maySpare =
-      fault === 'poll fails' &&
-      ['none', 'finds any ID'].includes(this.scenario.read) &&
-      this.scenario.naming === 'key' &&
-      this.held !== undefined;
-    const mayOrphan =
-      ORPHANING.includes(fault) || maySpare || (hasFailed && this.held !== undefined && !this.held.thing);
+    if (thing?.mark === STRANGER) yield 'the stack has adopted the thing of another owner';
     for (const other of things.values()) {
       if (other === thing || this.#kept.has(other)) continue;
-      if (this.#isLetGo(other) || wasSkipped) this.#kept.set(other, JSON.stringify(other));
-      else if (mayOrphan) this.#orphans.add(other);
-      else if (!this.#orphans.has(other)) yield `${JSON.stringify(other)} is orphaned`;
+      if (this.#isLetGo(other) || exceptions.applyIf('orphan-skipped', deployed.remedy === 'skip')) {
+        this.#kept.set(other, JSON.stringify(other));
+      } else if (this.#orphans.has(other) || this.#mayOrphan(step, deployed)) this.#orphans.add(other);
+      else yield `${JSON.stringify(other)} is orphaned`;
     }
+  }
+
+  #mayOrphan({ fault }: Step, { hasFailed }: Deployed): boolean {
+    const { exceptions, held } = this;
+    const { read, naming } = this.scenario;
+    const byFault = fault && ORPHANING[fault];
+    const maySpare = fault === 'poll fails' && ['none', 'finds any ID'].includes(read) && naming === 'key';
+    return (
+      exceptions.applyIf('orphan-missing', hasFailed && held && !held.thing) ||
+      exceptions.applyIf('orphan-spared', held && maySpare) ||
+      (byFault !== undefined && exceptions.applyIf(byFault, true))
+    );
   }
 
   #isLetGo({ id }: Thing): boolean {

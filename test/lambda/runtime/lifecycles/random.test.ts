@@ -5,11 +5,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { VERSIONS, type VersionName } from './contracts';
+import { CEILINGS, REVERSE_CEILINGS, type Exception } from './exceptions';
 import { Lifecycle, type Scenario, type Step } from './lifecycle';
 import { FAULTS, hasUniqueNames, NAMINGS, READS } from './service';
 import { parsePhysicalId } from '../../../../lambda/runtime/things/thing';
 import { DEFAULT_VARIANTS, selectVariants, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
 import { SEED } from '../../../support/fuzz';
+import { Tally } from '../../../support/tally';
 
 /** The number of lifecycles under the default variant. */
 const LIFECYCLES = Number(process.env.LIFECYCLES ?? 200);
@@ -36,78 +38,76 @@ const aStep: fc.Arbitrary<Step> = fc.record({
   takenKey: rarely(aKey, 5),
 });
 
-const aScenario: fc.Arbitrary<Scenario> = fc
-  .record({
-    naming: fc.constantFrom(...NAMINGS),
-    read: fc.constantFrom(...READS),
-    deletesByName: rarely(fc.constant(true), 3),
-    adopts: fc.boolean(),
-    deletesUnknown: fc.boolean(),
-    recreateIfMissing: fc.boolean(),
-    isSlow: rarely(fc.constant(true), 4),
-    isAdopted: rarely(fc.constant(true), 4),
-    isShared: rarely(fc.constant(true), 3),
-    isCold: fc.boolean(),
-    steps: fc.array(aStep, { minLength: 2, maxLength: 7 }),
-  })
-  .map((scenario) => ({
-    ...scenario,
-    // docs/handlers.md explains when these two options are safe.
-    deletesUnknown: scenario.deletesUnknown && scenario.naming === 'default ID' && !scenario.deletesByName,
-    recreateIfMissing: scenario.recreateIfMissing && scenario.read === 'complete' && !scenario.deletesByName,
-  }));
+const aScenario: fc.Arbitrary<Scenario> = fc.record({
+  naming: fc.constantFrom(...NAMINGS),
+  read: fc.constantFrom(...READS),
+  deletesByName: rarely(fc.constant(true), 3),
+  adopts: fc.boolean(),
+  deletesUnknown: fc.boolean(),
+  recreateIfMissing: fc.boolean(),
+  isSlow: rarely(fc.constant(true), 4),
+  isAdopted: rarely(fc.constant(true), 4),
+  isShared: rarely(fc.constant(true), 3),
+  isCold: fc.boolean(),
+  steps: fc.array(aStep, { minLength: 2, maxLength: 7 }),
+});
 
-/** Removes from a step whatever the service cannot do, or the manual advises against. */
-function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
-  const { held } = lifecycle;
+/** Turns off the options that are not safe for the scenario's handler. */
+function restrictOptions(scenario: Scenario): Scenario {
   const { naming, read, deletesByName } = scenario;
-  let { version = held?.step.version ?? 'first', key, zone, takenKey } = step;
-  // A unique name cannot change in place, or exist in two zones.
-  const isImpossible =
-    version === 'nothing replaces'
-      ? hasUniqueNames(scenario)
-      : version === 'zones replace' &&
-        hasUniqueNames(scenario) &&
-        (naming !== 'key' || read === 'by name' || deletesByName);
-  if (isImpossible) version = 'first';
+  return {
+    ...scenario,
+    deletesUnknown: scenario.deletesUnknown && naming === 'default ID' && !deletesByName,
+    recreateIfMissing: scenario.recreateIfMissing && read === 'complete' && !deletesByName,
+  };
+}
+
+/** Removes from a step whatever the service cannot do, or the manual advises against. See exceptions.ts. */
+function restrict(step: Step, scenario: Scenario, lifecycle: Lifecycle): Step {
+  const { held, exceptions } = lifecycle;
+  const { naming, read, deletesByName, deletesUnknown, isCold } = scenario;
+  let { version = held?.step.version ?? 'first', key, size, zone, takenKey, presence, attemptedKey } = step;
+  const movesName =
+    version === 'nothing replaces' ||
+    (version === 'zones replace' && (naming !== 'key' || read === 'by name' || deletesByName));
+  if (exceptions.applyIf('unique-name', movesName && hasUniqueNames(scenario))) version = 'first';
   const current = held && parsePhysicalId(held.physicalId);
   const editsContract = held !== undefined && version !== held.step.version;
-  const mustKeepValues =
-    held !== undefined &&
-    [
-      // docs/handlers.md, "When the contract changes": no value changes together with the contract.
-      editsContract,
-      // The manual's limits: a value that changed in place has left a stale fingerprint in the ID.
-      held.thing?.isMoved && version !== 'nothing replaces',
-      // The same: without `read`, a fingerprint or the note in /tmp, nothing shows a rollback.
-      read === 'none' && scenario.isCold && current?.fingerprint === undefined && current?.id !== held.step.key,
-    ].some(Boolean);
-  if (mustKeepValues) ({ key, zone } = held.step);
-  if (!VERSIONS[version].hasZones) zone = undefined;
-  // The manual's limits: the environment that only saw the rollback would take the retry for one.
-  const size = step.size === '' && editsContract && !scenario.isCold ? '1' : step.size;
-  // The same: another owner must not take the current name, nor an earlier one if `read` is of 8cd59d2.
-  const isOwnName = takenKey === held?.step.key || takenKey === current?.id;
+  const { hasZones } = VERSIONS[version];
+
+  const hidesRollback =
+    read === 'none' && isCold && current?.fingerprint === undefined && current?.id !== held?.step.key;
+  const mustKeepValues = (): boolean =>
+    exceptions.applyIf('value-with-contract', editsContract) ||
+    exceptions.applyIf('stale-fingerprint', held?.thing?.isMoved && version !== 'nothing replaces') ||
+    exceptions.applyIf('cold-without-read', hidesRollback);
+  const changesValues = held && (key !== held.step.key || (hasZones && zone !== held.step.zone));
+  if (changesValues && mustKeepValues()) ({ key, zone } = held.step);
+  if (!hasZones) zone = undefined;
+  if (exceptions.applyIf('invalid-with-contract', size === '' && editsContract && !isCold)) size = '1';
+
   const isEarlierName = held?.physicalId.split('~~').includes(takenKey ?? '');
-  if (isOwnName || (isEarlierName && (read === 'by ID' || read === 'compares'))) takenKey = undefined;
-  // docs/handlers.md: `deleteUnknown: 'delete'` is for things that are not worth retaining.
-  const presence = scenario.deletesUnknown && step.presence === 'retained' ? undefined : step.presence;
-  // The manual's limits: after the retry, the Delete for the interrupted Create calls `deleteUnknown`.
-  let attemptedKey = scenario.deletesUnknown && !held ? undefined : step.attemptedKey;
-  // The same: some attempts without rollback have to be finished before the key changes again.
-  const mustFinish =
-    step.isDeletedByHand ||
-    (held && !held.thing) ||
-    mayGoBack(scenario, lifecycle) ||
-    (lifecycle.hasEditedContract && current?.fingerprint !== undefined);
-  if (attemptedKey !== undefined && (mustKeepValues || mustFinish)) attemptedKey = key;
+  const mustStayFree = (): boolean =>
+    exceptions.applyIf('own-name-taken', takenKey === held?.step.key || takenKey === current?.id) ||
+    exceptions.applyIf('earlier-name-taken', isEarlierName && (read === 'by ID' || read === 'compares'));
+  if (takenKey !== undefined && mustStayFree()) takenKey = undefined;
+
+  if (exceptions.applyIf('delete-unknown-retained', deletesUnknown && presence === 'retained')) presence = undefined;
+  if (exceptions.applyIf('delete-unknown-retried', deletesUnknown && !held && attemptedKey !== undefined)) {
+    attemptedKey = undefined;
+  }
+  const mustFinish = (): boolean =>
+    exceptions.applyIf('unfinished-missing', step.isDeletedByHand || (held && !held.thing)) ||
+    exceptions.applyIf('unfinished-return', mayGoBack(scenario, lifecycle)) ||
+    exceptions.applyIf('unfinished-contract', lifecycle.hasEditedContract && current?.fingerprint !== undefined);
+  if ((attemptedKey ?? key) !== key && ((held && mustKeepValues()) || mustFinish())) attemptedKey = key;
   return { ...step, version, key, size, zone, takenKey, presence, attemptedKey };
 }
 
 /** docs/internals/rollback-requests.md: the replacements that a reverse Update cannot take back. */
 function isBeyondReverseUpdate(step: Step, scenario: Scenario, lifecycle: Lifecycle): boolean {
   const { key, zone, attemptedKey = key } = step;
-  const { held } = lifecycle;
+  const { held, exceptions } = lifecycle;
   if (scenario.rollbackPhysicalId === 'none' || !held) return false;
   if (key === held.step.key && zone === held.step.zone && attemptedKey === key) return false;
   const losesOriginal = scenario.naming === 'service' && (scenario.read === 'none' || scenario.read === 'finds any ID');
@@ -115,7 +115,12 @@ function isBeyondReverseUpdate(step: Step, scenario: Scenario, lifecycle: Lifecy
   const isNamedAnew =
     scenario.naming === 'key' &&
     (held.step.version === 'zones replace') === (parsePhysicalId(held.physicalId).id === held.step.key);
-  return losesOriginal || isNamedAnew || attemptedKey !== key || mayGoBack(scenario, lifecycle);
+  return (
+    exceptions.applyIf('reverse-without-read', losesOriginal) ||
+    exceptions.applyIf('reverse-named-anew', isNamedAnew) ||
+    exceptions.applyIf('reverse-after-attempt', attemptedKey !== key) ||
+    exceptions.applyIf('reverse-return', mayGoBack(scenario, lifecycle))
+  );
 }
 
 /** Whether the ID's history holds a thing that `read` would not report as gone. */
@@ -125,8 +130,10 @@ function mayGoBack({ read }: Scenario, { held, service }: Lifecycle): boolean {
   return earlierIds.some((id) => ignoresId || service.things.has(id));
 }
 
-async function playRestricted(scenario: Scenario): Promise<void> {
+async function playRestricted(drawn: Scenario): Promise<ReadonlySet<Exception>> {
+  const scenario = restrictOptions(drawn);
   const lifecycle = new Lifecycle(scenario);
+  lifecycle.exceptions.applyIf('unsafe-option', !isDeepStrictEqual(scenario, drawn));
   const played: Step[] = [];
   for (const step of scenario.steps) {
     const restricted = restrict(step, scenario, lifecycle);
@@ -141,16 +148,29 @@ async function playRestricted(scenario: Scenario): Promise<void> {
   const { problems, endings } = lifecycle;
   if (problems.length > 0)
     throw new Error(`${problems.join('; ')} (${endings}) in ${JSON.stringify({ ...scenario, steps: played })}`);
+  return lifecycle.exceptions;
 }
 
 const others = VARIANTS.filter((variants) => !isDeepStrictEqual(selectVariants(variants), DEFAULT_VARIANTS));
+
+const tally = new Tally('lifecycles of a resource', CEILINGS);
+const reverseTally = new Tally('of them under a reverse Update', REVERSE_CEILINGS);
 
 test.each([DEFAULT_VARIANTS, ...others])(
   'under %j',
   async (variants) => {
     const numRuns = variants === DEFAULT_VARIANTS ? LIFECYCLES : Math.ceil(OTHER_LIFECYCLES / others.length);
-    const property = fc.asyncProperty(aScenario, async (one) => playRestricted({ ...one, ...variants }));
-    await fc.assert(property, { numRuns, seed: SEED + others.indexOf(variants) });
+    const property = fc.asyncProperty(aScenario, async (one) => {
+      const exceptions = await playRestricted({ ...one, ...variants });
+      tally.add(exceptions);
+      if (variants.rollbackPhysicalId !== 'none') reverseTally.add(exceptions);
+    });
+    await fc.assert(property, { numRuns, seed: SEED + others.indexOf(variants), unbiased: true });
   },
   TIMEOUT_MILLISECONDS,
 );
+
+test('in those lifecycles, no exception passes its ceiling', () => {
+  tally.check();
+  reverseTally.check();
+});

@@ -33,9 +33,14 @@ export type Presence = 'declared' | 'retained' | 'removed';
 
 export interface Deployed {
   readonly hasFailed: boolean;
-  /** The rollback failed, although no fault was at work any more. The user has skipped the resource. */
-  readonly wasSkipped: boolean;
+  /** What the user had to do, if the stack was stuck. */
+  readonly remedy?: Remedy;
+  /** The rule that decided the last Update that has failed. */
+  readonly failedRule?: string;
 }
+
+/** What docs/rollbacks.md advises for a failed rollback, in the order in which the user tries it. */
+export type Remedy = 'continue' | 'restore the contract' | 'skip';
 
 const ORIGIN = 'https://cloudformation-custom-resource-response-useast1.s3.amazonaws.com';
 
@@ -48,6 +53,7 @@ export class Stack {
   #version: Version = VERSIONS.first;
   #stableVersion: Version | undefined;
   #count = 0;
+  #failedRule?: string;
   #environment?: { readonly version: Version; readonly folder: string };
 
   constructor(
@@ -80,33 +86,41 @@ export class Stack {
    */
   async deploy(version: Version, declared: Declared, presence: Presence, attempt?: Declared): Promise<Deployed> {
     const { cloud } = this;
-    const isStuck = (): boolean => cloud.describe().status === 'UPDATE_ROLLBACK_FAILED';
     this.#version = version;
     cloud.events.length = 0;
     cloud.requests.length = 0;
     cloud.rollsBack = attempt === undefined;
+    this.#failedRule = undefined;
     let { failed } = await cloud.deploy(this.#renderTemplate(attempt ?? declared, presence));
     this.service.fault = undefined;
     if (attempt && attempt.key !== declared.key) cloud.requests.length = 0;
     if (attempt) ({ failed } = await cloud.deploy(this.#renderTemplate(declared, presence)));
     if (attempt && failed) await cloud.rollback();
-    if (isStuck()) await cloud.continueUpdateRollback();
-    if (isStuck() && this.#stableVersion) {
-      this.#version = this.#stableVersion;
-      await cloud.continueUpdateRollback();
-    }
-    const wasSkipped = isStuck();
-    if (wasSkipped) await cloud.continueUpdateRollback(['Thing']);
-    // The manual's limits: an environment that saw only the failed rollback would misjudge the retry.
-    if (wasSkipped) this.close();
+    const remedy = await this.#repair();
     for (let turn = 0; turn < TURNS_TO_SETTLE; turn += 1) await takeTurn();
     if (!failed) this.#stableVersion = version;
-    return { hasFailed: failed, wasSkipped };
+    return { hasFailed: failed, remedy, failedRule: this.#failedRule };
   }
 
   close(): void {
     if (this.#environment) rmSync(this.#environment.folder, { recursive: true });
     this.#environment = undefined;
+  }
+
+  /** @returns the remedy that has worked, or undefined if none was needed */
+  async #repair(): Promise<Remedy | undefined> {
+    const { cloud } = this;
+    const isStuck = (): boolean => cloud.describe().status === 'UPDATE_ROLLBACK_FAILED';
+    if (!isStuck()) return undefined;
+    await cloud.continueUpdateRollback();
+    if (!isStuck()) return 'continue';
+    this.#version = this.#stableVersion ?? this.#version;
+    await cloud.continueUpdateRollback();
+    if (!isStuck()) return 'restore the contract';
+    await cloud.continueUpdateRollback(['Thing']);
+    // The manual's limits: an environment that saw only the failed rollback would misjudge the retry.
+    this.close();
+    return 'skip';
   }
 
   #renderTemplate(declared: Declared, presence: Presence): object {
@@ -144,7 +158,11 @@ export class Stack {
     const isRestored = this.cloud.describe().status.startsWith('UPDATE_ROLLBACK') && !this.circumstances.isShared;
     const version = (isRestored && this.#stableVersion) || this.#version;
     const lastUpdates = new LastUpdates(this.#selectFolder(version));
-    const [sleep, write] = [async (): Promise<void> => {}, (): void => {}];
+    const sleep = async (): Promise<void> => {};
+    let rule: string | undefined;
+    const write = (line: string): void => {
+      if (line.includes('"rules"')) rule = JSON.parse(line).rules.at(-1);
+    };
     let hoursPassed = 0;
     const returned = await invoke(event, aContext(), {
       findDefinition: () => {
@@ -153,7 +171,10 @@ export class Stack {
         return { contract: version.contract, handlers: this.service.createMethods(process, version) };
       },
       now: () => Date.now() + hoursPassed * 3_600_000,
-      put: async (...sent) => (process.isAlive ? put(...sent) : 200),
+      put: async (url, sent) => {
+        if (JSON.parse(sent.body).Status === 'FAILED') this.#failedRule = rule;
+        return process.isAlive ? put(url, sent) : 200;
+      },
       responseCache: new ResponseCache(),
       lastUpdates: Object.assign(new LastUpdates(), {
         forget: lastUpdates.forget.bind(lastUpdates),

@@ -1,0 +1,57 @@
+/**
+ * Counts a fuzzer's exceptions.
+ *
+ * An exception is an outcome that the fuzzer accepts although it breaks its rule, or a step that it declines to play.
+ * A regression can hide in either, so each has a ceiling. Draw the cases with fast-check's `unbiased`, because its bias
+ * makes the cases of a short run smaller, and the rates would depend on the count.
+ */
+
+/** The exceptions that have applied in one case. */
+export class Exceptions<Name extends string> extends Set<Name> {
+  /** Call it only if the exception would change the verdict or the step. Returns the condition. */
+  applyIf(name: Name, condition: boolean | undefined): boolean {
+    if (condition) this.add(name);
+    return condition === true;
+  }
+}
+
+export class Tally {
+  readonly #counts = new Map<string, number>();
+  #cases = 0;
+
+  /**
+   * @param subject what the cases are, in the plural
+   * @param ceilings for each exception, in how many of 1,000 cases it may apply on average. Set it about a tenth above
+   * the rate of a long run
+   */
+  constructor(
+    private readonly subject: string,
+    private readonly ceilings: Readonly<Record<string, number>>,
+  ) {}
+
+  /** Adds one case. */
+  add(exceptions: ReadonlySet<string>): void {
+    this.#cases += 1;
+    for (const name of exceptions) this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+  }
+
+  /** Prints each exception's count and limit, and fails if a count is higher. */
+  check(): void {
+    const rows = Object.entries(this.ceilings).map(([name, ceiling]) => {
+      const [count, limit] = [this.#counts.get(name) ?? 0, computeLimit(ceiling, this.#cases)];
+      return { count, limit, label: `${name} ${count}/${limit}` };
+    });
+    const summary = rows.map(({ label }) => label).join(', ');
+    process.stderr.write(`Exceptions in ${this.#cases} ${this.subject} (count/limit): ${summary}\n`);
+    const aboveCeiling = rows.filter(({ count, limit }) => count > limit).map(({ label }) => label);
+    expect({ aboveCeiling }).toEqual({ aboveCeiling: [] });
+  }
+}
+
+/**
+ * The highest count that chance explains. The square root of a count has a standard deviation of about a half, whatever
+ * its mean. Four of them leave a false alarm in at most 1 of 30,000 runs.
+ */
+function computeLimit(ceiling: number, cases: number): number {
+  return Math.floor((Math.sqrt((ceiling * cases) / 1_000) + 2) ** 2);
+}

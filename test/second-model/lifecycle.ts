@@ -9,16 +9,21 @@ export interface Lifecycle extends Readings {
 }
 
 /** @returns undefined if all is well. Otherwise what went wrong, followed by the events that led to it */
-export async function play({ deployments, ...readings }: Lifecycle): Promise<readonly string[] | undefined> {
-  const world = new World();
+export async function play(
+  { deployments, ...readings }: Lifecycle,
+  world = new World(),
+): Promise<readonly string[] | undefined> {
   for (const id of ['c', '/site/c']) {
     const stranger: Thing = { id, born: 0, mark: STRANGER, name: 'c' };
     world.things.set(id, stranger);
     world.kept.set(id, stranger);
   }
   const stack = new Stack(world, readings);
+  const hasRenamedUser = deployments.some(({ template = {} }) => 'User2' in template);
   try {
-    for (const deployment of deployments) {
+    for (const drawn of deployments) {
+      const skipsDrift = world.exceptions.applyIf('drift-of-renamed-user', hasRenamedUser && drawn.drift !== undefined);
+      const deployment = skipsDrift ? { ...drawn, drift: undefined } : drawn;
       if (stack.allows(deployment)) await stack.deploy(deployment);
       check(stack, world);
     }
@@ -32,7 +37,7 @@ export async function play({ deployments, ...readings }: Lifecycle): Promise<rea
   }
 }
 
-function check({ resources }: Stack, { things, kept, mayBeOrphaned }: World): void {
+function check({ resources }: Stack, { things, kept, mayBeOrphaned, exceptions }: World): void {
   const expected = [...[...resources.values()].flatMap(({ thing }) => thing ?? []), ...kept.values()];
   for (const thing of expected) {
     if (things.get(thing.id) !== thing) throw new Wrong(`A thing was lost or changed: ${JSON.stringify(thing)}`);
@@ -42,7 +47,9 @@ function check({ resources }: Stack, { things, kept, mayBeOrphaned }: World): vo
     const resource = resources.get(owner);
     // Without a rollback, the thing of a failed Create is deleted by the next operation.
     if (resource?.hasFailed || expected.includes(thing)) continue;
-    if (!mayBeOrphaned.has(thing.born)) throw new Wrong(`A thing is orphaned: ${JSON.stringify(thing)}`);
+    const cause = mayBeOrphaned.get(thing.born);
+    if (cause === undefined) throw new Wrong(`A thing is orphaned: ${JSON.stringify(thing)}`);
+    if (cause !== 'retained') exceptions.add(cause);
     const { name, region } = resource?.thing ?? {};
     if (owner.startsWith('User') && name === thing.name && region === thing.region) {
       throw new Wrong(`A thing was not adopted: ${JSON.stringify(thing)}`);
@@ -120,8 +127,7 @@ export function aLifecycle(index: number): Lifecycle {
       return {
         version,
         template,
-        // `update` does not check who has taken the name of a deleted user.
-        drift: names.includes('User2') ? undefined : chance(0.1) && one(names),
+        drift: chance(0.1) && one(names),
         faults: some([...'0123456'], 0.2, () => one(FAULTS)),
         siblingFails: chance(0.3),
         noRollback: chance(0.15),

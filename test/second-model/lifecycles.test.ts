@@ -5,9 +5,11 @@
  * `SECOND_LIFECYCLES=20000 npx jest test/second-model` plays more of them, and `FUZZ_SEED` selects others. A failing
  * lifecycle is shrunk and printed. Pass it as `SECOND_LIFECYCLE='{"deployments":…}'` to play it again.
  */
+import { CEILINGS } from './exceptions';
 import { aLifecycle, play, shrink } from './lifecycle';
 import { KnownLimit, Recreated, Stack, Stuck, type Deployment } from './stack';
 import { World } from './world';
+import { Tally } from '../support/tally';
 
 const { SECOND_LIFECYCLES = '150', SECOND_LIFECYCLE } = process.env;
 
@@ -279,10 +281,15 @@ describe('a deployment goes back to a retained thing, and is rolled back', () =>
 });
 
 test(`${SECOND_LIFECYCLE ?? `${SECOND_LIFECYCLES} lifecycles`}: nothing is lost, or orphaned or stuck without a cause`, async () => {
+  const tally = new Tally('lifecycles of the second model', CEILINGS);
   for (let index = 0; index < Number(SECOND_LIFECYCLES); index += 1) {
     const lifecycle = SECOND_LIFECYCLE === undefined ? aLifecycle(index) : JSON.parse(SECOND_LIFECYCLE);
-    if (!(await play(lifecycle))) continue;
+    const world = new World();
+    const wrong = await play(lifecycle, world);
+    tally.add(world.exceptions);
+    if (!wrong) continue;
     const shortest = await shrink(lifecycle);
     throw new Error([JSON.stringify(shortest), ...((await play(shortest)) ?? [])].join('\n'));
   }
+  if (SECOND_LIFECYCLE === undefined) tally.check();
 }, 3_600_000);

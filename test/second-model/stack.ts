@@ -4,6 +4,7 @@
  * UG is https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide, and TR is …/latest/TemplateReference.
  */
 import { isDeepStrictEqual } from 'node:util';
+import type { Exception } from './exceptions';
 import { Provider, type Response } from './provider';
 import {
   listKeys,
@@ -100,28 +101,32 @@ export class Stack {
     this.provider = new Provider(world, readings.isCold);
   }
 
-  /** Whether AWS and the manual allow a deployment: handlers.md, "When the contract changes"; the limits. */
+  /** Whether AWS and the manual allow a deployment. exceptions.ts gives the reasons. */
   allows({ version = {}, template = {}, drift, noRollback }: Deployment): boolean {
+    const { exceptions } = this.world;
     const isOther = this.resources.size > 0 && !isDeepStrictEqual(version, this.version);
     const isLost = [...this.resources.values()].some(({ thing, hasFailed }) => !thing && !hasFailed);
-    if (isOther && (noRollback || drift !== undefined || isLost)) return false;
+    if (exceptions.applyIf('contract-without-rollback', isOther && noRollback)) return false;
+    if (exceptions.applyIf('contract-while-missing', isOther && (drift !== undefined || isLost))) return false;
     return [...this.resources].every(([name, { properties: before, physicalId }]) => {
       const declared = template[name];
       const after = declared && toProperties({ name: 'a', ...declared }, version, getType(name));
       const keys = listKeys(getType(name), version);
       if (!after) return true;
-      // UG/stack-failure-options.html: without a rollback, nothing can be replaced.
       const old = listKeys(getType(name), this.version);
-      const leaving = old.filter((key) => noRollback || !keys.includes(key));
-      // The manual's limits: a thing with the default ID is not replaced in the deployment that restores the
-      // `replaceOn` that it was created under.
+      const leaving = old.filter((key) => !keys.includes(key));
       const isUndone =
         this.readings.reverseUpdate &&
         getType(name) === 'Database' &&
         !isDeepStrictEqual(keys, old) &&
         isDeepStrictEqual(keys, this.keysAtCreation.get(physicalId));
-      const mustStay = isUndone ? [...old, ...keys] : leaving;
-      return areSame(mustStay, before, after) && keys.every((key) => !(key in before) || key in after);
+      const omitsKey = keys.some((key) => key in before && !(key in after));
+      return !(
+        exceptions.applyIf('replacement-without-rollback', noRollback && !areSame(old, before, after)) ||
+        exceptions.applyIf('value-with-contract', !areSame(leaving, before, after)) ||
+        exceptions.applyIf('value-omitted', omitsKey) ||
+        exceptions.applyIf('reverse-default-id', isUndone && !areSame([...old, ...keys], before, after))
+      );
     });
   }
 
@@ -206,17 +211,17 @@ export class Stack {
     const { reverseUpdate } = this.readings;
     if (now.physicalId !== before.physicalId && reverseUpdate === undefined) return before;
     const physicalId = reverseUpdate === 'old' ? before.physicalId : now.physicalId;
-    // The manual's limits: a rollback may not find the way from an older thing to the newer one.
+    const { exceptions } = this.world;
     const isOlder = now.thing && before.thing && now.thing.born < before.thing.born;
     const thing = isOlder ? undefined : before.thing;
     for (;;) {
       const after = await this.provide(name, before, { ...now, physicalId, thing }, 'rollback');
-      // UG/using-cfn-updating-stacks-continueupdaterollback.html: it can be continued when the cause is gone.
-      if (after.hasFailed) continue;
-      // docs/internals/rollback-requests.md: `create` adopts the newer thing, but cannot restore its physical ID.
-      if (isOlder && after.thing?.born === before.thing?.born && after.physicalId !== before.physicalId) {
+      if (exceptions.applyIf('stuck-during-fault', after.hasFailed)) continue;
+      const isSameThing = after.thing?.born === before.thing?.born;
+      if (exceptions.applyIf('reverse-other-id', isOlder && isSameThing && after.physicalId !== before.physicalId)) {
         throw new KnownLimit();
       }
+      exceptions.applyIf('reverse-recreated', isOlder && !isSameThing);
       return after;
     }
   }
@@ -232,6 +237,7 @@ export class Stack {
     const isSame = before && !before.hasFailed && isDeepStrictEqual(before.properties, properties);
     if (isSame) return { ...before, retain };
     const { world, readings } = this;
+    const { exceptions } = world;
     const {
       Status,
       PhysicalResourceId: physicalId,
@@ -251,19 +257,23 @@ export class Stack {
     const isMissing = before !== undefined && !world.find(before.physicalId);
     if (Status === 'FAILED' && !hasCause) {
       const wasReplaced = before?.physicalId !== this.stable?.resources.get(name)?.physicalId;
-      if (phase && ((isMissing && (readings.isCold || this.lacksNote)) || wasReplaced)) throw new Stuck();
+      if (phase && exceptions.applyIf('stuck-missing', isMissing && (readings.isCold || this.lacksNote))) {
+        throw new Stuck();
+      }
+      if (phase && exceptions.applyIf('stuck-reverse', wasReplaced)) throw new Stuck();
       // Only a thing whose ID cannot be predicted is not created again. A default ID depends on `replaceOn`.
       const keys = listKeys(getType(name), this.version);
       const isPredictable =
         getType(name) === 'Database' &&
         isDeepStrictEqual(keys, this.keysAtCreation.get(before?.physicalId ?? '') ?? keys);
-      const staysMissing = isMissing && !phase && !isPredictable;
-      // docs/internals/planner.md: the rules for the reverse Update reject a return to a thing that was let go.
-      const isAmbiguous = !phase && this.hasChangedContract && world.mayBeOrphaned.size > 0;
-      if (!staysMissing && !isAmbiguous) throw new Wrong(`${name} failed without a cause.`);
+      const isKnown =
+        !phase &&
+        (exceptions.applyIf('fails-missing', isMissing && !isPredictable) ||
+          exceptions.applyIf('fails-ambiguous', this.hasChangedContract && world.mayBeOrphaned.size > 0));
+      if (!isKnown) throw new Wrong(`${name} failed without a cause.`);
     }
-    // The rollback of an Update that found the thing missing has nothing to restore.
     if (Status === 'SUCCESS' && phase && !before?.thing && !world.find(physicalId)) {
+      exceptions.add('nothing-to-restore');
       return { properties, retain, physicalId };
     }
     if (Status === 'FAILED') {
@@ -294,15 +304,16 @@ export class Stack {
     // TR/aws-attribute-deletionpolicy.html, TR/aws-attribute-updatereplacepolicy.html
     if (retain) {
       this.world.words.push(`${name}: DELETE_SKIPPED ${physicalId}`);
-      this.#letGo(physicalId);
+      this.#letGo(physicalId, 'retained');
       if (thing && thing === this.world.find(physicalId)) this.world.kept.set(thing.id, thing);
       return;
     }
-    // The manual's limits: a retained object is deleted if an interrupted Create was about to overwrite it.
     if (name === 'BucketObject' && /^shop-|::unknown$/.test(physicalId)) {
       for (const kept of this.world.kept.values()) {
         const isOwn = new RegExp(`/${name}( |$)`).test(kept.mark);
-        if (isOwn && kept.name === toWanted(properties).name) this.world.kept.delete(kept.id);
+        if (!isOwn || kept.name !== toWanted(properties).name) continue;
+        this.world.kept.delete(kept.id);
+        this.world.exceptions.add('retained-object');
       }
     }
     // https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck: it is skipped after three attempts.
@@ -313,13 +324,13 @@ export class Stack {
       if (!hasCause) throw new Wrong(`The Delete of ${name} failed without a cause.`);
     }
     this.world.words.push(`${name}: DELETE_FAILED ${physicalId}`);
-    this.#letGo(physicalId);
+    this.#letGo(physicalId, 'orphan-delete-failed');
   }
 
   /** CloudFormation no longer manages a thing, and its events show that. */
-  #letGo(physicalId: string): void {
+  #letGo(physicalId: string, cause: Exception | 'retained'): void {
     const thing = this.world.find(physicalId);
-    if (thing) this.world.mayBeOrphaned.add(thing.born);
+    if (thing) this.world.mayBeOrphaned.set(thing.born, cause);
   }
 
   /** Deletes a thing outside the stack, so it is no longer expected to exist. */
@@ -353,14 +364,13 @@ export class Stack {
     const event = request({ ...about, ...fields });
     const bornBefore = world.words.length;
     const response = await this.provider.respondTo(event, fault);
-    // docs/faults.md: after these faults, CloudFormation may not learn the ID of a new thing.
     const isInterrupted = fault !== undefined && fault !== 'rejected' && !fault.startsWith('twice');
     const wasMissing = event.RequestType === 'Update' && !world.find(String(event.PhysicalResourceId));
+    const isSplit = phase !== '' && fault === 'twice at once';
     for (const { born } of world.things.values()) {
-      // docs/internals/rare-failures.md: one process skips the rollback of a missing thing, and the other creates it.
-      const isSplit = phase !== '' && fault === 'twice at once';
-      const mayBeOrphaned = isInterrupted || (wasMissing && (response.Status === 'FAILED' || isSplit));
-      if (born > bornBefore && mayBeOrphaned) world.mayBeOrphaned.add(born);
+      if (born <= bornBefore) continue;
+      if (isInterrupted) world.mayBeOrphaned.set(born, 'orphan-interrupted');
+      else if (wasMissing && isSplit) world.mayBeOrphaned.set(born, 'orphan-split-rollback');
     }
 
     const { Status, PhysicalResourceId, Reason = '' } = response;

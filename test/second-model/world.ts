@@ -1,7 +1,9 @@
 /** The things in external services, and handlers for them that follow docs/ and examples/. */
 import * as z from 'zod';
+import type { Exception } from './exceptions';
 import type { HandlerDefinition, Methods } from '../../lambda/runtime/work/definition';
 import { defineResource } from '../../src/contract';
+import { Exceptions } from '../support/tally';
 
 /** What a stack wants a thing to be. */
 export interface Wanted {
@@ -39,8 +41,9 @@ export class World {
   readonly things = new Map<string, Thing>();
   /** Things that must not be deleted: those of other owners, and those that CloudFormation has retained. */
   readonly kept = new Map<string, Thing>();
-  /** Things that may exist without a resource, by `born`. */
-  readonly mayBeOrphaned = new Set<number>();
+  /** Things that may exist without a resource, by `born`: the exception that allows it, or else the template. */
+  readonly mayBeOrphaned = new Map<number, Exception | 'retained'>();
+  readonly exceptions = new Exceptions<Exception>();
   fault?: Fault;
   /** Whether a handler has failed because a name belongs to another owner. */
   hasConflict = false;

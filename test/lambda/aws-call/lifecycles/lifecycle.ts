@@ -1,8 +1,10 @@
 /** Plays one lifecycle with `AwsCall` and with `AwsCustomResource`, and judges it by what exists in the services. */
+import type { Exception } from './exceptions';
 import { Account, type Thing } from './services';
 import { BAD_SETTING, findFamily, listDeclared, type Shape } from './shapes';
 import { SmallStack, type Result } from './stack';
 import type { Construct } from './templates';
+import type { Exceptions } from '../../../support/tally';
 
 export interface Step {
   readonly edit: Partial<Shape>;
@@ -73,7 +75,7 @@ class Side {
 }
 
 /** @throws if `AwsCall` does worse than `AwsCustomResource`, or if its advice does not work */
-export async function play(lifecycle: Lifecycle, counts: Counts = new Map()): Promise<void> {
+export async function play(lifecycle: Lifecycle, counts: Counts, exceptions: Exceptions<Exception>): Promise<void> {
   const { first, steps, migratesAt } = lifecycle;
   const [ours, theirs] = [new Side(lifecycle), new Side(lifecycle)];
   const count = (name: string): unknown => counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -82,7 +84,8 @@ export async function play(lifecycle: Lifecycle, counts: Counts = new Map()): Pr
     if (!isMet) throw new Error([rule, ...story, JSON.stringify(lifecycle)].join('\n'));
   };
   let construct: Construct = migratesAt === undefined ? 'AwsCall' : 'AwsCustomResource';
-  let isPeerExact = true;
+  /** Set once the peer's things can no longer be compared with ours. */
+  let divergence: Exception | undefined;
 
   const deploy = async (shape: Shape, siblingFails?: boolean): Promise<Outcome | undefined> => {
     const [ourShape, theirShape] = [ours.stack.shape, theirs.stack.shape];
@@ -115,37 +118,40 @@ export async function play(lifecycle: Lifecycle, counts: Counts = new Map()): Pr
     }
 
     expectThat(!our.lost.some((name) => their.kept.includes(name)), 'A thing is lost that the peer keeps.');
+    exceptions.applyIf(
+      undoesMigration ? 'lost-in-migration' : 'lost-like-peer',
+      construct !== 'AwsCustomResource' && our.lost.length > 0,
+    );
     const isRenamed = theirShape && their.kept.some((name) => !listDeclared(theirShape).includes(name));
     const isComparable = hadAll && our.status === 'deployed' && ourShape.names[0] === theirShape?.names[0];
     if (isRenamed && isComparable && !shape.replaceOn) {
       expectThat(our.kept.length > 0, 'A thing is replaced that the peer renames.');
     }
-    if (our.status === 'stuck' && their.status !== 'stuck') {
-      expectThat(
-        isKnownLimit(our, lifecycle, isMigration && !hadAll),
-        'The stack is stuck, but that of the peer is not.',
-      );
-      count('only AwsCall is stuck, within the known limit');
+    if (our.status === 'stuck') {
+      const isAccepted =
+        exceptions.applyIf('stuck-like-peer', their.status === 'stuck') ||
+        isKnownLimit(our, lifecycle, isMigration && !hadAll, exceptions);
+      expectThat(isAccepted, 'The stack is stuck, but that of the peer is not.');
+      if (their.status !== 'stuck') count('only AwsCall is stuck, within the known limit');
     }
-    isPeerExact &&= their.isExact && their.reason === undefined;
-    // Without `onDelete`, the new thing of a rename outlasts a rollback. The peer has never created it.
-    if (siblingFails && shape.deletesBy === undefined && shape.names[0] !== ourShape?.names[0]) isPeerExact = false;
-    // If `onUpdate` has another ID than `onCreate`, the peer's first Update deletes the thing, whatever it changes.
-    const isLuck = shape.idOn === 'onUpdate' && shape.id === 'setting';
-    if (
-      isPeerExact &&
-      !isLuck &&
-      (lifecycle.access ?? 'granted') === 'granted' &&
-      !mayLookLikeSetting(shape) &&
-      our.status !== 'rejected by synth'
-    ) {
-      expectThat(our.isExact, 'The peer has exactly the declared things, but AwsCall does not.');
+    if (!their.isExact || their.reason !== undefined) divergence ??= 'inexact-like-peer';
+    if (siblingFails && shape.deletesBy === undefined && shape.names[0] !== ourShape?.names[0]) {
+      divergence ??= 'inexact-without-delete';
     }
+    if (!our.isExact) {
+      const isAccepted =
+        (divergence !== undefined && exceptions.applyIf(divergence, true)) ||
+        exceptions.applyIf('inexact-by-luck', shape.idOn === 'onUpdate' && shape.id === 'setting') ||
+        exceptions.applyIf('inexact-like-setting', mayLookLikeSetting(shape)) ||
+        exceptions.applyIf('inexact-without-access', (lifecycle.access ?? 'granted') !== 'granted');
+      expectThat(isAccepted, 'The peer has exactly the declared things, but AwsCall does not.');
+    }
+    exceptions.applyIf('peer-stuck', their.status === 'stuck' && our.status !== 'stuck');
     return our.status === 'stuck' || their.status === 'stuck' ? undefined : our;
   };
 
   let shape = first;
-  if ((await deploy(shape))?.status !== 'deployed') return;
+  expectThat((await deploy(shape))?.status === 'deployed', 'The first deployment has failed.');
   for (const [index, { edit, siblingFails, prefersOnUpdate }] of steps.entries()) {
     const isMigration = migratesAt !== undefined && index >= migratesAt && construct === 'AwsCustomResource';
     const previous: Construct = construct;
@@ -163,37 +169,41 @@ export async function play(lifecycle: Lifecycle, counts: Counts = new Map()): Pr
     else if (isMigration) construct = previous;
 
     const advice = findAdvice(outcome.reason ?? '', before, shape, prefersOnUpdate);
-    if (advice === undefined || shape.setting === BAD_SETTING) continue;
+    if (advice === undefined || exceptions.applyIf('advice-with-bad-setting', shape.setting === BAD_SETTING)) continue;
     count(`advice: ${advice.name}`);
-    // An earlier deployment may have orphaned a thing of the new name, or never have created the old one.
-    const isTidy = outcome.isExact;
+    const isUntidy = !outcome.isExact;
     for (const advised of advice.shapes) {
       const followed = await deploy(advised);
       if (followed === undefined) return;
       expectThat(followed.deleted.length === 0, 'Following the advice has deleted a declared thing.');
-      expectThat(!isTidy || followed.status === 'deployed', 'Following the advice has failed.');
+      const isAccepted = followed.status === 'deployed' || exceptions.applyIf('advice-when-untidy', isUntidy);
+      expectThat(isAccepted, 'Following the advice has failed.');
     }
     const hasAll = listDeclared(shape).every((name) => ours.account.things.has(name));
-    expectThat(!isTidy || hasAll, 'After following the advice, a declared thing is missing.');
+    expectThat(
+      hasAll || exceptions.applyIf('advice-when-untidy', isUntidy),
+      'After following the advice, a declared thing is missing.',
+    );
   }
   const [our, their] = [await ours.destroy(), await theirs.destroy()];
-  expectThat(our.status !== 'stuck' || their.status === 'stuck', `Only our stack cannot be deleted: ${our.reason}`);
+  expectThat(
+    our.status !== 'stuck' || exceptions.applyIf('undeletable-like-peer', their.status === 'stuck'),
+    `Only our stack cannot be deleted: ${our.reason}`,
+  );
 }
 
-/**
- * The limit in docs/internals/aws-call.md: `onUpdate` finds no thing in an Update and in its rollback, which reaches a
- * new execution environment, and either the error does not show that or the function cannot ask CloudFormation. The
- * peer responds to a failure with another physical ID, and so gets a Delete instead of a rollback.
- */
+/** The stuck stacks that docs/internals/aws-call.md lists. exceptions.ts describes them. */
 function isKnownLimit(
   { reason = '' }: Outcome,
   { access = 'granted', isCold = false }: Lifecycle,
   migratesMissing: boolean,
+  exceptions: Exceptions<Exception>,
 ): boolean {
-  // The rollback of a migration always reaches a new environment, which has aws-cdk-lib's code.
-  if (migratesMissing) return true;
-  const isUnrecognized = /ConditionalCheckFailed/.test(reason);
-  return isCold && (isUnrecognized || (access !== 'granted' && /NotFound|NoSuchEntity/.test(reason)));
+  return (
+    exceptions.applyIf('stuck-migration', migratesMissing) ||
+    exceptions.applyIf('stuck-unrecognized', isCold && /ConditionalCheckFailed/.test(reason)) ||
+    exceptions.applyIf('stuck-without-access', isCold && access !== 'granted' && /NotFound|NoSuchEntity/.test(reason))
+  );
 }
 
 /** If `onDelete` sends the setting, it follows the one of `onCreate`. */
@@ -202,10 +212,6 @@ export function editShape(shape: Shape, edit: Partial<Shape>): Shape {
   return { ...shape, settingOnDelete: shape.settingOnDelete && setting, ...edit };
 }
 
-/**
- * The shapes that docs/aws-call.md lists: the name is inside a payload, and the ID of `onUpdate` does not show that it
- * is the name. `AwsCall` keeps the old thing.
- */
 function mayLookLikeSetting(shape: Shape): boolean {
   return findFamily(shape).isOpaque === true && /hash|time|milliseconds|version|setting/.test(shape.id);
 }

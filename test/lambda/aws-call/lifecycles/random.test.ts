@@ -6,6 +6,7 @@ import './quick-runtime';
 import { App, CfnResource, Stack } from 'aws-cdk-lib';
 import { AwsCustomResource, AwsCustomResourcePolicy } from 'aws-cdk-lib/custom-resources';
 import * as fc from 'fast-check';
+import { CEILINGS, type Exception } from './exceptions';
 import { play, type Counts, type Lifecycle, type Step } from './lifecycle';
 import { useFakeClients } from './services';
 import { BAD_SETTING, buildCalls, FAMILIES, findFamily, IDS, type Shape } from './shapes';
@@ -14,6 +15,7 @@ import { renderProperties } from './templates';
 import { AwsCall } from '../../../../src';
 import { resolveResource } from '../../../../src/private/template-graph';
 import { SEED } from '../../../support/fuzz';
+import { Exceptions, Tally } from '../../../support/tally';
 
 const LIFECYCLES = Number(process.env.CALL_LIFECYCLES ?? 60);
 
@@ -65,12 +67,13 @@ const steps: fc.Arbitrary<Step> = fc.record({
 });
 
 /** A list is a list only for tags, and a setting that the service rejects is never deployed. */
-function fit(lifecycle: Lifecycle): Lifecycle {
+function fit(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Lifecycle {
   const { first } = lifecycle;
   const trim = <T extends Partial<Shape>>(shape: T): T =>
     first.family === 'tags' || !shape.names ? shape : { ...shape, names: shape.names.slice(0, 1) };
   const isSent = ({ edit }: Step): boolean =>
-    edit.setting !== BAD_SETTING || first.calls !== 'onCreate' || 'names' in edit;
+    edit.setting !== BAD_SETTING ||
+    !exceptions.applyIf('bad-setting-unsent', first.calls === 'onCreate' && !('names' in edit));
   return {
     ...lifecycle,
     first: trim(first),
@@ -78,28 +81,32 @@ function fit(lifecycle: Lifecycle): Lifecycle {
   };
 }
 
-const lifecycles: fc.Arbitrary<Lifecycle> = fc
-  .record({
-    first: shapes,
-    steps: fc.array(steps, { minLength: 2, maxLength: 5 }),
-    migratesAt: fc.constantFrom(undefined, undefined, undefined, 0, 1),
-    access: fc.constantFrom<Lifecycle['access'][]>('granted', 'granted', 'granted', 'denied', 'unreachable'),
-    isCold: fc.boolean(),
-  })
-  .map(fit);
+const lifecycles: fc.Arbitrary<Lifecycle> = fc.record({
+  first: shapes,
+  steps: fc.array(steps, { minLength: 2, maxLength: 5 }),
+  migratesAt: fc.constantFrom(undefined, undefined, undefined, 0, 1),
+  access: fc.constantFrom<Lifecycle['access'][]>('granted', 'granted', 'granted', 'denied', 'unreachable'),
+  isCold: fc.boolean(),
+});
 
 test(
   `in ${LIFECYCLES} lifecycles, AwsCall keeps what AwsCustomResource keeps, is stuck only where that is, and its advice works`,
   async () => {
     const counts: Counts = new Map();
+    const tally = new Tally('lifecycles of an AwsCall', CEILINGS);
 
     await fc.assert(
-      fc.asyncProperty(lifecycles, async (lifecycle) => play(lifecycle, counts)),
+      fc.asyncProperty(lifecycles, async (lifecycle) => {
+        const exceptions = new Exceptions<Exception>();
+        await play(fit(lifecycle, exceptions), counts, exceptions);
+        tally.add(exceptions);
+      }),
       { numRuns: LIFECYCLES, seed: SEED, unbiased: true },
     );
 
     if (process.env.CALL_COUNTS)
       process.stderr.write(`${JSON.stringify(Object.fromEntries([...counts].sort()), null, 2)}\n`);
+    tally.check();
     expect(counts.get('migrations')).toBeGreaterThan(0);
     expect(counts.get('AwsCustomResource deletes a declared thing')).toBeGreaterThan(0);
     // At least five pieces of advice come up in every long run.

@@ -7,6 +7,7 @@ more lifecycles, and `FUZZ_SEED` selects others.
 import contextlib
 import itertools
 import logging
+import math
 import os
 import random
 from collections import Counter
@@ -25,6 +26,17 @@ FAULTS = ["rejected", "stops half-way", "poll fails", "exits", "killed", "cancel
 HARMLESS = [None, "twice", "sibling", "cancelled"]
 TAKEN = "c"
 """Another owner has a thing with this name."""
+
+CEILINGS = {
+    # Accepted. docs/python-handlers.md: the new thing of a killed or cancelled request may be orphaned.
+    "orphan-killed": 178,
+    "orphan-cancelled": 176,
+    # Accepted. docs/internals/python.md: without `read`, the replacement of another library's thing is rejected.
+    "fails-without-read": 107,
+    # Not played. The same page: only the environment that has rejected such an Update accepts its rollback.
+    "cold-without-read": 68,
+}
+"""In how many of 1,000 lifecycles each exception may apply."""
 
 
 class Killed(BaseException):
@@ -157,13 +169,16 @@ class Stack:
         return self.world.things.get(self.physical_id.split("~~")[0])
 
 
-def play(draw: random.Random) -> list[str]:
+def play(draw: random.Random, exceptions: set[str]) -> list[str]:
+    """Returns how each deployment has ended, and adds the exceptions that have applied."""
     naming = draw.choice(NAMINGS)
     replace_on = "all" if naming in ("default ID", "assigned") and draw.random() < 0.3 else ["name"]
     world = World(naming, replace_on, *(draw.random() < 0.5 for _ in range(3)))
     is_migrated = draw.random() < 0.25
-    # docs/internals/python.md: without `read`, only the environment that has rejected an Update accepts its rollback.
-    stack = Stack(world, is_cold=draw.random() < 0.5 and (world.has_read or not is_migrated))
+    stack = Stack(world, is_cold=draw.random() < 0.5)
+    if stack.is_cold and is_migrated and not world.has_read:
+        stack.is_cold = False
+        exceptions.add("cold-without-read")
     strangers = {thing_id: Thing(-1, "another owner", TAKEN) for thing_id in (TAKEN, f"arn:{TAKEN}")}
     if naming == "name":
         world.things.update(strangers)
@@ -173,7 +188,7 @@ def play(draw: random.Random) -> list[str]:
     if is_migrated:
         stack.physical_id, stack.properties = "legacy-7", {"name": "a", "size": "1"}
         world.things["legacy-7"] = Thing(-2, "", "a", 1)
-    endings, may_be_orphaned = [], set()
+    endings, may_be_orphaned = [], {}
     for _ in range(draw.randint(2, 7)):
         fault = draw.choice(FAULTS) if draw.random() < 0.6 else None
         wanted = {"name": draw.choice("aabbc"), "size": "many" if fault == "invalid" else draw.choice("12")}
@@ -181,12 +196,15 @@ def play(draw: random.Random) -> list[str]:
             continue
         before, existing = stack.find_thing(), {thing.born for thing in world.things.values()}
         must_replace = before is not None and (replace_on == "all" or wanted["name"] != stack.properties["name"])
-        is_blocked = (wanted["name"] == TAKEN and kept) or (must_replace and before.born == -2 and not world.has_read)
+        has_cause = fault not in HARMLESS or (wanted["name"] == TAKEN and kept)
 
         ending = stack.deploy(wanted, fault)
 
         endings.append(ending)
-        assert ending != "failed" or fault not in HARMLESS or is_blocked, "a deployment has failed without a cause"
+        if ending == "failed" and not has_cause:
+            is_blocked = must_replace and before.born == -2 and not world.has_read
+            assert is_blocked, "a deployment has failed without a cause"
+            exceptions.add("fails-without-read")
         thing = stack.find_thing()
         if stack.physical_id:
             assert thing is not None, "the thing is lost"
@@ -194,28 +212,43 @@ def play(draw: random.Random) -> list[str]:
             assert (ending == "replaced") == (must_replace and ending not in ("failed", "rolled back"))
             assert before is None or ending == "replaced" or thing is before, "the thing was created again"
         assert {one: vars(world.things[one]) for one in kept if one in world.things} == kept, "another's thing is lost"
-        # docs/python-handlers.md: the new thing of a killed or cancelled request may be orphaned.
         if fault in ("killed", "cancelled"):
-            may_be_orphaned |= {one.born for one in world.things.values()} - existing
+            may_be_orphaned |= {one.born: fault for one in world.things.values() if one.born not in existing}
         others = {one.born for one in world.things.values() if one is not thing and one.born != -1}
-        assert others <= may_be_orphaned, "a thing is orphaned"
+        assert others <= may_be_orphaned.keys(), "a thing is orphaned"
+        exceptions.update(f"orphan-{may_be_orphaned[born]}" for born in others)
     if stack.physical_id:
         assert stack.send("Delete", stack.physical_id, stack.properties)[0], "the stack is stuck"
         assert stack.find_thing() is None
     return endings
 
 
-def test_nothing_is_stuck_or_lost(caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch) -> None:
+def compute_limit(ceiling: float) -> int:
+    """The highest count that chance explains. test/support/tally.ts gives the reason."""
+    return math.floor((math.sqrt(ceiling * LIFECYCLES / 1000) + 2) ** 2)
+
+
+def test_nothing_is_stuck_or_lost(
+    caplog: pytest.LogCaptureFixture, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
     # Nothing hangs here, and the timers and tracebacks would take most of the time.
     monkeypatch.setattr("custom_resource_kit._operation.interrupt_at", contextlib.nullcontext)
     monkeypatch.setattr("traceback.format_exception", lambda *_, **__: [])
     caplog.set_level(logging.CRITICAL, "custom_resource_kit")
     endings: Counter[str] = Counter()
+    counts: Counter[str] = Counter()
 
     for index in range(LIFECYCLES):
+        exceptions: set[str] = set()
         try:
-            endings.update(play(random.Random(f"{SEED} {index}")))
+            endings.update(play(random.Random(f"{SEED} {index}"), exceptions))
         except AssertionError as error:
             raise AssertionError(f"Lifecycle {index} of seed {SEED}: {error}") from error
+        counts.update(exceptions)
 
+    limits = {name: compute_limit(ceiling) for name, ceiling in CEILINGS.items()}
+    summary = ", ".join(f"{name} {counts[name]}/{limit}" for name, limit in limits.items())
+    with capsys.disabled():
+        print(f"\nExceptions in {LIFECYCLES} lifecycles (count/limit): {summary}")
+    assert [name for name, count in counts.items() if count > limits[name]] == [], "an exception is above its ceiling"
     assert set(endings) == {"created", "updated", "replaced", "rolled back", "failed"}

@@ -27,6 +27,17 @@ import { ScriptedCloud, TOKEN } from '../../../local/support/scripted-cloud';
 import { aFailure, aSuccess } from '../../../support/records';
 import { aContext, aSignedUrl } from '../../../support/requests';
 import { aHandler, aRuntime } from '../../../support/runtime';
+import { Exceptions } from '../../../support/tally';
+
+/** In how many of 1,000 lifecycles each exception may apply. */
+export const CEILINGS = {
+  // Accepted. An interrupted takeover may orphan a backup until a later deployment.
+  'orphaned-backup': 20,
+  // Accepted. docs/bucket-folder.md, "Rollbacks": a rollback cannot restore the files of older releases.
+  'older-file-gone': 32,
+  // Not played. The function is killed only before the rollback and the cleanup, which would otherwise fail, too.
+  'kill-in-rollback': 310,
+};
 
 const FAULTS = ['sibling fails', 'parallel sibling fails', 'killed', 'short runs', 'connections break'] as const;
 
@@ -98,6 +109,7 @@ interface Process {
 }
 
 export class Lifecycle {
+  readonly exceptions = new Exceptions<keyof typeof CEILINGS>();
   private readonly cloud: ScriptedCloud;
   private readonly bucket: string;
   private readonly invocations = new Set<Promise<void>>();
@@ -109,7 +121,6 @@ export class Lifecycle {
   private runs = 0;
   /** The last deployment that succeeded. */
   private held: Step | undefined;
-  /** An interrupted takeover may orphan a backup until a later deployment. */
   private mayHaveBackups = false;
 
   /** @param number distinguishes its bucket from those of other lifecycles */
@@ -157,7 +168,8 @@ export class Lifecycle {
       const { failed } = await this.cloud.deploy(this.template(step, index));
       this.step = undefined;
       const { status } = this.cloud.describe();
-      if (status === 'UPDATE_ROLLBACK_FAILED') return this.describeProblem(index, step, 'stuck');
+      if (status.endsWith('ROLLBACK_FAILED')) return this.describeProblem(index, step, 'stuck');
+      if (failed && step.fault === 'none') return this.describeProblem(index, step, 'failed without a fault');
       while (this.invocations.size > 0) await Promise.all(this.invocations);
       const found = this.found();
       const wanted = failed ? this.wantedAfterRollback(before, found) : this.wanted(step, before);
@@ -196,9 +208,9 @@ export class Lifecycle {
 
   /** Contents and cache headers by key. */
   private found(): Objects {
-    const own = [...this.s3.objects].filter(
-      ([name]) => name.startsWith(`${this.bucket}/`) && !(this.mayHaveBackups && name.endsWith(BACKUP_SUFFIX)),
-    );
+    const isIgnored = (name: string): boolean =>
+      this.exceptions.applyIf('orphaned-backup', this.mayHaveBackups && name.endsWith(BACKUP_SUFFIX));
+    const own = [...this.s3.objects].filter(([name]) => name.startsWith(`${this.bucket}/`) && !isIgnored(name));
     return Object.fromEntries(
       own.map(([name, { text, headers }]) => [
         name.slice(this.bucket.length + 1),
@@ -221,7 +233,7 @@ export class Lifecycle {
 
   /** The release from before. Files that were kept from the one before that may be gone. */
   private wantedAfterRollback(before: Objects, found: Objects): Objects {
-    const kept = Object.entries(before).filter(([key]) => key in found);
+    const kept = Object.entries(before).filter(([key]) => !this.exceptions.applyIf('older-file-gone', !(key in found)));
     return { ...Object.fromEntries(kept), ...THEIRS, ...(this.held && listObjects(this.held)) };
   }
 
@@ -241,7 +253,7 @@ export class Lifecycle {
   private async invoke(event: object, put: Put): Promise<void> {
     this.runs += 1;
     const isKilledOnce = this.step?.fault === 'killed' && /ROLLBACK|CLEANUP/.test(this.cloud.describe().status);
-    const fault = isKilledOnce ? undefined : this.step?.fault;
+    const fault = this.exceptions.applyIf('kill-in-rollback', isKilledOnce) ? undefined : this.step?.fault;
     const process: Process = { isAlive: true, fault, left: this.step?.moment ?? 0 };
     const write = (line: string): void => void this.log.push(line);
     const { kind }: DefinedHandler = defineHandler(

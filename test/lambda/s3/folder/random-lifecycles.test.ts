@@ -3,10 +3,11 @@
  * that AWS does not document.
  */
 import * as fc from 'fast-check';
-import { aLifecycle, connect, Lifecycle } from './lifecycle';
+import { aLifecycle, CEILINGS, connect, Lifecycle } from './lifecycle';
 import { DEFAULT_VARIANTS, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
 import { FakeS3 } from '../../../fakes/s3';
 import { SEED } from '../../../support/fuzz';
+import { Tally } from '../../../support/tally';
 
 /** Set `FOLDER_LIFECYCLES=1000` for a thorough run. */
 const LIFECYCLES = Number(process.env.FOLDER_LIFECYCLES ?? 12);
@@ -24,17 +25,15 @@ test(
   async () => {
     const s3 = await FakeS3.start();
     const client = connect(s3);
-    const lifecycles = [...fc.sample(aLifecycle, { numRuns: LIFECYCLES, seed: SEED }).entries()];
+    const lifecycles = [...fc.sample(aLifecycle, { numRuns: LIFECYCLES, seed: SEED, unbiased: true }).entries()];
     const problems: string[] = [];
+    const tally = new Tally('lifecycles of a folder', CEILINGS);
     const worker = async (): Promise<void> => {
       for (let next = lifecycles.pop(); next !== undefined && problems.length === 0; next = lifecycles.pop()) {
         const [index, steps] = next;
-        const problem = await new Lifecycle(
-          s3,
-          client,
-          index,
-          VARIANTS[index % VARIANTS.length] ?? DEFAULT_VARIANTS,
-        ).play(steps);
+        const lifecycle = new Lifecycle(s3, client, index, VARIANTS[index % VARIANTS.length] ?? DEFAULT_VARIANTS);
+        const problem = await lifecycle.play(steps);
+        tally.add(lifecycle.exceptions);
         if (problem !== undefined) problems.push(`lifecycle ${index}: ${problem}`);
       }
     };
@@ -44,6 +43,7 @@ test(
       await s3.close();
     }
     expect(problems.join('\n\n')).toBe('');
+    tally.check();
   },
   TIMEOUT_MILLISECONDS,
 );

@@ -7,7 +7,17 @@ import { aTask, ENDLESS, FAILING, KINDS, useWorld, type Kind } from './support';
 import { TaskStack } from './task-stack';
 import { VARIANTS, type Variants } from '../../../local/cloudformation/protocol/variants';
 import { RUNS, SEED } from '../../support/fuzz';
+import { Exceptions, Tally } from '../../support/tally';
 
+/** In how many of 1,000 lifecycles each exception may apply. */
+const CEILINGS = {
+  // If a rollback sends an Update with the new physical ID, lambda/aws-call/kept-output.ts cannot always tell it from a
+  // deployment that does not run the job. The output is then that of a run that was rolled back, until another run is
+  // kept.
+  'later-output': 30,
+};
+
+const tally = new Tally('lifecycles of a DeployTask', CEILINGS);
 const world = useWorld();
 
 interface Step {
@@ -43,9 +53,7 @@ async function play(variants: Partial<Variants>, rollback: boolean, kind: Kind, 
   // `stable` is what a rollback returns to. Without rollback, `kept` may be ahead of it.
   let kept: KeptRun | undefined;
   let stable: KeptRun | undefined;
-  // A limit: if a rollback sends an Update with the new physical ID, lambda/aws-call/kept-output.ts cannot always tell
-  // it from a deployment that does not run the job. The output is then that of a run that was rolled back, until
-  // another run is kept.
+  const exceptions = new Exceptions<keyof typeof CEILINGS>();
   const mayKeepLaterOutput = variants.rollbackPhysicalId === 'new';
   const succeeded: string[] = [];
 
@@ -76,11 +84,15 @@ async function play(variants: Partial<Variants>, rollback: boolean, kind: Kind, 
     expect({ started, leftRunning }).toEqual({ started: isChange ? [version] : [], leftRunning: 0 });
     if (isStable) expect(result.status).toMatch(/_COMPLETE$/);
     const serials = mayKeepLaterOutput ? succeeded.slice(succeeded.indexOf(kept?.serial ?? '')) : [kept?.serial];
-    if (isStable && kept && outputTypes) expect(serials).toContain(result.outputs.serial);
+    if (isStable && kept && outputTypes) {
+      expect(serials).toContain(result.outputs.serial);
+      exceptions.applyIf('later-output', result.outputs.serial !== kept.serial);
+    }
   }
 
   const before = jobs.length;
   expect([(await stack.destroy()).status, jobs.length]).toEqual(['DELETE_COMPLETE', before]);
+  tally.add(exceptions);
 }
 
 const WITHOUT_ROLLBACK = (['none', 'old', 'new'] as const).flatMap((rollbackPhysicalId) =>
@@ -106,6 +118,8 @@ test.each(CASES)(
       play(variants, rollback, kind, drawn),
     );
 
-    await fc.assert(property, { seed, numRuns: Math.ceil(RUNS / 1_000), endOnFailure: true });
+    await fc.assert(property, { seed, numRuns: Math.ceil(RUNS / 1_000), endOnFailure: true, unbiased: true });
   },
 );
+
+test('in those deployments, no exception passes its ceiling', () => tally.check());

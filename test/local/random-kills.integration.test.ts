@@ -9,8 +9,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { Bundles, LifecycleResult, runLifecycle, Random } from './random-kills/doomed-stack';
+import { Bundles, CEILINGS, LifecycleResult, runLifecycle, Random } from './random-kills/doomed-stack';
 import { SEED } from '../support/fuzz';
+import { Tally } from '../support/tally';
 
 const RUNS = Number(process.env.KILL_RUNS ?? 10);
 /** The number of deployments of each stack, and of stacks that run concurrently. */
@@ -71,6 +72,13 @@ test('every stack can be deleted in the end', () => {
 
 test('delete is called for everything that a Create has created', () => {
   expect(lifecycles.flatMap(({ forgotten }) => forgotten)).toEqual([]);
+});
+
+test('no exception passes its ceiling', () => {
+  const tally = new Tally('lifecycles with kills', CEILINGS);
+  for (const { exceptions } of lifecycles) tally.add(exceptions);
+
+  tally.check();
 });
 
 async function bundle(entry: string, folder: string): Promise<void> {

@@ -10,6 +10,21 @@ import { CustomResourceRequest } from '../../local/cloudformation/protocol/reque
 import { VARIANTS } from '../../local/cloudformation/protocol/variants';
 import { parsePlaceholderId } from '../../src/wire';
 import { RUNS, SEED } from '../support/fuzz';
+import { Exceptions, Tally } from '../support/tally';
+
+/** In how many of 1,000 lifecycles each exception may apply. */
+const CEILINGS = {
+  // The fault also strikes the Update of the rollback. The rollback must then succeed when it is continued.
+  'stuck-during-fault': 86,
+};
+
+/** The same, of the lifecycles without rollback. */
+const ATTEMPT_CEILINGS = {
+  // Not played. docs/faults.md: after the retry of an interrupted Create, its Delete may delete the retry's thing.
+  'silent-attempt': 500,
+};
+
+const tally = new Tally('lifecycles of the simulator', CEILINGS);
 
 /** The number of lifecycles for each variant. */
 const LIFECYCLES = Math.ceil((RUNS * 0.08) / VARIANTS.length);
@@ -127,6 +142,7 @@ test.each(VARIANTS)('under %j, the things match the latest successful template',
         failures: ({ logicalId, phase }) =>
           logicalId === 'Sibling' && phase === 'forward' && fault.kind === 'sibling fails' ? 'ordered' : undefined,
       });
+      const exceptions = new Exceptions<keyof typeof CEILINGS>();
       let version = 0;
       for (const step of steps) {
         if (step.kind === 'destroy') {
@@ -146,6 +162,8 @@ test.each(VARIANTS)('under %j, the things match the latest successful template',
           if (!result.failed) before = expected(step.wishes);
           if (result.status === 'ROLLBACK_COMPLETE') before = new Map();
           if (result.status === 'UPDATE_ROLLBACK_FAILED') {
+            expect(fault.kind).toBe('fails');
+            exceptions.add('stuck-during-fault');
             fault = { kind: 'none' };
             expect((await cloud.continueUpdateRollback()).status).toBe('UPDATE_ROLLBACK_COMPLETE');
           }
@@ -158,15 +176,18 @@ test.each(VARIANTS)('under %j, the things match the latest successful template',
           expect(held.sort()).toEqual([...before.keys()].sort());
         }
       }
+      tally.add(exceptions);
     }),
-    { numRuns: LIFECYCLES, seed: SEED },
+    { numRuns: LIFECYCLES, seed: SEED + VARIANTS.indexOf(variants), unbiased: true },
   );
 });
+
+test('in those lifecycles, no exception passes its ceiling', () => tally.check());
 
 test('after any attempts without rollback, a stable stack has what it declares and nothing else', async () => {
   const anAttempt = fc.record({
     wishes: fc.record({ First: aWish, Second: aWish, Third: aWish }, { requiredKeys: [] }),
-    fault: aFault.filter(({ kind }) => kind !== 'is silent'),
+    fault: aFault,
     next: fc.constantFrom('deploy', 'deploy', 'rollback', 'destroy'),
   });
   const variants = fc.record({
@@ -175,6 +196,7 @@ test('after any attempts without rollback, a stable stack has what it declares a
     failedUpdateWithoutRollback: fc.constantFrom('reverted', 'kept'),
   });
   const someAttempts = fc.array(anAttempt, { maxLength: 8 });
+  const attemptTally = new Tally('lifecycles of the simulator without rollback', ATTEMPT_CEILINGS);
   await fc.assert(
     fc.asyncProperty(variants, someAttempts, async (chosen, attempts) => {
       const world: World = new Map();
@@ -185,8 +207,9 @@ test('after any attempts without rollback, a stable stack has what it declares a
         failures: ({ logicalId }) => (logicalId === 'Sibling' && fault.kind === 'sibling fails' ? 'no' : undefined),
       });
       cloud.rollsBack = false;
+      const exceptions = new Exceptions<keyof typeof ATTEMPT_CEILINGS>();
       for (const [version, attempt] of attempts.entries()) {
-        fault = attempt.fault;
+        if (!exceptions.applyIf('silent-attempt', attempt.fault.kind === 'is silent')) fault = attempt.fault;
         const { failed } = await cloud.deploy(template(attempt.wishes, version));
         fault = { kind: 'none' };
         cloud.reload();
@@ -201,7 +224,9 @@ test('after any attempts without rollback, a stable stack has what it declares a
         }
         expect(new Map([...world].sort())).toEqual(new Map([...stable].sort()));
       }
+      attemptTally.add(exceptions);
     }),
-    { numRuns: LIFECYCLES * 8, seed: SEED },
+    { numRuns: LIFECYCLES * 8, seed: SEED, unbiased: true },
   );
+  attemptTally.check();
 });

@@ -3,7 +3,21 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LocalCloudFormation, StackEvent, StackResult, VARIANTS } from '../../../local';
+import { Exceptions } from '../../support/tally';
 import { writeAssembly } from '../support/mini-assembly';
+
+/** In how many of 1,000 lifecycles each exception may apply. The rates depend on the machine's speed. */
+export const CEILINGS = {
+  // A kill has struck the rollback, or the deletion of the stack. The stack's owner retries.
+  'stuck-rollback': 100,
+  'stuck-deletion': 250,
+  // Deletions are killed too, and a cancelled Create may even start after its Delete.
+  'orphan-after-delete': 100,
+  // A thing that a killed replacement created remains until the replacement is retried.
+  'orphan-replacement': 100,
+};
+
+type Exception = keyof typeof CEILINGS;
 
 /** Returns a number from 0 up to, but not including, 1. */
 export type Random = () => number;
@@ -30,6 +44,7 @@ export interface LifecycleResult {
   readonly kills: number;
   /** The IDs of things that a Create has created, and that still exist without a matching call of `delete`. */
   readonly forgotten: readonly string[];
+  readonly exceptions: ReadonlySet<Exception>;
 }
 
 /**
@@ -61,7 +76,12 @@ export async function runLifecycle(deployments: number, random: Random, bundles:
   } finally {
     await cloudFormation.close();
   }
-  return { results, events: cloudFormation.events, kills, forgotten: forgotten(folder) };
+  const exceptions = new Exceptions<Exception>();
+  for (const { status } of results) {
+    exceptions.applyIf('stuck-rollback', status.endsWith('ROLLBACK_FAILED'));
+    exceptions.applyIf('stuck-deletion', status === 'DELETE_FAILED');
+  }
+  return { results, events: cloudFormation.events, kills, forgotten: forgotten(folder, exceptions), exceptions };
 }
 
 /** Retries without kills, as the stack's owner would. */
@@ -147,17 +167,16 @@ function randomTemplate(random: Random, folder: string): unknown {
   };
 }
 
-/**
- * Finds orphaned things. A thing may remain if `delete` was called once for each Create of it, because deletions are
- * killed too, and a cancelled Create may even start after its Delete. A thing that a killed replacement created remains
- * until the replacement is retried.
- */
-function forgotten(folder: string): readonly string[] {
+/** Finds orphaned things. A thing may remain if `delete` was called once for each Create of it. */
+function forgotten(folder: string, exceptions: Exceptions<Exception>): readonly string[] {
   const file = join(folder, 'calls');
   const calls = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
   const things = readdirSync(folder).flatMap((name) => (name.startsWith('thing-') ? name.slice('thing-'.length) : []));
   return things.filter((id) => {
     const count = (call: string): number => calls.filter((line) => line === `${call} ${id}`).length;
-    return count('delete') < count('create');
+    if (count('delete') < count('create')) return true;
+    const isReplacement = count('delete') < count('create') + count('replace');
+    exceptions.add(isReplacement ? 'orphan-replacement' : 'orphan-after-delete');
+    return false;
   });
 }

@@ -9,9 +9,28 @@ import { CEILINGS } from './exceptions';
 import { aLifecycle, play, shrink } from './lifecycle';
 import { KnownLimit, Recreated, Stack, Stuck, type Deployment } from './stack';
 import { World } from './world';
-import { Tally } from '../support/tally';
+import { AFTER_FAILED_UPDATE, REUSE_OR_CREATE, UPDATE_OR_REPLACE } from '../../lambda/runtime/update/plan';
+import { checkReach, Tally, watchRules } from '../support/tally';
 
 const { SECOND_LIFECYCLES = '150', SECOND_LIFECYCLE } = process.env;
+
+/** Together with the stories, this many lifecycles reach the planner's rules. */
+const REACHING_LIFECYCLES = 400;
+/** These need invalid properties, another library's ID or a handler that the model lacks, or else are rare. */
+const OUT_OF_REACH = [
+  'invalid-properties',
+  'never-created',
+  'id-is-a-value',
+  'read-compares',
+  'reverses-last-update',
+  'no-read-no-fingerprint',
+  'values-unknown',
+  'ambiguous-default-id',
+  'previous-name',
+  'missing',
+];
+
+const unreached = watchRules([UPDATE_OR_REPLACE, REUSE_OR_CREATE, AFTER_FAILED_UPDATE]);
 
 // Timeouts elapse immediately.
 beforeAll(() => void jest.useFakeTimers({ doNotFake: ['setImmediate', 'nextTick'] }));
@@ -293,3 +312,6 @@ test(`${SECOND_LIFECYCLE ?? `${SECOND_LIFECYCLES} lifecycles`}: nothing is lost,
   }
   if (SECOND_LIFECYCLE === undefined) tally.check();
 }, 3_600_000);
+
+if (Number(SECOND_LIFECYCLES) >= REACHING_LIFECYCLES)
+  test('the tests above reach the rules of the planner', () => checkReach(unreached, OUT_OF_REACH));

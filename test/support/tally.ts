@@ -1,10 +1,12 @@
 /**
- * Counts a fuzzer's exceptions.
+ * Counts a fuzzer's exceptions, and watches which rules of a planner it reaches.
  *
  * An exception is an outcome that the fuzzer accepts although it breaks its rule, or a step that it declines to play.
  * A regression can hide in either, so each has a ceiling. Draw the cases with fast-check's `unbiased`, because its bias
  * makes the cases of a short run smaller, and the rates would depend on the count.
  */
+import { ASK } from '../../lambda/aws-call/update/table';
+import { toRecord } from '../../lambda/shared/values';
 
 /** The exceptions that have applied in one case. */
 export class Exceptions<Name extends string> extends Set<Name> {
@@ -35,7 +37,7 @@ export class Tally {
     for (const name of exceptions) this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
   }
 
-  /** Prints each exception's count and limit, and fails if a count is higher. */
+  /** Prints each exception's count and limit, and fails above a limit. Shrinking a failure distorts the counts. */
   check(): void {
     const rows = Object.entries(this.ceilings).map(([name, ceiling]) => {
       const [count, limit] = [this.#counts.get(name) ?? 0, computeLimit(ceiling, this.#cases)];
@@ -54,4 +56,38 @@ export class Tally {
  */
 function computeLimit(ceiling: number, cases: number): number {
   return Math.floor((Math.sqrt((ceiling * cases) / 1_000) + 2) ** 2);
+}
+
+interface Table {
+  readonly rules: readonly { readonly name: string; decide(facts: never): unknown }[];
+  readonly otherwise: { readonly name: string };
+}
+
+/** Returns the names of the rules that have not decided anything yet. The set shrinks as the cases are played. */
+export function watchRules(tables: readonly Table[]): ReadonlySet<string> {
+  const unreached = new Set(tables.flatMap(({ rules, otherwise }) => [...rules, otherwise].map(({ name }) => name)));
+  for (const { rules, otherwise } of tables) {
+    for (const rule of rules) {
+      const { decide } = rule;
+      rule.decide = (facts) => {
+        const decision = decide(facts);
+        const isQuestion = decision === ASK || toRecord(decision).action === 'read';
+        if (decision !== undefined && !isQuestion) unreached.delete(rule.name);
+        if (decision === undefined && rule === rules.at(-1)) unreached.delete(otherwise.name);
+        return decision;
+      };
+    }
+  }
+  return unreached;
+}
+
+/**
+ * Fails if the cases have missed a rule. It does so only under the default seed, because another one may miss a rare
+ * rule by chance.
+ *
+ * @param outOfReach the rules that only other tests need to reach
+ */
+export function checkReach(unreached: ReadonlySet<string>, outOfReach: readonly string[] = []): void {
+  if (process.env.FUZZ_SEED !== undefined) return;
+  expect({ unreached: [...unreached].filter((name) => !outOfReach.includes(name)) }).toEqual({ unreached: [] });
 }

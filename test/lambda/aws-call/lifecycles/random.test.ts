@@ -9,15 +9,47 @@ import * as fc from 'fast-check';
 import { CEILINGS, type Exception } from './exceptions';
 import { play, type Counts, type Lifecycle, type Step } from './lifecycle';
 import { useFakeClients } from './services';
-import { BAD_SETTING, buildCalls, FAMILIES, findFamily, IDS, type Shape } from './shapes';
+import { BAD_SETTING, buildCalls, FAMILIES, findFamily, IDS, SECRET, type Shape } from './shapes';
 import { captureResponses } from './stack';
 import { renderProperties } from './templates';
+import * as planner from '../../../../lambda/aws-call/update/plan';
 import { AwsCall } from '../../../../src';
 import { resolveResource } from '../../../../src/private/template-graph';
 import { SEED } from '../../../support/fuzz';
-import { Exceptions, Tally } from '../../../support/tally';
+import { checkReach, Exceptions, Tally, watchRules } from '../../../support/tally';
 
 const LIFECYCLES = Number(process.env.CALL_LIFECYCLES ?? 60);
+/** Together with `RARE`, this many lifecycles reach the planner's rules. */
+const REACHING_LIFECYCLES = 400;
+/** Only the stories of rules.test.ts reach these. */
+const OUT_OF_REACH = [
+  'nothing-to-compare',
+  'overwritten-in-place',
+  'moved',
+  'id-is-a-name',
+  'invalid-call',
+  'secrets-unavailable',
+  'lookup',
+  'rerun',
+  'new-output',
+];
+
+/** Lifecycles for the rules that only about one in 500 random ones reaches. */
+const RARE: Readonly<Record<string, Lifecycle>> = {
+  'id-has-old-thing': {
+    first: { ...SECRET, id: 'returned name' },
+    steps: [{ edit: { names: ['green'] } }],
+    access: 'unreachable',
+  },
+  'missing-in-rollback': {
+    first: { ...SECRET, calls: 'create and update', ignoresMissing: true },
+    steps: [{ edit: { setting: BAD_SETTING } }, { edit: {} }, { edit: { setting: 'large' } }],
+    migratesAt: 1,
+    isCold: true,
+  },
+};
+
+const unreached = watchRules(Object.values(planner));
 
 useFakeClients();
 captureResponses();
@@ -109,12 +141,30 @@ test(
     tally.check();
     expect(counts.get('migrations')).toBeGreaterThan(0);
     expect(counts.get('AwsCustomResource deletes a declared thing')).toBeGreaterThan(0);
-    // At least five pieces of advice come up in every long run.
-    if (LIFECYCLES >= 2_000)
+    // At least five pieces of advice come up in every long run, and sooner under the default seed.
+    if (LIFECYCLES >= (process.env.FUZZ_SEED === undefined ? REACHING_LIFECYCLES : 2_000))
       expect([...counts.keys()].filter((name) => name.startsWith('advice')).length).toBeGreaterThan(4);
   },
   Math.max(240_000, LIFECYCLES * 500),
 );
+
+test.each(Object.entries(RARE))('the same holds in a lifecycle that reaches %s', async (rule, lifecycle) => {
+  await play(lifecycle, new Map(), new Exceptions());
+
+  expect(unreached).not.toContain(rule);
+});
+
+test('the rare advice to change onDelete first works', async () => {
+  const counts: Counts = new Map();
+  const first: Shape = { ...SECRET, family: 'tenant', id: 'constant', settingOnDelete: 'small' };
+
+  await play({ first, steps: [{ edit: { setting: 'large' } }] }, counts, new Exceptions());
+
+  expect(counts.get('advice: change onDelete first')).toBe(1);
+});
+
+if (LIFECYCLES >= REACHING_LIFECYCLES)
+  test('those lifecycles reach the rules of the planner', () => checkReach(unreached, OUT_OF_REACH));
 
 test('the lifecycles deploy the properties that the constructs put in their templates', () => {
   const stack = new Stack(new App(), 'Stack');

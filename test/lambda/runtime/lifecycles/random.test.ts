@@ -9,14 +9,19 @@ import { CEILINGS, REVERSE_CEILINGS, type Exception } from './exceptions';
 import { Lifecycle, type Scenario, type Step } from './lifecycle';
 import { FAULTS, hasUniqueNames, NAMINGS, READS } from './service';
 import { parsePhysicalId } from '../../../../lambda/runtime/things/thing';
+import { AFTER_FAILED_UPDATE, REUSE_OR_CREATE, UPDATE_OR_REPLACE } from '../../../../lambda/runtime/update/plan';
 import { DEFAULT_VARIANTS, selectVariants, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
 import { SEED } from '../../../support/fuzz';
-import { Tally } from '../../../support/tally';
+import { checkReach, Tally, watchRules } from '../../../support/tally';
 
 /** The number of lifecycles under the default variant. */
 const LIFECYCLES = Number(process.env.LIFECYCLES ?? 200);
 /** The number that the other variants share. */
 const OTHER_LIFECYCLES = Number(process.env.OTHER_LIFECYCLES ?? LIFECYCLES / 2);
+/** This many lifecycles under the default variant reach the planner's rules. */
+const REACHING_LIFECYCLES = 400;
+/** Only the stories of rules.test.ts reach these. The second model also reaches the first. */
+const OUT_OF_REACH = ['ambiguous-return', 'ambiguous-default-id', 'never-created', 'reverses-last-update'];
 /** Enough for 10,000 lifecycles on a slow machine. */
 const TIMEOUT_MILLISECONDS = 1_200_000;
 
@@ -155,6 +160,7 @@ const others = VARIANTS.filter((variants) => !isDeepStrictEqual(selectVariants(v
 
 const tally = new Tally('lifecycles of a resource', CEILINGS);
 const reverseTally = new Tally('of them under a reverse Update', REVERSE_CEILINGS);
+const unreached = watchRules([UPDATE_OR_REPLACE, REUSE_OR_CREATE, AFTER_FAILED_UPDATE]);
 
 test.each([DEFAULT_VARIANTS, ...others])(
   'under %j',
@@ -174,3 +180,6 @@ test('in those lifecycles, no exception passes its ceiling', () => {
   tally.check();
   reverseTally.check();
 });
+
+if (LIFECYCLES >= REACHING_LIFECYCLES)
+  test('they reach the rules of the planner', () => checkReach(unreached, OUT_OF_REACH));

@@ -3,17 +3,36 @@
  * that AWS does not document.
  */
 import * as fc from 'fast-check';
-import { aLifecycle, CEILINGS, connect, Lifecycle } from './lifecycle';
+import type * as Plan from '../../../../lambda/s3/folder/plan';
 import { DEFAULT_VARIANTS, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
 import { FakeS3 } from '../../../fakes/s3';
 import { SEED } from '../../../support/fuzz';
-import { Tally } from '../../../support/tally';
+import { checkReach, Tally } from '../../../support/tally';
 
 /** Set `FOLDER_LIFECYCLES=1000` for a thorough run. */
 const LIFECYCLES = Number(process.env.FOLDER_LIFECYCLES ?? 12);
+/** This many lifecycles reach the planner's results. */
+const REACHING_LIFECYCLES = 30;
 /** A lifecycle spends most of its time waiting. */
 const AT_ONCE = 16;
 const TIMEOUT_MILLISECONDS = 1_200_000;
+
+/** The results of the planner that have not come up yet. The others need an owner or an option that is not played. */
+const unreached = new Set(['take over', 'undo', 'keep', 'delete']);
+
+jest.doMock('../../../../lambda/s3/folder/plan', (): typeof Plan => {
+  const plan = jest.requireActual<typeof Plan>('../../../../lambda/s3/folder/plan');
+  const watch = <Result>(result: Result): Result => {
+    unreached.delete(String(result));
+    return result;
+  };
+  return {
+    ...plan,
+    planForeignObject: (found, facts) => watch(plan.planForeignObject(found, facts)),
+    planRemoval: (facts) => watch(plan.planRemoval(facts)),
+  };
+});
+const { aLifecycle, CEILINGS, connect, Lifecycle } = jest.requireActual<typeof import('./lifecycle')>('./lifecycle');
 
 // The runtime listens for crashes of its process in each invocation, and here they share one.
 const listeners = process.getMaxListeners();
@@ -44,6 +63,7 @@ test(
     }
     expect(problems.join('\n\n')).toBe('');
     tally.check();
+    if (LIFECYCLES >= REACHING_LIFECYCLES) checkReach(unreached);
   },
   TIMEOUT_MILLISECONDS,
 );

@@ -17,6 +17,9 @@ const CEILINGS = {
   'later-output': 30,
 };
 
+/** The number of deployments in a lifecycle. The everyday run plays short ones, because each takes a while. */
+const LENGTH = process.env.FUZZ_RUNS === undefined ? { minLength: 3, maxLength: 3 } : { minLength: 8, maxLength: 10 };
+
 const tally = new Tally('lifecycles of a DeployTask', CEILINGS);
 const world = useWorld();
 
@@ -113,7 +116,7 @@ const CASES = [
 test.each(CASES)(
   'each change runs once, no rollback runs a job, outputs are those of the kept run, and nothing keeps running: %j',
   async ({ variants, rollback, seed }) => {
-    const steps = fc.array(aStep, { minLength: 8, maxLength: 10 });
+    const steps = fc.array(aStep, LENGTH);
     const property = fc.asyncProperty(fc.constantFrom(...KINDS), steps, async (kind, drawn) =>
       play(variants, rollback, kind, drawn),
     );

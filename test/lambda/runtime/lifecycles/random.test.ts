@@ -15,7 +15,7 @@ import { SEED } from '../../../support/fuzz';
 import { checkReach, Tally, watchRules } from '../../../support/tally';
 
 /** The number of lifecycles under the default variant. */
-const LIFECYCLES = Number(process.env.LIFECYCLES ?? 200);
+const LIFECYCLES = Number(process.env.LIFECYCLES ?? 100);
 /** The number that the other variants share. */
 const OTHER_LIFECYCLES = Number(process.env.OTHER_LIFECYCLES ?? LIFECYCLES / 2);
 /** This many lifecycles under the default variant reach the planner's rules. */

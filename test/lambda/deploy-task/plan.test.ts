@@ -1,10 +1,65 @@
 import { aContainer, aTask } from './support';
-import { computeRunId, planRun } from '../../../lambda/deploy-task/plan';
+import { choosePhysicalId, computeRunId, planRun } from '../../../lambda/deploy-task/plan';
+import type { SentTask } from '../../../src/wire/deploy-task';
+
+const owner = 'stack/Migrate';
+const [V1, V2] = [aTask(aContainer({}, 'v1')), aTask(aContainer({}, 'v2'))];
+const ONCE: Partial<SentTask> = { runs: 'once' };
+const ON_ROLLBACK: Partial<SentTask> = { runOnRollback: true };
 
 test('a job that has failed runs again, even if the retry has the properties of that attempt as its old ones', () => {
-  const owner = 'stack/Migrate';
-  const failed = aTask(aContainer({}, 'v2'));
-  const physicalId = computeRunId(owner, aTask(aContainer({}, 'v1')));
+  const physicalId = computeRunId(owner, V1);
 
-  expect(planRun({ owner, physicalId, before: failed, task: { ...failed, timeoutSeconds: 600 } })).not.toBe('skip');
+  expect(planRun({ owner, physicalId, before: V2, task: { ...V2, timeoutSeconds: 600 } })).not.toBe('skip');
+});
+
+describe('after a success, the job', () => {
+  const planAfter = (before: SentTask, task: SentTask): string =>
+    planRun({ owner, physicalId: choosePhysicalId(owner, before), before, task });
+
+  test.each<[string, Partial<SentTask>, Partial<SentTask>]>([
+    ['its timeout', {}, { timeoutSeconds: 600 }],
+    ['its settings', {}, { job: aContainer({ cluster: 'other' }) }],
+    ['its timeout, with runOnRollback', ON_ROLLBACK, { ...ON_ROLLBACK, timeoutSeconds: 600 }],
+    ['runOnRollback', {}, ON_ROLLBACK],
+    ['its trigger, to once', {}, ONCE],
+    ['its code, if it runs once', ONCE, { ...V2, ...ONCE, version: '2' }],
+    [
+      'the order of its outputs',
+      { outputTypes: { a: 'string', b: 'string' } },
+      { outputTypes: { b: 'string', a: 'string' } },
+    ],
+  ])('does not run for a change of %s', (_change, before, task) => {
+    expect(planAfter({ ...V1, ...before }, { ...V1, ...task })).toBe('skip');
+  });
+
+  test.each<[string, Partial<SentTask>, Partial<SentTask>]>([
+    ['its command', {}, V2],
+    ['its version', { version: '1' }, { version: '2' }],
+    ['the names of its outputs', {}, { outputTypes: { a: 'string' } }],
+    ['its trigger, from once', ONCE, {}],
+    ['rerunOn, even if it runs once', { ...ONCE, rerunOn: ['1'] }, { ...ONCE, rerunOn: ['2'] }],
+  ])('runs for a change of %s, unless the stack is rolling back', (_change, before, task) => {
+    expect(planAfter({ ...V1, ...before }, { ...V1, ...task })).toBe('run-unless-rollback');
+  });
+
+  test('runs for a change with runOnRollback, even if the stack is rolling back', () => {
+    expect(planAfter({ ...V1, ...ON_ROLLBACK }, { ...V2, ...ON_ROLLBACK })).toBe('run');
+  });
+});
+
+test('the rollback of a failed Update does not run the job', () => {
+  expect(planRun({ owner, physicalId: choosePhysicalId(owner, V1), before: V2, task: V1 })).toBe('skip');
+});
+
+test('with runOnRollback, the physical ID never changes, so that a rollback sends an Update', () => {
+  const ids = [V1, V2].map((task) => choosePhysicalId(owner, { ...task, ...ON_ROLLBACK }));
+
+  expect(ids).toEqual(['DeployTask', 'DeployTask']);
+});
+
+test('the run ID stays the same in every version, because another one would run the jobs of deployed stacks', () => {
+  const ids = [V1, { ...V1, ...ONCE }].map((task) => computeRunId(owner, task));
+
+  expect(ids).toEqual(['DeployTask-189e76e11d05335888d7', 'DeployTask-f23723f517c7afccdc3d']);
 });

@@ -134,6 +134,23 @@ test('a task in a nested stack waits for the policies and instances in its paren
   );
 });
 
+test("a task in a nested stack waits for the rules in its parent that name the job's security group", () => {
+  const stack = aStack();
+  const vpc = aVpc(stack);
+  const fn = aFunction(stack, 'Fn', { vpc });
+  const group = fn.connections.securityGroups[0]?.securityGroupId ?? '';
+  const [ipProtocol, peer] = ['-1', 'sg-0123456789abcdef0'];
+  new ec2.CfnSecurityGroupIngress(stack, 'PeerIn', { ipProtocol, groupId: peer, sourceSecurityGroupId: group });
+  new ec2.CfnSecurityGroupEgress(stack, 'PeerOut', { ipProtocol, groupId: peer, destinationSecurityGroupId: group });
+  new ec2.CfnSecurityGroupIngress(stack, 'JobIn', { ipProtocol, groupId: group, sourceSecurityGroupId: peer });
+  new ec2.CfnSecurityGroupEgress(stack, 'JobOut', { ipProtocol, groupId: group, destinationSecurityGroupId: peer });
+  new DeployTask(new NestedStack(stack, 'Jobs'), 'Task', { job: Job.lambdaFunction(fn) });
+
+  expect(listCreatedBefore(stack, theOne(stack, 'AWS::CloudFormation::Stack')[0])).toEqual(
+    expect.arrayContaining(['PeerIn', 'PeerOut', 'JobIn', 'JobOut']),
+  );
+});
+
 test('an attachment yields to before, and is left out if it may not exist', () => {
   const stack = aStack();
   const vpc = aVpc(stack);

@@ -244,6 +244,33 @@ test.each<Record<string, string>>([{ 'requirements.txt': '# None yet\n' }, { 'py
   },
 );
 
+describe('the cache of packages', () => {
+  /** Stands in for uv. It installs one empty file, which is named after the platform. */
+  const UV = `#!${process.execPath}
+const options = Object.fromEntries(process.argv.map((argument) => argument.split('=')));
+const { '--target': target, '--python-version': version, '--python-platform': platform } = options;
+if (target) require('fs').writeFileSync(target + '/' + version + '-' + platform + '.dist', '');
+`;
+
+  afterEach(() => void jest.restoreAllMocks());
+
+  test('never serves those of another architecture or version of Python', () => {
+    const tools = aFolder({ uv: UV });
+    fs.chmodSync(path.join(tools, 'uv'), 0o755);
+    jest.replaceProperty(process, 'env', { ...process.env, PATH: tools, XDG_CACHE_HOME: temporaryFolder() });
+    const entry = anEntry({ 'pyproject.toml': '[project]\ndependencies = ["psycopg[binary]"]' });
+    const platforms = [{}, { architecture: lambda.Architecture.ARM_64 }, { runtime: lambda.Runtime.PYTHON_3_12 }];
+
+    const installed = platforms.map((props) => listOwnFiles(aProvider(entry, {}, props))[0]);
+
+    expect(installed).toEqual([
+      '3.13-x86_64-manylinux_2_34.dist',
+      '3.13-aarch64-manylinux_2_34.dist',
+      '3.12-x86_64-manylinux_2_34.dist',
+    ]);
+  });
+});
+
 test('nothing is installed for a stack that is not selected', () => {
   const stack = new Stack(anApp({ context: { 'aws:cdk:bundling-stacks': [] } }), 'Stack');
 

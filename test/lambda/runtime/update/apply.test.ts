@@ -131,6 +131,12 @@ test.each<[string, string, Handlers]>([
   expect(environment.deleted).toEqual([]);
 });
 
+test('a new ID from update leads back to the old thing, so that a rollback can return to it', async () => {
+  const response = await environment.handle(update('db-1', A, RESIZED), { update: returns('db-2') });
+
+  expect(response.PhysicalResourceId).toBe(`db-2~~${fingerprint(A)}~~${digest(A)}~~db-1`);
+});
+
 test('the log names a thing that update has announced before it threw', async () => {
   const announceAndFail = ({ setPhysicalResourceId }: PhysicalResourceRequest) => {
     setPhysicalResourceId('db-2');

@@ -175,7 +175,8 @@ async function findByRead({ subject }: Setting, example: Example): Promise<Finde
       const adjust = (request: ReadRequest) => ({ ...request, owns, properties: rename(request.properties, names) });
       return read({ resource, example, physicalId }, adjust).then(isThing, () => undefined);
     };
-    const findsAnything = (await tryRead(unusedId)) === true && (await tryRead(unusedId, likely)) !== false;
+    // A `read` that throws for another name goes by the name, too.
+    const findsAnything = (await tryRead(unusedId)) === true && (await tryRead(unusedId, likely)) === true;
     if (!findsAnything) return { isComplete, finds: async (id) => tryRead(id) };
   }
   return undefined;

@@ -98,6 +98,7 @@ describe('without observe, read stops the check at an existing thing', () => {
       ({ properties: { targets, host, port } }) =>
         host !== 'db' || port !== null || !Array.isArray(targets) || hasName(targets[0].name),
     ],
+    ['although it throws for other names', ORDERS, ({ properties }) => hasName(properties.name) || fails('missing')()],
     ['although it throws for other IDs', ORDERS, ({ physicalResourceId: id }) => things.has(id) || fails('invalid')()],
     ['that has no mark', ORDERS, ({ physicalResourceId: id, owns }) => things.has(id) && owns(things.get(id)?.none)],
     ["that has another owner's mark", ORDERS, ({ physicalResourceId: id, owns }) => owns(things.get(id)?.owner)],

@@ -542,7 +542,7 @@ test('the handler for a generated ID keeps, renames and deletes a moved thing', 
   const records = new Map<string, unknown>([['www', {}]]);
   const api = {
     findRecord: async (name: string) => records.get(name),
-    putRecord: async (name: string, record: unknown) => void records.set(name, record),
+    putRecord: async (name: string, value: unknown) => void records.set(name, value),
     deleteRecord: async (name: string) => void records.delete(name),
   };
   const moved = new LocalResource(loadSample('migrating.md', 'moved-record.handler.ts', api));

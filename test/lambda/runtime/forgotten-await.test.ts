@@ -11,9 +11,9 @@ import { buildSync } from 'esbuild';
 import { Client } from 'pg';
 import { defineHandler } from '../../../lambda/runtime';
 import { LocalResource } from '../../../local';
+import { watchPromises } from '../../support/promise-watch';
 import { aContext, aCreate } from '../../support/requests';
 import { aRuntime } from '../../support/runtime';
-import { watchPromises } from '../../support/promise-watch';
 
 watchPromises();
 

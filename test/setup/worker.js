@@ -1,0 +1,48 @@
+/**
+ * Jest's module loader, changed so that a test file reuses what its worker has loaded, and leaves no cost behind.
+ *
+ * @see https://jestjs.io/docs/configuration#runtime-string
+ */
+const asyncHooks = require('node:async_hooks');
+const { createRequire } = require('node:module');
+const { default: Runtime } = require('jest-runtime');
+
+/**
+ * Loading the CDK again in each file, and running it cold, takes a third of the time of the constructs' tests. The AWS
+ * SDK is not shared, because it must see a test's fake timers.
+ */
+const SHARED = /^(aws-cdk-lib|constructs|cdk-nag)(\/|$)/;
+
+const { AsyncLocalStorage } = asyncHooks;
+const { env } = process;
+
+module.exports = class WorkerRuntime extends Runtime {
+  #storages = [];
+
+  constructor(config, environment, ...rest) {
+    super(config, environment, ...rest);
+    const sandbox = environment.global;
+    // Shared modules run outside the sandbox. They must see a test's environment variables, and recognize its dates.
+    Object.defineProperty(process, 'env', { configurable: true, get: () => sandbox.process.env });
+    sandbox.Date = Date;
+    const storages = this.#storages;
+    asyncHooks.AsyncLocalStorage = class extends AsyncLocalStorage {
+      constructor(...options) {
+        super(...options);
+        storages.push(this);
+      }
+    };
+  }
+
+  requireModule(from, name, ...rest) {
+    return SHARED.test(name) ? createRequire(from)(name) : super.requireModule(from, name, ...rest);
+  }
+
+  teardown() {
+    Object.defineProperty(process, 'env', { value: env, writable: true });
+    // Before Node.js 24, each enabled storage slows down every promise of the later files, and keeps its sandbox alive.
+    for (const storage of this.#storages.splice(0)) storage.disable();
+    asyncHooks.AsyncLocalStorage = AsyncLocalStorage;
+    super.teardown();
+  }
+};

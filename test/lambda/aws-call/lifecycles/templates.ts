@@ -1,6 +1,6 @@
 /**
  * The properties that each construct puts in its template. Building the constructs would take most of the time of a
- * lifecycle, so random.test.ts only checks that they agree with these.
+ * lifecycle, so random.fuzz.test.ts only checks that they agree with these.
  */
 import { App, Stack } from 'aws-cdk-lib';
 import { buildCalls, type Shape } from './shapes';

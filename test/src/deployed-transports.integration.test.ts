@@ -124,10 +124,10 @@ describe('through a relay', () => {
 
   test('the reason names the field of an invalid return value', async () => {
     const { deployed } = await deployAndDestroy(
-      anAppWith("return event.RequestType === 'Create' ? { physicalResourceId: 'bob' } : {};"),
+      anAppWith("return event.RequestType === 'Create' ? { UserName: 'bob' } : {};"),
     );
 
     expect(deployed).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
-    expect(deployed.reason).toContain('physicalResourceId');
+    expect(deployed.reason).toContain('but returned UserName');
   });
 });

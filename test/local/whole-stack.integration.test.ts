@@ -102,7 +102,7 @@ describe('in a temporary folder,', () => {
     const body = JSON.stringify({ ...event, ResourceProperties: undefined, Status, PhysicalResourceId });
     await fetch(event.ResponseURL, { method: 'PUT', body, headers: { 'content-type': '' } });`;
   test.each([
-    ['only returns fails with advice, and its stack is rolled back', '', 'ROLLBACK_COMPLETE', 'defineHandler'],
+    ['only returns fails with advice, and its stack is rolled back', '', 'ROLLBACK_COMPLETE', 'kit/runtime'],
     ['sends its own response keeps that response', RESPONDS, 'CREATE_COMPLETE', undefined],
   ])('a function without the runtime that %s', async (_, code, status, reason) => {
     writeFileSync(join(folder, 'index.js'), `exports.handler = async (event) => { ${code} };`);

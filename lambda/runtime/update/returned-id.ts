@@ -11,7 +11,7 @@
  * | `apply`, with a `delete` | they differ in another way, such as by a timestamp           | keeps the old ID |
  * | any                      | no property has changed                                      | keeps the old ID |
  * | any                      | the IDs end with the old and the new value of a property     | takes the new ID |
- * | any                      | the old ID was generated, and the new has no changed value   | keeps the old ID |
+ * | any                      | only the old ID is generated, and the new has no new value   | keeps the old ID |
  * | any                      | only the new ID is an unchanged value, or ends with one      | keeps the old ID |
  * | any                      | both do, and one is a longer form of the other, as an ARN is | keeps the old ID |
  * | any                      | otherwise                                                    | takes the new ID |
@@ -78,8 +78,9 @@ function namesSameThing({ physicalResourceId: oldId, properties, oldProperties }
   if (changes.some(([now, before]) => endsWith(newId, now) && endsWith(oldId, before))) return false;
   const isNew = (value: string): boolean => !SMALL_NUMBER.test(value) && !pairs.some(([, before]) => before === value);
   const isExplained = containsValue({ id: newId }, { strings: changes.flatMap(([now]) => now ?? []).filter(isNew) });
-  // Two UUIDs are more likely assigned by a service.
-  if (isGenerated(oldId) && !isExplained && ![oldId, newId].every((id) => UUID.test(id))) return true;
+  // Two IDs of one format, such as two UUIDs, more likely both come from the service or the handler.
+  const haveOneFormat = GENERATED.some((format) => format.test(oldId) && format.test(newId));
+  if (isGenerated(oldId) && !haveOneFormat && !isExplained) return true;
   const isNamed = (id: string): boolean => pairs.some(([now, before]) => now === before && endsWith(id, now));
   if (!isNamed(newId) || !isNamed(oldId)) return isNamed(newId);
   // `admin` and `pool-1/admin` are one thing, unless this Update has moved it to that pool, or out of it.

@@ -41,6 +41,7 @@ const TAKEN: readonly Row[] = [
   ['the new ID is a changed value', 'generated', 'joe', { name: 'joe' }],
   ['the name is changed to an unchanged value', 'bob', 'ann', { name: 'ann' }],
   ['it contains a changed value, and the old ID was generated', REQUEST_ID, 'secret:joe-Ichnlo', { name: 'joe' }],
+  ["the handler's own IDs look like crhelper's", 'orders_snapshot_20260101', 'orders_snapshot_20260201', RESIZED],
   ['a service has assigned two UUIDs', REQUEST_ID, REQUEST_ID.replace('7c', '8d'), RESIZED],
   ['it is assigned', 'u-1', 'u-2', RESIZED],
   ['it ends with an unchanged value inside a word', 'generated', 'jimbob', RESIZED],

@@ -54,7 +54,8 @@ def find_key(given: Mapping[str, object], name: str, names: Collection[str] = ()
 
 def match_fields(kind: Any, given: Mapping[str, object]) -> dict[str, str | None]:
     """Returns the key of each field's property, or None if the stack passes none."""
-    return {name: match[1] if match else None for name, match in _match_names(kind, given).items()}
+    config = kind.model_config if is_model(kind) else None
+    return {name: match[1] if match else None for name, match in _match_names(kind, given, config).items()}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -63,6 +64,8 @@ class Renamer:
 
     ignored: list[str]
     """Receives the paths of the properties that no field matches."""
+    renames_strict: bool = False
+    """Whether to rename in a type with `extra="forbid"`, where the stack's name cannot stay beside the new one."""
     config: Mapping[str, object] = dataclasses.field(default_factory=dict)
     """The settings of the enclosing model, which a dataclass or a TypedDict in it inherits."""
 
@@ -72,7 +75,7 @@ class Renamer:
         if getattr(kind, "__pydantic_root_model__", False):
             return self.rename(kind.model_fields["root"].annotation, value, path)
         if origin in (typing.Union, types.UnionType):
-            return self.rename(self._choose_option(arguments, value), value, path)
+            return self._rename_union(arguments, value, path)
         if isinstance(value, list) and arguments:
             kinds = arguments if len(arguments) == len(value) and ... not in arguments else [arguments[0]] * len(value)
             return [self.rename(kinds[n], one, f"{path}[{n}]") for n, one in enumerate(value)]
@@ -83,16 +86,20 @@ class Renamer:
             return {key: self.rename(arguments[-1], one, f"{path}.{key}") for key, one in value.items()}
         return value
 
-    def _choose_option(self, options: tuple[Any, ...], value: object) -> Any:
-        """Returns the option of a union that keeps most of the value, and whose `Literal` fields fit."""
-
-        def rank(kind: Any) -> tuple[bool, int, bool]:
+    def _rename_union(self, options: tuple[Any, ...], value: object, path: str) -> object:
+        """Uses the option whose `Literal` fields fit, and that keeps most of the value, if possible as it is."""
+        attempts = []
+        for kind in (one for one in map(unwrap, options) if _may_hold(one, value)):
             trial = dataclasses.replace(self, ignored=[])
-            trial.rename(kind, value, "")
+            renamed = trial.rename(kind, value, path)
             is_other = isinstance(value, dict) and _has_other_literal(kind, value)
-            return is_other, len(trial.ignored), list_field_names(kind) is not None
-
-        return min((one for one in map(unwrap, options) if _may_hold(one, value)), key=rank, default=Any)
+            rank = (is_other, len(trial.ignored), renamed != value, list_field_names(kind) is not None)
+            attempts.append((rank, trial, renamed))
+        if not attempts:
+            return value
+        _, best, renamed = min(attempts, key=lambda one: one[0])
+        self.ignored.extend(best.ignored)
+        return renamed
 
     def _rename_members(self, kind: Any, given: dict[str, object], path: str) -> dict[str, object]:
         extra = self.config.get("extra")
@@ -101,13 +108,14 @@ class Renamer:
         # Only a model lists the aliases that a generator has given to its fields.
         if converts_names or (self.config.get("alias_generator") and not is_model(kind)):
             return given
-        matches = {name: match for name, match in _match_names(kind, given).items() if match}
+        matches = {name: match for name, match in _match_names(kind, given, self.config).items() if match}
         unmatched = [key for key in given if all(key != one for _, one in matches.values())]
         self.ignored.extend(f"{path}.{key}" for key in unmatched if extra != "allow")
         # The stack's names stay if they can, because a validator may read them.
         renamed = {key: given[key] for key in (unmatched if extra == "forbid" else given)}
         for name, (expected, key) in matches.items():
-            renamed[expected] = self.rename(_find_annotation(kind, name), given[key], f"{path}.{key}")
+            member = self.rename(_find_annotation(kind, name), given[key], f"{path}.{key}")
+            renamed[key if extra == "forbid" and not self.renames_strict else expected] = member
         return renamed
 
 
@@ -127,9 +135,14 @@ def _may_hold(kind: Any, value: object) -> bool:
     return is_mapping if isinstance(value, dict) else is_sequence
 
 
-def _match_names(kind: Any, given: Mapping[str, object]) -> dict[str, tuple[str, str] | None]:
-    """Returns, for each field, the name under which the type accepts it, and the key of its property."""
-    accepted = {name: _list_accepted_names(kind, name) for name in list_field_names(kind) or []}
+def _match_names(
+    kind: Any, given: Mapping[str, object], config: Mapping[str, object] | None
+) -> dict[str, tuple[str, str] | None]:
+    """Returns, for each field, the name under which the type accepts it, and the key of its property.
+
+    :param config: pydantic's settings, or None if pydantic does not parse the type, so that no alias applies
+    """
+    accepted = {name: _list_accepted_names(kind, name, config) for name in list_field_names(kind) or []}
     taken = {one for names in accepted.values() for one in names}
     matches: dict[str, tuple[str, str] | None] = {}
     for name, names in accepted.items():
@@ -138,26 +151,37 @@ def _match_names(kind: Any, given: Mapping[str, object]) -> dict[str, tuple[str,
     return matches
 
 
-def _list_accepted_names(kind: Any, name: str) -> list[str]:
-    fields = kind.model_fields if is_model(kind) else {}
-    alias = fields[name].validation_alias if name in fields else None
-    if alias is None:
+def _list_accepted_names(kind: Any, name: str, config: Mapping[str, object] | None) -> list[str]:
+    if config is None or (alias := _find_alias(kind, name)) is None:
         return [name]
     # An `AliasChoices` lists strings and `AliasPath`s, each of which begins with the name of a property.
     aliases = [one if isinstance(one, str) else one.path[0] for one in getattr(alias, "choices", [alias])]
-    by_name = kind.model_config.get("populate_by_name") or kind.model_config.get("validate_by_name")
+    by_name = config.get("populate_by_name") or config.get("validate_by_name")
     return [*aliases, name] if by_name else aliases
 
 
+def _find_alias(kind: Any, name: str) -> Any:
+    if is_model(kind):
+        return kind.model_fields[name].validation_alias
+    # In a dataclass or a TypedDict, a `Field` is the default, or an argument of `Annotated`.
+    hint = _find_hint(kind, name)
+    candidates = [getattr(getattr(kind, "__dataclass_fields__", {}).get(name), "default", None)]
+    for one in (hint, *typing.get_args(hint)[:1]):
+        candidates += getattr(one, "__metadata__", ())
+    return next((alias for one in candidates if (alias := getattr(one, "validation_alias", None))), None)
+
+
 def _find_annotation(kind: Any, name: str) -> Any:
-    if not is_model(kind):
-        try:
-            return typing.get_type_hints(kind)[name]
-        except NameError:
-            # pydantic also resolves the names of a function's scope.
-            return Any
-    field = kind.model_fields[name]
-    alias = field.validation_alias
+    alias = _find_alias(kind, name)
     # With an `AliasPath`, the field's type is only that of a part of the property.
-    has_path = any(hasattr(one, "path") for one in getattr(alias, "choices", [alias]))
-    return Any if has_path else getattr(field, "annotation", Any)
+    if any(hasattr(one, "path") for one in getattr(alias, "choices", [alias])):
+        return Any
+    return kind.model_fields[name].annotation if is_model(kind) else _find_hint(kind, name)
+
+
+def _find_hint(kind: Any, name: str) -> Any:
+    try:
+        return typing.get_type_hints(kind, include_extras=True)[name]
+    except NameError:
+        # pydantic also resolves the names of a function's scope.
+        return Any

@@ -214,3 +214,83 @@ def test_a_dict_in_a_union_keeps_its_keys() -> None:
         limit: Rule | dict[str, int]
 
     assert parse(Limits, {"limit": {"maxAge": 3}}).limit == {"maxAge": 3}
+
+
+@pytest.mark.parametrize("extra", ["ignore", "forbid"])
+@pytest.mark.parametrize("key", ["keepAll", "KeepAll"])
+@pytest.mark.parametrize("decorate", [dataclass, pydantic.dataclasses.dataclass])
+def test_the_alias_in_a_nested_dataclass_is_matched(extra: Any, key: str, decorate: Any) -> None:
+    @decorate
+    class Options:
+        keep_data: bool = pydantic.Field(default=False, alias="keepAll")
+        days: Annotated[int, pydantic.Field(alias="maxDays")] = 0
+
+    class Store(pydantic.BaseModel, extra=extra):
+        options: Options
+
+    assert vars(parse(Store, {"Options": {key: True, "MaxDays": 3}}).options) == {"keep_data": True, "days": 3}
+
+
+@pytest.mark.parametrize("extra", ["ignore", "forbid"])
+def test_the_alias_in_a_nested_typed_dict_is_matched(extra: Any) -> None:
+    extensions = pytest.importorskip("typing_extensions")
+
+    class Options(extensions.TypedDict):
+        days: extensions.NotRequired[Annotated[int, pydantic.Field(alias="maxDays")]]
+
+    class Store(pydantic.BaseModel, extra=extra):
+        options: Options
+
+    assert parse(Store, {"options": {"MaxDays": 3}}).options == {"days": 3}
+
+
+def test_an_outer_validator_sees_the_stacks_names_in_a_model_that_forbids_others() -> None:
+    class Strict(pydantic.BaseModel, extra="forbid"):
+        max_age: int = pydantic.Field(gt=0)
+
+    class Store(pydantic.BaseModel):
+        rule: Annotated[Strict, pydantic.BeforeValidator(lambda rule: {"max_age": rule.get("maxAge", 30)})]
+
+    assert parse(Store, {"rule": {"maxAge": 3}}).rule.max_age == 3
+    with pytest.raises(DeploymentFailed, match="greater than 0"):
+        parse(Store, {"rule": {"maxAge": 0}})
+
+
+def test_the_discriminator_of_models_that_forbid_other_names_matches_other_spellings() -> None:
+    class Hot(pydantic.BaseModel, extra="forbid"):
+        storage_class: Literal["hot"]
+
+    class Cold(pydantic.BaseModel, extra="forbid"):
+        storage_class: Literal["cold"]
+
+    class Store(pydantic.BaseModel):
+        tier: Hot | Cold = pydantic.Field(discriminator="storage_class")
+
+    assert parse(Store, {"tier": {"storageClass": "cold"}}).tier == Cold(storage_class="cold")
+
+
+class Chain(pydantic.BaseModel):
+    next_link: "Chain | Rule | None" = None
+
+
+def test_deeply_nested_unions_are_parsed() -> None:
+    """This would not end if each level doubled the work."""
+    properties: dict[str, object] = {"maxAge": 1}
+    for _ in range(30):
+        properties = {"nextLink": properties}
+
+    link = parse(Chain, properties)
+
+    while isinstance(link, Chain):
+        link = link.next_link
+    assert link == Rule(max_age=1)
+
+
+def test_a_union_prefers_the_option_with_the_stacks_own_spelling() -> None:
+    class Older(pydantic.BaseModel):
+        maxAge: int
+
+    class Store(pydantic.BaseModel):
+        rule: Rule | Older
+
+    assert parse(Store, {"rule": {"maxAge": 3}}).rule == Older(maxAge=3)

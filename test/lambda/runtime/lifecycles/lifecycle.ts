@@ -74,9 +74,8 @@ export class Lifecycle {
     const ending = deployed.remedy === 'skip' ? 'stuck' : deployed.hasFailed ? 'rolled back' : 'deployed';
     const { physicalId = '', cloud } = this.#stack;
     const thing = service.things.get(stripIdSuffix(physicalId));
-    const isRejected = deployed.hasFailed && !['new-thing', undefined].includes(deployed.failedRule);
-    this.exceptions.applyIf('rejected-without-fault', isRejected && !step.fault && !attempt && step.size !== '');
     const problems = [
+      this.#judgeFailure(step, deployed),
       this.#judgeStuck(step, deployed),
       deployed.hasFailed ? this.#judgeRollback(thing, deployed) : this.#judgeSuccess(thing, step),
       ...this.#judgeOthers(thing, step, deployed),
@@ -106,7 +105,16 @@ export class Lifecycle {
       this.#kept.set(theirs, JSON.stringify(theirs));
     }
     service.used.clear();
+    service.hasConflict = false;
     service.fault = fault ?? (attemptedKey === undefined ? undefined : 'sibling fails');
+  }
+
+  /** A deployment may fail because of a fault, invalid properties, a taken name, or a rule that does not guess. */
+  #judgeFailure({ fault, attemptedKey, size }: Step, { hasFailed, failedRule }: Deployed): string | undefined {
+    if (!hasFailed || fault !== undefined || attemptedKey !== undefined || size === '') return undefined;
+    const isRejected = !['new-thing', undefined].includes(failedRule);
+    const isKnown = this.exceptions.applyIf('rejected-without-fault', isRejected) || this.service.hasConflict;
+    return isKnown ? undefined : 'the deployment fails without a cause';
   }
 
   /** A stuck stack needs one of the causes in exceptions.ts. */

@@ -79,6 +79,8 @@ export class Service {
   readonly things = new Map<string, Thing>();
   /** The things that `create` adopted, or that `update` changed. */
   readonly used = new Set<Thing>();
+  /** `create` has rejected a taken name. */
+  hasConflict = false;
   fault?: Fault;
   #count = 0;
 
@@ -134,7 +136,10 @@ class Handler {
       service.things.get(id) ??
       (naming !== 'key' && hasUniqueNames(this.author) ? service.findByName(wanted.key) : undefined) ??
       (naming === 'service' && adopts ? marked : undefined);
-    if (existing && !(adopts && existing.mark === mark)) throw new Error(`"${wanted.key}" exists`);
+    if (existing && !(adopts && existing.mark === mark)) {
+      service.hasConflict = true;
+      throw new Error(`"${wanted.key}" exists`);
+    }
     const thing = existing ? this.#apply(existing, request.properties) : service.add({ ...wanted, id, mark });
     this.#dieAt('create is killed');
     if (service.fault === 'create times out') await new Promise(() => {});

@@ -18,6 +18,7 @@ import { checkHandler, type LambdaFunction, LocalResource, succeeded } from '../
 import { describeAwsRisk } from '../../../local/check/aws-credentials';
 import { RULE_NAMES } from '../../../local/check/rule-book';
 import { RUNS, SEED } from '../../support/fuzz';
+import { Exceptions, Tally } from '../../support/tally';
 
 const ORDERS = [{ name: 'orders', days: 1 }];
 const withOrders = (id = 'orders'): Things => new Map([[id, { rows: 1000 }]]);
@@ -78,6 +79,8 @@ describe('the things that existed before the check are unchanged after it', () =
     usesRead: fc.boolean(),
     rule: fc.constantFrom(...RULE_NAMES),
   });
+  // docs/check.md: the check stops if the thing of an example exists.
+  const tally = new Tally('checks beside existing things', { 'stops-at-existing': 550 });
 
   test.each(subjects.map(([name, create], index) => [name, create, index] as const))(
     '%s',
@@ -90,9 +93,14 @@ describe('the things that existed before the check are unchanged after it', () =
         const ids = [...things.keys()];
         const observe = (id: string, properties: object) => things.get(isFoundByName ? Object(properties).name : id);
         const options = { examples, observe: usesRead && hasRead ? undefined : observe, skip: skipAllBut(rule) };
+        const exceptions = new Exceptions();
 
-        await check(handler, options).catch((error: Error) => expect(error.message).toContain('already exists'));
+        await check(handler, options).catch((error: Error) => {
+          expect(error.message).toContain('already exists');
+          exceptions.add('stops-at-existing');
+        });
 
+        tally.add(exceptions);
         expect(JSON.stringify(ids.map((id) => [id, things.get(id)]))).toBe(before);
       });
 
@@ -100,6 +108,8 @@ describe('the things that existed before the check are unchanged after it', () =
     },
     600_000,
   );
+
+  test('no exception passes its ceiling', () => tally.check());
 });
 
 test('the error names the example and its thing, and the option for a setting', async () => {

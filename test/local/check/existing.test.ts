@@ -111,6 +111,14 @@ describe('without observe, read stops the check at an existing thing', () => {
   });
 });
 
+test('a read that finds any ID, but throws for other values, stops the check until it gets observe', async () => {
+  const handler = anAdopter(({ properties }) => properties.name === 'orders' || fails('unknown')());
+
+  await expect(survey(handler)).rejects.toThrow('already exists');
+
+  expect(await survey(handler, { observe })).toMatchObject({ passed: expect.arrayContaining(['create']) });
+});
+
 describe('a thing that the handler has adopted is not deleted', () => {
   test.each<[string, typeof toArn, (request: PhysicalResourceRequest) => unknown]>([
     ['if read needs an ID that is derived from the name', toArn, ({ physicalResourceId: id }) => things.has(id)],

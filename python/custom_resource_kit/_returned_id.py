@@ -29,13 +29,12 @@ Values = dict[str, object]
 
 _SMALL_NUMBER = re.compile(r"[0-9]{1,4}")  # A count may equal the revision at the end of an ARN by chance.
 
+_UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 # The default IDs of crhelper, `cfnresponse` (a log stream) and `Provider` (a request ID). This is a guess, so it may
 # only prevent a deletion.
-_GENERATED = (
-    re.compile(r"[A-Za-z][\w-]*_[A-Za-z0-9]+_[A-Z0-9]{8}"),
-    re.compile(r"\d{4}/\d\d/\d\d/.*\][0-9a-f]+"),
-    re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"),
-)
+_GENERATED = re.compile(r"[A-Za-z][\w-]*_[A-Za-z0-9]+_[A-Z0-9]{8}|\d{4}/\d\d/\d\d/.*\][0-9a-f]+|" + _UUID)
+# Two UUIDs, or `orders_snapshot_20260101` and `..._20260201`, more likely both come from the service or the handler.
+_SERIAL = re.compile(rf"^{_UUID}$|(?<=_)[A-Z0-9]{{8}}$")
 # A region counts as one word, or every ARN in `us-east-1` would seem to be built from the value `1`.
 _WORD = re.compile(r"[a-z]{2}(?:-[a-z]+)?-(?:north|south|east|west|central)+-\d\b|[^\W_]+")
 
@@ -53,7 +52,7 @@ def choose_id(wanted: Identity, before: Identity, new_id: str, functions: Collec
         _warn_of_rename_in_place(wanted.values, old_values, old_id)
         if (
             "delete" in functions
-            and any(one.fullmatch(wanted.event.physical_id) for one in _GENERATED)
+            and _GENERATED.fullmatch(wanted.event.physical_id)
             and not _has_changed(wanted, before)
         ):
             log.warning(
@@ -124,8 +123,7 @@ def _names_same_thing(values: Values, old_values: Values, old_id: str, new_id: s
         return False
     new_values = [now for now, _ in changes if now not in [old for _, old in pairs]]
     is_explained = any(_contains(new_id, one) and not _SMALL_NUMBER.fullmatch(str(one)) for one in new_values)
-    # Two IDs of one format, such as two UUIDs, more likely both come from the service or the handler.
-    if not is_explained and any(one.fullmatch(old_id) and not one.fullmatch(new_id) for one in _GENERATED):
+    if _GENERATED.fullmatch(old_id) and _SERIAL.sub("", old_id) != _SERIAL.sub("", new_id) and not is_explained:
         return True
     is_old_named, is_new_named = (
         any(now == old and ends_with(one, now) for now, old in pairs) for one in (old_id, new_id)

@@ -61,6 +61,12 @@ export function isGenerated(id: string): boolean {
   return GENERATED.some((format) => format.test(id));
 }
 
+/** Two UUIDs, or `orders_snapshot_20260101` and `…_20260201`, more likely both come from the service or the handler. */
+function areOfOneSeries(oldId: string, newId: string): boolean {
+  const findSeries = (id: string): string => id.replace(UUID, '').replace(/_[A-Z0-9]{8}$/, '_');
+  return findSeries(oldId) === findSeries(newId);
+}
+
 /** Finds a changed property whose old value is part of the old ID, and whose new value is part of the new ID. */
 function findPropertyInIds(change: Change, newId: string): string | undefined {
   const { physicalResourceId: oldId, changed, properties, oldProperties } = change;
@@ -78,9 +84,7 @@ function namesSameThing({ physicalResourceId: oldId, properties, oldProperties }
   if (changes.some(([now, before]) => endsWith(newId, now) && endsWith(oldId, before))) return false;
   const isNew = (value: string): boolean => !SMALL_NUMBER.test(value) && !pairs.some(([, before]) => before === value);
   const isExplained = containsValue({ id: newId }, { strings: changes.flatMap(([now]) => now ?? []).filter(isNew) });
-  // Two IDs of one format, such as two UUIDs, more likely both come from the service or the handler.
-  const haveOneFormat = GENERATED.some((format) => format.test(oldId) && format.test(newId));
-  if (isGenerated(oldId) && !haveOneFormat && !isExplained) return true;
+  if (isGenerated(oldId) && !areOfOneSeries(oldId, newId) && !isExplained) return true;
   const isNamed = (id: string): boolean => pairs.some(([now, before]) => now === before && endsWith(id, now));
   if (!isNamed(newId) || !isNamed(oldId)) return isNamed(newId);
   // `admin` and `pool-1/admin` are one thing, unless this Update has moved it to that pool, or out of it.

@@ -28,6 +28,8 @@ const KEPT: readonly Row[] = [
   ['crhelper has generated the old ID', 'my-shop_Secret1A2B_K3J9QX2A', SECRET, RESIZED],
   ['cfnresponse has generated it', '2026/01/02/[$LATEST]0f1e2d3c', SECRET, RESIZED],
   ['Provider has generated it', REQUEST_ID, SECRET, RESIZED],
+  ['both IDs are log streams', '2026/01/02/[$LATEST]0f1e2d3c', '2026/03/04/[$LATEST]aa11bb22', RESIZED],
+  ["the new ID only resembles crhelper's", 'Shop_User_K3J9QX2A', 'app_orders_20260101', RESIZED],
   ['the new ID is a UUID, unlike the generated one', 'Shop_User_K3J9QX2A', REQUEST_ID, RESIZED],
   ['a new property repeats an old value', REQUEST_ID, 'p1-bob', { stage: 'p1' }],
   ['a changed value is a part of the region', REQUEST_ID, SECRET, { pool: 'east' }],

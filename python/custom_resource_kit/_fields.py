@@ -64,37 +64,39 @@ class Renamer:
 
     ignored: list[str]
     """Receives the paths of the properties that no field matches."""
-    renames_strict: bool = False
-    """Whether to rename in a type with `extra="forbid"`, where the stack's name cannot stay beside the new one."""
+    is_read_raw: bool = False
+    """Whether a validator gets the value before pydantic does. It may read the stack's names, so none is removed."""
     config: Mapping[str, object] = dataclasses.field(default_factory=dict)
     """The settings of the enclosing model, which a dataclass or a TypedDict in it inherits."""
 
     def rename(self, kind: Any, value: Any, path: str) -> Any:
+        if not self.is_read_raw and _reads_raw(kind):
+            return dataclasses.replace(self, is_read_raw=True).rename(kind, value, path)
         kind = unwrap(kind)
         origin, arguments = typing.get_origin(kind), typing.get_args(kind)
         if getattr(kind, "__pydantic_root_model__", False):
-            return self.rename(kind.model_fields["root"].annotation, value, path)
+            return self.rename(_find_annotation(kind, "root"), value, path)
         if origin in (typing.Union, types.UnionType):
             return self._rename_union(arguments, value, path)
         if isinstance(value, list) and arguments:
             kinds = arguments if len(arguments) == len(value) and ... not in arguments else [arguments[0]] * len(value)
             return [self.rename(kinds[n], one, f"{path}[{n}]") for n, one in enumerate(value)]
         if isinstance(value, dict) and list_field_names(kind) is not None:
-            config = kind.model_config if is_model(kind) else getattr(kind, "__pydantic_config__", None) or self.config
+            config = kind.model_config if is_model(kind) else getattr(kind, "__pydantic_config__", self.config)
             return dataclasses.replace(self, config=config)._rename_members(kind, value, path)
         if isinstance(value, dict) and arguments:
             return {key: self.rename(arguments[-1], one, f"{path}.{key}") for key, one in value.items()}
         return value
 
     def _rename_union(self, options: tuple[Any, ...], value: object, path: str) -> object:
-        """Uses the option whose `Literal` fields fit, and that keeps most of the value, if possible as it is."""
+        """Uses the option whose `Literal` fields fit, and that keeps most of the value and of its spelling."""
         attempts = []
-        for kind in (one for one in map(unwrap, options) if _may_hold(one, value)):
-            trial = dataclasses.replace(self, ignored=[])
-            renamed = trial.rename(kind, value, path)
+        for option in (one for one in options if _may_hold(unwrap(one), value)):
+            kind, trial = unwrap(option), dataclasses.replace(self, ignored=[])
+            renamed, names = trial.rename(option, value, path), list_field_names(kind)
             is_other = isinstance(value, dict) and _has_other_literal(kind, value)
-            rank = (is_other, len(trial.ignored), renamed != value, list_field_names(kind) is not None)
-            attempts.append((rank, trial, renamed))
+            exact = len(value.keys() & (names or ())) if isinstance(value, dict) else 0
+            attempts.append(((is_other, len(trial.ignored), names is not None, -exact), trial, renamed))
         if not attempts:
             return value
         _, best, renamed = min(attempts, key=lambda one: one[0])
@@ -103,10 +105,8 @@ class Renamer:
 
     def _rename_members(self, kind: Any, given: dict[str, object], path: str) -> dict[str, object]:
         extra = self.config.get("extra")
-        validators = getattr(getattr(kind, "__pydantic_decorators__", None), "model_validators", {}).values()
-        converts_names = extra == "forbid" and any(one.info.mode != "after" for one in validators)
         # Only a model lists the aliases that a generator has given to its fields.
-        if converts_names or (self.config.get("alias_generator") and not is_model(kind)):
+        if self.config.get("alias_generator") and not is_model(kind):
             return given
         matches = {name: match for name, match in _match_names(kind, given, self.config).items() if match}
         unmatched = [key for key in given if all(key != one for _, one in matches.values())]
@@ -114,9 +114,30 @@ class Renamer:
         # The stack's names stay if they can, because a validator may read them.
         renamed = {key: given[key] for key in (unmatched if extra == "forbid" else given)}
         for name, (expected, key) in matches.items():
-            member = self.rename(_find_annotation(kind, name), given[key], f"{path}.{key}")
-            renamed[key if extra == "forbid" and not self.renames_strict else expected] = member
+            renamer = dataclasses.replace(self, is_read_raw=self.is_read_raw or _reads_field_raw(kind, name))
+            member = renamer.rename(_find_annotation(kind, name), given[key], f"{path}.{key}")
+            renamed[key if extra == "forbid" and self.is_read_raw else expected] = member
         return renamed
+
+
+def _reads_raw(kind: Any) -> bool:
+    """Whether a validator gets the whole value unparsed: https://docs.pydantic.dev/latest/concepts/validators/"""
+    annotations = {type(one).__name__ for one in getattr(kind, "__metadata__", ())}
+    return (
+        not annotations.isdisjoint(("BeforeValidator", "WrapValidator", "PlainValidator"))
+        or getattr(unwrap(kind), "__pydantic_custom_init__", False)
+        or bool(_list_raw_validators(unwrap(kind), "model_validators", "root_validators"))
+    )
+
+
+def _reads_field_raw(kind: Any, name: str) -> bool:
+    return any({name, "*"} & set(one.fields) for one in _list_raw_validators(kind, "field_validators", "validators"))
+
+
+def _list_raw_validators(kind: Any, *groups: str) -> list[Any]:
+    decorators = getattr(kind, "__pydantic_decorators__", None)
+    validators = [one.info for group in groups for one in getattr(decorators, group, {}).values()]
+    return [one for one in validators if one.mode != "after"]
 
 
 def _has_other_literal(kind: Any, given: dict[str, object]) -> bool:
@@ -176,7 +197,7 @@ def _find_annotation(kind: Any, name: str) -> Any:
     # With an `AliasPath`, the field's type is only that of a part of the property.
     if any(hasattr(one, "path") for one in getattr(alias, "choices", [alias])):
         return Any
-    return kind.model_fields[name].annotation if is_model(kind) else _find_hint(kind, name)
+    return kind.model_fields[name].rebuild_annotation() if is_model(kind) else _find_hint(kind, name)
 
 
 def _find_hint(kind: Any, name: str) -> Any:

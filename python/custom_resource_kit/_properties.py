@@ -15,9 +15,6 @@ from ._wire import parse_scalar
 
 _KINDS = {str: "a string", bool: "a boolean", int: "a whole number", float: "a number", list: "a list", dict: "a dict"}
 
-# https://docs.pydantic.dev/latest/errors/validation_errors/
-_REJECTED_NAME = ("extra_forbidden", "unexpected_keyword_argument", "union_tag_not_found")
-
 
 class Parser:
     """Parses as much as it can, and lists the rest, because a Delete must also work with an older version's properties.
@@ -85,17 +82,12 @@ class Parser:
         return parsed
 
     def _parse_model(self, kind: Any, given: dict[str, object], path: str) -> object:
-        # A validator may read the stack's names, so one is only removed after pydantic has rejected a name.
-        for renames_strict in (False, True):
-            renamer = Renamer([], renames_strict)
-            value = renamer.rename(kind, given, path)
-            model, errors = _validate(kind, value)
-            if not any(one.get("type") in _REJECTED_NAME for one in errors):
-                break
-        self.ignored += renamer.ignored
-        self.issues += [f"{'.'.join(map(str, (path, *one['loc'])))}: {one['msg']}" for one in errors]
-        if not errors:
-            return model
+        value = Renamer(self.ignored).rename(kind, given, path)
+        try:
+            return kind.model_validate(value)
+        except Exception as error:
+            errors: Any = error.errors() if hasattr(error, "errors") else [{"loc": (), "msg": error}]
+            self.issues += [f"{'.'.join(map(str, (path, *one['loc'])))}: {one['msg']}" for one in errors]
         model = kind.model_construct(**value)
         for name in kind.model_fields:
             vars(model).setdefault(name, None)
@@ -141,14 +133,6 @@ class Parser:
     def _reject(self, expected: str, value: object, path: str) -> object:
         self.issues.append(f"{path} must be {expected}, but is {_KINDS.get(type(value), 'None')}")
         return value
-
-
-def _validate(kind: Any, value: object) -> tuple[Any, list[dict[str, Any]]]:
-    """Returns the model, or pydantic's errors."""
-    try:
-        return kind.model_validate(value), []
-    except Exception as error:
-        return None, error.errors() if hasattr(error, "errors") else [{"loc": (), "msg": error}]
 
 
 def _is_required(kind: Any, name: str, hint: object) -> bool:

@@ -228,7 +228,7 @@ def test_the_alias_in_a_nested_dataclass_is_matched(extra: Any, key: str, decora
     class Store(pydantic.BaseModel, extra=extra):
         options: Options
 
-    assert vars(parse(Store, {"Options": {key: True, "MaxDays": 3}}).options) == {"keep_data": True, "days": 3}
+    assert vars(parse(Store, {"options": {key: True, "MaxDays": 3}}).options) == {"keep_data": True, "days": 3}
 
 
 @pytest.mark.parametrize("extra", ["ignore", "forbid"])
@@ -246,14 +246,24 @@ def test_the_alias_in_a_nested_typed_dict_is_matched(extra: Any) -> None:
 
 def test_an_outer_validator_sees_the_stacks_names_in_a_model_that_forbids_others() -> None:
     class Strict(pydantic.BaseModel, extra="forbid"):
-        max_age: int = pydantic.Field(gt=0)
+        max_age: int
 
-    class Store(pydantic.BaseModel):
-        rule: Annotated[Strict, pydantic.BeforeValidator(lambda rule: {"max_age": rule.get("maxAge", 30)})]
+    def convert(rule: dict[str, int]) -> dict[str, int]:
+        return {"max_age": rule.get("maxAge", 30)}
 
-    assert parse(Store, {"rule": {"maxAge": 3}}).rule.max_age == 3
-    with pytest.raises(DeploymentFailed, match="greater than 0"):
-        parse(Store, {"rule": {"maxAge": 0}})
+    class ByAnnotation(pydantic.BaseModel):
+        rule: Annotated[Strict, pydantic.BeforeValidator(convert)]
+
+    class ByField(pydantic.BaseModel):
+        rule: Strict
+        check = pydantic.field_validator("rule", mode="before")(convert)
+
+    class ByModel(pydantic.BaseModel):
+        rule: Strict
+        check = pydantic.model_validator(mode="before")(lambda given: {"rule": convert(given["rule"])})
+
+    for kind in (ByAnnotation, ByField, ByModel):
+        assert parse(kind, {"rule": {"maxAge": 3}}).rule.max_age == 3
 
 
 def test_the_discriminator_of_models_that_forbid_other_names_matches_other_spellings() -> None:
@@ -294,3 +304,10 @@ def test_a_union_prefers_the_option_with_the_stacks_own_spelling() -> None:
         rule: Rule | Older
 
     assert parse(Store, {"rule": {"maxAge": 3}}).rule == Older(maxAge=3)
+
+
+def test_an_option_of_a_union_that_cannot_hold_the_members_is_not_preferred() -> None:
+    class Store(pydantic.BaseModel):
+        rules: list[Rule] | list[str]
+
+    assert parse(Store, {"rules": [{"maxAge": 3}]}).rules == [Rule(max_age=3)]

@@ -179,3 +179,14 @@ test('a new execution environment that cannot ask CloudFormation still deletes t
 
   expect(listNames()).toEqual(['taken']);
 });
+
+test('an adopted thing stays adopted if another resource creates a thing with the same ID', async () => {
+  anAccount('taken', 'unreachable');
+  const stack = new SmallStack();
+  const { physicalResourceId } = buildCalls({ ...SECRET, names: ['taken'] }).onCreate ?? {};
+  await stack.deploy(anAdopter('taken'), 'AwsCall');
+
+  await stack.deploy({ ...anAdopter('other', { physicalResourceId }), constructId: 'Second' }, 'AwsCall');
+
+  expect(listNames()).toEqual(['other', 'taken']);
+});

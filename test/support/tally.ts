@@ -45,6 +45,7 @@ export class Tally {
     });
     const summary = rows.map(({ label }) => label).join(', ');
     process.stderr.write(`Exceptions in ${this.#cases} ${this.subject} (count/limit): ${summary}\n`);
+    if (this.#cases === 0) throw new Error(`No ${this.subject} were played. Run the whole file.`);
     const aboveCeiling = rows.filter(({ count, limit }) => count > limit).map(({ label }) => label);
     expect({ aboveCeiling }).toEqual({ aboveCeiling: [] });
   }

@@ -182,7 +182,11 @@ test('the function responds to a create, update, replacement and delete at a pre
   expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
 
   expect(listRequests(start)).toEqual(['Create', 'Update one', 'Update one', 'Delete one', 'Delete two']);
-  const deleted = (await logLines(engine.FunctionLogs ?? '')).filter((line) => line.includes('"deleted"'));
+  // The engine writes the log when an invocation has ended, which is after its response.
+  const deleted = await eventually(async () => {
+    const lines = (await logLines(engine.FunctionLogs ?? '')).filter((line) => line.includes('"deleted"'));
+    return lines.length >= 2 ? lines : undefined;
+  });
   expect(deleted.map((line) => /"physicalResourceId":"(\w+)"/.exec(line)?.[1])).toEqual(['one', 'two']);
 });
 

@@ -93,10 +93,12 @@ class Renamer:
         attempts = []
         for option in (one for one in options if _may_hold(unwrap(one), value)):
             kind, trial = unwrap(option), dataclasses.replace(self, ignored=[])
-            renamed, names = trial.rename(option, value, path), list_field_names(kind)
+            renamed, is_record = trial.rename(option, value, path), list_field_names(kind) is not None
             is_other = isinstance(value, dict) and _has_other_literal(kind, value)
-            exact = len(value.keys() & (names or ())) if isinstance(value, dict) else 0
-            attempts.append(((is_other, len(trial.ignored), names is not None, -exact), trial, renamed))
+            config = getattr(kind, "model_config", self.config)
+            matches = _match_names(kind, value, config).values() if isinstance(value, dict) else ()
+            exact = sum(expected == key for expected, key in filter(None, matches))
+            attempts.append(((is_other, len(trial.ignored), is_record, -exact), trial, renamed))
         if not attempts:
             return value
         _, best, renamed = min(attempts, key=lambda one: one[0])

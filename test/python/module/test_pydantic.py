@@ -300,10 +300,14 @@ def test_a_union_prefers_the_option_with_the_stacks_own_spelling() -> None:
     class Older(pydantic.BaseModel):
         maxAge: int
 
+    class Oldest(pydantic.BaseModel):
+        days: int = pydantic.Field(alias="MaxAge")
+
     class Store(pydantic.BaseModel):
-        rule: Rule | Older
+        rule: Rule | Older | Oldest
 
     assert parse(Store, {"rule": {"maxAge": 3}}).rule == Older(maxAge=3)
+    assert parse(Store, {"rule": {"MaxAge": 3}}).rule == Oldest(MaxAge=3)
 
 
 def test_an_option_of_a_union_that_cannot_hold_the_members_is_not_preferred() -> None:

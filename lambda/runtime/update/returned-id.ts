@@ -11,10 +11,12 @@
  * | `apply`, with a `delete` | they differ in another way, such as by a timestamp           | keeps the old ID |
  * | any                      | no property has changed                                      | keeps the old ID |
  * | any                      | the IDs end with the old and the new value of a property     | takes the new ID |
- * | any                      | only the old ID is generated, and the new has no new value   | keeps the old ID |
+ * | any                      | the old ID was generated, and the new has no changed value   | keeps the old ID |
  * | any                      | only the new ID is an unchanged value, or ends with one      | keeps the old ID |
  * | any                      | both do, and one is a longer form of the other, as an ARN is | keeps the old ID |
  * | any                      | otherwise                                                    | takes the new ID |
+ *
+ * The row for a generated ID does not apply to two IDs of one series, such as two UUIDs.
  */
 import { isPlain, toRecord, UUID } from '../../shared/values';
 import { containsValue } from '../things/thing';

@@ -17,7 +17,7 @@ const BUNDLES: Readonly<Record<string, readonly [string, BuildOptions]>> = {
   'runtime/index.mjs': ['lambda/runtime/index.ts', { ...FOR_NODE, format: 'esm' }],
   'contract/index.mjs': ['src/contract/index.ts', { format: 'esm' }],
   'responder/index.js': ['lambda/responder/index.ts', WITH_LAMBDAS_SDK],
-  'aws-call/index.js': ['lambda/aws-call/index.ts', WITH_LAMBDAS_SDK],
+  'aws-call/index.js': ['lambda/router/index.ts', WITH_LAMBDAS_SDK],
   // It contains the parts of the AWS SDK that it uses.
   's3/index.js': [
     'lambda/s3/index.ts',

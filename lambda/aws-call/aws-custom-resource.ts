@@ -7,11 +7,12 @@
 import * as v from 'valibot';
 import { isSameRequest } from './compare';
 import { parseOldCalls } from './properties';
-import { pickFields, toOutput } from './response';
-import { createRun, send, type Deps } from './send';
+import { pickFields, toOutput } from '../shared/aws/response';
+import { createRun, send } from './send';
 import { normalizeAction, normalizeService } from '../../src/aws-call/model/names';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
 import type { Handlers, ResourceRequest } from '../runtime';
+import type { Clock } from '../shared/clock';
 import { isPlain, toRecord } from '../shared/values';
 
 const optionalString = v.optional(v.string());
@@ -62,12 +63,12 @@ export function convertProperties(properties: unknown): SentCalls {
   return { thing: (create ?? update)?.physicalResourceId, create, update, delete: remove };
 }
 
-export function createAwsCustomResourceMethods(deps: Deps): Handlers {
+export function createAwsCustomResourceMethods(clock: Clock): Handlers {
   const execute = async (call: Call | undefined, request: ResourceRequest, fallbackId: string) => {
     const id = call?.physicalResourceId ?? fallbackId;
     if (call === undefined) return { physicalResourceId: id };
     const ignored = ['^FunctionError$', call.ignoreErrorCodesMatching].filter(Boolean).join('|');
-    const response = await send({ ...call, ignoreErrorCodesMatching: ignored }, createRun(deps, request, id));
+    const response = await send({ ...call, ignoreErrorCodesMatching: ignored }, createRun(clock, request, id));
     const { $metadata, ...fields } = toRecord(response);
     const outputs = flatten({ region: call.region ?? process.env.AWS_REGION, ...fields }, '').filter(
       ([path]) => call.outputPaths?.some((prefix) => path.startsWith(prefix)) ?? true,

@@ -2,11 +2,11 @@
 import { Adoptions, isSurelyOwn } from './adoptions';
 import { findInvalidCall } from './check';
 import { hasNewFixedId } from './compare';
-import { findFields, listReferencedFields } from './fields';
+import { findFields, listReferencedFields } from '../shared/aws/fields';
 import { collectOutputs, isFound, type Result } from './outputs';
 import { parseCalls, parseOldCalls } from './properties';
-import { pickFields } from './response';
-import { createRun, describeCall, send, tryOnce, type Deps, type Run } from './send';
+import { pickFields } from '../shared/aws/response';
+import { createRun, describeCall, send, tryOnce, type Run } from './send';
 import { checkResponse, pollState } from './state';
 import {
   chooseCall,
@@ -24,6 +24,7 @@ import { RejectedCalls } from './update/rejected-calls';
 import type { SentCalls, SentChange, SentCreate } from '../../src/wire/aws-call';
 import { toRuntimeId, toThingId } from '../../src/wire/aws-call-ids';
 import type { Handlers, PendingResult, PhysicalResourceRequest, ResourceRequest } from '../runtime';
+import type { Clock } from '../shared/clock';
 import { formatError } from '../shared/reason';
 import { isNonEmptyString } from '../shared/values';
 
@@ -42,11 +43,11 @@ interface Waiting {
   readonly fields?: Readonly<Record<string, unknown>>;
 }
 
-export function createMethods(deps: Deps): Handlers<Waiting> {
+export function createMethods(clock: Clock): Handlers<Waiting> {
   const rejectedCalls = new RejectedCalls();
   const adoptions = new Adoptions();
   const runFor = (request: PhysicalResourceRequest): Run =>
-    createRun(deps, request, toThingId(request.physicalResourceId));
+    createRun(clock, request, toThingId(request.physicalResourceId));
 
   return {
     replaceOn: ['thing'],
@@ -59,7 +60,7 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
       const problem = replacement?.isUnsafe ? CANNOT_REPLACE : findInvalidCall(calls, {}, request);
       if (problem !== undefined) throw new Error(problem);
       let id = predictId(call, request);
-      const run = createRun(deps, request, id);
+      const run = createRun(clock, request, id);
       if (call === undefined) return collectOutputs(calls, {}, run);
 
       const response = await request.checkpoint(send(call, run), (received) => {
@@ -116,7 +117,7 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
       const calls = parseCalls(request.properties);
       const id = predictId(calls.create ?? calls.update, request);
       if (calls.delete === undefined) return undefined;
-      const run = createRun(deps, request, id);
+      const run = createRun(clock, request, id);
       if (calls.deleteUnknown && id !== undefined) return change(calls, 'delete', run);
       return request.log.warn('onDelete was skipped, because the outcome of the creation is unknown.');
     },
@@ -144,7 +145,7 @@ export function createMethods(deps: Deps): Handlers<Waiting> {
       const { pending } = request;
       const { after, id, fields = {}, isRefused } = pending;
       const calls = parseCalls(request.properties);
-      const run = { ...createRun(deps, request, id), fields };
+      const run = { ...createRun(clock, request, id), fields };
       if (isRefused) return change(calls, after, run);
       const waitFor = findCall(calls, after)?.waitFor;
       const observed = waitFor && (await pollState(waitFor, run));

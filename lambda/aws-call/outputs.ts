@@ -1,7 +1,7 @@
 /** Collects the outputs of a resource: from `onRead`, or from the response of the call that was sent. */
 import { mayReturn } from './check';
-import { isNotFound } from './errors';
-import { pickFields } from './response';
+import { isNotFound } from '../shared/aws/errors';
+import { pickFields } from '../shared/aws/response';
 import { describeCall, type Run } from './send';
 import { observe } from './state';
 import { isLookup, keepsOutputs, UNCHANGED, type SentCalls, type SentRead } from '../../src/wire/aws-call';

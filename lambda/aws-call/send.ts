@@ -7,36 +7,30 @@ import {
   matches,
   mayBeAllowedLater,
   mayBeThrottled,
-} from './errors';
-import { fill, findFields, type Known } from './fields';
-import { readStreams } from './response';
+} from '../shared/aws/errors';
+import { fill, findFields, type Known } from '../shared/aws/fields';
+import { readStreams } from '../shared/aws/response';
 import { createClient, expectFound, loadService, type Client } from './sdk';
 import { convertValue } from '../../src/aws-call/model/parameters';
 import { readOperation } from '../../src/aws-call/model/schema';
 import type { ServicePackage } from '../../src/aws-call/model/service-package';
 import type { SentCall } from '../../src/wire/aws-call';
 import type { Logger, ResourceRequest } from '../runtime';
+import type { Clock } from '../shared/clock';
 import { LAST_ATTEMPT_MS, PROPAGATION_MS } from '../shared/denied';
 import { retry, type Failure } from '../shared/retry';
 import { toRecord } from '../shared/values';
 
-/** The clock, which tests replace. */
-export interface Deps {
-  now(): number;
-  /** @throws when the signal is aborted */
-  sleep(ms: number, signal?: AbortSignal): Promise<void>;
-}
-
 /** The request that calls are sent for, and the values that they can refer to. */
-export interface Run extends Deps, Known {
+export interface Run extends Clock, Known {
   readonly log: Logger;
   readonly signal: AbortSignal;
   readonly deadline: Date;
 }
 
-export function createRun(deps: Deps, request: ResourceRequest, id?: string): Run {
+export function createRun(clock: Clock, request: ResourceRequest, id?: string): Run {
   const { log, signal, deadline, idempotencyToken: token } = request;
-  return { ...deps, log, signal, deadline, token, id };
+  return { ...clock, log, signal, deadline, token, id };
 }
 
 const CONNECTION_TIMEOUT_MS = 5_000;

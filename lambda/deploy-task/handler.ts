@@ -4,7 +4,7 @@ import { choosePhysicalId, computeRunId, planRun } from './plan';
 import { parseTask } from './properties';
 import { Run, type Running, type RunRequest } from './run';
 import type { SentTask } from '../../src/wire/deploy-task';
-import type { Deps } from '../aws-call/send';
+import type { Clock } from '../shared/clock';
 import { defineHandler, type LambdaHandler } from '../runtime';
 import { OWN_IDS } from '../shared/own-ids';
 import { isRollbackPhase, readRootPhase, type StackPhase } from '../shared/stack-phase';
@@ -12,9 +12,9 @@ import { isRollbackPhase, readRootPhase, type StackPhase } from '../shared/stack
 /** The phases in which a stack deletes all of its resources. In any other, a Delete may be that of a rename. */
 const DESTROYING: readonly StackPhase[] = ['deleting', 'rolling-back-creation'];
 
-export function createDeployTaskHandler(deps: Deps): LambdaHandler {
+export function createDeployTaskHandler(clock: Clock): LambdaHandler {
   const abandon = async (task: SentTask, request: RunRequest): Promise<void> =>
-    task.runs === 'destroy' ? undefined : new Run(task, request, deps).abandon();
+    task.runs === 'destroy' ? undefined : new Run(task, request, clock).abandon();
 
   return defineHandler<Running>({
     ...OWN_IDS,
@@ -24,7 +24,7 @@ export function createDeployTaskHandler(deps: Deps): LambdaHandler {
       if (task.runs === 'destroy') return {};
       return {
         physicalResourceId: choosePhysicalId(request.owner, task),
-        ...(await new Run(task, request, deps).start()),
+        ...(await new Run(task, request, clock).start()),
       };
     },
 
@@ -35,7 +35,7 @@ export function createDeployTaskHandler(deps: Deps): LambdaHandler {
       // In the rollback of a cancelled Update, the old properties are those of a job that may still be running.
       if (physicalId !== computeRunId(owner, before)) await abandon(before, request);
 
-      const run = new Run(task, request, deps);
+      const run = new Run(task, request, clock);
       const physicalResourceId = choosePhysicalId(owner, task);
       const plan = planRun({ owner, physicalId, task, before });
       const isRollback = plan === 'run-unless-rollback' && isRollbackPhase(await run.readStackPhase());
@@ -47,7 +47,7 @@ export function createDeployTaskHandler(deps: Deps): LambdaHandler {
     delete: async (request) => {
       const task = parseTask(request.properties);
       if (task.runs !== 'destroy') return abandon(task, request);
-      const run = new Run(task, request, deps);
+      const run = new Run(task, request, clock);
       // A nested stack is also deleted when it is renamed, after its successor has run the main job.
       if (DESTROYING.includes(await run.readStackPhase(readRootPhase))) return run.start();
       return request.log.warn('onDestroy does not run, because the stack is not being deleted.');
@@ -55,6 +55,6 @@ export function createDeployTaskHandler(deps: Deps): LambdaHandler {
 
     deleteUnknown: async (request) => abandon(parseTask(request.properties), request),
 
-    poll: async (request) => new Run(parseTask(request.properties), request, deps).poll(request.pending),
+    poll: async (request) => new Run(parseTask(request.properties), request, clock).poll(request.pending),
   });
 }

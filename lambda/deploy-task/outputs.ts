@@ -1,8 +1,8 @@
 /** Takes the declared outputs from the result of a job. */
 import { UNCHANGED } from '../../src/wire/aws-call';
 import type { SentTask } from '../../src/wire/deploy-task';
-import { findFields } from '../aws-call/fields';
-import { toOutput } from '../aws-call/response';
+import { findFields } from '../shared/aws/fields';
+import { toOutput } from '../shared/aws/response';
 
 type Outputs = Readonly<Record<string, unknown>>;
 

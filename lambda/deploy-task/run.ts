@@ -10,8 +10,8 @@ import { classifyStartError, Declined, type Setback } from './setbacks';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../src/wire';
 import { LOCAL_STACKS_VARIABLE, STOP_RESERVE_SECONDS, type SentTask } from '../../src/wire/deploy-task';
 import { sha256 } from '../../src/wire/hash';
-import { isThrottled } from '../aws-call/errors';
-import type { Deps } from '../aws-call/send';
+import { isThrottled } from '../shared/aws/errors';
+import type { Clock } from '../shared/clock';
 import type { Logger, PendingResult } from '../runtime';
 import { PROPAGATION_MS, readStatus } from '../shared/denied';
 import { formatDuration, formatError, joinSentences } from '../shared/reason';
@@ -69,7 +69,7 @@ export class Run {
   constructor(
     private readonly task: SentTask,
     private readonly request: RunRequest,
-    private readonly deps: Deps,
+    private readonly clock: Clock,
   ) {
     this.#runId = computeRunId(request.owner, task);
   }
@@ -79,11 +79,11 @@ export class Run {
   }
 
   get #stackQuery(): StackQuery {
-    return { ...createStackQuery(this.request, this.deps), endpoint: process.env[LOCAL_STACKS_VARIABLE] };
+    return { ...createStackQuery(this.request, this.clock), endpoint: process.env[LOCAL_STACKS_VARIABLE] };
   }
 
   get #elapsedMs(): number {
-    return this.deps.now() - this.request.sentAt.getTime();
+    return this.clock.now() - this.request.sentAt.getTime();
   }
 
   get #isOverdue(): boolean {
@@ -93,7 +93,7 @@ export class Run {
   async start(): Promise<PendingResult<Running>> {
     const { job } = this.task;
     const isNewDefinition = this.request.requestType === 'Update' && job.kind === 'execution' && !job.functionArn;
-    if (isNewDefinition) await this.deps.sleep(NEW_DEFINITION_MS, this.request.signal);
+    if (isNewDefinition) await this.clock.sleep(NEW_DEFINITION_MS, this.request.signal);
     return this.#tryStart(isNewDefinition, this.request.idempotencyToken);
   }
 
@@ -102,9 +102,9 @@ export class Run {
     const { retryWhileDenied, log } = this.request;
     let hasWaited = isDelayed;
     try {
-      const checkedAt = this.deps.now();
+      const checkedAt = this.clock.now();
       await expectNewCode(this.task, this.#stackQuery);
-      hasWaited ||= this.deps.now() - checkedAt > NOTICEABLE_WAIT_MS;
+      hasWaited ||= this.clock.now() - checkedAt > NOTICEABLE_WAIT_MS;
       const job = await retryWhileDenied(async () => {
         // A rollback that has begun in the meantime has found no job to stop.
         if (hasWaited && (await this.#isCancelled())) throw new Error('Its deployment was cancelled.');
@@ -232,7 +232,7 @@ export class Run {
 
   /** Waits for the job to end, because a cluster or a security group cannot be deleted while a task uses it. */
   async #stop(job: string, reason: string): Promise<void> {
-    const { now, sleep } = this.deps;
+    const { now, sleep } = this.clock;
     const end = Math.min(now() + MAX_STOP_MS, this.request.deadline.getTime() - RESERVE_MS);
     await this.#job.stop(job, reason);
     const isRunning = async () => (await this.#job.describe(job).catch(() => undefined))?.status === 'running';

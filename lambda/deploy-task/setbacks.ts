@@ -4,7 +4,7 @@
  * A failure is a *setback* if AWS says to retry it, and the job cannot have run. Every other failure is final.
  */
 import type { Task } from '@aws-sdk/client-ecs';
-import { isThrottled, isTransient } from '../aws-call/errors';
+import { isThrottled, isTransient } from '../shared/aws/errors';
 import { toRecord } from '../shared/values';
 
 export interface Setback {

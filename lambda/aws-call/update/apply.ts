@@ -21,7 +21,7 @@ import { toRecord } from '../../shared/values';
 import { convertProperties, isAwsCustomResource } from '../aws-custom-resource';
 import { findInvalidCall, isValid } from '../check';
 import { findPlace, hasNewFixedId, isSameRequest, isSameValue } from '../compare';
-import { isNotFound } from '../errors';
+import { isNotFound } from '../../shared/aws/errors';
 import { parseCalls, parseOldCalls } from '../properties';
 import type { Run } from '../send';
 

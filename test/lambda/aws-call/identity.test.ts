@@ -7,7 +7,7 @@ import {
   PhysicalResourceIdReference,
 } from 'aws-cdk-lib/custom-resources';
 import { useSimulatedAws } from './support';
-import { createHandler } from '../../../lambda/aws-call/handler';
+import { createHandler } from '../../../lambda/router/handler';
 import { LocalResource, succeeded } from '../../../local';
 import { AwsCall, type AwsCallProps, type AwsChangeCall } from '../../../src';
 import { resolveResource } from '../../../src/private/template-graph';

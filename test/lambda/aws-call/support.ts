@@ -1,4 +1,4 @@
-import { createHandler } from '../../../lambda/aws-call/handler';
+import { createHandler } from '../../../lambda/router/handler';
 import { LocalResource, type LocalResourceOptions } from '../../../local';
 import { SimulatedAws } from '../../fakes/simulated-aws';
 

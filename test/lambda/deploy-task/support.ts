@@ -1,5 +1,5 @@
 /** Runs the function of `DeployTask` in this process, with AWS's own clients, against the fakes in test/fakes/jobs. */
-import { createHandler } from '../../../lambda/aws-call/handler';
+import { createHandler } from '../../../lambda/router/handler';
 import type { LambdaHandler } from '../../../lambda/runtime';
 import { LocalResource, type LocalResourceOptions } from '../../../local';
 import type { SentBuild, SentContainer, SentExecution, SentJob, SentTask } from '../../../src/wire/deploy-task';

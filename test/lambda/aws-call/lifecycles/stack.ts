@@ -5,7 +5,7 @@ import * as path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Shape } from './shapes';
 import { renderProperties, type Construct, type Properties } from './templates';
-import { createHandler } from '../../../../lambda/aws-call/handler';
+import { createHandler } from '../../../../lambda/router/handler';
 import { SERVICE_TOKEN, toSentProperties } from '../../../../local/in-process/raw-events';
 import { RuntimeNotes } from '../../../../local/in-process/runtime-notes';
 import { stripIdSuffix } from '../../../../src/wire';

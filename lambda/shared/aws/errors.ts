@@ -1,8 +1,8 @@
 /** Classifies the errors of AWS's services. */
-import { matches, readStatus, UNNAMED } from '../shared/denied';
-import { toRecord } from '../shared/values';
+import { matches, readStatus, UNNAMED } from '../denied';
+import { toRecord } from '../values';
 
-export { isDenied, matches, mayBeAllowedLater } from '../shared/denied';
+export { isDenied, matches, mayBeAllowedLater } from '../denied';
 
 /** A successful response that reports a failure. */
 export class FailureInResponse extends Error {

@@ -1,7 +1,7 @@
 /** Converts the responses of AWS's services to values that CloudFormation can transport. */
 import { isUtf8 } from 'node:buffer';
 import { findFields } from './fields';
-import { isRecord, toRecord } from '../shared/values';
+import { isRecord, toRecord } from '../values';
 
 /** Lambda's largest synchronous response. It bounds the memory for the body of a large object. */
 const MAX_STREAM_BYTES = 6 * 1024 * 1024;

@@ -1,6 +1,6 @@
 /** The fields of a response by path, and references to them in later calls. */
-import { ID_REFERENCE, REFERENCE, TOKEN_REFERENCE } from '../../src/wire/aws-call';
-import { isRecord } from '../shared/values';
+import { ID_REFERENCE, REFERENCE, TOKEN_REFERENCE } from '../../../src/wire/aws-call';
+import { isRecord } from '../values';
 
 /**
  * Returns the fields at a path: at most one, unless the path has a `*`. Then each element of that list

@@ -1,4 +1,4 @@
-/** The function behind `AwsCall`: sends the calls in the properties, with the SDK that Lambda provides. */
+/** The function that `AwsCall` and `DeployTask` share. It uses the AWS SDK that Lambda provides. */
 import { setTimeout } from 'node:timers/promises';
 import { createHandler } from './handler';
 

@@ -6,7 +6,7 @@ import { findIamActions, SERVICES } from './iam-actions';
 import { misuse, spellName } from '../../private/checks';
 import { createExplainedStatement } from '../../private/permissions/permissions';
 import { ProviderPrincipal } from '../../private/permissions/provider-principal';
-import { allowStackQueries } from '../../private/permissions/stack-queries';
+import { allowStackQueries, findRootStack } from '../../private/permissions/stack-queries';
 import { AwsApiCall } from '../aws-api-call';
 import { AwsCallProps } from '../aws-call-props';
 import { normalizeAction, normalizeService } from '../model/names';
@@ -18,12 +18,18 @@ export function grantCalls(scope: Grantee, props: AwsCallProps): void {
   const { grantPrincipal } = scope;
   const unmet = listCalls(props).flatMap(([where, call]) => grantCall(scope, where, call, props) ?? []);
   // The function asks whether the stack is rolling back before it rejects an update or replaces a thing.
-  grantPrincipal.addToPrincipalPolicy(allowStackQueries(['DescribeStacks'], [Stack.of(scope)]));
+  const stacks = [Stack.of(scope), ...(mayAdopt(props) ? [findRootStack(scope)] : [])];
+  grantPrincipal.addToPrincipalPolicy(allowStackQueries(['DescribeStacks'], stacks));
   const countGrants = (): number => (grantPrincipal instanceof ProviderPrincipal ? grantPrincipal.grants : 0);
   const derived = countGrants();
   for (const statement of props.policy?.statements ?? []) grantPrincipal.addToPrincipalPolicy(statement);
   // The app may grant what could not be derived, and may do so later.
   scope.node.addValidation({ validate: () => (props.role || countGrants() > derived ? [] : unmet) });
+}
+
+/** A rollback must keep an adopted thing, and only the root stack shows why a nested stack is deleted. */
+function mayAdopt({ onCreate, onUpdate, onDelete }: AwsCallProps): boolean {
+  return onDelete !== undefined && [onCreate, onUpdate].some((call) => call?.ignoreErrorCodesMatching !== undefined);
 }
 
 function listCalls(props: AwsCallProps): [string, AwsApiCall][] {

@@ -16,11 +16,10 @@
  * (https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck).
  */
 import type { Run } from './send';
-import { findCreation } from './update/change';
-import { deletesById } from './update/names';
+import { deletesById, findCreation } from './update/change';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
 import type { PhysicalResourceRequest, ResourceRequest } from '../runtime';
-import { createStackQuery, readStackPhase, type StackPhase } from '../shared/stack-phase';
+import { createStackQuery, readRootPhase, readStackPhase, type StackPhase } from '../shared/stack-phase';
 
 type Origin = 'created' | 'adopted' | 'unknown';
 
@@ -67,7 +66,10 @@ const toKey = ({ stackId, logicalResourceId }: ResourceRequest, id: string): str
 
 async function tryToReadPhase({ stackId }: ResourceRequest, run: Run): Promise<StackPhase | undefined> {
   try {
-    return await readStackPhase(createStackQuery({ ...run, stackId }, run));
+    const query = createStackQuery({ ...run, stackId }, run);
+    const phase = await readStackPhase(query);
+    // The rollback of a root stack deletes a new nested stack.
+    return phase === 'deleting' ? await readRootPhase(query) : phase;
   } catch (error) {
     run.log.warn(
       'Cannot determine whether this Delete is part of a rollback. Let the function call cloudformation:DescribeStacks.',

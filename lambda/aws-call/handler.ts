@@ -1,27 +1,19 @@
-/** Routes each request to the methods for its kind of resource. */
+/** Chooses the methods for each kind of resource that an `AwsCall`'s function serves. */
+import { Adoptions } from './adoptions';
 import { createAwsCustomResourceMethods, isAwsCustomResource } from './aws-custom-resource';
 import { keptOutputMethods } from './kept-output';
 import { createMethods } from './methods';
-import { plannedUpdate, prepareUpdate } from './update/apply';
-import { defineHandler, type LambdaHandler } from '../runtime';
+import { Plan } from './update/apply';
+import { RejectedCalls } from './update/rejected-calls';
+import type { LambdaHandler } from '../runtime';
+import { defineReadyMade } from '../runtime/ready-made';
 import type { Clock } from '../shared/clock';
-import { OWN_IDS } from '../shared/own-ids';
-import { toRecord } from '../shared/values';
 
 export function createAwsCallHandler(clock: Clock): LambdaHandler {
-  const awsCall = defineHandler({ ...OWN_IDS, ...createMethods(clock) });
-  // Its physical IDs have no suffix, because aws-cdk-lib's code deletes them if the migration is rolled back.
-  const migration = defineHandler({ ...OWN_IDS, ...createMethods(clock), replaceOn: [] });
-  const keptOutput = defineHandler({ ...OWN_IDS, ...keptOutputMethods });
-  const awsCustomResource = defineHandler({ ...OWN_IDS, ...createAwsCustomResourceMethods(clock) });
-  return async (event, context) => {
-    const { RequestType, ResourceProperties } = toRecord(event);
-    if (isAwsCustomResource(ResourceProperties)) return awsCustomResource(event, context);
-    if ('keptOutput' in toRecord(ResourceProperties)) return keptOutput(event, context);
-    if (RequestType !== 'Update') return plannedUpdate.run(undefined, async () => awsCall(event, context));
-    // If this throws, the responder fails the request with the error.
-    const { event: prepared, planned } = prepareUpdate(toRecord(event));
-    const handle = planned.isMigration && planned.replacement === undefined ? migration : awsCall;
-    return plannedUpdate.run(planned, async () => handle(prepared, context));
-  };
+  const environment = { clock, adoptions: new Adoptions(), rejectedCalls: new RejectedCalls() };
+  return defineReadyMade((request) => {
+    if (isAwsCustomResource(request.properties)) return createAwsCustomResourceMethods(clock);
+    if ('keptOutput' in request.properties) return keptOutputMethods;
+    return createMethods(new Plan(request), environment);
+  });
 }

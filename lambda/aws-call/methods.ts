@@ -1,29 +1,20 @@
-/** What an `AwsCall` does for each request. update/plan.ts decides what an Update does. */
-import { Adoptions, isSurelyOwn } from './adoptions';
+/** What an `AwsCall` does for each request. update/declared.ts decides what an Update does. */
+import { isSurelyOwn, type Adoptions } from './adoptions';
 import { findInvalidCall } from './check';
-import { hasNewFixedId } from './compare';
+import { createLookups } from './lookups';
 import { findFields, listReferencedFields } from '../shared/aws/fields';
-import { collectOutputs, isFound, type Result } from './outputs';
-import { parseCalls, parseOldCalls } from './properties';
+import { collectOutputs, type Result } from './outputs';
+import { parseCalls } from './properties';
 import { pickFields } from '../shared/aws/response';
 import { createRun, describeCall, send, tryOnce, type Run } from './send';
 import { checkResponse, pollState } from './state';
-import {
-  chooseCall,
-  findCurrentThing,
-  plannedUpdate,
-  readChange,
-  readOutputFromId,
-  takesNewId,
-  throwUnlessSkipped,
-  wouldDeleteItself,
-} from './update/apply';
+import type { Plan } from './update/apply';
 import type { Change } from './update/change';
-import { CANNOT_REPLACE } from './update/reasons';
-import { RejectedCalls } from './update/rejected-calls';
+import type { RejectedCalls } from './update/rejected-calls';
 import type { SentCalls, SentChange, SentCreate } from '../../src/wire/aws-call';
 import { toRuntimeId, toThingId } from '../../src/wire/aws-call-ids';
-import type { Handlers, PendingResult, PhysicalResourceRequest, ResourceRequest } from '../runtime';
+import type { PendingResult, PhysicalResourceRequest, ResourceRequest } from '../runtime';
+import type { ReadyMadeMethods } from '../runtime/ready-made';
 import type { Clock } from '../shared/clock';
 import { formatError } from '../shared/reason';
 import { isNonEmptyString } from '../shared/values';
@@ -43,21 +34,26 @@ interface Waiting {
   readonly fields?: Readonly<Record<string, unknown>>;
 }
 
-export function createMethods(clock: Clock): Handlers<Waiting> {
-  const rejectedCalls = new RejectedCalls();
-  const adoptions = new Adoptions();
+/** What outlasts a request in an execution environment. */
+interface Environment {
+  readonly clock: Clock;
+  readonly adoptions: Adoptions;
+  readonly rejectedCalls: RejectedCalls;
+}
+
+export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: Environment): ReadyMadeMethods<Waiting> {
   const runFor = (request: PhysicalResourceRequest): Run =>
     createRun(clock, request, toThingId(request.physicalResourceId));
 
   return {
-    replaceOn: ['thing'],
+    ...createLookups(plan, clock),
 
     create: async (request) => {
       const calls = parseCalls(request.properties);
       const call = calls.create ?? calls.update;
-      const { replacement } = plannedUpdate.getStore() ?? {};
+      const { replacement } = plan;
       if (replacement) request.log.info('AwsCall plan', { rule: replacement.rule });
-      const problem = replacement?.isUnsafe ? CANNOT_REPLACE : findInvalidCall(calls, {}, request);
+      const problem = replacement?.problem ?? findInvalidCall(calls, {}, request);
       if (problem !== undefined) throw new Error(problem);
       let id = predictId(call, request);
       const run = createRun(clock, request, id);
@@ -68,7 +64,7 @@ export function createMethods(clock: Clock): Handlers<Waiting> {
         if (id === undefined || !isSurelyOwn(calls, call)) checkUnrecordedCreation(calls, received, run);
         if (id === undefined) throw new Error(`${describeMissingId(call)} The new thing may be orphaned.`);
         // The runtime rejects the current thing's ID, and deletes nothing.
-        if (replacement && wouldDeleteItself(replacement, id)) return replacement.currentId;
+        if (replacement && plan.wouldDeleteItself(id)) return replacement.currentId;
         const runtimeId = toRuntimeId(id, replacement?.currentId);
         adoptions.record(request, runtimeId, received);
         return runtimeId;
@@ -78,13 +74,14 @@ export function createMethods(clock: Clock): Handlers<Waiting> {
     },
 
     update: async (request) => {
-      const update = readChange(request);
-      const { calls } = update;
+      const calls = parseCalls(request.properties);
+      // The runtime may have chosen an earlier thing instead of the current one.
+      const update = { ...plan.change, calls, id: toThingId(request.physicalResourceId) };
       const resource = `${request.stackId}/${request.logicalResourceId}`;
       const reversesRejection = rejectedCalls.takeReversal(resource, update);
       const run = runFor(request);
-      const call = await chooseCall(update, request.resourceType, run);
-      if (call === undefined) return collectOutputs(calls, readOutputFromId(update), run);
+      const call = await plan.chooseCall(update, request, run);
+      if (call === undefined) return collectOutputs(calls, plan.readOutputFromId(update), run);
       // A poll cannot change the physical ID, and Step Functions would store the secrets that it returns.
       const canPoll = call.physicalResourceIdPath === undefined && !(calls.read ?? calls).noEcho;
       const sending = canPoll
@@ -92,13 +89,13 @@ export function createMethods(clock: Clock): Handlers<Waiting> {
         : send(call, run).then((result) => ({ result }));
       const attempt = await sending.catch(async (error: unknown) => {
         if (!reversesRejection) rejectedCalls.record(resource, update, error);
-        return throwUnlessSkipped({ ...update, reversesRejection }, error, run);
+        return plan.throwUnlessSkipped(error, reversesRejection, run);
       });
       // `onRead` would fail for a thing that is gone.
       if (!attempt) return collectOutputs(calls, {}, run).catch(() => ({}));
       if ('postponedBy' in attempt) return postpone(call, 'update', attempt.postponedBy, run);
 
-      const id = call === calls.update ? await chooseUpdatedId(update, attempt.result, run) : undefined;
+      const id = call === calls.update ? await chooseUpdatedId(plan, update, attempt.result, run) : undefined;
       if (id !== undefined) {
         adoptions.record(request, id, attempt.result);
         // If the rest fails, the log then names the new thing.
@@ -120,25 +117,6 @@ export function createMethods(clock: Clock): Handlers<Waiting> {
       const run = createRun(clock, request, id);
       if (calls.deleteUnknown && id !== undefined) return change(calls, 'delete', run);
       return request.log.warn('onDelete was skipped, because the outcome of the creation is unknown.');
-    },
-
-    read: async (request) => {
-      const calls = parseCalls(request.properties);
-      const run = runFor(request);
-      const { replacement } = plannedUpdate.getStore() ?? {};
-      if (replacement?.currentId === request.physicalResourceId) {
-        return { properties: { thing: await findCurrentThing(replacement, run) } };
-      }
-      // It asks whether the new name is taken. A failed replacement would not delete a thing that is found here.
-      if (replacement?.unusedId === run.id)
-        return calls.read && (await isFound(calls.read, run, true)) ? {} : undefined;
-      // The runtime creates a missing thing again. Without `onCreate`, that would repeat the failed call.
-      if (calls.read === undefined || calls.create === undefined) return {};
-      // It looks for an earlier thing to reuse.
-      if (replacement !== undefined) return (await isFound(calls.read, run, false)) ? {} : undefined;
-      // An update has failed, so the thing may still have its old name and its old values.
-      const { read: oldRead = calls.read } = parseOldCalls(request.oldProperties);
-      return (await isFound(calls.read, run, true)) || (await isFound(oldRead, run, true)) ? {} : undefined;
     },
 
     poll: async (request) => {
@@ -174,15 +152,13 @@ function checkUnrecordedCreation(calls: SentCalls, response: unknown, run: Run):
 }
 
 /** Returns the new physical ID if `onUpdate` has created another thing. */
-async function chooseUpdatedId(edit: Change, response: unknown, run: Run): Promise<string | undefined> {
+async function chooseUpdatedId(plan: Plan, edit: Change, response: unknown, run: Run): Promise<string | undefined> {
   const { update } = edit.calls;
-  const id = hasNewFixedId(update, edit.before.update)
-    ? update?.physicalResourceId
-    : update && readId(update, response);
+  const id = plan.findNewFixedId() ?? (update && readId(update, response));
   if (id === undefined && update?.physicalResourceIdPath !== undefined) {
     run.log.warn(`${describeMissingId(update)} The physical ID stays.`);
   }
-  return id !== undefined && (await takesNewId(edit, id, run)) ? id : undefined;
+  return id !== undefined && (await plan.takesNewId(edit, id, run)) ? id : undefined;
 }
 
 /** Returns the thing's ID if it is known before the thing exists, so that a call can use it as a name. */

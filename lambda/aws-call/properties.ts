@@ -37,6 +37,7 @@ const outputs = { outputPaths: v.optional(v.array(v.string())), noEcho: flag };
 
 const calls: v.GenericSchema<unknown, SentCalls> = v.object({
   ...outputs,
+  identity: values,
   thing: v.optional(v.unknown()),
   create: v.optional(create),
   update: v.optional(create),

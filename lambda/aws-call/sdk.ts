@@ -33,3 +33,13 @@ export function expectFound(found: CallableFunction | undefined, what: string): 
   if (found === undefined) throw new Error(`Cannot find ${what}. ${TOO_NEW}.`);
   return found;
 }
+
+/** A global service, such as IAM or Route 53, has the same things in every region. */
+export function hasOneEndpoint(service: string, region?: string, otherRegion?: string): boolean {
+  const client = createClient(loadService(service), { region });
+  const [one, other] = [region, otherRegion].map(
+    (Region) => client.config.endpointProvider?.({ Region, UseFIPS: false, UseDualStack: false }).url.host,
+  );
+  client.destroy();
+  return one === other;
+}

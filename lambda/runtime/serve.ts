@@ -11,6 +11,7 @@ import { ResponseCache } from './protocol/response-cache';
 import { LastUpdates } from './update/last-updates';
 import type { HandlerDefinition } from './work/definition';
 import { put, type Put } from '../shared/protocol/put';
+import type { ReceivedRequest } from '../shared/protocol/request';
 import { RegisteredSecrets } from '../shared/secrets';
 
 /** What the runtime needs from its environment, and the state that it keeps between invocations. */
@@ -24,7 +25,7 @@ export interface RuntimeDependencies {
   /** Whether the handler runs locally, either in a unit test or in the Lambda host in local/. */
   readonly isLocal: boolean;
   /** Returns the methods and the contract for a resource type. */
-  findDefinition(resourceType: string): HandlerDefinition;
+  findDefinition(resourceType: string, request: ReceivedRequest): HandlerDefinition;
   now(): number;
   sleep(ms: number): Promise<void>;
   /** Writes one line to the log. */
@@ -37,7 +38,7 @@ export interface RuntimeDependencies {
   endProcess(result: object, lambdaContext: unknown): Promise<void>;
 }
 
-export function serve(lookUp: (resourceType: string) => HandlerDefinition): LambdaHandler {
+export function serve(lookUp: RuntimeDependencies['findDefinition']): LambdaHandler {
   checkNodeVersion();
   const isInTest = process.env.AWS_LAMBDA_RUNTIME_API === undefined;
   const dependencies: RuntimeDependencies = {

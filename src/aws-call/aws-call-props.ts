@@ -7,6 +7,17 @@ import { SharedFunctionProps } from '../shared-functions';
 /** Properties of an `AwsCall`. */
 export interface AwsCallProps extends SharedFunctionProps {
   /**
+   * The values that name the thing, such as `[userPoolId, userName]`. Use `[]` if no change replaces the thing.
+   *
+   * When one of them changes, or the thing's region or account, `onCreate` creates a new thing and `onDelete` deletes
+   * the old one. Any other change runs `onUpdate`. To add it to a deployed resource, or to change the number of its
+   * values, deploy that on its own.
+   *
+   * @default - the function infers a replacement from the calls, and fails the update or keeps the thing if in doubt
+   */
+  readonly identity?: string[];
+
+  /**
    * Creates the thing.
    *
    * @default - `onUpdate` is called
@@ -39,6 +50,7 @@ export interface AwsCallProps extends SharedFunctionProps {
    * old one is deleted.
    *
    * @default - only a new name in `physicalResourceId`, or another region or account, replaces the thing
+   * @deprecated use `identity`, which takes the values instead of the parameters' names
    */
   readonly replaceOn?: string[];
 

@@ -1,5 +1,5 @@
 /** A thing that a few calls of an AWS API create, update, look up and delete. */
-import { IResolvable, Reference } from 'aws-cdk-lib';
+import { IResolvable, Reference, Token } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { AwsCallProps } from './aws-call-props';
@@ -27,6 +27,7 @@ import { AWS_CALL_TYPE, BINARY_PREFIX, fieldReference, SentCalls, TOKEN_REFERENC
  * import { AwsCall } from 'cdk-custom-resource-kit';
  *
  * const versioning = new AwsCall(this, 'Versioning', {
+ *   identity: [],
  *   onUpdate: { service: 'S3', action: 'GetBucketVersioning', parameters: { Bucket: bucket.bucketName } },
  *   resources: [bucket.bucketArn],
  * });
@@ -155,8 +156,11 @@ export class AwsCall extends Construct implements iam.IGrantable {
   }
 }
 
-/** The values that `cdk diff` shows as causes of a replacement. lambda/aws-call/update/plan.ts has the exact rules. */
+/** The values that `cdk diff` shows as causes of a replacement. docs/internals/aws-call.md has the exact rules. */
 function listTriggers(calls: SentCalls, replaceOn: readonly string[] = []): Trigger[] {
+  const { identity } = calls;
+  if (Token.isUnresolved(identity)) return [{ name: 'identity', path: ['identity'] }];
+  if (identity) return identity.map((_, index) => ({ name: `identity-${index}`, path: ['identity', `${index}`] }));
   const call = calls.create === undefined ? 'update' : 'create';
   const listed = replaceOn.map((name) => ({ name, path: [call, 'parameters', name], isUncertain: call === 'update' }));
   // Without `onDelete`, a new ID deletes nothing.

@@ -63,6 +63,8 @@ export interface SentCreate extends SentChange {
 
 /** The resource's properties. The outputs are here if there is no `read`. */
 export interface SentCalls extends SentOutputs {
+  /** The values that name the thing. Bundles before 0.3.0 ignore it. */
+  readonly identity?: readonly unknown[];
   /** The fixed ID. With `replaceOn`, an object of that ID (as `id`) and the listed parameters. */
   readonly thing?: unknown;
   /** Without it, `update` also creates. */

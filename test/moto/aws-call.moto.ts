@@ -5,7 +5,9 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
+import { EC2 } from '@aws-sdk/client-ec2';
 import { IAM } from '@aws-sdk/client-iam';
+import { Route53 } from '@aws-sdk/client-route-53';
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { SimulatedAws } from '../fakes/simulated-aws';
 import { editShape } from '../lambda/aws-call/lifecycles/lifecycle';
@@ -29,6 +31,10 @@ let status: SimulatedAws;
 let secrets: SecretsManager;
 let dynamoDb: DynamoDB;
 let iam: IAM;
+let ec2: EC2;
+let route53: Route53;
+/** The ID that moto has assigned to the security group or the hosted zone. */
+let host: string | undefined;
 let userId: string | undefined;
 
 captureResponses();
@@ -43,6 +49,7 @@ beforeAll(async () => {
   process.env.AWS_ENDPOINT_URL = `http://127.0.0.1:${port}`;
   process.env.AWS_ENDPOINT_URL_CLOUDFORMATION = status.endpoint;
   [secrets, dynamoDb, iam] = [new SecretsManager(), new DynamoDB(), new IAM()];
+  [ec2, route53] = [new EC2(), new Route53()];
 });
 afterAll(async () => {
   moto.kill();
@@ -105,6 +112,23 @@ const SERVICES: Partial<Record<Shape['family'], Service>> = {
       return Promise.all(PolicyNames.map(describePolicy));
     },
   },
+  rule: {
+    prepare: async () => (host = (await ec2.createSecurityGroup({ GroupName: HOST, Description: HOST })).GroupId),
+    list: async () => {
+      const { SecurityGroups = [] } = await ec2.describeSecurityGroups({ GroupIds: [String(host)] });
+      const ranges = SecurityGroups[0]?.IpPermissions?.flatMap(({ IpRanges = [] }) => IpRanges) ?? [];
+      return ranges.map(({ CidrIp, Description }) => describeThing(CidrIp, Description));
+    },
+  },
+  record: {
+    prepare: async () =>
+      (host = (await route53.createHostedZone({ Name: 'example.com', CallerReference: HOST })).HostedZone?.Id),
+    list: async () => {
+      const { ResourceRecordSets = [] } = await route53.listResourceRecordSets({ HostedZoneId: host });
+      const records = ResourceRecordSets.filter(({ Type }) => Type === 'CNAME');
+      return records.map(({ Name, ResourceRecords }) => describeThing(Name, ResourceRecords?.[0]?.Value));
+    },
+  },
   user: {
     list: async () => {
       const { Users = [] } = await iam.listUsers();
@@ -128,6 +152,7 @@ async function play(first: Partial<Shape>, steps: readonly Step[], isPeer: boole
   if (service === undefined) throw new Error(`moto cannot play ${shape.family}.`);
   await fetch(`${process.env.AWS_ENDPOINT_URL}/moto-api/reset`, { method: 'POST' });
   await service.prepare?.();
+  shape = { ...shape, host };
   const stack = new SmallStack(true);
   let construct: Construct = isPeer || steps.some(({ migrates }) => migrates) ? 'AwsCustomResource' : 'AwsCall';
   expect(await stack.deploy(shape, construct)).toEqual({ status: 'deployed' });
@@ -144,6 +169,9 @@ async function play(first: Partial<Shape>, steps: readonly Step[], isPeer: boole
 }
 
 const [GREEN, LARGE] = [{ names: ['green'] }, { setting: 'large' }];
+const RULE = { family: 'rule', calls: 'upsert', idOn: 'both', settingOnDelete: 'small' } as const;
+const RECORD = { family: 'record', calls: 'upsert', idOn: 'both', id: 'part of the name' } as const;
+const FAILING_AND_SUCCEEDING = [{ ...GREEN, siblingFails: true }, GREEN];
 const UPDATES = { calls: 'create and update', idOn: 'both' } as const;
 
 test.each<[string, Partial<Shape>, Step[], { ours: string[]; theirs?: string[] }]>([
@@ -157,14 +185,28 @@ test.each<[string, Partial<Shape>, Step[], { ours: string[]; theirs?: string[] }
     },
   ],
   [
-    'a rename with a constant ID fails until it has replaceOn',
+    'a rename with a constant ID fails until it has identity',
     { id: 'constant' },
-    [GREEN, { ...GREEN, replaceOn: ['Name'] }],
+    [GREEN, { names: ['blue'], isDeclared: true }, GREEN],
     {
-      ours: ['rolled back blue=small*', 'deployed green=small', 'deleted'],
-      theirs: ['deployed blue=small*', 'deployed blue=small*', 'deleted blue=small*'],
+      ours: ['rolled back blue=small*', 'deployed blue=small*', 'deployed green=small', 'deleted'],
+      theirs: ['deployed blue=small*', 'deployed blue=small*', 'deployed blue=small*', 'deleted blue=small*'],
     },
   ],
+  ...[false, true].flatMap((isDeclared): [string, Partial<Shape>, Step[], { ours: string[] }][] => [
+    [
+      `a rule has its CIDR as the ID of both calls, ${isDeclared ? 'with' : 'without'} identity`,
+      { ...RULE, isDeclared },
+      FAILING_AND_SUCCEEDING,
+      { ours: ['rolled back 10.0.0.0/24=small', 'deployed 10.0.1.0/24=small', 'deleted'] },
+    ],
+    [
+      `a record has a part of its name as the ID of both calls, ${isDeclared ? 'with' : 'without'} identity`,
+      { ...RECORD, isDeclared },
+      FAILING_AND_SUCCEEDING,
+      { ours: ['rolled back blue.example.com.=small', 'deployed green.example.com.=small', 'deleted'] },
+    ],
+  ]),
   [
     'the ID is a hash, and there is no onDelete',
     { ...UPDATES, id: 'hash', deletesBy: undefined },

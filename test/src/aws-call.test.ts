@@ -147,6 +147,38 @@ test('a new ID, or a new value of an immutable parameter, replaces the thing', (
   ).toBeUndefined();
 });
 
+describe('identity', () => {
+  test.each([[[]], [['db', 'blue']]])('reaches the function as it is: %j', (identity) => {
+    expect(synthProperties({ onUpdate: rotate, identity }).identity).toEqual(identity);
+  });
+
+  test('may be a list token', () => {
+    const identity = Fn.split(',', Fn.importValue('names'));
+
+    expect(synthProperties({ onUpdate: rotate, identity }).identity).toEqual({ 'Fn::Split': expect.anything() });
+  });
+
+  test.each<[unknown, Partial<AwsCallProps>, string]>([
+    [['db'], { replaceOn: ['SecretId'] }, 'identity cannot be combined with replaceOn'],
+    ['db', {}, 'identity must be a list'],
+    [['db', undefined], {}, 'identity[1] has no value'],
+  ])('%j with %j is an error', (identity, more, message) => {
+    expect(captureError({ onCreate: rotate, ...more, identity: identity as string[] })).toContain(message);
+  });
+
+  test.each([
+    [undefined, 1],
+    [[NOW], 0],
+  ])('a time in the ID causes a warning until rerunOn has it: %j', (rerunOn, warnings) => {
+    const stack = aStack();
+    const onUpdate = { ...rotate, physicalResourceId: PhysicalResourceId.of(NOW) };
+
+    new AwsCall(stack, 'Call', { identity: [], onUpdate, rerunOn });
+
+    expect(Annotations.fromStack(stack).findWarning('*', Match.stringLikeRegexp('rerunOn'))).toHaveLength(warnings);
+  });
+});
+
 test('the function may send exactly these calls, for these ARNs', () => {
   const stack = aStack();
   new AwsCall(stack, 'Call', {

@@ -170,6 +170,7 @@ test('the ready-made resources have entries', () => {
   const withId = { ...put, physicalResourceId: PhysicalResourceId.of('id') };
   const common = { resources: ['*'], onDelete: call('deleteParameter') };
   new AwsCall(stack, 'Listed', { ...common, onCreate: put, replaceOn: ['Name'] });
+  new AwsCall(stack, 'Declared', { ...common, onCreate: withId, identity: ['a', 'b'] });
   new AwsCall(stack, 'Fixed', { ...common, onCreate: withId });
   new AwsCall(stack, 'Rerun', { resources: ['*'], onUpdate: withId });
 
@@ -181,6 +182,8 @@ test('the ready-made resources have entries', () => {
     'Folder-is-replaced-if-bucketName-changes': 'site',
     'Folder-is-replaced-if-prefix-changes': 'web/',
     'Listed-is-replaced-if-Name-changes': 'a',
+    'Declared-is-replaced-if-identity-0-changes': 'a',
+    'Declared-is-replaced-if-identity-1-changes': 'b',
     'Fixed-may-be-replaced-if-physicalResourceId-changes': 'id',
   });
 });

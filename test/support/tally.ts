@@ -5,7 +5,7 @@
  * A regression can hide in either, so each has a ceiling. Draw the cases with fast-check's `unbiased`, because its bias
  * makes the cases of a short run smaller, and the rates would depend on the count.
  */
-import { ASK } from '../../lambda/aws-call/update/table';
+import { ASK } from '../../lambda/aws-call/update/facts';
 import { toRecord } from '../../lambda/shared/values';
 
 /** The exceptions that have applied in one case. */

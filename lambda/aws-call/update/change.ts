@@ -1,7 +1,6 @@
 /** The two sets of calls in an Update, and what differs between them. */
-import type { SentCalls, SentCreate } from '../../../src/wire/aws-call';
+import { ID_REFERENCE, type SentCalls, type SentCreate } from '../../../src/wire/aws-call';
 import { isRecord } from '../../shared/values';
-import { findPlace, hasNewFixedId, isSameValue } from '../compare';
 
 export interface Change {
   readonly calls: SentCalls;
@@ -36,25 +35,14 @@ export function listVersions({ calls, before, id }: Change): [Version, Version] 
   ];
 }
 
-/** Lists the parameters in `replaceOn` that have a new value. */
-export function listNewValues({ calls, before }: Change): string[] {
-  const [now, old] = [calls, before].map((one) => findCreation(one)?.parameters);
-  return listReplaceOn(calls).filter((name) => !isSameValue(now?.[name], old?.[name]));
-}
+/** Returns the old and the new version of an update in place, which may give the thing a new ID. */
+export const listVersionsById = ({ calls, before, id }: Change, newId = id): [Version, Version] => [
+  { calls: before, id },
+  { calls, id: newId },
+];
 
-/** `thing` also holds the fixed ID, as `id`, unless that is the name of a listed parameter. */
-function listReplaceOn({ thing, update, create = update }: SentCalls): string[] {
-  if (!isRecord(thing)) return [];
-  return Object.keys(thing).filter((name) => name !== 'id' || isSameValue(thing.id, create?.parameters?.id));
-}
-
-/** Whether the creation goes to another region or account. */
-export function isMoved({ calls, before, stackId }: Change): boolean {
-  return !isSameValue(findPlace(findCreation(calls), stackId), findPlace(findCreation(before), stackId));
-}
-
-export function hasAnyNewFixedId({ calls, before }: Change): boolean {
-  return hasNewFixedId(findCreation(calls), findCreation(before)) || hasNewFixedId(calls.update, before.update);
+export function deletesById({ delete: remove }: SentCalls): boolean {
+  return JSON.stringify(remove?.parameters ?? {}).includes(ID_REFERENCE);
 }
 
 /** Lists the strings and numbers in a value, at any depth, with the keys that lead to them. */

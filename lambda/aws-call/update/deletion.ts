@@ -2,14 +2,13 @@
  * Guesses which thing an `onDelete` acts on. The guess may prevent a deletion or fail an Update, and nothing else.
  *
  * No model shows which parameters name a thing, and which are options, such as a recovery window. So a value
- * may be a name if the creation has it too, in a parameter or as the physical ID, and it changes in both.
+ * may be a name if the creation has it too, in a parameter, in `identity` or as the physical ID, and it changes in both.
  */
-import { findCreation, type Version } from './change';
-import { selectsRunner } from './names';
+import { type Version } from './change';
 import { ID_REFERENCE, type SentCall } from '../../../src/wire/aws-call';
 import { isRecord } from '../../shared/values';
 import { findPlace } from '../compare';
-import { createClient, loadService } from '../sdk';
+import { hasOneEndpoint } from '../sdk';
 
 /** A name can be a whole value, a segment of an ARN, a statement or JSON text, or a word in another name. */
 const PART_PATTERNS = [/.+/gs, /[^\s:/"'`,;()]+/g, /[\p{L}\p{N}]+/gu];
@@ -45,14 +44,26 @@ export function mayDeleteSameThing(old: Version, next: Version, stackId: string)
   );
 }
 
-/** Returns the parameters of the creation whose change may also point `onDelete` at something else. */
-export function listChangedParameters(old: Version, next: Version, stackId: string): string[] {
-  const creation = findCreation(next.calls);
-  if (creation === undefined || next.calls.delete === undefined) return [];
-  const origins = PART_PATTERNS.flatMap((pattern) => traceNames(old, next, pattern, stackId).flat(3));
-  const parameters = new Set(origins.flatMap((path) => /^parameters\.([^.]+)/.exec(path ?? '')?.[1] ?? []));
-  return [...parameters].filter((parameter) => !selectsRunner(creation, parameter));
+/** Lists the paths in the creation that have a part which changes both there and in `onDelete`. */
+export const listChangedPaths = (old: Version, next: Version, stackId: string): string[] =>
+  PART_PATTERNS.flatMap((pattern) => traceNames(old, next, pattern, stackId).flat(3)).flatMap((path) => path ?? []);
+
+/** Many APIs ignore case or a leading slash, and take either the name or the ARN. */
+export function maySpellSameName(one: string, other: string): boolean {
+  const [short = '', long = ''] = [one, other]
+    .map((name) => name.toLowerCase().replace(/^[/]|[./]$/g, ''))
+    .sort((first, second) => first.length - second.length);
+  const isAbsolute = (name: string): boolean => /^(?:arn:|https:)/.test(name);
+  return short === long || (isAbsolute(long) && !isAbsolute(short) && contains(long, short));
 }
+
+/** Whether the words of `part` follow each other in `whole`. */
+export function contains(whole: string, part: string): boolean {
+  const [words, wanted] = [whole, part].map((value) => listWords(value).join(' '));
+  return wanted !== '' && ` ${words} `.includes(` ${wanted} `);
+}
+
+export const listWords = (value: string): string[] => value.match(/[\p{L}\p{N}]+/gu) ?? [];
 
 /** The parts of each value, by path. The elements of a list share a path, and so do the keys of a map. */
 type Values = ReadonlyMap<string, readonly (readonly string[])[]>;
@@ -64,18 +75,16 @@ type Values = ReadonlyMap<string, readonly (readonly string[])[]>;
 type Trace = string[][][] | undefined;
 
 function traceNames(old: Version, next: Version, pattern: RegExp, stackId: string): [Trace, Trace] {
-  const split = ({ calls: { create, update, delete: remove }, id }: Version) => ({
+  const areComparable = old.calls.identity?.length === next.calls.identity?.length;
+  const split = ({ calls: { create, update, delete: remove, identity }, id }: Version) => ({
     deletion: remove && splitValues({ parameters: omitFunctionVersion(remove) }, id, pattern),
     creation: splitValues(
-      [create, update].flatMap((call) =>
-        call === undefined
-          ? []
-          : {
-              parameters: call.parameters,
-              id: [id, call.physicalResourceId],
-              ...findPlace(call, stackId),
-            },
-      ),
+      [
+        ...[create, update].flatMap((call) =>
+          call ? { parameters: call.parameters, id: [id, call.physicalResourceId], ...findPlace(call, stackId) } : [],
+        ),
+        { identity: areComparable ? identity : [] },
+      ],
       id,
       pattern,
     ),
@@ -126,14 +135,4 @@ function splitValues(root: object, id: string, pattern: RegExp): Values {
   };
   visit(root, []);
   return values;
-}
-
-/** A global service, such as IAM or Route 53, has the same things in every region. */
-function hasOneEndpoint(service: string, region?: string, otherRegion?: string): boolean {
-  const client = createClient(loadService(service), { region });
-  const [one, other] = [region, otherRegion].map(
-    (Region) => client.config.endpointProvider?.({ Region, UseFIPS: false, UseDualStack: false }).url.host,
-  );
-  client.destroy();
-  return one === other;
 }

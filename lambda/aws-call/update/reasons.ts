@@ -1,28 +1,37 @@
-/** Why an Update is rejected, and what to do instead. The random lifecycles follow each piece of advice. */
+/** Why an Update is rejected, and what to do instead. The tests follow each piece of advice. */
 
 const quote = (names: readonly string[]): string => names.map((name) => `'${name}'`).join(', ');
 
-const describeNewValues = (names: readonly string[]): string =>
-  `onCreate has a new value for ${quote(names)}, but it does not run again, so onDelete may miss the existing ` +
-  'thing. Nothing was changed.';
+/** The one remedy for every change that is unclear without a declaration. */
+const DECLARE = 'Undo the edit, deploy the AwsCall with the values that name its thing in identity, and edit again.';
 
-export const describeRename = (names: readonly string[]): string =>
-  `${describeNewValues(names)} To replace the thing, set replaceOn: [${quote(names)}]. To change it in place, ` +
-  'add onUpdate.';
+export const describeUnclearChange = (names: readonly string[]): string =>
+  `Cannot determine whether the new value of ${quote(names)} means another thing. Nothing was changed. ${DECLARE}`;
 
 export const describeOrphan = (names: readonly string[]): string =>
-  `onUpdate runs with a new value for ${quote(names)}, and onDelete does not run for the old one. If that leaves two ` +
-  `things, the old one is orphaned. To have later changes replace the thing, set replaceOn: [${quote(names)}].`;
+  `${quote(names)} has a new value, but the thing is not replaced, so onDelete does not run for the old value. If ` +
+  `that is the thing's name, the old thing is orphaned. ${DECLARE}`;
 
-/** It does not advise `replaceOn`, which would delete the thing if the value is a setting. */
-export const describeUnclearChange = (names: readonly string[]): string =>
-  `${describeNewValues(names)} If it is still the same thing, add onUpdate, or deploy the change of onDelete on its ` +
-  'own first. If it is an entirely different thing, also change the construct ID.';
+export const describeKeptId = (id: string, newId: string): string =>
+  `The physical ID stays "${id}", because onDelete for it may also delete "${newId}". If those are two things, the ` +
+  `old one is orphaned. ${DECLARE}`;
 
-export const CANNOT_REPLACE =
-  'Cannot replace the thing, because onDelete for the old one may also delete the new one. Nothing was changed. ' +
-  'If the call overwrites the thing, add it as onUpdate and remove replaceOn. Otherwise, first deploy an ' +
-  'onDelete that names the thing by its physical ID or by the parameter of onCreate that changes.';
+const CANNOT_REPLACE =
+  'Cannot replace the thing, because onDelete for the old one may also delete the new one. Nothing was changed.';
+
+export const UNCLEAR_REPLACEMENT = `${CANNOT_REPLACE} ${DECLARE} identity takes the place of replaceOn.`;
+
+export const MAY_DELETE_BOTH =
+  `${CANNOT_REPLACE} If it is the same thing, leave identity as it was. Otherwise, first deploy an onDelete that ` +
+  'names the thing by its physical ID or by the value that changes.';
+
+export const MAY_BE_SAME_NAME =
+  `${CANNOT_REPLACE} The new identity may be another spelling of the same name. If it is, leave identity as it was. ` +
+  'Otherwise, rename the thing in two steps, through a different name.';
+
+export const MAY_BE_SAME_PLACE =
+  `${CANNOT_REPLACE} onDelete has an ARN, a URL or an ID that may mean the same in both places. If it is the same ` +
+  'thing, deploy this edit with an onUpdate and without identity. Otherwise, also change the construct ID.';
 
 export const CANNOT_ASK =
   'onCreate names another thing, but the function cannot ask CloudFormation whether this is a rollback. Nothing was ' +
@@ -31,4 +40,4 @@ export const CANNOT_ASK =
 export const CANNOT_RETURN_SECRETS =
   'This update cannot return the secret outputs, because only onCreate returns them and they are ' +
   'stored nowhere. Nothing was called. Add an onRead that returns them, or replace the thing: change a ' +
-  'replaceOn value or the construct ID.';
+  'value of identity or the construct ID.';

@@ -25,6 +25,4 @@ export class RejectedCalls {
   }
 }
 
-/** Leaves out `thing`, which `prepareUpdate` has rewritten. */
-const digest = ({ id, before, calls }: Change): string =>
-  sha256(canonicalJson([id, { ...before, thing: undefined }, { ...calls, thing: undefined }]));
+const digest = ({ id, before, calls }: Change): string => sha256(canonicalJson([id, before, calls]));

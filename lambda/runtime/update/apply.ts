@@ -27,6 +27,7 @@ interface Failure {
 export class Update {
   readonly #note: UpdateNote;
   readonly #observed: { [lookup in Lookup]?: Observation } = {};
+  #hasNewValues: boolean | undefined;
 
   /** @param current the resource's thing; undefined after a failed Create */
   constructor(
@@ -40,11 +41,15 @@ export class Update {
 
   /** Plans and acts until there is a response. */
   async run(failure?: Failure): Promise<Response> {
-    const { log, request } = this.context;
+    const { log, request, definition } = this.context;
     const { step, rules } = planUpdate(this.#collectFacts(failure));
     if (step.action === 'read') {
       await this.#observe(step.lookup, failure);
       return this.run(failure);
+    }
+    if (step.action === 'ask') {
+      this.#hasNewValues = await definition.hook?.hasNewValues(this.resolved.methodRequest);
+      return this.run();
     }
     log.info(`plan: ${step.action}`, { rules });
     if (failure && this.#observed.current?.exists === false) this.#note.record('untouched');
@@ -79,7 +84,8 @@ export class Update {
       validationError,
       methodRequest: { properties },
     } = this.resolved;
-    const { read, recreateIfMissing = false } = this.context.definition.handlers;
+    const { handlers, hook } = this.context.definition;
+    const { read, recreateIfMissing = false } = handlers;
     return {
       current: this.current,
       wanted,
@@ -89,6 +95,7 @@ export class Update {
       validationError,
       reverses: this.#note.reverses,
       handler: { hasRead: read !== undefined, recreateIfMissing },
+      hook: hook && { hasNewValues: this.#hasNewValues },
       observed: this.#observed,
       hasUpdateFailed: failure !== undefined,
     };
@@ -105,7 +112,7 @@ export class Update {
     };
     const properties = lookup === 'currentAsOld' ? methodRequest.oldProperties : methodRequest.properties;
     try {
-      const found = await this.#read({ ...methodRequest, properties, physicalResourceId: ids[lookup] ?? '' });
+      const found = await this.#read({ ...methodRequest, properties, physicalResourceId: ids[lookup] ?? '' }, failure);
       const { properties: values } = toRecord(found);
       this.#observed[lookup] = { exists: Boolean(found), properties: isRecord(values) ? values : undefined };
     } catch (error) {
@@ -119,9 +126,11 @@ export class Update {
   }
 
   /** @returns a falsy value if the thing does not exist, or if the handler has no `read` */
-  async #read(request: PhysicalResourceRequest): Promise<unknown> {
+  async #read(request: PhysicalResourceRequest, failure?: Failure): Promise<unknown> {
+    const { handlers, hook } = this.context.definition;
     this.context.signal.throwIfAborted();
-    const found = await this.context.definition.handlers.read?.(request);
+    if (hook && failure) return !(await hook.isMissing(request));
+    const found = await handlers.read?.(request);
     // This usually comes from a lookup that found nothing, but a wrong guess could lose the thing.
     if (isRecord(found) && 'outputs' in found && found.outputs === undefined) {
       failWith('read returned { outputs: undefined }. Return undefined if the thing does not exist, else {}.');
@@ -268,7 +277,7 @@ export class Update {
     // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.
     const physicalResourceId = parsePhysicalId(response.PhysicalResourceId).id;
     const isDone = response.Status === 'SUCCESS';
-    if (isDone && !(await this.#read({ ...resolved.methodRequest, physicalResourceId }))) throw failure?.error;
+    if (isDone && !(await this.#read({ ...resolved.methodRequest, physicalResourceId }, failure))) throw failure?.error;
     this.#note.record('updated');
     context.log.warn(`"${current?.id}" was gone, and has been created again.`, { ...failure });
     return response;

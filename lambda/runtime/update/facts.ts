@@ -1,5 +1,6 @@
 /** What the planner (plan.ts) knows about an Update, and what it can decide. */
 import type { Stage } from './last-updates';
+import type { Rule as AnyRule } from '../../shared/rules';
 import type { Difference, Identity } from '../things/identity';
 import { formatPhysicalId, parsePhysicalId, type Thing } from '../things/thing';
 import type { Properties } from '../types';
@@ -23,6 +24,8 @@ export interface Facts {
    */
   readonly reverses?: Stage;
   readonly handler: { readonly hasRead: boolean; readonly recreateIfMissing: boolean };
+  /** Set for a ready-made resource that has an `UpdateHook`. It has `hasNewValues` once the planner has asked. */
+  readonly hook?: { readonly hasNewValues?: boolean };
   /** The results of the `read` calls that the planner has asked for so far. */
   readonly observed: { readonly [lookup in Lookup]?: Observation };
   /** True once `update` has thrown for the current thing. */
@@ -52,6 +55,8 @@ export interface Observation {
 export type Step =
   /** Call `read`, and plan again with its result. */
   | { readonly action: 'read'; readonly lookup: Lookup }
+  /** Ask the hook which values the current thing has, and plan again. */
+  | { readonly action: 'ask' }
   /** Call `update` for the current thing, and respond with the request's physical ID. */
   | { readonly action: 'update' }
   /** Call `update` for another thing that this resource created earlier, and respond with its physical ID. */
@@ -73,12 +78,7 @@ export interface Replace {
   readonly action: 'replace';
 }
 
-export interface Rule<Decision = Step | Replace> {
-  /** The Update logs it, and docs/internals/planner.md lists it. */
-  readonly name: string;
-  /** @returns undefined if the rule does not apply */
-  decide(facts: Facts): Decision | undefined;
-}
+export type Rule<Decision = Step | Replace> = AnyRule<Facts, Decision>;
 
 export const UPDATE: Step = { action: 'update' };
 export const REPLACE: Replace = { action: 'replace' };

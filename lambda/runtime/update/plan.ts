@@ -16,6 +16,7 @@ import { hasFailed } from './last-updates';
 import { describeMissingThing, describeUnknownValues } from './reasons';
 import { AMBIGUOUS_DEFAULT_ID, AMBIGUOUS_RETURN } from './reverse-update-rules';
 import { isDefaultId } from '../../../src/wire/default-id';
+import { applyFirst, type Table } from '../../shared/rules';
 import { NO_READ_NO_FINGERPRINT, PREVIOUS_NAME, READ_COMPARES } from '../compat/update-rules';
 import { compareObserved } from '../things/identity';
 import { containsValue, findEarlier, wasCreatedWith, isNamedBy } from '../things/thing';
@@ -27,54 +28,57 @@ export interface Plan {
 }
 
 export function planUpdate(facts: Facts): Plan {
-  if (facts.hasUpdateFailed) return applyFirst(AFTER_FAILED_UPDATE, facts);
-  const { step, rules } = applyFirst(UPDATE_OR_REPLACE, facts);
-  if (step.action !== 'replace') return { step, rules };
-  const replacement = applyFirst(REUSE_OR_CREATE, facts);
-  return { step: replacement.step, rules: [...rules, ...replacement.rules] };
+  const first = applyFirst(chooseTable(facts), facts);
+  if (first.decision.action !== 'replace') return { step: first.decision, rules: [first.rule] };
+  const second = applyFirst(REUSE_OR_CREATE, facts);
+  return { step: second.decision, rules: [first.rule, second.rule] };
 }
 
-export interface Table<Decision> {
-  readonly rules: readonly Rule<Decision>[];
-  /** Decides if no rule applies. */
-  readonly otherwise: { readonly name: string; decide(facts: Facts): Decision };
+function chooseTable({ hasUpdateFailed, hook }: Facts): Table<Facts, Step | Replace> {
+  if (hasUpdateFailed) return AFTER_FAILED_UPDATE;
+  return hook ? ASK_THE_HOOK : UPDATE_OR_REPLACE;
 }
+
+/** The rules that need nothing from the handler. */
+const BY_ID_OR_NOTE: readonly Rule[] = [
+  {
+    // A rollback restores properties that were valid when they were deployed. A provider in another stack
+    // may have a stricter contract by then, which must not block the rollback.
+    name: 'invalid-properties',
+    decide: ({ validationError, reverses }) =>
+      validationError !== undefined && reverses === undefined ? fail(validationError) : undefined,
+  },
+  {
+    name: 'never-created',
+    decide: ({ current }) => (current === undefined ? REPLACE : undefined),
+  },
+  AMBIGUOUS_RETURN,
+  {
+    name: 'same-values',
+    decide: ({ differences }) => (differences.length === 0 ? UPDATE : undefined),
+  },
+  {
+    // The rollback of a failed or cancelled replacement.
+    name: 'id-has-new-values',
+    decide: ({ current, wanted }) => (current && wasCreatedWith(current, wanted) ? UPDATE : undefined),
+  },
+  {
+    // An ordinary replacement. Invalid properties lack their defaults, so their fingerprint proves nothing.
+    name: 'id-has-old-values',
+    decide: ({ current, before }) =>
+      current && wasCreatedWith(current, before) && !before.isInvalid ? REPLACE : undefined,
+  },
+  // From here on, the ID is no help: another library chose it, or the contract has changed since.
+  {
+    name: 'undoes-failed-update',
+    decide: ({ reverses }) => (reverses !== undefined && hasFailed(reverses) ? UPDATE : undefined),
+  },
+];
 
 /** Does the current thing have the new `replaceOn` values? Then update it, otherwise replace it. */
-export const UPDATE_OR_REPLACE: Table<Step | Replace> = {
+export const UPDATE_OR_REPLACE: Table<Facts, Step | Replace> = {
   rules: [
-    {
-      // A rollback restores properties that were valid when they were deployed. A provider in another stack
-      // may have a stricter contract by then, which must not block the rollback.
-      name: 'invalid-properties',
-      decide: ({ validationError, reverses }) =>
-        validationError !== undefined && reverses === undefined ? fail(validationError) : undefined,
-    },
-    {
-      name: 'never-created',
-      decide: ({ current }) => (current === undefined ? REPLACE : undefined),
-    },
-    AMBIGUOUS_RETURN,
-    {
-      name: 'same-values',
-      decide: ({ differences }) => (differences.length === 0 ? UPDATE : undefined),
-    },
-    {
-      // The rollback of a failed or cancelled replacement.
-      name: 'id-has-new-values',
-      decide: ({ current, wanted }) => (current && wasCreatedWith(current, wanted) ? UPDATE : undefined),
-    },
-    {
-      // An ordinary replacement. Invalid properties lack their defaults, so their fingerprint proves nothing.
-      name: 'id-has-old-values',
-      decide: ({ current, before }) =>
-        current && wasCreatedWith(current, before) && !before.isInvalid ? REPLACE : undefined,
-    },
-    // From here on, the ID is no help: another library chose it, or the contract has changed since.
-    {
-      name: 'undoes-failed-update',
-      decide: ({ reverses }) => (reverses !== undefined && hasFailed(reverses) ? UPDATE : undefined),
-    },
+    ...BY_ID_OR_NOTE,
     {
       name: 'properties-renamed',
       decide: ({ differences }) =>
@@ -121,8 +125,20 @@ export const UPDATE_OR_REPLACE: Table<Step | Replace> = {
   otherwise: { name: 'values-unknown', decide: (facts) => fail(describeUnknownValues(facts)) },
 };
 
+/** The same question for a ready-made resource, which has its own evidence. */
+const ASK_THE_HOOK: Table<Facts, Step | Replace> = {
+  rules: BY_ID_OR_NOTE,
+  otherwise: {
+    name: 'hook-decides',
+    decide: ({ hook }) => {
+      if (hook?.hasNewValues === undefined) return { action: 'ask' };
+      return hook.hasNewValues ? UPDATE : REPLACE;
+    },
+  },
+};
+
 /** A replacement: does a thing that this resource created earlier have the new values, and still exist? */
-export const REUSE_OR_CREATE: Table<Step> = {
+export const REUSE_OR_CREATE: Table<Facts, Step> = {
   rules: [
     AMBIGUOUS_DEFAULT_ID,
     {
@@ -162,7 +178,7 @@ export const REUSE_OR_CREATE: Table<Step> = {
  * `read` may be wrong about that, for example if it mistakes a throttled call for "not found". A new thing
  * with another ID would then make CloudFormation delete the original.
  */
-export const AFTER_FAILED_UPDATE: Table<Step> = {
+export const AFTER_FAILED_UPDATE: Table<Facts, Step> = {
   rules: [
     {
       name: 'update-failed',
@@ -191,14 +207,3 @@ export const AFTER_FAILED_UPDATE: Table<Step> = {
   ],
   otherwise: { name: 'missing', decide: ({ current }) => fail(describeMissingThing(current)) },
 };
-
-function applyFirst<Decision>(
-  { rules, otherwise }: Table<Decision>,
-  facts: Facts,
-): { readonly step: Decision; readonly rules: readonly string[] } {
-  for (const rule of rules) {
-    const step = rule.decide(facts);
-    if (step !== undefined) return { step, rules: [rule.name] };
-  }
-  return { step: otherwise.decide(facts), rules: [otherwise.name] };
-}

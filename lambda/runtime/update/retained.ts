@@ -17,13 +17,14 @@ export async function listRetainedIds(
   { methodRequest, differences }: ResolvedProperties,
   { current, goneId }: Replacement,
 ): Promise<readonly string[]> {
-  const { handlers } = definition;
+  const { handlers, hook } = definition;
   const earlierIds = listEarlierIds(current).filter((id) => id !== goneId);
   // The history lacks the thing that the stack left when it went back to an earlier one: blue, green, blue, green.
   const id = current && predictId(current, differences);
   if (id === undefined || id === goneId || earlierIds.includes(id)) return earlierIds;
   try {
-    const found = await handlers.read?.({ ...methodRequest, physicalResourceId: id });
+    const request = { ...methodRequest, physicalResourceId: id };
+    const found = await (hook ? hook.isTaken(request) : handlers.read?.(request));
     return found ? [...earlierIds, id] : earlierIds;
   } catch (error) {
     log.warn(`Cannot determine whether "${id}" exists already, so a failure will not delete it.`, { error });

@@ -61,8 +61,11 @@ export async function resolveProperties(context: RequestContext): Promise<Resolv
   const oldProperties = isUpdate
     ? await validateProperties(definition, restoreProperties(oldSent))
     : skipValidation({});
-  const wanted = computeIdentity(request, { sent, properties }, replaceOn);
-  const before = computeIdentity(request, { sent: oldSent, properties: oldProperties }, replaceOn);
+  const { hook } = definition;
+  const values = hook ? skipValidation(hook.values) : properties;
+  const oldValues = hook ? skipValidation(hook.oldValues) : oldProperties;
+  const wanted = computeIdentity(request, { sent, properties: values }, replaceOn);
+  const before = computeIdentity(request, { sent: oldSent, properties: oldValues }, replaceOn);
   // A retried deployment has the same RequestId (https://github.com/aws/aws-cdk/issues/35957), but a different
   // ResponseURL. With the same token, a service would repeat the failure of the first attempt.
   const tokenSource = [StackId, RequestId, LogicalResourceId, ResponseURL].join('|');
@@ -93,7 +96,7 @@ export async function resolveProperties(context: RequestContext): Promise<Resolv
     rawProperties: stripReservedProperties(sent),
     rawOldProperties: stripReservedProperties(oldSent),
   };
-  const differences = listDifferences(properties, oldProperties, replaceOn);
+  const differences = listDifferences(values, oldValues, replaceOn);
   const validationError = describeIssues(request, properties.issues);
   return { methodRequest, wanted, before, differences, validationError };
 }

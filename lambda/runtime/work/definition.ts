@@ -19,9 +19,24 @@ export interface Methods {
   poll?(request: PollRequest): unknown;
 }
 
+/** Lets a ready-made resource take part in the planning of an Update (../ready-made.ts). */
+export interface UpdateHook {
+  /** The values that identify the thing. They take the place of the `replaceOn` properties. */
+  readonly values: Properties;
+  /** The same for the old properties. If they differ, the Update is a replacement, or the rollback of one. */
+  readonly oldValues: Properties;
+  /** Whether the current thing has the new values. It is asked only if neither the ID nor the note shows that. */
+  hasNewValues(request: ResourceRequest): Promise<boolean>;
+  /** Whether a thing has the new name before `create` runs. A failed replacement then does not delete it. */
+  isTaken(request: PhysicalResourceRequest): Promise<boolean>;
+  /** Whether the thing is gone, after `update` has failed. The runtime may then create it again. */
+  isMissing(request: PhysicalResourceRequest): Promise<boolean>;
+}
+
 export interface HandlerDefinition {
   readonly handlers: Methods & { readonly replaceOn?: readonly string[] };
   readonly contract?: AnyContract;
+  readonly hook?: UpdateHook;
   /** Whether `create` and `update` both call the author's `apply`. */
   readonly usesApply?: boolean;
   /** Whether the author has declared no `delete`. Such a handler never deletes anything, so it orphans nothing. */

@@ -84,7 +84,7 @@ async function runOperation(
     log,
   } = invocation;
   const { lastUpdates, isInTest, isLocal, now, sleep } = dependencies;
-  const definition = dependencies.findDefinition(request.ResourceType);
+  const definition = dependencies.findDefinition(request.ResourceType, request);
   secrets.addNames(definition.contract?.secretOutputs ?? []);
 
   const times = { deadline: new Date(deadline), waitingTime, now, sleep };

@@ -20,6 +20,10 @@ export function checkProps(scope: Construct, props: AwsCallProps): void {
   }
   if (pollsSecrets(props)) warn('secretInExecution', STORED_SECRET);
   const { onCreate, onUpdate } = props;
+  if (props.identity !== undefined) {
+    const hasTime = findCurrentTime(onUpdate?.physicalResourceId?.id) !== undefined && props.rerunOn === undefined;
+    return hasTime ? warn('changingPhysicalResourceId', NEVER_RERUNS) : undefined;
+  }
   const time = onUpdate === undefined ? findCurrentTime(onCreate?.physicalResourceId?.id) : undefined;
   if (time === undefined) return;
   if (!mayBeNamedBy(time, props)) return warn('changingPhysicalResourceId', RUNS_ONCE);
@@ -27,6 +31,10 @@ export function checkProps(scope: Construct, props: AwsCallProps): void {
   if (props.migratedFromAwsCustomResource) throw misuse(scope, spellNames(RUNS_ALWAYS));
   warn('changingPhysicalResourceId', RUNS_ALWAYS);
 }
+
+const NEVER_RERUNS =
+  'The physicalResourceId of onUpdate contains the current time, but with identity, a new ID runs nothing. To send ' +
+  'the call in every deployment, move the time to rerunOn.';
 
 const RUNS_ONCE =
   'The physicalResourceId of onCreate contains the current time, but onCreate runs only once. Remove the time. ' +
@@ -61,10 +69,17 @@ function findCurrentTime(id = ''): string | undefined {
 }
 
 function findProblem(props: AwsCallProps): string | undefined {
-  const { onCreate, onUpdate, onDelete, onRead, replaceOn = [] } = props;
+  const { onCreate, onUpdate, onDelete, onRead, identity, replaceOn = [] } = props;
   if ((onCreate ?? onUpdate ?? onDelete ?? onRead) === undefined) {
     return 'AwsCall requires at least one of onCreate, onUpdate, onDelete and onRead.';
   }
+  if (identity !== undefined && props.replaceOn !== undefined) {
+    return 'identity cannot be combined with replaceOn. Add the values of those parameters to identity, and remove replaceOn.';
+  }
+  if (identity !== undefined && !Array.isArray(identity)) return 'identity must be a list, such as [name].';
+  const missing = identity?.findIndex((value: unknown) => value === undefined || value === null) ?? -1;
+  // CloudFormation would drop it, and a list of another length is not compared.
+  if (missing >= 0) return `identity[${missing}] has no value. Use an empty string for an optional one.`;
   const parameters = Object.keys((onCreate ?? onUpdate)?.parameters ?? {});
   const index = replaceOn.findIndex((name) => !parameters.includes(name));
   if (index >= 0) return `replaceOn[${index}] is not a parameter of onCreate. Correct the name.`;
@@ -80,7 +95,7 @@ function findProblem(props: AwsCallProps): string | undefined {
   const ids = [onCreate, onUpdate].map((call) => call?.physicalResourceId?.id);
   // Two tokens may turn out to be the same.
   const hasTwoIds = onCreate && ids[1] !== undefined && ids[0] !== ids[1] && !ids.every(Token.isUnresolved);
-  if (hasTwoIds && JSON.stringify(onDelete?.parameters ?? {}).includes(ID_REFERENCE)) {
+  if (hasTwoIds && identity === undefined && JSON.stringify(onDelete?.parameters ?? {}).includes(ID_REFERENCE)) {
     return (
       'onUpdate has a different physicalResourceId than onCreate, and onDelete deletes by that ID. An ' +
       'update would delete the thing. Remove physicalResourceId from onUpdate.'

@@ -9,7 +9,6 @@ from aws_cdk import aws_lambda as lambda_
 from aws_cdk.aws_iam import PolicyStatement, Role
 from aws_cdk.aws_secretsmanager import Secret
 from aws_cdk.aws_sns import Topic
-from aws_cdk.custom_resources import PhysicalResourceId
 from cdk_custom_resource_kit import AwsCall, AwsChangeCall, AwsStateCall, OutputType
 from constructs import Construct
 
@@ -31,11 +30,11 @@ class CallsStack(Stack):
         return AwsCall(
             self,
             "Attachment",
+            identity=[attachment],
             on_create=AwsChangeCall(
                 service="EC2",
                 action="acceptTransitGatewayVpcAttachment",
                 parameters={"TransitGatewayAttachmentId": attachment},
-                physical_resource_id=PhysicalResourceId.of(attachment),
                 wait_for=AwsStateCall(
                     service="EC2",
                     action="describeTransitGatewayVpcAttachments",
@@ -62,6 +61,7 @@ class CallsStack(Stack):
         refresh = AwsCall(
             self,
             "Refresh",
+            identity=[group],
             on_update=AwsChangeCall(
                 service="AutoScaling",
                 action="startInstanceRefresh",
@@ -96,6 +96,7 @@ class CallsStack(Stack):
         return AwsCall(
             self,
             "HighThroughput",
+            identity=[setting],
             on_update=AwsChangeCall(
                 service="SSM",
                 action="updateServiceSetting",
@@ -118,11 +119,11 @@ class CallsStack(Stack):
         first = AwsCall(
             self,
             "FirstRotation",
+            identity=[secret_arn],
             on_create=AwsChangeCall(
                 service="SecretsManager",
                 action="rotateSecret",
                 parameters={"SecretId": secret_arn, "ClientRequestToken": AwsCall.IDEMPOTENCY_TOKEN},
-                physical_resource_id=PhysicalResourceId.of(secret_arn),
                 wait_for=AwsStateCall(
                     service="SecretsManager",
                     action="describeSecret",
@@ -142,6 +143,8 @@ class CallsStack(Stack):
         account = AwsCall(
             self,
             "Alias",
+            # An account has one alias, and a new one displaces the old.
+            identity=[],
             on_update=AwsChangeCall(service="IAM", action="createAccountAlias", parameters=alias),
             on_delete=AwsChangeCall(
                 service="IAM",

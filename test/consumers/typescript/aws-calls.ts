@@ -7,7 +7,6 @@ import { PolicyStatement, Role } from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { Topic } from 'aws-cdk-lib/aws-sns';
-import { PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
 import type { Construct } from 'constructs';
 import { AwsCall, OutputType } from 'cdk-custom-resource-kit';
 
@@ -27,11 +26,11 @@ class CallsStack extends Stack {
 
   private acceptedAttachment(id: string): AwsCall {
     return new AwsCall(this, 'Attachment', {
+      identity: [id],
       onCreate: {
         service: 'EC2',
         action: 'acceptTransitGatewayVpcAttachment',
         parameters: { TransitGatewayAttachmentId: id },
-        physicalResourceId: PhysicalResourceId.of(id),
         waitFor: {
           service: 'EC2',
           action: 'describeTransitGatewayVpcAttachments',
@@ -55,6 +54,7 @@ class CallsStack extends Stack {
   private instanceRefresh(version: string): AwsCall {
     const group = 'workers';
     const refresh = new AwsCall(this, 'Refresh', {
+      identity: [group],
       onUpdate: {
         service: 'AutoScaling',
         action: 'startInstanceRefresh',
@@ -87,6 +87,7 @@ class CallsStack extends Stack {
   private serviceSetting(value: string): AwsCall {
     const id = '/ssm/parameter-store/high-throughput-enabled';
     return new AwsCall(this, 'HighThroughput', {
+      identity: [id],
       onUpdate: { service: 'SSM', action: 'updateServiceSetting', parameters: { SettingId: id, SettingValue: value } },
       onDelete: { service: 'SSM', action: 'resetServiceSetting', parameters: { SettingId: id } },
       resources: [`arn:aws:ssm:${this.region}:${this.account}:servicesetting${id}`],
@@ -103,11 +104,11 @@ class CallsStack extends Stack {
     });
     const { secretArn } = secret;
     const first = new AwsCall(this, 'FirstRotation', {
+      identity: [secretArn],
       onCreate: {
         service: 'SecretsManager',
         action: 'rotateSecret',
         parameters: { SecretId: secretArn, ClientRequestToken: AwsCall.IDEMPOTENCY_TOKEN },
-        physicalResourceId: PhysicalResourceId.of(secretArn),
         waitFor: {
           service: 'SecretsManager',
           action: 'describeSecret',
@@ -126,6 +127,8 @@ class CallsStack extends Stack {
   private accountAlias(name: string): AwsCall {
     const alias = { AccountAlias: name };
     const account = new AwsCall(this, 'Alias', {
+      // An account has one alias, and a new one displaces the old.
+      identity: [],
       onUpdate: { service: 'IAM', action: 'createAccountAlias', parameters: alias },
       onDelete: {
         service: 'IAM',

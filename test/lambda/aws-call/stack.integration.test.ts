@@ -1,6 +1,6 @@
 /** The bundle that ships, through the lifecycles of whole stacks. */
 import { setTimeout } from 'node:timers/promises';
-import { App, CfnOutput, CfnResource, Duration, Stack } from 'aws-cdk-lib';
+import { App, CfnOutput, CfnResource, Duration, NestedStack, Stack } from 'aws-cdk-lib';
 import {
   AwsCustomResource,
   AwsCustomResourcePolicy,
@@ -173,6 +173,63 @@ test('the outputs of a creation survive updates and rollbacks, and the creation 
     'CreateSecret three',
     'DeleteSecret one',
   ]);
+});
+
+test.each([
+  ['with identity', true],
+  ['with the name in their IDs', false],
+])('a rename also repeats a second call that has only onCreate: %s', async (_name, isDeclared) => {
+  aws.respond = () => ({});
+  const named = (Name: string): CloudAssembly =>
+    synthesize((stack) => {
+      const identity = isDeclared ? [Name] : undefined;
+      const toId = (id: string) => ({ physicalResourceId: isDeclared ? undefined : PhysicalResourceId.of(id) });
+      const first = new AwsCall(stack, 'Secret', {
+        identity,
+        onCreate: { ...secret('createSecret', { Name }), ...toId(Name) },
+        onDelete: secret('deleteSecret', { SecretId: Name }),
+      });
+      const onCreate = { ...secret('rotateSecret', { SecretId: Name }), ...toId(`${Name}-rotation`) };
+      const second = new AwsCall(stack, 'Rotation', { identity, onCreate });
+      second.node.addDependency(first);
+      return second;
+    });
+  const cloudFormation = aCloudFormation(named('blue'));
+  try {
+    succeeded(await cloudFormation.deploy());
+    aws.calls.length = 0;
+    succeeded(await cloudFormation.deploy('Shop', { assembly: named('green') }));
+  } finally {
+    await cloudFormation.close();
+  }
+
+  const calls = aws.calls.map(({ action, parameters }) => `${action} ${parameters.Name ?? parameters.SecretId}`);
+  expect(calls).toEqual(['CreateSecret green', 'RotateSecret green', 'DeleteSecret blue']);
+});
+
+test('a rollback keeps a thing that a new nested stack has adopted, and removing that stack deletes it', async () => {
+  aws.respond = ({ action }) => (action === 'CreateSecret' ? { error: 'ResourceExistsException' } : {});
+  const withoutCall = (stack: Stack): Construct => new CfnResource(stack, 'Old', { type: 'AWS::SNS::Topic' });
+  const withCall = (stack: Stack): Construct => {
+    withoutCall(stack);
+    const nested = new NestedStack(stack, 'Nested');
+    const onCreate = { ...secret('createSecret', { Name: 'db' }), ignoreErrorCodesMatching: 'Exists' };
+    new AwsCall(nested, 'Call', { identity: ['db'], onCreate, onDelete: secret('deleteSecret') });
+    return nested;
+  };
+  const cloudFormation = aCloudFormation(synthesize(withoutCall));
+  try {
+    succeeded(await cloudFormation.deploy());
+    const { status } = await cloudFormation.deploy('Shop', { assembly: synthesize(withCall, true) });
+    expect([status, aws.actions]).toEqual(['UPDATE_ROLLBACK_COMPLETE', ['CreateSecret']]);
+
+    for (const declare of [withCall, withoutCall]) {
+      succeeded(await cloudFormation.deploy('Shop', { assembly: synthesize(declare) }));
+    }
+  } finally {
+    await cloudFormation.close();
+  }
+  expect(aws.actions).toEqual(['CreateSecret', 'CreateSecret', 'DeleteSecret']);
 });
 
 test('a field that the response lacks fails the stack only if the template reads it', async () => {

@@ -9,17 +9,23 @@ export interface Variation {
   readonly last?: string;
   readonly minutes?: number;
   readonly suffix?: number;
+  /** Whether each call has `identity`, which 0.3.0 has added, instead of `replaceOn`. */
+  readonly declares?: boolean;
 }
 
 const call = (action: string, parameters: object, more: Partial<AwsChangeCall> = {}): AwsChangeCall =>
   ({ service: 'SecretsManager', action, parameters, ...more });
 const byId = { SecretId: new PhysicalResourceIdReference() };
 
-export function synth(outdir: string, { waits, last: lastName = 'one', minutes = 60, suffix = 1 }: Variation): string {
+export function synth(outdir: string, variation: Variation): string {
+  const { waits, last: lastName = 'one', minutes = 60, suffix = 1, declares } = variation;
   const app = new App({ outdir, stackTraces: false });
   const stack = new Stack(app, 'Released');
-  const declare = (id: string, props: AwsCallProps): AwsCall =>
-    new AwsCall(stack, id, { resources: ['*'], timeout: Duration.minutes(minutes), ...props });
+  const declare = (id: string, props: AwsCallProps): AwsCall => {
+    const identity = [String((props.onCreate ?? props.onUpdate)?.parameters?.Name)];
+    const declaration = declares ? { identity, replaceOn: undefined } : {};
+    return new AwsCall(stack, id, { resources: ['*'], timeout: Duration.minutes(minutes), ...props, ...declaration });
+  };
   const calls = [
     declare('Listed', {
       onCreate: call('createSecret', { Name: `listed-${suffix}` }, { region: 'us-west-2' }),

@@ -33,7 +33,8 @@ const secretsManager = createServer((request, response) => void text(request).th
   return response.end(JSON.stringify({ Name: SecretId }));
 }));
 
-async function play(name: string): Promise<void> {
+/** @param declares whether the calls get `identity` before they are renamed */
+async function play(name: string, declares = false): Promise<void> {
   const deployed = path.join(DEPLOYED, name);
   const state = path.join(deployed, 'state.json');
   const waits = !name.endsWith(NO_WAIT);
@@ -69,8 +70,15 @@ async function play(name: string): Promise<void> {
     await deploy(same, 'UPDATE_ROLLBACK_COMPLETE', 1, 0, 'a failed upgrade changes nothing');
     isLastToFail = false;
     await deploy(same, 'UPDATE_COMPLETE', 1, 0, 'the upgrade changes nothing');
-    await deploy(upgraded({ minutes: 30 }), 'UPDATE_COMPLETE', 1, 0, 'an Update of every resource changes nothing');
-    await deploy(upgraded({ minutes: 30, suffix: 2 }), 'UPDATE_COMPLETE', 2, 6, 'three things are replaced');
+    const edit = declares ? { declares } : { minutes: 30 };
+    await deploy(upgraded(edit), 'UPDATE_COMPLETE', 1, 0, `${Object.keys(edit)} updates every resource, and changes nothing`);
+    const renamed = upgraded({ ...edit, suffix: 2, last: 'three' });
+    if (declares) {
+      isLastToFail = true;
+      await deploy(renamed, 'UPDATE_ROLLBACK_COMPLETE', 1, 6, 'the rollback of a rename deletes only the new things');
+      isLastToFail = false;
+    }
+    await deploy(renamed, 'UPDATE_COMPLETE', 2, 6, 'three things are replaced');
     deepStrictEqual([(await cloudFormation.destroy()).status, [...secrets]], ['DELETE_COMPLETE', []]);
   } finally {
     await cloudFormation.close();
@@ -80,6 +88,7 @@ async function play(name: string): Promise<void> {
 async function main(): Promise<void> {
   await once(secretsManager.listen(0, '127.0.0.1').unref(), 'listening');
   for (const name of isStoring ? [version, `${version}${NO_WAIT}`] : readdirSync(DEPLOYED)) await play(name);
+  for (const name of isStoring ? [] : ['34181358', '0.2.0']) await play(name, true);
 }
 
 main().catch((error: unknown) => {

@@ -1,78 +1,24 @@
 /** Plays one lifecycle with `AwsCall` and with `AwsCustomResource`, and judges it by what exists in the services. */
 import type { Exception } from './exceptions';
-import { Account, type Thing } from './services';
 import { BAD_SETTING, findFamily, listDeclared, type Shape } from './shapes';
-import { SmallStack, type Result } from './stack';
+import { Side, type Outcome, type Surroundings } from './side';
 import type { Construct } from './templates';
 import type { Exceptions } from '../../../support/tally';
 
 export interface Step {
   readonly edit: Partial<Shape>;
   readonly siblingFails?: boolean;
-  /** Chooses between the remedies in a failure's advice. */
-  readonly prefersOnUpdate?: boolean;
 }
 
-export interface Lifecycle {
+export interface Lifecycle extends Surroundings {
   readonly first: Shape;
   readonly steps: readonly Step[];
   /** The index of the step that migrates an `AwsCustomResource`. Undefined if the app starts with `AwsCall`. */
   readonly migratesAt?: number;
-  readonly access?: Account['access'];
-  readonly isCold?: boolean;
 }
 
 /** How often something has happened, by name. */
 export type Counts = Map<string, number>;
-
-/** What one deployment has done. */
-interface Outcome extends Result {
-  /** The declared things that have kept their data. */
-  readonly kept: readonly string[];
-  /** The things that existed and are still declared, but were deleted or overwritten. */
-  readonly lost: readonly string[];
-  readonly deleted: readonly string[];
-  /** Whether exactly the declared things exist, with the declared setting. */
-  readonly isExact: boolean;
-}
-
-class Side {
-  readonly account: Account;
-  readonly stack: SmallStack;
-
-  constructor({ access, isCold }: Lifecycle) {
-    this.account = new Account(access);
-    this.stack = new SmallStack(isCold);
-  }
-
-  async observe(deploy: (stack: SmallStack) => Promise<Result>): Promise<Outcome> {
-    const { account, stack } = this;
-    Account.current = account;
-    account.deleted.length = 0;
-    const before = this.listDeclaredThings();
-    const result = await deploy(stack);
-    const after = this.listDeclaredThings();
-    const data = [...before.values()].map((thing) => thing?.data);
-    const kept = [...after].filter(([, thing]) => thing && data.includes(thing.data)).map(([name]) => name);
-    // An `onUpdate` that is an upsert declares the whole thing, so it has no data of its own to overwrite.
-    const isSeeded = stack.shape?.calls !== 'upsert' && stack.shape?.calls !== 'onUpdate';
-    const isLost = (name: string): boolean => (isSeeded ? !kept.includes(name) : account.deleted.includes(name));
-    const lost = [...after.keys()].filter((name) => before.get(name) !== undefined && isLost(name));
-    const isExact =
-      account.things.size === after.size && [...after.values()].every((one) => one?.setting === stack.shape?.setting);
-    return { ...result, kept, lost, deleted: lost.filter((name) => account.deleted.includes(name)), isExact };
-  }
-
-  async destroy(): Promise<Result> {
-    Account.current = this.account;
-    return this.stack.destroy();
-  }
-
-  private listDeclaredThings(): Map<string, Thing | undefined> {
-    const { shape } = this.stack;
-    return new Map((shape ? listDeclared(shape) : []).map((name) => [name, this.account.things.get(name)]));
-  }
-}
 
 /** @throws if `AwsCall` does worse than `AwsCustomResource`, or if its advice does not work */
 export async function play(lifecycle: Lifecycle, counts: Counts, exceptions: Exceptions<Exception>): Promise<void> {
@@ -124,7 +70,7 @@ export async function play(lifecycle: Lifecycle, counts: Counts, exceptions: Exc
     );
     const isRenamed = theirShape && their.kept.some((name) => !listDeclared(theirShape).includes(name));
     const isComparable = hadAll && our.status === 'deployed' && ourShape.names[0] === theirShape?.names[0];
-    if (isRenamed && isComparable && !shape.replaceOn) {
+    if (isRenamed && isComparable && !shape.isDeclared) {
       expectThat(our.kept.length > 0, 'A thing is replaced that the peer renames.');
     }
     if (our.status === 'stuck') {
@@ -152,7 +98,7 @@ export async function play(lifecycle: Lifecycle, counts: Counts, exceptions: Exc
 
   let shape = first;
   expectThat((await deploy(shape))?.status === 'deployed', 'The first deployment has failed.');
-  for (const [index, { edit, siblingFails, prefersOnUpdate }] of steps.entries()) {
+  for (const [index, { edit, siblingFails }] of steps.entries()) {
     const isMigration = migratesAt !== undefined && index >= migratesAt && construct === 'AwsCustomResource';
     const previous: Construct = construct;
     if (isMigration) construct = 'migrated AwsCall';
@@ -168,11 +114,11 @@ export async function play(lifecycle: Lifecycle, counts: Counts, exceptions: Exc
     if (isMigration && outcome.status === 'deployed') count('migrations');
     else if (isMigration) construct = previous;
 
-    const advice = findAdvice(outcome.reason ?? '', before, shape, prefersOnUpdate);
+    const advice = followAdvice(outcome.reason ?? '', before, shape);
     if (advice === undefined || exceptions.applyIf('advice-with-bad-setting', shape.setting === BAD_SETTING)) continue;
-    count(`advice: ${advice.name}`);
+    count('advice: declare the identity');
     const isUntidy = !outcome.isExact;
-    for (const advised of advice.shapes) {
+    for (const advised of advice) {
       const followed = await deploy(advised);
       if (followed === undefined) return;
       expectThat(followed.deleted.length === 0, 'Following the advice has deleted a declared thing.');
@@ -216,32 +162,14 @@ function mayLookLikeSetting(shape: Shape): boolean {
   return findFamily(shape).isOpaque === true && /hash|time|milliseconds|version|setting/.test(shape.id);
 }
 
-interface Advice {
-  readonly name: string;
-  /** The deployments that it asks for. */
-  readonly shapes: readonly Shape[];
-}
-
-/** Does what a failure's reason says, as a user would who knows whether the edit means another thing. */
-function findAdvice(reason: string, before: Shape, shape: Shape, prefersOnUpdate = false): Advice | undefined {
-  const isSameThing = listDeclared(shape).some((name) => listDeclared(before).includes(name));
-  const withOnUpdate: Shape = { ...shape, calls: 'create and update' };
-  const [, list] = /set replaceOn: \[(.*?)\]/.exec(reason) ?? [];
-  if (list !== undefined) {
-    if (shape.family === 'user' && prefersOnUpdate) {
-      // The name in `onUpdate` stays right only as long as nothing else changes, so it is a step on the way.
-      return { name: 'rename in onUpdate', shapes: [{ ...withOnUpdate, formerName: before.names[0] }, withOnUpdate] };
-    }
-    return { name: 'set replaceOn', shapes: [{ ...shape, replaceOn: JSON.parse(`[${list.replaceAll("'", '"')}]`) }] };
+/** Returns the deployments that a failure's reason asks for. */
+function followAdvice(reason: string, before: Shape, shape: Shape): Shape[] | undefined {
+  if (reason.includes('Undo the edit, deploy the AwsCall with the values that name its thing in identity')) {
+    return [before, shape].map((one) => ({ ...one, isDeclared: true }));
   }
-  if (reason.includes('add it as onUpdate and remove replaceOn')) {
-    return { name: 'remove replaceOn', shapes: [{ ...withOnUpdate, replaceOn: undefined }] };
-  }
-  if (reason.includes('If it is still the same thing, add onUpdate, or deploy the change of onDelete on its own')) {
-    if (!isSameThing)
-      return { name: 'change the construct ID', shapes: [{ ...shape, constructId: `Call${shape.hour}` }] };
-    if (prefersOnUpdate || shape.family === 'tags') return { name: 'add onUpdate', shapes: [withOnUpdate] };
-    return { name: 'change onDelete first', shapes: [{ ...before, settingOnDelete: shape.settingOnDelete }, shape] };
+  if (reason.includes('If it is the same thing, leave identity as it was')) {
+    // Lists of tags that overlap. The declared lifecycles count these.
+    return undefined;
   }
   if (reason.includes('Nothing was')) throw new Error(`No test follows this advice: ${reason}`);
   return undefined;

@@ -1,45 +1,21 @@
-/** Each rule of the planner has a story that ends worse if the rule is taken out. */
+/** Calls without `identity`. Each rule of their planner has a story that ends worse if the rule is taken out. */
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
-import { editShape } from './lifecycle';
 import { Account, useFakeClients } from './services';
-import { BAD_SETTING, buildCalls, SECRET, type Shape } from './shapes';
+import { BAD_SETTING, buildCalls, type Shape } from './shapes';
 import { captureResponses, SmallStack } from './stack';
-import * as planner from '../../../../lambda/aws-call/update/plan';
+import { BLUE, GREEN, LARGE, secret, tell, testRules, UPDATES, UPSERT, type Story } from './stories';
+import { listTables } from './tables';
+import { INFERRED } from '../../../../lambda/aws-call/inference/planner';
+import { FAIL_OR_SKIP } from '../../../../lambda/aws-call/update/common-rules';
+import { DECLARED } from '../../../../lambda/aws-call/update/declared';
 import type { AwsChangeCall } from '../../../../src';
 
 useFakeClients();
 captureResponses();
 
-const { KEEP_OR_REPLACE, CREATE_OR_UPDATE, CHOOSE_CALL, FAIL_OR_SKIP, KEEP_OR_CHANGE_ID } = planner;
-const TABLES = [KEEP_OR_REPLACE, CREATE_OR_UPDATE, CHOOSE_CALL, FAIL_OR_SKIP, KEEP_OR_CHANGE_ID];
-
-interface Story {
-  /** The first version of the app, and the edits after it. */
-  readonly versions: readonly Partial<Shape>[];
-  readonly access?: Account['access'];
-  /** Otherwise every request reaches a new execution environment. */
-  readonly isWarm?: boolean;
-  /** Changes the services before the last deployment. */
-  readonly meanwhile?: (account: Account) => unknown;
-  /** The status of the last deployment, its calls, and the things afterwards. */
-  readonly ends: string;
-  readonly endsWithout: string;
-}
-
-const BLUE: Shape = { ...SECRET, id: 'constant' };
-const GREEN = { names: ['green'] };
-const LARGE = { setting: 'large' };
-const UPSERT = { calls: 'upsert', idOn: 'both' } as const;
-const UPDATES = { calls: 'create and update' } as const;
-
-const secret = (action: string, parameters: object, more: Partial<AwsChangeCall> = {}): AwsChangeCall => ({
-  service: 'SecretsManager',
-  action,
-  parameters,
-  ...more,
-});
+const TABLES = [FAIL_OR_SKIP, ...listTables(INFERRED)];
 
 function inRegion(region: string): Partial<Shape> {
   const { onCreate, onDelete } = buildCalls(BLUE);
@@ -91,6 +67,16 @@ const STORIES: Record<string, Story> = {
     ends: 'deployed | CreateSecret DeleteSecret | green=small',
     endsWithout: 'rolled back | | blue=small',
   },
+  'runs-again': {
+    versions: [toMember('blue'), toMember('green')],
+    ends: 'deployed | AddUserToGroup |',
+    endsWithout: 'rolled back | |',
+  },
+  'may-need-to-run-again': {
+    versions: [{ family: 'item', id: 'prefixed name', deletesBy: undefined }, GREEN],
+    ends: 'rolled back | | blue=small',
+    endsWithout: 'deployed | | blue=small',
+  },
   'id-is-a-name': {
     versions: [{ id: 'name' }, { replaceOn: ['Name'] }, GREEN],
     access: 'denied',
@@ -102,7 +88,7 @@ const STORIES: Record<string, Story> = {
     ends: 'deployed | CreateSecret DeleteSecret | green=small',
     endsWithout: 'deployed | | blue=small',
   },
-  'rename-needs-replace-on': {
+  'rename-without-update': {
     versions: [{ family: 'policy', id: 'name' }, { props: toOtherRole() }],
     ends: 'rolled back | | blue=small',
     endsWithout: 'deployed | | blue=small',
@@ -209,6 +195,14 @@ const STORIES: Record<string, Story> = {
   },
 };
 
+/** The second call for a user, which needs no `onDelete`, because it goes away with the user. */
+function toMember(UserName: string): Partial<Shape> {
+  const physicalResourceId = PhysicalResourceId.of(`${UserName}-membership`);
+  const parameters = { GroupName: 'admins', UserName };
+  const onCreate = { service: 'IAM', action: 'addUserToGroup', parameters, physicalResourceId };
+  return { props: { onCreate, onDelete: undefined } };
+}
+
 function withFaultyUpdate(KmsKeyId: string): Partial<Shape> {
   return { props: { onUpdate: secret('updateSecret', { SecretId: 'blue', Description: BAD_SETTING, KmsKeyId }) } };
 }
@@ -228,40 +222,13 @@ function toOtherRole(): Shape['props'] {
   return { onCreate: move(onCreate), onDelete: move(onDelete) };
 }
 
-async function tell({ versions, access, isWarm, meanwhile, ends }: Omit<Story, 'endsWithout'>): Promise<string> {
-  const account = (Account.current = new Account(access));
-  const stack = new SmallStack(!isWarm);
-  let [shape, status] = [BLUE, ''];
-  for (const [index, version] of versions.entries()) {
-    if (index === versions.length - 1) meanwhile?.(account);
-    account.calls.length = 0;
-    shape = editShape(shape, version);
-    ({ status } = await stack.deploy(shape, 'AwsCall'));
-  }
-  const things = [...account.things].map(([name, { setting }]) => `${name}=${setting}`).sort();
-  const outputs = (shape.outputPaths ?? []).map((name) => `${name}=${stack.outputs[name]}`);
-  const id = ends.includes('| ID') ? [`ID ${stack.ref}`] : [];
-  return [status, account.calls.join(' '), things.join(' '), ...outputs, ...id].join(' | ').replace(/ +/g, ' ').trim();
-}
-
-describe.each(TABLES.flatMap((table) => table.rules.map(({ name }) => [name, table] as const)))('%s', (name, table) => {
-  const { rules } = table;
-  afterEach(() => Object.assign(table, { rules }));
-
-  test('has a story that ends worse without it', async () => {
-    const story = STORIES[name];
-    if (story === undefined) throw new Error('Add a story for this rule.');
-
-    const ends = await tell(story);
-    Object.assign(table, { rules: rules.filter((rule) => rule.name !== name) });
-
-    expect({ ends, endsWithout: await tell(story) }).toEqual({ ends: story.ends, endsWithout: story.endsWithout });
-  });
-});
+testRules(TABLES, STORIES);
 
 test('the manual lists the rules in their order', () => {
   const page = readFileSync(path.join(__dirname, '../../../../docs/internals/aws-call.md'), 'utf8');
-  const names = TABLES.flatMap(({ rules, otherwise }) => [...rules, otherwise].map(({ name }) => name));
+  const names = [...listTables(DECLARED), ...TABLES].flatMap(({ rules, otherwise }) =>
+    [...rules, otherwise].map(({ name }) => name),
+  );
 
   expect([...page.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name]) => name)).toEqual(names);
 });
@@ -321,6 +288,46 @@ test.each<[string, Partial<Shape>[], string]>([
   expect(await tell({ versions, ends })).toBe(ends);
 });
 
+test.each<[string, Partial<Shape>[], string]>([
+  [
+    'a new CIDR as the ID of onUpdate replaces the rule',
+    [{ ...UPSERT, family: 'rule', id: 'name' }, GREEN],
+    'deployed | AuthorizeSecurityGroupIngress RevokeSecurityGroupIngress | 10.0.1.0/24=small',
+  ],
+  [
+    'a record is replaced if its ID has the part of the name that changes',
+    [{ ...UPSERT, family: 'record', id: 'part of the name' }, GREEN],
+    'deployed | ChangeResourceRecordSets ChangeResourceRecordSets | green.example.com=small',
+  ],
+  [
+    'so is a thing with a path as its name',
+    [{ family: 'path', id: 'part of the name' }, GREEN],
+    'deployed | CreateSecret DeleteSecret | /app/green=small',
+  ],
+  [
+    'also if it has an onUpdate without an ID',
+    [{ ...UPDATES, family: 'path', id: 'part of the name' }, GREEN],
+    'deployed | CreateSecret DeleteSecret | /app/green=small',
+  ],
+  [
+    'a new value of a record keeps its ID, so that a rollback does not delete it',
+    [{ ...UPSERT, family: 'record', id: 'hash' }, LARGE],
+    'deployed | ChangeResourceRecordSets | blue.example.com=large',
+  ],
+  [
+    'so does a new value of a tag whose removal repeats it',
+    [{ ...UPSERT, family: 'label', id: 'hash' }, LARGE],
+    'deployed | CreateTags | blue=large',
+  ],
+  [
+    'a setting in the ID of a seed does not overwrite its data',
+    [{ family: 'item', id: 'name and setting', deletesBy: undefined }, LARGE],
+    'rolled back | | blue=small',
+  ],
+])('%s', async (_name, versions, ends) => {
+  expect(await tell({ versions, ends })).toBe(ends);
+});
+
 describe('following the advice works', () => {
   const withMap = (tenant: string, plan: string): Partial<Shape> => {
     const invoke = (step: string): AwsChangeCall => ({
@@ -333,7 +340,6 @@ describe('following the advice works', () => {
   };
   const secrets = { outputPaths: ['Name'], props: { secretOutputs: ['Name'] } };
   const onRead = secret('describeSecret', { SecretId: 'blue' });
-  const deletesOther = { replaceOn: ['Name'], props: { onDelete: secret('deleteSecret', { SecretId: 'other' }) } };
 
   test.each<[string, Partial<Shape>[], RegExp]>([
     [
@@ -353,13 +359,23 @@ describe('following the advice works', () => {
     ],
     [
       'a replacement for secret outputs',
-      [secrets, { option: true }, { ...GREEN, replaceOn: ['Name'] }],
+      [{ ...secrets, isDeclared: true }, { option: true }, GREEN],
       /^deployed . CreateSecret DeleteSecret . green=small . Name=green$/,
     ],
     [
-      'an onDelete that names the thing',
-      [deletesOther, GREEN, { names: ['blue'], props: {} }, GREEN],
-      /^deployed . CreateSecret DeleteSecret . green=small$/,
+      'identity instead of a replaceOn that could delete both things',
+      [
+        { ...UPDATES, family: 'item', replaceOn: ['Item'] },
+        LARGE,
+        { setting: 'small', replaceOn: undefined, isDeclared: true },
+        LARGE,
+      ],
+      /^deployed . UpdateItem . blue=large$/,
+    ],
+    [
+      'identity for a call that may have to run again',
+      [{ family: 'item', id: 'name', deletesBy: undefined }, GREEN, { names: ['blue'], isDeclared: true }, GREEN],
+      /^deployed . PutItem . blue=small green=small$/,
     ],
   ])('%s', async (_name, versions, ends) => {
     expect(await tell({ versions, ends: '' })).toMatch(ends);
@@ -452,16 +468,16 @@ test('a rename whose response fails expect deletes the new thing', async () => {
   );
 });
 
-test('a new name that only onUpdate gets warns of the old thing, and the advice replaces the next one', async () => {
+test('a new name that only onUpdate gets warns of the old thing, and the advice replaces it', async () => {
   const policy = { ...UPSERT, family: 'policy' } as const;
   const logged: unknown[] = [];
   Object.assign(process.stdout, { write: (line: unknown) => logged.push(line) > 0 });
-  const advice = "set replaceOn: ['PolicyName']";
+  const advice = 'the values that name its thing in identity';
 
   await tell({ versions: [policy, LARGE], ends: '' });
   expect(logged.join()).not.toContain(advice);
-  const ends = await tell({ versions: [policy, GREEN, { replaceOn: ['PolicyName'] }, { names: ['red'] }], ends: '' });
+  const ends = await tell({ versions: [policy, GREEN, { names: ['blue'] }, { isDeclared: true }, GREEN], ends: '' });
 
   expect(logged.join()).toContain(advice);
-  expect(ends).toBe('deployed | PutRolePolicy DeleteRolePolicy | blue=small red=small');
+  expect(ends).toBe('deployed | PutRolePolicy DeleteRolePolicy | green=small');
 });

@@ -19,6 +19,8 @@ export class Account {
   /** The names that a call has deleted. */
   readonly deleted: string[] = [];
   readonly calls: string[] = [];
+  /** Makes the next call fail with the status 500, before or after it has taken effect. An outage fails every call. */
+  fault?: 'error' | 'lost response' | 'outage';
   private versions = 0;
 
   constructor(public access: 'granted' | 'denied' | 'unreachable' = 'granted') {}
@@ -57,23 +59,27 @@ export class Account {
     if (setting === BAD_SETTING) fail('ValidationException');
     this.things.set(name, { setting, data });
     const version = `v${(this.versions += 1)}`;
-    const [region, ownName] = name.includes('/') ? name.split('/') : ['us-east-1', name];
+    const [, region = 'us-east-1', ownName] = /^(?:([a-z]+-[a-z]+-\d)[/])?(.*)$/.exec(name) ?? [];
     const ARN = `arn:aws:secretsmanager:${region}:123456789012:secret:${ownName}-AbCdEf`;
-    return { ARN, Name: name, VersionId: version, Payload: new TextEncoder().encode(version) };
+    const Payload = new TextEncoder().encode(version);
+    return { ARN, Name: ownName, VersionId: version, ChangeInfo: { Id: version }, Payload };
   }
 }
 
-function fail(name: string, message = name): never {
-  throw Object.assign(new Error(message), { name, $metadata: { httpStatusCode: 400 } });
+function fail(name: string, httpStatusCode = 400): never {
+  throw Object.assign(new Error(name), { name, $metadata: { httpStatusCode } });
 }
 
 const NOT_FOUND = 'ResourceNotFoundException';
+
+const findRange = ({ IpPermissions }: any) => IpPermissions[0].IpRanges[0];
 
 /** `region` is a prefix for the names of things outside the stack's region. */
 const ACTIONS: Record<string, (account: Account, input: any, region: string) => unknown> = {
   CreateSecret: (account, { Name = account.generateName(), Description }, region) =>
     account.create(region + Name, Description, 'ResourceExistsException'),
-  UpdateSecret: (account, { SecretId, Description }) => account.update(SecretId, Description, NOT_FOUND),
+  UpdateSecret: (account, { SecretId, Description }, region) =>
+    account.update(region + SecretId, Description, NOT_FOUND),
   DescribeSecret: (_account, { SecretId }) => ({ Name: SecretId }),
   DeleteSecret: (account, { SecretId }, region) =>
     account.delete(region + SecretId.replace(/^arn:.*:(.*)-AbCdEf$/, '$1'), NOT_FOUND),
@@ -89,7 +95,24 @@ const ACTIONS: Record<string, (account: Account, input: any, region: string) => 
     account.create(UserName, Path.slice(1, -1), 'EntityAlreadyExistsException'),
   UpdateUser: (account, { UserName, NewUserName = UserName, NewPath }) =>
     account.rename(UserName, NewUserName, NewPath.slice(1, -1)),
+  AddUserToGroup: () => ({}),
   DeleteUser: (account, { UserName }) => account.delete(UserName, 'NoSuchEntityException'),
+  ChangeResourceRecordSets: (account, { ChangeBatch }) => {
+    const [{ Action, ResourceRecordSet: record }] = ChangeBatch.Changes;
+    const [{ Value }] = record.ResourceRecords;
+    if (Action === 'UPSERT') return account.update(record.Name, Value);
+    return account.things.get(record.Name)?.setting === Value
+      ? account.delete(record.Name)
+      : fail('InvalidChangeBatch');
+  },
+  AuthorizeSecurityGroupIngress: (account, input) =>
+    account.create(findRange(input).CidrIp, findRange(input).Description, 'InvalidPermission.Duplicate'),
+  UpdateSecurityGroupRuleDescriptionsIngress: (account, input) =>
+    account.update(findRange(input).CidrIp, findRange(input).Description, 'InvalidPermission.NotFound'),
+  RevokeSecurityGroupIngress: (account, input) => account.delete(findRange(input).CidrIp, 'InvalidPermission.NotFound'),
+  CreateTags: (account, { Tags: [{ Key, Value }] }) => account.update(Key, Value),
+  DeleteTags: (account, { Tags: [{ Key, Value }] }) =>
+    account.things.get(Key)?.setting === Value && account.delete(Key),
   Invoke: (account, { Payload }) => {
     const { step, tenant, plan } = JSON.parse(Buffer.from(Payload).toString());
     return step === 'drop' ? account.delete(tenant) : account.update(tenant, plan);
@@ -112,8 +135,13 @@ class FakeClient {
 
   async send(command: { readonly input: unknown; readonly schema: readonly unknown[] }): Promise<object> {
     const [action, { region }] = [String(command.schema[2]), this.options];
-    Account.current.calls.push(action);
-    return { ...Object(ACTIONS[action]?.(Account.current, command.input, region ? `${region}/` : '')) };
+    const account = Account.current;
+    const { fault } = account;
+    account.calls.push(action);
+    if (fault !== 'outage') account.fault = undefined;
+    if (fault === 'error' || fault === 'outage') fail('InternalFailure', 500);
+    const response = ACTIONS[action]?.(account, command.input, region ? `${region}/` : '');
+    return fault === undefined ? { ...Object(response) } : fail('InternalFailure', 500);
   }
 
   async describeStacks(): Promise<object> {
@@ -130,6 +158,8 @@ const CLIENTS = {
   dynamodb: 'DynamoDBClient',
   iam: 'IAMClient',
   lambda: 'LambdaClient',
+  ec2: 'EC2Client',
+  'route-53': 'Route53Client',
 };
 
 export function useFakeClients(): void {

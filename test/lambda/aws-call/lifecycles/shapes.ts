@@ -5,13 +5,25 @@ import { sha256 } from '../../../../src/wire/hash';
 
 /** One version of an app. */
 export interface Shape {
-  readonly family: 'secret' | 'item' | 'policy' | 'user' | 'tags' | 'tenant' | 'row';
+  readonly family:
+    | 'secret'
+    | 'item'
+    | 'policy'
+    | 'user'
+    | 'tags'
+    | 'tenant'
+    | 'row'
+    | 'path'
+    | 'record'
+    | 'rule'
+    | 'label';
   /** `upsert` sends the call of `onCreate` as `onUpdate`, too. `onUpdate` has only that. */
   readonly calls: 'onCreate' | 'onUpdate' | 'upsert' | 'create and update';
   readonly id:
     | 'constant'
     | 'name'
     | 'prefixed name'
+    | 'part of the name'
     | 'name and setting'
     | 'setting'
     | 'hash of the name'
@@ -26,6 +38,12 @@ export interface Shape {
   /** Undefined without `onDelete`. */
   readonly deletesBy?: 'name' | 'id';
   readonly ignoresMissing?: boolean;
+  /** The creation ignores "already exists". */
+  readonly adopts?: boolean;
+  /** Only secrets can have one. */
+  readonly region?: string;
+  /** The ID of a rule's security group, or of a record's hosted zone. */
+  readonly host?: string;
   /** Only tags use more than the first. */
   readonly names: readonly string[];
   readonly setting: string;
@@ -38,9 +56,9 @@ export interface Shape {
   /** Counts the syntheses, for IDs that are a time. */
   readonly hour?: number;
   readonly replaceOn?: string[];
+  /** Whether the names are in `identity`. */
+  readonly isDeclared?: boolean;
   readonly constructId?: string;
-  /** `onUpdate` renames the user that has this name. */
-  readonly formerName?: string;
   /** Replace the props that follow from the other members. */
   readonly props?: Partial<AwsCallProps>;
   readonly outputPaths?: readonly string[];
@@ -59,7 +77,7 @@ export const SECRET: Shape = {
   setting: 'small',
 };
 
-/** A DynamoDB table, a secret and a role that exist outside the stack. */
+/** What exists outside the stack and holds the things, such as a DynamoDB table, a role or a hosted zone. */
 export const HOST = 'host';
 
 /** The service rejects this setting. */
@@ -80,6 +98,8 @@ interface Family {
   readonly isOpaque?: boolean;
   /** The fields of the response that hold the name, and a value that is new in each call. */
   readonly fields?: { readonly name?: string; readonly version?: string };
+  /** Returns the name as the service has it. */
+  spell?(name: string): string;
   create(values: Values): [string, object];
   update(values: Values): [string, object];
   remove(values: Values): [string, object];
@@ -103,18 +123,40 @@ const putPolicy = ({ name, shape }: Values): [string, object] => {
 
 const canRename = ({ family, id, idOn }: Shape): boolean => family === 'user' && id === 'name' && idOn !== 'onUpdate';
 
+const changeRecord = (Action: string, { name, shape }: Values): [string, object] => {
+  const ResourceRecordSet = { Name: name, Type: 'CNAME', TTL: 60, ResourceRecords: [{ Value: shape.setting }] };
+  return [
+    'changeResourceRecordSets',
+    { HostedZoneId: shape.host ?? HOST, ChangeBatch: { Changes: [{ Action, ResourceRecordSet }] } },
+  ];
+};
+
+const toRule = ({ name: CidrIp, shape }: Values, Description?: string): object => ({
+  GroupId: shape.host ?? HOST,
+  IpPermissions: [{ IpProtocol: 'tcp', FromPort: 443, ToPort: 443, IpRanges: [{ CidrIp, Description }] }],
+});
+
+const CIDRS: Record<string, string> = { blue: '10.0.0.0/24', green: '10.0.1.0/24', blue2: '10.0.0.0/25' };
+
+const toLabel = ({ name, shape }: Values): object => ({
+  Resources: [HOST],
+  Tags: [{ Key: name, Value: shape.setting }],
+});
+
+const SECRETS: Family = {
+  service: 'SecretsManager',
+  isUpsert: false,
+  fields: { name: 'Name', version: 'VersionId' },
+  create: ({ name, shape }) => ['createSecret', { Name: name, Description: shape.setting }],
+  update: ({ target, shape }) => ['updateSecret', { SecretId: target, Description: shape.setting }],
+  remove: ({ target, shape }) => [
+    'deleteSecret',
+    { SecretId: target, ...(shape.option ? { RecoveryWindowInDays: 7 } : { ForceDeleteWithoutRecovery: true }) },
+  ],
+};
+
 export const FAMILIES: Record<Shape['family'], Family> = {
-  secret: {
-    service: 'SecretsManager',
-    isUpsert: false,
-    fields: { name: 'Name', version: 'VersionId' },
-    create: ({ name, shape }) => ['createSecret', { Name: name, Description: shape.setting }],
-    update: ({ target, shape }) => ['updateSecret', { SecretId: target, Description: shape.setting }],
-    remove: ({ target, shape }) => [
-      'deleteSecret',
-      { SecretId: target, ...(shape.option ? { RecoveryWindowInDays: 7 } : { ForceDeleteWithoutRecovery: true }) },
-    ],
-  },
+  secret: SECRETS,
   // `onCreate` seeds it, and would overwrite what the application has added since.
   item: {
     service: 'DynamoDB',
@@ -152,8 +194,8 @@ export const FAMILIES: Record<Shape['family'], Family> = {
     update: ({ name, shape }) => [
       'updateUser',
       {
-        UserName: canRename(shape) ? new PhysicalResourceIdReference() : (shape.formerName ?? name),
-        NewUserName: canRename(shape) || shape.formerName ? name : undefined,
+        UserName: canRename(shape) ? new PhysicalResourceIdReference() : name,
+        NewUserName: canRename(shape) ? name : undefined,
         NewPath: `/${shape.setting}/`,
       },
     ],
@@ -189,16 +231,50 @@ export const FAMILIES: Record<Shape['family'], Family> = {
     ],
     remove: ({ name }) => ['executeStatement', { Statement: `DELETE FROM ${HOST} WHERE id = '${name}'` }],
   },
+  // Named like a parameter of Systems Manager.
+  path: { ...SECRETS, spell: (name) => `/app/${name}` },
+  // The name is deep inside the call, and a deletion must repeat the setting.
+  record: {
+    service: 'Route53',
+    isUpsert: true,
+    isOpaque: true,
+    fields: { version: 'ChangeInfo.Id' },
+    spell: (name) => `${name}.example.com`,
+    create: (values) => changeRecord('UPSERT', values),
+    update: (values) => changeRecord('UPSERT', values),
+    remove: (values) => changeRecord('DELETE', values),
+  },
+  // The name has no letters, and no parameter that sounds like a name.
+  rule: {
+    service: 'EC2',
+    isUpsert: false,
+    isOpaque: true,
+    spell: (name) => CIDRS[name] ?? '192.168.0.0/16',
+    create: (values) => ['authorizeSecurityGroupIngress', toRule(values, values.shape.setting)],
+    update: (values) => ['updateSecurityGroupRuleDescriptionsIngress', toRule(values, values.shape.setting)],
+    remove: (values) => ['revokeSecurityGroupIngress', toRule(values, values.shape.settingOnDelete)],
+  },
+  // A tag whose removal repeats its value, and does nothing if that differs.
+  label: {
+    service: 'EC2',
+    isUpsert: true,
+    isOpaque: true,
+    create: (values) => ['createTags', toLabel(values)],
+    update: (values) => ['createTags', toLabel(values)],
+    remove: (values) => ['deleteTags', toLabel(values)],
+  },
 };
 
 const toTime = ({ hour = 0 }: Shape): Date => new Date(Date.UTC(2025, 0, 1, hour));
-const toName = ({ names }: Shape): string => names.join(',');
+const spell = (shape: Shape, name: string): string => findFamily(shape).spell?.(name) ?? name;
+export const toName = (shape: Shape): string => shape.names.map((name) => spell(shape, name)).join(',');
 const { of, fromResponse } = PhysicalResourceId;
 
 export const IDS: Record<Shape['id'], (shape: Shape) => PhysicalResourceId> = {
   constant: () => of('resource'),
   name: (shape) => of(toName(shape)),
   'prefixed name': (shape) => of(`${shape.family}-${toName(shape)}`),
+  'part of the name': ({ names }) => of(`zone-${names.join(',')}`),
   'name and setting': (shape) => of(`${toName(shape)}-${shape.setting}`),
   setting: ({ setting }) => of(setting),
   'hash of the name': (shape) => of(sha256(toName(shape)).slice(0, 12)),
@@ -213,25 +289,29 @@ export const IDS: Record<Shape['id'], (shape: Shape) => PhysicalResourceId> = {
 export const findFamily = ({ family }: Pick<Shape, 'family'>): Family => FAMILIES[family];
 
 /** The names of the things that the shape declares. */
-export const listDeclared = ({ family, names }: Shape): readonly string[] =>
-  family === 'tags' ? names : names.slice(0, 1);
+export const listDeclared = (shape: Shape): readonly string[] =>
+  shape.names
+    .slice(0, shape.family === 'tags' ? undefined : 1)
+    .map((name) => (shape.region ? `${shape.region}/` : '') + spell(shape, name));
 
 export type Calls = Pick<AwsCallProps, 'onCreate' | 'onUpdate' | 'onDelete'>;
 
 export function buildCalls(shape: Shape): Calls {
   const { service, create, update, remove } = findFamily(shape);
-  const [name = ''] = shape.names;
+  const name = spell(shape, shape.names[0] ?? '');
   const values = { name, shape, target: shape.deletesBy === 'id' ? new PhysicalResourceIdReference() : name };
   const toCall = ([action, parameters]: [string, object], more: Partial<AwsChangeCall>): AwsChangeCall => ({
     service,
     action,
     parameters,
+    region: shape.region,
     ...more,
   });
   const id = IDS[shape.id](shape);
   const isAlone = shape.calls === 'onCreate' || shape.calls === 'onUpdate';
   const creation = toCall(create(values), {
     physicalResourceId: shape.idOn === 'onUpdate' && !isAlone ? IDS.constant(shape) : id,
+    ignoreErrorCodesMatching: shape.adopts ? 'Exists|Duplicate' : undefined,
   });
   const change = toCall((shape.calls === 'upsert' ? create : update)(values), {
     physicalResourceId: shape.idOn === 'onCreate' ? undefined : id,

@@ -6,6 +6,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Shape } from './shapes';
 import { renderProperties, type Construct, type Properties } from './templates';
 import { createHandler } from '../../../../lambda/router/handler';
+import type { LambdaHandler } from '../../../../lambda/runtime';
+import type { Clock } from '../../../../lambda/shared/clock';
 import { SERVICE_TOKEN, toSentProperties } from '../../../../local/in-process/raw-events';
 import { RuntimeNotes } from '../../../../local/in-process/runtime-notes';
 import { stripIdSuffix } from '../../../../src/wire';
@@ -87,11 +89,19 @@ export class SmallStack {
   outputs: Readonly<Record<string, unknown>> = {};
   private resource?: Resource;
   private readonly id = `arn:aws:cloudformation:us-east-1:123456789012:stack/shop/${randomUUID()}`;
-  private handler = createHandler(CLOCK);
+  private handler: LambdaHandler;
   private notes = new RuntimeNotes();
 
-  /** @param isCold whether each request reaches a new execution environment */
-  constructor(private readonly isCold = false) {}
+  /**
+   * @param isCold whether each request reaches a new execution environment
+   * @param start starts an execution environment
+   */
+  constructor(
+    private readonly isCold = false,
+    private readonly start: (clock: Clock) => LambdaHandler = createHandler,
+  ) {
+    this.handler = start(CLOCK);
+  }
 
   /** The version of the app that the stack has. */
   get shape(): Shape | undefined {
@@ -182,7 +192,7 @@ export class SmallStack {
       ...(type !== 'Create' && { PhysicalResourceId: resource.id }),
       ...(old && { OldResourceProperties: toSent(old) }),
     };
-    if (this.isCold) [this.handler, this.notes] = [createHandler(CLOCK), new RuntimeNotes()];
+    if (this.isCold) [this.handler, this.notes] = [this.start(CLOCK), new RuntimeNotes()];
     [response, slept] = [undefined, 0];
     const context = aContext(900_000);
     if (code === 'AwsCustomResource') await theirHandler(event, context);

@@ -3,7 +3,7 @@
  * lifecycle, so random.fuzz.test.ts only checks that they agree with these.
  */
 import { App, Stack } from 'aws-cdk-lib';
-import { buildCalls, type Shape } from './shapes';
+import { buildCalls, toName, type Shape } from './shapes';
 import { renderOldDelete } from '../../../../src/aws-call/private/migration';
 import { renderCalls } from '../../../../src/aws-call/private/properties';
 import { checkProps } from '../../../../src/aws-call/private/props';
@@ -23,7 +23,8 @@ export function renderProperties(shape: Shape, construct: Construct): Properties
     return toJson({ Create, Update, Delete, InstallLatestAwsSdk: 'false' });
   }
   const migratedFromAwsCustomResource = construct === 'migrated AwsCall';
-  const props = { ...calls, replaceOn: shape.replaceOn, migratedFromAwsCustomResource };
+  const identity = shape.isDeclared ? [toName(shape)] : undefined;
+  const props = { identity, ...calls, replaceOn: shape.replaceOn, migratedFromAwsCustomResource };
   checkProps(scope, props);
   const Delete = migratedFromAwsCustomResource ? scope.resolve(renderOldDelete(scope, onDelete)) : undefined;
   const sent = renderCalls(scope, props);

@@ -251,7 +251,7 @@ test('a rename without onUpdate or replaceOn fails, because onDelete would then 
   expect(await update(named('theirs'))).toMatchObject({
     status: 'rollback SUCCESS',
     changes: [],
-    reason: expect.stringContaining("set replaceOn: ['Name']"),
+    reason: expect.stringContaining("whether the new value of 'Name' means another thing"),
   });
 });
 

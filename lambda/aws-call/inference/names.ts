@@ -4,9 +4,18 @@
  * A name is a parameter by which an API addresses a thing, such as `SecretId` in DeleteSecret. What is inside a
  * payload, a statement or a message is never one: there, a tenant's name and its quota look alike.
  */
-import { findCreation, findFixedId, listLeaves, type Change, type Version } from './change';
 import { ID_REFERENCE, type SentCall, type SentCalls } from '../../../src/wire/aws-call';
 import { findPlace, isSameValue } from '../compare';
+import {
+  deletesById,
+  findCreation,
+  findFixedId,
+  listLeaves,
+  listVersions,
+  type Change,
+  type Version,
+} from '../update/change';
+import { contains, listChangedPaths, listWords, maySpellSameName } from '../update/deletion';
 
 /** Actions that run something else. Their identifiers name a function, a queue or a database, but not the thing. */
 const RUNS = /^(?:Batch)?(?:Execute|Invoke|Publish|Run|Send|Start)/i;
@@ -18,6 +27,9 @@ const REMOVES =
 /** How AWS's APIs name the parameters that identify something. */
 const IDENTIFIER = /(?:Alias|Arn|Bucket|Id|Identifier|Identity|Key|Name|Resource|Url)s?$/i;
 
+/** The values that a removal may have to repeat, although they do not identify its target. */
+const SETTING = /(?:Description|Value)s?$/i;
+
 export interface Rename {
   /** The parameter of the creation that has the name. Undefined if it refers to the physical ID for that. */
   readonly parameter?: string;
@@ -26,11 +38,12 @@ export interface Rename {
 }
 
 /** Lists the names that change both in the creation and in `onDelete`, or in the creation if there is no `onDelete`. */
-export function listRenames(old: Version, next: Version): Rename[] {
+export function listRenames(old: Version, next: Version, listLeavesToCompare = listNames): Rename[] {
   const hasOnDelete = old.calls.delete !== undefined && next.calls.delete !== undefined;
-  const [before, after] = [old, next].map(({ calls, id }) =>
-    listNames(hasOnDelete ? calls.delete : findCreation(calls), id),
-  );
+  const [before, after] = [old, next].map(({ calls, id }) => {
+    const call = hasOnDelete ? calls.delete : findCreation(calls);
+    return call && groupByPath(call, listLeavesToCompare(call, hasOnDelete), id);
+  });
   return [...(after ?? [])].flatMap(([path, values]) => {
     const oldValues = before?.get(path) ?? [];
     const [[from], [to]] = [oldValues, values];
@@ -40,11 +53,56 @@ export function listRenames(old: Version, next: Version): Rename[] {
   });
 }
 
-/** Whether the fixed ID is the thing's name or contains it, and both change. */
-export function isRenamedWithId({ calls, before }: Change, [old, next]: readonly [Version, Version]): boolean {
-  const [id, oldId] = [findFixedId(calls), findFixedId(before)];
+/**
+ * Whether `onDelete` goes to another thing, given that a new ID announces one. Then every value of a removal counts as
+ * a name, such as the CIDR in RevokeSecurityGroupIngress.
+ */
+export function removesAnotherThing(old: Version, next: Version): boolean {
+  const listTargets = (call: SentCall): Leaf[] =>
+    REMOVES.test(call.action) ? listValues(call).filter(({ keys }) => !SETTING.test(keys.join('.'))) : [];
+  return listRenames(old, next).length > 0 || listRenames(old, next, listTargets).length > 0;
+}
+
+/** Whether the fixed ID changes with the thing's name: it has the name, or the word in which the two names differ. */
+export function isRenamedWithId(change: Change): boolean {
+  const [id, oldId] = [findFixedId(change.calls), findFixedId(change.before)];
   if (id === undefined || oldId === undefined || id === oldId) return false;
-  return listRenames(old, next).some(({ from, to }) => overlaps(oldId, from) && overlaps(id, to));
+  const hasOwnWord = ([ownId, name]: readonly [string, string], others: readonly string[]): boolean =>
+    listWords(name).some((word) => contains(ownId, word) && !others.some((other) => contains(other, word)));
+  return listRenames(...listVersions(change)).some(
+    ({ from, to }) =>
+      (overlaps(oldId, from) && overlaps(id, to)) ||
+      (hasOwnWord([oldId, from], [id, to]) && hasOwnWord([id, to], [oldId, from])),
+  );
+}
+
+/**
+ * For a resource that has only `onCreate`, lists the parameters with a value that changes together with the fixed ID.
+ * `isWhole` is false if the value is only a part of the parameter.
+ */
+export function listParametersInId({ calls, before }: Change): { parameter: string; isWhole: boolean }[] {
+  if ([calls, before].some((one) => (one.update ?? one.delete) !== undefined)) return [];
+  const [id, oldId] = [findFixedId(calls), findFixedId(before)];
+  if (id === undefined || oldId === undefined || id === oldId) return [];
+  return Object.entries(calls.create?.parameters ?? {}).flatMap(([parameter, value]) => {
+    const old = before.create?.parameters?.[parameter];
+    if (isSameValue(value, old)) return [];
+    const isIn = (one: unknown, ownId: string): boolean => typeof one === 'string' && contains(ownId, one);
+    if (isIn(value, id) && isIn(old, oldId)) return { parameter, isWhole: true };
+    const [words, oldWords] = [value, old].map((one) => listLeaves(one).flatMap((leaf) => listWords(leaf.value)));
+    const isNew = (word: string): boolean => !oldWords?.includes(word) && contains(id, word) && !contains(oldId, word);
+    return words?.some(isNew) ? { parameter, isWhole: false } : [];
+  });
+}
+
+/** Returns the parameters of the creation whose change may also point `onDelete` at something else. */
+export function listChangedParameters(old: Version, next: Version, stackId: string): string[] {
+  const creation = findCreation(next.calls);
+  if (creation === undefined || next.calls.delete === undefined) return [];
+  const parameters = listChangedPaths(old, next, stackId).flatMap(
+    (path) => /^parameters\.([^.]+)/.exec(path)?.[1] ?? [],
+  );
+  return [...new Set(parameters)].filter((parameter) => !selectsRunner(creation, parameter));
 }
 
 /**
@@ -77,10 +135,6 @@ export function canRenameInPlace(old: Version, next: Version): boolean {
   return listRenames(old, next).some(({ from, to }) => sends(next.calls, to, from) || sends(old.calls, from, to));
 }
 
-export function deletesById({ delete: remove }: SentCalls): boolean {
-  return JSON.stringify(remove?.parameters ?? {}).includes(ID_REFERENCE);
-}
-
 /**
  * Whether each ID contains a value that changes in `onDelete`, and none that stays. In `blue-large`, the part that
  * stays may be the name, and the other a setting. A number is more often a size or a version than a name.
@@ -105,25 +159,34 @@ export function stillSendsId({ calls, before }: Change): boolean {
 }
 
 /** Whether a parameter only selects what the call runs, as `FunctionName` does. */
-export function selectsRunner({ action }: SentCall, parameter: string): boolean {
+function selectsRunner({ action }: SentCall, parameter: string): boolean {
   return RUNS.test(action) && (IDENTIFIER.test(parameter) || /^(?:Qualifier|taskDefinition)$/.test(parameter));
 }
 
-/** Returns the values of a call's names, by path. */
-function listNames(call: SentCall | undefined, id: string): Map<string, string[]> {
-  const names = new Map<string, string[]>();
-  if (call === undefined || RUNS.test(call.action)) return names;
-  const leaves = listLeaves(call.parameters).filter(({ keys }) => !/Token$/i.test(keys.join('.')));
+type Leaf = ReturnType<typeof listLeaves>[number];
+
+const listValues = ({ parameters }: SentCall): Leaf[] =>
+  listLeaves(parameters).filter(({ keys }) => !/Token$/i.test(keys.join('.')));
+
+function listNames(call: SentCall, isOnDelete: boolean): Leaf[] {
+  if (RUNS.test(call.action)) return [];
+  const leaves = listValues(call);
   const identifiers = leaves.filter(({ keys }) => keys.some((key) => IDENTIFIER.test(key)));
-  const outer = identifiers.filter(({ keys }) => keys.length === 1);
-  const inRemoval = leaves.length === 1 ? leaves : identifiers;
+  if (REMOVES.test(call.action)) return leaves.length === 1 ? leaves : identifiers;
   // Other actions also take settings that are identifiers, such as a role or a key.
-  const elsewhere = outer.filter(({ keys }) => outer.length === 1 || isOwnName(call, keys.join('')));
-  for (const { keys, value } of REMOVES.test(call.action) ? inRemoval : elsewhere) {
-    const path = [call.service, call.action.toLowerCase(), ...keys].join('.');
-    names.set(path, [...(names.get(path) ?? []), value.replaceAll(ID_REFERENCE, () => id)]);
+  const outer = identifiers.filter(({ keys }) => keys.length === 1);
+  // ChangeResourceRecordSets has the name of the record inside the change.
+  const inner = isOnDelete ? identifiers.filter(({ keys }) => keys.length > 1 && keys.at(-1) === 'Name') : [];
+  return [...outer.filter(({ keys }) => outer.length === 1 || isOwnName(call, keys.join(''))), ...inner];
+}
+
+function groupByPath({ service, action }: SentCall, leaves: readonly Leaf[], id: string): Map<string, string[]> {
+  const values = new Map<string, string[]>();
+  for (const { keys, value } of leaves) {
+    const path = [service, action.toLowerCase(), ...keys].join('.');
+    values.set(path, [...(values.get(path) ?? []), value.replaceAll(ID_REFERENCE, () => id)]);
   }
-  return names;
+  return values;
 }
 
 /** `Name`, an object's `Key`, or the name of what the action ends with, such as `PolicyName` in PutRolePolicy. */
@@ -144,15 +207,6 @@ function findOrigin(old: Version, next: Version, { from, to }: Rename): Rename |
   return isNamedById ? { from, to } : undefined;
 }
 
-/** Many APIs ignore case or a leading slash, and take either the name or the ARN. */
-function maySpellSameName(one: string, other: string): boolean {
-  const [short = '', long = ''] = [one, other]
-    .map((name) => name.toLowerCase().replace(/^[/]|[./]$/g, ''))
-    .sort((first, second) => first.length - second.length);
-  const isAbsolute = (name: string): boolean => /^(?:arn:|https:)/.test(name);
-  return short === long || (isAbsolute(long) && !isAbsolute(short) && contains(long, short));
-}
-
 /** Lists what a call sends, including the values in JSON strings, but not what it runs. */
 function listContent(call: SentCall | undefined): string[] {
   const unpack = (value: string): string[] => {
@@ -168,9 +222,3 @@ function listContent(call: SentCall | undefined): string[] {
 }
 
 const overlaps = (one: string, other: string): boolean => contains(one, other) || contains(other, one);
-
-/** Whether the words of `part` follow each other in `whole`. */
-function contains(whole: string, part: string): boolean {
-  const [words, wanted] = [whole, part].map((value) => value.match(/[\p{L}\p{N}]+/gu)?.join(' '));
-  return wanted !== undefined && ` ${words ?? ''} `.includes(` ${wanted} `);
-}

@@ -1,0 +1,105 @@
+/** The rules that apply with and without `identity`. */
+import { deletesById, listVersionsById } from './change';
+import { mayDeleteSameThing } from './deletion';
+import { ASK, reject, type Ask, type CallFacts, type CallStep, type Facts, type IdFacts } from './facts';
+import { CANNOT_RETURN_SECRETS } from './reasons';
+import { keepsOutputs, takesOutputsFromChange, type SentCreate } from '../../../src/wire/aws-call';
+import type { Rule, Table } from '../../shared/rules';
+import { mayReturn } from '../check';
+import { isSameRequest, isSameValue } from '../compare';
+
+type CallRule = Rule<CallFacts, CallStep>;
+
+export const INVALID_CALL: CallRule = {
+  name: 'invalid-call',
+  decide: (facts) => {
+    const { problem, direction, wasAlwaysValid, skipsReplacement } = facts;
+    if (problem === undefined) return undefined;
+    // No rollback can ask for an invalid call then.
+    return direction === 'unknown' && wasAlwaysValid && !skipsReplacement ? { fail: problem } : reject(facts, problem);
+  },
+};
+
+export const SECRETS_UNAVAILABLE: CallRule = {
+  name: 'secrets-unavailable',
+  decide: (facts) => {
+    const { update, outputPaths = [], noEcho } = facts.calls;
+    if (noEcho !== true || !takesOutputsFromChange(facts.calls)) return undefined;
+    const isReturned = update !== undefined && outputPaths.every((path) => mayReturn(update, path));
+    return isReturned ? undefined : reject(facts, CANNOT_RETURN_SECRETS);
+  },
+};
+
+/** No resource keeps the outputs of a lookup. */
+export const LOOKUP: CallRule = {
+  name: 'lookup',
+  decide: ({ calls }) => {
+    const { create, update, read, outputPaths = [] } = calls;
+    const isLookup = outputPaths.length > 0 && read === undefined && !takesOutputsFromChange(calls);
+    return isLookup ? { send: update ?? create } : undefined;
+  },
+};
+
+export const NEW_REQUEST = updateIf(
+  'new-request',
+  (update, { before, stackId }) => !isSameRequest(update, before.update ?? before.create, stackId),
+);
+
+export const RERUN = updateIf('rerun', (_update, { calls, before }) => !isSameValue(calls.rerunOn, before.rerunOn));
+
+export const NEW_OUTPUT = updateIf('new-output', (update, { calls, before, outputsInId }) => {
+  const kept = keepsOutputs(calls) && keepsOutputs(before) ? (before.outputPaths ?? []) : [];
+  const known = [...kept, ...outputsInId];
+  return calls.outputPaths?.some((path) => !known.includes(path) && mayReturn(update, path)) === true;
+});
+
+/** A rule that sends `onUpdate`, if there is one. */
+export function updateIf(name: string, applies: (update: SentCreate, facts: CallFacts) => boolean): CallRule {
+  return {
+    name,
+    decide: (facts) => {
+      const { update } = facts.calls;
+      return update !== undefined && applies(update, facts) ? { send: update } : undefined;
+    },
+  };
+}
+
+export const UNSAFE_DELETE: Rule<IdFacts, 'keep'> = {
+  name: 'unsafe-delete',
+  decide: (facts) => (mayDeleteSameThing(...listVersionsById(facts, facts.newId), facts.stackId) ? 'keep' : undefined),
+};
+
+/** Also without `onDelete`, because other resources may be waiting for the new ID. */
+export const DELETES_BY_ID: Rule<IdFacts, 'change'> = {
+  name: 'deletes-by-id',
+  decide: ({ calls, before }) =>
+    [calls, before].every((one) => one.delete === undefined || deletesById(one)) ? 'change' : undefined,
+};
+
+export interface FailureFacts extends Facts {
+  /** The service has reported that the thing does not exist. */
+  readonly isNotFound: boolean;
+  /** This Update reverses one whose call the service has rejected. */
+  readonly reversesRejection: boolean;
+}
+
+/** The call of an Update has failed. */
+export const FAIL_OR_SKIP: Table<FailureFacts, 'fail' | 'skip' | Ask> = {
+  rules: [
+    {
+      // The thing has never changed, and `onUpdate` has a fault in both directions, such as a missing permission.
+      name: 'undoes-rejected-call',
+      decide: ({ reversesRejection }) => (reversesRejection ? 'skip' : undefined),
+    },
+    {
+      // Usually the Update that is rolled back has failed for the same reason, and there is nothing to restore.
+      name: 'missing-in-rollback',
+      decide: ({ isNotFound, direction }) => {
+        if (!isNotFound) return undefined;
+        if (direction === undefined) return ASK;
+        return direction === 'rollback' ? 'skip' : undefined;
+      },
+    },
+  ],
+  otherwise: { name: 'call-failed', decide: () => 'fail' },
+};

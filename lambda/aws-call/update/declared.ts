@@ -1,0 +1,132 @@
+/**
+ * Plans the Update of an `AwsCall` that declares its `identity`.
+ *
+ * | what changes                                            | what happens                                    |
+ * |---------------------------------------------------------|-------------------------------------------------|
+ * | a value of `identity`, or the thing's region or account | `onCreate`, and `onDelete` for the old thing    |
+ * | anything else                                           | `onUpdate`, if its request or `rerunOn` changes |
+ *
+ * No fixed ID causes a call, and the guess from words (deletion.ts) can only fail a replacement.
+ */
+import { listVersions, type Change } from './change';
+import {
+  DELETES_BY_ID,
+  INVALID_CALL,
+  LOOKUP,
+  NEW_OUTPUT,
+  NEW_REQUEST,
+  RERUN,
+  SECRETS_UNAVAILABLE,
+  UNSAFE_DELETE,
+} from './common-rules';
+import { mayDeleteSameThing, maySpellSameName } from './deletion';
+import { inDeployment, NO_CALL, type Planner } from './facts';
+import { CANNOT_ASK, MAY_BE_SAME_NAME, MAY_BE_SAME_PLACE, MAY_DELETE_BOTH } from './reasons';
+import type { SentCall, SentCalls } from '../../../src/wire/aws-call';
+import type { Properties } from '../../runtime';
+import { findPlace, isSameRequest, isSameValue } from '../compare';
+import { hasOneEndpoint } from '../sdk';
+
+/** Whether both sides of an Update declare values that can be compared. */
+export const isDeclared = ({ calls, before }: Change): boolean =>
+  calls.identity !== undefined && calls.identity.length === before.identity?.length;
+
+/** Frozen, because the physical IDs of deployed things hold its fingerprint. */
+export const identifyDeclared = (calls: SentCalls, stackId: string): Properties => ({
+  ...Object.fromEntries((calls.identity ?? []).entries()),
+  ...findPlace(findMainCall(calls), stackId),
+});
+
+export const DECLARED: Planner = {
+  identify: (calls, { stackId }) => identifyDeclared(calls, stackId),
+
+  keepOrReplace: {
+    rules: [
+      {
+        name: 'same-identity',
+        decide: (change) => (listNewValues(change).length > 0 || isMoved(change) ? undefined : 'keep'),
+      },
+      {
+        name: 'may-be-same-name',
+        decide: (change) => {
+          const isRespelled = listNewValues(change).every(([from, to]) => maySpellSameName(from, to));
+          const deletes = (change.before.delete ?? change.calls.delete) !== undefined;
+          return isRespelled && deletes && !isMoved(change) ? { fail: MAY_BE_SAME_NAME } : undefined;
+        },
+      },
+      {
+        name: 'may-delete-both',
+        decide: (change) => {
+          // The thing keeps its ID when a fixed ID changes, so that of the old calls may never have been used.
+          const [old, next] = listVersions(change);
+          if (!mayDeleteSameThing({ ...old, id: change.id }, next, change.stackId)) return undefined;
+          return { fail: listNewValues(change).length > 0 ? MAY_DELETE_BOTH : MAY_BE_SAME_PLACE };
+        },
+      },
+    ],
+    otherwise: { name: 'new-identity', decide: () => 'replace' },
+  },
+
+  // No fingerprint fits a thing that was created before the declaration.
+  createOrUpdate: {
+    rules: [
+      { name: 'deployment', decide: (facts) => inDeployment(facts, 'create') },
+      { name: 'rollback', decide: ({ direction }) => (direction === 'rollback' ? 'update' : undefined) },
+      {
+        name: 'id-is-a-value',
+        decide: (facts) => {
+          const [isOld, isNew] = [0, 1].map((side) => listNewValues(facts).some((pair) => pair[side] === facts.id));
+          if (isOld === isNew) return undefined;
+          return isOld ? 'create' : 'update';
+        },
+      },
+    ],
+    // Success would skip the replacement. The runtime's note lets the rollback of this failure succeed.
+    otherwise: { name: 'cannot-ask', decide: () => ({ fail: CANNOT_ASK }) },
+  },
+
+  chooseCall: {
+    rules: [
+      INVALID_CALL,
+      SECRETS_UNAVAILABLE,
+      LOOKUP,
+      {
+        // The failed replacement never touched the thing. Only secret outputs need a call, because nothing keeps them.
+        name: 'replacement-failed',
+        decide: ({ calls: { create, update, noEcho }, skipsReplacement, isReused, stackId }) => {
+          const mayCreate = create === undefined || isSameRequest(create, update, stackId);
+          return skipsReplacement && !isReused && (mayCreate || !noEcho) ? NO_CALL : undefined;
+        },
+      },
+      NEW_REQUEST,
+      RERUN,
+      NEW_OUTPUT,
+    ],
+    otherwise: { name: 'nothing-to-send', decide: () => NO_CALL },
+  },
+
+  keepOrChangeId: {
+    rules: [UNSAFE_DELETE, DELETES_BY_ID],
+    otherwise: { name: 'deletes-by-identity', decide: () => 'keep' },
+  },
+};
+
+const findMainCall = (calls: SentCalls): SentCall | undefined => calls.create ?? calls.update ?? calls.delete;
+
+/** Lists the old and the new form of each value that changes. */
+function listNewValues({ calls, before }: Change): [from: string, to: string][] {
+  const toString = (value: unknown): string => (typeof value === 'object' ? JSON.stringify(value) : String(value));
+  return (calls.identity ?? []).flatMap((value, index): [string, string][] => {
+    const old = before.identity?.[index];
+    return isSameValue(old, value) ? [] : [[toString(old), toString(value)]];
+  });
+}
+
+/** The name of a bucket means the same in every region and account. A global service has no regions. */
+function isMoved({ calls, before, stackId }: Change): boolean {
+  const [old, next] = [findMainCall(before), findMainCall(calls)];
+  if (old === undefined || next === undefined || next.service === 's3') return false;
+  const [from, to] = [findPlace(old, stackId), findPlace(next, stackId)];
+  if (from.account !== to.account) return true;
+  return from.region !== to.region && !hasOneEndpoint(next.service, from.region, to.region);
+}

@@ -1,0 +1,42 @@
+/**
+ * The runtime's entry point for `AwsCall`, which is not public.
+ *
+ * An author's handler serves one kind of thing, so its `replaceOn` is fixed. The properties of an `AwsCall` describe
+ * the kind of thing itself, so its methods and the values that identify the thing depend on the request.
+ */
+import type { Handlers } from './handlers';
+import { serve } from './serve';
+import type { LambdaHandler, Properties } from './types';
+import type { Methods, UpdateHook } from './work/definition';
+import { restoreProperties } from '../../src/wire/property-types';
+import { OWN_IDS } from '../shared/own-ids';
+
+/** What the methods are chosen by. */
+export interface ReadyMadeRequest {
+  readonly stackId: string;
+  readonly logicalResourceId: string;
+  /** As CloudFormation holds it, with any suffix. Empty in a Create. */
+  readonly physicalId: string;
+  readonly isUpdate: boolean;
+  readonly properties: Properties;
+  readonly oldProperties: Properties;
+}
+
+export type ReadyMadeMethods<State = unknown> = Handlers<State> & { readonly hook?: UpdateHook };
+
+/** @param chooseMethods runs for each invocation. If it throws, the request fails */
+export function defineReadyMade(
+  chooseMethods: (request: ReadyMadeRequest) => Methods & { readonly hook?: UpdateHook },
+): LambdaHandler {
+  return serve((_resourceType, request) => {
+    const { hook, ...methods } = chooseMethods({
+      stackId: request.StackId,
+      logicalResourceId: request.LogicalResourceId,
+      physicalId: request.PhysicalResourceId,
+      isUpdate: request.RequestType === 'Update',
+      properties: restoreProperties(request.ResourceProperties),
+      oldProperties: restoreProperties(request.OldResourceProperties),
+    });
+    return { handlers: { ...OWN_IDS, ...methods, replaceOn: Object.keys(hook?.values ?? {}) }, hook };
+  });
+}

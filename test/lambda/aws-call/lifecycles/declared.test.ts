@@ -1,0 +1,255 @@
+/** Calls with `identity`. Each rule of their planner has a story that ends worse if the rule is taken out. */
+import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
+import { Account, useFakeClients } from './services';
+import { BAD_SETTING, type Shape } from './shapes';
+import { captureResponses, SmallStack } from './stack';
+import { BLUE, GREEN, LARGE, secret, tell, testRules, UPDATES, UPSERT, type Story } from './stories';
+import { listTables } from './tables';
+import { DECLARED } from '../../../../lambda/aws-call/update/declared';
+
+useFakeClients();
+captureResponses();
+
+const DECLARE = { isDeclared: true };
+const FAILING_RENAME = { ...GREEN, setting: BAD_SETTING };
+const onRead = secret('describeSecret', { SecretId: 'blue' });
+
+/** Each call creates a thing whose name the service chooses. */
+const generated = (Description: string): Partial<Shape> => ({
+  props: {
+    identity: [],
+    onCreate: undefined,
+    onUpdate: secret('createSecret', { Description }, { physicalResourceId: PhysicalResourceId.fromResponse('Name') }),
+    onDelete: secret('deleteSecret', { SecretId: new PhysicalResourceIdReference() }),
+  },
+});
+
+/** `onDelete` has the name of the thing, and the ID in an option. */
+function withVersionInOnDelete(setting: string): Partial<Shape> {
+  const shape: Shape = { ...BLUE, family: 'tenant', calls: 'onUpdate', id: 'returned version', setting };
+  const Payload = { step: 'drop', tenant: 'blue' };
+  const parameters = { FunctionName: 'tenants', Payload, Qualifier: new PhysicalResourceIdReference() };
+  return { ...shape, ...DECLARE, props: { onDelete: { service: 'Lambda', action: 'invoke', parameters } } };
+}
+
+const STORIES: Record<string, Story> = {
+  'same-identity': {
+    versions: [{ ...UPDATES, ...DECLARE }, LARGE],
+    ends: 'deployed | UpdateSecret | blue=large',
+    endsWithout: 'deployed | | blue=small',
+  },
+  'may-be-same-name': {
+    versions: [{ family: 'record', ...DECLARE }, { names: ['Blue'] }],
+    ends: 'rolled back | | blue.example.com=small',
+    endsWithout: 'deployed | ChangeResourceRecordSets ChangeResourceRecordSets | Blue.example.com=small',
+  },
+  'may-delete-both': {
+    versions: [{ family: 'tags', ...DECLARE }, { names: ['blue', 'green'] }],
+    ends: 'rolled back | | blue=small',
+    endsWithout: 'rolled back | TagResource | blue=small green=small',
+  },
+  deployment: {
+    versions: [{}, DECLARE, GREEN],
+    ends: 'deployed | CreateSecret DeleteSecret | green=small',
+    endsWithout: 'stuck | | blue=small',
+  },
+  rollback: {
+    versions: [{}, DECLARE, FAILING_RENAME],
+    ends: 'rolled back | CreateSecret | blue=small',
+    endsWithout: 'stuck | CreateSecret | blue=small',
+  },
+  'id-is-a-value': {
+    versions: [{ id: 'name' }, DECLARE, GREEN],
+    access: 'unreachable',
+    ends: 'deployed | CreateSecret DeleteSecret | green=small',
+    endsWithout: 'stuck | | blue=small',
+  },
+  'invalid-call': {
+    versions: [
+      { ...UPDATES, ...DECLARE },
+      { ...LARGE, hasTypo: true },
+    ],
+    ends: 'rolled back | UpdateSecret | blue=small',
+    endsWithout: 'deployed | UpdateSecret | blue=large',
+  },
+  'secrets-unavailable': {
+    versions: [{ ...DECLARE, outputPaths: ['VersionId'], props: { secretOutputs: ['VersionId'] } }, { option: true }],
+    ends: 'rolled back | | blue=small | VersionId=undefined',
+    endsWithout: 'deployed | | blue=small | VersionId=undefined',
+  },
+  lookup: {
+    versions: [{ ...DECLARE, outputPaths: ['Name'], props: { onCreate: onRead } }, { option: true }],
+    ends: 'deployed | DescribeSecret | | Name=blue',
+    endsWithout: 'deployed | | | Name=undefined',
+  },
+  'replacement-failed': {
+    versions: [{ ...UPSERT, ...DECLARE, family: 'rule' }, FAILING_RENAME],
+    ends: 'rolled back | AuthorizeSecurityGroupIngress | 10.0.0.0/24=small',
+    endsWithout: 'stuck | AuthorizeSecurityGroupIngress AuthorizeSecurityGroupIngress | 10.0.0.0/24=small',
+  },
+  'new-request': {
+    versions: [{ ...UPDATES, ...DECLARE }, LARGE],
+    ends: 'deployed | UpdateSecret | blue=large',
+    endsWithout: 'deployed | | blue=small',
+  },
+  rerun: {
+    versions: [{ ...UPDATES, ...DECLARE }, { props: { rerunOn: ['2'] } }],
+    meanwhile: (account) => account.update('blue', 'drifted'),
+    ends: 'deployed | UpdateSecret | blue=small',
+    endsWithout: 'deployed | | blue=drifted',
+  },
+  'new-output': {
+    versions: [{ ...UPDATES, ...DECLARE }, { outputPaths: ['Name'] }],
+    ends: 'deployed | UpdateSecret | blue=small | Name=blue',
+    endsWithout: 'deployed | | blue=small | Name=OUTPUT:UNCHANGED:',
+  },
+  'unsafe-delete': {
+    versions: [withVersionInOnDelete('small'), withVersionInOnDelete('large')],
+    ends: 'deployed | Invoke | blue=large',
+    endsWithout: 'deployed | Invoke Invoke |',
+  },
+  'deletes-by-id': {
+    versions: [generated('small'), generated('large')],
+    ends: 'deployed | CreateSecret DeleteSecret | 1001=large',
+    endsWithout: 'deployed | CreateSecret | 1000=small 1001=large',
+  },
+};
+
+testRules(listTables(DECLARED), STORIES);
+
+const onlyOnDelete = (name: string): Partial<Shape> => ({ ...DECLARE, names: [name], props: { onCreate: undefined } });
+
+test.each<[string, Partial<Shape>[], string]>([
+  [
+    'a name inside a payload replaces the thing',
+    [{ family: 'tenant', ...DECLARE }, GREEN],
+    'deployed | Invoke Invoke | green=small',
+  ],
+  [
+    'a setting that is the ID of onUpdate, and in onDelete, deletes nothing',
+    [{ ...UPSERT, ...DECLARE, family: 'tenant', id: 'setting', settingOnDelete: 'small' }, LARGE],
+    'deployed | Invoke | blue=large',
+  ],
+  [
+    'a new fixed ID calls nothing',
+    [{ ...UPSERT, ...DECLARE, family: 'item', id: 'ISO time' }, { hour: 1 }],
+    'deployed | | blue=small',
+  ],
+  [
+    'another region replaces the thing',
+    [DECLARE, { region: 'eu-west-1' }],
+    'deployed | CreateSecret DeleteSecret | eu-west-1/blue=small',
+  ],
+  ["naming the stack's own region calls nothing", [DECLARE, { region: 'us-east-1' }], 'deployed | | blue=small'],
+  [
+    'a resource that has only onDelete runs it for the old values',
+    [onlyOnDelete('blue'), onlyOnDelete('green')],
+    'deployed | DeleteSecret |',
+  ],
+  [
+    'identity takes the place of replaceOn without a call',
+    [{ replaceOn: ['Name'] }, { replaceOn: undefined, ...DECLARE }],
+    'deployed | | blue=small',
+  ],
+  [
+    'a rename that also adds identity fails before any call',
+    [{}, { ...GREEN, ...DECLARE }],
+    'rolled back | | blue=small',
+  ],
+  [
+    'another number of values calls nothing',
+    [DECLARE, { props: { identity: ['host', 'blue'] } }],
+    'deployed | | blue=small',
+  ],
+])('%s', async (_name, versions, ends) => {
+  expect(await tell({ versions, ends })).toBe(ends);
+});
+
+test('a thing that was created with identity is replaced without asking CloudFormation', async () => {
+  const story = { versions: [DECLARE, FAILING_RENAME, { setting: 'small' }], access: 'unreachable', ends: '' } as const;
+
+  expect(await tell(story)).toBe('deployed | CreateSecret DeleteSecret | green=small');
+});
+
+test('the rollback of a failed replacement does not create a thing that is missing', async () => {
+  const ends = await tell({
+    versions: [{ ...DECLARE, id: 'name', props: { onRead: { ...onRead, action: 'updateSecret' } } }, FAILING_RENAME],
+    meanwhile: (account) => account.delete('blue'),
+    ends: '',
+  });
+
+  expect(ends.match(/CreateSecret/g)).toHaveLength(1);
+});
+
+describe('following the advice works', () => {
+  const ARN = 'arn:aws:secretsmanager:us-east-1:123456789012:secret:blue-AbCdEf';
+  const byArn = (region?: string): Partial<Shape> => ({
+    ...DECLARE,
+    region,
+    props: { onDelete: secret('deleteSecret', { SecretId: ARN }, { region }) },
+  });
+  const deletesOther = { ...DECLARE, props: { onDelete: secret('deleteSecret', { SecretId: 'other' }) } };
+
+  /** Returns the reason for which the second version fails, and the things after the last one. */
+  async function follow(versions: readonly Partial<Shape>[]): Promise<[string | undefined, string, string[]]> {
+    const account = (Account.current = new Account());
+    const stack = new SmallStack(true);
+    const results = [];
+    for (const version of versions) results.push(await stack.deploy({ ...BLUE, ...version }, 'AwsCall'));
+    return [results[1]?.reason, String(results.at(-1)?.status), [...account.things.keys()]];
+  }
+
+  test.each<[string, Partial<Shape>[], string[]]>([
+    [
+      'first deploy an onDelete that names the thing',
+      [deletesOther, { ...deletesOther, ...GREEN }, DECLARE, { ...DECLARE, ...GREEN }],
+      ['green'],
+    ],
+    [
+      'leave identity as it was',
+      [
+        { ...UPSERT, ...DECLARE, family: 'tags' },
+        { ...UPSERT, ...DECLARE, family: 'tags', names: ['blue', 'green'] },
+        { ...UPSERT, family: 'tags', names: ['blue', 'green'], props: { identity: ['blue'] } },
+      ],
+      ['blue', 'green'],
+    ],
+    [
+      'rename the thing in two steps',
+      [['blue'], ['Blue'], ['red'], ['Blue']].map((names) => ({ ...DECLARE, names })),
+      ['Blue'],
+    ],
+    [
+      'deploy this edit with an onUpdate and without identity',
+      [
+        byArn(),
+        byArn('eu-west-1'),
+        { region: 'eu-west-1', props: { ...byArn('eu-west-1').props, onUpdate: { ...onRead, region: 'eu-west-1' } } },
+      ],
+      ['blue'],
+    ],
+    [
+      'also change the construct ID',
+      [byArn(), byArn('eu-west-1'), { ...byArn('eu-west-1'), constructId: 'Moved' }],
+      ['eu-west-1/blue'],
+    ],
+  ])('%s', async (advice, versions, things) => {
+    expect(await follow(versions)).toEqual([expect.stringContaining(advice), 'deployed', things]);
+  });
+
+  test('give the function a route to CloudFormation', async () => {
+    const account = (Account.current = new Account('unreachable'));
+    const stack = new SmallStack();
+    for (const shape of [BLUE, { ...BLUE, ...DECLARE }]) await stack.deploy(shape, 'AwsCall');
+    const renamed = { ...BLUE, ...DECLARE, ...GREEN };
+
+    expect(await stack.deploy(renamed, 'AwsCall')).toEqual({
+      status: 'rolled back',
+      reason: expect.stringContaining('a route'),
+    });
+    account.access = 'granted';
+    await stack.deploy(renamed, 'AwsCall');
+
+    expect([...account.things.keys()]).toEqual(['green']);
+  });
+});

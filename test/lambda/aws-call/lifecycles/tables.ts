@@ -1,0 +1,9 @@
+import type { Planner } from '../../../../lambda/aws-call/update/facts';
+
+/** The tables of a planner, in the order of the manual. */
+export const listTables = ({ keepOrReplace, createOrUpdate, chooseCall, keepOrChangeId }: Planner) => [
+  keepOrReplace,
+  createOrUpdate,
+  chooseCall,
+  keepOrChangeId,
+];

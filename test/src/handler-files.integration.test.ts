@@ -192,7 +192,7 @@ describe('synthesis fails', () => {
 
   test.each([
     ['missing.sql', /broken symbolic link/],
-    ['..', /leads to a folder above it/],
+    ['..', /sql.link is a symbolic link that leads to a folder above it/],
   ])('for a symbolic link to %s', (target, error) => {
     const project = aFolder(PROJECT);
     fs.symlinkSync(target, path.join(project, SQL, 'link'));

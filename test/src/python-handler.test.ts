@@ -124,7 +124,7 @@ describe('the asset', () => {
     expect(listOwnFiles(aProvider(entry))).toEqual(['index.py', 'shared/models.py']);
 
     fs.symlinkSync('.', path.join(path.dirname(entry), 'loop'));
-    expect(() => aProvider(entry)).toThrow(/loop leads to a folder above it/);
+    expect(() => aProvider(entry)).toThrow(/loop is a symbolic link that leads to a folder above it/);
     expect(listOwnFiles(aProvider(entry, { exclude: ['loop'] }))).toHaveLength(2);
   });
 

@@ -9,7 +9,7 @@ import { resolveEntry } from './entry';
 import { BuildResult, Metafile } from './esbuild';
 import { readExtraFiles } from './extra-files';
 import { findChainToCdk, findMissingModules, isShipped } from './imports';
-import { arrangeFiles, hashFiles, NamedFile, writeLayout } from './layout';
+import { arrangeFiles, hashFiles } from './layout';
 import { Bundle, findLimitations, Warning } from './limitations';
 import { Cpu } from './linux-builds';
 import { checkNodeModules, readNodeModules } from './node-modules';
@@ -18,6 +18,7 @@ import { findAncestorWith, locatePackage, readJson } from './packages';
 import { Rehearsal, rehearse } from './rehearsal';
 import { keepOwnSources } from './source-map';
 import type { HandlerContext } from '../../provider-handler';
+import { NamedFile, writeFiles } from '../asset-files';
 import { misuse, spellName } from '../checks';
 import { noteHandlersWithoutRead } from '../compat/without-read';
 import { noteReplaceOn } from '../properties/replacements';
@@ -92,7 +93,7 @@ function assemble(scope: IConstruct, source: EntrySource, target: Target): Bundl
   const position = depth === 0 ? [] : [{ name: toRoot, contents: new Uint8Array() }];
   return {
     hash: hashFiles([...hashed, ...position, ...extras]),
-    write: (root) => writeLayout(root, layout),
+    write: (root) => writeFiles(root, [...layout.code, ...layout.extras]),
     rehearsal: rehearse(result, {
       ...target,
       entry,

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'url';
 import { Token } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { ExtraFiles } from './layout';
+import { contains, listFiles, LocalFile, readFile, toName } from '../asset-files';
 import { describeValue, misuse } from '../checks';
 import { MAX_UNZIPPED_CODE_BYTES } from '../quotas';
 
@@ -15,19 +16,27 @@ const LITTER = [
   /^(?:\.git|__pycache__|cdk\.out)$/,
 ];
 
+export function isLitter(file: string): boolean {
+  return LITTER.some((pattern) => pattern.test(path.basename(file)));
+}
+
 /**
  * Reads the listed files, and the files in the listed folders, in the order of their names. Follows symbolic links.
  *
  * @param folder the real path of the entry's folder
  */
-export function readExtraFiles(scope: IConstruct, folder: string, files: readonly string[] = []): ExtraFiles {
+export function readExtraFiles(
+  scope: IConstruct,
+  folder: string,
+  files: readonly string[] = [],
+): ExtraFiles<LocalFile> {
   if (!Array.isArray(files)) {
     throw misuse(scope, `files must be a list of paths, but it is ${describeValue(files)}. Wrap it in a list.`);
   }
   const found = new Set(files.flatMap((given) => listItem(scope, folder, given)));
   checkSize(scope, [...found]);
   const read = [...found]
-    .map((file) => ({ name: toName(folder, file), contents: fs.readFileSync(file) }))
+    .map((file) => readFile([toName(folder, file), file]))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   // A path as written may go further up than it must, such as `../../src/sql`, and the handler may use the same one.
   const paths = [...read.map(({ name }) => name), ...files.map(String)];
@@ -60,7 +69,7 @@ function listItem(scope: IConstruct, folder: string, given: unknown): string[] {
   if (folder !== root && !contains(path.join(root, folder.slice(root.length).split(path.sep)[0] ?? ''), location)) {
     throw misuse(scope, `${item}, which shares no folder with the entry in ${folder}. Copy it into your project.`);
   }
-  const found = listFiles(scope, location, []);
+  const found = [...listFiles(scope, location, isLitter).values()];
   if (found.length > 0) return found;
   // The CDK CLI zips only files, so the folder would be missing in Lambda.
   throw misuse(scope, `${item}, but ${location} has no files. Add one, such as .gitkeep, or remove the item.`);
@@ -88,31 +97,6 @@ function suggestPath(folder: string, item: string): string {
   return `The path is relative to the entry's folder, so write ${JSON.stringify(relative)}.`;
 }
 
-/** @param above the real paths of the folders that lead here */
-export function listFiles(
-  scope: IConstruct,
-  location: string,
-  above: readonly string[],
-  isSkipped: (file: string) => boolean = () => false,
-): string[] {
-  if (!fs.existsSync(location)) {
-    throw misuse(scope, `files includes the broken symbolic link ${location}. Repair it, or delete it.`);
-  }
-  const stats = fs.statSync(location);
-  if (stats.isFile()) return [location];
-  if (!stats.isDirectory()) {
-    throw misuse(scope, `files includes ${location}, which is neither a file nor a folder. Move it elsewhere.`);
-  }
-  const real = fs.realpathSync(location);
-  if (above.some((folder) => contains(real, folder))) {
-    throw misuse(scope, `files includes the symbolic link ${location}, which leads to a folder above it. Delete it.`);
-  }
-  return fs
-    .readdirSync(location)
-    .filter((name) => !LITTER.some((pattern) => pattern.test(name)) && !isSkipped(path.join(location, name)))
-    .flatMap((name) => listFiles(scope, path.join(location, name), [...above, real], isSkipped));
-}
-
 function checkSize(scope: IConstruct, files: readonly string[]): void {
   const bytes = files.reduce((sum, file) => sum + fs.statSync(file).size, 0);
   if (bytes <= MAX_UNZIPPED_CODE_BYTES) return;
@@ -121,15 +105,4 @@ function checkSize(scope: IConstruct, files: readonly string[]): void {
     `files has ${bytes} bytes, but Lambda's limit for a function's code is ${MAX_UNZIPPED_CODE_BYTES}. Keep large ` +
       'files in a bucket, and pass their location.',
   );
-}
-
-/** Whether `location` is `folder`, or is below it. */
-function contains(folder: string, location: string): boolean {
-  const relative = path.relative(folder, location);
-  return relative.split(path.sep)[0] !== '..' && !path.isAbsolute(relative);
-}
-
-/** Returns the path from a folder, with forward slashes. */
-export function toName(folder: string, file: string): string {
-  return path.relative(folder, file).split(path.sep).join('/');
 }

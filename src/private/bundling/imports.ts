@@ -2,8 +2,8 @@
 import { builtinModules } from 'module';
 import { posix, resolve } from 'path';
 import { ImportRecord, Metafile } from './esbuild';
-import { NamedFile } from './layout';
 import { isOptionalImport, locatePackage, toPackageName } from './packages';
+import { NamedFile } from '../asset-files';
 
 /** Packages that only run during synthesis. They are never bundled, because that would take a minute. */
 export const SYNTH_ONLY = ['aws-cdk-lib', 'constructs'];

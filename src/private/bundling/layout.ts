@@ -8,21 +8,15 @@
  * | `../db/sql` | `handlers/index.js`, `db/sql/…`, and `index.js`, which loads the bundle |
  */
 import { createHash } from 'crypto';
-import * as fs from 'fs';
 import * as path from 'path';
 import { IConstruct } from 'constructs';
+import { NamedFile } from '../asset-files';
 import { misuse } from '../checks';
 
-/** A file, and its path with forward slashes. */
-export interface NamedFile {
-  readonly name: string;
-  readonly contents: Uint8Array;
-}
-
 /** The files to ship with a bundle. */
-export interface ExtraFiles {
+export interface ExtraFiles<File = NamedFile> {
   /** Named by their path from the entry's folder, which may start with `../`. */
-  readonly files: readonly NamedFile[];
+  readonly files: readonly File[];
   /** How many folders the paths to them go up. */
   readonly depth: number;
 }
@@ -61,32 +55,11 @@ export function arrangeFiles(
   return { bundleFolder, code, extras: extras.map(place) };
 }
 
-/** Writes the asset's files to an empty folder. */
-export function writeLayout(root: string, { code, extras }: Layout): void {
-  for (const { name, contents } of [...code, ...extras]) {
-    fs.mkdirSync(path.dirname(path.join(root, name)), { recursive: true });
-    fs.writeFileSync(path.join(root, name), contents);
-  }
-  for (const { name } of code) fs.chmodSync(path.join(root, name), 0o644);
-  for (const { name, contents } of extras) fs.chmodSync(path.join(root, name), isProgram(contents) ? 0o755 : 0o644);
-}
-
 /** Hashes names and contents. The project's location, timestamps and file modes do not affect the result. */
 export function hashFiles(files: readonly NamedFile[]): string {
   const hash = createHash('sha256');
   for (const { name, contents } of files) hash.update(`${name}\0${contents.length}\0`).update(contents);
   return hash.digest('hex');
-}
-
-/**
- * Whether a file is a script or a Linux program. The source's mode is not used, because it differs between machines,
- * and Lambda cannot read a file that only its owner can.
- *
- * @see https://docs.aws.amazon.com/lambda/latest/dg/troubleshooting-deployment.html
- */
-function isProgram(contents: Uint8Array): boolean {
-  const start = Buffer.from(contents.subarray(0, 4)).toString('latin1');
-  return start.startsWith('#!') || start === '\x7fELF';
 }
 
 /** The function's handler stays `index.<export>`, which does not allow every folder name. */

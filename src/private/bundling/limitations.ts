@@ -7,9 +7,7 @@ import * as path from 'path';
 import { DYNAMIC_IMPORTS, EntrySource } from './build';
 import { findTypeScriptSource, isTypeScript } from './compiled-files';
 import { BuildResult, renderMessage, tryResolve } from './esbuild';
-import { toName } from './extra-files';
 import { isInRuntime, isShipped } from './imports';
-import { NamedFile } from './layout';
 import { isBuildForLambda } from './linux-builds';
 import {
   findAncestorWith,
@@ -21,6 +19,7 @@ import {
   readPackage,
   toPackageName,
 } from './packages';
+import { NamedFile, toName } from '../asset-files';
 import { spellName } from '../checks';
 
 /** A warning, and the last part of the ID by which an app can acknowledge it. */

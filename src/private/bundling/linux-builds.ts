@@ -6,8 +6,8 @@ import { spawnSync } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
 import { IConstruct } from 'constructs';
-import { NamedFile } from './layout';
 import { findAncestorWith, Package } from './packages';
+import { NamedFile } from '../asset-files';
 import { misuse, spellName } from '../checks';
 
 /** A processor architecture, as npm names it. */

@@ -8,10 +8,10 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { IConstruct } from 'constructs';
-import { listFiles, toName } from './extra-files';
-import { NamedFile } from './layout';
+import { isLitter } from './extra-files';
 import { allowsLambda, Cpu, download, hasAddonForLambda, isBuildForLambda } from './linux-builds';
 import { findPackage, isBare, Package, toPackageName } from './packages';
+import { listFiles, LocalFile, readFile } from '../asset-files';
 import { describeValue, misuse, spellName } from '../checks';
 import { MAX_UNZIPPED_CODE_BYTES } from '../quotas';
 
@@ -35,7 +35,7 @@ export function checkNodeModules(scope: IConstruct, names: readonly string[] = [
  *
  * @param folder the entry's folder
  */
-export function readNodeModules(scope: IConstruct, folder: string, names: readonly string[], cpu: Cpu): NamedFile[] {
+export function readNodeModules(scope: IConstruct, folder: string, names: readonly string[], cpu: Cpu): LocalFile[] {
   if (names.length === 0) return [];
   const downloads = fs.mkdtempSync(path.join(fs.realpathSync(os.tmpdir()), 'node-modules-'));
   try {
@@ -53,7 +53,7 @@ interface Dependency {
 class PackageTree {
   /** The packages by their folder in the asset. */
   private readonly placed = new Map<string, Package>();
-  private readonly files: NamedFile[][] = [];
+  private readonly files: LocalFile[][] = [];
   private bytes = 0;
 
   constructor(
@@ -61,7 +61,7 @@ class PackageTree {
     private readonly settings: { readonly project: string; readonly downloads: string; readonly cpu: Cpu },
   ) {}
 
-  public collect(names: readonly string[]): NamedFile[] {
+  public collect(names: readonly string[]): LocalFile[] {
     for (const name of [...names].sort()) this.place('', this.findRequired(name));
     // The loop also visits the packages that it adds.
     for (const [location, parent] of this.placed) {
@@ -119,11 +119,9 @@ class PackageTree {
     );
   }
 
-  private readFiles({ folder }: Package, location: string): NamedFile[] {
-    return listFiles(this.scope, folder, [], (file) => file === path.join(folder, 'node_modules')).map((file) => ({
-      name: `${location}/${toName(folder, file)}`,
-      contents: fs.readFileSync(file),
-    }));
+  private readFiles({ folder }: Package, location: string): LocalFile[] {
+    const isOmitted = (file: string): boolean => isLitter(file) || file === path.join(folder, 'node_modules');
+    return [...listFiles(this.scope, folder, isOmitted)].map(([name, file]) => readFile([`${location}/${name}`, file]));
   }
 
   private fail(problem: string): Error {

@@ -4,7 +4,8 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import type { BuildResult } from './esbuild';
-import { Layout, writeLayout } from './layout';
+import { Layout } from './layout';
+import { writeFiles } from '../asset-files';
 
 /** The path of the compiled program, which is used even if this file runs from source. */
 const PROGRAM = path.join(__dirname, '..', '..', '..', 'lib', 'private', 'bundling', 'load-bundle.js');
@@ -64,7 +65,7 @@ export function rehearse(
   // The handler may read its files while it loads.
   const root = fs.mkdtempSync(path.join(os.tmpdir(), 'handler-'));
   try {
-    writeLayout(root, layout);
+    writeFiles(root, [...layout.code, ...layout.extras]);
     return load(bundle, [...args, root, layout.bundleFolder]);
   } finally {
     fs.rmSync(root, { recursive: true, force: true });

@@ -4,7 +4,7 @@
  * Never change python-module.json. Its code is only hashed, and is neither run nor deployed.
  */
 import files from './python-module.json';
-import type { NamedFile } from '../bundling/layout';
+import type { NamedFile } from '../asset-files';
 
 export function listFrozenModuleFiles(): NamedFile[] {
   return Object.entries(files).map(([name, code]) => ({ name, contents: Buffer.from(code) }));

@@ -7,10 +7,12 @@ import { IConstruct } from 'constructs';
 import { installPackages } from './packages';
 import { createDefaultRuntime, describePlatform, findPlatform, Platform } from './platform';
 import { findRequirements } from './requirements';
-import { checkEntry, FileList, formatHandler, listFiles, listSources, PythonSource } from './sources';
+import { checkEntry, formatHandler, listSources, PythonSource } from './sources';
 import type { HandlerConfig, HandlerContext } from '../../provider-handler';
+import { FileList, listFiles, NamedFile, readFile, writeFiles } from '../asset-files';
 import { BuiltCode, createBuiltCode } from '../bundling/built-code';
-import { hashFiles, NamedFile, writeLayout } from '../bundling/layout';
+import { isLitter } from '../bundling/extra-files';
+import { hashFiles } from '../bundling/layout';
 import { misuse } from '../checks';
 import { listFrozenModuleFiles } from '../compat/python-module';
 import { MAX_UNZIPPED_CODE_BYTES } from '../quotas';
@@ -46,7 +48,7 @@ function buildPython(scope: IConstruct, source: PythonSource, resource: lambda.C
   return {
     hash: hashFiles(files),
     jobHash: isJob ? hashJob(others) : undefined,
-    write: (root) => writeLayout(root, { bundleFolder: '', code: [], extras: files }),
+    write: (root) => writeFiles(root, files),
   };
 }
 
@@ -88,10 +90,9 @@ function readFiles(scope: IConstruct, own: FileList, packages: FileList): Record
   checkNoConflict(scope, own, packages);
   // The module must match the responder, so this copy replaces any other.
   const others = [...packages, ...own].filter(([name]) => !/^custom_resource_kit[/-]/.test(name));
-  const library = [...listFiles(scope, MODULE_FOLDER, (file) => path.basename(file) === '__pycache__')];
+  const library = [...listFiles(scope, MODULE_FOLDER, isLitter)];
   checkSize(scope, [...others, ...library]);
-  const read = ([name, file]: readonly [string, string]): NamedFile => ({ name, contents: fs.readFileSync(file) });
-  return { library: library.map(read), others: others.map(read) };
+  return { library: library.map(readFile), others: others.map(readFile) };
 }
 
 /** Neither the module counts, nor the metadata of its wheel, if the job's requirements list that. */

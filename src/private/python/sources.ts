@@ -5,15 +5,13 @@ import { fileURLToPath } from 'url';
 import { IgnoreStrategy, Stage, Token } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import type { PythonHandlerOptions } from '../../python-handler-options';
+import { FileList, listFiles, readStats, toName } from '../asset-files';
 import { checkIs, checkPattern, describeValue, misuse, spellName } from '../checks';
 
 /** What to bundle and how. */
 export interface PythonSource extends PythonHandlerOptions {
   readonly pythonFile: string;
 }
-
-/** The path of each file on this machine, by its name in the asset. */
-export type FileList = ReadonlyMap<string, string>;
 
 /** Hidden files often hold secrets (`.env`). The others differ between machines, and would change the hash. */
 const EXCLUDED = [
@@ -64,7 +62,7 @@ export function formatHandler(source: PythonSource): string {
 }
 
 function nameEntry(source: PythonSource): string {
-  return path.relative(resolveRoot(source), resolvePath(source.pythonFile)).split(path.sep).join('/');
+  return toName(resolveRoot(source), resolvePath(source.pythonFile));
 }
 
 /** Throws unless Lambda can import the entry and find the handler in it. */
@@ -109,37 +107,13 @@ export function listSources(scope: IConstruct, source: PythonSource): FileList {
   const patterns = IgnoreStrategy.git(root, [...EXCLUDED, ...INSTALLER_FILES, ...(source.exclude ?? [])]);
   const requirements = source.requirements && resolvePath(source.requirements);
   const assemblies = scope.node.scopes.filter(Stage.isStage).map(({ outdir }) => path.resolve(outdir));
-  const files = listFiles(scope, root, (file) => {
+  const isOmitted = (file: string): boolean => {
     if (!readStats(file)?.isDirectory())
       return patterns.ignores(file) || (file === requirements && !file.endsWith('.toml'));
     const isOfTool = TOOL_MARKERS.some((marker) => readStats(path.join(file, marker))?.isFile());
     return patterns.completelyIgnores(file) || assemblies.includes(file) || isOfTool;
-  });
+  };
+  const files = listFiles(scope, root, isOmitted, 'Delete it, or add it to exclude.');
   if (files.has(nameEntry(source))) return files;
   throw misuse(scope, `exclude matches the handler entry ${nameEntry(source)}. Remove or narrow that pattern.`);
-}
-
-export function listFiles(scope: IConstruct, root: string, isOmitted: (file: string) => boolean): FileList {
-  const files = new Map<string, string>();
-  const visit = (folder: string, prefix: string, above: readonly string[]): void => {
-    const real = fs.realpathSync(folder);
-    if (above.includes(real)) {
-      throw misuse(scope, `The symbolic link ${folder} leads to a folder above it. Delete it, or add it to exclude.`);
-    }
-    for (const name of fs.readdirSync(folder)) {
-      const file = path.join(folder, name);
-      if (isOmitted(file)) continue;
-      const stats = readStats(file);
-      if (stats?.isDirectory()) visit(file, `${prefix}${name}/`, [...above, real]);
-      else if (stats?.isFile()) files.set(prefix + name, file);
-      else throw misuse(scope, `${file} is a broken link or a special file. Delete it, or add it to exclude.`);
-    }
-  };
-  visit(root, '', []);
-  return files;
-}
-
-/** Returns undefined for a missing file, and for a link that leads nowhere or to itself. */
-function readStats(file: string): fs.Stats | undefined {
-  return fs.existsSync(file) ? fs.statSync(file) : undefined;
 }

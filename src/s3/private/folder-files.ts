@@ -4,6 +4,7 @@ import * as path from 'path';
 import { Annotations, IgnoreStrategy, Stack, Stage } from 'aws-cdk-lib';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
+import { walkFolder } from '../../private/asset-files';
 import { misuse } from '../../private/checks';
 import type { BucketFolderProps } from '../bucket-folder-props';
 import { createExcludeTest, compilePattern } from '../file-pattern';
@@ -31,7 +32,7 @@ export function checkFiles(scope: Construct, props: BucketFolderProps, assets: r
       const label = source !== undefined && asset === assets[0] ? JSON.stringify(source) : asset.node.path;
       const location = path.resolve(Stage.of(asset)?.outdir ?? '', asset.assetPath);
       const all = fs.statSync(location).isDirectory()
-        ? [...listFiles(location)]
+        ? walkFolder(location).flatMap(({ name, problem }) => (problem === undefined ? [name] : []))
         : listArchive(scope, location, label, isExcluded);
       if (!all.every(isExcluded)) return all;
       // The deployment would delete the whole site.
@@ -49,7 +50,7 @@ export function checkFiles(scope: Construct, props: BucketFolderProps, assets: r
   warnOfPatterns(scope, 'headers', unused, files);
   if (exclude.length > 0) {
     const isFolder = source !== undefined && fs.statSync(source).isDirectory();
-    const all = [...new Set([...staged, ...(isFolder ? listFiles(source) : [])])];
+    const all = [...new Set([...staged, ...(isFolder ? walkFolder(source).map(({ name }) => name) : [])])];
     const matchesNone = (pattern: string): boolean =>
       !all.some(createExcludeTest([pattern.replace(/^!/, '')], compileGlob));
     warnOfPatterns(scope, 'exclude', exclude.filter(matchesNone), all);
@@ -93,19 +94,6 @@ function readDirectory(file: string): readonly ZipEntry[] | undefined {
     return directory && parseDirectory(read(directory.start, directory.end), directory.start);
   } finally {
     fs.closeSync(descriptor);
-  }
-}
-
-/** Lists the files in a folder, with slashes as in object keys. */
-function* listFiles(folder: string, above: readonly string[] = []): Generator<string> {
-  const real = fs.realpathSync(folder);
-  // A symbolic link may point to an enclosing folder.
-  if (above.includes(real)) return;
-  for (const entry of fs.readdirSync(folder, { withFileTypes: true })) {
-    const location = path.join(folder, entry.name);
-    const found = entry.isSymbolicLink() ? fs.statSync(location, { throwIfNoEntry: false }) : entry;
-    if (found?.isDirectory() !== true) yield entry.name;
-    else for (const name of listFiles(location, [...above, real])) yield `${entry.name}/${name}`;
   }
 }
 

@@ -8,6 +8,7 @@ import { Annotations, Aws, Duration, Fn, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
+import { createPrebuiltCode } from './private/bundling/prebuilt-code';
 import { misuse } from './private/checks';
 import { acknowledgeDefaultRuntime } from './private/default-runtime';
 import { acceptConfiguredRuntime, determineNodeRuntime } from './private/node-runtime';
@@ -91,7 +92,7 @@ class Responder extends Construct {
     const role = new iam.Role(this, 'Role', createFunctionRoleProps(inRole));
     const props = applyFunctionBlueprint(this, {
       description: 'Responds to CloudFormation when a custom resource provider cannot (cdk-custom-resource-kit)',
-      code: lambda.Code.fromAsset(CODE_FOLDER),
+      code: createPrebuiltCode(this, CODE_FOLDER),
       handler: 'index.handler',
       runtime: determineNodeRuntime(this),
       role,

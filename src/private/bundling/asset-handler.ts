@@ -5,6 +5,7 @@ import { Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { USE_A_RELAY } from './entry';
+import { createPrebuiltCode } from './prebuilt-code';
 import { misuse, spellName } from '../checks';
 
 /** The location of the code, and the method that Lambda calls. */
@@ -33,7 +34,7 @@ export function createAssetCode(scope: IConstruct, source: AssetSource, runtime?
         `ProviderHandler.${spellName('fromEntry')}.`,
     );
   }
-  if (Token.isUnresolved(source.handler)) return lambda.Code.fromAsset(asset);
+  if (Token.isUnresolved(source.handler)) return createPrebuiltCode(scope, asset);
   const foreign = runtime === undefined ? detectOtherLanguage(asset, source.handler) : undefined;
   if (foreign !== undefined) {
     throw misuse(
@@ -47,7 +48,7 @@ export function createAssetCode(scope: IConstruct, source: AssetSource, runtime?
     const error = findAssetError(asset, source.handler, extensions);
     if (error !== undefined) throw misuse(scope, error);
   }
-  return lambda.Code.fromAsset(asset);
+  return createPrebuiltCode(scope, asset);
 }
 
 /**

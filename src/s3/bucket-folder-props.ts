@@ -75,9 +75,9 @@ export interface BucketFolderProps extends SharedFunctionProps {
    * Files to leave out of all sources, as the globs of a CDK asset, such as `*.map`.
    *
    * `config.json` matches at any depth, and `/config.json` only at the root. Files that are already deployed
-   * are deleted at once.
+   * are deleted at once. `.DS_Store`, `._*`, `Thumbs.db` and `desktop.ini` are always left out.
    *
-   * @default - all files are deployed
+   * @default - all other files are deployed
    */
   readonly exclude?: string[];
 

@@ -4,7 +4,7 @@ import * as path from 'path';
 import { Annotations, IgnoreStrategy, Stack, Stage } from 'aws-cdk-lib';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
-import { walkFolder } from '../../private/asset-files';
+import { makeStagedReadable, SYSTEM_FILES, walkFolder } from '../../private/asset-files';
 import { misuse } from '../../private/checks';
 import type { BucketFolderProps } from '../bucket-folder-props';
 import { createExcludeTest, compilePattern } from '../file-pattern';
@@ -15,18 +15,28 @@ export function createAssets(scope: Construct, props: BucketFolderProps): readon
   const { path: source, assets = [] } = props;
   if (source === undefined) return assets;
   // The CDK has no pattern for a single name at the root. Such a file is staged, and the function omits it.
-  const exclude = props.exclude
-    ?.filter((pattern) => !/^\/[^/]*$/.test(pattern))
+  const exclude = (props.exclude ?? [])
+    .filter((pattern) => !/^\/[^/]*$/.test(pattern))
     .map((pattern) => pattern.replace(/^(!?)\//, '$1'));
-  return [new Asset(scope, 'Files', { path: source, exclude }), ...assets];
+  const files = new Asset(scope, 'Files', { path: source, exclude: [...exclude, ...SYSTEM_FILES] });
+  makeStagedReadable(files);
+  return [files, ...assets];
 }
 
-/** @returns the names of the files that will be deployed */
-export function checkFiles(scope: Construct, props: BucketFolderProps, assets: readonly Asset[]): ReadonlySet<string> {
+/** What a folder deploys of its sources. */
+export interface Selection {
+  /** The names of the files. */
+  readonly files: ReadonlySet<string>;
+  /** The patterns of the files that the function must omit. */
+  readonly exclude?: string[];
+}
+
+export function selectFiles(scope: Construct, props: BucketFolderProps, assets: readonly Asset[]): Selection {
   const { path: source, exclude = [], headers = [] } = props;
   // If the CDK skips bundling because the stack is not selected, an asset is the input of its build.
-  if (props.assets !== undefined && !Stack.of(scope).bundlingRequired) return new Set();
-  const isExcluded = createExcludeTest(exclude, compileGlob);
+  if (props.assets !== undefined && !Stack.of(scope).bundlingRequired)
+    return { files: new Set(), exclude: props.exclude };
+  const isExcluded = createExcludeTest([...exclude, ...SYSTEM_FILES], compileGlob);
   const staged = assets
     .map((asset) => {
       const label = source !== undefined && asset === assets[0] ? JSON.stringify(source) : asset.node.path;
@@ -55,7 +65,9 @@ export function checkFiles(scope: Construct, props: BucketFolderProps, assets: r
       !all.some(createExcludeTest([pattern.replace(/^!/, '')], compileGlob));
     warnOfPatterns(scope, 'exclude', exclude.filter(matchesNone), all);
   }
-  return new Set(files);
+  // An archive or one of `assets` is staged as it is. Sources without such files keep their properties, and get no Update.
+  const hasSystemFiles = !staged.filter(isExcluded).every(createExcludeTest(exclude, compileGlob));
+  return { files: new Set(files), exclude: hasSystemFiles ? [...exclude, ...SYSTEM_FILES] : props.exclude };
 }
 
 /** Borrows the minimatch inside aws-cdk-lib. */

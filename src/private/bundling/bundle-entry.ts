@@ -1,6 +1,7 @@
 /** Turns a handler's source file into Lambda code: bundles it, adds its files and packages, and checks the result. */
+import * as fs from 'fs';
 import * as path from 'path';
-import { Annotations, Stack } from 'aws-cdk-lib';
+import { Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { build, EntrySource, OWN_SUBPATHS } from './build';
@@ -8,9 +9,10 @@ import { BuiltCode, createBuiltCode } from './built-code';
 import { resolveEntry } from './entry';
 import { BuildResult, Metafile } from './esbuild';
 import { readExtraFiles } from './extra-files';
+import { addWarnings, findCrlf, findSecretFiles, Warning } from './file-warnings';
 import { findChainToCdk, findMissingModules, isShipped } from './imports';
 import { arrangeFiles, hashFiles } from './layout';
-import { Bundle, findLimitations, Warning } from './limitations';
+import { Bundle, findLimitations } from './limitations';
 import { Cpu } from './linux-builds';
 import { checkNodeModules, readNodeModules } from './node-modules';
 import { createAppCache } from './once-per-app';
@@ -18,7 +20,7 @@ import { findAncestorWith, locatePackage, readJson } from './packages';
 import { Rehearsal, rehearse } from './rehearsal';
 import { keepOwnSources } from './source-map';
 import type { HandlerContext } from '../../provider-handler';
-import { NamedFile, writeFiles } from '../asset-files';
+import { LocalFile, NamedFile, readFile, writeFiles } from '../asset-files';
 import { misuse, spellName } from '../checks';
 import { noteHandlersWithoutRead } from '../compat/without-read';
 import { noteReplaceOn } from '../properties/replacements';
@@ -83,7 +85,14 @@ function assemble(scope: IConstruct, source: EntrySource, target: Target): Bundl
   }));
   const extras = [...files, ...(needsManifest ? [manifest] : []), ...packages];
   const bundle = { source, result, extras, hasLayers: target.hasLayers };
-  const warnings = [...checkExternalModules(scope, bundle), ...findLimitations(bundle)];
+  const verbatim = [...files, ...packages, ...(target.isJob ? readVerbatimInputs(source, result) : [])];
+  const own = new Map(verbatim.flatMap((one) => (locatePackage(one.file) === undefined ? [[one.file, one]] : [])));
+  const warnings = [
+    ...checkExternalModules(scope, bundle),
+    ...findLimitations(bundle),
+    ...findCrlf([...own.values()], target.isJob),
+    ...findSecretFiles(files),
+  ];
   const code = listOutputs(source, result);
   const layout = arrangeFiles(scope, folder, code, { files: extras, depth });
   checkSize(scope, [...layout.code, ...layout.extras]);
@@ -106,6 +115,17 @@ function assemble(scope: IConstruct, source: EntrySource, target: Target): Bundl
   };
 }
 
+/** Reads the imported files whose line endings reach the asset. esbuild normalizes them in the code that it parses. */
+function readVerbatimInputs({ entry, loader, sourceMap }: EntrySource, { metafile }: BuildResult): LocalFile[] {
+  const isParsed = (extension: string): boolean =>
+    /^(?:[cm]?[jt]sx?|json|empty)$/.test(loader?.[extension] ?? extension.slice(1));
+  return Object.keys(metafile.inputs)
+    .filter((name) => locatePackage(name) === undefined && (sourceMap === true || !isParsed(path.extname(name))))
+    .map((name) => [name, path.resolve(path.dirname(entry), name)] as const)
+    .filter(([, file]) => fs.existsSync(file))
+    .map(readFile);
+}
+
 /** Whether Node.js loads one of `files` as an ES module only because of the `type` in a `package.json` above it. */
 function isTypeModule(folder: string, { name }: NamedFile): boolean {
   if (!name.endsWith('.js') || locatePackage(name) !== undefined) return false;
@@ -119,12 +139,7 @@ function report(scope: IConstruct, { entry }: EntrySource, { rehearsal, warnings
   // An error in a stack that is not being deployed must not block the others.
   if (!Stack.of(scope).bundlingRequired) return;
   if (rehearsal.problem !== '') throw misuse(scope, `The handler entry ${entry} ${rehearsal.problem}`);
-  for (const { id, message } of [
-    ...rehearsal.warnings.map((text) => ({ id: 'handler', message: text })),
-    ...warnings,
-  ]) {
-    Annotations.of(scope).addWarningV2(`cdk-custom-resource-kit:${id}`, message);
-  }
+  addWarnings(scope, [...rehearsal.warnings.map((message) => ({ id: 'handler', message })), ...warnings]);
 }
 
 function toCpu(architectures: unknown): Cpu {

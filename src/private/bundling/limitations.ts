@@ -7,6 +7,7 @@ import * as path from 'path';
 import { DYNAMIC_IMPORTS, EntrySource } from './build';
 import { findTypeScriptSource, isTypeScript } from './compiled-files';
 import { BuildResult, renderMessage, tryResolve } from './esbuild';
+import { Warning } from './file-warnings';
 import { isInRuntime, isShipped } from './imports';
 import { isBuildForLambda } from './linux-builds';
 import {
@@ -21,12 +22,6 @@ import {
 } from './packages';
 import { NamedFile, toName } from '../asset-files';
 import { spellName } from '../checks';
-
-/** A warning, and the last part of the ID by which an app can acknowledge it. */
-export interface Warning {
-  readonly id: string;
-  readonly message: string;
-}
 
 /** A finished bundle. */
 export interface Bundle {

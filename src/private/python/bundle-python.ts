@@ -12,6 +12,7 @@ import type { HandlerConfig, HandlerContext } from '../../provider-handler';
 import { FileList, listFiles, NamedFile, readFile, writeFiles } from '../asset-files';
 import { BuiltCode, createBuiltCode } from '../bundling/built-code';
 import { isLitter } from '../bundling/extra-files';
+import { addWarnings, findCrlf } from '../bundling/file-warnings';
 import { hashFiles } from '../bundling/layout';
 import { misuse } from '../checks';
 import { listFrozenModuleFiles } from '../compat/python-module';
@@ -42,6 +43,13 @@ function buildPython(scope: IConstruct, source: PythonSource, resource: lambda.C
   warnOfApp(scope, own);
   const { library, others } = readFiles(scope, own, listPackages(scope, source, platform));
   const files = sortByName([...others, ...library]);
+  addWarnings(
+    scope,
+    findCrlf(
+      files.filter(({ name }) => own.has(name)),
+      isJob,
+    ),
+  );
   if (files.some(({ name }) => name.endsWith('.so'))) {
     scope.node.addValidation({ validate: () => validatePlatform(resource, platform) });
   }

@@ -97,6 +97,9 @@ export interface EntryHandlerOptions {
   /**
    * The path of the `tsconfig.json` to use.
    *
+   * Its `customConditions` select the source of a workspace package, as they do for `tsc`. By default, those of a
+   * TypeScript entry apply to the whole bundle.
+   *
    * @default - the `tsconfig.json` nearest to each source file
    */
   readonly tsconfig?: string;

@@ -5,6 +5,7 @@
  * | the import                                                           | is                           |
  * |----------------------------------------------------------------------|------------------------------|
  * | `./util.js` in a TypeScript file, with `util.ts` beside it           | `util.ts`, as for `tsc`      |
+ * | led by `customConditions` to installed JavaScript, or to no file     | resolved without them        |
  * | a package's `require` or `import()` of an optional, missing package  | left to fail if it ever runs |
  * | a package's `createRequire(import.meta.url)('./file')`, as in jiti   | bundled, like a `require`    |
  *
@@ -15,7 +16,7 @@ import { createRequire } from 'module';
 import { deserialize, serialize } from 'v8';
 import { findTypeScriptSource, isTypeScript } from './compiled-files';
 import { BuildResult, isBuildFailure } from './esbuild';
-import { isOptionalImport } from './packages';
+import { isBare, isOptionalImport, locatePackage } from './packages';
 
 const STDIN = 0;
 
@@ -33,23 +34,52 @@ interface PluginBuild {
     options: { filter: RegExp; namespace: string },
     callback: (file: { path: string }) => object | undefined,
   ): void;
-  resolve(path: string, options: Omit<Import, 'path'>): Promise<{ path: string; external: boolean; errors: unknown[] }>;
+  resolve(path: string, options: Omit<Import, 'path'>): Promise<Resolved>;
+}
+
+interface Resolved {
+  readonly path: string;
+  readonly external: boolean;
+  readonly sideEffects: boolean;
+  readonly errors: unknown[];
+}
+
+interface AsyncEsbuild {
+  build(options: object): Promise<BuildResult>;
+  context(options: object): Promise<{ dispose(): Promise<void> }>;
 }
 
 /** Marks the plugin's own calls of `resolve`, which reach it again. */
 const NESTED = 'nested';
 
-async function resolveImport(build: PluginBuild, given: Import): Promise<object | undefined> {
+/** @param plain resolves without the project's conditions, if it has any */
+async function resolveImport(
+  build: PluginBuild,
+  plain: PluginBuild | undefined,
+  given: Import,
+): Promise<object | undefined> {
   const { path, importer, resolveDir, kind, pluginData } = given;
   if (pluginData === NESTED) return undefined;
-  const resolve = async () => build.resolve(path, { importer, resolveDir, kind, pluginData: NESTED });
+  const resolve = async (by = build) => by.resolve(path, { importer, resolveDir, kind, pluginData: NESTED });
   if (isTypeScript(importer) && /\.[cm]?jsx?$/.test(path)) {
     const found = await resolve();
     const source = found.external ? undefined : findTypeScriptSource(found.path);
     if (source !== undefined) return { path: source };
   }
+  if (plain !== undefined && (isBare(path) || path.startsWith('#'))) {
+    const found = await resolve();
+    const usual = isSource(found) ? found : await resolve(plain);
+    if (usual.errors.length === 0 && usual.path !== found.path)
+      return { path: usual.path, sideEffects: usual.sideEffects };
+  }
   if (kind === 'import-statement' || !isOptionalImport(importer, path)) return undefined;
   return (await resolve()).errors.length > 0 ? { path, external: true } : undefined;
+}
+
+/** `tsc` only reads the declarations of installed JavaScript, so a condition must not select its development build. */
+function isSource({ path, errors }: Resolved): boolean {
+  if (errors.length > 0 || /\.d\.[cm]?ts$/.test(path)) return false;
+  return isTypeScript(path) || locatePackage(path) === undefined;
 }
 
 /** Padded, so that the positions in the source map stay correct. */
@@ -60,20 +90,26 @@ function revealRequires({ path }: { path: string }): object | undefined {
   return contents === code ? undefined : { contents };
 }
 
-function setup(build: PluginBuild): void {
-  build.onResolve({ filter: /./ }, (given) => resolveImport(build, given));
-  build.onLoad({ filter: /node_modules.*\.m?js$/, namespace: 'file' }, revealRequires);
-}
-
 async function main(): Promise<object> {
   const { location, options } = deserialize(fs.readFileSync(STDIN));
-  const esbuild: { build(options: object): Promise<BuildResult> } = createRequire(location)(location);
+  const esbuild: AsyncEsbuild = createRequire(location)(location);
+  let plain: PluginBuild | undefined;
+  const setup = (build: PluginBuild): void => {
+    build.onResolve({ filter: /./ }, (given) => resolveImport(build, plain, given));
+    build.onLoad({ filter: /node_modules.*\.m?js$/, namespace: 'file' }, revealRequires);
+  };
+  // Conditions apply to a whole build, so a second one, which never runs, resolves without them.
+  const resolver = { name: 'plain', setup: (build: PluginBuild) => void (plain = build) };
+  let context: { dispose(): Promise<void> } | undefined;
   try {
+    if (options.conditions) context = await esbuild.context({ ...options, conditions: undefined, plugins: [resolver] });
     const { warnings, metafile, outputFiles } = await esbuild.build({ ...options, plugins: [{ name: 'kit', setup }] });
     return { warnings, metafile, outputFiles: outputFiles.map(({ path, contents }) => ({ path, contents })) };
   } catch (error) {
     if (isBuildFailure(error)) return { errors: error.errors };
     throw error;
+  } finally {
+    await context?.dispose();
   }
 }
 

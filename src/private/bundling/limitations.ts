@@ -10,16 +10,8 @@ import { BuildResult, renderMessage, tryResolve } from './esbuild';
 import { Warning } from './file-warnings';
 import { isInRuntime, isShipped } from './imports';
 import { isBuildForLambda } from './linux-builds';
-import {
-  findAncestorWith,
-  findPackage,
-  isBare,
-  locatePackage,
-  Package,
-  readJson,
-  readPackage,
-  toPackageName,
-} from './packages';
+import { findPackage, isBare, locatePackage, Package, readPackage, toPackageName } from './packages';
+import { readCompilerOption } from './tsconfig';
 import { NamedFile, toName } from '../asset-files';
 import { spellName } from '../checks';
 
@@ -96,29 +88,17 @@ const DECORATOR = /(?:^|[{}(,;])\s*@[A-Za-z_$]/m;
 
 /** @see https://esbuild.github.io/content-types/#no-type-system */
 function findDecoratorMetadata({ source }: Bundle, own: readonly OwnFile[]): string[] {
-  const decorated = own.find(({ file, code }) => {
-    if (!isTypeScript(file) || !DECORATOR.test(code)) return false;
-    const nearest = path.join(findAncestorWith(path.dirname(file), 'tsconfig.json') ?? '', 'tsconfig.json');
-    return emitsMetadata(path.resolve(source.tsconfig ?? nearest), []) === true;
-  });
+  const decorated = own.find(
+    ({ file, code }) =>
+      isTypeScript(file) &&
+      DECORATOR.test(code) &&
+      readCompilerOption(file, source.tsconfig, 'emitDecoratorMetadata') === true,
+  );
   if (decorated === undefined) return [];
   return [
     `${decorated.name} has decorators, but esbuild ignores emitDecoratorMetadata, so the bundle has no metadata. If ` +
       'the handler needs it, compile it with tsc to an outDir, and pass the compiled file as the entry.',
   ];
-}
-
-/** @param visited the files that extend this one */
-function emitsMetadata(tsconfig: string, visited: readonly string[]): unknown {
-  if (visited.includes(tsconfig)) return undefined;
-  const { compilerOptions, extends: bases = [] } = readJson(tsconfig);
-  const inherited = [bases].flat().map((base) => {
-    const found = [`${base}.json`, `${base}/tsconfig.json`, `${base}`].flatMap(
-      (one) => tryResolve(tsconfig, one) ?? [],
-    );
-    return found[0] === undefined ? undefined : emitsMetadata(found[0], [...visited, tsconfig]);
-  });
-  return Object(compilerOptions).emitDecoratorMetadata ?? inherited.filter((value) => value !== undefined).at(-1);
 }
 
 /** Each matches a path from a module's own folder: as arguments, as a sum, in a template, and as a URL. */

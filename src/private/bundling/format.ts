@@ -7,7 +7,7 @@ import { basename } from 'path';
 import { BuildResult, Esbuild, isBuildFailure } from './esbuild';
 
 /** Replaces `import.meta` in CommonJS. */
-const META = '__import_meta';
+export const META = '__import_meta';
 
 const META_BANNER = `var ${META}={url:require("url").pathToFileURL(__filename).href,filename:__filename,dirname:__dirname};`;
 

@@ -8,6 +8,7 @@ import { DYNAMIC_IMPORTS, EntrySource } from './build';
 import { findTypeScriptSource, isTypeScript } from './compiled-files';
 import { BuildResult, renderMessage, tryResolve } from './esbuild';
 import { Warning } from './file-warnings';
+import { META } from './format';
 import { isInRuntime, isShipped } from './imports';
 import { isBuildForLambda } from './linux-builds';
 import { findPackage, isBare, locatePackage, Package, readPackage, toPackageName } from './packages';
@@ -59,7 +60,11 @@ export function findLimitations(bundle: Bundle): Warning[] {
       'fileNotDeployed',
       bundle.extras.flatMap((one) => findMissingImports(bundle, one)),
     ),
-    ...warn('packageNeedsItsFiles', findPackagesWithFiles(inputs)),
+    ...warn(
+      'importMetaResolve',
+      own.flatMap((one) => findMetaResolve(bundle, one)),
+    ),
+    ...warn('packageNeedsItsFiles', findPackagesWithFiles(inputs, lacksMetaResolve(bundle))),
   ];
 }
 
@@ -101,11 +106,12 @@ function findDecoratorMetadata({ source }: Bundle, own: readonly OwnFile[]): str
   ];
 }
 
-/** Each matches a path from a module's own folder: as arguments, as a sum, in a template, and as a URL. */
+/** Each matches a path from a module's own folder: as arguments, as a sum, in a template, resolved, and as a URL. */
 const PATHS = [
   /(?:__dirname|import\.meta\.dirname)((?:\s*,\s*(['"`])[^'"`$]*\2)+)/g,
   /(?:__dirname|import\.meta\.dirname)\s*\+\s*((['"`])[^'"`$]*\2)/g,
   /\$\{(?:__dirname|import\.meta\.dirname)\}([^`$]*)/g,
+  /import\.meta\.resolve\(\s*((['"`])\.[^'"`$]*\2)/g,
   /URL\(\s*((['"`])[^'"`$]*\2)\s*,\s*import\.meta\.url/g,
 ];
 
@@ -123,6 +129,35 @@ function findMissingFiles({ source, extras }: Bundle, { file, name, code }: OwnF
       fix.push("Build the path in the entry, because every module of a bundle has the entry's folder.");
     return [`${name} refers to ${target}, which it will not find in Lambda. ${fix.join(' ')}`];
   });
+}
+
+/** Matches a call, and its argument if that is a literal. */
+const META_RESOLVE = /import\.meta\.resolve\(\s*(?:['"`]([^'"`$]*)['"`])?/g;
+
+/** A CommonJS bundle has a shim for `import.meta`. Adding `resolve` to it would change the versions of jobs. */
+function lacksMetaResolve({ result }: Bundle): boolean {
+  return result.outputFiles.some(({ contents }) => Buffer.from(contents).includes(`${META}.resolve`));
+}
+
+/** In an ES module, the call works, but only finds what is deployed beside the bundle. */
+function findMetaResolve(bundle: Bundle, { name, code }: OwnFile): string[] {
+  const specifiers = [...code.matchAll(META_RESOLVE)].map(([, specifier = '']) => specifier);
+  if (specifiers.length === 0) return [];
+  if (lacksMetaResolve(bundle)) {
+    return [
+      `${name} calls import.meta.resolve, which a CommonJS bundle does not have. For a file, write ` +
+        'new URL("./file", import.meta.url).href, and list it in files. For a package, write ' +
+        `createRequire(import.meta.url).resolve("name"), and list it in ${spellName('nodeModules')}.`,
+    ];
+  }
+  const isEsModule = bundle.result.outputFiles.some(({ path: file }) => file.endsWith('.mjs'));
+  return specifiers
+    .filter(
+      (one) => isEsModule && !bundle.hasLayers && isBare(one) && !isInRuntime(one) && !isShipped(one, bundle.extras),
+    )
+    .map(
+      (one) => `${name} resolves "${one}" at run time. List "${toPackageName(one)}" in ${spellName('nodeModules')}.`,
+    );
 }
 
 const IMPORT = /(?:\brequire\(\s*|^import\s+(?!type\s)[^'";]*)['"]([^'"\n]+)['"]/gm;
@@ -166,7 +201,7 @@ const ADDON_LOADERS = ['@mapbox/node-pre-gyp', 'bindings', 'node-gyp-build', 'no
 const READS_OWN_FILE =
   /\b(?:readFile|readFileSync|readdirSync|createReadStream|Worker|fork)\([^;\n]{0,60}(?:__dirname|import\.meta\.(?:url|dirname))/;
 
-function findPackagesWithFiles(inputs: readonly string[]): string[] {
+function findPackagesWithFiles(inputs: readonly string[], lacksResolve: boolean): string[] {
   const causes = new Map<string, string>();
   const packages = new Map<string, Package>();
   for (const file of inputs) {
@@ -174,8 +209,10 @@ function findPackagesWithFiles(inputs: readonly string[]): string[] {
     if (name === undefined || folder === undefined || causes.has(name) || isInRuntime(name)) continue;
     const found = packages.get(folder) ?? readPackage(name, folder);
     packages.set(folder, found);
+    const code = fs.readFileSync(file, 'utf8');
     if (isNative(found)) causes.set(name, 'loads native code');
-    else if (READS_OWN_FILE.test(fs.readFileSync(file, 'utf8'))) causes.set(name, 'reads its own files');
+    else if (READS_OWN_FILE.test(code)) causes.set(name, 'reads its own files');
+    else if (lacksResolve && code.search(META_RESOLVE) >= 0) causes.set(name, 'calls import.meta.resolve');
   }
   return [...causes].map(([name, cause]) => {
     const outermost = findOutermost(name, [...packages.values()]);

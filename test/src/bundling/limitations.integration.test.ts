@@ -11,6 +11,8 @@ const reading = (location: string): Record<string, string> => ({
     export const handler = async () => fs.readFileSync(${location}, 'utf8');`,
   'sql/1.sql': 'found',
 });
+/** Top-level `await` makes the bundle an ES module. */
+const awaiting = (files: Record<string, string>) => ({ ...files, 'handler.ts': `${files['handler.ts']}\nawait 0;` });
 const LOADING =
   'const name = `${__dirname}/` + ["steps", "1.js"].join("/");\nexport const handler = async () => require(name);';
 const STEPS = { 'handler.ts': LOADING, 'steps/1.js': "module.exports = require('word');" };
@@ -51,12 +53,51 @@ test.each<[string, Record<string, string>, EntryHandlerOptions, EntryHandlerOpti
     {},
     { nodeModules: ['pdf'] },
   ],
+  [
+    '"pdf" calls import.meta.resolve at run time',
+    anImporter({ type: 'module' }, "export default import.meta.resolve('./font') && 'found';"),
+    {},
+    { nodeModules: ['pdf'] },
+  ],
+  [
+    'Add "sql/1.sql" to files',
+    awaiting(reading("new URL(import.meta.resolve('./sql/1.sql'))")),
+    {},
+    { files: ['sql'] },
+  ],
+  [
+    'resolves "word/index.js" at run time',
+    awaiting({
+      ...WORD,
+      'handler.ts': "export const handler = async () => import.meta.resolve('word/index.js') && 'found';",
+    }),
+    {},
+    { nodeModules: ['word'] },
+  ],
 ])('%#: synthesis warns "%s", and the advice makes the handler work', (warning, files, options, advice) => {
   const folder = aFolder(files);
 
   const [warned, fixed] = [bundle(folder, options), bundle(folder, { ...options, ...advice })];
 
   expect(listWarnings(warned)).toEqual([expect.stringContaining(warning)]);
+  expect([listWarnings(fixed), invoke(fixed)]).toEqual([[], 'found']);
+});
+
+test.each([
+  ["new URL(import.meta.resolve('./sql/1.sql'))", 'new URL(new URL("./sql/1.sql", import.meta.url).href)'],
+  ["new URL(import.meta.resolve('data/1.sql'))", 'createRequire(import.meta.url).resolve("data/1.sql")'],
+])('%s in a CommonJS bundle causes a warning, and the advice makes the handler work', (call, advice) => {
+  const provide = (location: string) => {
+    const files = reading(location);
+    const source = `import { createRequire } from 'module';\n${files['handler.ts']}`;
+    const folder = aFolder({ ...files, 'handler.ts': source, ...aPackage('data', {}, { '1.sql': 'found' }) });
+    return bundle(folder, { files: ['sql'], nodeModules: ['data'] });
+  };
+
+  const [warned, fixed] = [provide(call), provide(advice)];
+
+  expect(invoke(warned)).toContain('resolve is not a function');
+  expect(listWarnings(warned)).toEqual([expect.stringContaining('handler.ts calls import.meta.resolve')]);
   expect([listWarnings(fixed), invoke(fixed)]).toEqual([[], 'found']);
 });
 

@@ -5,7 +5,7 @@
  * | the import                                                           | is                           |
  * |----------------------------------------------------------------------|------------------------------|
  * | `./util.js` in a TypeScript file, with `util.ts` beside it           | `util.ts`, as for `tsc`      |
- * | led by `customConditions` to installed JavaScript, or to no file     | resolved without them        |
+ * | led by `customConditions` to a file that the package does not have   | resolved without them        |
  * | a package's `require` or `import()` of an optional, missing package  | left to fail if it ever runs |
  * | a package's `createRequire(import.meta.url)('./file')`, as in jiti   | bundled, like a `require`    |
  *
@@ -16,7 +16,7 @@ import { createRequire } from 'module';
 import { deserialize, serialize } from 'v8';
 import { findTypeScriptSource, isTypeScript } from './compiled-files';
 import { BuildResult, isBuildFailure } from './esbuild';
-import { isBare, isOptionalImport, locatePackage } from './packages';
+import { isOptionalImport } from './packages';
 
 const STDIN = 0;
 
@@ -66,20 +66,12 @@ async function resolveImport(
     const source = found.external ? undefined : findTypeScriptSource(found.path);
     if (source !== undefined) return { path: source };
   }
-  if (plain !== undefined && (isBare(path) || path.startsWith('#'))) {
-    const found = await resolve();
-    const usual = isSource(found) ? found : await resolve(plain);
-    if (usual.errors.length === 0 && usual.path !== found.path)
-      return { path: usual.path, sideEffects: usual.sideEffects };
+  if (plain !== undefined && !path.startsWith('.') && (await resolve()).errors.length > 0) {
+    const usual = await resolve(plain);
+    if (usual.errors.length === 0) return { path: usual.path, sideEffects: usual.sideEffects };
   }
   if (kind === 'import-statement' || !isOptionalImport(importer, path)) return undefined;
   return (await resolve()).errors.length > 0 ? { path, external: true } : undefined;
-}
-
-/** `tsc` only reads the declarations of installed JavaScript, so a condition must not select its development build. */
-function isSource({ path, errors }: Resolved): boolean {
-  if (errors.length > 0 || /\.d\.[cm]?ts$/.test(path)) return false;
-  return isTypeScript(path) || locatePackage(path) === undefined;
 }
 
 /** Padded, so that the positions in the source map stay correct. */

@@ -4,11 +4,12 @@ import * as path from 'path';
 import { deserialize, serialize } from 'v8';
 import { IConstruct } from 'constructs';
 import { findTypeScriptSource, isTypeScript } from './compiled-files';
+import { buildWithConditions } from './conditions';
 import { renderEntryPoint } from './entry-point';
 import { BuildResult, Esbuild, findEsbuild, isBuildFailure, Message, renderMessage, tryResolve } from './esbuild';
 import { buildInFormat } from './format';
 import { SYNTH_ONLY } from './imports';
-import { locatePackage, readJson } from './packages';
+import { locatePackage } from './packages';
 import { readCompilerOption } from './tsconfig';
 import type { EntryHandlerOptions } from '../../provider-handler';
 import { misuse, spellName } from '../checks';
@@ -43,18 +44,18 @@ export interface BuildTarget {
 /** @param source its `entry` is a real path */
 export function build(scope: IConstruct, source: EntrySource, target: BuildTarget): BuildResult {
   const { esbuild, location } = findEsbuild(scope, source.entry);
-  const options = toOptions(source, target);
+  const customConditions = readCompilerOption(source.entry, source.tsconfig, 'customConditions');
   try {
-    return tryWithoutPlugin(esbuild, options) ?? buildInFormat(withPlugin(location), options);
+    return buildWithConditions(customConditions, (conditions) => {
+      const options = { ...toOptions(source, target), conditions };
+      return tryWithoutPlugin(esbuild, options) ?? buildInFormat(withPlugin(location), options);
+    });
   } catch (error) {
     throw misuse(scope, `The handler entry ${source.entry} ${describeBuildFailure(source.exportName, error)}`, error);
   }
 }
 
-type Options = Readonly<Record<string, unknown>> & {
-  readonly absWorkingDir: string;
-  readonly conditions?: readonly string[];
-};
+type Options = Readonly<Record<string, unknown>> & { readonly absWorkingDir: string };
 
 function toOptions(source: EntrySource, { version, isEsModule, isJob }: BuildTarget): Options {
   const { entry, exportName, minify = true, tsconfig } = source;
@@ -71,7 +72,6 @@ function toOptions(source: EntrySource, { version, isEsModule, isJob }: BuildTar
     bundle: true,
     metafile: true,
     platform: 'node',
-    conditions: readConditions(source),
     target: version,
     format: isEsModule ? 'esm' : undefined,
     minify,
@@ -91,26 +91,6 @@ function toOptions(source: EntrySource, { version, isEsModule, isJob }: BuildTar
   };
 }
 
-/** esbuild applies this condition by default, but not once it is given others. @see https://esbuild.github.io/api/#conditions */
-const MODULE_CONDITION = 'module';
-
-/** With `customConditions`, `tsc` checks the source of a workspace package, whose build may be old or missing. */
-function readConditions({ entry, tsconfig }: EntrySource): string[] | undefined {
-  const custom = readCompilerOption(entry, tsconfig, 'customConditions');
-  return Array.isArray(custom) && custom.length > 0 ? [...custom.map(String), MODULE_CONDITION] : undefined;
-}
-
-/** Whether an installed package in the bundle has one of the project's conditions, such as `development`. */
-function sharesCondition({ metafile }: BuildResult, { absWorkingDir, conditions }: Options): boolean {
-  if (conditions === undefined) return false;
-  const custom = conditions.filter((condition) => condition !== MODULE_CONDITION);
-  const folders = new Set(Object.keys(metafile.inputs).flatMap((file) => locatePackage(file)?.folder ?? []));
-  return [...folders].some((folder) => {
-    const { exports, imports } = readJson(path.resolve(absWorkingDir, folder, 'package.json'));
-    return custom.some((condition) => JSON.stringify([exports, imports]).includes(`${JSON.stringify(condition)}:`));
-  });
-}
-
 /** Most bundles need no plugin, and so no further process. Returns undefined if the plugin may change the result. */
 function tryWithoutPlugin(esbuild: Esbuild, options: Options): BuildResult | undefined {
   try {
@@ -121,7 +101,7 @@ function tryWithoutPlugin(esbuild: Esbuild, options: Options): BuildResult | und
     const hidesRequire = result.outputFiles.some(({ contents }) =>
       HIDDEN_REQUIRE.test(Buffer.from(contents).toString()),
     );
-    return importsCompiledFile || hidesRequire || sharesCondition(result, options) ? undefined : result;
+    return importsCompiledFile || hidesRequire ? undefined : result;
   } catch (error) {
     // A compiled file can cause any error, for example by lacking a new export.
     if (isBuildFailure(error)) return undefined;

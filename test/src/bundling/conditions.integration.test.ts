@@ -38,6 +38,11 @@ function resolveWithTsc(app: string, tsconfig = ts.findConfigFile(app, fs.exists
 test.each<[string, string, Record<string, string | object>]>([
   ['no conditions', 'dist', { 'tsconfig.json': {} }],
   ['a condition above the entry', 'src', { 'tsconfig.json': SOURCE }],
+  [
+    'a package that was never built',
+    'src',
+    { 'tsconfig.json': SOURCE, 'packages/db/package.json': { exports: { ...EXPORTS, default: './gone.js' } } },
+  ],
   ['a nearer file without it', 'dist', { 'tsconfig.json': SOURCE, 'app/tsconfig.json': {} }],
   [
     'a BOM, comments and trailing commas',
@@ -99,12 +104,23 @@ test('a JavaScript entry, or conditions in a referenced project, need the option
   expect([resolveWithTsc(app, tsconfig), invoke(bundle(app, { tsconfig }))]).toEqual(['src', 'src']);
 });
 
+test('an error in the source fails synthesis, although the old build could be bundled', () => {
+  const app = aWorkspace({ 'tsconfig.json': SOURCE, 'packages/db/src/index.ts': 'export default (;' });
+
+  expect(() => bundle(app)).toThrow('src/index.ts:1');
+});
+
 describe.each([
-  ['a development build', { source: './other.js', default: './index.js' }],
-  ['a source that was not published', { source: './src/index.ts', default: './index.js' }],
-  ["esbuild's condition module", { module: './index.js', default: './other.js' }],
-])('an installed package with %s', (_, exports) => {
-  const code = { 'index.js': "export default 'usual';", 'other.js': "export default 'other';" };
+  ['a development build', 'other', { source: './other.js', default: './index.js' }],
+  ['a source that was not published', 'usual', { source: './src/index.ts', default: './index.js' }],
+  ["esbuild's condition module", 'usual', { module: './index.js', default: './other.js' }],
+])('an installed package with %s', (_, expected, exports) => {
+  // The default import of CommonJS depends on the importer's `type`, which esbuild drops for a path from a plugin.
+  const code = {
+    'index.js': "import common from './common.cjs';\nexport default common.default ?? common;",
+    'common.cjs': "exports.__esModule = true;\nexports.default = 'usual';",
+    'other.js': "export default 'other';",
+  };
   const installed = aPackage('installed', { type: 'module', exports }, code);
 
   test('keeps the hash that it has without conditions', () => {
@@ -119,6 +135,6 @@ describe.each([
     const source = "import value from 'installed';\nexport default `src ${value}`;";
     const app = aWorkspace({ ...installed, 'tsconfig.json': SOURCE, 'packages/db/src/index.ts': source });
 
-    expect(invoke(bundle(app))).toBe('src usual');
+    expect(invoke(bundle(app))).toBe(`src ${expected}`);
   });
 });

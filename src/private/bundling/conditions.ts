@@ -1,0 +1,33 @@
+/**
+ * Applies the `customConditions` of `tsconfig.json`, which esbuild ignores. With them, `tsc` checks the source of a
+ * workspace package, whose build may be old or missing.
+ *
+ * | the conditions                                                | the bundle is built                        |
+ * |---------------------------------------------------------------|--------------------------------------------|
+ * | are needed to build it, or select a source file               | with them                                  |
+ * | select only installed JavaScript, such as a development build | without them, because `tsc` never reads it |
+ */
+import { isTypeScript } from './compiled-files';
+import { BuildResult, isBuildFailure } from './esbuild';
+import { locatePackage } from './packages';
+
+/**
+ * esbuild applies this condition by default, but not once it is given others.
+ *
+ * @see https://esbuild.github.io/api/#conditions
+ */
+const MODULE = 'module';
+
+/** @param custom the value of `customConditions` */
+export function buildWithConditions(custom: unknown, build: (conditions?: string[]) => BuildResult): BuildResult {
+  if (!Array.isArray(custom) || custom.length === 0) return build();
+  const result = build([...custom.map(String), MODULE]);
+  try {
+    const usual = build();
+    const added = Object.keys(result.metafile.inputs).filter((file) => !(file in usual.metafile.inputs));
+    return added.some((file) => isTypeScript(file) || locatePackage(file) === undefined) ? result : usual;
+  } catch (error) {
+    if (isBuildFailure(error)) return result;
+    throw error;
+  }
+}

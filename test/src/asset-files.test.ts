@@ -5,7 +5,7 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { findStaged } from './bundling/support';
 import { aFolder, anApp, aProvider, removeTemporaryFolders, ROOT, temporaryFolder } from './support';
-import { BucketObject, ObjectSource, ProviderHandler } from '../../src';
+import { BucketFolder, BucketObject, DeployTask, Job, ObjectSource, ProviderHandler } from '../../src';
 import { walkFolder } from '../../src/private/asset-files';
 
 afterAll(removeTemporaryFolders);
@@ -89,4 +89,39 @@ describe("this library's own functions", () => {
     expect(assets.map((asset) => readMode(findStaged(asset), 'index.js'))).toEqual(['644', '644']);
     expect(assets.filter((asset) => findStaged(asset).startsWith(path.join(ROOT, 'assets')))).toEqual([]);
   });
+});
+
+test("an app has the same template and modes under umask 077, with Finder's files in its folders", () => {
+  const sources = {
+    'migrate.ts': 'export const handler = () => 1;',
+    'sql/run': '#!/bin/sh',
+    'python/index.py': 'def handler(event, context): pass',
+    'prebuilt/index.js': '',
+    'site/img/a.png': '',
+  };
+  const litter = ['sql', 'python', 'site/img'].flatMap((folder) => [`${folder}/.DS_Store`, `${folder}/._a`]);
+  function synthesize(umask: number, more: readonly string[]) {
+    const before = process.umask(umask);
+    try {
+      const root = aFolder({ ...sources, ...Object.fromEntries(more.map((name) => [name, ''])) });
+      const app = anApp();
+      const stack = new Stack(app, 'Stack');
+      [
+        ProviderHandler.fromEntry(path.join(root, 'migrate.ts'), { files: ['sql'] }),
+        ProviderHandler.fromPython(path.join(root, 'python/index.py')),
+        ProviderHandler.fromAsset(path.join(root, 'prebuilt'), 'index.handler'),
+      ].forEach((handler, index) => new DeployTask(stack, `Task${index}`, { job: Job.fromHandler(handler) }));
+      new BucketFolder(stack, 'Site', { bucket: new s3.Bucket(stack, 'Bucket'), path: path.join(root, 'site') });
+      const { template } = app.synth().getStackByName('Stack');
+      const files = walkFolder(app.outdir).filter(({ name }) => name.startsWith('asset.'));
+      return { template, modes: Object.fromEntries(files.map(({ name, file }) => [name, readMode(file)])) };
+    } finally {
+      process.umask(before);
+    }
+  }
+
+  const strict = synthesize(0o077, litter);
+
+  expect(strict).toEqual(synthesize(0o022, []));
+  expect(new Set(Object.values(strict.modes))).toEqual(new Set(['644', '755']));
 });

@@ -17,8 +17,9 @@ export interface LambdaHostOptions {
    * The Python executable that runs Python functions, regardless of the version in their runtime. It must be 3.8 or
    * later.
    *
-   * @default - the runtime's version (such as `python3.13`), then `python3`, then `python`, looked up on the first
-   * invocation. If the function's compiled packages do not load in it, the active virtual environment comes first
+   * @default - the runtime's version (such as `python3.13`), or else the first Python from 3.10 on, or else an older one,
+   * looked up on the first invocation. If the function's compiled packages do not load in it, the active virtual
+   * environment comes first
    */
   readonly python?: string;
 

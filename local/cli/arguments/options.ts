@@ -52,7 +52,7 @@ export const OPTIONS = {
     value: 'PATH',
     help: [
       "Run functions with this Python. Default: the runtime's version (such as",
-      'python3.13), then python3, then python.',
+      'python3.13), or else the first one from 3.10 on.',
     ],
   },
   timeout: {

@@ -24,6 +24,11 @@ class LambdaPathFinder(PathFinder):
 
     @classmethod
     def find_spec(cls, name, path=None, target=None):
+        if name == "custom_resource_kit" and sys.version_info < (3, 10):
+            raise ImportError(
+                f"custom_resource_kit requires Python 3.10 or later, but {sys.executable} is 3.{sys.version_info[1]}. "
+                "Install a later version, or pass its path with --python or the python option."
+            )
         if not path and SETTINGS["prefersLocal"] and name in SETTINGS["installed"]:
             # Pure packages too, because one such as pydantic requires the exact version of its compiled part.
             outside = [folder for folder in sys.path if not (os.path.abspath(folder) + os.sep).startswith(CODE)]

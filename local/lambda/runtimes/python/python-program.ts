@@ -40,8 +40,15 @@ if sys.version_info >= (3, 8):
 
 const PROBE_OUTPUT = /^(.+)\|(True|False)\|(\d+)\|(\w*)\|(\w*)\|(?:glibc\|2\.(\d+))?/m;
 
+/** The oldest version that `custom_resource_kit` supports. macOS comes with 3.9. */
+const OLDEST_SUITABLE_MINOR = 10;
+
+/** The usual names, and then those that Homebrew, uv and Linux distributions give to further versions. */
+const NAMES = ['python3', 'python', 'py', ...[14, 13, 12, 11, 10].map((minor) => `python3.${minor}`)];
+
 /**
- * Finds the interpreter for a runtime: the configured one, or else a preferred one, or else any Python 3.
+ * Finds the interpreter for a runtime: the configured one, or else a preferred one, or else the first that is suitable
+ * for `custom_resource_kit`, or else any Python 3.
  *
  * @param where identifies the function in errors
  * @param runtime Lambda's identifier, such as `python3.13`
@@ -54,31 +61,49 @@ export function findPython(
   { python, runtimeClient }: LambdaHostOptions,
   preferred: readonly string[],
 ): Python {
-  const names = python === undefined ? [...preferred, 'python3', 'python'] : [python];
-  for (const name of names) {
-    const { stdout } = spawnSync(name, ['-c', PROBE], { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
-    const [, executable, hasClient, minor, system = '', machine = '', glibc] = PROBE_OUTPUT.exec(stdout ?? '') ?? [];
-    if (executable === undefined) continue;
-    if (runtimeClient === 'aws-lambda-ric' && hasClient === 'False') {
-      throw new Error(
-        `runtimeClient is "aws-lambda-ric", but awslambdaric is not installed for ${executable}. ` +
-          `Run ${executable} -m pip install awslambdaric, or omit runtimeClient.`,
-      );
-    }
-    const usesBootstrap = hasClient === 'False' || runtimeClient === 'bootstrap';
-    const platform = {
-      minor: Number(minor),
-      system: system === 'Darwin' ? 'macOS' : system,
-      architecture: machine.replace(/^aarch64$/, 'arm64'),
-      glibc: glibc === undefined ? undefined : Number(glibc),
-    };
-    return { executable, client: usesBootstrap ? 'bootstrap' : 'aws-lambda-ric', platform };
+  const names = python === undefined ? [...new Set([...preferred, ...NAMES])] : [python];
+  const found = chooseInterpreter(names, preferred);
+  if (found === undefined) {
+    throw new Error(
+      `${where}: The runtime ${JSON.stringify(runtime)} requires Python 3.8 or later, but none was found. ` +
+        `Tried: ${names.join(', ')}. Install it (apt-get install python3, or brew install python3), ` +
+        'or pass its path with --python or the python option.',
+    );
   }
-  throw new Error(
-    `${where}: The runtime ${JSON.stringify(runtime)} requires Python 3.8 or later, but none was found. ` +
-      `Tried: ${names.join(', ')}. Install it (apt-get install python3, or brew install python3), ` +
-      'or pass its path with --python or the python option.',
-  );
+  if (runtimeClient === 'aws-lambda-ric' && found.client !== runtimeClient) {
+    throw new Error(
+      `runtimeClient is "aws-lambda-ric", but awslambdaric is not installed for ${found.executable}. ` +
+        `Run ${found.executable} -m pip install awslambdaric, or omit runtimeClient.`,
+    );
+  }
+  return { ...found, client: runtimeClient ?? found.client };
+}
+
+function chooseInterpreter(names: readonly string[], preferred: readonly string[]): Python | undefined {
+  let old: Python | undefined;
+  for (const name of names) {
+    const found = probe(name);
+    if (found === undefined) continue;
+    if (preferred.includes(name) || found.platform.minor >= OLDEST_SUITABLE_MINOR) return found;
+    old ??= found;
+  }
+  return old;
+}
+
+/** Its `client` is Amazon's if that is installed. */
+function probe(name: string): Python | undefined {
+  // On Windows, Python would print its path in a code page.
+  const env = { ...process.env, PYTHONIOENCODING: 'utf-8' };
+  const { stdout } = spawnSync(name, ['-c', PROBE], { env, encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
+  const [, executable, hasClient, minor, system = '', machine = '', glibc] = PROBE_OUTPUT.exec(stdout ?? '') ?? [];
+  if (executable === undefined) return undefined;
+  const platform = {
+    minor: Number(minor),
+    system: system === 'Darwin' ? 'macOS' : system,
+    architecture: machine.replace(/^aarch64$/, 'arm64'),
+    glibc: glibc === undefined ? undefined : Number(glibc),
+  };
+  return { executable, client: hasClient === 'True' ? 'aws-lambda-ric' : 'bootstrap', platform };
 }
 
 /** Returns Python code that runs a script next to this file. A JSON string literal is also valid in Python. */

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { PYTHON, useInstallers } from './support';
+import { buildWheel, PYTHON, useInstallers } from './support';
 import {
   ProviderHandler,
   ProviderTransport,
@@ -56,18 +56,6 @@ function withPip<T>(work: () => T): T {
 
 function listPackages(asset: string): string[] {
   return readdirSync(asset).flatMap((name) => /^(.+)\.dist-info$/.exec(name)?.[1] ?? []);
-}
-
-/** A wheel of the package `shared`, which is in no index. */
-function buildWheel(folder: string): void {
-  const file = join(folder, 'shared-1-py3-none-any.whl');
-  const contents = aFolder({
-    'shared.py': '',
-    'shared-1.dist-info/METADATA': 'Metadata-Version: 2.1\nName: shared\nVersion: 1\n',
-    'shared-1.dist-info/WHEEL': 'Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n',
-    'shared-1.dist-info/RECORD': '',
-  });
-  execFileSync(PYTHON, ['-m', 'zipfile', '-c', file, ...readdirSync(contents)], { cwd: contents });
 }
 
 describe('installing', () => {
@@ -142,6 +130,14 @@ describe('installing', () => {
       const files = { 'pyproject.toml': `${header('a')}dependencies = ["shared @ file://${shared}"]` };
 
       expect(() => run(() => bundle(files))).toThrow('Each package needs a wheel');
+    });
+
+    test("a wheel's Requires-Python applies to the function's runtime, not to this machine's Python", () => {
+      const folder = temporaryFolder();
+      buildWheel(folder, 'Requires-Python: >=3.13\n');
+      const files = { 'requirements.txt': join(folder, 'shared-1-py3-none-any.whl') };
+
+      expect(listPackages(run(() => bundle(files)))).toEqual(['shared-1']);
     });
 
     test('a wheel can be listed by its path, which does not count for the hash', () => {

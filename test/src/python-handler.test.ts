@@ -1,5 +1,6 @@
 /** `ProviderHandler.fromPython`, as far as it needs no Python. test/python/bundling.test.ts installs packages. */
 import * as fs from 'fs';
+import * as os from 'os';
 import * as path from 'path';
 import { App, Stack, Token } from 'aws-cdk-lib';
 import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
@@ -214,7 +215,7 @@ describe('synthesis fails with the cause', () => {
   });
 
   test.each<[Record<string, string>, RegExp]>([
-    [{ 'requirements.txt': 'requests' }, /requires uv, or Python with pip, but neither is on the PATH/],
+    [{ 'requirements.txt': 'requests' }, /requires uv, or Python with pip 20\.3 or later, but neither is on the PATH/],
     [{ 'requirements.txt': '-r app.txt', 'app.txt': '\uFEFFaws-cdk-lib>=2\r\n' }, /belongs to the CDK app/],
     [{ 'requirements.txt': '-e ../shared' }, /requires "-e \.\.\/shared", which is source code.*ln -s/],
     [{ 'requirements.txt': 'six\n../shared' }, /requires "\.\.\/shared", which is source code/],
@@ -257,7 +258,11 @@ if (target) require('fs').writeFileSync(target + '/' + version + '-' + platform 
   test('never serves those of another architecture or version of Python', () => {
     const tools = aFolder({ uv: UV });
     fs.chmodSync(path.join(tools, 'uv'), 0o755);
-    jest.replaceProperty(process, 'env', { ...process.env, PATH: tools, XDG_CACHE_HOME: temporaryFolder() });
+    jest.replaceProperty(process, 'env', {
+      PATH: tools,
+      PIP_CONFIG_FILE: os.devNull,
+      XDG_CACHE_HOME: temporaryFolder(),
+    });
     const entry = anEntry({ 'pyproject.toml': '[project]\ndependencies = ["psycopg[binary]"]' });
     const platforms = [{}, { architecture: lambda.Architecture.ARM_64 }, { runtime: lambda.Runtime.PYTHON_3_12 }];
 

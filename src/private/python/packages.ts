@@ -3,17 +3,17 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { IConstruct } from 'constructs';
+import { checkIndexes } from './choose-installer';
+import { findInstallers } from './find-installers';
 import { runInstaller } from './installers';
+import { listPrivateIndexes } from './package-index';
 import { describePlatform, Platform } from './platform';
 import { rejectApp, Requirements } from './requirements';
 import { sha256 } from '../../wire/hash';
 import { misuse } from '../checks';
 
 /** Increase it if the contents of a cached folder change. */
-const CACHE_VERSION = 1;
-
-/** The variables that choose where packages come from. */
-const SOURCE_VARIABLE = /^(?:PIP|UV)_.*(?:INDEX|FIND_LINKS|CONSTRAINT|OVERRIDE|EXCLUDE_NEWER)/;
+const CACHE_VERSION = 2;
 
 /** Files in which an installer records itself, or a path on this machine. */
 const INSTALLER_FILES = ['INSTALLER', 'REQUESTED', 'direct_url.json', 'uv_cache.json', 'uv_build.json'];
@@ -23,16 +23,19 @@ let scratch: string | undefined;
 /** Returns the folder that holds the installed packages. It must not be changed. */
 export function installPackages(scope: IConstruct, requirements: Requirements, platform: Platform): string {
   const { file, contents, hasLocalPackages } = requirements;
-  // The credentials in an index's URL may change with each login.
-  const sources = Object.entries(process.env)
-    .filter(([name]) => SOURCE_VARIABLE.test(name) && !/_(?:USERNAME|PASSWORD)$/.test(name))
-    .map(([name, value = '']) => `${name}=${value.replace(/\/\/[^/@]*@/g, '//')}`);
-  const key = sha256(JSON.stringify([CACHE_VERSION, platform, contents, sources.sort(), hasLocalPackages && file]));
+  const installers = findInstallers(scope, path.dirname(file));
+  checkIndexes(scope, installers, requirements);
+  // Paths are omitted, so that all checkouts of a project share its packages.
+  const sources = [requirements.indexes, installers.uv, installers.pip].map((indexes) =>
+    listPrivateIndexes(indexes).map(({ url }) => url),
+  );
+  const settings = [...installers.uv.settings, ...installers.pip.settings].map(([, text]) => text);
+  const key = sha256(JSON.stringify([CACHE_VERSION, platform, contents, sources, settings, hasLocalPackages && file]));
   const cached = path.join(hasLocalPackages ? openScratch() : openCache(), key.slice(0, 32));
   if (fs.existsSync(cached)) return cached;
   const target = fs.mkdtempSync(`${cached}-`);
   try {
-    runInstaller(scope, { requirements, platform, target });
+    runInstaller(scope, { installers, requirements, platform, target });
     if (fs.existsSync(path.join(target, 'aws_cdk'))) throw rejectApp(scope, file);
     if (requirements.format === 'requirements') checkNotEmpty(scope, file, platform, target);
     removeTraces(target);

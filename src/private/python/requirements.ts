@@ -2,7 +2,11 @@
 import * as fs from 'fs';
 import * as path from 'path';
 import { IConstruct } from 'constructs';
+import { redactUrls } from './credentials';
+import { parseRequirements, readDeclaredPackages } from './declarations';
+import { createIndex, Indexes, isPyPi, PackageIndex } from './package-index';
 import { PythonSource, resolvePath, resolveRoot } from './sources';
+import { isFile, listFoldersUpward, readText, removeComments } from './text-files';
 import { misuse } from '../checks';
 
 export interface Requirements {
@@ -13,6 +17,17 @@ export interface Requirements {
   readonly contents: readonly string[];
   /** Whether one of them names a path, whose content can change while the files stay the same. */
   readonly hasLocalPackages: boolean;
+  /** The files that a requirements file includes. */
+  readonly includedFiles: readonly string[];
+  /** The options in a requirements file. */
+  readonly indexes: Indexes;
+  /** The private indexes that a `uv.lock` has the packages from. An exported requirements file does not name them. */
+  readonly lockedIndexes: readonly PackageIndex[];
+  /** Whether the project specifies where a package is from in a way that only uv can follow. */
+  readonly hasUvSources: boolean;
+  readonly hasHashes: boolean;
+  /** The `uv.lock` of a locked project. */
+  readonly lockFile?: string;
 }
 
 /** @see https://pip.pypa.io/en/stable/reference/requirements-file-format/ */
@@ -20,6 +35,7 @@ const INCLUDE = /^\s*(?:-[rc]|--requirement|--constraint)[\s=]*["']?([^\s"']+)/g
 /** A folder, a repository or an archive. Only a path or a URL has a slash before its markers and options. */
 const SOURCE_CODE = /^(?!.*\.whl\b)[ \t]*(?:-e\b|--editable|[./]|\w[^;\n]*?(?:\/|\\\S|\.(?:tar\.gz|zip)(?!\S))).*/m;
 const LOCAL_PATH = /^\s*(?:[./]|[A-Za-z]:[\\/]|[\w-]+[\\/]|\S+\.whl\b|-f\b|--find-links)|\bfile:|@\s*[./]/m;
+const INDEX_OPTION = /^\s*(-i|--index-url|--extra-index-url)[\s=]*["']?([^\s"']+)/gm;
 const LOCAL_SOURCE = /\bfile:|\b(?:path|find-links)\s*=/;
 
 /** Returns undefined if the handler has no dependencies. */
@@ -32,7 +48,7 @@ export function findRequirements(scope: IConstruct, source: PythonSource): Requi
 function findFile(scope: IConstruct, source: PythonSource): string | undefined {
   if (source.requirements !== undefined) {
     const file = resolvePath(source.requirements);
-    if (fs.existsSync(file) && fs.statSync(file).isFile()) return file;
+    if (isFile(file)) return file;
     throw misuse(scope, `requirements must be the path of a file, but ${file} is not one. Correct the path.`);
   }
   const root = resolveRoot(source);
@@ -49,12 +65,42 @@ function findFile(scope: IConstruct, source: PythonSource): string | undefined {
 }
 
 function readRequirements(scope: IConstruct, file: string): Requirements | undefined {
-  const contents = readWithIncludes(file, new Set());
+  const files = new Set<string>();
+  const contents = readWithIncludes(file, files);
   const lines = contents.join('\n');
   if (lines.trim() === '') return undefined;
   if (/^\s*aws[-_.]cdk[-_.]lib\b/im.test(lines)) throw rejectApp(scope, file);
   checkNoSourceFolder(scope, file, lines);
-  return { file, format: 'requirements', contents, hasLocalPackages: LOCAL_PATH.test(lines) };
+  const names = parseRequirements(lines.split('\n')).map(({ name }) => name);
+  return {
+    file,
+    format: 'requirements',
+    contents,
+    hasLocalPackages: LOCAL_PATH.test(lines),
+    includedFiles: [...files].slice(1),
+    indexes: parseIndexOptions(file, lines),
+    lockedIndexes: listLockedIndexes(findLock(path.dirname(file)), (name) => names.includes(name)),
+    hasUvSources: false,
+    hasHashes: lines.includes('--hash'),
+  };
+}
+
+/** Both installers replace `${NAME}` with the value of that variable. */
+function parseIndexOptions(file: string, lines: string): Indexes {
+  const expanded = lines.replace(/\$\{(\w+)}/g, (text, name: string) => process.env[name] ?? text);
+  const options = [...expanded.matchAll(INDEX_OPTION)];
+  const list = (isExtra: boolean): PackageIndex[] =>
+    options
+      .filter(([, name]) => (name === '--extra-index-url') === isExtra)
+      .map(([, , url = '']) => createIndex(url, file));
+  return { main: list(false).pop(), extra: list(true) };
+}
+
+function listLockedIndexes(lock: string | undefined, isNeeded: (name: string) => boolean): PackageIndex[] {
+  if (lock === undefined) return [];
+  return readDeclaredPackages(lock)
+    .flatMap(({ name, registry }) => (registry !== undefined && isNeeded(name) ? [createIndex(registry, lock)] : []))
+    .filter((index) => !isPyPi(index));
 }
 
 /**
@@ -63,13 +109,11 @@ function readRequirements(scope: IConstruct, file: string): Requirements | undef
  * @param lines in the format of a requirements file
  */
 export function checkNoSourceFolder(scope: IConstruct, file: string, lines: string): void {
-  const line = SOURCE_CODE.exec(lines)?.[0]
-    .trim()
-    .replace(/\/\/[^/]*@/, '//');
+  const line = SOURCE_CODE.exec(lines)?.[0].trim();
   if (line === undefined) return;
   throw misuse(
     scope,
-    `${file} requires "${line}", which is source code, but only wheels can be installed. To deploy your own ` +
+    `${file} requires "${redactUrls(line)}", which is source code, but only wheels can be installed. To deploy your own ` +
       "package, link to it from the handler's folder (ln -s), and list only the other packages in requirements.txt. " +
       'For a pure Python package from elsewhere, run pip wheel --no-deps with its URL, and list the path of that wheel.',
   );
@@ -79,7 +123,7 @@ export function checkNoSourceFolder(scope: IConstruct, file: string, lines: stri
 function readWithIncludes(file: string, seen: Set<string>): string[] {
   if (seen.has(file) || !fs.existsSync(file)) return [];
   seen.add(file);
-  const text = readText(file).replace(/(?:^|\s)#.*$/gm, '');
+  const text = removeComments(readText(file));
   const included = [...text.matchAll(INCLUDE)].map(([, name = '']) => path.resolve(path.dirname(file), name));
   return [text, ...included.flatMap((one) => readWithIncludes(one, seen))];
 }
@@ -103,23 +147,36 @@ function readProject(scope: IConstruct, file: string): Requirements | undefined 
   if (/^\s*dynamic\s*=\s*\[[^\]]*["']dependencies["']/m.test(text)) {
     throw fail('has dynamic dependencies', 'uv pip compile --universal pyproject.toml -o requirements.txt');
   }
-  const lock = readLock(path.dirname(file));
-  const contents = lock === undefined ? [text] : [text, lock];
-  const hasLocalPackages = contents.some((content) => LOCAL_SOURCE.test(content));
-  return { file, format: lock === undefined ? 'project' : 'lockedProject', contents, hasLocalPackages };
+  const lock = findLock(path.dirname(file));
+  const contents = lock === undefined ? [text] : [text, readText(lock)];
+  const lockedIndexes = listLockedIndexes(lock, () => true);
+  return {
+    file,
+    format: lock === undefined ? 'project' : 'lockedProject',
+    contents,
+    hasLocalPackages: contents.some((content) => LOCAL_SOURCE.test(content)),
+    includedFiles: [],
+    indexes: { extra: [] },
+    lockedIndexes,
+    hasUvSources: lock === undefined ? /^\s*\[+tool\.uv\.sources\b/m.test(text) : lockedIndexes.length > 0,
+    hasHashes: lock !== undefined,
+    lockFile: lock,
+  };
 }
 
 /**
- * Reads the project's own `uv.lock`, or that of the workspace that it is a member of.
+ * Finds the project's own `uv.lock`, or that of the workspace that it is a member of.
  *
  * @see https://docs.astral.sh/uv/concepts/projects/workspaces/
  */
-function readLock(project: string, folder = project): string | undefined {
-  const file = path.join(folder, 'uv.lock');
-  const text = fs.existsSync(file) ? readText(file) : undefined;
-  const member = path.relative(folder, project).split(path.sep).join('/');
-  if (text !== undefined && (member === '' || text.includes(`= "${member}" }`))) return text;
-  return path.dirname(folder) === folder ? undefined : readLock(project, path.dirname(folder));
+function findLock(project: string): string | undefined {
+  return listFoldersUpward(project)
+    .map((folder) => path.join(folder, 'uv.lock'))
+    .filter(isFile)
+    .find((file) => {
+      const member = path.relative(path.dirname(file), project).split(path.sep).join('/');
+      return member === '' || readText(file).includes(`= "${member}" }`);
+    });
 }
 
 /** The app's own requirements are far larger than Lambda allows, and no handler needs them. */
@@ -129,11 +186,4 @@ export function rejectApp(scope: IConstruct, file: string): Error {
     `${file} includes aws-cdk-lib, so it belongs to the CDK app. Move the handler to a folder of its own, or set ` +
       "requirements to a file that lists only the handler's packages.",
   );
-}
-
-/** In Windows PowerShell, `pip freeze > requirements.txt` writes UTF-16. */
-function readText(file: string): string {
-  const bytes = fs.readFileSync(file);
-  const text = bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
-  return text.replace(/^\uFEFF/, '').replace(/\r\n/g, '\n');
 }

@@ -1,0 +1,39 @@
+/** Keeps the token of a private index out of assets and errors. */
+import * as path from 'path';
+import { splitTables } from './text-files';
+
+/** The user and password of a URL, unless they are only a variable, or a user for whom a keyring has the password. */
+const TOKEN =
+  /(?<=https?:\/\/)(?!(?:[\w.-]*:)?\$(?:\w+|\{\w+})@|\$\{\w+}:\$\{\w+}@|(?:aws|oauth2accesstoken|VssSessionToken|__token__)@)[^\s/"']+@/g;
+
+/** The files that installers read, in any folder. */
+const INSTALLER_FILE =
+  /(?:^|\/)(?:(?:requirements|constraints)(?:[^/]*|\/[^/]+)\.(?:txt|in)|(?:pyproject|pylock[^/]*|uv|pdm|poetry)\.(?:toml|lock)|pip\.(?:conf|ini)|Pipfile(?:\.lock)?)$/;
+
+/** The tables of a `pyproject.toml` that can name an index or a package's URL. The handler may read the others. */
+const INSTALLER_TABLE = /^\s*\[+(?:project|build-system|dependency-groups|tool\.(?:uv|poetry|pdm|hatch|rye|pixi))\b/;
+
+/** Removes everything from the URLs in a string that could be a credential: the user, the password and the query. */
+export function redactUrls(text: string): string {
+  // The first pattern also matches a password with a slash, which makes the URL invalid, so that an installer prints it.
+  return text.replace(/:\/\/[^\s/:]*:(?!\d+\/)\S*@|:\/\/[^\s/]*@/g, '://').replace(/(:\/\/[^\s?]*)\?[^\s"'`)]*/g, '$1');
+}
+
+export function isInstallerFile(name: string): boolean {
+  return INSTALLER_FILE.test(name);
+}
+
+/** A file without a token keeps its bytes, and so the asset keeps its hash. */
+export function removeTokens(name: string, contents: Uint8Array): Uint8Array {
+  const encoding = contents[0] === 0xff && contents[1] === 0xfe ? 'utf16le' : 'latin1';
+  const remove = (text: string): string => text.replace(TOKEN, '');
+  const text = Buffer.from(contents).toString(encoding);
+  if (path.posix.basename(name) !== 'pyproject.toml') return Buffer.from(remove(text), encoding);
+  const tables = splitTables(text).map((table) => (isInstallerTable(table) ? remove(table) : table));
+  return Buffer.from(tables.join(''), encoding);
+}
+
+/** The first table may start with a byte order mark. */
+function isInstallerTable(table: string): boolean {
+  return INSTALLER_TABLE.test(table.replace(/^\xEF\xBB\xBF/, ''));
+}

@@ -1,0 +1,104 @@
+/** Finds uv and pip, and asks each where it would get packages from. Neither reads the settings of the other. */
+import { IConstruct } from 'constructs';
+import { describeFailure, formatPythonCommand, runCommand } from './commands';
+import { createIndex, Indexes, isPyPi } from './package-index';
+import { findNamedIndexes, InstallerName, listSettings, Setting } from './settings-files';
+import { misuse } from '../checks';
+
+export interface Installer extends Indexes {
+  readonly name: InstallerName;
+  /** uv, or the Python that has pip. It is undefined if the installer is not on the PATH. */
+  readonly command?: string;
+  /** Whether it has `find-links`. */
+  readonly hasLinks: boolean;
+  /** Whether it has `no-index`. */
+  readonly ignoresIndexes: boolean;
+  readonly settings: readonly Setting[];
+}
+
+export type Installers = Readonly<Record<InstallerName, Installer>>;
+
+/** The first version that knows tags such as `manylinux_2_28`, and accepts several platforms. */
+export const OLDEST_PIP = '20.3';
+
+/** `pip config list` would print nothing if `quiet` is set, and would leave the rules of precedence to this code. */
+const PRINT_PIP_SETTINGS = `
+import pip, re
+if [int(part) for part in re.findall("[0-9]+", pip.__version__)] < [${OLDEST_PIP.replace('.', ', ')}] or sys.version_info < (3,):
+    sys.exit(1)
+print("has pip")
+from pip._internal.commands import create_command
+options, _ = create_command("install").parse_args([])
+print("main", options.index_url)
+for url in options.extra_index_urls: print("extra", url)
+if options.find_links: print("has links")
+if options.no_index: print("ignores indexes")
+`;
+
+/** An index in the output of `--show-settings`: its URL, and whether it is explicit and the default. */
+const UV_INDEX = /given: Some\(\s*"(.*)"[^]*?explicit: (\w+),\s*default: (\w+)/g;
+
+/** @param folder that of the requirements */
+export function findInstallers(scope: IConstruct, folder: string): Installers {
+  return { uv: findUv(folder), pip: findPip(scope, folder) };
+}
+
+function findUv(folder: string): Installer {
+  if (runCommand(folder, ['uv', '--version']).status !== 0) return inferFromFiles('uv', folder);
+  // `uv pip compile --emit-index-url` also prints the indexes, but it overwrites the project's `output-file`.
+  const { stdout } = runCommand(folder, ['uv', 'pip', 'sync', '--show-settings', '--dry-run', '-']);
+  const [, indexes, links = '', noIndex] =
+    /IndexLocations \{([^]*?)flat_index: ([^]*?)no_index: (\w+)/.exec(stdout) ?? [];
+  // uv does not promise this format. If its settings are invalid, the installation reports that.
+  if (indexes === undefined) return { ...inferFromFiles('uv', folder), command: 'uv' };
+  // An explicit index serves only the packages that `tool.uv.sources` assigns to it.
+  const searched = [...indexes.matchAll(UV_INDEX)]
+    .filter(([, , isExplicit]) => isExplicit === 'false')
+    .map(([, url = '', , isDefault]) => ({ index: createIndex(url, "uv's settings"), isMain: isDefault === 'true' }));
+  return {
+    name: 'uv',
+    command: 'uv',
+    main: searched.find(({ isMain }) => isMain)?.index,
+    extra: searched.filter(({ isMain }) => !isMain).map(({ index }) => index),
+    hasLinks: links.includes('given:'),
+    ignoresIndexes: noIndex === 'true',
+    settings: listSettings('uv', folder),
+  };
+}
+
+function findPip(scope: IConstruct, folder: string): Installer {
+  for (const command of ['python3', 'python', 'py']) {
+    const result = runCommand(folder, formatPythonCommand(command, PRINT_PIP_SETTINGS));
+    const lines = (result.stdout ?? '').split(/\r?\n/);
+    if (!lines.includes('has pip')) continue;
+    // pip prints some of its errors to stdout.
+    const stderr = [...lines.filter((line) => line !== 'has pip'), result.stderr].join('\n');
+    if (result.status !== 0) throw rejectSettings(scope, describeFailure({ ...result, stderr }));
+    const list = (kind: string): Indexes['extra'] =>
+      lines
+        .filter((line) => line.startsWith(kind))
+        .map((line) => createIndex(line.slice(kind.length), "pip's settings"));
+    return {
+      name: 'pip',
+      command,
+      main: list('main ').find((index) => !isPyPi(index)),
+      extra: list('extra '),
+      hasLinks: lines.includes('has links'),
+      ignoresIndexes: lines.includes('ignores indexes'),
+      settings: listSettings('pip', folder),
+    };
+  }
+  return inferFromFiles('pip', folder);
+}
+
+function inferFromFiles(name: InstallerName, folder: string): Installer {
+  const settings = listSettings(name, folder);
+  return { name, extra: findNamedIndexes(settings), hasLinks: false, ignoresIndexes: false, settings };
+}
+
+function rejectSettings(scope: IConstruct, output: string): Error {
+  return misuse(
+    scope,
+    `Cannot determine the index for Python packages, because pip cannot read its settings. Correct them.\n${output}`,
+  );
+}

@@ -1,0 +1,86 @@
+/**
+ * Finds the variables and files that may configure an installer, without applying its rules of precedence.
+ *
+ * They count for the cache key. They also show that a private index is intended, if the installer is not there to ask.
+ */
+import * as os from 'os';
+import * as path from 'path';
+import { redactUrls } from './credentials';
+import { createIndex, PackageIndex } from './package-index';
+import { isFile, listFoldersUpward, readText, removeComments, splitTables } from './text-files';
+
+export type InstallerName = 'uv' | 'pip';
+
+/** A variable or a file, and its contents without credentials. */
+export type Setting = readonly [place: string, contents: string];
+
+/** The variables that choose where packages come from. */
+const SOURCE_VARIABLE = /^(?:PIP|UV)_.*(?:INDEX|FIND_LINKS|CONSTRAINT|OVERRIDE|EXCLUDE_NEWER)/;
+
+/** A key that names indexes in TOML, INI or a variable, and its value with any indented lines that follow. */
+const INDEX_KEY =
+  /(?<![\w-])(?:url|(?:pip_|uv_)?(?:extra[-_]|default_)?index(?:[-_]url)?)\s*[=:].*(?:\n[ \t]+["'hf].*)*/gi;
+
+export function listSettings(installer: InstallerName, folder: string): Setting[] {
+  const variables = Object.entries(process.env)
+    .filter(([name]) => name.startsWith(installer.toUpperCase()) && SOURCE_VARIABLE.test(name))
+    .filter(([name]) => !/_(?:USERNAME|PASSWORD)$/.test(name))
+    .map(([name, value = '']): Setting => [name, `${name}=${value}`])
+    .sort();
+  const files = (installer === 'uv' ? listUvFiles(folder) : listPipFiles())
+    .filter(isFile)
+    .map((file): Setting => [file, readSettings(file)]);
+  return [...variables, ...files].flatMap(([place, text]): Setting[] => (text ? [[place, redactUrls(text)]] : []));
+}
+
+export function findNamedIndexes(settings: readonly Setting[]): PackageIndex[] {
+  return settings.flatMap(([place, contents]) => {
+    const values = contents.replace(/^\[tool\.uv\.sources[^]*?(?=^\[|(?![^]))/gm, '').match(INDEX_KEY) ?? [];
+    return (values.join('\n').match(/\b(?:https?|file):\/\/[^\s"']+/g) ?? []).map((url) => createIndex(url, place));
+  });
+}
+
+/** pip does not read a file beside the requirements, but its author expects that. */
+export function findIndexesBeside(folder: string): PackageIndex[] {
+  const files = ['pip.conf', 'pip.ini'].map((name) => path.join(folder, name)).filter(isFile);
+  return findNamedIndexes(files.map((file) => [file, readSettings(file)]));
+}
+
+function readSettings(file: string): string {
+  const text = removeComments(readText(file)).replace(/^\s*;.*/gm, '');
+  if (path.basename(file) !== 'pyproject.toml') return text;
+  return splitTables(text)
+    .filter((table) => /^\s*\[+tool\.uv\b/.test(table))
+    .join('');
+}
+
+/** @see https://docs.astral.sh/uv/concepts/configuration-files/ */
+function listUvFiles(folder: string): string[] {
+  const { UV_CONFIG_FILE: file, UV_NO_CONFIG: isDisabled = '' } = process.env;
+  if (file) return [path.resolve(folder, file)];
+  if (/^(?:1|true)$/i.test(isDisabled)) return [];
+  return [
+    ...listFoldersUpward(folder).flatMap((one) => [path.join(one, 'uv.toml'), path.join(one, 'pyproject.toml')]),
+    ...listConfigFolders().map((one) => path.join(one, 'uv', 'uv.toml')),
+  ];
+}
+
+/** @see https://pip.pypa.io/en/stable/topics/configuration/#location */
+function listPipFiles(): string[] {
+  const { PIP_CONFIG_FILE: file, VIRTUAL_ENV: environment } = process.env;
+  if (file === os.devNull || file === 'nul') return [];
+  const name = process.platform === 'win32' ? 'pip.ini' : 'pip.conf';
+  const library = path.join('Library', 'Application Support');
+  const parents = [...listConfigFolders(), os.homedir(), path.join(os.homedir(), library), path.join('/', library)];
+  const folders = [...parents.map((one) => path.join(one, 'pip')), path.join(os.homedir(), '.pip'), '/etc'];
+  return [
+    ...(file ? [file] : []),
+    ...[...folders, ...(environment ? [environment] : [])].map((one) => path.join(one, name)),
+  ];
+}
+
+function listConfigFolders(): string[] {
+  const { APPDATA, PROGRAMDATA, XDG_CONFIG_HOME, XDG_CONFIG_DIRS } = process.env;
+  if (process.platform === 'win32') return [APPDATA, PROGRAMDATA].flatMap((folder) => folder ?? []);
+  return [XDG_CONFIG_HOME || path.join(os.homedir(), '.config'), ...(XDG_CONFIG_DIRS || '/etc/xdg').split(':'), '/etc'];
+}

@@ -4,9 +4,10 @@ import * as path from 'path';
 import { Annotations } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
+import { isInstallerFile, removeTokens } from './credentials';
 import { installPackages } from './packages';
 import { createDefaultRuntime, describePlatform, findPlatform, Platform } from './platform';
-import { findRequirements } from './requirements';
+import { findRequirements, Requirements } from './requirements';
 import { checkEntry, formatHandler, listSources, PythonSource } from './sources';
 import type { HandlerConfig, HandlerContext } from '../../provider-handler';
 import { FileList, listFiles, NamedFile, readFile, writeFiles } from '../asset-files';
@@ -41,7 +42,10 @@ function buildPython(scope: IConstruct, source: PythonSource, resource: lambda.C
   const own = listSources(scope, source);
   if (!isJob) warnOfPlainHandler(scope, own);
   warnOfApp(scope, own);
-  const { library, others } = readFiles(scope, own, listPackages(scope, source, platform));
+  const requirements = findRequirements(scope, source);
+  const packages = listPackages(scope, requirements, platform);
+  const { library, others: unchanged } = readFiles(scope, own, packages);
+  const others = unchanged.map((file) => protectTokens(file, own, requirements));
   const files = sortByName([...others, ...library]);
   addWarnings(
     scope,
@@ -103,6 +107,13 @@ function readFiles(scope: IConstruct, own: FileList, packages: FileList): Record
   return { library: library.map(readFile), others: others.map(readFile) };
 }
 
+/** Some files that installers read are deployed, such as `pyproject.toml`, which the handler may read too. */
+function protectTokens({ name, contents }: NamedFile, own: FileList, requirements?: Requirements): NamedFile {
+  const file = own.get(name);
+  const mayHoldToken = file !== undefined && (isInstallerFile(name) || requirements?.includedFiles.includes(file));
+  return { name, contents: mayHoldToken ? removeTokens(name, contents) : contents };
+}
+
 /** Neither the module counts, nor the metadata of its wheel, if the job's requirements list that. */
 function hashJob(files: readonly NamedFile[]): string {
   const own = files.filter(({ name }) => !name.startsWith('cdk_custom_resource_kit_handler-'));
@@ -113,8 +124,7 @@ function sortByName(files: NamedFile[]): NamedFile[] {
   return files.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function listPackages(scope: IConstruct, source: PythonSource, platform: Platform): FileList {
-  const requirements = findRequirements(scope, source);
+function listPackages(scope: IConstruct, requirements: Requirements | undefined, platform: Platform): FileList {
   if (requirements === undefined) return new Map();
   return listFiles(scope, installPackages(scope, requirements, platform), () => false);
 }

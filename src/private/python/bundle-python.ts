@@ -9,6 +9,7 @@ import { installPackages } from './packages';
 import { createDefaultRuntime, describePlatform, findPlatform, Platform } from './platform';
 import { findRequirements, Requirements } from './requirements';
 import { checkEntry, formatHandler, listSources, PythonSource } from './sources';
+import { warnOfOtherDeclarations, warnOfUnusedProject } from './unused-declarations';
 import type { HandlerConfig, HandlerContext } from '../../provider-handler';
 import { FileList, listFiles, NamedFile, readFile, writeFiles } from '../asset-files';
 import { BuiltCode, createBuiltCode } from '../bundling/built-code';
@@ -44,6 +45,8 @@ function buildPython(scope: IConstruct, source: PythonSource, resource: lambda.C
   warnOfApp(scope, own);
   const requirements = findRequirements(scope, source);
   const packages = listPackages(scope, requirements, platform);
+  if (requirements === undefined) warnOfUnusedProject(scope, source);
+  else warnOfOtherDeclarations(scope, source, requirements, packages);
   const { library, others: unchanged } = readFiles(scope, own, packages);
   const others = unchanged.map((file) => protectTokens(file, own, requirements));
   const files = sortByName([...others, ...library]);

@@ -1,0 +1,274 @@
+/** Where packages come from, with the real uv and pip. indexes.py serves a private index, and stands in for PyPI. */
+import { ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { App } from 'aws-cdk-lib';
+import { buildWheel, PYTHON } from './support';
+import { ProviderHandler, ResourceProvider } from '../../src';
+import { aFolder, aStack, removeTemporaryFolders, temporaryFolder } from '../src/support';
+
+const TOKEN = 's3cret-t0ken';
+const UV = join(dirname(PYTHON), 'uv');
+const PROJECT = '[project]\nname = "a"\nversion = "1"\nrequires-python = ">=3.10"\ndependencies = ["company-utils"]\n';
+const REQUIREMENTS = { 'requirements.txt': 'company-utils==1.0' };
+
+let server: ChildProcess;
+let certificates: string;
+/** The public index is the proxy that stands in for PyPI, and also a mirror of it. */
+let proxy: string;
+let privateIndex: string;
+
+beforeAll(async () => {
+  certificates = temporaryFolder();
+  const child = spawn(PYTHON, [join(__dirname, 'indexes.py'), certificates, TOKEN], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
+  server = child;
+  const [publicPort, privatePort] = (await readLine(child.stdout)).split(' ');
+  proxy = `http://127.0.0.1:${publicPort}`;
+  privateIndex = `http://user:${TOKEN}@127.0.0.1:${privatePort}/simple`;
+});
+afterEach(() => void jest.restoreAllMocks());
+afterAll(() => {
+  server.kill();
+  removeTemporaryFolders();
+});
+
+async function readLine(input: NodeJS.ReadableStream): Promise<string> {
+  const [line] = await once(createInterface({ input }), 'line');
+  return line;
+}
+
+/** Replaces the environment with that of a new machine, and returns the home folder. */
+function useMachine(installers: readonly ('uv' | 'pip')[], variables: Record<string, string> = {}): string {
+  const home = aFolder({ '.config/pip/pip.conf': '' });
+  if (installers.includes('uv')) symlinkSync(UV, join(home, 'uv'));
+  const options = installers.includes('pip') ? '' : '-S';
+  writeFileSync(join(home, 'python3'), `#!/bin/sh\nexec "${PYTHON}" ${options} "$@"\n`, { mode: 0o755 });
+  const ca = join(certificates, 'ca.pem');
+  jest.replaceProperty(process, 'env', {
+    ...{ PATH: home, HOME: home, XDG_CONFIG_HOME: join(home, '.config'), XDG_CACHE_HOME: join(home, '.cache') },
+    ...{ HTTPS_PROXY: proxy, SSL_CERT_FILE: ca, PIP_CERT: ca, UV_PYTHON: PYTHON, UV_PYTHON_DOWNLOADS: 'never' },
+    ...variables,
+  });
+  return home;
+}
+
+function configurePip(home: string, settings: string): void {
+  writeFileSync(join(home, '.config/pip/pip.conf'), settings);
+}
+
+function aHandler(files: Record<string, string>): string {
+  return aFolder({ 'index.py': 'from custom_resource_kit import Handler\nhandler = Handler()', ...files });
+}
+
+function runUv(cwd: string, command: string, variables: Record<string, string> = {}): void {
+  execFileSync(UV, [...command.split(' '), '--quiet'], { cwd, env: { ...process.env, ...variables } });
+}
+
+function assignIndex(): string {
+  const index = `[[tool.uv.index]]\nname = "company"\nurl = "${privateIndex}"\nexplicit = true\n`;
+  return `${PROJECT}[tool.uv.sources]\ncompany-utils = { index = "company" }\n${index}`;
+}
+
+/** Returns which package is deployed and the warnings, or the error. Checks that the token is in none of them. */
+function deploy(folder: string): string {
+  const outcome = synthesize(folder);
+  const cache = process.env.XDG_CACHE_HOME ?? '';
+  const names = statSync(cache, { throwIfNoEntry: false }) ? readdirSync(cache, { recursive: true }) : [];
+  expect([outcome, ...names].join('\n')).not.toContain(TOKEN);
+  return outcome;
+}
+
+function synthesize(folder: string): string {
+  let provider: ResourceProvider;
+  try {
+    provider = new ResourceProvider(aStack(), 'Provider', {
+      handler: ProviderHandler.fromPython(join(folder, 'index.py')),
+    });
+  } catch (error) {
+    return String(error);
+  }
+  const asset = join(App.of(provider)?.outdir ?? '', `asset.${provider.handlerHash}`);
+  const files = readdirSync(asset, { recursive: true, encoding: 'utf8' }).map((name) => join(asset, name));
+  expect(files.filter((file) => statSync(file).isFile() && readFileSync(file).includes(TOKEN))).toEqual([]);
+  const warnings = provider.node.metadata.filter(({ type }) => type === 'aws:cdk:warning').map(({ data }) => data);
+  return [readFileSync(join(asset, 'company_utils.py'), 'utf8'), ...warnings].join('\n');
+}
+
+describe('the private package is deployed if its index is named in', () => {
+  test('PIP_INDEX_URL, once its token is valid', () => {
+    useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex.replace(TOKEN, `${TOKEN}-expired`) });
+    expect(deploy(aHandler(REQUIREMENTS))).toContain("credentials of pip's index");
+
+    process.env.PIP_INDEX_URL = privateIndex;
+    expect(deploy(aHandler(REQUIREMENTS))).toBe('private');
+  });
+
+  test('pip.conf and then uv.toml, although the cache has the public one', () => {
+    const home = useMachine(['uv', 'pip']);
+    expect(deploy(aHandler(REQUIREMENTS))).toBe('public');
+
+    configurePip(home, `[global]\r\nquiet = 1\r\n[install]\r\nindex-url = ${privateIndex}\r\n`);
+    expect(deploy(aHandler(REQUIREMENTS))).toBe('private');
+
+    configurePip(home, '');
+    expect(deploy(aHandler({ ...REQUIREMENTS, 'uv.toml': `[[index]]\nurl = "${privateIndex}"` }))).toBe('private');
+  });
+
+  test('a file that the requirements include', () => {
+    useMachine(['uv']);
+
+    expect(deploy(aHandler({ 'requirements.txt': '-r a.txt\ncompany-utils', 'a.txt': `-i ${privateIndex}` }))).toBe(
+      'private',
+    );
+  });
+
+  test('tool.uv.sources, with and without uv.lock', () => {
+    useMachine(['uv']);
+    const folder = aHandler({ 'pyproject.toml': assignIndex() });
+    expect(deploy(folder)).toBe('private');
+
+    runUv(folder, 'lock');
+    expect(deploy(folder)).toBe('private');
+  });
+
+  test('a member of a locked workspace, which also has a local wheel', () => {
+    useMachine(['uv']);
+    const project = assignIndex()
+      .replace('["company-utils"]', '["company-utils", "shared"]')
+      .replace('[tool.uv.sources]', '$&\nshared = { path = "../shared-1-py3-none-any.whl" }');
+    const workspace = aFolder({ 'pyproject.toml': '[tool.uv.workspace]\nmembers = ["user"]' });
+    renameSync(aHandler({ 'pyproject.toml': project }), join(workspace, 'user'));
+    buildWheel(workspace);
+    runUv(workspace, 'lock');
+
+    expect(deploy(join(workspace, 'user'))).toBe('private');
+  });
+
+  test('only uv.lock, once uv has the credentials', () => {
+    useMachine(['uv']);
+    const folder = aHandler({ 'pyproject.toml': PROJECT });
+    runUv(folder, 'lock --no-cache', { UV_DEFAULT_INDEX: privateIndex });
+    expect(deploy(folder)).toMatch(/has denied access.*UV_DEFAULT_INDEX/);
+
+    process.env.UV_DEFAULT_INDEX = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+});
+
+describe('synthesis fails instead of using PyPI, until the fix is applied', () => {
+  test('if only uv.toml names the index, and uv is missing', () => {
+    useMachine(['pip']);
+    const folder = aHandler({ ...REQUIREMENTS, 'uv.toml': `index-url = "${privateIndex}"` });
+    expect(deploy(folder)).toMatch(
+      /^Error: Stack\/Provider: pip would install \S+ from PyPI, and ignore the index at http:\/\/127\.0\.0\.1:\d+ \(from \S+uv\.toml\)\. A public package could take the place of a private one\. Set PIP_INDEX_URL to the URL of that index\.$/,
+    );
+
+    process.env.PIP_INDEX_URL = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+
+  test('if only pip.conf names the index, and pip is missing', () => {
+    configurePip(useMachine(['uv']), `[global]\nextra-index-url =\n  ${privateIndex}`);
+    const folder = aHandler(REQUIREMENTS);
+    expect(deploy(folder)).toMatch(/uv would install .* from PyPI.*pip\.conf.*UV_INDEX/);
+
+    process.env.UV_INDEX = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+
+  test('if a pip.conf beside the requirements names the index, where pip does not look', () => {
+    useMachine(['uv']);
+    const folder = aHandler({ ...REQUIREMENTS, 'pip.conf': `[global]\nindex-url = ${privateIndex}` });
+    expect(deploy(folder)).toMatch(/from PyPI.*pip\.conf.*UV_DEFAULT_INDEX/);
+
+    process.env.UV_DEFAULT_INDEX = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+
+  test('if the requirements name PyPI, as an export of Pipenv does', () => {
+    useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
+    const aPipenvHandler = (url: string): string => aHandler({ 'requirements.txt': `-i ${url}\ncompany-utils` });
+
+    expect(deploy(aPipenvHandler('https://pypi.org/simple'))).toMatch(/from PyPI.*Change --index-url/);
+    expect(deploy(aPipenvHandler(privateIndex))).toBe('private');
+  });
+
+  test('if an export of uv.lock has lost its index', () => {
+    useMachine(['uv']);
+    const folder = aHandler({ 'pyproject.toml': assignIndex() });
+    runUv(folder, 'export --no-emit-project -o requirements.txt');
+    expect(deploy(folder)).toMatch(/from PyPI.*uv\.lock.*UV_DEFAULT_INDEX/);
+
+    process.env.UV_DEFAULT_INDEX = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+
+  test("if uv.lock has the public package, and pip's index has another", () => {
+    useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
+    const folder = aHandler({ 'pyproject.toml': PROJECT });
+    runUv(folder, 'lock');
+    expect(deploy(folder)).toContain('Lock the versions again');
+
+    process.env.UV_DEFAULT_INDEX = privateIndex;
+    runUv(folder, 'lock');
+    expect(deploy(folder)).toBe('private');
+  });
+});
+
+test("a uv.lock of public packages is installed from pip's mirror", () => {
+  useMachine(['uv', 'pip'], { PIP_INDEX_URL: `${proxy}/simple` });
+  const folder = aHandler({ 'pyproject.toml': PROJECT });
+  runUv(folder, 'lock');
+  process.env.UV_OFFLINE = '1';
+
+  expect(deploy(folder)).toBe('public');
+});
+
+test('if uv and pip have different indexes, a warning names the one that is ignored', () => {
+  useMachine(['uv', 'pip'], { UV_DEFAULT_INDEX: privateIndex, PIP_INDEX_URL: `${proxy}/simple` });
+
+  expect(deploy(aHandler(REQUIREMENTS))).toMatch(/^private\nuv installs .* and ignores .* \(from pip's settings\)/);
+});
+
+test("pip's extra-index-url causes a warning, because pip has no order of indexes", () => {
+  useMachine(['uv', 'pip'], { PIP_EXTRA_INDEX_URL: privateIndex });
+
+  expect(deploy(aHandler(REQUIREMENTS))).toContain('takes the highest version from any of them');
+});
+
+test('a new token does not install the packages again', () => {
+  useMachine(['uv']);
+  const aLogin = (url: string): string => aHandler({ ...REQUIREMENTS, 'uv.toml': `index-url = "${url}"` });
+
+  expect(deploy(aLogin(privateIndex))).toBe('private');
+  expect(deploy(aLogin(privateIndex.replace(TOKEN, 'invalid')))).toBe('private');
+});
+
+test('settings that an installer cannot read are reported without their token', () => {
+  const home = useMachine(['uv', 'pip']);
+  expect(deploy(aHandler({ ...REQUIREMENTS, 'uv.toml': `index-url = ${privateIndex}` }))).toContain('Failed to parse');
+
+  configurePip(home, `index-url = ${privateIndex}`);
+  expect(deploy(aHandler(REQUIREMENTS))).toContain('pip cannot read');
+});
+
+test('a lock file beside requirements.txt causes a warning, until its command has run', () => {
+  useMachine(['uv']);
+  const folder = aHandler({
+    'pyproject.toml': PROJECT,
+    ...REQUIREMENTS,
+    'uv.lock': '[[package]]\nname = "company-utils"\nversion = "0.9"',
+  });
+  const [, command = ''] =
+    /1\.0 is deployed instead of 0\.9\. In that folder, run: uv (.*) \[ack/.exec(deploy(folder)) ?? [];
+  // uv cannot read this abridged file, so it locks again.
+  rmSync(join(folder, 'uv.lock'));
+
+  runUv(folder, command);
+
+  expect(deploy(folder)).toBe('public');
+});

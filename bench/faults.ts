@@ -36,7 +36,7 @@ async function main(): Promise<void> {
     );
   }
   if (!existsSync(join(__dirname, 'node_modules')))
-    throw new Error('The peers are not installed. Run: scripts/install.sh bench');
+    throw new Error('The peers are not installed. Run: node scripts/install.mjs bench');
 
   const pairs = scenarios.flatMap((scenario) => columns.map((column) => ({ scenario, column })));
   const cells = await inParallel(pairs, Number(values.jobs), async ({ scenario, column }): Promise<Cell> => {

@@ -60,7 +60,7 @@ async function main(): Promise<void> {
       `Unknown group ${values.only?.join(', ')}. --only takes one of: ${Object.keys(GROUPS).join(', ')}.`,
     );
   if (!existsSync(join(__dirname, 'node_modules')))
-    throw new Error('The peers are not installed. Run: scripts/install.sh bench');
+    throw new Error('The peers are not installed. Run: node scripts/install.mjs bench');
 
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   try {

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
-stage=node_modules/.cache/jsii
+stage=scripts/minimum/.cache/jsii
 kit=cdk-custom-resource-kit
 
 excluded=(
@@ -26,7 +26,7 @@ excluded=(
 )
 
 [ -f "$stage/.jsii" ] || { echo 'awslint: The package is not compiled. Run: npm run build:all' >&2; exit 1; }
-scripts/install.sh scripts/tools
+scripts/install.mjs scripts/tools
 cd "$stage"
 "$root/scripts/tools/node_modules/.bin/awslint" --no-compile --no-force --exclude "${excluded[@]}" 2>&1 | sed '/^skipped: /d'
 echo 'awslint found no problems'

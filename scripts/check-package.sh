@@ -23,7 +23,7 @@ done
 unwanted=$(grep -E '^package/(src|lambda|local|test|examples|demo|bench|scripts|docs|\.ci|\.projen)' <<<"$files" || true)
 [ -z "$unwanted" ] || { echo "The tarball contains files that must not be published:"; echo "$unwanted"; exit 1; }
 
-scripts/install.sh scripts/tools
+scripts/install.mjs scripts/tools
 tools=scripts/tools/node_modules/.bin
 "$tools/publint" "$tarball" --strict
 # .jsii is data that jsii reads, not a module.

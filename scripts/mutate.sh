@@ -10,7 +10,7 @@
 # promise watch. It gives the tests of the S3 bundle its sources, because the bundle has no mutants.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-scripts/install.sh scripts/mutation
+scripts/install.mjs scripts/mutation
 
 # Holds the copy, and the files of the tests. Jest finds no tests below node_modules, so it cannot be there.
 TMPDIR=$(mktemp -d)

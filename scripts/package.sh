@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
-stage=$root/node_modules/.cache/jsii
+stage=$root/scripts/minimum/.cache/jsii
 tools=$root/scripts/tools/node_modules/.bin
 # jsii-pacmak installs its Python tools anew in each run, and loads a fraction of their modules.
 export PIP_COMPILE=false
@@ -14,7 +14,7 @@ pacmak() { (cd "$stage" && "$tools/jsii-pacmak" --outdir "$root/dist" --rosetta-
   echo 'package: The package is not compiled. Run: npm run build:all' >&2
   exit 1
 }
-scripts/install.sh scripts/tools
+scripts/install.mjs scripts/tools
 rm -rf "$stage/assets" "$stage/lib" "$stage/lib-node" "$stage/rosetta" dist/js dist/python dist/java dist/go dist/dotnet
 cp -r assets lib lib-node "$stage"
 
@@ -39,9 +39,9 @@ pacmak --targets java --maven-local-repository "$root/dist/maven"
 # the code compiles only with the version that it was generated from, or a later one. Generate it from a version after
 # that move, because Go selects the highest version that any module requires. It is not the version of the tests, so that
 # updating the tests does not make Go users upgrade.
-scripts/install.sh scripts/go
+scripts/install.mjs scripts/go
 rm -rf "$stage-go"
 cp -a "$stage" "$stage-go"
-ln -sfn "$root/scripts/go/node_modules" "$stage-go/node_modules"
+ln -s "$root/scripts/go/node_modules" "$stage-go/node_modules"
 stage=$stage-go pacmak --targets go --code-only
 if command -v dotnet >/dev/null; then pacmak --targets dotnet; else pacmak --targets dotnet --code-only; fi

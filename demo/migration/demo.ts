@@ -14,8 +14,10 @@ const STACK_NAME = 'Migration';
 function synthesize(outdir: string, files: Files): string {
   const project = `${outdir}-project`;
   const migrations = path.join(project, 'migrations');
+  // Without a filter, Node.js 22 crashes on Windows if a path has a non-ASCII character.
+  const options = { recursive: true, filter: () => true };
   for (const name of ['handler.ts', 'migrations']) {
-    cpSync(path.join(ROOT, 'examples/migration', name), path.join(project, name), { recursive: true });
+    cpSync(path.join(ROOT, 'examples/migration', name), path.join(project, name), options);
   }
   symlinkSync(path.join(ROOT, 'node_modules'), path.join(project, 'node_modules'), 'junction');
   for (const [name, sql] of Object.entries(files)) writeFileSync(path.join(migrations, name), sql);

@@ -5,7 +5,7 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 
-"$here/../../scripts/install.sh" test/aws-lambda-ric
+"$here/../../scripts/install.mjs" test/aws-lambda-ric
 [ -f "$here/node_modules/aws-lambda-ric/rapid-client.node" ] || npm rebuild --prefix "$here" aws-lambda-ric
 
 # Node.js falls back to NODE_PATH to resolve packages, and so does the local Lambda host.

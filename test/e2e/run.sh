@@ -16,7 +16,7 @@ fail() {
   fail 'lib/ and assets/ are not built. Run: npm run build:all'
 python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' || fail "Python 3.10 or newer is required, but python3 is $(python3 --version 2>&1)."
 
-"$root/scripts/install.sh" test/e2e/cdk
+"$root/scripts/install.mjs" test/e2e/cdk
 [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
 "$venv/bin/python" -m pip install --quiet --disable-pip-version-check --no-compile --requirement "$here/requirements.txt"
 

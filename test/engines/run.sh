@@ -2,7 +2,7 @@
 # Runs in-process handlers with the test runners of Node.js and Bun. It needs the build.
 set -euo pipefail
 cd "$(dirname "$0")"
-../../scripts/install.sh test/engines
+../../scripts/install.mjs test/engines
 # The package "bun" only copies this executable, in an install script.
 bun=(node_modules/@oven/bun-*/bin/bun)
 

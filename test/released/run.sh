@@ -73,7 +73,7 @@ if [ "${1:-}" = store ]; then
   exit
 fi
 
-"$root/scripts/install.sh" scripts/tools
+"$root/scripts/install.mjs" scripts/tools
 # The package is marked experimental, but is held to the rules for a stable API. jsii-diff treats the stored assemblies
 # as stable, and would report the label itself as a breaking change.
 mkdir current

@@ -1,11 +1,9 @@
 /** Observes a thing with a shell command of the user's. */
 import { exec } from 'node:child_process';
 import { tryParseJson } from '../json';
+import { getOperatingSystem } from '../operating-system';
 
 const TIMEOUT_MS = 60_000;
-
-/** The shell's exit codes for a command that it cannot execute or find. */
-const CANNOT_RUN = [126, 127];
 
 /** The command has not run to its end, so it says nothing about the thing. */
 export class CommandFailure extends Error {}
@@ -24,7 +22,7 @@ export class ObserveCommand {
   ) {}
 
   /**
-   * The ID and the properties are passed as variables, so that the shell never interprets them.
+   * The ID and the properties are passed as variables, so that they do not become part of the command.
    *
    * @returns the output, parsed if it is JSON. Undefined if there is none, or if the command fails
    */
@@ -40,7 +38,8 @@ export class ObserveCommand {
       const child = exec(this.command, { env, timeout: TIMEOUT_MS }, (error, stdout, stderr) => {
         this.lastError = stderr.trim();
         if (error === null) return resolve(stdout.trim() === '' ? undefined : tryParseJson(stdout.trim()));
-        if (typeof error.code === 'number' && !CANNOT_RUN.includes(error.code)) return resolve(undefined);
+        const hasRun = typeof error.code === 'number' && !getOperatingSystem().isNotStarted(this.command, error.code);
+        if (hasRun) return resolve(undefined);
         // The error's own message repeats the command, which may contain a token.
         const problem =
           typeof error.code === 'number'

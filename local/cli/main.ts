@@ -1,11 +1,13 @@
 #!/usr/bin/env node
 /** The entry point of `npx cdk-custom-resource-kit`. */
+import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { run } from './run';
+import { getOperatingSystem } from '../operating-system';
 
 // pip's launcher puts the folder of Node.js first in PATH, and that folder may also contain the system's Python.
 const { VIRTUAL_ENV, PATH } = process.env;
-if (VIRTUAL_ENV) process.env.PATH = `${VIRTUAL_ENV}/bin:${PATH}`;
+if (VIRTUAL_ENV) process.env.PATH = [join(VIRTUAL_ENV, getOperatingSystem().venvPrograms), PATH].join(delimiter);
 
 // The reader may close the pipe (`| head`). The operation continues, so that nothing is left half done.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {

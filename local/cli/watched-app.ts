@@ -1,11 +1,11 @@
 /** `deploy --watch`: synthesizes the app again whenever one of its files changes. */
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Operation } from './arguments/command-line';
 import { Io } from './output/screen';
+import { getOperatingSystem } from '../operating-system';
 
 /** How often files are polled. Containers and network drives do not send change notifications. */
 const POLL_INTERVAL_MS = 500;
@@ -59,7 +59,7 @@ export class WatchedApp {
    */
   async synthesize(): Promise<boolean> {
     const args = ['cdk', 'synth', '--quiet', '--output', this.assembly];
-    const [code] = await once(spawn('npx', args, { stdio: ['ignore', STDERR, STDERR] }), 'close');
+    const [code] = await once(getOperatingSystem().spawnNpx(args, { stdio: ['ignore', STDERR, STDERR] }), 'close');
     const now = this.readTimes(process.cwd());
     // A file that is saved during a later synthesis still counts as changed, unless the app itself writes it.
     this.generated ??= listChanges(this.times, now);

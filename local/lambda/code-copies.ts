@@ -87,7 +87,8 @@ function linkPackages(origins: readonly string[], target: string, wanted: RegExp
     for (const name of names.filter((each) => !linked.has(each))) {
       linked.add(name);
       mkdirSync(dirname(join(target, name)), { recursive: true });
-      symlinkSync(join(folder, name), join(target, name));
+      // On Windows, other links need a privilege. Other systems ignore the type.
+      symlinkSync(join(folder, name), join(target, name), 'junction');
     }
   }
 }

@@ -9,6 +9,7 @@ import { LogLine, newLogStreamName } from './invocation';
 import { Processes, removeFolder } from './processes';
 import { RuntimeResponse, RuntimeApi, RuntimeInvocation } from './runtime-api';
 import { Programs } from './runtimes/programs';
+import { getOperatingSystem } from '../operating-system';
 
 /** The dependencies that all execution environments of a host share. */
 export interface EnvironmentDependencies {
@@ -75,7 +76,7 @@ export class ExecutionEnvironment {
     api.listener = {
       next: () => {
         // Work that the handler left running pauses here, and resumes in the next invocation.
-        this.process.signal('SIGSTOP');
+        this.process.freeze();
         this.endPhase?.({ kind: 'next' });
       },
       // Only the first response counts.
@@ -108,7 +109,7 @@ export class ExecutionEnvironment {
     this.requestId = invocation.requestId;
     this.response = undefined;
     this.phase = this.newPhase();
-    this.process.signal('SIGCONT');
+    this.process.thaw();
     this.api.send(invocation);
     const end = await this.endOfPhase(invocation.deadlineMs);
     this.requestId = undefined;
@@ -170,9 +171,7 @@ function buildEnvironment(
   const { region } = parseFunctionArn(definition.functionArn);
   return {
     PATH: process.env.PATH ?? '/usr/local/bin:/usr/bin:/bin', // A function may run local tools.
-    LANG: 'en_US.UTF-8',
-    TZ: ':UTC',
-    TMPDIR: temporaryFolder,
+    ...getOperatingSystem().createEnvironment(temporaryFolder),
     ...definition.environment,
     AWS_REGION: region,
     AWS_DEFAULT_REGION: region,

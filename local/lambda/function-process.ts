@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
-import { isRecord } from '../json';
 import { LineSplitter } from '../line-splitter';
+import { getOperatingSystem } from '../operating-system';
 
 /** The program that runs a function. */
 export interface Program {
@@ -49,6 +49,7 @@ export class FunctionProcess {
   /** Resolves when the process ends, and never rejects. Any wait for the process must also wait for this. */
   public readonly ended: Promise<ProcessEnd>;
 
+  private readonly system = getOperatingSystem();
   private readonly child: ChildProcess;
   private readonly outputClosed: Promise<void>;
   private readonly splitters: readonly LineSplitter[];
@@ -65,17 +66,16 @@ export class FunctionProcess {
     this.child = spawn(command, args, {
       cwd: folder,
       env: { ...wanted, ...environment },
-      // In its own process group, it can be frozen, resumed and killed with its children, and Ctrl+C does not reach it.
-      detached: true,
-      stdio: ['ignore', 'pipe', 'pipe'],
+      ...this.system.functionOptions,
     });
     this.child.unref();
+    for (const pipe of this.child.stdio) if (pipe instanceof Socket) pipe.unref();
     this.outputClosed = new Promise((resolve) => this.child.once('close', () => resolve()));
     this.ended = new Promise((resolve) => {
       this.child.once('error', (error) => resolve({ kind: 'not-started', reason: error.message }));
       this.child.once('exit', (status, signal) => {
         // Kill any processes that it started in the background.
-        this.signal('SIGKILL');
+        this.system.kill(this.child);
         this.exited = true;
         resolve({ kind: 'exit', exit: { status, signal } });
       });
@@ -97,21 +97,19 @@ export class FunctionProcess {
     return !this.killed && this.pid !== undefined && !this.exited;
   }
 
-  /** Sends a signal to the process and everything it started. */
-  public signal(signal: NodeJS.Signals): void {
-    if (this.exited || this.pid === undefined) return;
-    try {
-      process.kill(-this.pid, signal);
-    } catch (error) {
-      // ESRCH means that all processes are gone. macOS reports EPERM if only zombies are left.
-      if (!isRecord(error) || (error.code !== 'ESRCH' && error.code !== 'EPERM')) throw error;
-    }
+  /** Pauses the process and everything it started, as far as the operating system can. */
+  public freeze(): void {
+    if (!this.exited) this.system.freeze(this.child);
+  }
+
+  public thaw(): void {
+    if (!this.exited) this.system.thaw(this.child);
   }
 
   /** Kills the process and its children. Resolves when it has exited and its output has been read. */
   public async kill(): Promise<void> {
     this.killed = true;
-    this.signal('SIGKILL');
+    if (!this.exited) this.system.kill(this.child);
     const { kind } = await this.ended;
     if (kind === 'not-started') return;
     let timer: NodeJS.Timeout | undefined;
@@ -143,7 +141,6 @@ export class FunctionProcess {
 function readLines(output: Readable | null, onLine: (line: string) => void): LineSplitter {
   const splitter = new LineSplitter(onLine);
   output?.setEncoding('utf8').on('data', (line: string) => splitter.add(line));
-  if (output instanceof Socket) output.unref();
   return splitter;
 }
 

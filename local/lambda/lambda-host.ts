@@ -24,9 +24,9 @@ import { Programs } from './runtimes/programs';
 /**
  * Runs Lambda functions locally, in child processes.
  *
- * Limits: it runs on Linux and macOS, and supports Node.js, Python and executables named `bootstrap` (such as Go or
- * Rust). It does not support layers, extensions, versions or response streaming. An alias runs `$LATEST`, and a
- * destination must be a function of the same host.
+ * Limits: it supports Node.js, Python and executables named `bootstrap` (such as Go or Rust). It does not support
+ * layers, extensions, versions or response streaming. An alias runs `$LATEST`, and a destination must be a function of
+ * the same host. On Windows, it freezes only Node.js functions.
  */
 export class LambdaHost {
   private readonly runners = new Map<string, FunctionRunner>();
@@ -37,10 +37,6 @@ export class LambdaHost {
   private readonly dependencies: EnvironmentDependencies;
 
   public constructor(private readonly options: LambdaHostOptions = {}) {
-    if (process.platform === 'win32')
-      throw new Error(
-        'LambdaHost freezes functions with signals that Windows does not support. Use Linux, macOS or WSL.',
-      );
     this.queue = new EventQueue(options, {
       runners: this.runners,
       closing: this.closing.signal,

@@ -2,22 +2,16 @@
  * Owns a host's child processes and their temporary folders, and cleans them up however this process exits.
  *
  * A frozen child cannot notice that its parent is gone, and SIGKILL gives the parent no time to clean up. So a small
- * shell script, the keeper, reads the list of children from a pipe and kills them when the pipe closes.
+ * program, the keeper, reads the list of children from a pipe and kills them when the pipe closes.
  */
 import { ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { FunctionProcess, ProcessSettings } from './function-process';
-
-/** Each input line is the whole list of PIDs. The input ends when the parent exits. `$1` is the host's folder. */
-const KEEPER = `trap '' INT TERM HUP
-pids=
-while read -r line; do pids=$line; done
-for pid in $pids; do kill -s KILL -- "-$pid"; done
-command -p rm -rf -- "$1"`;
+import { getOperatingSystem } from '../operating-system';
 
 export class Processes {
   private readonly running = new Set<FunctionProcess>();
@@ -78,9 +72,10 @@ export async function removeFolder(folder: string): Promise<void> {
 function startKeeper(folder: string): ChildProcess {
   // The keeper has its own process group, so that Ctrl+C does not stop it before it has cleaned up. It gets no
   // environment variables, because `TMOUT` would make it kill the children early.
-  const options = { detached: true, env: {} };
-  const args = ['-c', KEEPER, 'keeper', folder];
-  const keeper = spawn('/bin/sh', args, { ...options, stdio: ['pipe', 'ignore', 'ignore'] });
+  // Windows cannot remove the working directory of a process, so it does not keep the project's.
+  const options = { detached: true, env: {}, cwd: dirname(folder) };
+  const { command, args } = getOperatingSystem().keeper;
+  const keeper = spawn(command, [...args, folder], { ...options, stdio: ['pipe', 'ignore', 'ignore'] });
   keeper.unref();
   if (keeper.stdin instanceof Socket) keeper.stdin.unref();
   // On a machine without a shell, only `close` ends the children.

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
+import { getOperatingSystem } from '../../operating-system';
 import { UsageError } from '../usage-error';
 
 /** @param got the invalid value, if it is safe to print */
@@ -100,6 +101,18 @@ export function executable(option: keyof typeof LANGUAGES, path: string | undefi
   const problem = error === undefined ? `does not print a ${name} version for --version` : 'cannot be run';
   const message = `--${option} must be the path of a ${name} executable, but ${JSON.stringify(path)} ${problem}.`;
   throw new UsageError(message, undefined, { cause: error });
+}
+
+/** A command that does not get the ID finds no thing, so the check could take over and delete an existing one. */
+export function observe(command: string | undefined): string | undefined {
+  if (command === undefined) return undefined;
+  for (const name of ['PHYSICAL_ID', 'PROPERTIES']) {
+    const syntax = getOperatingSystem().correctVariable(command, name);
+    if (syntax === undefined) continue;
+    const fix = `Write ${syntax}, or run a script that reads the environment variable`;
+    reject('observe', `runs in a shell that does not expand $${name}. ${fix}`);
+  }
+  return command;
 }
 
 export function report(path: string | undefined): string | undefined {

@@ -101,6 +101,7 @@ export const OPTIONS = {
     help: [
       'Look at things with this shell command. It gets $PHYSICAL_ID and $PROPERTIES,',
       'and prints the thing as JSON. No output or a failure means that it is gone.',
+      'On Windows, the shell is cmd.exe, so write %PHYSICAL_ID%.',
     ],
   },
   skip: { value: 'RULE=REASON', repeatable: true, help: ['Do not check this rule. Repeatable.'] },

@@ -107,7 +107,8 @@ function keepCode(stacks: readonly StackState[], folder: string): ReadonlySet<st
     kept.add(name);
     if (existsSync(join(folder, name))) continue;
     mkdirSync(folder, { recursive: true });
-    const options = { recursive: true, mode: constants.COPYFILE_FICLONE };
+    // Without a filter, Node.js 22 crashes on Windows if a path has a non-ASCII character.
+    const options = { recursive: true, mode: constants.COPYFILE_FICLONE, filter: () => true };
     replace(join(folder, name), (draft) => cpSync(asset, draft, options));
   }
   return kept;

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, extname, join } from 'node:path';
+import { getOperatingSystem } from '../../../operating-system';
 import { FunctionDefinition } from '../../function-definition';
 import { Program } from '../../function-process';
 import { LambdaHostOptions, RuntimeClientName } from '../../lambda-host-options';
@@ -53,7 +54,7 @@ function bootstrap(): readonly string[] {
 }
 
 /** These files are next to this one, both in the sources and in the compiled package. */
-const PRELOADS = ['sdk.cjs', 'network.cjs'].flatMap((file) => ['--require', join(__dirname, file)]);
+const PRELOADS = ['sdk.cjs', 'network.cjs'].map((file) => join(__dirname, file));
 
 /** The share of the function's memory for V8's old generation. The rest is for memory outside the heap. */
 const HEAP_SHARE = 0.9;
@@ -76,9 +77,10 @@ export function createNodeProgram(definition: FunctionDefinition, options: Lambd
     .filter(([name, runtimes]) => runtimes.includes(runtime) && !nodeOptions.includes(`--experimental-${name}`))
     .map(([name]) => `--no-experimental-${name}`);
   const heap = `--max-old-space-size=${Math.floor(memorySizeMb * HEAP_SHARE)}`;
+  const preloads = [...PRELOADS, ...getOperatingSystem().preloads.node].flatMap((file) => ['--require', file]);
   return {
     command: node,
-    args: [heap, ...switchedOff, ...PRELOADS, ...findRuntimeClient(runtimeClient)],
+    args: [heap, ...switchedOff, ...preloads, ...findRuntimeClient(runtimeClient)],
     environment: { CUSTOM_RESOURCE_KIT_PROJECT: process.cwd() },
   };
 }

@@ -1,7 +1,8 @@
 /** Finds a local Python interpreter, and builds the command that runs a function with it. */
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import { Platform } from './compiled-modules';
+import { getOperatingSystem } from '../../../operating-system';
 import { FunctionDefinition } from '../../function-definition';
 import { Program } from '../../function-process';
 import { LambdaHostOptions, RuntimeClientName } from '../../lambda-host-options';
@@ -108,7 +109,7 @@ function probe(name: string): Python | undefined {
 
 /** Returns Python code that runs a script next to this file. A JSON string literal is also valid in Python. */
 function script(file: string): string {
-  return `runpy.run_path(${JSON.stringify(join(__dirname, file))}, run_name="__main__")`;
+  return `runpy.run_path(${JSON.stringify(resolve(__dirname, file))}, run_name="__main__")`;
 }
 
 export function createPythonProgram(definition: FunctionDefinition, { python, packages }: PythonSetup): Program {
@@ -117,14 +118,11 @@ export function createPythonProgram(definition: FunctionDefinition, { python, pa
   const hidesPackages = codeVersion !== undefined && hasLayers !== true;
   const amazonClient = 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
   const run = client === 'bootstrap' ? script('bootstrap.py') : amazonClient;
+  const preloads = [...getOperatingSystem().preloads.python, 'network.py', 'packages.py', 'crhelper_hook.py'];
   return {
     command: executable,
     // With -c, Python looks for modules in the working directory, which is the code's folder.
-    args: [
-      '-uc',
-      ['import runpy', ...['network.py', 'packages.py', 'crhelper_hook.py'].map(script), run].join('\n'),
-      handler,
-    ],
+    args: ['-uc', ['import runpy', ...preloads.map(script), run].join('\n'), handler],
     // In Lambda, the code's folder is read-only. Locally it may be an asset, which must not change.
     environment: {
       // With it, the module for handlers does not wait for permissions to propagate.

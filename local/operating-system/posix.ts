@@ -1,0 +1,38 @@
+/** Linux and macOS, where signals control a function's process group. */
+import { ChildProcess, spawn } from 'node:child_process';
+import { OperatingSystem } from './operating-system';
+import { isRecord } from '../json';
+
+const KEEPER = `trap '' INT TERM HUP
+pids=
+while read -r line; do pids=$line; done
+for pid in $pids; do kill -s KILL -- "-$pid"; done
+command -p rm -rf -- "$1"`;
+
+/** The shell's exit codes for a command that it cannot execute or find. */
+const NOT_STARTED = [126, 127];
+
+export const POSIX: OperatingSystem = {
+  // In its own process group, it can be frozen, resumed and killed with its children, and Ctrl+C does not reach it.
+  functionOptions: { detached: true, stdio: ['ignore', 'pipe', 'pipe'] },
+  preloads: { node: [], python: [] },
+  keeper: { command: '/bin/sh', args: ['-c', KEEPER, 'keeper'] },
+  venvPrograms: 'bin',
+  createEnvironment: (temporaryFolder) => ({ LANG: 'en_US.UTF-8', TZ: ':UTC', TMPDIR: temporaryFolder }),
+  freeze: (child) => signalGroup(child, 'SIGSTOP'),
+  thaw: (child) => signalGroup(child, 'SIGCONT'),
+  kill: (child) => signalGroup(child, 'SIGKILL'),
+  spawnNpx: (args, options) => spawn('npx', args, options),
+  isNotStarted: (_command, exitCode) => NOT_STARTED.includes(exitCode),
+  correctVariable: () => undefined,
+};
+
+function signalGroup({ pid }: ChildProcess, signal: NodeJS.Signals): void {
+  if (pid === undefined) return;
+  try {
+    process.kill(-pid, signal);
+  } catch (error) {
+    // ESRCH means that all processes are gone. macOS reports EPERM if only zombies are left.
+    if (!isRecord(error) || (error.code !== 'ESRCH' && error.code !== 'EPERM')) throw error;
+  }
+}

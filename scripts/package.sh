@@ -27,7 +27,17 @@ pacmak --targets js
 pacmak --targets python --code-only
 rm -rf "$stage-python"
 mv dist/python "$stage-python"
-cp scripts/wheel-command.py "$stage-python/src/cdk_custom_resource_kit/_jsii/bin/cdk-custom-resource-kit"
+# jsii declares it as a script, which Windows cannot start. For an entry point, pip creates a program on every system.
+# Its module is outside the package, because importing the package starts jsii.
+cp scripts/wheel-command.py "$stage-python/src/_cdk_custom_resource_kit_cli.py"
+rm -r "$stage-python/src/cdk_custom_resource_kit/_jsii/bin"
+setup=$(grep -vx 'setuptools.setup(\*\*kwargs)' "$stage-python/setup.py")
+cat >"$stage-python/setup.py" <<PYTHON
+$setup
+del kwargs["scripts"]
+command = "cdk-custom-resource-kit = _cdk_custom_resource_kit_cli:main"
+setuptools.setup(**kwargs, py_modules=["_cdk_custom_resource_kit_cli"], entry_points={"console_scripts": [command]})
+PYTHON
 [ -x node_modules/.cache/wheel/bin/pip ] || python3 -m venv node_modules/.cache/wheel
 node_modules/.cache/wheel/bin/pip install --quiet --disable-pip-version-check 'build~=1.5.0'
 node_modules/.cache/wheel/bin/python -m build --quiet --outdir dist/python "$stage-python"

@@ -1,5 +1,4 @@
-#!/usr/bin/env python
-"""Starts the CLI that the wheel contains. scripts/package.sh puts this file in place of jsii's launcher.
+"""Starts the CLI that the wheel contains. scripts/package.sh makes it the wheel's command, not jsii's launcher.
 
 That launcher unpacks all of aws-cdk-lib on each start, which takes seconds. The CLI needs it only to check a
 handler file, around which it synthesizes an app.
@@ -9,6 +8,7 @@ import hashlib
 import importlib.util
 import os
 import shutil
+import signal
 import sys
 import tempfile
 from pathlib import Path
@@ -62,6 +62,18 @@ def install(cache: Path) -> Path:
     return unpack(find_tarball("cdk_custom_resource_kit"), "package", cache) / "package"
 
 
+def hand_over(command: list[str]) -> None:
+    """Runs the command in place of this process."""
+    if sys.platform != "win32":
+        os.execv(command[0], command)
+    # On Windows, execv starts a new process, and exits with 0 at once.
+    import subprocess
+
+    # Ctrl+C reaches both processes. The CLI handles it, and then needs time to roll back.
+    signal.signal(signal.SIGINT, lambda *_: None)
+    sys.exit(subprocess.call(command))
+
+
 def main() -> None:
     node = shutil.which(os.environ.get("JSII_NODE", "node"))
     if node is None:
@@ -76,7 +88,8 @@ def main() -> None:
         # Python functions run in this virtual environment, even if it is not activated.
         os.environ["VIRTUAL_ENV"] = sys.prefix
         os.environ["PATH"] = os.pathsep.join([os.path.dirname(sys.executable), *os.get_exec_path()])
-    os.execv(node, [node, str(folder / "lib-node" / "local" / "cli" / "main.js"), *sys.argv[1:]])
+    hand_over([node, str(folder / "lib-node" / "local" / "cli" / "main.js"), *sys.argv[1:]])
 
 
-main()
+if __name__ == "__main__":
+    main()

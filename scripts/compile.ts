@@ -13,9 +13,10 @@ const STAGED = ['src', 'README.md', 'LICENSE', '.npmignore', 'tsconfig.json'];
 const INPUTS = [...STAGED, 'package.json', 'scripts/compile.ts', `${MINIMUM}/package-lock.json`];
 
 function compile(): void {
+  checkPath();
   runNode(['scripts/install.mjs', MINIMUM]);
   rmSync(STAGE, { recursive: true, force: true });
-  for (const path of STAGED) copy(path, join(STAGE, path));
+  for (const path of STAGED) cpSync(path, join(STAGE, path), { recursive: true });
   writeFileSync(join(STAGE, 'package.json'), JSON.stringify(createManifest(), undefined, 2));
 
   // jsii works on Node.js 20, which this package still supports. scripts/check-languages.sh checks for reserved words.
@@ -23,10 +24,17 @@ function compile(): void {
   runNode([require.resolve('jsii/bin/jsii'), '--silence-warnings=reserved-word'], { cwd: STAGE, env });
 
   rmSync('lib', { recursive: true, force: true });
-  copy(join(STAGE, 'lib'), 'lib');
+  cpSync(join(STAGE, 'lib'), 'lib', { recursive: true });
   // jsii does not emit the JSON files that the sources import.
-  copy('src', 'lib', (path) => path.endsWith('.json') || statSync(path).isDirectory());
+  cpSync('src', 'lib', { recursive: true, filter: (path) => path.endsWith('.json') || statSync(path).isDirectory() });
   writeFileSync('.jsii', readFileSync(join(STAGE, '.jsii')));
+}
+
+/** TypeScript escapes such characters in the names of modules, and jsii then reports hundreds of missing types. */
+function checkPath(): void {
+  if (/^[ -~]*$/.test(process.cwd())) return;
+  console.error(`jsii cannot compile in "${process.cwd()}". Move the clone to a path that has only ASCII characters.`);
+  process.exit(1);
 }
 
 /** The staged package.json is as old as the staged sources, and .jsii is written only after a successful compilation. */
@@ -52,11 +60,6 @@ function createManifest(): object {
     }
   }
   return { ...project, devDependencies: { ...project.devDependencies, ...dependencies } };
-}
-
-/** Without a filter, Node.js 22 crashes on Windows if a path has a non-ASCII character. */
-function copy(source: string, target: string, filter = (_path: string): boolean => true): void {
-  cpSync(source, target, { recursive: true, filter });
 }
 
 function runNode(args: readonly string[], options: SpawnSyncOptions = {}): void {

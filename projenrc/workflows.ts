@@ -38,6 +38,14 @@ const GATE: Job = {
   steps: [CHECKOUT, NODE, PYTHON, JAVA, GO, { run: '.ci/run' }],
 };
 
+/** The gate needs Linux. On other systems, this runs what a user does: the demo, `npm pack` and the CLI. */
+const smokeTest = (runner: string): Job => ({
+  runsOn: [runner],
+  permissions: { contents: READ },
+  timeoutMinutes: 45,
+  steps: [CHECKOUT, setUpNode('22'), PYTHON, INSTALL, { run: 'npm run demo' }, { run: 'npm run test:smoke' }],
+});
+
 export function addWorkflows(project: Project): void {
   const gitHub = new github.GitHub(project, { mergify: false, pullRequestLint: false, downloadLfs: false });
   addGate(gitHub);
@@ -49,7 +57,7 @@ export function addWorkflows(project: Project): void {
 function addGate(gitHub: github.GitHub): void {
   const workflow = gitHub.addWorkflow('gate');
   workflow.on({ pullRequest: {}, push: { branches: ['main'] } });
-  workflow.addJobs({ gate: GATE });
+  workflow.addJobs({ gate: GATE, windows: smokeTest('windows-latest'), macos: smokeTest('macos-latest') });
 }
 
 function addRelease(gitHub: github.GitHub): void {

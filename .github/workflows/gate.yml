@@ -37,3 +37,51 @@ jobs:
       - id: auto_83627bad
         run: .ci/run
     timeout-minutes: 60
+  windows:
+    runs-on: windows-latest
+    permissions:
+      contents: read
+    steps:
+      - id: auto_ba33701f
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
+        with:
+          persist-credentials: false
+      - id: auto_eed99646
+        uses: actions/setup-node@v7.0.0
+        with:
+          node-version: "22"
+      - id: auto_2b624086
+        uses: actions/setup-python@v7.0.0
+        with:
+          python-version: "3.11"
+      - id: auto_9db3f780
+        run: npm ci
+      - id: auto_ed6b0634
+        run: npm run demo
+      - id: auto_6d935738
+        run: npm run test:smoke
+    timeout-minutes: 45
+  macos:
+    runs-on: macos-latest
+    permissions:
+      contents: read
+    steps:
+      - id: auto_ba33701f
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
+        with:
+          persist-credentials: false
+      - id: auto_eed99646
+        uses: actions/setup-node@v7.0.0
+        with:
+          node-version: "22"
+      - id: auto_2b624086
+        uses: actions/setup-python@v7.0.0
+        with:
+          python-version: "3.11"
+      - id: auto_9db3f780
+        run: npm ci
+      - id: auto_ed6b0634
+        run: npm run demo
+      - id: auto_6d935738
+        run: npm run test:smoke
+    timeout-minutes: 45

@@ -131,6 +131,18 @@ describe('the commands', () => {
     expect(new Set(versions)).toEqual(new Set([version]));
   });
 
+  test('work in PowerShell, or their page links to the form for it', () => {
+    const onlyInBash = /\\$|^ *[A-Z_]+=|\b(?:source|grep|export) /m;
+    // compare.md runs this repository's tests, which need Linux.
+    const pages = PAGES.filter((page) => !/compare|upgrading-before-/.test(page));
+
+    const unexplained = pages
+      .filter((page) => listMatches(read(page), /```sh\n([^`]*)```/g).some((block) => onlyInBash.test(block)))
+      .filter((page) => !read(page).includes('windows.md'));
+
+    expect(unexplained).toEqual([]);
+  });
+
   test('do not install the package by name, because it is on no registry', () => {
     expect(manual).not.toMatch(new RegExp(`(npm|pip) install( [\\w@/-]+)* ${name}(?![\\w-])`));
   });

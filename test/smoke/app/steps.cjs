@@ -117,6 +117,12 @@ for (const language of ['node', 'python']) {
   });
 }
 
+test('check runs a Python file with the module for handlers that the package contains', () => {
+  const example = JSON.stringify({ folder: resolve('notes'), name: 'note', text: 'tea', fault: 'none' });
+
+  assert.match(runCli(0, 'check', 'python/index.py', '--example', example, '--observe', OBSERVE), /breaks no rule/);
+});
+
 test('check reports a missing program, instead of a missing thing', () => {
   assert.match(check(1, 'node', 'no-such-program'), /cannot run the command of --observe/);
 });

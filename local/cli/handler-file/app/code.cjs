@@ -17,7 +17,7 @@ exports.writeCode = ({ file, name }, parent) => {
   const folder = mkdtempSync(join(parent, 'code-'));
   const settings = { file, name, folder: dirname(file) };
   if (file.endsWith('.py')) {
-    const pythonModules = join(dirname(require.resolve('cdk-custom-resource-kit/package.json')), 'python');
+    const pythonModules = join(dirname(require.resolve('cdk-custom-resource-kit/package.json')), 'assets', 'python');
     writeLoader(folder, 'py', { ...settings, provided: [INLINE, pythonModules] });
     return { folder, runtime: 'python3.13' };
   }

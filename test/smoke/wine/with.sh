@@ -47,7 +47,8 @@ cp "$here/gaps.cjs" "$drive"
 [ $# -gt 0 ] || { echo "$drive"; exit; }
 
 export WINEPATH="C:\\node$node;C:\\node$node\\Library\\bin" NODE_OPTIONS='--require C:/gaps.cjs'
-# Under Wine, node.exe cannot write to a pipe of Linux, so the output goes through a file.
+# Under Wine, node.exe cannot write to a pipe of Linux, so the output goes through a file. Python rejects that file, so
+# start it from Node.js.
 output=$(mktemp)
 trap 'rm -f "$output"' EXIT
 wine "$@" >>"$output" 2>&1 </dev/null &

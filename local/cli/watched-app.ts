@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { getOperatingSystem } from '../operating-system';
 import { Operation } from './arguments/command-line';
 import { Io } from './output/screen';
-import { getOperatingSystem } from '../operating-system';
 
 /** How often files are polled. Containers and network drives do not send change notifications. */
 const POLL_INTERVAL_MS = 500;

@@ -8,8 +8,8 @@ import { FunctionProcess, ProcessEnd, ProcessExit } from './function-process';
 import { LogLine, newLogStreamName } from './invocation';
 import { Processes, removeFolder } from './processes';
 import { RuntimeResponse, RuntimeApi, RuntimeInvocation } from './runtime-api';
-import { Programs } from './runtimes/programs';
 import { getOperatingSystem } from '../operating-system';
+import { Programs } from './runtimes/programs';
 
 /** The dependencies that all execution environments of a host share. */
 export interface EnvironmentDependencies {

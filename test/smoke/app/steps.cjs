@@ -1,4 +1,5 @@
 /** What a user does with the installed package. Each step continues where the one before it has ended. */
+/* oxlint-disable typescript/no-floating-promises -- the runner awaits each test */
 const assert = require('node:assert/strict');
 const { spawn, spawnSync } = require('node:child_process');
 const { once } = require('node:events');

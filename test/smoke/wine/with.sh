@@ -36,7 +36,7 @@ install_windows() {
 install_tools() {
   rm -rf "$drive/node$node"
   # pip on Python 3.13 calls a function that Wine 8 lacks.
-  micromamba create --yes --quiet --prefix "$drive/node$node" --platform win-64 --override-channels \
+  micromamba create --yes --prefix "$drive/node$node" --platform win-64 --override-channels \
     --channel conda-forge "nodejs=$node" python=3.11
   touch "$drive/node$node/.installed"
 }

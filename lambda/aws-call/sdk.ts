@@ -34,12 +34,23 @@ export function expectFound(found: CallableFunction | undefined, what: string): 
   return found;
 }
 
-/** A global service, such as IAM or Route 53, has the same things in every region. */
-export function hasOneEndpoint(service: string, region?: string, otherRegion?: string): boolean {
-  const client = createClient(loadService(service), { region });
-  const [one, other] = [region, otherRegion].map(
-    (Region) => client.config.endpointProvider?.({ Region, UseFIPS: false, UseDualStack: false }).url.host,
-  );
-  client.destroy();
-  return one === other;
+/**
+ * A global service, such as IAM or Route 53, has the same things in every region.
+ *
+ * @returns undefined for an invalid name, or an endpoint that depends on the request. An error would also fail the
+ * rollback, which compares the same two regions
+ */
+export function hasOneEndpoint(service: string, region?: string, otherRegion?: string): boolean | undefined {
+  let client: Client | undefined;
+  try {
+    client = createClient(loadService(service), { region });
+    const [one, other] = [region, otherRegion].map(
+      (Region) => client?.config.endpointProvider?.({ Region, UseFIPS: false, UseDualStack: false }).url.host,
+    );
+    return one === other;
+  } catch {
+    return undefined;
+  } finally {
+    client?.destroy();
+  }
 }

@@ -15,10 +15,7 @@ import {
   type Change,
   type Version,
 } from '../update/change';
-import { contains, listChangedPaths, listWords, maySpellSameName } from '../update/deletion';
-
-/** Actions that run something else. Their identifiers name a function, a queue or a database, but not the thing. */
-const RUNS = /^(?:Batch)?(?:Execute|Invoke|Publish|Run|Send|Start)/i;
+import { contains, listChangedPaths, listWords, maySpellSameName, RUNS } from '../update/deletion';
 
 /** Actions that take only what identifies their target, and a few options. */
 const REMOVES =
@@ -29,6 +26,9 @@ const IDENTIFIER = /(?:Alias|Arn|Bucket|Id|Identifier|Identity|Key|Name|Resource
 
 /** The values that a removal may have to repeat, although they do not identify its target. */
 const SETTING = /(?:Description|Value)s?$/i;
+
+/** A time in seconds or milliseconds, a date, or a time of day. It is new in every deployment, and renames nothing. */
+const TIME = /\b(?:\d{10}|\d{13})\b|\d{4}-\d\d-\d\d|\b\d\d:\d\d:\d\d/;
 
 export interface Rename {
   /** The parameter of the creation that has the name. Undefined if it refers to the physical ID for that. */
@@ -54,13 +54,16 @@ export function listRenames(old: Version, next: Version, listLeavesToCompare = l
 }
 
 /**
- * Whether `onDelete` goes to another thing, given that a new ID announces one. Then every value of a removal counts as
- * a name, such as the CIDR in RevokeSecurityGroupIngress.
+ * Whether `onDelete` goes to another thing, given that a new ID announces one. Then a value of a removal counts as a
+ * name if the ID has it, such as the CIDR in RevokeSecurityGroupIngress. A number is an option, except for a port.
  */
 export function removesAnotherThing(old: Version, next: Version): boolean {
-  const listTargets = (call: SentCall): Leaf[] =>
-    REMOVES.test(call.action) ? listValues(call).filter(({ keys }) => !SETTING.test(keys.join('.'))) : [];
-  return listRenames(old, next).length > 0 || listRenames(old, next, listTargets).length > 0;
+  const isTarget = ({ keys, value }: Leaf): boolean =>
+    /^\d+$/.test(value) ? /Port$/i.test(keys.join('.')) : !SETTING.test(keys.join('.'));
+  const listTargets = (call: SentCall): Leaf[] => (REMOVES.test(call.action) ? listValues(call).filter(isTarget) : []);
+  const oldId = old.calls.update?.physicalResourceId ?? old.id;
+  const isInIds = ({ from, to }: Rename): boolean => contains(oldId, from) && contains(next.id, to);
+  return listRenames(old, next).length > 0 || listRenames(old, next, listTargets).some(isInIds);
 }
 
 /** Whether the fixed ID changes with the thing's name: it has the name, or the word in which the two names differ. */
@@ -83,10 +86,11 @@ export function isRenamedWithId(change: Change): boolean {
 export function listParametersInId({ calls, before }: Change): { parameter: string; isWhole: boolean }[] {
   if ([calls, before].some((one) => (one.update ?? one.delete) !== undefined)) return [];
   const [id, oldId] = [findFixedId(calls), findFixedId(before)];
-  if (id === undefined || oldId === undefined || id === oldId) return [];
-  return Object.entries(calls.create?.parameters ?? {}).flatMap(([parameter, value]) => {
+  const { create } = calls;
+  if (create === undefined || id === undefined || oldId === undefined || id === oldId || TIME.test(id)) return [];
+  return Object.entries(create.parameters ?? {}).flatMap(([parameter, value]) => {
     const old = before.create?.parameters?.[parameter];
-    if (isSameValue(value, old)) return [];
+    if (isSameValue(value, old) || selectsRunner(create, parameter)) return [];
     const isIn = (one: unknown, ownId: string): boolean => typeof one === 'string' && contains(ownId, one);
     if (isIn(value, id) && isIn(old, oldId)) return { parameter, isWhole: true };
     const [words, oldWords] = [value, old].map((one) => listLeaves(one).flatMap((leaf) => listWords(leaf.value)));

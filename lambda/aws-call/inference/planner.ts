@@ -121,6 +121,8 @@ export const INFERRED: Planner = {
       {
         name: 'may-need-to-run-again',
         decide: (facts) => {
+          // An ID that is new in every deployment must not keep the app from following the advice.
+          if (facts.calls.identity !== undefined) return undefined;
           const names = listParametersInId(facts).map(({ parameter }) => parameter);
           return names.length > 0 ? reject(facts, describeUnclearChange(names)) : undefined;
         },

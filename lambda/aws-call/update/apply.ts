@@ -1,5 +1,5 @@
 /** Carries out what a planner decides for one request, and asks CloudFormation if a rule needs the direction. */
-import { listVersions, type Change } from './change';
+import { deletesById, listVersions, type Change } from './change';
 import { FAIL_OR_SKIP } from './common-rules';
 import { DECLARED, identifyDeclared, isDeclared } from './declared';
 import { mayDeleteSameThing } from './deletion';
@@ -74,6 +74,8 @@ export class Plan {
 
   /** Whether deleting the replaced thing may delete the new one, now that the ID of that is known. */
   wouldDeleteItself(id: string): boolean {
+    // The declaration has been checked before the call. Only a repeated ID is news.
+    if (this.#planner === DECLARED && (id !== this.change.id || !deletesById(this.change.before))) return false;
     const [old, next] = listVersions(this.change);
     return mayDeleteSameThing({ ...old, id: this.change.id }, { ...next, id }, this.change.stackId);
   }
@@ -105,7 +107,7 @@ export class Plan {
     }
     // Without a new ID, CloudFormation sends no Delete for the old name.
     const mayGetNewId = calls.update?.physicalResourceIdPath !== undefined || this.findNewFixedId() !== undefined;
-    const names = mayGetNewId ? [] : listUnreplacedNames(change);
+    const names = mayGetNewId || calls.identity?.length === 0 ? [] : listUnreplacedNames(change);
     if (names.length > 0) run.log.warn(describeOrphan(names));
     return step.send;
   }

@@ -8,7 +8,7 @@
  *
  * No fixed ID causes a call, and the guess from words (deletion.ts) can only fail a replacement.
  */
-import { listVersions, type Change } from './change';
+import { deletesById, listLeaves, listVersions, type Change } from './change';
 import {
   DELETES_BY_ID,
   INVALID_CALL,
@@ -19,7 +19,7 @@ import {
   SECRETS_UNAVAILABLE,
   UNSAFE_DELETE,
 } from './common-rules';
-import { mayDeleteSameThing, maySpellSameName } from './deletion';
+import { contains, mayDeleteSameThing, maySpellSameName, RUNS } from './deletion';
 import { inDeployment, NO_CALL, type Planner } from './facts';
 import { CANNOT_ASK, MAY_BE_SAME_NAME, MAY_BE_SAME_PLACE, MAY_DELETE_BOTH } from './reasons';
 import type { SentCall, SentCalls } from '../../../src/wire/aws-call';
@@ -55,8 +55,14 @@ export const DECLARED: Planner = {
         },
       },
       {
+        // Any other difference between the two `onDelete`s may be a setting.
+        name: 'delete-ignores-identity',
+        decide: (change) => (isMoved(change) || followsIdentity(change) ? undefined : { fail: MAY_DELETE_BOTH }),
+      },
+      {
         name: 'may-delete-both',
         decide: (change) => {
+          if (renamesArgument(change)) return undefined;
           // The thing keeps its ID when a fixed ID changes, so that of the old calls may never have been used.
           const [old, next] = listVersions(change);
           if (!mayDeleteSameThing({ ...old, id: change.id }, next, change.stackId)) return undefined;
@@ -122,11 +128,41 @@ function listNewValues({ calls, before }: Change): [from: string, to: string][] 
   });
 }
 
+const listDeleteValues = (calls: SentCalls): string[] => listLeaves(calls.delete?.parameters).map(({ value }) => value);
+
+/** Whether each `onDelete` refers to the physical ID, or has its own form of a value that changes. */
+function followsIdentity(change: Change): boolean {
+  const follows = (calls: SentCalls, value: string): boolean => {
+    const request = JSON.stringify(calls.delete?.parameters ?? {}).toLowerCase();
+    const isSent =
+      request.includes(value.toLowerCase()) ||
+      contains(listDeleteValues(calls).join(' ').toLowerCase(), value.toLowerCase());
+    return calls.delete === undefined || deletesById(calls) || isSent;
+  };
+  return listNewValues(change).some(([from, to]) => follows(change.before, from) && follows(change.calls, to));
+}
+
+/**
+ * Whether `onDelete` runs something, and one of its arguments changes exactly as a value of `identity` does. A list
+ * such as `['drop', name]` is a command there, although it overlaps the next one as a list of things would.
+ */
+function renamesArgument(change: Change): boolean {
+  const { calls, before } = change;
+  const [oldValues, values] = [listDeleteValues(before), listDeleteValues(calls)];
+  if (!RUNS.test(calls.delete?.action ?? '') || oldValues.length !== values.length) return false;
+  const pairs = listNewValues(change);
+  // In a list of things, a value may only have moved to another position.
+  if (pairs.some(([from, to]) => values.includes(from) || oldValues.includes(to))) return false;
+  return pairs.some(([from, to]) =>
+    oldValues.some((value, index) => value.includes(from) && value.split(from).join(to) === values[index]),
+  );
+}
+
 /** The name of a bucket means the same in every region and account. A global service has no regions. */
 function isMoved({ calls, before, stackId }: Change): boolean {
   const [old, next] = [findMainCall(before), findMainCall(calls)];
   if (old === undefined || next === undefined || next.service === 's3') return false;
   const [from, to] = [findPlace(old, stackId), findPlace(next, stackId)];
   if (from.account !== to.account) return true;
-  return from.region !== to.region && !hasOneEndpoint(next.service, from.region, to.region);
+  return from.region !== to.region && hasOneEndpoint(next.service, from.region, to.region) !== true;
 }

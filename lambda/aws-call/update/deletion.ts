@@ -10,6 +10,9 @@ import { isRecord } from '../../shared/values';
 import { findPlace } from '../compare';
 import { hasOneEndpoint } from '../sdk';
 
+/** Actions that run something else. Their identifiers name a function, a queue or a database, but not the thing. */
+export const RUNS = /^(?:Batch)?(?:Execute|Invoke|Publish|Run|Send|Start)/i;
+
 /** A name can be a whole value, a segment of an ARN, a statement or JSON text, or a word in another name. */
 const PART_PATTERNS = [/.+/gs, /[^\s:/"'`,;()]+/g, /[\p{L}\p{N}]+/gu];
 
@@ -40,7 +43,8 @@ export function mayDeleteSameThing(old: Version, next: Version, stackId: string)
   if (isAbsolute) return true;
   if (from?.account !== to?.account) return false;
   return (
-    from?.region === to?.region || deletions.some(({ service }) => hasOneEndpoint(service, from?.region, to?.region))
+    from?.region === to?.region ||
+    deletions.some(({ service }) => hasOneEndpoint(service, from?.region, to?.region) ?? true)
   );
 }
 

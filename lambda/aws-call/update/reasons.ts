@@ -23,7 +23,7 @@ export const UNCLEAR_REPLACEMENT = `${CANNOT_REPLACE} ${DECLARE} identity takes 
 
 export const MAY_DELETE_BOTH =
   `${CANNOT_REPLACE} If it is the same thing, leave identity as it was. Otherwise, first deploy an onDelete that ` +
-  'names the thing by its physical ID or by the value that changes.';
+  'names the thing by the value that changes, or by an ID from the response. For a list, use one AwsCall per element.';
 
 export const MAY_BE_SAME_NAME =
   `${CANNOT_REPLACE} The new identity may be another spelling of the same name. If it is, leave identity as it was. ` +

@@ -40,7 +40,8 @@ export function describeUnknownValues({ current, differences, observed }: Facts)
 export function describeSameId(id: string, differences: readonly Difference[], definition: HandlerDefinition): string {
   const problem = `${nameCreateMethod(definition)} returned "${id}", the ID of the thing to be replaced.`;
   // The users of a ready-made resource cannot change its methods.
-  if (DECIDES_IDS in definition.handlers) return `${problem} A new thing needs another ID.`;
+  if (DECIDES_IDS in definition.handlers)
+    return `${problem} A new thing needs another ID. If one was created, it is orphaned.`;
   const names = differences.map(({ name }) => name).join(' and ');
   const inPlace =
     definition.handlers.update === 'replace' ? 'write an update method' : `remove ${names} from replaceOn`;

@@ -9,32 +9,38 @@ export const sometimes = (percent: number) => fc.nat(99).map((number) => number 
 export const names = fc.shuffledSubarray(['blue', 'green', 'blue2', 'red'], { minLength: 1, maxLength: 2 });
 export const setting = fc.constantFrom('small', 'large', '10', '20');
 
-export const shapes: fc.Arbitrary<Shape> = fc
-  .record({
-    family: fc.oneof(keysOf(FAMILIES), fc.constantFrom('tenant' as const, 'secret' as const, 'item' as const)),
-    calls: fc.constantFrom<Shape['calls'][]>('onCreate', 'onCreate', 'onUpdate', 'upsert', 'create and update'),
-    id: fc.oneof({ arbitrary: keysOf(IDS), weight: 4 }, fc.constant('name' as const)),
-    idOn: fc.constantFrom<Shape['idOn'][]>('onCreate', 'both', 'onUpdate'),
-    deletesBy: fc.constantFrom<Shape['deletesBy'][]>('name', 'name', 'id', undefined),
-    ignoresMissing: fc.boolean(),
-    names,
-    setting,
-    sendsSetting: fc.boolean(),
-  })
-  .map(({ sendsSetting, ...shape }) => {
-    const { isUpsert, isOpaque, fields } = findFamily(shape);
-    const isReturned = { 'returned name': fields?.name, 'returned version': fields?.version };
-    const id = shape.id in isReturned && !Object(isReturned)[shape.id] ? 'name' : shape.id;
-    const isAddress = (id === 'name' || id === 'returned name') && shape.idOn !== 'onUpdate' && !isOpaque;
-    return {
-      ...shape,
-      id,
-      // People do send a rule's creation as `onUpdate`, although it fails for a rule that exists.
-      calls: isUpsert || shape.family === 'rule' || shape.calls === 'onCreate' ? shape.calls : 'create and update',
-      deletesBy: shape.deletesBy === 'id' && !isAddress ? 'name' : shape.deletesBy,
-      settingOnDelete: sendsSetting ? shape.setting : undefined,
-    };
-  });
+const drawShapes = (families: fc.Arbitrary<Shape['family']>): fc.Arbitrary<Shape> =>
+  fc
+    .record({
+      family: fc.oneof(families, fc.constantFrom('tenant' as const, 'secret' as const, 'item' as const)),
+      calls: fc.constantFrom<Shape['calls'][]>('onCreate', 'onCreate', 'onUpdate', 'upsert', 'create and update'),
+      id: fc.oneof({ arbitrary: keysOf(IDS), weight: 4 }, fc.constant('name' as const)),
+      idOn: fc.constantFrom<Shape['idOn'][]>('onCreate', 'both', 'onUpdate'),
+      deletesBy: fc.constantFrom<Shape['deletesBy'][]>('name', 'name', 'id', undefined),
+      ignoresMissing: fc.boolean(),
+      names,
+      setting,
+      sendsSetting: fc.boolean(),
+    })
+    .map(({ sendsSetting, ...shape }) => {
+      const { isUpsert, isOpaque, fields } = findFamily(shape);
+      const isReturned = { 'returned name': fields?.name, 'returned version': fields?.version };
+      const id = shape.id in isReturned && !Object(isReturned)[shape.id] ? 'name' : shape.id;
+      const isAddress = (id === 'name' || id === 'returned name') && shape.idOn !== 'onUpdate' && !isOpaque;
+      return {
+        ...shape,
+        id,
+        // People do send a rule's creation as `onUpdate`, although it fails for a rule that exists.
+        calls: isUpsert || shape.family === 'rule' || shape.calls === 'onCreate' ? shape.calls : 'create and update',
+        deletesBy: shape.deletesBy === 'id' && !isAddress ? 'name' : shape.deletesBy,
+        settingOnDelete: sendsSetting ? shape.setting : undefined,
+      };
+    });
+
+export const shapes = drawShapes(keysOf(FAMILIES));
+
+/** The comparison with aws-cdk-lib's handler has the exceptions of these families. */
+export const peerShapes = drawShapes(fc.constantFrom('secret', 'item', 'policy', 'user', 'tags', 'tenant', 'row'));
 
 const steps: fc.Arbitrary<Step> = fc.record({
   edit: fc.oneof(
@@ -63,10 +69,11 @@ export function fit(lifecycle: Lifecycle, exceptions: Exceptions<string>): Lifec
   };
 }
 
-export const lifecycles: fc.Arbitrary<Lifecycle> = fc.record({
-  first: shapes,
-  steps: fc.array(steps, { minLength: 2, maxLength: 5 }),
-  migratesAt: fc.constantFrom(undefined, undefined, undefined, 0, 1),
-  access: fc.constantFrom<Lifecycle['access'][]>('granted', 'granted', 'granted', 'denied', 'unreachable'),
-  isCold: fc.boolean(),
-});
+export const drawLifecycles = (first: fc.Arbitrary<Shape>): fc.Arbitrary<Lifecycle> =>
+  fc.record({
+    first,
+    steps: fc.array(steps, { minLength: 2, maxLength: 5 }),
+    migratesAt: fc.constantFrom(undefined, undefined, undefined, 0, 1),
+    access: fc.constantFrom<Lifecycle['access'][]>('granted', 'granted', 'granted', 'denied', 'unreachable'),
+    isCold: fc.boolean(),
+  });

@@ -43,10 +43,18 @@ const STORIES: Record<string, Story> = {
     ends: 'rolled back | | blue.example.com=small',
     endsWithout: 'deployed | ChangeResourceRecordSets ChangeResourceRecordSets | Blue.example.com=small',
   },
+  'delete-ignores-identity': {
+    versions: [
+      { family: 'tenant', settingOnDelete: 'small', props: { identity: ['blue', 'first'] } },
+      { ...LARGE, props: { identity: ['blue', 'second'] } },
+    ],
+    ends: 'rolled back | | blue=small',
+    endsWithout: 'deployed | Invoke Invoke |',
+  },
   'may-delete-both': {
     versions: [{ family: 'tags', ...DECLARE }, { names: ['blue', 'green'] }],
     ends: 'rolled back | | blue=small',
-    endsWithout: 'rolled back | TagResource | blue=small green=small',
+    endsWithout: 'deployed | TagResource UntagResource | green=small',
   },
   deployment: {
     versions: [{}, DECLARE, GREEN],
@@ -117,6 +125,16 @@ const STORIES: Record<string, Story> = {
 
 testRules(listTables(DECLARED), STORIES);
 
+/** The name shares a list with constants, as in the command of a container. */
+function withCommand(tenant: string, identity = [tenant]): Partial<Shape> {
+  const invoke = (step: string) => ({
+    service: 'Lambda',
+    action: 'invoke',
+    parameters: { FunctionName: 'tenants', Payload: { command: [step, ...identity] } },
+  });
+  return { props: { identity, onCreate: invoke('ensure'), onDelete: invoke('drop') } };
+}
+
 const onlyOnDelete = (name: string): Partial<Shape> => ({ ...DECLARE, names: [name], props: { onCreate: undefined } });
 
 test.each<[string, Partial<Shape>[], string]>([
@@ -160,6 +178,26 @@ test.each<[string, Partial<Shape>[], string]>([
     'another number of values calls nothing',
     [DECLARE, { props: { identity: ['host', 'blue'] } }],
     'deployed | | blue=small',
+  ],
+  [
+    'a name in a command replaces the thing',
+    [withCommand('blue'), withCommand('green')],
+    'deployed | Invoke Invoke | green=small',
+  ],
+  [
+    'so does a name that extends the old one',
+    [withCommand('/app/db'), withCommand('/app/db/main')],
+    'deployed | Invoke Invoke | /app/db/main=small',
+  ],
+  [
+    'a name that moves to another position in a list does not',
+    [withCommand('', ['blue', 'green']), withCommand('', ['green', 'red'])],
+    'rolled back | | blue=small',
+  ],
+  [
+    'a region that has no endpoint leaves no stack stuck',
+    [DECLARE, { region: 'nowhere' }],
+    'rolled back | | blue=small',
   ],
 ])('%s', async (_name, versions, ends) => {
   expect(await tell({ versions, ends })).toBe(ends);

@@ -37,6 +37,8 @@ export const CEILINGS = {
   // Not played.
   // Advice cannot help a deployment whose setting the service rejects.
   'advice-with-bad-setting': 17,
+  // A list of tags that overlaps the old one cannot be an identity. declared.test.ts follows the advice for that.
+  'advice-for-overlapping-list': 8,
   // A setting that the service rejects is never deployed, as it would be if no call sent it.
   'bad-setting-unsent': 20,
   // The rest of a lifecycle in which only the peer is stuck.

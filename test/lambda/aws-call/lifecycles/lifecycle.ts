@@ -116,6 +116,9 @@ export async function play(lifecycle: Lifecycle, counts: Counts, exceptions: Exc
 
     const advice = followAdvice(outcome.reason ?? '', before, shape);
     if (advice === undefined || exceptions.applyIf('advice-with-bad-setting', shape.setting === BAD_SETTING)) continue;
+    const [oldNames, newNames] = [listDeclared(before), listDeclared(shape)];
+    const overlaps = String(oldNames) !== String(newNames) && newNames.some((name) => oldNames.includes(name));
+    if (exceptions.applyIf('advice-for-overlapping-list', overlaps)) continue;
     count('advice: declare the identity');
     const isUntidy = !outcome.isExact;
     for (const advised of advice) {

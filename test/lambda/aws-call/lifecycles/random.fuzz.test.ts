@@ -6,7 +6,7 @@ import './quick-runtime';
 import { App, CfnResource, Stack } from 'aws-cdk-lib';
 import { AwsCustomResource, AwsCustomResourcePolicy } from 'aws-cdk-lib/custom-resources';
 import * as fc from 'fast-check';
-import { fit, lifecycles, shapes } from './arbitraries';
+import { drawLifecycles, fit, peerShapes, shapes } from './arbitraries';
 import { CEILINGS, type Exception } from './exceptions';
 import { play, type Counts, type Lifecycle } from './lifecycle';
 import { useFakeClients } from './services';
@@ -31,6 +31,7 @@ const OUT_OF_REACH = [
   'unsafe-replacement',
   'replace-on',
   'moved',
+  'runs-again',
   'id-is-a-name',
   'invalid-call',
   'secrets-unavailable',
@@ -66,7 +67,7 @@ test(
     const tally = new Tally('lifecycles of an AwsCall', CEILINGS);
 
     await fc.assert(
-      fc.asyncProperty(lifecycles, async (lifecycle) => {
+      fc.asyncProperty(drawLifecycles(peerShapes), async (lifecycle) => {
         const exceptions = new Exceptions<Exception>();
         await play(fit(lifecycle, exceptions), counts, exceptions);
         tally.add(exceptions);

@@ -4,7 +4,7 @@ import * as asyncHooks from 'node:async_hooks';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import * as fc from 'fast-check';
-import { fit, lifecycles } from './arbitraries';
+import { drawLifecycles, fit, shapes } from './arbitraries';
 import { editShape, type Lifecycle } from './lifecycle';
 import { useFakeClients } from './services';
 import type { Shape } from './shapes';
@@ -91,7 +91,7 @@ test(
   `none of ${LIFECYCLES} lifecycles loses a thing or gets stuck where 0.2.0 does not`,
   async () => {
     let differences = 0;
-    const withReplaceOn = fc.tuple(lifecycles, fc.nat(3)).map(([lifecycle, chance]): Lifecycle => {
+    const withReplaceOn = fc.tuple(drawLifecycles(shapes), fc.nat(3)).map(([lifecycle, chance]): Lifecycle => {
       const replaceOn = chance === 0 ? NAME_PARAMETERS[lifecycle.first.family] : undefined;
       return { ...lifecycle, first: { ...lifecycle.first, replaceOn } };
     });

@@ -203,6 +203,25 @@ function toMember(UserName: string): Partial<Shape> {
   return { props: { onCreate, onDelete: undefined } };
 }
 
+/** The number of days is in the ID, in the description and in an option of `onDelete`. */
+function withRecoveryWindow(days: number): Partial<Shape> {
+  const [Description, physicalResourceId] = [`${days} days`, PhysicalResourceId.of(`blue-${days}`)];
+  return {
+    props: {
+      onCreate: secret('createSecret', { Name: 'blue', Description }, { physicalResourceId }),
+      onUpdate: secret('updateSecret', { SecretId: 'blue', Description }, { physicalResourceId }),
+      onDelete: secret('deleteSecret', { SecretId: 'blue', RecoveryWindowInDays: days }),
+    },
+  };
+}
+
+/** A function that is invoked once, although its ID changes. */
+function toSeed(id: string, parameters: object, more: object = {}): Partial<Shape> {
+  const Payload = { step: 'ensure', tenant: 'blue', plan: 'small', ...more };
+  const call = { service: 'Lambda', action: 'invoke', parameters: { FunctionName: 'seed', Payload, ...parameters } };
+  return { props: { onCreate: { ...call, physicalResourceId: PhysicalResourceId.of(id) }, onDelete: undefined } };
+}
+
 function withFaultyUpdate(KmsKeyId: string): Partial<Shape> {
   return { props: { onUpdate: secret('updateSecret', { SecretId: 'blue', Description: BAD_SETTING, KmsKeyId }) } };
 }
@@ -318,6 +337,21 @@ test.each<[string, Partial<Shape>[], string]>([
     'so does a new value of a tag whose removal repeats it',
     [{ ...UPSERT, family: 'label', id: 'hash' }, LARGE],
     'deployed | CreateTags | blue=large',
+  ],
+  [
+    'a number in the ID and in an option of onDelete deletes nothing',
+    [7, 30].map(withRecoveryWindow),
+    'deployed | UpdateSecret | blue=30 days',
+  ],
+  [
+    'a time in the ID and in the payload of a seed calls nothing',
+    ['1700000000000', '1700000060000'].map((time) => toSeed(time, {}, { time })),
+    'deployed | | blue=small',
+  ],
+  [
+    "neither does the version of a seed's function",
+    ['1', '2'].map((Qualifier) => toSeed(`seed-${Qualifier}`, { Qualifier })),
+    'deployed | | blue=small',
   ],
   [
     'a setting in the ID of a seed does not overwrite its data',

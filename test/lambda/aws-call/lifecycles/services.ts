@@ -114,7 +114,12 @@ const ACTIONS: Record<string, (account: Account, input: any, region: string) => 
   DeleteTags: (account, { Tags: [{ Key, Value }] }) =>
     account.things.get(Key)?.setting === Value && account.delete(Key),
   Invoke: (account, { Payload }) => {
-    const { step, tenant, plan } = JSON.parse(Buffer.from(Payload).toString());
+    const {
+      command = [],
+      step = command[0],
+      tenant = command[1],
+      plan = 'small',
+    } = JSON.parse(Buffer.from(Payload).toString());
     return step === 'drop' ? account.delete(tenant) : account.update(tenant, plan);
   },
   ExecuteStatement: (account, { Statement }) => {
@@ -128,7 +133,9 @@ const ACTIONS: Record<string, (account: Account, input: any, region: string) => 
 class FakeClient {
   readonly config = {
     region: async () => 'us-east-1',
-    endpointProvider: ({ Region }: { Region: string }) => ({ url: { host: Region } }),
+    endpointProvider: ({ Region }: { Region: string }) => ({
+      url: { host: Region === 'nowhere' ? fail('EndpointError') : Region },
+    }),
   };
 
   constructor(private readonly options: { readonly region?: string }) {}

@@ -104,9 +104,9 @@ export function executable(option: keyof typeof LANGUAGES, path: string | undefi
 }
 
 /** A command that does not get the ID finds no thing, so the check could take over and delete an existing one. */
-export function observe(command: string | undefined): string | undefined {
+export function observe(command: string | undefined, variables: readonly string[]): string | undefined {
   if (command === undefined) return undefined;
-  for (const name of ['PHYSICAL_ID', 'PROPERTIES']) {
+  for (const name of ['PHYSICAL_ID', 'PROPERTIES', ...variables.map((variable) => variable.replace(/=.*/s, ''))]) {
     const syntax = getOperatingSystem().correctVariable(command, name);
     if (syntax === undefined) continue;
     const fix = `Write ${syntax}, or run a script that reads the environment variable`;

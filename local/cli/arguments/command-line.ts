@@ -144,7 +144,7 @@ function parseCheck(options: ReadOptions) {
     resource: options.positionals[2],
     parameters: check.parameters(options.values('parameters')),
     variations: options.values('example').map(parseVariation),
-    observe: check.observe(options.value('observe')),
+    observe: check.observe(options.value('observe'), options.values('env')),
     skip: parseSkip(options.values('skip')),
     ignore: options.values('ignore'),
     deletesDependencies: options.has('delete-dependencies'),

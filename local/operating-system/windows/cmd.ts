@@ -7,8 +7,9 @@ import { isRecord } from '../../json';
 const BUILT_IN =
   /^(?:call|cd|chdir|copy|del|dir|echo|exit|for|if|md|mkdir|move|pushd|rd|ren|rmdir|set|setlocal|start|type)(?![\w-])/i;
 
-/** The programs that expand `$NAME` themselves. */
-const POSIX_SHELL = /(?:^|[\\/])(?:sh|bash|wsl)(?:\.exe)?$/i;
+/** The commands that expand `$NAME`, and those that expand `$env:NAME`. */
+const POSIX_SHELL = /(?:^|[\\/"\s])(?:ba)?sh(?:\.exe)?"?\s+-\w*c\s/i;
+const POWERSHELL = /(?:^|[\\/"\s])(?:pwsh|powershell)\b/i;
 
 /** The exit code of the placeholders for programs that are not installed, such as python.exe of the Microsoft Store. */
 const NOT_INSTALLED = 9009;
@@ -22,6 +23,8 @@ export function isNotStarted(command: string, exitCode: number): boolean {
   if (exitCode === NOT_INSTALLED) return true;
   const program = parseProgram(command);
   if (BUILT_IN.test(program) || program.includes('%')) return false;
+  // cmd.exe takes a slash outside of quotation marks for an option, so it cannot start `./observe`.
+  if (program.includes('/') && !command.includes(`"${program}"`)) return true;
   const { PATH = '', PATHEXT = '.COM;.EXE;.BAT;.CMD' } = process.env;
   const folders = ['.', ...PATH.replaceAll('"', '').split(delimiter)];
   const names = ['', ...PATHEXT.split(';')].map((extension) => program + extension);
@@ -29,7 +32,8 @@ export function isNotStarted(command: string, exitCode: number): boolean {
 }
 
 export function correctVariable(command: string, name: string): string | undefined {
-  const isIgnored = new RegExp(`\\$\\{?${name}\\b`).test(command) && !POSIX_SHELL.test(parseProgram(command));
+  const references = [...command.matchAll(/\$\{?(env:)?(\w+)/gi)].filter(([, , found]) => found === name);
+  const isIgnored = references.some(([, prefix]) => !(prefix === undefined ? POSIX_SHELL : POWERSHELL).test(command));
   return isIgnored ? `%${name}%` : undefined;
 }
 

@@ -92,6 +92,7 @@ describe('the command of --observe', () => {
 
   test.each([
     ['a name that only begins like a command of cmd.exe', 'type-of x', 1],
+    ['a path with slashes and without quotation marks', './package.json', 1],
     ['the name of a folder', 'docs x', 1],
     ["the Microsoft Store's placeholder", 'node x', 9009],
   ])('has not run if it starts with %s', (_, command, exitCode) => {
@@ -104,12 +105,18 @@ describe('the command of --observe', () => {
         'Write %PHYSICAL_ID%, or run a script that reads the environment variable.',
     );
     expect(() => parse('echo ${PROPERTIES}')).toThrow('%PROPERTIES%');
+    for (const command of ['type "$env:PHYSICAL_ID"', 'bash observe.sh "$PHYSICAL_ID"', 'wsl cat $PHYSICAL_ID']) {
+      expect(() => parse(command)).toThrow('%PHYSICAL_ID%');
+    }
+    expect(() => parseCommandLine(['check', 'cdk.out', '--env', 'URL=x', '--observe', 'curl $URL'])).toThrow('%URL%');
   });
 
-  test.each(['type "notes\\%PHYSICAL_ID%"', 'node observe.js', 'bash -c "cat $PHYSICAL_ID"'])(
-    'is accepted as %s',
-    (command) => expect(parse(command)).toMatchObject({ observe: command }),
-  );
+  test.each([
+    'type "notes\\%PHYSICAL_ID%"',
+    'node observe.js',
+    'bash -c "cat $PHYSICAL_ID"',
+    'pwsh -c cat $env:PHYSICAL_ID',
+  ])('is accepted as %s', (command) => expect(parse(command)).toMatchObject({ observe: command }));
 });
 
 test("a folder's last backslash, which PowerShell completes, does not escape the quotation mark", () => {

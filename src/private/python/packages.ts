@@ -3,12 +3,13 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { IConstruct } from 'constructs';
-import { checkIndexes } from './choose-installer';
+import { checkIndexes, chooseInstaller } from './choose-installer';
 import { findInstallers } from './find-installers';
 import { runInstaller } from './installers';
 import { listPrivateIndexes } from './package-index';
 import { describePlatform, Platform } from './platform';
 import { rejectApp, Requirements } from './requirements';
+import { convertToUvLayout } from './uv-layout';
 import { sha256 } from '../../wire/hash';
 import { misuse } from '../checks';
 
@@ -30,7 +31,9 @@ export function installPackages(scope: IConstruct, requirements: Requirements, p
     listPrivateIndexes(indexes).map(({ url }) => url),
   );
   const settings = [...installers.uv.settings, ...installers.pip.settings].map(([, text]) => text);
-  const key = sha256(JSON.stringify([CACHE_VERSION, platform, contents, sources, settings, hasLocalPackages && file]));
+  const hasUv = installers.uv.command !== undefined;
+  const inputs = [CACHE_VERSION, platform, contents, sources, settings, hasUv, hasLocalPackages && file];
+  const key = sha256(JSON.stringify(inputs));
   const cached = path.join(hasLocalPackages ? openScratch() : openCache(), key.slice(0, 32));
   if (fs.existsSync(cached)) return cached;
   const target = fs.mkdtempSync(`${cached}-`);
@@ -38,6 +41,8 @@ export function installPackages(scope: IConstruct, requirements: Requirements, p
     runInstaller(scope, { installers, requirements, platform, target });
     if (fs.existsSync(path.join(target, 'aws_cdk'))) throw rejectApp(scope, file);
     if (requirements.format === 'requirements') checkNotEmpty(scope, file, platform, target);
+    // Version 0.2.0 always used uv if it was there. Other bytes would change a job's version, and so run it again.
+    if (hasUv && chooseInstaller(installers, requirements).name === 'pip') convertToUvLayout(target);
     removeTraces(target);
     publish(target, cached);
     return cached;

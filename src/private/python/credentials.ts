@@ -4,7 +4,7 @@ import { splitTables } from './text-files';
 
 /** The user and password of a URL, unless they are only a variable, or a user for whom a keyring has the password. */
 const TOKEN =
-  /(?<=https?:\/\/)(?!(?:[\w.-]*:)?\$(?:\w+|\{\w+})@|\$\{\w+}:\$\{\w+}@|(?:aws|oauth2accesstoken|VssSessionToken|__token__)@)[^\s/"']+@/g;
+  /(?<=https?:\/\/)(?!(?:[\w.-]*:)?\$(?:\w+|\{\w+})@|\$\{\w+}:\$\{\w+}@|(?:aws|oauth2accesstoken|VssSessionToken|__token__)@)[^\s/"'?#]+@/g;
 
 /** The files that installers read, in any folder. */
 const INSTALLER_FILE =
@@ -12,6 +12,10 @@ const INSTALLER_FILE =
 
 /** The tables of a `pyproject.toml` that can name an index or a package's URL. The handler may read the others. */
 const INSTALLER_TABLE = /^\s*\[+(?:project|build-system|dependency-groups|tool\.(?:uv|poetry|pdm|hatch|rye|pixi))\b/;
+
+/** The project's links are not for installers, and may have a user, as those of Azure DevOps do. */
+const LINKS_TABLE = /^(?:\xEF\xBB\xBF)?\s*\[project\.urls\s*]/;
+const LINKS_KEY = /^\s*urls\s*[.=]/;
 
 /** Removes everything from the URLs in a string that could be a credential: the user, the password and the query. */
 export function redactUrls(text: string): string {
@@ -26,11 +30,17 @@ export function isInstallerFile(name: string): boolean {
 /** A file without a token keeps its bytes, and so the asset keeps its hash. */
 export function removeTokens(name: string, contents: Uint8Array): Uint8Array {
   const encoding = contents[0] === 0xff && contents[1] === 0xfe ? 'utf16le' : 'latin1';
-  const remove = (text: string): string => text.replace(TOKEN, '');
   const text = Buffer.from(contents).toString(encoding);
-  if (path.posix.basename(name) !== 'pyproject.toml') return Buffer.from(remove(text), encoding);
-  const tables = splitTables(text).map((table) => (isInstallerTable(table) ? remove(table) : table));
-  return Buffer.from(tables.join(''), encoding);
+  if (path.posix.basename(name) !== 'pyproject.toml') return Buffer.from(text.replace(TOKEN, ''), encoding);
+  return Buffer.from(splitTables(text).map(removeFromTable).join(''), encoding);
+}
+
+function removeFromTable(table: string): string {
+  if (!isInstallerTable(table)) return table;
+  const hasOnlyLinks = LINKS_TABLE.test(table);
+  // A comment after the links may be about the next table.
+  const isLink = (line: string): boolean => (hasOnlyLinks ? !/^\s*#/.test(line) : LINKS_KEY.test(line));
+  return table.replace(/.+/g, (line) => (isLink(line) ? line : line.replace(TOKEN, '')));
 }
 
 /** The first table may start with a byte order mark. */

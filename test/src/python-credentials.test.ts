@@ -1,4 +1,4 @@
-import { removeTokens } from '../../src/private/python/credentials';
+import { isInstallerFile, removeTokens } from '../../src/private/python/credentials';
 
 const INDEX = 'https://user:s3cret@example.com/simple';
 const LINK = '"https://acme@dev.azure.com/acme/shop"';
@@ -21,4 +21,17 @@ test("a comment after the project's links loses its token", () => {
   const text = `[project.urls]\nRepository = ${LINK}\n# ${INDEX}\n[tool.uv]\n`;
 
   expect(clean(text)).toBe(text.replace('user:s3cret@', ''));
+});
+
+test("a comment above the first table loses its token, and the handler's own table does not", () => {
+  const own = `[tool.shop]\nurl = "${INDEX}"\n`;
+
+  expect(clean(`# pip install -i ${INDEX}\n${own}`)).toBe(`# pip install -i https://example.com/simple\n${own}`);
+});
+
+test('any .txt or .in file with requirements or constraints in its name may hold a token', () => {
+  const names = ['dev-requirements.txt', 'a/test_constraints-3.in', 'requirements.txt', 'requirements/dev.txt'];
+  const others = ['notes.txt', 'dev-requirements.md', 'legal-requirements/notes.txt'];
+
+  expect([...names, ...others].filter(isInstallerFile)).toEqual(names);
 });

@@ -8,7 +8,7 @@ const TOKEN =
 
 /** The files that installers read, in any folder. */
 const INSTALLER_FILE =
-  /(?:^|\/)(?:(?:requirements|constraints)(?:[^/]*|\/[^/]+)\.(?:txt|in)|(?:pyproject|pylock[^/]*|uv|pdm|poetry)\.(?:toml|lock)|pip\.(?:conf|ini)|Pipfile(?:\.lock)?)$/;
+  /(?:^|\/)(?:(?:[^/]*(?:requirements|constraints)[^/]*|(?:requirements|constraints)\/[^/]+)\.(?:txt|in)|(?:pyproject|pylock[^/]*|uv|pdm|poetry)\.(?:toml|lock)|pip\.(?:conf|ini)|Pipfile(?:\.lock)?)$/;
 
 /** The tables of a `pyproject.toml` that can name an index or a package's URL. The handler may read the others. */
 const INSTALLER_TABLE = /^\s*\[+(?:project|build-system|dependency-groups|tool\.(?:uv|poetry|pdm|hatch|rye|pixi))\b/;
@@ -43,7 +43,8 @@ function removeFromTable(table: string): string {
   return table.replace(/.+/g, (line) => (isLink(line) ? line : line.replace(TOKEN, '')));
 }
 
-/** The first table may start with a byte order mark. */
+/** The first table may start with a byte order mark. The text above it counts too, as it may say how to install. */
 function isInstallerTable(table: string): boolean {
-  return INSTALLER_TABLE.test(table.replace(/^\xEF\xBB\xBF/, ''));
+  const text = table.replace(/^\xEF\xBB\xBF/, '');
+  return INSTALLER_TABLE.test(text) || !/^\s*\[/.test(text);
 }

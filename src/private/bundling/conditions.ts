@@ -6,9 +6,10 @@
  * |---------------------------------------------------------------|--------------------------------------------|
  * | are needed to build it, or select a source file               | with them                                  |
  * | select only installed JavaScript, such as a development build | without them, because `tsc` never reads it |
+ * | cause errors only in installed JavaScript                     | without them, for the same reason          |
  */
 import { isTypeScript } from './compiled-files';
-import { BuildResult, isBuildFailure } from './esbuild';
+import { BuildResult, isBuildFailure, Message } from './esbuild';
 import { locatePackage } from './packages';
 
 /**
@@ -21,13 +22,27 @@ const MODULE = 'module';
 /** @param custom the value of `customConditions` */
 export function buildWithConditions(custom: unknown, build: (conditions?: string[]) => BuildResult): BuildResult {
   if (!Array.isArray(custom) || custom.length === 0) return build();
-  const result = build([...custom.map(String), MODULE]);
+  let result: BuildResult;
+  try {
+    result = build([...custom.map(String), MODULE]);
+  } catch (error) {
+    if (isBuildFailure(error) && error.errors.every(isInInstalledJavaScript)) return build();
+    throw error;
+  }
   try {
     const usual = build();
     const added = Object.keys(result.metafile.inputs).filter((file) => !(file in usual.metafile.inputs));
-    return added.some((file) => isTypeScript(file) || locatePackage(file) === undefined) ? result : usual;
+    return added.some(isSource) ? result : usual;
   } catch (error) {
     if (isBuildFailure(error)) return result;
     throw error;
   }
+}
+
+function isInInstalledJavaScript({ location }: Message): boolean {
+  return location !== null && !isSource(location.file);
+}
+
+function isSource(file: string): boolean {
+  return isTypeScript(file) || locatePackage(file) === undefined;
 }

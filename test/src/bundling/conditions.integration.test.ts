@@ -110,6 +110,16 @@ test('an error in the source fails synthesis, although the old build could be bu
   expect(() => bundle(app)).toThrow('src/index.ts:1');
 });
 
+test('conditions that cause errors only in installed JavaScript are not applied', () => {
+  const exports = { source: './native.js', default: './index.js' };
+  const code = { 'index.js': "export default 'usual';", 'native.js': "import typeof A from './a';" };
+  const files = { ...aPackage('installed', { exports }, code), 'app/handler.ts': returning('installed') };
+
+  expect(bundle(aWorkspace({ ...files, 'tsconfig.json': SOURCE })).handlerHash).toBe(
+    bundle(aWorkspace(files)).handlerHash,
+  );
+});
+
 describe.each([
   ['a development build', 'other', { source: './other.js', default: './index.js' }],
   ['a source that was not published', 'usual', { source: './src/index.ts', default: './index.js' }],

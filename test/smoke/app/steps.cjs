@@ -74,6 +74,7 @@ test("deploy creates, and prints Python's log as on Linux", () => {
 
   assert.deepEqual(readNotes(), ['milk', 'milk']);
   assert.match(output, /✓ written in .*\n(?!.*\| *\n)/);
+  if (IS_WINDOWS) assert.match(output, /✓ written in .*\.venv/);
 });
 
 test('deploy updates, and runs the job again', () => {

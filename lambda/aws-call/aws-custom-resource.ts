@@ -7,11 +7,11 @@
 import * as v from 'valibot';
 import { isSameRequest } from './compare';
 import { parseOldCalls } from './properties';
-import { pickFields, toOutput } from '../shared/aws/response';
 import { createRun, send } from './send';
 import { normalizeAction, normalizeService } from '../../src/aws-call/model/names';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
 import type { Handlers, ResourceRequest } from '../runtime';
+import { pickFields, toOutput } from '../shared/aws/response';
 import type { Clock } from '../shared/clock';
 import { isPlain, toRecord } from '../shared/values';
 

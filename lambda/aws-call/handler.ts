@@ -3,9 +3,9 @@ import { Adoptions } from './adoptions';
 import { createAwsCustomResourceMethods, isAwsCustomResource } from './aws-custom-resource';
 import { keptOutputMethods } from './kept-output';
 import { createMethods } from './methods';
+import type { LambdaHandler } from '../runtime';
 import { Plan } from './update/apply';
 import { RejectedCalls } from './update/rejected-calls';
-import type { LambdaHandler } from '../runtime';
 import { defineReadyMade } from '../runtime/ready-made';
 import type { Clock } from '../shared/clock';
 

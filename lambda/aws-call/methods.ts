@@ -2,10 +2,8 @@
 import { isSurelyOwn, type Adoptions } from './adoptions';
 import { findInvalidCall } from './check';
 import { createLookups } from './lookups';
-import { findFields, listReferencedFields } from '../shared/aws/fields';
 import { collectOutputs, type Result } from './outputs';
 import { parseCalls } from './properties';
-import { pickFields } from '../shared/aws/response';
 import { createRun, describeCall, send, tryOnce, type Run } from './send';
 import { checkResponse, pollState } from './state';
 import type { Plan } from './update/apply';
@@ -15,6 +13,8 @@ import type { SentCalls, SentChange, SentCreate } from '../../src/wire/aws-call'
 import { toRuntimeId, toThingId } from '../../src/wire/aws-call-ids';
 import type { PendingResult, PhysicalResourceRequest, ResourceRequest } from '../runtime';
 import type { ReadyMadeMethods } from '../runtime/ready-made';
+import { findFields, listReferencedFields } from '../shared/aws/fields';
+import { pickFields } from '../shared/aws/response';
 import type { Clock } from '../shared/clock';
 import { formatError } from '../shared/reason';
 import { isNonEmptyString } from '../shared/values';

@@ -1,10 +1,10 @@
 /** Collects the outputs of a resource: from `onRead`, or from the response of the call that was sent. */
 import { mayReturn } from './check';
-import { isNotFound } from '../shared/aws/errors';
-import { pickFields } from '../shared/aws/response';
 import { describeCall, type Run } from './send';
 import { observe } from './state';
 import { isLookup, keepsOutputs, UNCHANGED, type SentCalls, type SentRead } from '../../src/wire/aws-call';
+import { isNotFound } from '../shared/aws/errors';
+import { pickFields } from '../shared/aws/response';
 import { PROPAGATION_MS } from '../shared/denied';
 import { toRecord } from '../shared/values';
 

@@ -1,4 +1,10 @@
 /** Sends a call, and retries it while that may help. */
+import { createClient, expectFound, loadService, type Client } from './sdk';
+import { convertValue } from '../../src/aws-call/model/parameters';
+import { readOperation } from '../../src/aws-call/model/schema';
+import type { ServicePackage } from '../../src/aws-call/model/service-package';
+import type { SentCall } from '../../src/wire/aws-call';
+import type { Logger, ResourceRequest } from '../runtime';
 import {
   FailureInResponse,
   isDenied,
@@ -10,12 +16,6 @@ import {
 } from '../shared/aws/errors';
 import { fill, findFields, type Known } from '../shared/aws/fields';
 import { readStreams } from '../shared/aws/response';
-import { createClient, expectFound, loadService, type Client } from './sdk';
-import { convertValue } from '../../src/aws-call/model/parameters';
-import { readOperation } from '../../src/aws-call/model/schema';
-import type { ServicePackage } from '../../src/aws-call/model/service-package';
-import type { SentCall } from '../../src/wire/aws-call';
-import type { Logger, ResourceRequest } from '../runtime';
 import type { Clock } from '../shared/clock';
 import { LAST_ATTEMPT_MS, PROPAGATION_MS } from '../shared/denied';
 import { retry, type Failure } from '../shared/retry';

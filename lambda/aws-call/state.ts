@@ -1,10 +1,10 @@
 /** Judges a response: by the value of a field, or with one of the SDK's waiters. */
-import { FailureInResponse, isNotFound, isTransient } from '../shared/aws/errors';
-import { fill, findFields } from '../shared/aws/fields';
-import { toOutput } from '../shared/aws/response';
 import { expectFound } from './sdk';
 import { describeCall, prepareInput, send, tryOnce, withClient, type Run } from './send';
 import type { SentChange, SentLook } from '../../src/wire/aws-call';
+import { FailureInResponse, isNotFound, isTransient } from '../shared/aws/errors';
+import { fill, findFields } from '../shared/aws/fields';
+import { toOutput } from '../shared/aws/response';
 import { isPlain, toRecord } from '../shared/values';
 
 export interface Observation {

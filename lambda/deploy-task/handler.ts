@@ -4,8 +4,8 @@ import { choosePhysicalId, computeRunId, planRun } from './plan';
 import { parseTask } from './properties';
 import { Run, type Running, type RunRequest } from './run';
 import type { SentTask } from '../../src/wire/deploy-task';
-import type { Clock } from '../shared/clock';
 import { defineHandler, type LambdaHandler } from '../runtime';
+import type { Clock } from '../shared/clock';
 import { OWN_IDS } from '../shared/own-ids';
 import { isRollbackPhase, readRootPhase, type StackPhase } from '../shared/stack-phase';
 

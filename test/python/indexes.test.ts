@@ -240,6 +240,12 @@ test("pip's extra-index-url causes a warning, because pip has no order of indexe
   expect(deploy(aHandler(REQUIREMENTS))).toContain('takes the highest version from any of them');
 });
 
+test('a pip that cannot start does not keep uv from installing', () => {
+  useMachine(['uv', 'pip'], { PYTHONPATH: aFolder({ 'pip/__init__.py': '__version__ = "22.0"' }) });
+
+  expect(deploy(aHandler(REQUIREMENTS))).toBe('public');
+});
+
 test('a new token does not install the packages again', () => {
   useMachine(['uv']);
   const aLogin = (url: string): string => aHandler({ ...REQUIREMENTS, 'uv.toml': `index-url = "${url}"` });

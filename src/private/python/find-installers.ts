@@ -26,9 +26,11 @@ const PRINT_PIP_SETTINGS = `
 import pip, re
 if [int(part) for part in re.findall("[0-9]+", pip.__version__)] < [${OLDEST_PIP.replace('.', ', ')}] or sys.version_info < (3,):
     sys.exit(1)
-print("has pip")
 from pip._internal.commands import create_command
-options, _ = create_command("install").parse_args([])
+command = create_command("install")
+# A pip that is too old for its Python has failed by now, and counts as missing.
+print("has pip")
+options, _ = command.parse_args([])
 print("main", options.index_url)
 for url in options.extra_index_urls: print("extra", url)
 if options.find_links: print("has links")

@@ -64,6 +64,13 @@ function aHandler(files: Record<string, string>): string {
   return aFolder({ 'index.py': 'from custom_resource_kit import Handler\nhandler = Handler()', ...files });
 }
 
+/** Returns the folder of a handler in a workspace. */
+function aMember(root: string, files: Record<string, string>): string {
+  const workspace = aFolder({ 'pyproject.toml': `${root}\n[tool.uv.workspace]\nmembers = ["u*"]` });
+  renameSync(aHandler(files), join(workspace, 'user'));
+  return join(workspace, 'user');
+}
+
 function runUv(cwd: string, command: string, variables: Record<string, string> = {}): void {
   execFileSync(UV, [...command.split(' '), '--quiet'], { cwd, env: { ...process.env, ...variables } });
 }
@@ -148,6 +155,12 @@ describe('the private package is deployed if its index is named in', () => {
     expect(deploy(join(workspace, 'user'))).toBe('private');
   });
 
+  test("tool.uv.sources, and in pip's settings too", () => {
+    useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
+
+    expect(deploy(aHandler({ 'pyproject.toml': assignIndex() }))).toBe('private');
+  });
+
   test('only uv.lock, once uv has the credentials', () => {
     useMachine(['uv']);
     const folder = aHandler({ 'pyproject.toml': PROJECT });
@@ -207,6 +220,15 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
     expect(deploy(folder)).toBe('private');
   });
 
+  test('if requirements.txt was compiled from a project with an explicit source', () => {
+    useMachine(['uv']);
+    const folder = aHandler({ ...REQUIREMENTS, 'pyproject.toml': assignIndex() });
+    expect(deploy(folder)).toMatch(/from PyPI.*pyproject\.toml.*UV_INDEX/);
+
+    process.env.UV_INDEX = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+
   test("if uv.lock has the public package, and pip's index has another", () => {
     useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
     const folder = aHandler({ 'pyproject.toml': PROJECT });
@@ -244,6 +266,14 @@ test('a pip that cannot start does not keep uv from installing', () => {
   useMachine(['uv', 'pip'], { PYTHONPATH: aFolder({ 'pip/__init__.py': '__version__ = "22.0"' }) });
 
   expect(deploy(aHandler(REQUIREMENTS))).toBe('public');
+});
+
+test('an explicit index counts only if a source assigns a required package to it', () => {
+  useMachine(['pip']);
+  const unused = assignIndex().replace('company-utils = ', 'other = ');
+
+  expect(deploy(aMember(unused, REQUIREMENTS))).toBe('public');
+  expect(deploy(aMember(assignIndex(), REQUIREMENTS))).toContain('from PyPI');
 });
 
 test('a new token does not install the packages again', () => {

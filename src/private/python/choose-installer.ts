@@ -40,14 +40,14 @@ function hasOwnSource(installer: Installer): boolean {
  */
 export function checkIndexes(scope: IConstruct, installers: Installers, requirements: Requirements): void {
   const installer = chooseInstaller(installers, requirements);
-  const { file, format, indexes: own, hasUvSources, hasHashes, lockedIndexes } = requirements;
+  const { file, format, indexes: own, hasUvSources, hasHashes, projectIndexes, assignedIndexes } = requirements;
   if (installer.command === undefined || installer.ignoresIndexes) return;
   if (format === 'lockedProject' && hasUvSources) return;
   // pip prefers the option in a requirements file to its settings, and uv does the opposite.
   const main = installer.name === 'pip' ? (own.main ?? installer.main) : (installer.main ?? own.main);
   const extra = [...installer.extra, ...own.extra];
-  const searched = listPrivateIndexes({ main, extra });
-  const unread = [...(hasHashes ? [] : lockedIndexes), ...findIndexesBeside(path.dirname(file))];
+  const searched = listPrivateIndexes({ main, extra: [...extra, ...assignedIndexes] });
+  const unread = [...projectIndexes, ...findIndexesBeside(path.dirname(file))];
   const named: Indexes[] = [own, { extra: unread }, installers.uv, installers.pip];
   const ignored = named.flatMap(listPrivateIndexes).find(({ url }) => !searched.some((index) => index.url === url));
   const searchesPyPi = main === undefined || [main, ...extra].some(isPyPi);

@@ -7,6 +7,7 @@ import { parseRequirements, readDeclaredPackages } from './declarations';
 import { createIndex, Indexes, isPyPi, PackageIndex } from './package-index';
 import { PythonSource, resolvePath, resolveRoot } from './sources';
 import { isFile, listFoldersUpward, readText, removeComments } from './text-files';
+import { listUvSources, listWorkspaceFiles } from './uv-project';
 import { misuse } from '../checks';
 
 export interface Requirements {
@@ -21,8 +22,10 @@ export interface Requirements {
   readonly includedFiles: readonly string[];
   /** The options in a requirements file. */
   readonly indexes: Indexes;
-  /** The private indexes that a `uv.lock` has the packages from. An exported requirements file does not name them. */
-  readonly lockedIndexes: readonly PackageIndex[];
+  /** The indexes that the project's other files name for the packages that no hash identifies. An export loses them. */
+  readonly projectIndexes: readonly PackageIndex[];
+  /** The indexes that uv searches for single packages, because `tool.uv.sources` assigns them. */
+  readonly assignedIndexes: readonly PackageIndex[];
   /** Whether the project specifies where a package is from in a way that only uv can follow. */
   readonly hasUvSources: boolean;
   readonly hasHashes: boolean;
@@ -71,7 +74,8 @@ function readRequirements(scope: IConstruct, file: string): Requirements | undef
   if (lines.trim() === '') return undefined;
   if (/^\s*aws[-_.]cdk[-_.]lib\b/im.test(lines)) throw rejectApp(scope, file);
   checkNoSourceFolder(scope, file, lines);
-  const names = parseRequirements(lines.split('\n')).map(({ name }) => name);
+  const hasHashes = lines.includes('--hash');
+  const names = hasHashes ? [] : parseRequirements(lines.split('\n')).map(({ name }) => name);
   return {
     file,
     format: 'requirements',
@@ -79,9 +83,10 @@ function readRequirements(scope: IConstruct, file: string): Requirements | undef
     hasLocalPackages: LOCAL_PATH.test(lines),
     includedFiles: [...files].slice(1),
     indexes: parseIndexOptions(file, lines),
-    lockedIndexes: listLockedIndexes(findLock(path.dirname(file)), (name) => names.includes(name)),
+    projectIndexes: listProjectIndexes(path.dirname(file), names),
+    assignedIndexes: [],
     hasUvSources: false,
-    hasHashes: lines.includes('--hash'),
+    hasHashes,
   };
 }
 
@@ -94,6 +99,13 @@ function parseIndexOptions(file: string, lines: string): Indexes {
       .filter(([, name]) => (name === '--extra-index-url') === isExtra)
       .map(([, , url = '']) => createIndex(url, file));
   return { main: list(false).pop(), extra: list(true) };
+}
+
+function listProjectIndexes(folder: string, names: readonly string[]): PackageIndex[] {
+  return [
+    ...listLockedIndexes(findLock(folder), (name) => names.includes(name)),
+    ...listUvSources(folder, names).flatMap(({ indexes }) => indexes),
+  ];
 }
 
 function listLockedIndexes(lock: string | undefined, isNeeded: (name: string) => boolean): PackageIndex[] {
@@ -149,7 +161,10 @@ function readProject(scope: IConstruct, file: string): Requirements | undefined 
   }
   const lock = findLock(path.dirname(file));
   const contents = lock === undefined ? [text] : [text, readText(lock)];
-  const lockedIndexes = listLockedIndexes(lock, () => true);
+  const names = lock === undefined ? readDeclaredPackages(file).map(({ name }) => name) : [];
+  const workspace = listWorkspaceFiles(file);
+  const sources = listUvSources(path.dirname(file), names).filter((source) => workspace.includes(source.file));
+  const hasSources = sources.length > 0 || /^\s*\[+tool\.uv\.sources\b/m.test(text);
   return {
     file,
     format: lock === undefined ? 'project' : 'lockedProject',
@@ -157,8 +172,9 @@ function readProject(scope: IConstruct, file: string): Requirements | undefined 
     hasLocalPackages: contents.some((content) => LOCAL_SOURCE.test(content)),
     includedFiles: [],
     indexes: { extra: [] },
-    lockedIndexes,
-    hasUvSources: lock === undefined ? /^\s*\[+tool\.uv\.sources\b/m.test(text) : lockedIndexes.length > 0,
+    projectIndexes: listProjectIndexes(path.dirname(file), names),
+    assignedIndexes: sources.flatMap(({ indexes }) => indexes),
+    hasUvSources: lock === undefined ? hasSources : listLockedIndexes(lock, () => true).length > 0,
     hasHashes: lock !== undefined,
     lockFile: lock,
   };

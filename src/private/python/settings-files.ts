@@ -8,6 +8,7 @@ import * as path from 'path';
 import { redactUrls } from './credentials';
 import { createIndex, PackageIndex } from './package-index';
 import { isFile, listFoldersUpward, readText, removeComments, splitTables } from './text-files';
+import { INLINE_SOURCES } from './uv-project';
 
 export type InstallerName = 'uv' | 'pip';
 
@@ -35,9 +36,28 @@ export function listSettings(installer: InstallerName, folder: string): Setting[
 
 export function findNamedIndexes(settings: readonly Setting[]): PackageIndex[] {
   return settings.flatMap(([place, contents]) => {
-    const values = contents.replace(/^\[tool\.uv\.sources[^]*?(?=^\[|(?![^]))/gm, '').match(INDEX_KEY) ?? [];
+    const values = removeIndexes(removeSources(contents), isExplicit).match(INDEX_KEY) ?? [];
     return (values.join('\n').match(/\b(?:https?|file):\/\/[^\s"']+/g) ?? []).map((url) => createIndex(url, place));
   });
+}
+
+/** The URL of a source is that of a package. */
+function removeSources(text: string): string {
+  const tables = splitTables(text).filter((table) => !/^\s*\[+tool\.uv\.sources\b/.test(table));
+  return tables.join('').replace(INLINE_SOURCES, '');
+}
+
+/** Removes some of uv's indexes, which are tables or inline tables. */
+function removeIndexes(text: string, isRemoved: (index: string) => boolean): string {
+  return splitTables(text)
+    .filter((table) => !(/^\s*\[\[(?:tool\.uv\.)?index]]/.test(table) && isRemoved(table)))
+    .join('')
+    .replace(/\{[^{}]*}/g, (table) => (isRemoved(table) ? '' : table));
+}
+
+/** Such an index counts only for the packages that a source assigns to it, which the requirements know. */
+function isExplicit(index: string): boolean {
+  return /\bexplicit\s*=\s*true/.test(index);
 }
 
 /** pip does not read a file beside the requirements, but its author expects that. */

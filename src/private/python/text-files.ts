@@ -18,6 +18,11 @@ export function splitTables(text: string): string[] {
   return text.split(/^(?=[ \t]*\[+[\w-])/m);
 }
 
+/** Returns the string that a key has in a table of TOML. */
+export function readString(table: string, key: string): string | undefined {
+  return new RegExp(`(?<![\\w-])${key}\\s*=\\s*(["'])(.*?)\\1`).exec(table)?.[2];
+}
+
 export function isFile(file: string): boolean {
   return fs.existsSync(file) && fs.statSync(file).isFile();
 }

@@ -161,6 +161,14 @@ describe('the private package is deployed if its index is named in', () => {
     expect(deploy(aHandler({ 'pyproject.toml': assignIndex() }))).toBe('private');
   });
 
+  test("an inline source of the workspace's root", () => {
+    useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
+    const index = `index = [{ name = "company", url = "${privateIndex}", explicit = true }]`;
+    const root = `[tool.uv]\nsources = { company-utils = { index = "company" } }\n${index}`;
+
+    expect(deploy(aMember(root, { 'pyproject.toml': PROJECT }))).toBe('private');
+  });
+
   test('only uv.lock, once uv has the credentials', () => {
     useMachine(['uv']);
     const folder = aHandler({ 'pyproject.toml': PROJECT });
@@ -227,6 +235,17 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
 
     process.env.UV_INDEX = privateIndex;
     expect(deploy(folder)).toBe('private');
+  });
+
+  test.each([
+    'sources = { other = { path = "other.whl" } }',
+    'override-dependencies = ["other==1"]',
+    'constraint-dependencies = ["other==1"]',
+    'exclude-newer = "2999-01-01T00:00:00Z"',
+  ])('if only pip has the index, but only uv applies the workspace setting %s', (setting) => {
+    useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
+
+    expect(deploy(aMember(`[tool.uv]\n${setting}`, { 'pyproject.toml': PROJECT }))).toMatch(/uv would install/);
   });
 
   test("if uv.lock has the public package, and pip's index has another", () => {

@@ -15,12 +15,14 @@ const WARNING_ID = 'cdk-custom-resource-kit:pythonIndex';
  * |------------------------------------------------------------------|-----------|
  * | `uv.lock` or `tool.uv.sources` specifies where a package is from | uv        |
  * | uv is not on the PATH                                            | pip       |
+ * | the project has settings that only uv applies, such as overrides | uv        |
  * | pip has an index or links, and uv has neither                    | pip       |
  * | otherwise                                                        | uv        |
  */
 export function chooseInstaller({ uv, pip }: Installers, requirements: Requirements): Installer {
   if (requirements.hasUvSources) return uv;
   if (uv.command === undefined) return pip;
+  if (requirements.prefersUv) return uv;
   return pip.command !== undefined && hasOwnSource(pip) && !hasOwnSource(uv) ? pip : uv;
 }
 

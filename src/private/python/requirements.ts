@@ -7,7 +7,7 @@ import { parseRequirements, readDeclaredPackages } from './declarations';
 import { createIndex, Indexes, isPyPi, PackageIndex } from './package-index';
 import { PythonSource, resolvePath, resolveRoot } from './sources';
 import { isFile, listFoldersUpward, readText, removeComments } from './text-files';
-import { listUvSources, listWorkspaceFiles } from './uv-project';
+import { hasUvRules, listUvSources, listWorkspaceFiles } from './uv-project';
 import { misuse } from '../checks';
 
 export interface Requirements {
@@ -28,6 +28,8 @@ export interface Requirements {
   readonly assignedIndexes: readonly PackageIndex[];
   /** Whether the project specifies where a package is from in a way that only uv can follow. */
   readonly hasUvSources: boolean;
+  /** Whether a project without a lock, or its workspace, has settings such as overrides, which only uv applies. */
+  readonly prefersUv: boolean;
   readonly hasHashes: boolean;
   /** The `uv.lock` of a locked project. */
   readonly lockFile?: string;
@@ -86,6 +88,7 @@ function readRequirements(scope: IConstruct, file: string): Requirements | undef
     projectIndexes: listProjectIndexes(path.dirname(file), names),
     assignedIndexes: [],
     hasUvSources: false,
+    prefersUv: false,
     hasHashes,
   };
 }
@@ -175,6 +178,7 @@ function readProject(scope: IConstruct, file: string): Requirements | undefined 
     projectIndexes: listProjectIndexes(path.dirname(file), names),
     assignedIndexes: sources.flatMap(({ indexes }) => indexes),
     hasUvSources: lock === undefined ? hasSources : listLockedIndexes(lock, () => true).length > 0,
+    prefersUv: lock === undefined && workspace.some(hasUvRules),
     hasHashes: lock !== undefined,
     lockFile: lock,
   };

@@ -42,6 +42,12 @@ export function listWorkspaceFiles(project: string): string[] {
   return [project, ...listProjectsUpward(path.dirname(folder)).filter(isRoot).slice(0, 1)];
 }
 
+/** pip would ignore these settings, and install other packages or versions. */
+export function hasUvRules(file: string): boolean {
+  const rule = /^\s*(?:\[+tool\.uv\.)?(?:sources|(?:override|constraint)-dependencies|exclude-newer)\b/m;
+  return rule.test(readUvTables(file).join(''));
+}
+
 function parseGlobs(text: string, key: string): RegExp[] {
   const list = new RegExp(`(?<![\\w-])${key}\\s*=\\s*\\[([^\\]]*)`).exec(text)?.[1] ?? '';
   return [...list.matchAll(/["'](?:\.\/)?(.*?)\/?["']/g)].map(([, glob = '']) => {

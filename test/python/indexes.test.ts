@@ -248,6 +248,18 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
     expect(deploy(aMember(`[tool.uv]\n${setting}`, { 'pyproject.toml': PROJECT }))).toMatch(/uv would install/);
   });
 
+  test.each([
+    ['requirements.txt', '-i URL\n--extra-index-url https://pypi.org/simple\ncompany-utils'],
+    ['uv.toml', 'index-url = "URL"\nextra-index-url = ["https://pypi.org/simple"]'],
+  ])('if %s has PyPI as an extra index, which uv searches first', (name, text) => {
+    useMachine(['uv']);
+    const folder = aHandler({ ...REQUIREMENTS, [name]: text.replace('URL', privateIndex) });
+    expect(deploy(folder)).toMatch(/would search PyPI .* before .* first in UV_INDEX/);
+
+    process.env.UV_INDEX = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+
   test("if uv.lock has the public package, and pip's index has another", () => {
     useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
     const folder = aHandler({ 'pyproject.toml': PROJECT });

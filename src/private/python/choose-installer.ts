@@ -3,7 +3,7 @@ import * as path from 'path';
 import { Annotations } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { Installer, Installers } from './find-installers';
-import { describeIndex, Indexes, isPyPi, listPrivateIndexes, PackageIndex } from './package-index';
+import { describeIndex, Indexes, isPyPi, listPrivateIndexes, PackageIndex, PYPI } from './package-index';
 import { Requirements } from './requirements';
 import { findIndexesBeside } from './settings-files';
 import { misuse } from '../checks';
@@ -37,6 +37,7 @@ function hasOwnSource(installer: Installer): boolean {
  * |-----------------------------------------------------------------------|---------|
  * | no index is searched, or `uv.lock` has the URLs of a private one      | nothing |
  * | a private index is named but not searched, and PyPI is searched       | error   |
+ * | uv would ask PyPI for a package that a private index may have         | error   |
  * | a private index is named but not searched, and not the project's own  | warning |
  * | pip searches several indexes, and no hashes identify the files        | warning |
  */
@@ -62,6 +63,9 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
         `could take the place of a private one. ${suggestIndex(installer, main, own)}`,
     );
   }
+  if (installer.name === 'uv' && !(format === 'requirements' && hasHashes)) {
+    checkOrder(scope, file, [...extra, main ?? PYPI]);
+  }
   if (ignored !== undefined && main !== undefined && main.url !== own.main?.url) {
     warn(
       `${installer.name} installs ${file} from ${describeIndex(main)}, and ignores ${describeIndex(ignored)}. ` +
@@ -73,6 +77,21 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
       `pip searches several indexes for ${file}, and takes the highest version from any of them, so a public package ` +
         'could take the place of a private one. Replace extra-index-url with one index-url that serves all packages, ' +
         'or add hashes to the requirements.',
+    );
+  }
+}
+
+/** uv takes a package from the first index that has it, and searches the main index last. */
+function checkOrder(scope: IConstruct, file: string, order: readonly PackageIndex[]): void {
+  const position = order.findIndex(isPyPi);
+  if (position === -1) return;
+  const earlier = order.slice(0, position);
+  const late = order.slice(position).find((index) => !isPyPi(index) && !earlier.some(({ url }) => url === index.url));
+  if (late !== undefined) {
+    throw misuse(
+      scope,
+      `uv would search PyPI for the packages of ${file} before ${describeIndex(late)}. A public package could take ` +
+        'the place of a private one. List the URL of that index first in UV_INDEX.',
     );
   }
 }

@@ -95,7 +95,9 @@ function findPip(scope: IConstruct, folder: string): Installer {
 
 function inferFromFiles(name: InstallerName, folder: string): Installer {
   const settings = listSettings(name, folder);
-  return { name, extra: findNamedIndexes(settings), hasLinks: false, ignoresIndexes: false, settings };
+  // The order of these indexes is arbitrary, so it must not suggest that PyPI comes first.
+  const extra = findNamedIndexes(settings).filter((index) => !isPyPi(index));
+  return { name, extra, hasLinks: false, ignoresIndexes: false, settings };
 }
 
 function rejectSettings(scope: IConstruct, output: string): Error {

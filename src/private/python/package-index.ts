@@ -15,6 +15,8 @@ export interface Indexes {
   readonly extra: readonly PackageIndex[];
 }
 
+export const PYPI: PackageIndex = { url: 'https://pypi.org/simple', namedIn: 'the defaults' };
+
 export function createIndex(url: string, namedIn: string): PackageIndex {
   return { url: redactUrls(url).replace(/\/+$/, ''), namedIn };
 }

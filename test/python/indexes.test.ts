@@ -2,7 +2,7 @@
 import { ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
 import { App } from 'aws-cdk-lib';
 import { buildWheel, PYTHON } from './support';
@@ -167,6 +167,17 @@ describe('the private package is deployed if its index is named in', () => {
     const root = `[tool.uv]\nsources = { company-utils = { index = "company" } }\n${index}`;
 
     expect(deploy(aMember(root, { 'pyproject.toml': PROJECT }))).toBe('private');
+  });
+
+  test.each([
+    ['PIP_CONFIG_FILE', '[global]\nindex-url = URL'],
+    ['UV_CONFIG_FILE', 'index-url = "URL"'],
+  ])('a %s that is relative to the working directory', (name, text) => {
+    const file = join(aFolder({ 'settings.toml': text.replace('URL', privateIndex) }), 'settings.toml');
+    // From the handler's folder, a path that only leads upward could reach the same file.
+    useMachine(['uv', 'pip'], { [name]: `test/../${relative('.', file)}` });
+
+    expect(deploy(aHandler(REQUIREMENTS))).toBe('private');
   });
 
   test('only uv.lock, once uv has the credentials', () => {

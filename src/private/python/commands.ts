@@ -1,6 +1,7 @@
 /** Starts uv and pip. */
 import { spawnSync, SpawnSyncReturns } from 'child_process';
 import { redactUrls } from './credentials';
+import { resolveConfigFiles } from './settings-files';
 
 /** A URL that uv has broken into two lines could not be redacted. On Windows, Python would print in a code page. */
 const VARIABLES = { NO_COLOR: '1', UV_NO_WRAP: '1', PIP_REQUIRE_VIRTUALENV: '0', PYTHONIOENCODING: 'utf-8' };
@@ -12,7 +13,7 @@ export function runCommand(
   variables: NodeJS.ProcessEnv = {},
 ): SpawnSyncReturns<string> {
   const [command = '', ...args] = line;
-  const env = { ...process.env, ...VARIABLES, ...variables };
+  const env = { ...process.env, ...resolveConfigFiles(), ...VARIABLES, ...variables };
   return spawnSync(command, args, { cwd, input: '', env, encoding: 'utf8', maxBuffer: Infinity });
 }
 

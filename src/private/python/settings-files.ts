@@ -34,6 +34,16 @@ export function listSettings(installer: InstallerName, folder: string): Setting[
   return [...variables, ...files].flatMap(([place, text]): Setting[] => (text ? [[place, redactUrls(text)]] : []));
 }
 
+/** The installers run in the folder of the requirements, but the user's paths start where synthesis runs. */
+export function resolveConfigFiles(): NodeJS.ProcessEnv {
+  const variables = ['PIP_CONFIG_FILE', 'UV_CONFIG_FILE'].flatMap((name): [string, string][] => {
+    const file = process.env[name];
+    // uv expands a tilde itself, and pip recognizes the null device by its name.
+    return !file || file.startsWith('~') || file === 'nul' || file === os.devNull ? [] : [[name, path.resolve(file)]];
+  });
+  return Object.fromEntries(variables);
+}
+
 export function findNamedIndexes(settings: readonly Setting[]): PackageIndex[] {
   return settings.flatMap(([place, contents]) => {
     const values = removeIndexes(removeSources(contents), isExplicit).match(INDEX_KEY) ?? [];
@@ -77,7 +87,7 @@ function readSettings(file: string): string {
 /** @see https://docs.astral.sh/uv/concepts/configuration-files/ */
 function listUvFiles(folder: string): string[] {
   const { UV_CONFIG_FILE: file, UV_NO_CONFIG: isDisabled = '' } = process.env;
-  if (file) return [path.resolve(folder, file)];
+  if (file) return [path.resolve(file)];
   if (/^(?:1|true)$/i.test(isDisabled)) return [];
   return [
     ...listFoldersUpward(folder).flatMap((one) => [path.join(one, 'uv.toml'), path.join(one, 'pyproject.toml')]),

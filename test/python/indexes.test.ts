@@ -271,6 +271,16 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
     expect(deploy(folder)).toBe('private');
   });
 
+  test('if only other packages of an export have hashes', () => {
+    useMachine(['uv']);
+    const folder = aHandler({
+      'requirements.txt': 'company-utils==1.0\nother==1.0 \\\n  --hash=sha256:0',
+      'uv.lock': `[[package]]\nname = "company-utils"\nsource = { registry = "${privateIndex}" }`,
+    });
+
+    expect(deploy(folder)).toMatch(/from PyPI.*uv\.lock/);
+  });
+
   test("if uv.lock has the public package, and pip's index has another", () => {
     useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
     const folder = aHandler({ 'pyproject.toml': PROJECT });

@@ -30,6 +30,7 @@ export interface Requirements {
   readonly hasUvSources: boolean;
   /** Whether a project without a lock, or its workspace, has settings such as overrides, which only uv applies. */
   readonly prefersUv: boolean;
+  /** Whether each package has one. */
   readonly hasHashes: boolean;
   /** The `uv.lock` of a locked project. */
   readonly lockFile?: string;
@@ -76,8 +77,9 @@ function readRequirements(scope: IConstruct, file: string): Requirements | undef
   if (lines.trim() === '') return undefined;
   if (/^\s*aws[-_.]cdk[-_.]lib\b/im.test(lines)) throw rejectApp(scope, file);
   checkNoSourceFolder(scope, file, lines);
-  const hasHashes = lines.includes('--hash');
-  const names = hasHashes ? [] : parseRequirements(lines.split('\n')).map(({ name }) => name);
+  // uv accepts a file in which only some packages have hashes.
+  const entries = lines.replace(/\\\n/g, ' ').split('\n');
+  const names = parseRequirements(entries.filter((entry) => !entry.includes('--hash'))).map(({ name }) => name);
   return {
     file,
     format: 'requirements',
@@ -89,7 +91,7 @@ function readRequirements(scope: IConstruct, file: string): Requirements | undef
     assignedIndexes: [],
     hasUvSources: false,
     prefersUv: false,
-    hasHashes,
+    hasHashes: lines.includes('--hash') && names.length === 0,
   };
 }
 

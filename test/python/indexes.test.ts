@@ -281,6 +281,13 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
     expect(deploy(folder)).toMatch(/from PyPI.*uv\.lock/);
   });
 
+  test('if an export of uv.lock has lost a local index', () => {
+    useMachine(['uv']);
+    const lock = '[[package]]\nname = "company-utils"\nsource = { registry = "wheels" }';
+
+    expect(deploy(aHandler({ ...REQUIREMENTS, 'uv.lock': lock }))).toMatch(/from PyPI.*file:\S+\/wheels /);
+  });
+
   test("if uv.lock has the public package, and pip's index has another", () => {
     useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
     const folder = aHandler({ 'pyproject.toml': PROJECT });

@@ -3,7 +3,7 @@ import * as path from 'path';
 import { Annotations } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { Installer, Installers } from './find-installers';
-import { describeIndex, Indexes, isPyPi, listPrivateIndexes, PackageIndex, PYPI } from './package-index';
+import { describeIndex, Indexes, isLocal, isPyPi, listPrivateIndexes, PackageIndex, PYPI } from './package-index';
 import { Requirements } from './requirements';
 import { findIndexesBeside } from './settings-files';
 import { misuse } from '../checks';
@@ -43,7 +43,7 @@ function hasOwnSource(installer: Installer): boolean {
  */
 export function checkIndexes(scope: IConstruct, installers: Installers, requirements: Requirements): void {
   const installer = chooseInstaller(installers, requirements);
-  const { file, format, indexes: own, hasUvSources, hasHashes, projectIndexes, assignedIndexes } = requirements;
+  const { file, format, contents, indexes: own, hasUvSources, hasHashes, projectIndexes, assignedIndexes } = requirements;
   if (installer.command === undefined || installer.ignoresIndexes) return;
   if (format === 'lockedProject' && hasUvSources) return;
   // pip prefers the option in a requirements file to its settings, and uv does the opposite.
@@ -52,7 +52,11 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
   const searched = listPrivateIndexes({ main, extra: [...extra, ...assignedIndexes] });
   const unread = [...projectIndexes, ...findIndexesBeside(path.dirname(file))];
   const named: Indexes[] = [own, { extra: unread }, installers.uv, installers.pip];
-  const ignored = named.flatMap(listPrivateIndexes).find(({ url }) => !searched.some((index) => index.url === url));
+  // A lock records a folder of `find-links` like a local index.
+  const hasLinks = installer.hasLinks || contents.some((text) => /^\s*(?:-f|--find-links)/m.test(text));
+  const isSearched = (index: PackageIndex): boolean =>
+    searched.some(({ url }) => url === index.url) || (hasLinks && isLocal(index));
+  const ignored = named.flatMap(listPrivateIndexes).find((index) => !isSearched(index));
   const searchesPyPi = main === undefined || [main, ...extra].some(isPyPi);
   const warn = (message: string): void => Annotations.of(scope).addWarningV2(WARNING_ID, message);
 

@@ -7,7 +7,7 @@ export interface DeclaredPackage {
   readonly name: string;
   /** The version that a lock file pins. */
   readonly version?: string;
-  /** The URL of the index that a `uv.lock` has it from. */
+  /** The URL or the path of the index that a `uv.lock` has it from. */
   readonly registry?: string;
   /** Whether a handler that uses the file needs it. A marker or a dependency group may exclude a package. */
   readonly isRequired: boolean;
@@ -75,7 +75,7 @@ function parseLock(text: string): DeclaredPackage[] {
     .map((table) => ({
       name: normalizeName(/^name = "(.*)"/m.exec(table)?.[1] ?? ''),
       version: /^version = "(.*)"/m.exec(table)?.[1],
-      registry: /^source = \{ registry = "(https?:.*)"/m.exec(table)?.[1],
+      registry: /^source = \{ registry = "(.*)"/m.exec(table)?.[1],
       isRequired: table.startsWith('[[packages]]') && !/^marker = /m.test(table),
     }));
 }

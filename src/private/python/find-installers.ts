@@ -56,7 +56,10 @@ function findUv(folder: string): Installer {
   // An explicit index serves only the packages that `tool.uv.sources` assigns to it.
   const searched = [...indexes.matchAll(UV_INDEX)]
     .filter(([, , isExplicit]) => isExplicit === 'false')
-    .map(([, url = '', , isDefault]) => ({ index: createIndex(url, "uv's settings"), isMain: isDefault === 'true' }));
+    .map(([, url = '', , isDefault]) => ({
+      index: createIndex(url, "uv's settings", folder),
+      isMain: isDefault === 'true',
+    }));
   return {
     name: 'uv',
     command: 'uv',
@@ -79,7 +82,7 @@ function findPip(scope: IConstruct, folder: string): Installer {
     const list = (kind: string): Indexes['extra'] =>
       lines
         .filter((line) => line.startsWith(kind))
-        .map((line) => createIndex(line.slice(kind.length), "pip's settings"));
+        .map((line) => createIndex(line.slice(kind.length), "pip's settings", folder));
     return {
       name: 'pip',
       command,

@@ -1,4 +1,6 @@
 /** The indexes that packages come from. */
+import * as path from 'path';
+import { pathToFileURL } from 'url';
 import { redactUrls } from './credentials';
 
 export interface PackageIndex {
@@ -17,12 +19,19 @@ export interface Indexes {
 
 export const PYPI: PackageIndex = { url: 'https://pypi.org/simple', namedIn: 'the defaults' };
 
-export function createIndex(url: string, namedIn: string): PackageIndex {
+/** @param folder where the path of a local index starts. By default, that is the folder of the file that names it. */
+export function createIndex(location: string, namedIn: string, folder = path.dirname(namedIn)): PackageIndex {
+  const isUrl = /:\/\/|^file:|^\$/.test(location);
+  const url = isUrl ? location : pathToFileURL(path.resolve(folder, location)).href;
   return { url: redactUrls(url).replace(/\/+$/, ''), namedIn };
 }
 
 export function isPyPi({ url }: PackageIndex): boolean {
   return /^https?:\/\/pypi\.(?:python\.)?org\//.test(url);
+}
+
+export function isLocal({ url }: PackageIndex): boolean {
+  return url.startsWith('file:');
 }
 
 export function listPrivateIndexes({ main, extra }: Indexes): PackageIndex[] {

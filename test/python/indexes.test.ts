@@ -288,6 +288,19 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
     expect(deploy(aHandler({ ...REQUIREMENTS, 'uv.lock': lock }))).toMatch(/from PyPI.*file:\S+\/wheels /);
   });
 
+  test.each<[string, (project: string) => string]>([
+    ['a uv.toml beside it', (project) => aHandler({ 'pyproject.toml': project, 'uv.toml': 'no-progress = true' })],
+    ["the workspace's root", (project) => aMember('', { 'pyproject.toml': project })],
+  ])('if uv skips the index of a pyproject.toml because of %s', (_, aProject) => {
+    useMachine(['uv']);
+    const aProjectWith = (url: string): string =>
+      aProject(`${PROJECT}[[tool.uv.index]]\nname = "company"\nurl = "${url}"`);
+    expect(deploy(aProjectWith(privateIndex))).toMatch(/from PyPI.*pyproject\.toml.*UV_INDEX/);
+
+    process.env.UV_INDEX = `company=${privateIndex}`;
+    expect(deploy(aProjectWith(`${privateIndex}/overridden`))).toBe('private');
+  });
+
   test("if uv.lock has the public package, and pip's index has another", () => {
     useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
     const folder = aHandler({ 'pyproject.toml': PROJECT });

@@ -5,7 +5,7 @@ import { IConstruct } from 'constructs';
 import { Installer, Installers } from './find-installers';
 import { describeIndex, Indexes, isLocal, isPyPi, listPrivateIndexes, PackageIndex, PYPI } from './package-index';
 import { Requirements } from './requirements';
-import { findIndexesBeside } from './settings-files';
+import { findIndexesBeside, findUvFileIndexes } from './settings-files';
 import { misuse } from '../checks';
 
 const WARNING_ID = 'cdk-custom-resource-kit:pythonIndex';
@@ -50,14 +50,16 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
   const main = installer.name === 'pip' ? (own.main ?? installer.main) : (installer.main ?? own.main);
   const extra = [...installer.extra, ...own.extra];
   const searched = listPrivateIndexes({ main, extra: [...extra, ...assignedIndexes] });
-  const unread = [...projectIndexes, ...findIndexesBeside(path.dirname(file))];
+  const searchesPyPi = main === undefined || [main, ...extra].some(isPyPi);
+  // If a private index replaces PyPI, it is normal that the project's settings replace the machine's.
+  const shadowed = searchesPyPi ? findUvFileIndexes(installers.uv.settings) : [];
+  const unread = [...projectIndexes, ...shadowed, ...findIndexesBeside(path.dirname(file))];
   const named: Indexes[] = [own, { extra: unread }, installers.uv, installers.pip];
   // A lock records a folder of `find-links` like a local index.
   const hasLinks = installer.hasLinks || contents.some((text) => /^\s*(?:-f|--find-links)/m.test(text));
   const isSearched = (index: PackageIndex): boolean =>
     searched.some(({ url }) => url === index.url) || (hasLinks && isLocal(index));
   const ignored = named.flatMap(listPrivateIndexes).find((index) => !isSearched(index));
-  const searchesPyPi = main === undefined || [main, ...extra].some(isPyPi);
   const warn = (message: string): void => Annotations.of(scope).addWarningV2(WARNING_ID, message);
 
   if (ignored !== undefined && searchesPyPi) {

@@ -7,7 +7,7 @@ import * as os from 'os';
 import * as path from 'path';
 import { redactUrls } from './credentials';
 import { createIndex, PackageIndex } from './package-index';
-import { isFile, listFoldersUpward, readText, removeComments, splitTables } from './text-files';
+import { isFile, listFoldersUpward, readString, readText, removeComments, splitTables } from './text-files';
 import { INLINE_SOURCES } from './uv-project';
 
 export type InstallerName = 'uv' | 'pip';
@@ -49,6 +49,19 @@ export function findNamedIndexes(settings: readonly Setting[]): PackageIndex[] {
     const values = removeIndexes(removeSources(contents), isExplicit).match(INDEX_KEY) ?? [];
     return (values.join('\n').match(/\b(?:https?|file):\/\/[^\s"']+/g) ?? []).map((url) => createIndex(url, place));
   });
+}
+
+/**
+ * Lists the indexes in all of uv's files, of which uv reads only some: one in a project, and none of a workspace's member.
+ * Omits those that a variable overrides on purpose.
+ */
+export function findUvFileIndexes(settings: readonly Setting[]): PackageIndex[] {
+  const { UV_DEFAULT_INDEX, UV_INDEX_URL, UV_INDEX = '' } = process.env;
+  if (UV_DEFAULT_INDEX || UV_INDEX_URL) return [];
+  const names = UV_INDEX.split(/\s+/).flatMap((index) => /^([\w.-]+)=/.exec(index)?.[1] ?? []);
+  const isOverridden = (index: string): boolean => names.includes(readString(index, 'name') ?? '');
+  const files = settings.filter(([place]) => path.isAbsolute(place));
+  return findNamedIndexes(files.map(([file, text]) => [file, removeIndexes(text, isOverridden)]));
 }
 
 /** The URL of a source is that of a package. */

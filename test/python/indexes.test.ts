@@ -301,6 +301,20 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
     expect(deploy(aProjectWith(`${privateIndex}/overridden`))).toBe('private');
   });
 
+  test.each([
+    ['pyproject.toml', '[[tool.poetry.source]]'],
+    ['pyproject.toml', '[[tool.pdm.source]]'],
+    ['Pipfile', '[[source]]'],
+    ['poetry.lock', '[[package]]\nname = "company-utils"\nversion = "1.0"\n[package.source]\ntype = "legacy"'],
+  ])('if only the %s of another tool names the index (%#)', (name, table) => {
+    useMachine(['uv']);
+    const folder = aHandler({ ...REQUIREMENTS, [name]: `${table}\nurl = "${privateIndex}"` });
+    expect(deploy(folder)).toContain(`(from ${join(folder, name)})`);
+
+    process.env.UV_INDEX = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+
   test("if uv.lock has the public package, and pip's index has another", () => {
     useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
     const folder = aHandler({ 'pyproject.toml': PROJECT });

@@ -152,6 +152,9 @@ describe('the token of an index', () => {
     ['pyproject.toml', '[[tool.uv.index]]\nurl = "https://aws@a.example"'],
     ['settings.txt', 'https://user:password@a.example'],
   ])('is not in %s with %j, which keeps its bytes', (name, contents) => {
+    // Synthesis fails if the installer would ignore PDM's source.
+    process.env.UV_INDEX = 'https://a.example';
+
     expect(deployFile(name, contents)).toBe(contents);
   });
 

@@ -4,9 +4,10 @@ import * as path from 'path';
 import { IConstruct } from 'constructs';
 import { redactUrls } from './credentials';
 import { parseRequirements, readDeclaredPackages } from './declarations';
+import { findIndexesOfOtherTools } from './other-tools';
 import { createIndex, Indexes, isPyPi, PackageIndex } from './package-index';
 import { PythonSource, resolvePath, resolveRoot } from './sources';
-import { isFile, listFoldersUpward, readText, removeComments } from './text-files';
+import { expandVariables, isFile, listFoldersUpward, readText, removeComments } from './text-files';
 import { hasUvRules, listUvSources, listWorkspaceFiles } from './uv-project';
 import { misuse } from '../checks';
 
@@ -95,10 +96,8 @@ function readRequirements(scope: IConstruct, file: string): Requirements | undef
   };
 }
 
-/** Both installers replace `${NAME}` with the value of that variable. */
 function parseIndexOptions(file: string, lines: string): Indexes {
-  const expanded = lines.replace(/\$\{(\w+)}/g, (text, name: string) => process.env[name] ?? text);
-  const options = [...expanded.matchAll(INDEX_OPTION)];
+  const options = [...expandVariables(lines).matchAll(INDEX_OPTION)];
   const list = (isExtra: boolean): PackageIndex[] =>
     options
       .filter(([, name]) => (name === '--extra-index-url') === isExtra)
@@ -110,6 +109,7 @@ function listProjectIndexes(folder: string, names: readonly string[]): PackageIn
   return [
     ...listLockedIndexes(findLock(folder), (name) => names.includes(name)),
     ...listUvSources(folder, names).flatMap(({ indexes }) => indexes),
+    ...findIndexesOfOtherTools(folder, names),
   ];
 }
 

@@ -13,6 +13,11 @@ export function removeComments(text: string): string {
   return text.replace(/(?:^|\s)#.*$/gm, '');
 }
 
+/** The installers, PDM and Pipenv replace `${NAME}` with the value of that variable. */
+export function expandVariables(text: string): string {
+  return text.replace(/\$\{(\w+)}/g, (reference, name: string) => process.env[name] ?? reference);
+}
+
 /** Splits TOML before the header of each table. */
 export function splitTables(text: string): string[] {
   return text.split(/^(?=[ \t]*\[+[\w-])/m);

@@ -315,6 +315,15 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
     expect(deploy(folder)).toBe('private');
   });
 
+  test('if a file of constraints names the index, where uv does not look', () => {
+    useMachine(['uv']);
+    const folder = aHandler({ 'requirements.txt': '-c a.txt\ncompany-utils', 'a.txt': `--index-url ${privateIndex}` });
+    expect(deploy(folder)).toMatch(/uv would install .* from PyPI.*UV_DEFAULT_INDEX/);
+
+    process.env.UV_DEFAULT_INDEX = privateIndex;
+    expect(deploy(folder)).toBe('private');
+  });
+
   test("if uv.lock has the public package, and pip's index has another", () => {
     useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
     const folder = aHandler({ 'pyproject.toml': PROJECT });

@@ -43,9 +43,10 @@ function hasOwnSource(installer: Installer): boolean {
  */
 export function checkIndexes(scope: IConstruct, installers: Installers, requirements: Requirements): void {
   const installer = chooseInstaller(installers, requirements);
-  const { file, format, contents, indexes: own, hasUvSources, hasHashes, projectIndexes, assignedIndexes } = requirements;
+  const { file, format, contents, hasUvSources, hasHashes, projectIndexes, assignedIndexes } = requirements;
   if (installer.command === undefined || installer.ignoresIndexes) return;
   if (format === 'lockedProject' && hasUvSources) return;
+  const own = installer.name === 'pip' ? requirements.indexes : requirements.uvIndexes;
   // pip prefers the option in a requirements file to its settings, and uv does the opposite.
   const main = installer.name === 'pip' ? (own.main ?? installer.main) : (installer.main ?? own.main);
   const extra = [...installer.extra, ...own.extra];
@@ -54,7 +55,7 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
   // If a private index replaces PyPI, it is normal that the project's settings replace the machine's.
   const shadowed = searchesPyPi ? findUvFileIndexes(installers.uv.settings) : [];
   const unread = [...projectIndexes, ...shadowed, ...findIndexesBeside(path.dirname(file))];
-  const named: Indexes[] = [own, { extra: unread }, installers.uv, installers.pip];
+  const named: Indexes[] = [own, requirements.indexes, { extra: unread }, installers.uv, installers.pip];
   // A lock records a folder of `find-links` like a local index.
   const hasLinks = installer.hasLinks || contents.some((text) => /^\s*(?:-f|--find-links)/m.test(text));
   const isSearched = (index: PackageIndex): boolean =>

@@ -23,6 +23,8 @@ export interface Requirements {
   readonly includedFiles: readonly string[];
   /** The options in a requirements file. */
   readonly indexes: Indexes;
+  /** Those of the options that uv reads. It skips the ones in a file of constraints. */
+  readonly uvIndexes: Indexes;
   /** The indexes that the project's other files name for the packages that no hash identifies. An export loses them. */
   readonly projectIndexes: readonly PackageIndex[];
   /** The indexes that uv searches for single packages, because `tool.uv.sources` assigns them. */
@@ -39,6 +41,7 @@ export interface Requirements {
 
 /** @see https://pip.pypa.io/en/stable/reference/requirements-file-format/ */
 const INCLUDE = /^\s*(?:-[rc]|--requirement|--constraint)[\s=]*["']?([^\s"']+)/gm;
+const INCLUDE_REQUIREMENTS = /^\s*(?:-r|--requirement)[\s=]*["']?([^\s"']+)/gm;
 /** A folder, a repository or an archive. Only a path or a URL has a slash before its markers and options. */
 const SOURCE_CODE = /^(?!.*\.whl\b)[ \t]*(?:-e\b|--editable|[./]|\w[^;\n]*?(?:\/|\\\S|\.(?:tar\.gz|zip)(?!\S))).*/m;
 const LOCAL_PATH = /^\s*(?:[./]|[A-Za-z]:[\\/]|[\w-]+[\\/]|\S+\.whl\b|-f\b|--find-links)|\bfile:|@\s*[./]/m;
@@ -88,6 +91,7 @@ function readRequirements(scope: IConstruct, file: string): Requirements | undef
     hasLocalPackages: LOCAL_PATH.test(lines),
     includedFiles: [...files].slice(1),
     indexes: parseIndexOptions(file, lines),
+    uvIndexes: parseIndexOptions(file, readWithIncludes(file, new Set(), INCLUDE_REQUIREMENTS).join('\n')),
     projectIndexes: listProjectIndexes(path.dirname(file), names),
     assignedIndexes: [],
     hasUvSources: false,
@@ -137,12 +141,12 @@ export function checkNoSourceFolder(scope: IConstruct, file: string, lines: stri
 }
 
 /** A missing file is left to the installer, which reports it. */
-function readWithIncludes(file: string, seen: Set<string>): string[] {
+function readWithIncludes(file: string, seen: Set<string>, include = INCLUDE): string[] {
   if (seen.has(file) || !fs.existsSync(file)) return [];
   seen.add(file);
   const text = removeComments(readText(file));
-  const included = [...text.matchAll(INCLUDE)].map(([, name = '']) => path.resolve(path.dirname(file), name));
-  return [text, ...included.flatMap((one) => readWithIncludes(one, seen))];
+  const included = [...text.matchAll(include)].map(([, name = '']) => path.resolve(path.dirname(file), name));
+  return [text, ...included.flatMap((one) => readWithIncludes(one, seen, include))];
 }
 
 function readProject(scope: IConstruct, file: string): Requirements | undefined {
@@ -177,6 +181,7 @@ function readProject(scope: IConstruct, file: string): Requirements | undefined 
     hasLocalPackages: contents.some((content) => LOCAL_SOURCE.test(content)),
     includedFiles: [],
     indexes: { extra: [] },
+    uvIndexes: { extra: [] },
     projectIndexes: listProjectIndexes(path.dirname(file), names),
     assignedIndexes: sources.flatMap(({ indexes }) => indexes),
     hasUvSources: lock === undefined ? hasSources : listLockedIndexes(lock, () => true).length > 0,

@@ -324,6 +324,16 @@ describe('synthesis fails instead of using PyPI, until the fix is applied', () =
     expect(deploy(folder)).toBe('private');
   });
 
+  test('if uv is older than 0.7.0, and would skip an extra index that denies access', () => {
+    const home = useMachine([], { UV_INDEX: privateIndex });
+    const anOldUv = `#!/bin/sh\n[ "$1" = --version ] && echo uv 0.6.17 || exec "${UV}" "$@"\n`;
+    writeFileSync(join(home, 'uv'), anOldUv, { mode: 0o755 });
+    expect(deploy(aHandler(REQUIREMENTS))).toContain('Upgrade uv to 0.7.0');
+
+    useMachine(['uv'], { UV_INDEX: privateIndex });
+    expect(deploy(aHandler(REQUIREMENTS))).toBe('private');
+  });
+
   test("if uv.lock has the public package, and pip's index has another", () => {
     useMachine(['uv', 'pip'], { PIP_INDEX_URL: privateIndex });
     const folder = aHandler({ 'pyproject.toml': PROJECT });

@@ -71,7 +71,7 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
     );
   }
   if (installer.name === 'uv' && !(format === 'requirements' && hasHashes)) {
-    checkOrder(scope, file, [...extra, main ?? PYPI]);
+    checkOrder(scope, installer, file, [...extra, main ?? PYPI]);
   }
   if (ignored !== undefined && main !== undefined && main.url !== own.main?.url) {
     warn(
@@ -89,7 +89,7 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
 }
 
 /** uv takes a package from the first index that has it, and searches the main index last. */
-function checkOrder(scope: IConstruct, file: string, order: readonly PackageIndex[]): void {
+function checkOrder(scope: IConstruct, uv: Installer, file: string, order: readonly PackageIndex[]): void {
   const position = order.findIndex(isPyPi);
   if (position === -1) return;
   const earlier = order.slice(0, position);
@@ -99,6 +99,14 @@ function checkOrder(scope: IConstruct, file: string, order: readonly PackageInde
       scope,
       `uv would search PyPI for the packages of ${file} before ${describeIndex(late)}. A public package could take ` +
         'the place of a private one. List the URL of that index first in UV_INDEX.',
+    );
+  }
+  const remote = earlier.find((index) => !isLocal(index));
+  if (uv.skipsDeniedIndexes && remote !== undefined) {
+    throw misuse(
+      scope,
+      `This version of uv would install ${file} from PyPI if ${describeIndex(remote)} denies access. A public ` +
+        'package could take the place of a private one. Upgrade uv to 0.7.0 or later.',
     );
   }
 }

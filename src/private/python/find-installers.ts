@@ -9,6 +9,8 @@ export interface Installer extends Indexes {
   readonly name: InstallerName;
   /** uv, or the Python that has pip. It is undefined if the installer is not on the PATH. */
   readonly command?: string;
+  /** Whether it goes on to the next index if one denies access, as uv did before 0.7.0. */
+  readonly skipsDeniedIndexes?: boolean;
   /** Whether it has `find-links`. */
   readonly hasLinks: boolean;
   /** Whether it has `no-index`. */
@@ -46,13 +48,15 @@ export function findInstallers(scope: IConstruct, folder: string): Installers {
 }
 
 function findUv(folder: string): Installer {
-  if (runCommand(folder, ['uv', '--version']).status !== 0) return inferFromFiles('uv', folder);
+  const version = runCommand(folder, ['uv', '--version']);
+  if (version.status !== 0) return inferFromFiles('uv', folder);
+  const skipsDeniedIndexes = /^uv 0\.[0-6]\./.test(version.stdout);
   // `uv pip compile --emit-index-url` also prints the indexes, but it overwrites the project's `output-file`.
   const { stdout } = runCommand(folder, ['uv', 'pip', 'sync', '--show-settings', '--dry-run', '-']);
   const [, indexes, links = '', noIndex] =
     /IndexLocations \{([^]*?)flat_index: ([^]*?)no_index: (\w+)/.exec(stdout) ?? [];
   // uv does not promise this format. If its settings are invalid, the installation reports that.
-  if (indexes === undefined) return { ...inferFromFiles('uv', folder), command: 'uv' };
+  if (indexes === undefined) return { ...inferFromFiles('uv', folder), command: 'uv', skipsDeniedIndexes };
   // An explicit index serves only the packages that `tool.uv.sources` assigns to it.
   const searched = [...indexes.matchAll(UV_INDEX)]
     .filter(([, , isExplicit]) => isExplicit === 'false')
@@ -63,6 +67,7 @@ function findUv(folder: string): Installer {
   return {
     name: 'uv',
     command: 'uv',
+    skipsDeniedIndexes,
     main: searched.find(({ isMain }) => isMain)?.index,
     extra: searched.filter(({ isMain }) => !isMain).map(({ index }) => index),
     hasLinks: links.includes('given:'),

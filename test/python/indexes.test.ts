@@ -381,6 +381,13 @@ test('an explicit index counts only if a source assigns a required package to it
   expect(deploy(aMember(assignIndex(), REQUIREMENTS))).toContain('from PyPI');
 });
 
+test('a hash that does not match suggests the index that an export has lost', () => {
+  useMachine(['uv']);
+  const folder = aHandler({ 'requirements.txt': `company-utils==1.0 \\\n  --hash=sha256:${'0'.repeat(64)}` });
+
+  expect(deploy(folder)).toContain('If they are from a private index, set UV_INDEX');
+});
+
 test('a new token does not install the packages again', () => {
   useMachine(['uv']);
   const aLogin = (url: string): string => aHandler({ ...REQUIREMENTS, 'uv.toml': `index-url = "${url}"` });

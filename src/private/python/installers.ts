@@ -189,7 +189,7 @@ function run(scope: IConstruct, installation: Installation, line: string[], vari
   throw misuse(scope, `Could not install ${requirements.file} for ${describePlatform(platform)}.${fix}\n${output}`);
 }
 
-function explainFailure(output: string, { installers, platform }: Installation): string {
+function explainFailure(output: string, { installers, requirements, platform }: Installation): string {
   if (output.includes("invalid value 'pylock.toml'")) {
     return ' Its uv.lock has packages from a private index, which requires uv 0.6.15 or later. Upgrade uv.';
   }
@@ -200,7 +200,13 @@ function explainFailure(output: string, { installers, platform }: Installation):
     );
   }
   if (/do not match the hashes|hash mismatch/i.test(output)) {
-    return ' The index has other files than those that were locked. Lock the versions again, with the same index.';
+    const variable = chooseInstaller(installers, requirements).name === 'uv' ? 'UV_INDEX' : 'PIP_INDEX_URL';
+    // Locking again would not help an export, which never names its index.
+    const advice =
+      requirements.format === 'requirements'
+        ? `If they are from a private index, set ${variable} to its URL. Otherwise, lock`
+        : 'Lock';
+    return ` The index has other files than those that were locked. ${advice} the versions again, with the same index.`;
   }
   if (!NO_WHEEL.test(output)) return '';
   // pip reports an index that denies access as one without the package.

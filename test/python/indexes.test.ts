@@ -388,6 +388,12 @@ test('a hash that does not match suggests the index that an export has lost', ()
   expect(deploy(folder)).toContain('If they are from a private index, set UV_INDEX');
 });
 
+test('two indexes on one host are told apart, without their paths', () => {
+  useMachine(['uv', 'pip'], { UV_DEFAULT_INDEX: privateIndex, PIP_INDEX_URL: `${privateIndex}/${TOKEN}` });
+
+  expect(deploy(aHandler(REQUIREMENTS))).toContain('ignores the index with another path at');
+});
+
 test('a new token does not install the packages again', () => {
   useMachine(['uv']);
   const aLogin = (url: string): string => aHandler({ ...REQUIREMENTS, 'uv.toml': `index-url = "${url}"` });

@@ -66,7 +66,7 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
   if (ignored !== undefined && searchesPyPi) {
     throw misuse(
       scope,
-      `${installer.name} would install ${file} from PyPI, and ignore ${describeIndex(ignored)}. A public package ` +
+      `${installer.name} would install ${file} from PyPI, and ignore ${describeIndex(ignored, searched)}. A public package ` +
         `could take the place of a private one. ${suggestIndex(installer, main, own)}`,
     );
   }
@@ -75,7 +75,7 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
   }
   if (ignored !== undefined && main !== undefined && main.url !== own.main?.url) {
     warn(
-      `${installer.name} installs ${file} from ${describeIndex(main)}, and ignores ${describeIndex(ignored)}. ` +
+      `${installer.name} installs ${file} from ${describeIndex(main)}, and ignores ${describeIndex(ignored, searched)}. ` +
         `If the packages should come from there: ${suggestIndex(installer, main, own)}`,
     );
   }
@@ -97,7 +97,7 @@ function checkOrder(scope: IConstruct, uv: Installer, file: string, order: reado
   if (late !== undefined) {
     throw misuse(
       scope,
-      `uv would search PyPI for the packages of ${file} before ${describeIndex(late)}. A public package could take ` +
+      `uv would search PyPI for the packages of ${file} before ${describeIndex(late, earlier)}. A public package could take ` +
         'the place of a private one. List the URL of that index first in UV_INDEX.',
     );
   }

@@ -38,7 +38,16 @@ export function listPrivateIndexes({ main, extra }: Indexes): PackageIndex[] {
   return [...(main === undefined ? [] : [main]), ...extra].filter((index) => !isPyPi(index));
 }
 
-/** Omits the path, in which some services put the token. */
-export function describeIndex({ url, namedIn }: PackageIndex): string {
-  return `the index at ${/^https?:\/\/[^/]+/.exec(url)?.[0] ?? url} (from ${namedIn})`;
+/**
+ * Omits the path, in which some services put the token.
+ *
+ * @param others the indexes that the reader could mistake it for
+ */
+export function describeIndex({ url, namedIn }: PackageIndex, others: readonly PackageIndex[] = []): string {
+  const hasTwin = others.some((other) => other.url !== url && removePath(other.url) === removePath(url));
+  return `the index ${hasTwin ? 'with another path ' : ''}at ${removePath(url)} (from ${namedIn})`;
+}
+
+function removePath(url: string): string {
+  return /^https?:\/\/[^/]+/.exec(url)?.[0] ?? url;
 }

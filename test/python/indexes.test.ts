@@ -180,6 +180,12 @@ describe('the private package is deployed if its index is named in', () => {
     expect(deploy(aHandler(REQUIREMENTS))).toBe('private');
   });
 
+  test("a source of a workspace's member, without uv.lock", () => {
+    useMachine(['uv']);
+
+    expect(deploy(aMember('', { 'pyproject.toml': assignIndex() }))).toBe('private');
+  });
+
   test('only uv.lock, once uv has the credentials', () => {
     useMachine(['uv']);
     const folder = aHandler({ 'pyproject.toml': PROJECT });
@@ -392,6 +398,20 @@ test('two indexes on one host are told apart, without their paths', () => {
   useMachine(['uv', 'pip'], { UV_DEFAULT_INDEX: privateIndex, PIP_INDEX_URL: `${privateIndex}/${TOKEN}` });
 
   expect(deploy(aHandler(REQUIREMENTS))).toContain('ignores the index with another path at');
+});
+
+test('a uv.lock is installed from its explicit local index', () => {
+  useMachine(['uv']);
+  const project = assignIndex()
+    .replace('["company-utils"]', '["company-utils", "shared"]')
+    .replace('company-utils = ', 'shared = ')
+    .replace(`"${privateIndex}"`, '"wheels"\nformat = "flat"');
+  const folder = aHandler({ 'pyproject.toml': project, 'wheels/.keep': '' });
+  buildWheel(join(folder, 'wheels'));
+  runUv(folder, 'lock');
+
+  // The other package is public, and PyPI does not have the local one.
+  expect(deploy(folder)).toBe('public');
 });
 
 test('a new token does not install the packages again', () => {

@@ -19,7 +19,7 @@ import {
   SECRETS_UNAVAILABLE,
   UNSAFE_DELETE,
 } from './common-rules';
-import { contains, mayDeleteSameThing, maySpellSameName, RUNS } from './deletion';
+import { contains, mayDeleteSameThing, maySpellSameName, omitFunctionVersion, RUNS } from './deletion';
 import { inDeployment, NO_CALL, type Planner } from './facts';
 import { CANNOT_ASK, MAY_BE_SAME_NAME, MAY_BE_SAME_PLACE, MAY_DELETE_BOTH } from './reasons';
 import type { SentCall, SentCalls } from '../../../src/wire/aws-call';
@@ -128,18 +128,28 @@ function listNewValues({ calls, before }: Change): [from: string, to: string][] 
   });
 }
 
-const listDeleteValues = (calls: SentCalls): string[] => listLeaves(calls.delete?.parameters).map(({ value }) => value);
+/** All versions and aliases of a function act on the same things, so those are not listed. */
+const listDeleteValues = ({ delete: remove }: SentCalls): string[] =>
+  listLeaves(remove && omitFunctionVersion(remove)).map(({ value }) => value);
 
-/** Whether each `onDelete` refers to the physical ID, or has its own form of a value that changes. */
+/**
+ * Whether `onDelete` refers to the physical ID, or changes with a value of `identity`: it has that value, or a part of
+ * it, as a role's name is a part of its ARN.
+ */
 function followsIdentity(change: Change): boolean {
-  const follows = (calls: SentCalls, value: string): boolean => {
-    const request = JSON.stringify(calls.delete?.parameters ?? {}).toLowerCase();
-    const isSent =
-      request.includes(value.toLowerCase()) ||
-      contains(listDeleteValues(calls).join(' ').toLowerCase(), value.toLowerCase());
-    return calls.delete === undefined || deletesById(calls) || isSent;
+  const follows = (calls: SentCalls, value: string, other: string): boolean => {
+    const [own, others] = [value.toLowerCase(), other.toLowerCase()];
+    const sent = listDeleteValues(calls).map((one) => one.toLowerCase());
+    const hasWhole =
+      JSON.stringify(calls.delete?.parameters ?? {})
+        .toLowerCase()
+        .includes(own) || contains(sent.join(' '), own);
+    const hasPart = sent.some((one) => contains(own, one) && !contains(others, one));
+    return calls.delete === undefined || deletesById(calls) || hasWhole || hasPart;
   };
-  return listNewValues(change).some(([from, to]) => follows(change.before, from) && follows(change.calls, to));
+  return listNewValues(change).some(
+    ([from, to]) => follows(change.before, from, to) && follows(change.calls, to, from),
+  );
 }
 
 /**
@@ -151,6 +161,8 @@ function renamesArgument(change: Change): boolean {
   const [oldValues, values] = [listDeleteValues(before), listDeleteValues(calls)];
   if (!RUNS.test(calls.delete?.action ?? '') || oldValues.length !== values.length) return false;
   const pairs = listNewValues(change);
+  // A value with a separator may itself be a list, which overlaps the next one.
+  if (pairs.flat().some((value) => /[\s,;|]/.test(value))) return false;
   // In a list of things, a value may only have moved to another position.
   if (pairs.some(([from, to]) => values.includes(from) || oldValues.includes(to))) return false;
   return pairs.some(([from, to]) =>

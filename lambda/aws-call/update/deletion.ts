@@ -113,7 +113,7 @@ function traceNames(old: Version, next: Version, pattern: RegExp, stackId: strin
 }
 
 /** All versions and aliases of a function act on the same things. */
-function omitFunctionVersion({ service, action, parameters = {} }: SentCall): object {
+export function omitFunctionVersion({ service, action, parameters = {} }: SentCall): object {
   if (service !== 'lambda' || !/^Invoke/i.test(action)) return parameters;
   const { FunctionName, Qualifier, ...others } = parameters;
   const [, prefix = '', name] = /^(.*:function:)?([^:]*)/.exec(String(FunctionName)) ?? [];

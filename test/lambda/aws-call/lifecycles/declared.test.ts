@@ -199,6 +199,24 @@ test.each<[string, Partial<Shape>[], string]>([
     [DECLARE, { region: 'nowhere' }],
     'rolled back | | blue=small',
   ],
+  [
+    'a joined list that grows fails before any call',
+    [withCommand('blue'), withCommand('blue, green')],
+    'rolled back | | blue=small',
+  ],
+  [
+    'so does an identity that is the version of the invoked function',
+    [1, 2].map((version): Partial<Shape> => ({ family: 'tenant', version, props: { identity: [`${version}`] } })),
+    'rolled back | | blue=small',
+  ],
+  [
+    'an identity may contain the name that the calls send',
+    ['blue', 'green'].map((name) => ({
+      names: [name],
+      props: { identity: [`arn:aws:iam::123456789012:role/${name}`] },
+    })),
+    'deployed | CreateSecret DeleteSecret | green=small',
+  ],
 ])('%s', async (_name, versions, ends) => {
   expect(await tell({ versions, ends })).toBe(ends);
 });

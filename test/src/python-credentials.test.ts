@@ -17,6 +17,14 @@ test.each([
   expect(clean(text)).toBe(text);
 });
 
+test.each([
+  '[tool.uv]\nindex-url = "https://user:s3#cret@example.com/simple"\n',
+  '[tool.uv]\nindex-url = "https://user:s3?cret@example.com/simple"\n',
+  `[project.urls]\nRepository = "${INDEX}"\n`,
+])('a password is removed from %j', (text) => {
+  expect(clean(text)).not.toContain('cret');
+});
+
 test("a comment after the project's links loses its token", () => {
   const text = `[project.urls]\nRepository = ${LINK}\n# ${INDEX}\n[tool.uv]\n`;
 

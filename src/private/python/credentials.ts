@@ -4,7 +4,7 @@ import { splitTables } from './text-files';
 
 /** The user and password of a URL, unless they are only a variable, or a user for whom a keyring has the password. */
 const TOKEN =
-  /(?<=https?:\/\/)(?!(?:[\w.-]*:)?\$(?:\w+|\{\w+})@|\$\{\w+}:\$\{\w+}@|(?:aws|oauth2accesstoken|VssSessionToken|__token__)@)[^\s/"'?#]+@/g;
+  /(?<=https?:\/\/)(?!(?:[\w.-]*:)?\$(?:\w+|\{\w+})@|\$\{\w+}:\$\{\w+}@|(?:aws|oauth2accesstoken|VssSessionToken|__token__)@)(?:[^\s/"'?#]+|[^\s/"'?#:]*:(?!\d+[?#])[^\s/"']+)@/g;
 
 /** The files that installers read, in any folder. */
 const INSTALLER_FILE =
@@ -40,7 +40,9 @@ function removeFromTable(table: string): string {
   const hasOnlyLinks = LINKS_TABLE.test(table);
   // A comment after the links may be about the next table.
   const isLink = (line: string): boolean => (hasOnlyLinks ? !/^\s*#/.test(line) : LINKS_KEY.test(line));
-  return table.replace(/.+/g, (line) => (isLink(line) ? line : line.replace(TOKEN, '')));
+  return table.replace(/.+/g, (line) =>
+    line.replace(TOKEN, (user) => (isLink(line) && !user.includes(':') ? user : '')),
+  );
 }
 
 /** The first table may start with a byte order mark. The text above it counts too, as it may say how to install. */

@@ -19,6 +19,10 @@ import { locatePackage } from './packages';
  */
 const MODULE = 'module';
 
+const IGNORED =
+  'This package cannot be bundled with the customConditions of tsconfig.json, so they are ignored, and the packages of ' +
+  'your workspace come from their dist folders. Build those first, or set tsconfig to a file without that condition';
+
 /** @param custom the value of `customConditions` */
 export function buildWithConditions(custom: unknown, build: (conditions?: string[]) => BuildResult): BuildResult {
   if (!Array.isArray(custom) || custom.length === 0) return build();
@@ -26,8 +30,12 @@ export function buildWithConditions(custom: unknown, build: (conditions?: string
   try {
     result = build([...custom.map(String), MODULE]);
   } catch (error) {
-    if (isBuildFailure(error) && error.errors.every(isInInstalledJavaScript)) return build();
-    throw error;
+    if (!isBuildFailure(error) || !error.errors.every(isInInstalledJavaScript)) throw error;
+    const usual = build();
+    return {
+      ...usual,
+      warnings: [...usual.warnings, { id: '', text: IGNORED, location: error.errors[0]?.location ?? null }],
+    };
   }
   try {
     const usual = build();

@@ -1,7 +1,7 @@
 import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as ts from 'typescript';
-import { aPackage, bundle, invoke, returning } from './support';
+import { aPackage, bundle, invoke, listWarnings, returning } from './support';
 import { aFolder, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -110,14 +110,15 @@ test('an error in the source fails synthesis, although the old build could be bu
   expect(() => bundle(app)).toThrow('src/index.ts:1');
 });
 
-test('conditions that cause errors only in installed JavaScript are not applied', () => {
+test('conditions that cause errors only in installed JavaScript are not applied, with a warning', () => {
   const exports = { source: './native.js', default: './index.js' };
   const code = { 'index.js': "export default 'usual';", 'native.js': "import typeof A from './a';" };
   const files = { ...aPackage('installed', { exports }, code), 'app/handler.ts': returning('installed') };
 
-  expect(bundle(aWorkspace({ ...files, 'tsconfig.json': SOURCE })).handlerHash).toBe(
-    bundle(aWorkspace(files)).handlerHash,
-  );
+  const provider = bundle(aWorkspace({ ...files, 'tsconfig.json': SOURCE }));
+
+  expect(provider.handlerHash).toBe(bundle(aWorkspace(files)).handlerHash);
+  expect(listWarnings(provider)).toEqual([expect.stringContaining('come from their dist folders')]);
 });
 
 describe.each([

@@ -8,7 +8,7 @@ const BUILT_IN =
   /^(?:call|cd|chdir|copy|del|dir|echo|exit|for|if|md|mkdir|move|pushd|rd|ren|rmdir|set|setlocal|start|type)(?![\w-])/i;
 
 /** The commands that expand `$NAME`, and those that expand `$env:NAME`. */
-const POSIX_SHELL = /(?:^|[\\/"\s])(?:ba)?sh(?:\.exe)?"?\s+-\w*c\s/i;
+const POSIX_SHELL = /(?:^|[\\/"\s])(?:ba)?sh(?:\.exe)?"?(?:\s+(?:-[\w-]+|pipefail))*\s+-\w*c\s/i;
 const POWERSHELL = /(?:^|[\\/"\s])(?:pwsh|powershell)\b/i;
 
 /** The exit code of the placeholders for programs that are not installed, such as python.exe of the Microsoft Store. */

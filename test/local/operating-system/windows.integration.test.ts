@@ -114,7 +114,7 @@ describe('the command of --observe', () => {
   test.each([
     'type "notes\\%PHYSICAL_ID%"',
     'node observe.js',
-    'bash -c "cat $PHYSICAL_ID"',
+    'bash -euo pipefail -c "cat $PHYSICAL_ID"',
     'pwsh -c cat $env:PHYSICAL_ID',
   ])('is accepted as %s', (command) => expect(parse(command)).toMatchObject({ observe: command }));
 });

@@ -40,6 +40,13 @@ const OUT_OF_REACH = [
   'new-output',
 ];
 
+/** aws-cdk-lib's code has deleted the thing before the migration. */
+const UPDATES_MISSING_THING: Lifecycle = {
+  first: { ...SECRET, calls: 'create and update', ignoresMissing: true },
+  steps: [{ edit: { setting: BAD_SETTING } }, { edit: {} }, { edit: { setting: 'large' } }],
+  migratesAt: 1,
+};
+
 /** Lifecycles for the rules that only about one in 500 random ones reaches. */
 const RARE: Readonly<Record<string, Lifecycle>> = {
   'id-has-old-thing': {
@@ -47,12 +54,8 @@ const RARE: Readonly<Record<string, Lifecycle>> = {
     steps: [{ edit: { names: ['green'] } }],
     access: 'unreachable',
   },
-  'missing-in-rollback': {
-    first: { ...SECRET, calls: 'create and update', ignoresMissing: true },
-    steps: [{ edit: { setting: BAD_SETTING } }, { edit: {} }, { edit: { setting: 'large' } }],
-    migratesAt: 1,
-    isCold: true,
-  },
+  'missing-in-rollback': { ...UPDATES_MISSING_THING, isCold: true },
+  'undoes-rejected-call': UPDATES_MISSING_THING,
 };
 
 const unreached = watchRules([...listTables(INFERRED), FAIL_OR_SKIP]);

@@ -37,7 +37,7 @@ function listLockedSources(lock: string, names: readonly string[]): string[] {
 function listPoetrySources(project: string): string[] {
   const used = [...project.matchAll(/\bsource\s*=\s*["'](.*?)["']/g)].map(([, name]) => name);
   return filterTables(project, '[[tool.poetry.source]]').filter(
-    (table) => readString(table, 'priority') !== 'explicit' || used.includes(readString(table, 'name')),
+    (table) => readString(table, 'priority') !== 'explicit' || used.includes(readString(table, 'name') ?? ''),
   );
 }
 

@@ -32,9 +32,12 @@ export function installPackages(scope: IConstruct, requirements: Requirements, p
   );
   const settings = [...installers.uv.settings, ...installers.pip.settings].map(([, text]) => text);
   const hasUv = installers.uv.command !== undefined;
-  const inputs = [CACHE_VERSION, platform, contents, sources, settings, hasUv, hasLocalPackages && file];
-  const key = sha256(JSON.stringify(inputs));
-  const cached = path.join(hasLocalPackages ? openScratch() : openCache(), key.slice(0, 32));
+  const locate = (withUv: boolean): string => {
+    const inputs = [CACHE_VERSION, platform, contents, sources, settings, withUv, hasLocalPackages && file];
+    return path.join(hasLocalPackages ? openScratch() : openCache(), sha256(JSON.stringify(inputs)).slice(0, 32));
+  };
+  // Without any installer, the packages that were installed with uv will do.
+  const cached = locate(hasUv || (installers.pip.command === undefined && fs.existsSync(locate(true))));
   if (fs.existsSync(cached)) return cached;
   const target = fs.mkdtempSync(`${cached}-`);
   try {

@@ -51,17 +51,8 @@ export class ExistingThings {
    * @throws if the thing of an example exists
    */
   static async expectNone(setting: Setting, examples: readonly Example[]): Promise<ExistingThings> {
-    const looks = new Map<Example, Look>();
-    const search = setting.command?.search.bind(setting.command) ?? setting.observe;
-    // A setting always exists, and its author has declared that the check may change it.
-    const isSetting = setting.subject.neverDeletes || setting.findings.isDecided('delete');
-    for (const example of isSetting ? [] : examples) {
-      const finder = search ? findByObserve(search, example) : await findByRead(setting, example);
-      if (finder === undefined) continue;
-      const look = await lookFor(example, setting.subject.resource, finder, setting.ownIds);
-      if (look.taken.length > 0) throw new Error(describeExisting(setting, example, look.taken));
-      looks.set(example, look);
-    }
+    const look = async () => lookForAll(setting, examples);
+    const looks = await (setting.command?.settle(look) ?? look());
     const hasDoubt = setting.command?.describeDoubt() !== undefined;
     const unseen = examples.filter((example) => hasDoubt || !isRuledOut(example, looks.get(example)));
     if (unseen.length > 0) await setting.announce(setting.findings.mask(describePlan(setting, unseen, looks.size > 0)));
@@ -119,6 +110,22 @@ export class ExistingThings {
     if (second.ok) await scenario.delete(second);
     scenario.steps.length = shown;
   }
+}
+
+/** @throws if the thing of an example exists */
+async function lookForAll(setting: Setting, examples: readonly Example[]): Promise<ReadonlyMap<Example, Look>> {
+  const looks = new Map<Example, Look>();
+  const search = setting.command?.search.bind(setting.command) ?? setting.observe;
+  // A setting always exists, and its author has declared that the check may change it.
+  const isSetting = setting.subject.neverDeletes || setting.findings.isDecided('delete');
+  for (const example of isSetting ? [] : examples) {
+    const finder = search ? findByObserve(search, example) : await findByRead(setting, example);
+    if (finder === undefined) continue;
+    const look = await lookFor(example, setting.subject.resource, finder, setting.ownIds);
+    if (look.taken.length > 0) throw new Error(describeExisting(setting, example, look.taken));
+    looks.set(example, look);
+  }
+  return looks;
 }
 
 /**

@@ -6,7 +6,7 @@
  */
 import { describeExample } from './example-values';
 import { findAppeared, findByObserve, isRuledOut, lookFor } from './existing';
-import { Setting } from './scenario';
+import { ObserveCommand } from './observe-command';
 import { Example } from './subject';
 import { stripIdSuffix } from '../../src/wire';
 import { restoreProperties } from '../../src/wire/property-types';
@@ -22,9 +22,7 @@ import { stringifyObject } from '../cloudformation/template/stringify';
 import { getErrorMessage } from '../json';
 
 export interface NeededResourceSettings {
-  readonly observe?: Setting['observe'];
-  /** Whether the misses of `observe` may as well come from a broken command. */
-  readonly hasDoubt: () => boolean;
+  readonly command?: ObserveCommand;
   /** Whether the user has confirmed that the things of the dependencies are the check's own. */
   readonly deletesAll: boolean;
   /** Says why the check must stop. A Create would then work on a resource that existed before. */
@@ -43,17 +41,21 @@ export class NeededResources {
 
   /** @param isObserved whether the resource has the checked one's handler */
   async create(provider: ResourceProvider, request: ResourceRequest, isObserved: boolean): Promise<Outcome> {
-    const { observe, hasDoubt, deletesAll, findObstacle, beforeCreate } = this.settings;
+    const { command, deletesAll, findObstacle, beforeCreate } = this.settings;
     const obstacle = findObstacle();
     if (obstacle !== undefined) return rejectOperation(obstacle);
     const name = `${request.logicalId} (${request.type})`;
     const example = { label: name, properties: restoreProperties(stringifyObject(request.properties)) };
-    const finder = observe && isObserved ? findByObserve(observe, example) : undefined;
-    const look = finder && (await lookFor(example, { LogicalResourceId: request.logicalId }, finder, this.ownIds));
+    const resource = { LogicalResourceId: request.logicalId };
+    const look = isObserved
+      ? await command?.settle(async () =>
+          lookFor(example, resource, findByObserve(command.search.bind(command), example), this.ownIds),
+        )
+      : undefined;
     if (look !== undefined && look.taken.length > 0) {
       return rejectOperation(`--observe already finds a thing for ${name}. Use an empty test service.`);
     }
-    const isTrusted = !hasDoubt();
+    const isTrusted = command?.describeDoubt() === undefined;
     const objection = await beforeCreate(
       request.logicalId,
       isTrusted && isRuledOut(example, look) ? undefined : describePlan(example, deletesAll),

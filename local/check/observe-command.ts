@@ -67,6 +67,18 @@ export class ObserveCommand {
     return found;
   }
 
+  /**
+   * Runs a series of searches. Until the command first says "not found", an unclear failure passes for a miss. If it
+   * says so later, that failure may have been throttling, so the searches run again.
+   */
+  async settle<T>(runSearches: () => Promise<T>): Promise<T> {
+    const wasClear = this.readings.has('absent');
+    const result = await runSearches();
+    if (wasClear || !this.readings.has('absent') || !this.readings.has('unclear')) return result;
+    this.knownMisses.clear();
+    return runSearches();
+  }
+
   /** @returns why the misses so far may as well come from a broken command. It may contain secrets */
   describeDoubt(): string | undefined {
     if (this.readings.has('absent') || !this.readings.has('unclear')) return undefined;

@@ -52,8 +52,7 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
   hidden.addValues(secrets);
   const needed = new NeededResources({
     // The command finds a setting at any time.
-    observe: command.skip.delete === undefined ? observer?.search.bind(observer) : undefined,
-    hasDoubt: () => observer?.describeDoubt() !== undefined,
+    command: command.skip.delete === undefined ? observer : undefined,
     deletesAll: command.deletesDependencies,
     findObstacle: () => emulated?.obstacle,
     beforeCreate: async (logicalId, notice) => {

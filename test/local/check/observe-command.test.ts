@@ -199,6 +199,15 @@ test('a look that keeps failing until the Create does not make an existing thing
   expect([notices.length, existsSync(join(folder, 'note'))]).toEqual([1, true]);
 });
 
+test('a look that is throttled before the first "not found" still finds an existing thing', async () => {
+  writeFileSync(join(folder, 'note'), 'precious');
+  const shell = `[ -e "$FOLDER/calm" ] || [ "$PHYSICAL_ID" = milk ] || exit 9; : > "$FOLDER/calm"; ${SHOW}`;
+
+  await expect(check(shell)).rejects.toThrow('already exists');
+
+  expect(readFileSync(join(folder, 'note'), 'utf8')).toBe('precious');
+});
+
 describe('a command that rejects every guessed ID as too short', () => {
   const error = 'Parameter validation failed:\nInvalid length for parameter id, value: 25, valid min length: 64';
   const shell = `[ -e "$FOLDER/has-id" ] || { echo 'PythonDeprecationWarning: …\n${error}' >&2; exit 252; }; ${SHOW}`;

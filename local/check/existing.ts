@@ -82,7 +82,9 @@ export class ExistingThings {
     if (appeared !== undefined && !created.ok) scenario.suspect({ ...created, physicalId: appeared, seenBy: how });
     if (appeared !== undefined) return true;
     if (!created.ok) return false;
-    if (this.adoptsNothing) return true;
+    // A handler that generates its IDs may still adopt the thing that an optional property names.
+    const isNamed = listCandidates(created.example.properties).some(({ value }) => value === id);
+    if (this.adoptsNothing && !isNamed) return true;
     const isSeen = await scenario.look(created, how).then(
       (found) => found !== undefined,
       (error: unknown) => (how === 'read' ? false : Promise.reject(error)),

@@ -188,3 +188,32 @@ test('an --observe that fails in an unknown way does not make the existing thing
   expect(result.stdout + result.stderr).toMatch(/cannot look for the things of[^]*Parent .* got no Delete/);
   expect([result.code, existsSync(join(folder, 'parent'))]).toEqual([0, true]);
 });
+
+test('the existing thing of a dependency is not deleted through an example that names it', async () => {
+  const ZipFile = `const fs = require('fs');
+    exports.handler = (event, context) => {
+      const id = event.PhysicalResourceId ?? event.ResourceProperties.Key ?? require('crypto').randomUUID();
+      const file = process.env.FOLDER + '/' + id;
+      if (event.RequestType === 'Delete') fs.rmSync(file, { force: true });
+      else fs.writeFileSync(file, 'new');
+      require('cfn-response').send(event, context, 'SUCCESS', {}, id);
+    };`;
+  const ServiceToken = { 'Fn::GetAtt': ['Function', 'Arn'] };
+  const Resources = {
+    Function: {
+      Type: 'AWS::Lambda::Function',
+      Properties: { Runtime: 'nodejs22.x', Handler: 'index.handler', Timeout: 30, Code: { ZipFile } },
+    },
+    Parent: { Type: 'Custom::Note', Properties: { ServiceToken, Key: 'parent' } },
+    Child: { Type: 'Custom::Note', Properties: { ServiceToken, Parent: { Ref: 'Parent' } } },
+  };
+  const file = writeFiles({ 'a.json': JSON.stringify({ Resources }), parent: 'precious' });
+  const folder = dirname(file);
+  const observe = '[ "$(cat "$FOLDER/$PHYSICAL_ID" 2>/dev/null)" = new ] && echo new || exit 9';
+  const options = ['--env', `FOLDER=${folder}`, '--observe', observe, '--example', '{"Key":"parent"}'];
+
+  const result = await runCli(['check', file, 'Child', ...options, ...only()]);
+
+  expect(result.stdout + result.stderr).toContain('"parent"');
+  expect(existsSync(join(folder, 'parent'))).toBe(true);
+});

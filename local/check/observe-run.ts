@@ -21,13 +21,13 @@ export interface Run {
 
 export type Reading = 'stopped' | 'thing' | 'invalid' | 'absent' | 'unclear';
 
+/** The code of version 2 of the AWS CLI. https://docs.aws.amazon.com/cli/latest/userguide/cli-usage-returncodes.html */
+const INVALID_ARGUMENTS = 252;
 /**
- * The codes of POSIX shells, those of version 2 of the AWS CLI for invalid arguments and configuration, and that of
- * Windows' placeholders for programs that are not installed.
- *
- * https://docs.aws.amazon.com/cli/latest/userguide/cli-usage-returncodes.html
+ * The codes of POSIX shells, those of the AWS CLI for invalid arguments and configuration, and that of Windows'
+ * placeholders for programs that are not installed.
  */
-const NOT_STARTED = [126, 127, 252, 253, 9009];
+const NOT_STARTED = [126, 127, INVALID_ARGUMENTS, 253, 9009];
 /** A shell adds the number of a signal to 128. */
 const SIGNALLED = { min: 129, max: 159 };
 
@@ -65,12 +65,14 @@ export function readRun({ end, stdout, stderr }: Run): Reading {
  * Whether the AWS CLI has only rejected a value as too short, as it does with every guess if the service's IDs are
  * long. An empty value shows a typo in the command instead.
  */
-export function isOnlyTooShort({ stdout, stderr }: Run): boolean {
+export function isOnlyTooShort({ end, stdout, stderr }: Run): boolean {
   const rest = stderr.replace(
     /Parameter validation failed:(?:\s+Invalid length for parameter \S+ value: [1-9].*)+/,
     '',
   );
-  return rest !== stderr && readRun({ end: 1, stdout, stderr: rest }) !== 'invalid';
+  // Further errors of the same validation have lost their heading.
+  if (rest === stderr || /^(?:Invalid|Missing required) /m.test(rest)) return false;
+  return readRun({ end: end === INVALID_ARGUMENTS ? 1 : end, stdout, stderr: rest }) !== 'invalid';
 }
 
 /**

@@ -236,8 +236,12 @@ describe('a command that rejects every guessed ID as too short', () => {
     expect([notices.length, readdirSync(folder)]).toEqual([1, ['has-id']]);
   });
 
-  test('still stops the check if it also lacks a program', async () => {
-    await expect(check(`{ ${shell}; } | no-such-program`, assignId)).rejects.toThrow('cannot run the command');
+  test.each([
+    ['lacks a program', `{ ${shell}; } | no-such-program`],
+    ['cannot execute a program', `{ ${shell}; } | "$FOLDER"`],
+    ['passes an empty value', shell.replace(error, `${error}\nInvalid length for parameter user, value: 0`)],
+  ])('still stops the check if it also %s', async (_name, broken) => {
+    await expect(check(broken, assignId)).rejects.toThrow('cannot run the command');
 
     expect(readdirSync(folder)).toEqual([]);
   });

@@ -12,9 +12,9 @@ import { contains, FileList } from '../asset-files';
 const MIGRATION = /(?:^|\/)(?:migrations?|versions)\/|\.sql$/i;
 const SOURCE = /\.(?:[cm]?[jt]s|py)$/;
 const NOT_THE_AUTHORS = /^(?:\.|node_modules$|cdk\.out$|site-packages$|dist$)/;
-const COMMENT = /(?:^|\s)(?:\/\*[^]*?\*\/|(?:\/\/|#).*)/gm;
-/** Starts a Python file or a block. Any other string in triple quotes may be a command or a query. */
-const DOCSTRING = /(?<=^|(?:: *|#.*)\r?\n)\s*"""[^]*?"""/g;
+const COMMENT = /(?:^|\s)(?:\/\*[^]*?\*\/|\/\/.*)/gm;
+/** Found in one pass, because a string may contain a `#`, and a comment may contain quotes. */
+const PYTHON_STRING_OR_COMMENT = /((?:\b[ru])?"""[^]*?"""|(?:\b[ru])?'''[^]*?'''|(?<!\S)#.*)/i;
 const MAX_DEPTH = 5;
 
 /**
@@ -24,10 +24,7 @@ const MAX_DEPTH = 5;
 export function findMissingMigrations(entry: string, own: FileList, suggestFix: (folder: string) => string): Warning[] {
   if ([...own.keys()].some((name) => MIGRATION.test(name))) return [];
   const sources = [...own.values()].filter((file) => SOURCE.test(file) && fs.existsSync(file));
-  if (
-    !sources.some((file) => /migrat/i.test(fs.readFileSync(file, 'utf8').replace(DOCSTRING, '').replace(COMMENT, '')))
-  )
-    return [];
+  if (!sources.some((file) => /migrat/i.test(readWithoutComments(file)))) return [];
   const home = path.dirname(entry);
   const project = findAncestorWith(home, 'cdk.json') ?? findAncestorWith(home, 'package.json') ?? home;
   const folder = [home, project]
@@ -38,6 +35,22 @@ export function findMissingMigrations(entry: string, own: FileList, suggestFix: 
     `The job has a database, but its code has no file of ${folder}. Most tools then succeed without a migration. ` +
     `${suggestFix(folder)} If the job runs no migrations, acknowledge this warning.`;
   return [{ id: 'migrationsNotDeployed', message }];
+}
+
+function readWithoutComments(file: string): string {
+  const source = fs.readFileSync(file, 'utf8');
+  if (!file.endsWith('.py')) return source.replace(COMMENT, '');
+  let code = '';
+  // A docstring starts the file or a block. Any other string in triple quotes may be a command or a query.
+  let expectsDocstring = true;
+  source.split(PYTHON_STRING_OR_COMMENT).forEach((part, index) => {
+    const isMatch = index % 2 === 1;
+    if (part.trim() === '' || (isMatch && (expectsDocstring || part.startsWith('#')))) return;
+    code += part;
+    // A colon after a quote follows the key of a dictionary.
+    expectsDocstring = /(?<!["'] *):$/.test(part.trimEnd());
+  });
+  return code;
 }
 
 function listMigrationFolders(folder: string, depth: number): string[] {

@@ -341,8 +341,13 @@ describe('migrations that are not deployed', () => {
     expect(inPython({ 'job/migrations/1.py': '' })).toEqual([]);
   });
 
-  test('cause a warning if a command in triple quotes runs them', () => {
-    const code = 'def handler(event, context):\n    os.system("""\n    ./manage.py migrate\n    """)\n';
+  test.each([
+    'os.system("""\n    ./manage.py migrate\n    """)',
+    'os.system(  # noqa: S605\n    """./manage.py migrate""")',
+    'run({"command": """./manage.py migrate"""})',
+    'setup = """\n    cd app  # see #12\n    """\n    os.system(setup + "./manage.py migrate")\ndef other():\n    """Helps."""',
+  ])('cause a warning if a command beside triple quotes runs them: %j', (body) => {
+    const code = `def handler(event, context):\n    ${body}\n`;
     const entry = path.join(project('', { 'job/index.py': code }), 'job/index.py');
 
     expect(listProblems(ProviderHandler.fromPython(entry))).toEqual([expect.stringContaining('has no file of')]);
@@ -350,6 +355,11 @@ describe('migrations that are not deployed', () => {
 
   test.each([
     ['job/index.py', '#!/bin/python\n"""After the migrations, see #12."""\ndef handler(event, context): pass'],
+    [
+      'job/index.py',
+      'Q = """\ndata #>> path\n"""\ndef handler(event, context):  # noqa\n    r"""After the migrations."""',
+    ],
+    ['job/index.py', "def handler(event, context):\n    '''Seeds after the migrations.'''\n"],
     ['job/index.js', 'exports.handler = async () => {}; // after the migrations'],
     ['job/index.js', 'exports.handler = async () => { /* after the migrations */ };'],
     ['job/index.py', 'def handler(event, context):\n    """Seeds after the migrations."""\n'],

@@ -17,7 +17,7 @@ const POINTER_WORDS =
 const PREFIX = /\d{4}-\d\d-\d\dT[\d:.]+Z\t[^\t]*\t/g;
 /** Amazon's client for Python ends a traceback without a line break, so the next line of `cfnresponse` joins it. */
 const GLUED = /(?<=\S)Status code: \w+$/;
-const LEVEL = /^\[?(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|CRITICAL)\]?\s+/;
+const LEVEL = /^\[?(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|CRITICAL)\]?(?:\s+|$)/;
 
 /** Handlers and response modules log the request and the response. */
 const PROTOCOL = [
@@ -35,6 +35,8 @@ const FAILURE = /error|exception|critical|fail|denied/i;
 const RESPONSE = /\b(?:[sS]en[dt]|[rR]espon)\w*\b.*\bFAILED\b/;
 /** The line before a stack trace of Node.js. The AWS SDK's errors have names such as `NoSuchBucket`. */
 const BEFORE_STACK = /^(?![ \t]+at ).*\S(?=\n[ \t]+at )/gm;
+/** The line after a traceback of Python. An exception without a message, such as `StopIteration`, has only its name. */
+const AFTER_TRACEBACK = /^ +File ".*", line \d+.*(?:\n {4}.*)*\n(\S.*)/gm;
 
 /** Whether a reason has nothing but the name of a log stream, as that of `cfnresponse` and `cfn-response`. */
 export function onlyNamesLogs(reason: string): boolean {
@@ -53,7 +55,7 @@ export function findLoggedError(logs: readonly unknown[]): readonly string[] {
   const lines = shortenReason(own.join('\n'))
     .split('\n')
     .filter((line) => !MEMBER.test(line.replace(LEVEL, '')));
-  const thrown = new Set(own.join('\n').match(BEFORE_STACK));
+  const thrown = findThrown(own.join('\n'));
   const choices = [
     lines.filter((line) => ERROR.test(line) || (thrown.has(line) && /\w/.test(line))),
     lines.filter((line) => FAILURE.test(line) && !RESPONSE.test(line)),
@@ -62,6 +64,10 @@ export function findLoggedError(logs: readonly unknown[]): readonly string[] {
   const shown = [...new Set(choices.find(({ length }) => length > 0)?.map((line) => line.replace(LEVEL, '')))];
   // A traceback ends with the message that was logged before it.
   return shown.filter((line) => !shown.some((other) => other !== line && other.includes(line))).slice(-MAX_LINES);
+}
+
+function findThrown(log: string): ReadonlySet<string | undefined> {
+  return new Set([...(log.match(BEFORE_STACK) ?? []), ...[...log.matchAll(AFTER_TRACEBACK)].map(([, line]) => line)]);
 }
 
 function isProtocol(message: string): boolean {

@@ -59,8 +59,6 @@ export class ExistingThings {
     return new ExistingThings(setting, looks);
   }
 
-  private adoptsNothing = false;
-
   private constructor(
     private readonly setting: Setting,
     private readonly looks: ReadonlyMap<Example, Look>,
@@ -82,17 +80,14 @@ export class ExistingThings {
     if (appeared !== undefined && !created.ok) scenario.suspect({ ...created, physicalId: appeared, seenBy: how });
     if (appeared !== undefined) return true;
     if (!created.ok) return false;
-    // A handler that generates its IDs may still adopt the thing that an optional property names.
-    const isNamed = listCandidates(created.example.properties).some(({ value }) => value === id);
-    if (this.adoptsNothing && !isNamed) return true;
     const isSeen = await scenario.look(created, how).then(
       (found) => found !== undefined,
       (error: unknown) => (how === 'read' ? false : Promise.reject(error)),
     );
     if (!isSeen) return how === 'read';
     if (isDefaultId(id)) return true;
+    // This is asked for each example: a handler that generates IDs may still adopt what an optional property names.
     await this.expectNoAdoption(scenario, created);
-    this.adoptsNothing = true;
     return true;
   }
 

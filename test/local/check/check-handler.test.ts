@@ -191,14 +191,28 @@ test("a finding omits the stack trace of aws-cdk-lib's Provider", async () => {
 
 test('an observe that throws rejects the check, after the cleanup', async () => {
   const users: Things = new Map();
+  let looks = 0;
   const observe = (id: string) => {
-    if (users.get(id)?.name === 'alice') throw new Error('connection refused');
+    if (users.get(id)?.name === 'alice' && looks++ > 0) throw new Error('connection refused');
     return users.get(id);
   };
   const handler = createNaiveHandler(users);
 
   await expect(checkHandler(handler, { examples: NAMES, observe })).rejects.toThrow('connection refused');
   expect([...users.values()]).toEqual([]);
+});
+
+test('if observe throws before it has shown a new thing, that thing is named, but not deleted', async () => {
+  const users: Things = new Map();
+  const observe = (id: string) => {
+    if (users.get(id)?.name === 'alice') throw new Error('connection refused');
+    return users.get(id);
+  };
+
+  const error = await checkHandler(createNaiveHandler(users), { examples: NAMES, observe }).catch(String);
+
+  expect([...users.values()]).toEqual([{ name: 'alice' }]);
+  expect(error).toMatch(new RegExp(`connection refused[^]*"${[...users.keys()].join()}": .*no Delete`));
 });
 
 test('ignore exempts an output from the comparison', async () => {

@@ -161,6 +161,20 @@ describe('a thing that the handler has adopted is not deleted', () => {
     expect(things.get(toId('orders'))).toMatchObject({ rows: 1000 });
   });
 
+  test('if the handler has generated the ID of an earlier example', async () => {
+    things.set(toArn('orders'), { rows: 1000 });
+    const handler = createPlainHandler((event) => {
+      if (event.RequestType === 'Delete') return void things.delete(event.PhysicalResourceId);
+      const id = toArn(String(event.ResourceProperties.name ?? event.RequestId));
+      things.set(id, { ...things.get(id) });
+      return { PhysicalResourceId: id };
+    });
+
+    await survey(handler, { examples: [{ size: 'small' }, ORDERS], observe });
+
+    expect([...things]).toEqual([[toArn('orders'), { rows: 1000 }]]);
+  });
+
   test('if observe never finds it', async () => {
     things.set('orders', { rows: 1000 });
 

@@ -36,7 +36,7 @@ const RESPONSE = /\b(?:[sS]en[dt]|[rR]espon)\w*\b.*\bFAILED\b/;
 /** The line before a stack trace of Node.js. The AWS SDK's errors have names such as `NoSuchBucket`. */
 const BEFORE_STACK = /^(?![ \t]+at ).*\S(?=\n[ \t]+at )/gm;
 /** The line after a traceback of Python. An exception without a message, such as `StopIteration`, has only its name. */
-const AFTER_TRACEBACK = /^ +File ".*", line \d+.*(?:\n {4}.*)*\n(\S.*)/gm;
+const AFTER_TRACEBACK = /Traceback \(most recent call last\):\n(?: .*\n)+(\S.*)/g;
 
 /** Whether a reason has nothing but the name of a log stream, as that of `cfnresponse` and `cfn-response`. */
 export function onlyNamesLogs(reason: string): boolean {
@@ -54,7 +54,8 @@ export function findLoggedError(logs: readonly unknown[]): readonly string[] {
     .filter((message) => /^\[?ERROR/.test(message) || !isProtocol(message.replace(LEVEL, '')));
   const lines = shortenReason(own.join('\n'))
     .split('\n')
-    .filter((line) => !MEMBER.test(line.replace(LEVEL, '')));
+    .filter((line) => !MEMBER.test(line.replace(LEVEL, '')))
+    .map(appendDetail);
   const thrown = findThrown(own.join('\n'));
   const choices = [
     lines.filter((line) => ERROR.test(line) || (thrown.has(line) && /\w/.test(line))),
@@ -64,6 +65,12 @@ export function findLoggedError(logs: readonly unknown[]): readonly string[] {
   const shown = [...new Set(choices.find(({ length }) => length > 0)?.map((line) => line.replace(LEVEL, '')))];
   // A traceback ends with the message that was logged before it.
   return shown.filter((line) => !shown.some((other) => other !== line && other.includes(line))).slice(-MAX_LINES);
+}
+
+/** botocore says "Parameter validation failed:", and names the parameter on the next line. */
+function appendDetail(line: string, index: number, lines: readonly string[]): string {
+  const next = lines[index + 1];
+  return ERROR.test(line) && line.endsWith(':') && next !== undefined && !LEVEL.test(next) ? `${line} ${next}` : line;
 }
 
 function findThrown(log: string): ReadonlySet<string | undefined> {

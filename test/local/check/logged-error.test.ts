@@ -45,6 +45,16 @@ test.each<[string, unknown[], string[]]>([
     ],
     ['StopIteration'],
   ],
+  [
+    'stack_info, which is no exception',
+    ['Delete failed: locked', 'Stack (most recent call last):', '  File "index.py", line 7', 'Sending FAILED'],
+    ['Delete failed: locked'],
+  ],
+  [
+    "botocore's validation",
+    ['ParamValidationError: Parameter validation failed:', 'Invalid type for parameter Size', 'Status code: 200'],
+    ['ParamValidationError: Parameter validation failed: Invalid type for parameter Size'],
+  ],
   ['console.error without a message', [`${AT}INFO\tlocked`, `${AT}ERROR\t`], ['locked']],
   ['print(error)', ["{'RequestType': 'Delete'}", 'deleting', "'Name'", 'Status code: 200'], ["'Name'"]],
   ["Amazon's client for Python", ['RuntimeError: lockedStatus code: 200'], ['RuntimeError: locked']],

@@ -216,7 +216,8 @@ export class Findings {
     const [extra, lacking] = [actual, expected].map((members) => (Array.isArray(members) ? members.length : 0));
     if (isPartial && lacking === 0) return `${name} has ${this.show(actual)}, which it does not have ${instead}.`;
     if (isPartial && extra === 0) return `${name} lacks ${this.show(expected)}, which it has ${instead}.`;
-    return `${name} ${isPartial ? 'has' : 'is'} ${this.show(actual)}, but ${this.show(expected)} ${instead}.`;
+    const [shown, wanted] = shortenPair(this.toJson(actual), this.toJson(expected));
+    return `${name} ${isPartial ? 'has' : 'is'} ${shown}, but ${wanted} ${instead}.`;
   }
 
   mask(message: string): string {
@@ -266,15 +267,30 @@ export class Findings {
     return { steps: steps.map((step) => this.mask(step)), problem: this.mask([message, ...also].join('\n')), fix };
   }
 
-  /** Masks before it escapes and shortens, because a secret is no longer recognized afterwards. */
   private show(value: unknown): string {
+    return shorten(this.toJson(value));
+  }
+
+  /** Masks before it escapes and before anything is shortened, because a secret is no longer recognized afterwards. */
+  private toJson(value: unknown): string {
     if (value === undefined) return 'missing';
-    const json = JSON.stringify(value, (key, member: unknown) => {
+    return JSON.stringify(value, (key, member: unknown) => {
       if (SECRET_NAME.test(key)) return '***';
       return typeof member === 'string' ? this.mask(member) : member;
     });
-    return json.length > MAX_VALUE_LENGTH ? `${json.slice(0, MAX_VALUE_LENGTH)}...` : json;
   }
+}
+
+function shorten(json: string): string {
+  return json.length > MAX_VALUE_LENGTH ? `${json.slice(0, MAX_VALUE_LENGTH)}...` : json;
+}
+
+/** Keeps the first difference in sight, which in a policy often comes late. */
+function shortenPair(first: string, second: string): readonly string[] {
+  let same = 0;
+  while (same < first.length && first[same] === second[same]) same++;
+  const start = Math.max(first.length, second.length) > MAX_VALUE_LENGTH ? same - MAX_VALUE_LENGTH / 2 : 0;
+  return [first, second].map((json) => shorten(start > 0 ? `...${json.slice(start)}` : json));
 }
 
 /** `SecretName` names a secret, but does not hold one. `SecretUsername` may hold one. */

@@ -51,6 +51,15 @@ describe('findings', () => {
     ]);
   });
 
+  test('show where two long values differ', async () => {
+    const examples = ['read', 'write'].map((action) => ({ days: `${'a'.repeat(400)} ${action}` }));
+    const handler = createHandler((event) => event.RequestType === 'Update');
+
+    const { findings } = await check(handler, { examples, observe, skip: skipAllBut('update') });
+
+    expect(findings[0]?.problem).toMatch(/thing\.days is \.\.\.a+ read", but \.\.\.a+ write"/);
+  });
+
   test('about a second owner are one, which shows a renamed construct, and its opt-out covers all', async () => {
     const options = { examples: DAYS.slice(0, 2), observe };
 

@@ -41,16 +41,17 @@ function readWithoutComments(file: string): string {
   const source = fs.readFileSync(file, 'utf8');
   if (!file.endsWith('.py')) return source.replace(COMMENT, '');
   let code = '';
-  // A docstring starts the file or a block. Any other string in triple quotes may be a command or a query.
-  let expectsDocstring = true;
   source.split(PYTHON_STRING_OR_COMMENT).forEach((part, index) => {
     const isMatch = index % 2 === 1;
-    if (part.trim() === '' || (isMatch && (expectsDocstring || part.startsWith('#')))) return;
-    code += part;
-    // A colon after a quote follows the key of a dictionary.
-    expectsDocstring = /(?<!["'] *):$/.test(part.trimEnd());
+    if (!isMatch || !(part.startsWith('#') || expectsDocstring(code))) code += part;
   });
   return code;
+}
+
+/** A docstring starts the file or a block. Any other string in triple quotes may be a command or a query. */
+function expectsDocstring(before: string): boolean {
+  const code = before.trimEnd();
+  return code === '' || (code.endsWith(':') && before.includes('\n', code.length));
 }
 
 function listMigrationFolders(folder: string, depth: number): string[] {

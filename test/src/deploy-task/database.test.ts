@@ -345,6 +345,7 @@ describe('migrations that are not deployed', () => {
     'os.system("""\n    ./manage.py migrate\n    """)',
     'os.system(  # noqa: S605\n    """./manage.py migrate""")',
     'run({"command": """./manage.py migrate"""})',
+    'run({Step.DB: """./manage.py migrate"""})',
     'setup = """\n    cd app  # see #12\n    """\n    os.system(setup + "./manage.py migrate")\ndef other():\n    """Helps."""',
   ])('cause a warning if a command beside triple quotes runs them: %j', (body) => {
     const code = `def handler(event, context):\n    ${body}\n`;
@@ -360,6 +361,7 @@ describe('migrations that are not deployed', () => {
       'Q = """\ndata #>> path\n"""\ndef handler(event, context):  # noqa\n    r"""After the migrations."""',
     ],
     ['job/index.py', "def handler(event, context):\n    '''Seeds after the migrations.'''\n"],
+    ['job/index.py', 'def handler(event, context) -> "Result":\n    """Seeds after the migrations."""\n'],
     ['job/index.js', 'exports.handler = async () => {}; // after the migrations'],
     ['job/index.js', 'exports.handler = async () => { /* after the migrations */ };'],
     ['job/index.py', 'def handler(event, context):\n    """Seeds after the migrations."""\n'],

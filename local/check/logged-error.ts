@@ -45,18 +45,20 @@ export function onlyNamesLogs(reason: string): boolean {
 
 /**
  * @param logs what the handler has logged for one request
+ * @param mask hides secrets, which are no longer recognized once they are split into lines
  * @returns the last lines that report an error, or else the last line, because `print(error)` has no level
  */
-export function findLoggedError(logs: readonly unknown[]): readonly string[] {
+export function findLoggedError(logs: readonly unknown[], mask: (log: string) => string): readonly string[] {
   const messages = logs.map((entry) => maskSignedUrls(toMessage(entry)).replace(PREFIX, '').replace(GLUED, ''));
   const own = messages
     .filter((message) => !NOISE.test(message))
     .filter((message) => /^\[?ERROR/.test(message) || !isProtocol(message.replace(LEVEL, '')));
-  const lines = shortenReason(own.join('\n'))
+  const log = mask(own.join('\n'));
+  const lines = shortenReason(log)
     .split('\n')
     .filter((line) => !MEMBER.test(line.replace(LEVEL, '')))
     .map(appendDetail);
-  const thrown = findThrown(own.join('\n'));
+  const thrown = findThrown(log);
   const choices = [
     lines.filter((line) => ERROR.test(line) || (thrown.has(line) && /\w/.test(line))),
     lines.filter((line) => FAILURE.test(line) && !RESPONSE.test(line)),
@@ -67,9 +69,9 @@ export function findLoggedError(logs: readonly unknown[]): readonly string[] {
   return shown.filter((line) => !shown.some((other) => other !== line && other.includes(line))).slice(-MAX_LINES);
 }
 
-/** botocore says "Parameter validation failed:", and names the parameter on the next line. */
+/** botocore says "Parameter validation failed:", and names the parameter on the next line. Its value may be a secret. */
 function appendDetail(line: string, index: number, lines: readonly string[]): string {
-  const next = lines[index + 1];
+  const next = lines[index + 1]?.replace(/, value: .*(?=, type: )/, '');
   return ERROR.test(line) && line.endsWith(':') && next !== undefined && !LEVEL.test(next) ? `${line} ${next}` : line;
 }
 

@@ -191,10 +191,8 @@ export class Scenario {
 
   /** @returns an empty string if the handler has logged nothing of its own */
   quoteLogs(logs = this.lastLogs): string {
-    const lines = findLoggedError(logs);
-    if (lines.length === 0) return '';
-    // A secret is no longer recognized once it is shortened.
-    const logged = this.setting.findings.mask(lines.join('\n'));
+    const logged = findLoggedError(logs, (log) => this.setting.findings.mask(log)).join('\n');
+    if (logged === '') return '';
     return `The handler logged: ${logged.slice(0, MAX_LOGGED_LENGTH)}${logged.length > MAX_LOGGED_LENGTH ? '...' : ''}`;
   }
 

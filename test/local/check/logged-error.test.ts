@@ -52,8 +52,12 @@ test.each<[string, unknown[], string[]]>([
   ],
   [
     "botocore's validation",
-    ['ParamValidationError: Parameter validation failed:', 'Invalid type for parameter Size', 'Status code: 200'],
-    ['ParamValidationError: Parameter validation failed: Invalid type for parameter Size'],
+    [
+      'ParamValidationError: Parameter validation failed:',
+      "Invalid type for parameter Key, value: 7, type: <class 'int'>",
+      'Status code: 200',
+    ],
+    ["ParamValidationError: Parameter validation failed: Invalid type for parameter Key, type: <class 'int'>"],
   ],
   ['console.error without a message', [`${AT}INFO\tlocked`, `${AT}ERROR\t`], ['locked']],
   ['print(error)', ["{'RequestType': 'Delete'}", 'deleting', "'Name'", 'Status code: 200'], ["'Name'"]],
@@ -99,23 +103,26 @@ test.each<[string, unknown[], string[]]>([
     [],
   ],
 ])('the error is found in the logs of %s', (_name, logs, expected) => {
-  expect(findLoggedError(logs)).toEqual(expected);
+  expect(findLoggedError(logs, (log) => log)).toEqual(expected);
 });
 
-test('a finding shows what the handler has logged for the failed request, without secrets', async () => {
-  const spy = jest.spyOn(console, 'error').mockReturnValue();
-  const handler = async (event: CustomResourceRequest, { logStreamName }: LambdaContext) =>
-    createPlainHandler(() => {
-      console.error(new Error(`${event.RequestType} with ${event.ResourceProperties.password} is denied`));
-      if (event.RequestType === 'Create') return { PhysicalResourceId: 'shelf' };
-      throw new Error(`See the details in CloudWatch Log Stream: ${logStreamName}`);
-    })(event);
+test.each(['hunter22', 'admin:hunter22\nroot:hunter33'])(
+  'a finding shows the logged error without %j',
+  async (password) => {
+    const spy = jest.spyOn(console, 'error').mockReturnValue();
+    const handler = async (event: CustomResourceRequest, { logStreamName }: LambdaContext) =>
+      createPlainHandler(() => {
+        console.error(new Error(`${event.RequestType} with ${event.ResourceProperties.password} is denied`));
+        if (event.RequestType === 'Create') return { PhysicalResourceId: 'shelf' };
+        throw new Error(`See the details in CloudWatch Log Stream: ${logStreamName}`);
+      })(event);
 
-  const { broken } = await check(handler, { examples: [{ password: 'hunter22' }], skip: skipAllBut() });
+    const { broken } = await check(handler, { examples: [{ password }], skip: skipAllBut() });
 
-  expect(broken[0]?.steps.at(-1)).toBe(
-    'Delete "shelf" -> FAILED: The handler logged: Error: Delete with *** is denied',
-  );
-  expect(console.error).toBe(spy);
-  spy.mockRestore();
-});
+    expect(broken[0]?.steps.at(-1)).toBe(
+      'Delete "shelf" -> FAILED: The handler logged: Error: Delete with *** is denied',
+    );
+    expect(console.error).toBe(spy);
+    spy.mockRestore();
+  },
+);

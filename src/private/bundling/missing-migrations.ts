@@ -41,9 +41,12 @@ function readWithoutComments(file: string): string {
   const source = fs.readFileSync(file, 'utf8');
   if (!file.endsWith('.py')) return source.replace(COMMENT, '');
   let code = '';
+  let lastCode = '';
   source.split(PYTHON_STRING_OR_COMMENT).forEach((part, index) => {
     const isMatch = index % 2 === 1;
-    if (!isMatch || !(part.startsWith('#') || expectsDocstring(code))) code += part;
+    if (isMatch && (part.startsWith('#') || expectsDocstring(lastCode))) return;
+    code += part;
+    lastCode = part.trim() === '' ? lastCode + part : part;
   });
   return code;
 }

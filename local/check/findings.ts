@@ -4,6 +4,7 @@ import { CAUSES, groupByCause, Harm } from './causes';
 import { Difference, Snapshot } from './compare';
 import { ReportSecrets } from './report-secrets';
 import { Inconclusive, RULE_NAMES, RuleName, RULES, Violation } from './rule-book';
+import { shorten, shortenPair } from './shorten';
 import { Example } from './subject';
 import { MISSING_AWAIT } from '../../lambda/shared/inspect';
 import { isRecord } from '../json';
@@ -11,7 +12,6 @@ import { isRecord } from '../json';
 /** The names of properties, outputs and fields whose values the report does not show. */
 const SECRET_NAME = /secret|passw|pwd|passphrase|token|credential|(api|access|private|signing).?key/i;
 
-const MAX_VALUE_LENGTH = 300;
 const MAX_LISTED_IDS = 5;
 
 /** What `checkHandler` found. */
@@ -279,18 +279,6 @@ export class Findings {
       return typeof member === 'string' ? this.mask(member) : member;
     });
   }
-}
-
-function shorten(json: string): string {
-  return json.length > MAX_VALUE_LENGTH ? `${json.slice(0, MAX_VALUE_LENGTH)}...` : json;
-}
-
-/** Keeps the first difference in sight, which in a policy often comes late. */
-function shortenPair(first: string, second: string): readonly string[] {
-  let same = 0;
-  while (same < first.length && first[same] === second[same]) same++;
-  const start = Math.max(first.length, second.length) > MAX_VALUE_LENGTH ? same - MAX_VALUE_LENGTH / 2 : 0;
-  return [first, second].map((json) => shorten(start > 0 ? `...${json.slice(start)}` : json));
 }
 
 /** `SecretName` names a secret, but does not hold one. `SecretUsername` may hold one. */

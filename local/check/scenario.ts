@@ -9,6 +9,7 @@ import { findLoggedError, onlyNamesLogs } from './logged-error';
 import { CommandFailure, ObserveCommand } from './observe-command';
 import { findEmulatorGap, shortenReason } from './reasons';
 import { Inconclusive, LOG_STREAM, LOG_STREAM_ID, Violation } from './rule-book';
+import { shorten } from './shorten';
 import { Example, isThing, quote, Reply, Resource, Subject, Thing } from './subject';
 import { stripIdSuffix } from '../../src/wire';
 import { UnsentRequest } from '../cloudformation/protocol/request';
@@ -192,8 +193,7 @@ export class Scenario {
   /** @returns an empty string if the handler has logged nothing of its own */
   quoteLogs(logs = this.lastLogs): string {
     const logged = findLoggedError(logs, (log) => this.setting.findings.mask(log)).join('\n');
-    if (logged === '') return '';
-    return `The handler logged: ${logged.slice(0, MAX_LOGGED_LENGTH)}${logged.length > MAX_LOGGED_LENGTH ? '...' : ''}`;
+    return logged === '' ? '' : `The handler logged: ${shorten(logged, MAX_LOGGED_LENGTH)}`;
   }
 
   /** Records a thing that a failed request has created without reporting it. */

@@ -1,6 +1,7 @@
 /** The links, commands and quoted messages in README.md and docs/ match the repository. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
+import { isBroken } from '../../scripts/markdown-links';
 
 const ROOT = path.join(__dirname, '..', '..');
 const PAGES = ['README.md', ...listFiles('docs', '.md')];
@@ -50,25 +51,6 @@ function listMatches(content: string, pattern: RegExp): string[] {
 
 function readWithoutCodeBlocks(page: string): string {
   return read(page).replace(/^ *```[\s\S]*?^ *```$/gm, '');
-}
-
-/** Returns a page's explicit anchors, and those that GitHub derives from its headings. */
-function listAnchors(page: string): string[] {
-  const content = readWithoutCodeBlocks(page);
-  const headings = listMatches(content, /^#+ (.*)$/gm).map((heading) =>
-    heading
-      .toLowerCase()
-      .replace(/[^\w -]/g, '')
-      .replace(/ /g, '-'),
-  );
-  return [...headings, ...listMatches(content, /<a id="(.*?)"/g)];
-}
-
-function isBroken(page: string, link: string): boolean {
-  const [file = '', anchor] = link.split('#');
-  const target = file === '' ? page : path.join(path.dirname(page), file);
-  if (!existsSync(path.join(ROOT, target))) return true;
-  return anchor !== undefined && !listAnchors(target).includes(anchor);
 }
 
 /** Returns the parts of a quotation that this package writes. `…` stands for a value or for omitted words. */

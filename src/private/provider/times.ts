@@ -3,7 +3,7 @@ import { Duration } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import type { RequestTimes } from '../../request-times';
 import { DEFAULT_SERVICE_TIMEOUT_SECONDS } from '../../wire';
-import { checkDuration, misuse } from '../checks';
+import { checkDuration, misuse, spellName } from '../checks';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../quotas';
 
 /** The default `ServiceTimeout` of 1860 seconds allows for this. */
@@ -74,7 +74,8 @@ export function checkServiceTimeout(scope: IConstruct, props: Timeouts, function
   if (time.toSeconds() >= Math.min(functionTimeout.toSeconds(), MAX_SERVICE_TIMEOUT_SECONDS)) return;
   throw misuse(
     scope,
-    `${name} must be at least the provider's timeout (${functionTimeout.toHumanString()}), but it is ` +
-      `${time.toHumanString()}. Increase it, or reduce the provider's timeout.`,
+    `${spellName(name)} must be at least the provider's timeout (${functionTimeout.toHumanString()}), but it is ` +
+      `${time.toHumanString()}. CloudFormation must wait for as long as the function can run. ` +
+      `Increase ${spellName(name)}, or give the function a timeout of at most ${time.toHumanString()}.`,
   );
 }

@@ -55,9 +55,10 @@ export interface ResourceProviderAttributes {
   /**
    * The `ServiceTimeout` of resources that do not set their own.
    *
-   * It must be a whole number of seconds from 1 second to 1 hour.
+   * It must be a whole number of seconds from 1 second to 1 hour. An imported provider's own time limits are unknown,
+   * so set this if its requests can take longer than the default, for example because it has a `totalTimeout`.
    *
-   * @default - 1860 seconds, which is enough for any `ResourceProvider` with a `timeout` of up to 15 minutes
+   * @default - 1860 seconds, which is enough for one invocation of up to 15 minutes
    */
   readonly serviceTimeout?: Duration;
 }
@@ -71,9 +72,10 @@ export interface ServiceTokenProviderOptions {
   /**
    * The `ServiceTimeout` of resources that do not set their own.
    *
-   * It must be a whole number of seconds from 1 second to 1 hour.
+   * It must be a whole number of seconds from 1 second to 1 hour. An imported provider's own time limits are unknown,
+   * so set this if its requests can take longer than the default, for example because it has a `totalTimeout`.
    *
-   * @default - 1860 seconds, which is enough for any `ResourceProvider` with a `timeout` of up to 15 minutes
+   * @default - 1860 seconds, which is enough for one invocation of up to 15 minutes
    */
   readonly serviceTimeout?: Duration;
 }

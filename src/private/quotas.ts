@@ -2,7 +2,7 @@
  * The AWS quotas that this library checks or relies on, each with the page that documents it.
  *
  * All were read on 2026-12-24, from these pages and from the service models of `@aws-sdk` 3.1184 to 3.1194.
- * docs/operate/quotas.md explains what they mean for an app.
+ * docs/operate/quotas.md and docs/internals/providers.md explain what they mean for an app.
  */
 
 /**

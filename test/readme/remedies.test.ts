@@ -352,15 +352,13 @@ describe('providers/providers.md', () => {
     const statements = (sample?.code ?? '')
       .split('\n')
       .filter((line) => !line.startsWith('import ') && !(omitted !== undefined && line.includes(omitted)));
-    const folder = aFolder({ 'database-user.handler.ts': 'export const handler = async () => {};' });
+    const folder = aFolder({ 'lib/database-user.handler.ts': 'export const handler = async () => {};' });
     const names = {
-      ProviderHandler,
+      ProviderHandler: { fromEntry: (entry: string) => ProviderHandler.fromEntry(path.join(folder, entry)) },
       ProviderTransport,
       ResourceProvider,
       TypedCustomResource,
       Duration,
-      path,
-      __dirname: folder,
     };
     const stack = new Stack(anApp({ context: { 'aws:cdk:bundling-stacks': [] } }), 'Stack');
     new Function(...Object.keys(names), statements.join('\n')).apply(stack, Object.values(names));

@@ -61,7 +61,7 @@ test('the manual has a row for each acknowledgement in the source, and no other'
     .filter((file) => file.endsWith('.ts'))
     .flatMap((file) => listAcknowledged(readFileSync(join(ROOT, 'src', file), 'utf8')));
 
-  const page = readFileSync(join(ROOT, 'docs/providers/compliance.md'), 'utf8');
+  const page = readFileSync(join(ROOT, 'docs/internals/providers.md'), 'utf8');
   const [section = ''] = /^### Findings that the library acknowledges$[^]*?^#/m.exec(page) ?? [];
   const inManual = [...section.matchAll(/^\| (`.+ \| .+) \| .+ \|$/gm)].flatMap(([, ruleAndResource = '']) =>
     identifyFindings(ruleAndResource.split('`')),

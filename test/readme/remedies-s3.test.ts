@@ -1,4 +1,4 @@
-/** Follows the remedies of docs/ready-made/bucket-emptier.md and docs/ready-made/bucket-folder.md. */
+/** Follows the remedies of docs/ready-made/bucket-emptier.md, and that of a folder's missing asset. */
 import { aResource, InProcessStack, RETAIN } from './in-process-stack';
 import { defineHandler } from '../../lambda/runtime';
 import { bucketEmptier } from '../../lambda/s3/emptier/contract';
@@ -93,14 +93,14 @@ describe('bucket-emptier.md', () => {
   });
 });
 
-describe('bucket-folder.md', () => {
+describe('BucketFolder', () => {
   test('a rollback that lacks its asset is skipped, and the next deployment publishes its release', async () => {
     const first = aRelease({ 'index.html': 'one', 'one.js': '' });
     const folder = new Resource();
     await folder.create(first);
     s3.objects.delete(first.asset);
     await folder.update(aRelease({ 'index.html': 'two', 'two.js': '' }));
-    expect((await folder.rollBack()).Reason).toMatch(/The asset .* is not in its bucket/);
+    expect((await folder.rollBack()).Reason).toMatch(/The asset .* is not in its bucket.* cdk rollback --orphan /);
 
     // After the skip, CloudFormation has the first release as the old properties, as `folder` has.
     const response = await folder.update(aRelease({ 'index.html': 'three', 'three.js': '' }));

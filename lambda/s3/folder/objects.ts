@@ -34,7 +34,10 @@ export interface Writer {
 
 export class SupersededError extends Error {
   constructor() {
-    super('CloudFormation has abandoned this request, and a newer one is updating the folder.');
+    super(
+      'CloudFormation has abandoned this request, and a newer one is updating the folder. ' +
+        'Look for the cause in an earlier event of the stack.',
+    );
   }
 }
 

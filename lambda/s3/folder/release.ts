@@ -116,7 +116,10 @@ export class Releases {
     if (!this.archives.has(asset)) this.archives.set(asset, listArchive({ ...this.s3Context, bucket, key }));
     const files = await this.archives.get(asset);
     if (files !== undefined) return files;
-    throw new Error(`The asset ${asset} is not in its bucket. Deploy again, so that the CDK uploads it.`);
+    throw new Error(
+      `The asset ${asset} is not in its bucket. Deploy again, so that the CDK uploads it. ` +
+        'If a rollback has failed, first run: cdk rollback --orphan <logical ID of the folder>',
+    );
   }
 }
 

@@ -13,16 +13,17 @@ export interface AwsApiCall {
 
   /**
    * The action, as in the service's API reference, boto3 or the AWS CLI: `StartInstanceRefresh`,
-   * `startInstanceRefresh`, `start_instance_refresh` or `start-instance-refresh`.
+   * `startInstanceRefresh`, `start_instance_refresh` or `start-instance-refresh`. Commands that the CLI composes
+   * itself, such as `aws s3 cp`, are not actions.
    */
   readonly action: string;
 
   /**
    * The action's parameters, as in the service's API reference. Tokens work as values and as map keys.
    *
-   * Each value is converted to the type that the API expects. Pass a timestamp as a date or an ISO 8601
-   * string. Pass binary data as a string, which is sent as UTF-8, or with `AwsCall.binary`. A map or a list as a
-   * `Payload` is sent as JSON.
+   * Each value is converted to the type that the API expects. Pass a timestamp as a date, an ISO 8601 string, or
+   * seconds or milliseconds since 1970. Pass binary data as a string, which is sent as UTF-8, or with
+   * `AwsCall.binary`. A map or a list as a `Payload` is sent as JSON.
    *
    * Strings may contain aws-cdk-lib's `new PhysicalResourceIdReference()` and `AwsCall.IDEMPOTENCY_TOKEN`. In
    * `waitFor`, they may also contain `AwsCall.responseField(…)`.
@@ -49,7 +50,8 @@ export interface AwsApiCall {
   /**
    * A regular expression for the names of errors that count as success, such as `NotFound` in `onDelete`.
    *
-   * In `onRead`, a match means that the thing does not exist.
+   * In `onRead`, a match means that the thing does not exist. The error of an invoked function that throws has the
+   * name `FunctionError`.
    *
    * @default - every error fails the resource
    */
@@ -135,7 +137,7 @@ export interface AwsStateCall extends AwsApiCall {
 
   /**
    * A waiter of the AWS SDK, instead of `path` and `values`. `FunctionActiveV2` is the client's
-   * `waitUntilFunctionActiveV2`. Set `action` to the operation that it polls.
+   * `waitUntilFunctionActiveV2`, and boto3's `function_active_v2` also works. Set `action` to the operation that it polls.
    *
    * @default - `path` and `values` decide
    */
@@ -184,12 +186,17 @@ export interface AwsChangeCall extends AwsApiCall {
    * What to wait for before the resource is complete. It is polled every 5 seconds at first, and later every
    * minute.
    *
+   * The first `waitFor` or `retryErrorCodesMatching` adds a Step Functions state machine to the stack.
+   *
    * @default - the resource is complete when the call returns
    */
   readonly waitFor?: AwsStateCall;
 
   /**
    * The ID of the thing that `onCreate` or `onUpdate` creates.
+   *
+   * `new PhysicalResourceIdReference()` stands for it in `parameters`. `onCreate` can use a fixed or generated ID as
+   * the thing's name. An ID from its response is available only to later calls.
    *
    * With `identity`, a new fixed ID replaces nothing. On `onUpdate`, it sends that call, unless it has a new time or
    * the resource has `rerunOn`. Without `identity`, a new ID can replace the thing, so that `onDelete` runs for the

@@ -41,6 +41,9 @@ export interface AwsCallProps extends SharedFunctionProps {
   /**
    * Looks the thing up after every Create and Update, and supplies the `outputs`.
    *
+   * A lookup is repeated for up to 90 seconds while the thing or an output is missing. The resource fails if the thing
+   * is not found. To also require a state, set `path` and `values`.
+   *
    * @default - the outputs come from the responses of `onCreate` and `onUpdate`
    */
   readonly onRead?: AwsStateCall;
@@ -65,12 +68,18 @@ export interface AwsCallProps extends SharedFunctionProps {
    * The response fields that the stack can read, by path: `FileSystems.0.FileSystemId`. Nothing else leaves
    * the function. A path can continue into a JSON string, as in `Payload.version`.
    *
+   * In a string output, an object becomes JSON, and a timestamp ISO 8601. Binary data stays a string if it is valid
+   * UTF-8, and becomes base64 otherwise. Append `.base64` to the path to always get base64.
+   *
    * @default - only the fields that `getResponseField` asks for
    */
   readonly outputs?: { [path: string]: OutputType };
 
   /**
    * The outputs that CloudFormation must mask.
+   *
+   * Secrets are stored nowhere, so every update must get all outputs again from `onRead` or `onUpdate`, or it fails
+   * before any call. Do not combine them with `waitFor`, because Step Functions would store them.
    *
    * @default - no output is masked
    */

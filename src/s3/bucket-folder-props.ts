@@ -58,6 +58,9 @@ export interface BucketFolderProps extends SharedFunctionProps {
   /**
    * The path of a local folder or zip archive. Symbolic links in a folder are followed.
    *
+   * An archive from Windows or macOS works as it is. It cannot contain symbolic links, encrypted files or names that
+   * are not UTF-8.
+   *
    * @default - only the files of `assets`
    */
   readonly path?: string;
@@ -76,6 +79,8 @@ export interface BucketFolderProps extends SharedFunctionProps {
    *
    * `config.json` matches at any depth, and `/config.json` only at the root. Files that are already deployed
    * are deleted at once. `.DS_Store`, `._*`, `Thumbs.db` and `desktop.ini` are always left out.
+   *
+   * A file that you exclude from an archive, or with a leading slash, is still uploaded to the private asset bucket.
    *
    * @default - all other files are deployed
    */

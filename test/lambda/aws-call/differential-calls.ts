@@ -177,7 +177,7 @@ export const CALLS: Readonly<Record<string, readonly Call[]>> = {
   ],
 };
 
-/** The intended differences, which docs/ready-made/aws-call.md lists: what each handler has in its request. */
+/** The intended differences, which the manual lists: what each handler has in its request. */
 export const DIFFERENCES: readonly (readonly [name: string, call: Call, theirs: string, ours: string])[] = [
   [
     'a string in a boolean field',

@@ -24,7 +24,7 @@ export const CEILINGS = {
   'inexact-without-delete': 10,
   // If `onUpdate` has another ID than `onCreate`, the peer's first Update deletes the thing, whatever it changes.
   'inexact-by-luck': 2.3,
-  // The shape that docs/ready-made/aws-call.md shows: the name is inside a payload, and the ID of `onUpdate` does not show that
+  // The manual's tenant without `identity`: the name is inside a payload, and the ID of `onUpdate` does not show that
   // it is the name. `AwsCall` keeps the old thing.
   'inexact-like-setting': 12,
   // If it cannot ask CloudFormation, an Update may skip a check or a replacement.

@@ -33,7 +33,7 @@ import { Exceptions } from '../../../support/tally';
 export const CEILINGS = {
   // Accepted. An interrupted takeover may orphan a backup until a later deployment.
   'orphaned-backup': 20,
-  // Accepted. docs/ready-made/bucket-folder.md, "Rollbacks": a rollback cannot restore the files of older releases.
+  // Accepted. docs/internals/s3.md, "Rollbacks": a rollback cannot restore the files of older releases.
   'older-file-gone': 32,
   // Not played. The function is killed only before the rollback and the cleanup, which would otherwise fail, too.
   'kill-in-rollback': 310,

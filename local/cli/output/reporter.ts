@@ -104,6 +104,9 @@ function findHint(result: StackResult, { logs, watch, state }: TextOptions): str
   if (status === 'DELETE_FAILED') {
     return 'As on AWS, destroy runs the deployed code. To skip a resource, pass --retain-resources ID.';
   }
+  if (state !== undefined && status === 'UPDATE_ROLLBACK_FAILED') {
+    return 'Fix the cause, and run continue-update-rollback. To skip a resource, add --resources-to-skip ID.';
+  }
   if (state !== undefined && (status === 'CREATE_FAILED' || status === 'UPDATE_FAILED')) {
     return 'Run deploy --no-rollback to retry from here, or rollback to return to the last stable state.';
   }

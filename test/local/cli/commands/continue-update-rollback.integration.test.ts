@@ -40,6 +40,9 @@ test('a rollback that fails again exits with 1, and succeeds if the resource is 
 
   expect(again.code).toBe(1);
   expect(again.stdout).toContain('Demo: UPDATE_ROLLBACK_FAILED, failed: no <room>');
+  expect(again.stdout).toContain(
+    'hint: Fix the cause, and run continue-update-rollback. To skip a resource, add --resources-to-skip ID.\n',
+  );
   expect(skipped.code).toBe(0);
   expect(records(skipped.stdout).at(-1)).toMatchObject({
     record: 'result',

@@ -11,6 +11,7 @@ const EXIT_CODES = `Exit codes:
      or check has seen a bug.
   2  An argument or a file is invalid. No resource was changed.
      Or check could not check the handler. Its output names what is missing, and what it may have left.
+  130  You pressed Ctrl+C.
 `;
 
 /** The width of the longest option with its value, plus a gap. */

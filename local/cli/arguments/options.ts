@@ -61,6 +61,7 @@ export const OPTIONS = {
     help: [
       "Wait at most this long for a custom resource's response, from 1 to 3600.",
       'Default: its ServiceTimeout, or one hour if it has none. For check, at most 300.',
+      "When you check a file, it is also the function's timeout, and defaults to 60.",
     ],
   },
   strict: { help: ['Fail if a resource cannot be created locally, instead of using a stand-in.'] },

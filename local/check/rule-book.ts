@@ -1,4 +1,4 @@
-/** The rules that a safe handler follows, in the order of the result. docs/test/check.md lists the same rules. */
+/** The rules that a safe handler follows, in the order of the result. docs/internals/check.md describes them. */
 import { Cause } from './causes';
 
 const MARK = 'Put an ownership mark on the thing, in a tag or a comment. {build the mark}';

@@ -32,7 +32,11 @@ class LocalResource:
     """A stack with one custom resource, whose handler is a `Handler`.
 
     It sends what CloudFormation sends: a Delete after a failed Create, an Update with the old properties after a
-    failed Update, and a Delete for the old thing after a replacement. It also polls pending work.
+    failed Update, and a Delete for the old thing after a replacement. It polls pending work almost without pauses,
+    up to 720 times.
+
+    If the handler fails, `create` and `update` play the rollback, and then raise `DeploymentFailed`. If the rollback or
+    `delete` fails, they raise `StackStuck`.
 
     :param timeout: the function's timeout in seconds
     """
@@ -81,7 +85,10 @@ class LocalResource:
         return self.outputs
 
     def update(self, properties: object = None, /, **changes: object) -> Outputs:
-        """Updates the resource, and returns its outputs. Pass all properties as a dict, or the changes as keywords."""
+        """Updates the resource, and returns its outputs. Pass all properties as a dict, or the changes as keywords.
+
+        A replacement is followed by the Delete for the old thing.
+        """
         old, self._state = self._expect_state(), self._send_update(properties, changes)
         if self._state.physical_id != old.physical_id:
             self._clean_up(old)

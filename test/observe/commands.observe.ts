@@ -1,4 +1,4 @@
-/** Runs the commands of docs/test/check.md as they are printed: with the built CLI, the AWS CLI, moto, psql and PostgreSQL. */
+/** Runs the commands of docs/test/observe-commands.md as they are printed: with the built CLI, the AWS CLI, moto, psql and PostgreSQL. */
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,9 +11,8 @@ import { type Moto, startMoto } from '../support/moto';
 import { Postgres } from '../support/postgres';
 
 const ROOT = join(__dirname, '..', '..');
-const PAGE = readFileSync(join(ROOT, 'docs/test/check.md'), 'utf8');
-const COMMANDS = PAGE.split(/^#{2,3} /m).find((section) => section.startsWith('Commands for `--observe`')) ?? '';
-const SECTIONS = COMMANDS.split(/^#### /m);
+const PAGE = readFileSync(join(ROOT, 'docs/test/observe-commands.md'), 'utf8');
+const SECTIONS = PAGE.split(/^## /m);
 
 const ONLY_UPDATE = Object.keys(skipAllBut('update') ?? {}).flatMap((rule) => ['--skip', `${rule}=to save time`]);
 

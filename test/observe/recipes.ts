@@ -1,4 +1,4 @@
-/** For each `--observe` command of docs/test/check.md: a handler, and what the test does to the service beside the check. */
+/** For each `--observe` command of docs/test/observe-commands.md: a handler, and what the test does to the service beside the check. */
 
 export interface Recipe {
   readonly heading: string;

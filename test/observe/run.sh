@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the commands of docs/test/check.md. It installs moto and the AWS CLI in a virtual environment. Arguments go to Jest.
+# Runs the commands of docs/test/observe-commands.md. It installs moto and the AWS CLI in a virtual environment. Arguments go to Jest.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 venv=$here/.venv

@@ -1,5 +1,5 @@
 /**
- * Common custom resources. Each is created, updated and destroyed, and listed in a table in docs/test/local-deployments.md.
+ * Common custom resources. Each is created, updated and destroyed, and listed in docs/internals/local-deployments.md.
  */
 import { CustomResource, Duration, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Vpc } from 'aws-cdk-lib/aws-ec2';
@@ -194,7 +194,7 @@ def handler(event, context):
   },
 ];
 
-/** Renders the table in docs/test/local-deployments.md. */
+/** Renders the table in docs/internals/local-deployments.md. */
 export function table(): string {
   const rows = (cases: readonly Case[], runs: string): readonly string[] =>
     cases.map(({ name, standIn }) =>

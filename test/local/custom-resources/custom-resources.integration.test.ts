@@ -21,6 +21,8 @@ describe('in a project without the AWS SDK', () => {
   });
 });
 
-test('docs/test/local-deployments.md lists the tested custom resources', () => {
-  expect(readFileSync(join(__dirname, '../../../docs/test/local-deployments.md'), 'utf8')).toContain(`\n${table()}\n`);
+test('docs/internals/local-deployments.md lists the tested custom resources', () => {
+  expect(readFileSync(join(__dirname, '../../../docs/internals/local-deployments.md'), 'utf8')).toContain(
+    `\n${table()}\n`,
+  );
 });

@@ -1,4 +1,4 @@
-"""The samples, messages and remedies of the pages in docs/write that have handlers in Python."""
+"""The samples, messages and remedies of the pages that have handlers in Python."""
 
 import re
 import shutil
@@ -13,7 +13,7 @@ import pytest
 from custom_resource_kit.testing import DeploymentFailed, LocalResource, StackStuck
 
 FOLDER = Path(__file__).parents[3] / "docs/write"
-PAGES = ["python-handlers.md", "replacement-and-ownership.md", "polling.md"]
+PAGES = ["python-handlers.md", "replacement-and-ownership.md", "polling.md", "../test/unit-tests.md"]
 GUIDE = "".join((FOLDER / page).read_text(encoding="utf-8") for page in PAGES)
 BLOCKS = re.findall(r"^```py\n(# (\w+)\.py\n.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL)
 SERVICES = ["broker", "dns_api", "oauth", "search"]
@@ -42,7 +42,7 @@ def load_without_read() -> Any:
 
 @pytest.mark.parametrize("name", re.findall(r"^def (test_\w+)", GUIDE, re.MULTILINE))
 def test_each_sample_test_passes(name: str) -> None:
-    (module,) = [module for code, module in BLOCKS if f"def {name}(" in code]
+    (module,) = {module for code, module in BLOCKS if f"def {name}(" in code}
     getattr(import_module(module), name)()
 
 

@@ -14,7 +14,7 @@ const IS_WINDOWS = process.platform === 'win32';
 const CLI = resolve('node_modules/cdk-custom-resource-kit/lib-node/local/cli/main.js');
 const TEMPORARY = fs.mkdtempSync(join(tmpdir(), 'smoke-'));
 const SDK_CLIENT = 'node_modules/@aws-sdk/client-example/index.js';
-/** The forms of docs/test/check.md and docs/start/windows.md. */
+/** The forms of docs/test/check.md and docs/internals/local-deployments.md. */
 const OBSERVE = IS_WINDOWS ? 'type "notes\\%PHYSICAL_ID%"' : 'cat "notes/$PHYSICAL_ID"';
 
 const env = {

@@ -62,7 +62,16 @@ function listOwnFragments(quote: string): string[] {
 }
 
 test('every relative link leads to an existing file and anchor', () => {
-  const others = ['API.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'bench/README.md', 'test/aws/README.md'];
+  const others = [
+    'API.md',
+    'CHANGELOG.md',
+    'CONTRIBUTING.md',
+    'SECURITY.md',
+    'bench/README.md',
+    'test/aws/README.md',
+    'RELEASING.md',
+    ...['src', 'lambda', 'local', 'test', 'test/released'].map((folder) => `${folder}/README.md`),
+  ];
   const examples = readdirSync(path.join(ROOT, 'examples'))
     .map((example) => path.join('examples', example, 'README.md'))
     .filter((page) => existsSync(path.join(ROOT, page)));

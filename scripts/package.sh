@@ -15,7 +15,7 @@ pacmak() { (cd "$stage" && "$tools/jsii-pacmak" --outdir "$root/dist" --rosetta-
   exit 1
 }
 scripts/install.mjs scripts/tools
-rm -rf "$stage/assets" "$stage/lib" "$stage/lib-node" "$stage/python" "$stage/rosetta" dist/js dist/python dist/java dist/go dist/dotnet
+rm -rf "$stage"/{assets,docs,lib,lib-node,python,rosetta} dist/js dist/python dist/java dist/go dist/dotnet
 cp -r assets lib lib-node python "$stage"
 node --import tsx scripts/registry-readme.ts "$stage"
 

@@ -1,7 +1,7 @@
 /** A release publishes the version that its tag and the changelog name, with names and READMEs that fit the registries. */
 import { existsSync, readFileSync } from 'node:fs';
 import { listOutdatedLines, listWrongNames, type Manifest } from '../scripts/check-release';
-import { renderForRegistry } from '../scripts/registry-readme';
+import { renderForPackage, renderForRegistry } from '../scripts/registry-readme';
 import { findReleaseNotes } from '../scripts/release-notes';
 
 const CHANGELOG = '# Changelog\n\n## 1.1.0\n\n### New\n* b\n\n## 1.0.0\n* a\n';
@@ -83,6 +83,29 @@ describe('the README for registries', () => {
       expect(files).not.toEqual([]);
       expect(files.filter((file) => !existsSync(file))).toEqual([]);
     });
+  });
+});
+
+describe('a page of the manual in the package', () => {
+  const release = { version: '1.2.3', repository: { url: 'https://github.com/acme/kit.git' } };
+  const render = (markdown: string): string => renderForPackage('docs/start/a.md', markdown, release);
+
+  test.each(['#b', 'b.md#c', '../internals', '../b.svg', '../../API.md#b', '../../README.md'])(
+    'keeps the link to %s, which is shipped',
+    (link) => {
+      expect(render(`[a](${link})`)).toBe(`[a](${link})`);
+    },
+  );
+
+  test.each([
+    ['[a](../../examples/README.md#b)', '[a](https://github.com/acme/kit/blob/v1.2.3/examples/README.md#b)'],
+    ['<source srcset="b.png">', '<source srcset="https://raw.githubusercontent.com/acme/kit/v1.2.3/docs/start/b.png">'],
+  ])('links %s to the tag', (markdown, expected) => {
+    expect(render(markdown)).toBe(expected);
+  });
+
+  test('has the published text of each passage', () => {
+    expect(render('<!-- unpublished -->\nclone\n<!-- published\ninstall\n-->\n')).toBe('install\n');
   });
 });
 

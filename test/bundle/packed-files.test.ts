@@ -1,6 +1,7 @@
 /** The check of the tarball finds what it is meant to find. scripts/check-package.sh runs it on the real one. */
 import { readFileSync } from 'node:fs';
 import { listProblems } from '../../scripts/check-packed-files';
+import { listBrokenLinks } from '../../scripts/check-packed-links';
 import { aFolder, removeTemporaryFolders } from '../src/support';
 
 afterAll(removeTemporaryFolders);
@@ -43,4 +44,19 @@ test('code and types may import only packed files, Node.js and the peers', () =>
     'lib/a.js imports ./gone',
     'lib/a.js imports zod',
   ]);
+});
+
+test('a relative link must resolve in the package, and a link to the tag in the repository', () => {
+  const tag = 'https://github.com/acme/kit/blob/v1.2.3';
+  const working = ['#a', '../API.md#kit.B', `${tag}/CONTRIBUTING.md#rules`, 'https://example.com/gone.md'];
+  const broken = ['#gone', '../API.md#gone', '../CONTRIBUTING.md', '../..', `${tag}/gone.md`, `${tag}/README.md#gone`];
+  const root = aFolder({
+    'package.json': JSON.stringify({ version: '1.2.3', repository: { url: 'https://github.com/acme/kit.git' } }),
+    'API.md': '## B <a name="B" id="kit.B"></a>',
+    'docs/a.md': `# A\n${[...working, ...broken].map((link) => `[a](${link})`).join('\n')}\n<img src="gone.png">`,
+  });
+
+  expect(listBrokenLinks(root)).toEqual(
+    [...broken, 'gone.png'].map((link) => expect.stringContaining(`docs/a.md links to ${link}, which`)),
+  );
 });

@@ -126,8 +126,12 @@ class PackageTree {
     );
   }
 
-  private readFiles({ folder }: Package, location: string): LocalFile[] {
-    const isOmitted = (file: string): boolean => isLitter(file) || file === path.join(folder, 'node_modules');
+  private readFiles(found: Package, location: string): LocalFile[] {
+    const { folder } = found;
+    // Another package may load files from its docs/, but this library's manual is only for readers.
+    const manual = found.name === 'cdk-custom-resource-kit' ? ['docs', 'API.md'] : [];
+    const omitted = ['node_modules', ...manual].map((name) => path.join(folder, name));
+    const isOmitted = (file: string): boolean => isLitter(file) || omitted.includes(file);
     return [...listFiles(this.scope, folder, isOmitted)].map(([name, file]) => readFile([`${location}/${name}`, file]));
   }
 

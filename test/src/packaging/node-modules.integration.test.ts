@@ -42,6 +42,20 @@ test('a package is deployed with its files, and each package finds the version t
   expect(listPackages(findStaged(provider))).toEqual(['color', 'font', 'image']);
 });
 
+test("this library's manual is not deployed, and that of another package is", () => {
+  const files = { ...exporting('1'), 'API.md': '', 'docs/README.md': '' };
+  const folder = aFolder({
+    'handler.ts': returning('image'),
+    ...aPackage('image', { dependencies: { 'cdk-custom-resource-kit': '1' } }, files),
+    ...aPackage('cdk-custom-resource-kit', {}, files),
+  });
+
+  const packages = path.join(findStaged(bundle(folder, OPTIONS)), 'node_modules');
+
+  expect(fs.readdirSync(path.join(packages, 'cdk-custom-resource-kit'))).toEqual(['index.js', 'package.json']);
+  expect(fs.readdirSync(path.join(packages, 'image'))).toEqual(['API.md', 'docs', 'index.js', 'package.json']);
+});
+
 test("the hash is the same with pnpm's links as with npm's folders, and changes with a package's file", () => {
   const createFiles = (prefix: string, color: string) => ({
     'handler.ts': returning('image'),

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { parseCodeBlocks, parseFileName, wrapInFixture } from './code-blocks';
 import { UserProject } from './user-project';
+import { drawRollback, PICTURE } from '../../scripts/rollback-picture';
 import { runCli } from '../local/cli/support/run-cli';
 import { Postgres } from '../support/postgres';
 
@@ -137,16 +138,13 @@ function readPrintedOutput(document: string): string | undefined {
     ?.code;
 }
 
-async function run(command: 'deploy' | 'destroy', app: keyof typeof APPS): Promise<string> {
+async function run(command: 'deploy' | 'destroy', app: keyof typeof APPS, { isTTY = false } = {}): Promise<string> {
   const state = path.join(project.folder, `${path.dirname(APPS[app].stack).replace('/', '-')}.json`);
-  const { stdout } = await runCli([
-    command,
-    path.join(project.folder, app),
-    '--state',
-    state,
-    '--env',
-    `PGPORT=${database.port}`,
-  ]);
+  const { stdout } = await runCli(
+    [command, path.join(project.folder, app), '--state', state, '--env', `PGPORT=${database.port}`],
+    { isTTY },
+  );
+  if (isTTY) return stdout;
   // The CLI prints a `lambda` line only if the local Node.js version differs from the function's runtime.
   return stdout
     .replace(/^.* \| lambda \| .*\n/m, '')
@@ -165,9 +163,11 @@ test('the database user of docs/start/getting-started.md is created, changed, re
   expect(await run('deploy', 'alice')).toContain('AppStack.Login = alice@localhost');
   expect(await database.users()).toEqual(['alice 5']);
 
-  expect(await run('deploy', 'taken')).toMatch(
-    /\nAppStack: UPDATE_ROLLBACK_COMPLETE, failed: role "postgres" already exists\n$/,
-  );
+  delete process.env.NO_COLOR;
+  const rollback = await run('deploy', 'taken', { isTTY: true });
+  expect(rollback).toMatch(/\nAppStack: UPDATE_ROLLBACK_COMPLETE, failed: role "postgres" already exists\n$/);
+  // To redraw the README's picture, run: npm run build:all && npx tsx scripts/rollback-picture.ts
+  expect(drawRollback(rollback)).toBe(readFileSync(PICTURE, 'utf8'));
   expect(await database.users()).toEqual(['alice 5']);
 
   expect(await run('destroy', 'bob')).toContain('AppStack: DELETE_COMPLETE\n');

@@ -12,11 +12,12 @@ export interface Finished {
   readonly stderr: string;
 }
 
-export async function runCli(words: readonly string[], { stdin = '' } = {}): Promise<Finished> {
+export async function runCli(words: readonly string[], { stdin = '', isTTY = false } = {}): Promise<Finished> {
   let stdout = '';
   let stderr = '';
   const code = await run(words, {
     stdout: {
+      isTTY,
       write: (written) => {
         stdout += written;
       },

@@ -44,6 +44,8 @@ export interface EntryHandlerOptions {
    * npm downloads the one for the function, without Docker. Synthesis fails if a package was compiled during its
    * installation, for another platform than the function's.
    *
+   * Optional peers are not copied, so with `knex`, list `pg` too. Yarn's Plug'n'Play is not supported.
+   *
    * @default - all packages are bundled
    */
   readonly nodeModules?: string[];

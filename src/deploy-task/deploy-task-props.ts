@@ -55,6 +55,9 @@ export interface DeployTaskProps extends SharedFunctionProps {
   /**
    * Further values that make the job run again when they change. They may be tokens, but not secrets.
    *
+   * List what synthesis cannot see: the version of an imported function, project or state machine, of an image tagged
+   * `latest`, or of a Git branch. For a function that the job calls by itself, list its `currentVersion.version`.
+   *
    * @default - no further values
    */
   readonly rerunOn?: any[];
@@ -81,7 +84,8 @@ export interface DeployTaskProps extends SharedFunctionProps {
   /**
    * How long to wait for a job, up to 1 hour. After that, the job is stopped and the deployment fails.
    *
-   * The last minute of the hour is reserved for stopping the job.
+   * The last minute of the hour is reserved for stopping the job. Lambda cannot stop an invocation, so a function
+   * runs until its own timeout.
    *
    * @default Duration.hours(1)
    */
@@ -90,7 +94,10 @@ export interface DeployTaskProps extends SharedFunctionProps {
   /**
    * The fields of the job's result that the stack can read, by path, such as `schema.version`.
    *
-   * They keep their values when the job does not run. They cannot be secret, because the stack's events show them.
+   * They keep their values when the job does not run. A missing field or a wrong type fails the deployment. Together
+   * they can have about 3 KB, and they cannot be secret, because the stack's events show them.
+   *
+   * Adding or removing one runs the job again. With `Runs.ONCE`, a new one has no value until `rerunOn` changes.
    *
    * @default - no outputs
    */

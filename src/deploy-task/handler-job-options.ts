@@ -35,7 +35,8 @@ export interface HandlerJobOptions extends LambdaFunctionJobOptions {
    * The secrets that the job reads, by the name of an environment variable.
    *
    * Each variable holds the secret's ARN, not its value, and the function is granted permission to read the secret.
-   * In a VPC, the function needs a NAT gateway or an endpoint for Secrets Manager.
+   * For a secret of the same account and region that is imported without its complete ARN, it holds the name. In a
+   * VPC, the function needs a NAT gateway or an endpoint for Secrets Manager.
    *
    * @default - no secrets
    */

@@ -12,6 +12,8 @@ export interface JobDatabaseOptions {
    * Neither is its `dbname`. If that is another database, and you pass no `databaseName`, the job logs a warning, or
    * fails if the server was created without a name.
    *
+   * If you import the secret without its customer managed key, call the key's `grantDecrypt` for the task.
+   *
    * @default - the database's own `secret`. Synthesis fails if it has none
    */
   readonly secret?: secretsmanager.ISecret;

@@ -66,7 +66,7 @@ export interface EcsTaskJobOptions {
   /** The cluster to run in. */
   readonly cluster: ecs.ICluster;
 
-  /** What to run. It can be the task definition of a service, with another `command`. */
+  /** What to run. It can be a service's task definition, with another `command`. If you import it, pass both roles. */
   readonly taskDefinition: ecs.ITaskDefinition;
 
   /**

@@ -50,7 +50,7 @@ export class Job {
   /**
    * Runs a task in Amazon ECS, and waits for it to stop.
    *
-   * The job fails unless the container exits with 0.
+   * The job fails unless the container exits with 0. The task gets the tags of its task definition.
    *
    * Limits: it has no outputs.
    */
@@ -61,7 +61,8 @@ export class Job {
   /**
    * Runs a build in CodeBuild, and waits for it to end.
    *
-   * Its outputs are the `exported-variables` of the buildspec.
+   * Its outputs are the `exported-variables` of the buildspec. If the project has an `autoRetryLimit`, the last retry
+   * counts.
    *
    * @param project a project that can be started on its own, so not a `PipelineProject`
    */
@@ -72,7 +73,8 @@ export class Job {
   /**
    * Runs an execution of a state machine, and waits for it to end.
    *
-   * Its outputs are the fields of the execution's output.
+   * Its outputs are the fields of the execution's output. A failed execution is not started again, so give the states
+   * their own `Retry`. If an imported state machine has a customer managed key, let the task's `handlerRole` use it.
    *
    * @param stateMachine a Standard workflow
    */

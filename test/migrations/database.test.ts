@@ -111,7 +111,7 @@ async function withStall(test: (port: string) => Promise<void>): Promise<void> {
 
 describe("the manual's first example", () => {
   const build = (statements: readonly string[], props = {}) =>
-    synthesize(loadSample('addMigration', createKnexApp('Knex', statements)), props);
+    synthesize(loadSample('new DeployTask', createKnexApp('Knex', statements)), props);
 
   test('migrates over TLS, and again only for a new database', async () => {
     await withCloudFormation(build([CREATE]), configure(), async (stack) => {
@@ -304,7 +304,7 @@ describe('Alembic', () => {
 test('MySQL: the recipe migrates over TLS, reports a broken migration, and fails for a wrong certificate', async () => {
   const server = await startMariaDb();
   const build = (statements: readonly string[]) =>
-    synthesize(loadSample('addMySqlMigration', createKnexApp('Knex and MySQL', statements)), {
+    synthesize(loadSample('connectsTo', createKnexApp('Knex and MySQL', statements)), {
       engine: DatabaseInstanceEngine.MYSQL,
     });
   const variables = { DB_HOST: 'localhost', DB_PORT: String(server.port), NODE_EXTRA_CA_CERTS: server.certificate };

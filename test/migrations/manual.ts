@@ -44,20 +44,16 @@ export function createKnexApp(handler: string, statements: readonly string[]): s
 
 export type AddTask = (this: Stack, vpc: ec2.IVpc, database: rds.DatabaseInstance, service: ecs.FargateService) => void;
 
-/** Returns the function that a sample defines, which runs in the app's folder. */
-export function loadSample(name: string, folder: string): AddTask {
-  const { code } = transformSync(findSample(`const ${name} =`), { loader: 'ts', format: 'cjs' });
-  return runIn(folder, (stack, ...args) =>
-    new Function('require', 'exports', `${code}; return ${name};`)(require, stack)(...args),
-  );
-}
-
-/** Returns the README's statements, whose `declare const` values are the arguments. */
-export function loadReadmeSample(folder: string): AddTask {
-  const { code } = transformSync(findSample('new DeployTask', 'README.md'), { loader: 'ts', format: 'cjs' });
+/** Returns the statements of the first sample with this part. They run in the app's folder, and their `declare const` values are the arguments. */
+export function loadSample(part: string, folder: string, page?: string): AddTask {
+  const { code } = transformSync(findSample(part, page), { loader: 'ts', format: 'cjs' });
   return runIn(folder, (...args) =>
     new Function('require', 'exports', 'vpc', 'database', 'service', code)(require, ...args),
   );
+}
+
+export function loadReadmeSample(folder: string): AddTask {
+  return loadSample('new DeployTask', folder, 'README.md');
 }
 
 /** @param sample gets the stack as `exports`, which esbuild writes for a sample's `this` */

@@ -1,7 +1,12 @@
 // The app that test/install/run.sh deploys. It is an ECMAScript module, as most new projects are.
+import { accessSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { App, CfnOutput, Stack } from 'aws-cdk-lib';
 import { OutputType, ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
+
+// Each way of installing brings the manual.
+const manifest = import.meta.resolve('cdk-custom-resource-kit/package.json');
+for (const page of ['API.md', 'docs/README.md']) accessSync(new URL(page, manifest));
 
 const app = new App({ outdir: 'cdk.out' });
 const stack = new Stack(app, 'Greetings');

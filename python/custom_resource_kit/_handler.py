@@ -24,8 +24,13 @@ _MAX_REMEMBERED_RESPONSES = 100
 class Handler(Generic[P]):
     """The handler of a Lambda function. Register `apply`, or `create` and `update`, and whatever else you need.
 
+    A field of a dataclass or a TypedDict can be a `str`, `int`, `float`, `bool`, `Literal` or `Enum`, a list or dict of
+    these, a union, or another dataclass or TypedDict. `"30"` and `"false"` are converted for an `int` or `bool` field.
+    To check more, raise `ValueError` in `__post_init__`. For other types, such as dates, use pydantic.
+
     :param properties: a dataclass, a TypedDict or a pydantic model. Without one, the properties are a dict
-    :param replace_on: the properties whose change requires a new thing, or "all" if every change does
+    :param replace_on: the properties whose change requires a new thing, or "all" if every change does. Setting a
+        property to its default is not a change, except with "all"
     """
 
     @overload

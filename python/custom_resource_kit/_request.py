@@ -83,7 +83,10 @@ class Request(Generic[P]):
         return isinstance(mark, str) and _strip_stack_uuid(mark) == _strip_stack_uuid(self.owner)
 
     def checkpoint(self, physical_resource_id: str) -> str:
-        """Records that you have just created a thing, and returns its ID. If a later step fails, it is deleted."""
+        """Records that you have just created a thing, and returns its ID. If a later step fails, it is deleted.
+
+        Do not call it for a thing that you have adopted, because that may hold data.
+        """
         if not isinstance(physical_resource_id, str) or not physical_resource_id:
             raise TypeError(f"checkpoint takes the new thing's ID as a string, but got {physical_resource_id!r}.")
         self._checkpoints.append(physical_resource_id)

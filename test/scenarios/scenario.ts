@@ -75,7 +75,7 @@ export interface Ending {
   readonly reports?: RegExp | null;
 }
 
-/** How a kind of handler ends instead, and what docs/write/differences.md says about it. */
+/** How a kind of handler ends instead, and what docs/internals/differences.md says about it. */
 export interface Difference extends Ending {
   readonly guide: string;
 }

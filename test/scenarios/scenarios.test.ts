@@ -24,7 +24,7 @@ describe('a marked difference', () => {
     }
   });
 
-  test('is a row of docs/write/differences.md, which has no others', () => {
+  test('is a row of docs/internals/differences.md, which has no others', () => {
     const rows = marked.map(({ name, guide, python, relayed }) => {
       const inRelay =
         relayed === undefined ? 'your function decides' : relayed === 'same' ? 'as in TypeScript' : relayed.guide;
@@ -32,8 +32,9 @@ describe('a marked difference', () => {
     });
 
     expect(
-      readPage('write/differences.md')
-        .match(/^\| .*/gm)
+      readPage('internals/differences.md')
+        .split('## Outcomes')[1]
+        ?.match(/^\| .*/gm)
         ?.slice(1),
     ).toEqual(rows);
   });

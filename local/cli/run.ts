@@ -32,7 +32,7 @@ async function execute(line: CommandLine, io: Io): Promise<ExitCode> {
   switch (line.command) {
     case 'deploy':
       return runOperation(line, io, async (local, stackName, parameters) =>
-        local.deploy(stackName, { parameters, rollback: line.rollback }),
+        local.deploy(stackName, { parameters, rollback: line.rollback, forceRollback: line.forceRollback }),
       );
     case 'destroy':
       return runOperation(line, io, async (local, stackName) => local.destroy(stackName, line));

@@ -85,8 +85,11 @@ function parseDeploy(options: ReadOptions) {
   const parameters = check.parameters(options.values('parameters'));
   const command = 'deploy' as const;
   const rollback = !options.has('no-rollback');
+  const forceRollback = options.has('force-rollback');
+  if (forceRollback && !rollback)
+    throw new UsageError('--force-rollback cannot be combined with --no-rollback. Remove one of them.', command);
   const all = { ...settings, updateUnchanged: watch };
-  return { command, ...common, settings: all, parameters, watch, rollback };
+  return { command, ...common, settings: all, parameters, watch, rollback, forceRollback };
 }
 
 function parseDestroy(options: ReadOptions) {

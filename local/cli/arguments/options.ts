@@ -87,6 +87,9 @@ export const OPTIONS = {
   'no-rollback': {
     help: ['After a failure, keep what succeeded, as cdk deploy --no-rollback does.'],
   },
+  'force-rollback': {
+    help: ['Fail the first stack that changes, after its last resource has succeeded,', 'to try its rollback.'],
+  },
   watch: { help: ['After each change to the app, synthesize it, deploy it and run its handlers.'] },
   event: { value: 'FILE', help: ['Read the event from this JSON file. Use - for standard input.'] },
   example: {
@@ -179,7 +182,7 @@ export const COMMANDS: Readonly<Record<CommandName, CommandDefinition>> = {
   deploy: {
     usage: 'deploy <cdk.out> [stack]',
     summary: 'Create or update a stack. Default: all stacks.',
-    options: ['parameters', 'no-rollback', 'watch', ...OPERATION_OPTIONS],
+    options: ['parameters', 'no-rollback', 'force-rollback', 'watch', ...OPERATION_OPTIONS],
   },
   destroy: {
     usage: 'destroy <cdk.out> [stack] --state FILE',

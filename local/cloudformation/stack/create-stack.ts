@@ -11,6 +11,8 @@ import { Plan } from './plan';
 import { UnfinishedUpdate } from './stack-state';
 import { CREATION_CANCELLED, describeFailedResources, UPDATE_CANCELLED } from '../protocol/messages';
 
+const ROLLBACK_FORCED = 'All resources succeeded, and the rollback was forced.';
+
 /** @returns the reason for the failure, or undefined if the stack was created */
 export async function createStack(operation: StackOperation): Promise<string | undefined> {
   const failure = await createResources(operation, operation.settings.cancelled);
@@ -81,6 +83,10 @@ export async function applyPlan(
   if (cancelled?.aborted === true) return { stackReason: cancellation, reason: cancellation };
   const outputs = evaluateOutputs(operation, plan);
   if (typeof outputs === 'string') return { stackReason: outputs, reason: outputs };
+  // A rollback trigger fails a stack at the same point: after its last resource, and before the cleanup.
+  // https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-rollback-triggers.html
+  if (operation.settings.forceRollback === true && operation.stack.parentId === undefined)
+    return { stackReason: ROLLBACK_FORCED, reason: ROLLBACK_FORCED };
   operation.stack.outputs = outputs;
   return undefined;
 }

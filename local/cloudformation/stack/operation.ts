@@ -44,6 +44,8 @@ export interface OperationSettings extends StackEngineSettings, SsmSource {
   readonly closed: Promise<never>;
   /** See `without-rollback.ts`. */
   readonly disableRollback?: boolean;
+  /** Whether the root stack fails once all its resources have succeeded. */
+  readonly forceRollback?: boolean;
 }
 
 /** Why a stack's creation or update failed. */

@@ -22,6 +22,8 @@ import { STACK_TYPE, StackEvent } from '../events/stack-event';
 export interface StackSource extends PlanSource, Pick<AssemblyStack, 'stackName' | 'region' | 'accountId'> {
   /** @default true */
   readonly rollback?: boolean;
+  /** @default false */
+  readonly forceRollback?: boolean;
 }
 
 /** The environment of an environment-agnostic stack. The account ID is the one in AWS's examples. */
@@ -31,7 +33,8 @@ export const DEFAULT_ACCOUNT_ID = '123456789012';
 /** @returns the reason if the operation failed */
 type Work = (operation: StackOperation) => Promise<string | undefined>;
 
-type RunOptions = Partial<Pick<NestedStackSettings, 'skipped' | 'disableRollback'>>;
+type RunOptions = Partial<Pick<NestedStackSettings, 'skipped' | 'disableRollback'>> &
+  Pick<StackSource, 'forceRollback'>;
 
 export class StackEngine {
   private readonly stacks = new Map<string, StackState>();
@@ -57,13 +60,13 @@ export class StackEngine {
     const stack = this.findExisting(source.stackName);
     if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED')
       return this.create(source, stack);
-    const disableRollback = source.rollback === false;
-    checkUpdate(stack, disableRollback);
+    const options = toRunOptions(source);
+    checkUpdate(stack, options.disableRollback);
     const lastPlan = stack.update?.plan ?? stack.plan;
     const plan = await createPlanWithSsm(stack, source, this.settings, lastPlan);
     checkChangedTypes(stack.resources, plan);
     if (!isPaused(stack) && isSamePlan(stack.plan, plan)) return toStackResult(stack, [], undefined);
-    return this.run(stack, async (operation) => updateStack(operation, plan), { disableRollback });
+    return this.run(stack, async (operation) => updateStack(operation, plan), options);
   }
 
   /**
@@ -171,7 +174,7 @@ export class StackEngine {
     const deletion = failed && (await this.destroy(failed.stackName));
     if (deletion?.failed === true) return deletion;
     this.stacks.set(stack.stackName, stack);
-    const creation = await this.run(stack, createStack, { disableRollback: source.rollback === false });
+    const creation = await this.run(stack, createStack, toRunOptions(source));
     return { ...creation, events: [...(deletion?.events ?? []), ...creation.events] };
   }
 
@@ -198,7 +201,7 @@ export class StackEngine {
   }
 
   private async run(root: StackState, work: Work, options: RunOptions = {}): Promise<StackResult> {
-    const { skipped = [], disableRollback = false } = options;
+    const { skipped = [], disableRollback = false, forceRollback } = options;
     const events: StackEvent[] = [];
     const nested = new NestedStackProvider({
       ...this.settings,
@@ -207,7 +210,11 @@ export class StackEngine {
       operation: (child) => new StackOperation(child, settings, events),
     });
     const registry = (type: string) => (type === STACK_TYPE ? nested : this.settings.registry(type));
-    const settings: OperationSettings = { ...this.settings, registry, disableRollback };
+    const settings: OperationSettings = { ...this.settings, registry, disableRollback, forceRollback };
     return toStackResult(root, events, await work(new StackOperation(root, settings, events)));
   }
+}
+
+function toRunOptions({ rollback, forceRollback }: StackSource): RunOptions & { readonly disableRollback: boolean } {
+  return { disableRollback: rollback === false, forceRollback };
 }

@@ -6,7 +6,7 @@ import { UsageError } from '../../../../local/cli/usage-error';
 
 const FOLDER = mkdtempSync(join(tmpdir(), 'command-line-'));
 const EVERY_DEPLOY_OPTION =
-  '--parameters, --no-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
+  '--parameters, --no-rollback, --force-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
 afterAll(() => rmSync(FOLDER, { recursive: true }));
 
 function captureUsageError(words: readonly string[]): string {
@@ -155,6 +155,11 @@ describe('a usage error gives the cause and the fix', () => {
       '--retain-resources requires alphanumeric logical IDs, separated by spaces. Got "A,B".',
     ],
     [
+      'a rollback that is both forced and turned off',
+      ['deploy', 'cdk.out', '--force-rollback', '--no-rollback'],
+      '--force-rollback cannot be combined with --no-rollback. Remove one of them.',
+    ],
+    [
       'a rollback without a state file',
       ['continue-update-rollback', 'cdk.out'],
       '--state is required. Pass the state file of the update whose rollback failed.',
@@ -247,6 +252,7 @@ test('deploy accepts all its options, before, between and after its arguments', 
     assembly: 'cdk.out',
     stack: 'Demo',
     rollback: true,
+    forceRollback: false,
     settings: {
       region: 'us-gov-west-1',
       accountId: '111122223333',

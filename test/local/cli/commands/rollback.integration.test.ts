@@ -22,3 +22,18 @@ test('--no-rollback pauses a stack in the state file, for a retry or for rollbac
   expect(updated.stdout).toContain('Demo: UPDATE_FAILED, failed');
   expect(rolledBack.stdout).toContain('Demo: UPDATE_ROLLBACK_COMPLETE\n');
 }, 30_000);
+
+test('--force-rollback undoes an update that has succeeded, so the next deployment sends it again', async () => {
+  const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+  const changed = anApp({ More: 'x' });
+  await runCli(['deploy', anApp(), '--state', state]);
+
+  const forced = await runCli(['deploy', changed, '--state', state, '--force-rollback']);
+  const next = await runCli(['deploy', changed, '--state', state]);
+
+  expect(forced.stdout).toContain(
+    'Demo: UPDATE_ROLLBACK_COMPLETE, failed: All resources succeeded, and the rollback was forced.\n',
+  );
+  expect([forced.code, next.code]).toEqual([1, 0]);
+  expect(next.stdout).toContain('Demo: UPDATE_COMPLETE\n');
+}, 30_000);

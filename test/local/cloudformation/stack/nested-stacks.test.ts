@@ -541,3 +541,31 @@ describe('without rollback', () => {
     expect(cloud.sent()).toEqual(['Delete thing']);
   });
 });
+
+describe('a forced rollback', () => {
+  const aRoot = (Id: string): Template => ({
+    Resources: { Nested: aNested(aChild({ Id })), After: aThing({ Id: `after-${Id}` }, { DependsOn: ['Nested'] }) },
+  });
+
+  test('of a creation begins after the last resource of the root stack', async () => {
+    const cloud = new ScriptedCloud(byProperties);
+    cloud.forcesRollback = true;
+
+    expect(await deploy(cloud, aRoot('a'))).toMatchObject({ status: 'ROLLBACK_COMPLETE', outputs: {} });
+    expect(cloud.sent()).toEqual(['Create', 'After Create', 'After Delete after-a', 'Delete a']);
+  });
+
+  test('of a replacement deletes the new things, and none of the old ones', async () => {
+    const cloud = new ScriptedCloud(byProperties);
+    await deploy(cloud, aRoot('a'));
+    cloud.forcesRollback = true;
+
+    expect((await deploy(cloud, aRoot('b'))).status).toBe('UPDATE_ROLLBACK_COMPLETE');
+    expect(cloud.sent().slice(2).sort()).toEqual([
+      'After Delete after-b',
+      'After Update after-a',
+      'Delete b',
+      'Update a',
+    ]);
+  });
+});

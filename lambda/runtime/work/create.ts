@@ -41,7 +41,9 @@ export async function callCreate(
   } catch (error) {
     // Without a checkpoint, nothing is deleted. The error may be "already exists", about another owner's thing.
     const what = announcedId === undefined ? 'anything' : `"${announcedId}"`;
-    const warning = `If it had already created ${what}, that is orphaned. Use checkpoint to have it deleted.`;
+    // The user of a ready-made resource has no handler in which to call checkpoint.
+    const fix = definition.hook === undefined ? ' Use checkpoint to have it deleted.' : '';
+    const warning = `If it had already created ${what}, that is orphaned.${fix}`;
     const mayBeOrphaned = checkpointIds.length === 0 && !definition.lacksDelete && !definition.hook?.isRejected;
     if (mayBeOrphaned) log.warn(`${nameCreateMethod(definition)} threw. ${warning}`);
     throw error;

@@ -249,6 +249,15 @@ test('a create that is delivered again to the same environment sends one call', 
   expect(aws.actions).toEqual(['RotateSecret']);
 });
 
+test('the warning of a failed creation does not advise checkpoint, which the user of an AwsCall cannot call', async () => {
+  aws.respond = () => ({ error: 'InvalidRequestException' });
+
+  const { logs } = await aResource().create({ create: secret('CreateSecret'), delete: secret('DeleteSecret') });
+
+  expect(JSON.stringify(logs)).toContain('that is orphaned.');
+  expect(JSON.stringify(logs)).not.toContain('checkpoint');
+});
+
 test('a thing that fails to get ready is deleted', async () => {
   aws.respond = ({ action }) => (action === 'DescribeSecret' ? { error: 'ResourceNotFoundException' } : {});
   const waitFor = { ...secret('DescribeSecret'), path: 'ARN' };

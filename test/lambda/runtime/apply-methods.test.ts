@@ -48,7 +48,7 @@ test('a failed first apply calls no delete, and warns of orphans only if the han
   const withDelete = await new LocalResource(defineHandler({ apply, delete: remove })).create({ fails: true });
 
   expect(listWarnings(without)).toEqual([]);
-  expect(listWarnings(withDelete)).toEqual([expect.stringMatching(/^apply threw.*orphaned/)]);
+  expect(listWarnings(withDelete)).toEqual([expect.stringMatching(/^apply threw.*orphaned. Use checkpoint/)]);
   expect(calls.filter((call) => call.startsWith('delete'))).toEqual([]);
 });
 

@@ -66,7 +66,8 @@ export function getReplaceOn({ handlers, contract }: HandlerDefinition): Replace
 export function rejectResourceType(resourceType: string, supported: readonly string[]): never {
   failWith(
     `This provider handles ${supported.join(' and ')}, but the request's ResourceType is ${resourceType}. ` +
-      "Check that the resource's ServiceToken refers to the correct provider.",
+      "Check that the resource's ServiceToken refers to the correct provider. " +
+      "If you have removed this type's handler, restore it until its resources are deleted.",
   );
 }
 

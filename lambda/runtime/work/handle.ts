@@ -127,7 +127,9 @@ function describeTimeout(request: CustomResourceRequest, timetable: Timetable, n
   const { RequestType: requestType, poll } = request;
   const { receivedAt, waitingTime, responseDueAt, invocationEndsAt } = timetable;
   const timedOut = `${requestType} timed out after ${formatDuration(now - receivedAt)}.`;
-  const fix = "Increase the provider's timeout, or look for a call that never finishes.";
+  const fix =
+    "Increase the provider's timeout, or look for a call that never finishes, " +
+    'as in a VPC without a route or a security group rule for it.';
   if (responseDueAt === invocationEndsAt) return `${timedOut} ${fix}`;
   // CloudFormation has been waiting since the first invocation, not since this poll.
   if (poll) return describePollTimeout({ requestType, pending: poll.Pending, time: waitingTime, now });

@@ -179,7 +179,7 @@ describe('deadline', () => {
     expect(signal?.aborted).toBe(true);
     expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: UNKNOWN });
     expect(server.response.Reason).toMatch(
-      /^Create timed out after \d+\.\d s\. Increase the provider's timeout, or look for a call that never finishes\. \(log group /,
+      /^Create timed out after \d+\.\d s\. Increase the provider's timeout, or look for a call that never finishes, as in a VPC without a route or a security group rule for it\. \(log group /,
     );
   });
 

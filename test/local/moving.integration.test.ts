@@ -1,5 +1,5 @@
 /**
- * Migrates deployed resources to this package as docs/operate/moving-deployed-resources.md describes. Their things must survive, whether the
+ * Migrates deployed resources to this package as docs/operate/moving-from-aws-cdk-lib.md describes. Their things must survive, whether the
  * migration succeeds or is rolled back.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -11,7 +11,7 @@ import { parseCodeBlocks } from '../readme/code-blocks';
 const folder = mkdtempSync(join(tmpdir(), 'python-guide-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const BLOCKS = ['replacement-and-ownership.md', 'polling.md'].flatMap((page) =>
+const BLOCKS = ['python-handlers.md', 'polling.md'].flatMap((page) =>
   parseCodeBlocks(readFileSync(join(__dirname, '../../docs/write', page), 'utf8')),
 );
 

@@ -117,7 +117,7 @@ def work(event, context):
 helper.delete(lambda event, context: drop(event["ResourceProperties"]))
 def handler(event, context):
     helper(event, context)`,
-    // It passes on the current ID, as docs/operate/moving-deployed-resources.md advises.
+    // It passes on the current ID, as docs/operate/moving-from-aws-cdk-lib.md advises.
     cfnresponse: `${SERVICE}import cfnresponse
 def handler(event, context):
     (drop if event["RequestType"] == "Delete" else put)(event["ResourceProperties"])

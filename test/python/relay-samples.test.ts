@@ -33,7 +33,7 @@ for event in events[1:]:
 print(len(dropped))
 `;
 
-const SAMPLES = ['providers/relay-provider.md', 'operate/moving-deployed-resources.md'].flatMap((page) =>
+const SAMPLES = ['providers/relay-provider.md', 'operate/moving-from-aws-cdk-lib.md'].flatMap((page) =>
   parseCodeBlocks(readFileSync(join(__dirname, '..', '..', 'docs', page), 'utf8'))
     .filter(({ code }) => code.includes('def handler(event'))
     .map(({ code }, index) => ({ name: `sample ${index + 1} of ${page}`, code })),

@@ -12,25 +12,24 @@ const FOREIGN_QUOTES = [
   'CREATE_IN_PROGRESS',
   'UPDATE_IN_PROGRESS',
   'DELETE_IN_PROGRESS',
+  'CREATE_FAILED',
+  'UPDATE_FAILED',
   'DELETE_FAILED',
   'UPDATE_ROLLBACK_FAILED',
   'CloudFormation did not receive a response',
   'Received response status [FAILED]',
-  'Response object is too long.',
-  'Invalid PhysicalResourceId',
   'CustomResource attribute error',
-  '…|$LATEST already exists',
   'Modifying service token',
   'Update of resource type',
   "'MemorySize' value failed to satisfy constraint",
   'Specified ReservedConcurrentExecutions',
   'CT.STEPFUNCTIONS.PR.',
+  'Runtime exited without providing a reason',
+  'The bucket you tried to delete is not empty',
   'cdk deploy --hotswap',
   'cdk drift',
   'cdk import',
   'cdk refactor',
-  'unsupported resource type',
-  'LocalResource is not a constructor',
   'has no exported member',
   "type object 'type' has no attribute",
 ];
@@ -57,7 +56,7 @@ function readWithoutCodeBlocks(page: string): string {
 function listOwnFragments(quote: string): string[] {
   if (FOREIGN_QUOTES.some((beginning) => quote.startsWith(beginning))) return [];
   // In a compiler error, only the expected type is ours.
-  const expectedType = listMatches(quote, /(?:assignable to|exist in) type '"?([\w ]+)/g);
+  const expectedType = listMatches(quote, /(?:assignable to|exist in|required in) type '"?([\w ]+)/g);
   return (expectedType.length > 0 ? expectedType : quote.split('…')).map((part) => part.trim());
 }
 
@@ -97,7 +96,7 @@ test('every page that code, an error or a test names exists', () => {
 });
 
 describe('the guide', () => {
-  const guide = PAGES.filter((page) => !/^docs.(internals|reference|operate.upgrading-before-)/.test(page));
+  const guide = PAGES.filter((page) => !/^docs.(internals|reference|archive)/.test(page));
 
   /** @returns each match with its page. The text and the target of a link do not count. */
   const findInProse = (pattern: RegExp): string[] =>
@@ -133,8 +132,11 @@ describe('the guide', () => {
   });
 });
 
-test('the index links to every page', () => {
-  const linked = listMatches(read('docs/README.md'), /\]\((.+?\.md)/g).map((link) => path.join('docs', link));
+test('the index links to every page, and leaves the archive to the page on upgrading', () => {
+  const listLinks = (page: string): string[] =>
+    listMatches(read(page), /\]\((.+?\.md)/g).map((link) => path.join(path.dirname(page), link));
+  const archived = listLinks('docs/operate/upgrading.md').filter((page) => page.includes('archive'));
+  const linked = [...listLinks('docs/README.md'), ...archived];
 
   expect(PAGES.filter((page) => !page.endsWith('README.md') && !linked.includes(page))).toEqual([]);
 });
@@ -179,16 +181,13 @@ test('each message that a troubleshooting heading or table quotes occurs in the 
     .replace(/['"`] \+\s+['"`]/g, '') // Join strings that span several lines.
     .replace(/\\`/g, '`');
   const troubleshooting = readWithoutCodeBlocks('docs/operate/troubleshooting.md');
-  const readyMadeErrors = listFiles('docs/ready-made', '.md')
-    .flatMap((page) => listMatches(read(page), /^\| failure reason ([\s\S]*?)\n\n/gm))
-    .join('');
   const quotes = [
     ...listMatches(troubleshooting, /^## (.*)$/gm),
-    ...listMatches(troubleshooting + readyMadeErrors, /^\| (`.*?`) \|/gm),
+    ...listMatches(troubleshooting, /^\| (`.*?`) \|/gm),
   ].flatMap((line) => listMatches(line, /`(.+?)`/g));
 
   const fragments = quotes.flatMap(listOwnFragments);
 
-  expect(fragments.length).toBeGreaterThan(10);
+  expect(fragments).toContain('ReplacementNeedsDelete');
   expect(fragments.filter((fragment) => !source.includes(fragment))).toEqual([]);
 });

@@ -167,7 +167,7 @@ describe('operate/rollbacks.md', () => {
   );
 });
 
-describe('operate/failures.md', () => {
+describe('operate/failures.md and operate/lost-things.md', () => {
   test('the next deployment adopts the thing of a killed Create', async () => {
     const { records, hooks, stack } = aRecordStack();
     await stack.deploy({});
@@ -401,7 +401,7 @@ describe('providers/providers.md', () => {
   });
 });
 
-describe('operate/moving-deployed-resources.md', () => {
+describe('operate/moving-from-aws-cdk-lib.md', () => {
   test('one resource moves to a new construct ID in three deployments, and survives a failure', async () => {
     const things = new Set<string>();
     const stack = new InProcessStack(
@@ -581,7 +581,7 @@ test('the handler for a generated ID keeps, renames and deletes a moved thing', 
     putRecord: async (name: string, value: unknown) => void records.set(name, value),
     deleteRecord: async (name: string) => void records.delete(name),
   };
-  const moved = new LocalResource(loadSample('operate/moving-deployed-resources.md', 'moved-record.handler.ts', api));
+  const moved = new LocalResource(loadSample('operate/moving-from-aws-cdk-lib.md', 'moved-record.handler.ts', api));
   await moved.importThing('7c9e6679-7425-40de-944b-e07fc1f90ae7', { name: 'www', value: '192.0.2.1' });
 
   expect(await moved.update({ name: 'www', value: '192.0.2.1' })).toMatchObject({

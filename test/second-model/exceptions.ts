@@ -8,7 +8,7 @@ export const CEILINGS = {
   // Accepted: a stuck stack.
   // UG/using-cfn-updating-stacks-continueupdaterollback.html: it can be continued when the cause is gone.
   'stuck-during-fault': 23,
-  // docs/operate/rollbacks.md: the thing was deleted outside the stack, and the note in `/tmp` does not show the rollback.
+  // docs/internals/runtime.md: the thing was deleted outside the stack, and the note in `/tmp` does not show the rollback.
   'stuck-missing': 4,
   // docs/internals/rollback-requests.md: a reverse Update cannot safely respond with the original ID.
   'stuck-reverse': 4,
@@ -20,11 +20,11 @@ export const CEILINGS = {
   'fails-ambiguous': 0.2,
 
   // Accepted: an orphan.
-  // docs/operate/failures.md: after these faults, CloudFormation may not learn the ID of a new thing.
+  // docs/operate/lost-things.md: after these faults, CloudFormation may not learn the ID of a new thing.
   'orphan-interrupted': 210,
   // CloudFormation has given up deleting it.
   'orphan-delete-failed': 0.2,
-  // docs/internals/rare-failures.md: one process skips the rollback of a missing thing, and the other creates it.
+  // docs/operate/lost-things.md: one process skips the rollback of a missing thing, and the other creates it.
   'orphan-split-rollback': 0.2,
 
   // Accepted: other outcomes.

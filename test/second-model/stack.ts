@@ -70,7 +70,7 @@ export class Recreated extends Wrong {}
 /** The lifecycle has met a limit that the manual lists, and ends here. */
 export class KnownLimit extends Error {}
 
-/** A rollback has failed where docs/operate/rollbacks.md allows that. */
+/** A rollback has failed where docs/internals/runtime.md allows that. */
 export class Stuck extends KnownLimit {}
 
 const ORIGIN = 'https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com';

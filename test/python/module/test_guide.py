@@ -13,10 +13,10 @@ import pytest
 from custom_resource_kit.testing import DeploymentFailed, LocalResource, StackStuck
 
 FOLDER = Path(__file__).parents[3] / "docs/write"
-PAGES = ["python-handlers.md", "replacement-and-ownership.md", "polling.md", "../test/unit-tests.md"]
+PAGES = ["python-handlers.md", "polling.md", "../test/unit-tests.md", "../operate/moving-from-aws-cdk-lib.md"]
 GUIDE = "".join((FOLDER / page).read_text(encoding="utf-8") for page in PAGES)
 BLOCKS = re.findall(r"^```py\n(# (\w+)\.py\n.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL)
-SERVICES = ["broker", "dns_api", "oauth", "search"]
+SERVICES = ["broker", "oauth", "search"]
 
 
 @pytest.fixture(autouse=True)
@@ -69,33 +69,34 @@ def test_a_moved_topic_is_renamed_and_deleted() -> None:
     assert broker.find("sales") is None
 
 
-def test_a_record_is_adopted_changed_renamed_and_deleted() -> None:
-    dns, resource = import_module("dns_api"), LocalResource(import_module("dns_record").handler)
-    dns.put("www", value="orphaned", comment=resource.owner)
+def test_a_topic_is_adopted_changed_renamed_and_deleted() -> None:
+    broker, resource = import_module("broker"), LocalResource(import_module("topic").handler)
+    broker.create("orders", description=resource.owner)
 
-    resource.create(name="www", value="192.0.2.1")
-    resource.update(value="192.0.2.2")
-    resource.update_and_roll_back(name="shop")
-    assert (dns.find("www")["value"], dns.find("shop")) == ("192.0.2.2", None)
+    resource.create(name="orders", retention_days=1)
+    resource.update(retention_days=2)
+    resource.update_and_roll_back(name="sales")
+    assert (broker.find("orders")["retention_days"], broker.find("sales")) == (2, None)
 
-    resource.update(name="shop")
-    assert (dns.find("www"), dns.find("shop")["value"]) == (None, "192.0.2.2")
+    resource.update(name="sales")
+    assert (broker.find("orders"), broker.find("sales")["retention_days"]) == (None, 2)
 
     resource.delete()
-    assert dns.find("shop") is None
+    assert broker.find("sales") is None
 
 
-def test_the_record_of_another_owner_is_neither_overwritten_nor_deleted() -> None:
-    dns, resource = import_module("dns_api"), LocalResource(import_module("dns_record").handler)
-    resource.create(name="www", value="192.0.2.1")
-    for name in ("www", "shop"):
-        dns.put(name, value="theirs", comment="")
+def test_the_topic_of_another_owner_is_neither_overwritten_nor_deleted() -> None:
+    broker, resource = import_module("broker"), LocalResource(import_module("topic").handler)
+    resource.create(name="orders")
+    broker.delete("orders")
+    for name in ("orders", "sales"):
+        broker.create(name, description="", retention_days=99)
 
-    with pytest.raises(DeploymentFailed, match="another owner"):
-        LocalResource(import_module("dns_record").handler, stack_name="Blog").create(name="shop", value="192.0.2.2")
+    with pytest.raises(DeploymentFailed, match="someone else"):
+        LocalResource(import_module("topic").handler, stack_name="Blog").create(name="sales")
     resource.delete()
 
-    assert [dns.find(name)["value"] for name in ("www", "shop")] == ["theirs", "theirs"]
+    assert [broker.find(name)["retention_days"] for name in ("orders", "sales")] == [99, 99]
 
 
 def test_without_read_a_client_that_was_deleted_by_hand_leaves_the_stack_stuck() -> None:
@@ -172,7 +173,6 @@ def test_an_existing_client_is_replaced_once_it_has_read() -> None:
 
 RENAMES: dict[str, tuple[dict[str, object], dict[str, object]]] = {
     "after": ({"name": "a", "retention_days": 1}, {"name": "b"}),
-    "dns_record": ({"name": "a", "value": "192.0.2.1"}, {"name": "b"}),
     "oauth_client": ({"realm": "a", "scopes": []}, {"realm": "b"}),
     "search_index": ({"dimension": 1}, {"dimension": 2}),
     "topic": ({"name": "a"}, {"name": "b"}),

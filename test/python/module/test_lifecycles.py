@@ -33,12 +33,12 @@ TAKEN = "c"
 """Another owner has a thing with this name."""
 
 CEILINGS = {
-    # Accepted. docs/write/replacement-and-ownership.md: a killed or cancelled request may orphan the new thing.
+    # Accepted. docs/operate/lost-things.md: a killed or cancelled request may orphan the new thing.
     "orphan-killed": 128,
     "orphan-cancelled": 139,
     # Accepted. The same page: without a checkpoint, a failed request leaves a thing that it does not know to be new.
     "orphan-unrecorded": 163,
-    # Accepted. docs/internals/python.md: without `read`, the replacement of another library's thing is rejected.
+    # Accepted. docs/internals/differences.md: without `read`, the replacement of another library's thing is rejected.
     "fails-without-read": 100,
     # Not played. The same page: only the environment that has rejected such an Update accepts its rollback.
     "cold-without-read": 68,

@@ -2,7 +2,7 @@
 
 export const CEILINGS = {
   // Accepted: a stuck stack. One that has none of these causes is a problem.
-  // docs/operate/rollbacks.md, "When the rollback fails": the fault strikes the rollback, too, which can then be continued.
+  // docs/operate/troubleshooting.md: the fault strikes the rollback, too, which can then be continued.
   'stuck-during-fault': 120,
   // The same: the thing was deleted manually, and the rollback has no note in /tmp.
   'stuck-missing': 27,
@@ -10,11 +10,11 @@ export const CEILINGS = {
   'stuck-missing-unread': 41,
   // docs/internals/planner.md, "The note in /tmp": the Update has failed by `values-unknown`, and the note is missing.
   'stuck-unknown-values': 14,
-  // docs/operate/rollbacks.md: a shared provider has a new contract, which rejects the old properties.
+  // docs/internals/runtime.md: a shared provider has a new contract, which rejects the old properties.
   'stuck-shared-contract': 16,
 
   // Accepted: an orphan.
-  // docs/operate/failures.md: after these faults, CloudFormation may not learn the ID of a new thing, or gives up deleting it.
+  // docs/operate/lost-things.md: after these faults, CloudFormation may not learn the ID of a new thing, or gives up deleting it.
   'orphan-killed': 65,
   'orphan-timed-out': 62,
   'orphan-cancelled': 53,
@@ -31,7 +31,7 @@ export const CEILINGS = {
   // Accepted: other outcomes.
   // docs/internals/planner.md: the runtime fails an Update instead of guessing, or because the thing is gone.
   'rejected-without-fault': 51,
-  // docs/operate/failures.md: once the stack has taken a retained thing back, CloudFormation's rollback treats that as
+  // docs/operate/lost-things.md: once the stack has taken a retained thing back, CloudFormation's rollback treats that as
   // new, and sends a Delete. The runtime never deletes it on its own.
   'retained-deleted': 5,
   'retained-changed': 5.5,
@@ -43,7 +43,7 @@ export const CEILINGS = {
   'recreated-after-attempt': 1.2,
 
   // Not played.
-  // docs/write/replacement-and-ownership.md explains when `deleteUnknown: 'delete'` and `recreateIfMissing` are safe.
+  // The comments on `deleteUnknown` and `recreateIfMissing` explain when those are safe.
   'unsafe-option': 680,
   // The service cannot do it: a unique name cannot change in place, or exist in two zones.
   'unique-name': 230,

@@ -39,7 +39,7 @@ export interface Deployed {
   readonly failedRule?: string;
 }
 
-/** What docs/operate/rollbacks.md advises for a failed rollback, in the order in which the user tries it. */
+/** What docs/operate/troubleshooting.md advises for a failed rollback, in the order in which the user tries it. */
 export type Remedy = 'continue' | 'restore the contract' | 'skip';
 
 const ORIGIN = 'https://cloudformation-custom-resource-response-useast1.s3.amazonaws.com';
@@ -82,7 +82,7 @@ export class Stack {
   }
 
   /**
-   * Deploys with the service's fault. If the rollback fails, does what docs/operate/rollbacks.md advises.
+   * Deploys with the service's fault. If the rollback fails, does what docs/operate/troubleshooting.md advises.
    *
    * @param attempt is first deployed without rollback, and fails. Then `declared` follows in the same way,
    * without the fault. Only then is the stack rolled back

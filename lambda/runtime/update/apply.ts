@@ -258,7 +258,7 @@ export class Update {
       else if (!context.signal.aborted) this.#note.record('replaced', response.PhysicalResourceId);
       return response;
     } catch (error) {
-      if (!context.signal.aborted) this.#note.record('untouched');
+      if (!context.signal.aborted) this.#note.record('create-failed');
       throw error;
     }
   }
@@ -306,6 +306,7 @@ export class Update {
         log,
       },
     } = this;
+    if (this.#note.reverses === 'create-failed') return;
     const orphaned = 'If this rolls back an interrupted replacement, the new thing may be orphaned.';
     // The planner calls `create` for a default ID only if no thing has it, so this is no retained thing.
     const isNew = this.#note.reverses === 'creating' && isDefaultId(current?.physicalId ?? '');

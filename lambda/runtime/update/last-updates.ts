@@ -11,13 +11,14 @@ import { canonicalJson, sha256 } from '../../../src/wire/hash';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
 import { toRecord } from '../../shared/values';
 
-const STAGES = ['untouched', 'creating', 'updating', 'updated', 'replaced'] as const;
+const STAGES = ['untouched', 'creating', 'create-failed', 'updating', 'updated', 'replaced'] as const;
 
 /**
  * How far an Update got:
  *
  * - `untouched`: it did not change the current thing.
  * - `creating`: the same, but it called `create` for a replacement, which has neither returned nor thrown.
+ * - `create-failed`: the same, but `create` has thrown, and that request has reported what it may have left.
  * - `updating`: it called `update`, or recreated the thing, and has not succeeded.
  * - `updated`: it succeeded, and kept the physical ID.
  * - `replaced`: it succeeded with another physical ID.
@@ -26,6 +27,11 @@ export type Stage = (typeof STAGES)[number];
 
 export function hasFailed(stage: Stage): boolean {
   return stage !== 'updated' && stage !== 'replaced';
+}
+
+/** Whether the Update has left the current thing as it was. */
+export function isThingUnchanged(stage: Stage): boolean {
+  return hasFailed(stage) && stage !== 'updating';
 }
 
 export interface UpdateNote {

@@ -12,7 +12,7 @@
  */
 import { fail, ifFoundById, read, REPLACE, reuse, UPDATE } from './facts';
 import type { Facts, Replace, Rule, Step } from './facts';
-import { hasFailed } from './last-updates';
+import { hasFailed, isThingUnchanged } from './last-updates';
 import { describeMissingThing, describeUnknownValues } from './reasons';
 import { AMBIGUOUS_DEFAULT_ID, AMBIGUOUS_RETURN } from './reverse-update-rules';
 import { isDefaultId } from '../../../src/wire/default-id';
@@ -190,7 +190,7 @@ export const AFTER_FAILED_UPDATE: Table<Facts, Step> = {
     {
       // The failed Update did not change the thing, so there is nothing to roll back.
       name: 'missing-in-rollback',
-      decide: ({ reverses }) => (reverses === 'untouched' || reverses === 'creating' ? { action: 'skip' } : undefined),
+      decide: ({ reverses }) => (reverses !== undefined && isThingUnchanged(reverses) ? { action: 'skip' } : undefined),
     },
     {
       name: 'recreate-on-request',

@@ -19,7 +19,10 @@ export async function callCreate(
 ): Promise<Response> {
   const checkpointIds: string[] = [];
   let announcedId: string | undefined;
+  // The user of a ready-made resource has no handler in which to call it.
+  let lacksCheckpoint = definition.hook === undefined;
   const checkpoint = async <T>(creating: Awaitable<T>, getId: (created: T) => string): Promise<T> => {
+    lacksCheckpoint = false;
     const created = await creating;
     const physicalResourceId: unknown = getId(created);
     const id = findId({ physicalResourceId }) ?? wanted.defaultId;
@@ -41,8 +44,7 @@ export async function callCreate(
   } catch (error) {
     // Without a checkpoint, nothing is deleted. The error may be "already exists", about another owner's thing.
     const what = announcedId === undefined ? 'anything' : `"${announcedId}"`;
-    // The user of a ready-made resource has no handler in which to call checkpoint.
-    const fix = definition.hook === undefined ? ' Use checkpoint to have it deleted.' : '';
+    const fix = lacksCheckpoint ? ' Use checkpoint to have it deleted.' : '';
     const warning = `If it had already created ${what}, that is orphaned.${fix}`;
     const mayBeOrphaned = checkpointIds.length === 0 && !definition.lacksDelete && !definition.hook?.isRejected;
     if (mayBeOrphaned) log.warn(`${nameCreateMethod(definition)} threw. ${warning}`);

@@ -52,6 +52,39 @@ test('a failed first apply calls no delete, and warns of orphans only if the han
   expect(calls.filter((call) => call.startsWith('delete'))).toEqual([]);
 });
 
+describe('a rename to a name that is taken', () => {
+  const create = async (name: unknown): Promise<string> => {
+    if (name === 'taken') throw new Error('The name is taken.');
+    return String(name);
+  };
+  const rename = async (options: { readonly coldStart?: boolean }) => {
+    const handler = defineHandler({
+      replaceOn: ['name'],
+      apply: async ({ properties, checkpoint }) => ({
+        physicalResourceId: await checkpoint(create(properties.name), String),
+      }),
+      read: () => undefined,
+      delete: () => {},
+    });
+    const resource = new LocalResource(handler, options);
+    await resource.create({ name: 'bob' });
+    return resource.update({ name: 'taken' });
+  };
+
+  test('does not advise a checkpoint that the handler has, and its rollback does not warn again', async () => {
+    const renamed = await rename({});
+
+    expect(listWarnings(renamed)).toEqual(['apply threw. If it had already created anything, that is orphaned.']);
+    expect(listWarnings(renamed.rollback!)).toEqual([]);
+  });
+
+  test('is rolled back with a warning by an execution environment that has not seen it', async () => {
+    const { rollback } = await rename({ coldStart: true });
+
+    expect(listWarnings(rollback!)).toEqual([expect.stringContaining('interrupted replacement')]);
+  });
+});
+
 test('an interrupted apply without delete reports no orphans', async () => {
   const resource = new LocalResource(defineHandler({ apply: async () => process.exit(1) }));
 

@@ -45,7 +45,7 @@ describe('the rollback learns how far the Update got, if it', () => {
     ['reused an earlier thing', AFTER_B, B, { read: finds('b') }, 'replaced'],
     ['failed to reuse one', AFTER_B, B, { read: finds('b'), update: fails('denied') }, 'untouched'],
     ['replaced the thing', 'a', B, { create: returns('b') }, 'replaced'],
-    ['failed in create', 'a', B, { create: fails('exists') }, 'untouched'],
+    ['failed in create', 'a', B, { create: fails('exists') }, 'create-failed'],
     ['was interrupted in a create that returned later', 'a', B, { create: late(returns('b')) }, 'creating'],
     ['was interrupted in a create that threw later', 'a', B, { create: late(fails('aborted')) }, 'creating'],
   ])('%s', async (_case, id, properties, methods, stage) => {
@@ -188,9 +188,14 @@ describe("the rollback of an interrupted replacement, with deleteUnknown: 'delet
     expect(environment.alerts).toEqual([]);
   });
 
+  test('deletes nothing, and does not warn again, if create has thrown in time, so that the thing is not its own', async () => {
+    await rollBack({}, { create: fails('exists') });
+
+    expect([environment.deleted, environment.alerts]).toEqual([[], []]);
+  });
+
   test.each<[string, Handlers, Parameters<typeof rollBack>[1]]>([
     ['read does not find the new thing', { read: finds() }, {}],
-    ['create has thrown in time, so that the thing is not its own', {}, { create: fails('exists') }],
     ['the handler does not use default IDs, so that the thing may be a retained one', {}, { PhysicalResourceId: 'a' }],
   ])('deletes nothing, and warns, if %s', async (_case, methods, replacement) => {
     await rollBack(methods, replacement);

@@ -30,6 +30,7 @@ const FOREIGN_QUOTES = [
   'cdk drift',
   'cdk import',
   'cdk refactor',
+  'LocalResource is not a constructor',
   'has no exported member',
   "type object 'type' has no attribute",
 ];

@@ -20,10 +20,6 @@ def create(thing_id: str, **members: object) -> None:
         json.dump(members, file)
 
 
-def put(thing_id: str, **members: object) -> None:
-    locate(thing_id).write_text(json.dumps(members))
-
-
 def configure(thing_id: str, **members: object) -> None:
     thing = json.loads(locate(thing_id).read_text())
     locate(thing_id).write_text(json.dumps(thing | members | {"status": "building"}))

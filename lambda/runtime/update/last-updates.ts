@@ -54,8 +54,8 @@ export class LastUpdates {
     const reverses = last.change === hashChange(to, from) ? findStage(last, id) : undefined;
     if (reverses !== undefined && hasFailed(reverses)) {
       // The note stays that of the failed Update. Otherwise its retry would look like a rollback, too.
-      // Only its first rollback cleans up after `create`.
-      if (reverses === 'creating') writeNote(file, { ...last, stage: 'untouched' });
+      // What it knows of `create` holds only for its first rollback. A retry may run in another environment.
+      if (reverses === 'creating' || reverses === 'create-failed') writeNote(file, { ...last, stage: 'untouched' });
       return { reverses, record: () => {} };
     }
     const record = (stage: Stage, resultId = id): void =>

@@ -34,10 +34,10 @@ test.each(['untouched', 'updating'] as const)(
   },
 );
 
-test('only the first rollback learns of an interrupted create', () => {
-  begin('a', 'b').record('creating');
+test.each(['creating', 'create-failed'] as const)('only the first rollback learns how create ended: %s', (stage) => {
+  begin('a', 'b').record(stage);
 
-  expect([begin('b', 'a').reverses, begin('b', 'a').reverses]).toEqual(['creating', 'untouched']);
+  expect([begin('b', 'a').reverses, begin('b', 'a').reverses]).toEqual([stage, 'untouched']);
 });
 
 test.each(['untouched', 'updating'] as const)('the retry of a failed Update is not a rollback: %s', (stage) => {

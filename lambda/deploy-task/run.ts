@@ -194,7 +194,8 @@ export class Run {
     try {
       return await read(this.#stackQuery);
     } catch (cause) {
-      const fix = 'A function in a VPC needs a NAT gateway or an endpoint for CloudFormation';
+      const fix =
+        'The function needs cloudformation:DescribeStacks, and in a VPC a NAT gateway or an endpoint for CloudFormation';
       throw new Error(`The job was not started, because the stack's status cannot be read. ${fix}`, { cause });
     }
   }
@@ -231,7 +232,9 @@ export class Run {
     const { timeoutSeconds } = this.task;
     const ending = await this.#tryStop(job, 'The timeout of its DeployTask has elapsed.');
     const isLongest = timeoutSeconds + STOP_RESERVE_SECONDS >= MAX_SERVICE_TIMEOUT_SECONDS;
-    const fix = isLongest ? 'CloudFormation waits for one hour at most.' : "Increase the DeployTask's timeout.";
+    const fix = isLongest
+      ? 'CloudFormation waits for one hour at most, so start a longer job with an AwsCall.'
+      : "Increase the DeployTask's timeout.";
     return `${name} did not finish in ${formatDuration(timeoutSeconds * 1000)}, and ${ending}. ${fix}`;
   }
 

@@ -69,8 +69,8 @@ function describeError(error: unknown, action: string, context: S3Context): stri
   }
   if (isDenied(error) && getErrorMessage(error).includes('kms:')) {
     return (
-      `Access to the KMS key for ${uri} is denied. Pass the key as encryptionKey, and allow kms:GenerateDataKey ` +
-      'and kms:Decrypt for handlerRole in the key policy.'
+      `Access to the KMS key for ${uri} is denied. Pass the key as encryptionKey of the bucket or of a ` +
+      'BucketObject, and allow kms:GenerateDataKey and kms:Decrypt for handlerRole in the key policy.'
     );
   }
   if (isDenied(error)) {

@@ -233,7 +233,7 @@ describe('an error from S3 is reported with its fix', () => {
         code: 'AccessDenied',
         message: 'not authorized to perform: kms:GenerateDataKey with an explicit deny in a resource-based policy',
       },
-      'Access to the KMS key for s3://site/hello.txt is denied. Pass the key as encryptionKey, and allow kms:GenerateDataKey and kms:Decrypt for handlerRole in the key policy',
+      'Access to the KMS key for s3://site/hello.txt is denied. Pass the key as encryptionKey of the bucket or of a BucketObject, and allow kms:GenerateDataKey and kms:Decrypt for handlerRole in the key policy',
     ],
     [
       'disabled KMS key',

@@ -79,8 +79,8 @@ export interface SharedFunctionOptions {
   readonly roleHasPermissions?: boolean;
 
   /**
-   * The VPC to run in. It needs a NAT gateway, or an endpoint for each service that the function calls. The responder
-   * stays outside, and delivers the responses to CloudFormation.
+   * The VPC to run in. It needs a NAT gateway, or endpoints for CloudFormation and for each service that the function
+   * calls. The responder stays outside, and delivers the responses to CloudFormation.
    *
    * @default - the functions do not run in your VPC
    */

@@ -14,6 +14,8 @@ export type RequestType = 'Create' | 'Update' | 'Delete';
 /**
  * Writes JSON lines to the function's log, with the ID of the invocation. Masks signed URLs, secret outputs, and the
  * secrets that were passed to `mask`.
+ *
+ * `cdk deploy` prints only the level and the message of a line, so put what matters into the message.
  */
 export interface Logger {
   debug(message: string, fields?: Readonly<Record<string, unknown>>): void;

@@ -41,7 +41,8 @@ export interface CheckHandlerOptions<P extends object = object>
    * The rules that cannot hold for this service, each with the reason.
    *
    * `ownership` covers every scenario with a second owner. `delete` allows the check to change a setting, which is a
-   * thing that always exists.
+   * thing that always exists. Skip it also if the handler keeps its data on purpose. The check then does not look for
+   * existing things.
    *
    * @default - every rule is checked
    */

@@ -70,7 +70,8 @@ class Handler(Generic[P]):
         """Looks up the thing by `physical_resource_id`, and returns None if it does not exist.
 
         It is called if `update` has failed, if the ID does not show the thing's `replace_on` values, and before a
-        replacement that may get the default ID.
+        replacement that may get the default ID. To find a moved thing, it is called with the new properties, and
+        with the old ones.
         """
         return self._register(function, "read")
 

@@ -10,8 +10,8 @@ export interface AwsCallProps extends SharedFunctionProps {
    * The values that name the thing, such as `[userPoolId, userName]`. Use `[]` if no change replaces the thing.
    *
    * When one of them changes, or the thing's region or account, `onCreate` creates a new thing and `onDelete` deletes
-   * the old one. Any other change runs `onUpdate`. To add it to a deployed resource, or to change the number of its
-   * values, deploy that on its own.
+   * the old one. Any other change of what `onUpdate` sends runs that call. List a tenant's name, for example, and not
+   * its plan. To add it to a deployed resource, or to change the number of its values, deploy that on its own.
    *
    * @default - the function infers a replacement from the calls, and fails the update or keeps the thing if in doubt
    */
@@ -33,6 +33,8 @@ export interface AwsCallProps extends SharedFunctionProps {
 
   /**
    * Deletes the thing.
+   *
+   * Editing only this call sends nothing. A later deletion has the new parameters.
    *
    * @default - nothing is called
    */

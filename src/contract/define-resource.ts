@@ -78,7 +78,8 @@ export interface ResourceDefinition<
    * The property that receives the tags of `Tags.of(scope)`. Its schema must accept an object of strings, such as
    * `z.record(z.string(), z.string()).default({})`.
    *
-   * They are merged with the tags that the stack passes in that property, and take precedence.
+   * They are merged with the tags that the stack passes in that property, and take precedence. Priorities and resource
+   * type filters apply. Stack tags, such as those of `cdk deploy --tags`, are not included.
    *
    * @default - `Tags.of` does not reach the resource's properties
    */

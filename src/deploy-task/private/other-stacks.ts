@@ -2,10 +2,8 @@
  * Follows a job whose ARN changes with its code, from another stack: a task definition, or a function's version. The
  * ID of its database is a similar case.
  *
- * | the reference              | a new revision                                                                  |
- * |----------------------------|---------------------------------------------------------------------------------|
- * | weak, `Fn::GetStackOutput` | is read when the task's stack is deployed, which needs a change of its template |
- * | strong, `Fn::ImportValue`  | fails, because an export cannot change while it is imported                     |
+ * A weak reference (`Fn::GetStackOutput`) is read only when the task's template changes, and a strong one
+ * (`Fn::ImportValue`) cannot change at all. docs/internals/deploy-task.md#other-stacks has the table.
  */
 import { CfnParameter, CfnResource, Lazy, Reference, Stack } from 'aws-cdk-lib';
 import { Construct } from 'constructs';

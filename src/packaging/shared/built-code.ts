@@ -1,14 +1,8 @@
 /**
  * Turns code that is built during synthesis, in any language, into an asset.
  *
- * `cdk ls`, `cdk destroy`, `--exclusively` and unit tests select only some stacks, or none (`aws:cdk:bundling-stacks`):
- *
- * | the function's stack is | and                                       | the code is                            |
- * |-------------------------|-------------------------------------------|----------------------------------------|
- * | selected                |                                           | built and staged                       |
- * | not selected            | a selected stack has one of its resources | built, because it shapes that template |
- * | not selected            | the app reads `handlerHash`               | built, if that is possible             |
- * | not selected            | otherwise                                 | not built                              |
+ * `cdk ls`, `cdk destroy`, `--exclusively` and unit tests select only some stacks, or none (`aws:cdk:bundling-stacks`).
+ * docs/internals/packaging.md#stacks-that-are-not-selected has the table of what is built then.
  */
 import {
   AssetHashType,

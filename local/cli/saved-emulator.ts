@@ -15,7 +15,7 @@ import { Emulator } from '../cloudformation/resources/emulator';
 import { lacksCredentials, maskCredentials } from '../cloudformation/resources/emulator-url';
 import { isEmulated } from '../cloudformation/resources/registry';
 import { StackState } from '../cloudformation/stack/stack-state';
-import { findEmulatorInUse, SavedState } from '../cloudformation/stack/state-file';
+import { SavedState } from '../cloudformation/stack/state-file';
 
 /** An emulator that has been paused accepts connections, and never responds. */
 const MAX_WAIT_MS = 10_000;
@@ -32,7 +32,7 @@ export async function chooseEmulator(
   given: string | undefined,
   report: (message: string) => void,
 ): Promise<string | undefined> {
-  const saved = findEmulatorInUse(state);
+  const saved = state.emulator;
   if (saved === undefined) return given;
   const url = given ?? saved;
   const shown = maskCredentials(url);

@@ -46,11 +46,6 @@ export function readStateFile(file: string): SavedState {
   throw new Error(`"${file}" is not a state file, or a newer version of this package wrote it. ${fix}`);
 }
 
-/** Returns the saved emulator, unless every resource has been deleted or rolled back since. */
-export function findEmulatorInUse({ stacks, emulator }: SavedState): string | undefined {
-  return stacks.some(({ resources }) => resources.size > 0) ? emulator : undefined;
-}
-
 /** The status that replaces an interrupted one. From each, the stack can be deployed, deleted or rolled back. */
 const AFTER_AN_INTERRUPTION: Partial<Record<StackStatus, StackStatus>> = {
   CREATE_IN_PROGRESS: 'ROLLBACK_FAILED',

@@ -125,14 +125,25 @@ test('an emulator that has lost the resources is reported, and a new state file 
   expect([...emulator.stacks]).toEqual(['Shop-Orders']);
 });
 
-test('the emulator is forgotten with the last resource', async () => {
+test('the retry of a first deployment that was rolled back uses the emulator', async () => {
+  const emulator = await startEmulator();
+  const { run } = aStateFile();
+  await run('deploy', aShop('Orders'), '--endpoint', emulator.url, '--force-rollback');
+  expect([...emulator.stacks]).toEqual([]);
+
+  await run('deploy', aShop('Orders'));
+
+  expect([...emulator.stacks]).toEqual(['Shop-Orders']);
+});
+
+test('a deployment after destroy uses the emulator', async () => {
   const { emulator, run, app } = await deployShop();
   await run('destroy', app);
+  expect([...emulator.stacks]).toEqual([]);
 
   await run('deploy', app);
 
-  expect(await run('deploy', app)).toMatchObject({ code: 0, stderr: '' });
-  expect([...emulator.stacks]).toEqual([]);
+  expect([...emulator.stacks]).toEqual(['Shop-Orders']);
 });
 
 test('a URL that has never responded is not remembered, and its password is not shown', async () => {

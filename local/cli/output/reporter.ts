@@ -4,10 +4,11 @@ import { toMaskedJson } from './mask';
 import { Progress } from './progress';
 import { Screen } from './screen';
 import { stripIdSuffix } from '../../../src/wire';
+import { AWS_CALL_TYPE } from '../../../src/wire/aws-call';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
-import { stripBoilerplate } from '../../cloudformation/protocol/messages';
+import { SERVICE_TOKEN_CHANGED, stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { StackResult } from '../../cloudformation/stack/descriptions';
 import { tryParseJson, toRecord } from '../../json';
 import { LogLine } from '../../lambda/invocation';
@@ -110,6 +111,8 @@ function findHint(result: StackResult, { logs, watch, state }: TextOptions): str
   if (state !== undefined && (status === 'CREATE_FAILED' || status === 'UPDATE_FAILED')) {
     return 'Run deploy --no-rollback to retry from here, or rollback to return to the last stable state.';
   }
+  if (reason === SERVICE_TOKEN_CHANGED)
+    return "Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before.";
   const alreadyExists = /already exists|exists already/i.test(reason);
   const hasFailedCreate = events.some((event) => event.status === 'CREATE_FAILED');
   if (status === 'UPDATE_ROLLBACK_COMPLETE' && hasFailedCreate && alreadyExists) {
@@ -119,10 +122,25 @@ function findHint(result: StackResult, { logs, watch, state }: TextOptions): str
   if (failed) return wasHandlerCalled && !logs ? "Use --logs to see the functions' logs." : undefined;
   const why = state === undefined ? 'you did not pass --state FILE' : `${state} had no stack to update`;
   if (status === 'CREATE_COMPLETE' && events.length > 0) return `This is a new stack, because ${why}.`;
-  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return findRenameHint(events);
+  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE')
+    return findRenameHint(events) ?? findRenamedCallHint(events);
   if (events.length === 0) return 'If you have changed the app, run cdk synth first.';
   if (status !== 'UPDATE_COMPLETE') return undefined;
   return 'Handlers run only if a property changes. Use deploy --watch to run them after every change.';
+}
+
+/** An `AwsCall` usually has a default ID, which does not show whether two resources name one thing. */
+function findRenamedCallHint(events: readonly StackEvent[]): string | undefined {
+  const listCalls = (wanted: StackEvent['status']): string[] =>
+    events.filter(({ type, status }) => type === AWS_CALL_TYPE && status === wanted).map(({ logicalId }) => logicalId);
+  const [created] = listCalls('CREATE_COMPLETE');
+  // A resource that was replaced is deleted, too.
+  const removed = listCalls('DELETE_COMPLETE').find((id) => !listCalls('UPDATE_COMPLETE').includes(id));
+  if (created === undefined || removed === undefined) return undefined;
+  return (
+    `${created} was created, and ${removed} was deleted. If that is a renamed construct, onDelete has deleted ` +
+    `its thing. To keep the thing, call overrideLogicalId('${removed}') on its CfnResource.`
+  );
 }
 
 /** A renamed construct is a new resource. If it has the same physical ID, the old resource's Delete may delete it. */

@@ -35,6 +35,17 @@ test('after a failed Delete, destroy and deploy suggest retaining the resource',
   expect((await runCli(['deploy', ...words])).stderr).toMatch(/retain/i);
 });
 
+test('a resource that has another provider gets the prop that keeps its ServiceToken', async () => {
+  const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+  await runCli(['deploy', anApp(), '--state', state]);
+
+  const moved = anApp({ ServiceToken: { 'Fn::GetAtt': ['Other', 'Arn'] } });
+
+  expect((await runCli(['deploy', moved, '--state', state])).stdout).toContain(
+    "hint: Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before.\n",
+  );
+});
+
 test('an output that the handler did not return is named, with the fix', async () => {
   const Queue = { Type: 'AWS::SQS::Queue', Properties: { QueueName: { 'Fn::GetAtt': ['Thing', 'host'] } } };
 

@@ -63,6 +63,27 @@ test.each([
 });
 
 test.each([
+  ['removed gets a hint', [], true],
+  ['replaced gets no hint', ['UPDATE_COMPLETE' as const], false],
+])('an AwsCall that is added while another is %s', (_case, earlier, hasHint) => {
+  let printed = '';
+  const call = { ...EVENT, type: 'Custom::AwsCall' };
+  const events: StackEvent[] = [
+    { ...call, logicalId: 'New', status: 'CREATE_COMPLETE', physicalId: 'New-1' },
+    ...[...earlier, 'DELETE_COMPLETE' as const].map((status) => ({ ...call, logicalId: 'Old', status })),
+  ];
+  const screen = new Screen({
+    write: (chunk) => {
+      printed += chunk;
+    },
+  });
+
+  new TextReporter(screen).result({ stackName: 'Demo', status: 'UPDATE_COMPLETE', failed: false, events, outputs: {} });
+
+  expect(printed.includes("To keep the thing, call overrideLogicalId('Old')")).toBe(hasHint);
+});
+
+test.each([
   ['CREATE_FAILED', 'If you have renamed the construct, keep its old logical ID with overrideLogicalId.'],
   ['UPDATE_FAILED', "Use --logs to see the functions' logs."],
 ] as const)('an update that ends with %s because the thing exists gets the hint "%s"', (status, hint) => {

@@ -129,7 +129,7 @@ export class AwsEndpoint {
       const asked = String(headers['x-amz-target'] ?? action ?? `${method} ${decodeURIComponent(url)}`);
       const reason =
         `Cannot serve ${asked}. The resource does not exist locally, and no emulator is configured. ` +
-        'Pass --endpoint URL, or set AWS_ENDPOINT_URL.';
+        "Pass --endpoint URL, or set AWS_ENDPOINT_URL in the function's environment.";
       if (action !== null) return toQueryError(reason);
       // After a "not found" error, the AWS SDK would wait for minutes for the function to appear.
       const isAwaited = method === 'GET' && FUNCTION_PATH.test(url) && !url.includes('/configuration');

@@ -44,7 +44,7 @@ test.each([
   [
     'has no CloudFormation',
     '<Error><Code>NoSuchBucket</Code></Error>',
-    'The endpoint does not emulate CloudFormation.',
+    'The emulator has failed for this resource, or does not emulate CloudFormation.',
   ],
   ['rejects a resource', TAKEN, 'the name "a" is taken'],
 ])('if the emulator %s, the resource is a stand-in and its event gives the reason', async (_, body, why) => {

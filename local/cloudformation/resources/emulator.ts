@@ -98,7 +98,7 @@ export class Emulator {
       : created;
     if (!changed.includes('No updates are to be performed')) throwIfRejected(changed);
     if (!/<(Create|Update)StackResponse|No updates/.test(changed))
-      throw new EmulatorRejection('The endpoint does not emulate CloudFormation.');
+      throw new EmulatorRejection('The emulator has failed for this resource, or does not emulate CloudFormation.');
     const found = parseOutputs(await this.waitForStack(stackName, region));
     return {
       physicalId: found.get('Ref') ?? stackName,

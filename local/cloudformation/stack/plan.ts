@@ -181,7 +181,8 @@ export function checkChangedTypes(held: Plan['resources'], plan: Plan): void {
   if (changed.length > 0) {
     throw new Error(
       'Update of resource type is not permitted. ' +
-        `The new template modifies resource type of the following resources: [${changed.join(', ')}]`,
+        `The new template modifies resource type of the following resources: [${changed.join(', ')}]. ` +
+        `Keep the deployed type: ${changed.map((id) => `${id} is ${held.get(id)?.type}`).join(', ')}.`,
     );
   }
 }

@@ -155,7 +155,9 @@ export function checkSkipped(
     return !update?.changed.has(logicalId) || update.restored.has(logicalId);
   });
   if (unfit.length > 0)
-    throw new Error(`resourcesToSkip may list only resources whose rollback failed, got [${unfit.join(', ')}].`);
+    throw new Error(
+      `resourcesToSkip may list only resources whose rollback failed, got [${unfit.join(', ')}]. Copy the logical ID from the event UPDATE_FAILED of the rollback.`,
+    );
   const nested = skipped.filter((id) => root.resources.get(id)?.type === STACK_TYPE);
   if (nested.length > 0)
     throw new Error(

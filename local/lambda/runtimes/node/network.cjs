@@ -51,7 +51,7 @@ Socket.prototype.connect = function (...given) {
   if (AWS_HOST.test(host) && process.env.AWS_ACCESS_KEY_ID === 'test') {
     const message =
       process.env.AWS_ENDPOINT_URL === undefined
-        ? `The function called ${host}, but no emulator is configured. Pass --endpoint URL or set AWS_ENDPOINT_URL, or provide credentials to call AWS.`
+        ? `The function called ${host}, but no emulator is configured. Pass --endpoint URL, or set AWS_ENDPOINT_URL or AWS credentials in the function's environment.`
         : `The function called ${host} instead of the emulator, because its client ignores AWS_ENDPOINT_URL. Use version 3 of the AWS SDK, or pass the endpoint to the client.`;
     return fail(this, 0, Object.assign(new Error(message), { stack: `Error: ${message}` }));
   }

@@ -41,7 +41,7 @@ def getaddrinfo(host, port, *args, **kwargs):
         else:
             message = (
                 f"The function called {host}, but no emulator is configured. "
-                "Pass --endpoint URL or set AWS_ENDPOINT_URL, or provide credentials to call AWS."
+                "Pass --endpoint URL, or set AWS_ENDPOINT_URL or AWS credentials in the function's environment."
             )
         # The AWS SDK would hide the message of an OSError, and retry.
         raise RuntimeError(message)

@@ -73,7 +73,9 @@ test('is rejected in any other status, and for a resource whose rollback did not
   );
 
   await expect((await stuck()).continueUpdateRollback(['Sibling', 'Other'])).rejects.toThrow(
-    new Error('resourcesToSkip may list only resources whose rollback failed, got [Sibling, Other].'),
+    new Error(
+      'resourcesToSkip may list only resources whose rollback failed, got [Sibling, Other]. Copy the logical ID from the event UPDATE_FAILED of the rollback.',
+    ),
   );
 });
 

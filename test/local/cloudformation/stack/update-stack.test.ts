@@ -113,7 +113,7 @@ describe('an Update', () => {
     const cloud = await created();
 
     await expect(cloud.deploy({ Resources: { Thing: { ...aThing(), Type: 'Custom::Other' } } })).rejects.toThrow(
-      'Update of resource type is not permitted. The new template modifies resource type of the following resources: [Thing]',
+      'Update of resource type is not permitted. The new template modifies resource type of the following resources: [Thing]. Keep the deployed type: Thing is Custom::Thing.',
     );
     expect(cloud.describe().status).toBe('CREATE_COMPLETE');
   });

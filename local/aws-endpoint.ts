@@ -11,6 +11,7 @@ import { LambdaHost } from './lambda/lambda-host';
 import { formatAddress, listenOnLoopback } from './loopback';
 import { StepFunctions } from './step-functions/step-functions';
 import { escapeXml } from './store/s3-error';
+import { STATE_MACHINE_PREFIX } from '../src/wire';
 import { LOCAL_STACKS_VARIABLE } from '../src/wire/deploy-task';
 
 /** https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html, and API_GetFunction(Configuration).html */
@@ -100,7 +101,11 @@ export class AwsEndpoint {
     const { lambda, stepFunctions } = this.options;
     const operation = STEP_FUNCTIONS.get(String(headers['x-amz-target']));
     if (operation !== undefined) {
-      const result = stepFunctions[operation.method](Object(JSON.parse(body)));
+      const parameters = Object(JSON.parse(body));
+      const result = stepFunctions[operation.method](parameters);
+      // The responder learns from this error that no provider has a `totalTimeout`. An emulator may report another.
+      if (result === undefined && String(parameters.stateMachineArn).includes(`:stateMachine:${STATE_MACHINE_PREFIX}`))
+        throw Object.assign(new Error('The stack has no state machine that polls.'), { name: operation.missing });
       return result && { headers: { 'Content-Type': 'application/x-amz-json-1.0' }, body: result };
     }
     const xml = this.options.queryStacks?.(new URLSearchParams(body));

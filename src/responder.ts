@@ -26,7 +26,7 @@ import { applyFunctionBlueprint, FUNCTION_ID, OUTSIDE_VPC } from './private/prov
 import { createLogGroup } from './private/provider/logs';
 import { addWarning } from './private/warnings';
 import { RESPONDER_ID, getSharedFunctionOptions } from './shared-functions';
-import { STATE_MACHINE_VARIABLE } from './wire';
+import { STATE_MACHINE_PREFIX, STATE_MACHINE_VARIABLE } from './wire';
 
 /** Where `projen bundle` puts the responder's code: next to lib/ (published) and src/ (tests). */
 const CODE_FOLDER = path.join(__dirname, '..', 'assets', 'responder');
@@ -54,7 +54,7 @@ export function identifyStateMachine(
   { partition, region, account }: Stack,
   id = Fn.select(2, Fn.split('/', Aws.STACK_ID)),
 ): { readonly name: string; readonly arn: string } {
-  const name = `custom-resource-kit-${id}`;
+  const name = `${STATE_MACHINE_PREFIX}${id}`;
   return { name, arn: `arn:${partition}:states:${region}:${account}:stateMachine:${name}` };
 }
 

@@ -140,6 +140,9 @@ export const PENDING = 'PENDING';
  */
 export const STATE_MACHINE_VARIABLE = 'CUSTOM_RESOURCE_KIT_STATE_MACHINE';
 
+/** The beginning of that state machine's name. */
+export const STATE_MACHINE_PREFIX = 'custom-resource-kit-';
+
 /**
  * A global function that exists only while synth loads a bundle. `defineHandler` calls it with
  * `{ handlers, contract }`.

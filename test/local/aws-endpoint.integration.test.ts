@@ -1,4 +1,5 @@
 /** The local endpoint for Lambda and Step Functions, called with the AWS SDK's clients. */
+import { createServer } from 'node:http';
 import { CloudFormation } from '@aws-sdk/client-cloudformation';
 import { InvokeCommand, LambdaClient, waitUntilFunctionActiveV2 } from '@aws-sdk/client-lambda';
 import { SFN, SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
@@ -6,6 +7,7 @@ import { aFunction, aHost } from './lambda/fixture';
 import { aSibling, aTemplate, ScriptedCloud } from './support/scripted-cloud';
 import { AwsEndpoint } from '../../local/aws-endpoint';
 import { respondToQuery } from '../../local/cloudformation/stack/queries';
+import { formatAddress, listenOnLoopback } from '../../local/loopback';
 import { StepFunctions } from '../../local/step-functions/step-functions';
 
 const { host, seen } = aHost();
@@ -179,6 +181,27 @@ test('a request for an unknown resource is rejected immediately, even for a wait
   ).rejects.toThrow(reason);
   await expect(sfn.send(new StartExecutionCommand({ stateMachineArn: `${stateMachineArn}2` }))).rejects.toThrow(reason);
   await expect(cloudFormation.describeStacks({ StackName: 'Other' })).rejects.toThrow(reason);
+});
+
+test('a missing state machine for polls is reported as missing, and is not looked for in the emulator', async () => {
+  const empty = new StepFunctions({ invoke: async () => ({ payload: null, logs: [] }), sleep: async () => undefined });
+  const emulator = createServer((_request, response) => response.end('<?xml version="1.0"?>'));
+  await listenOnLoopback(emulator);
+  const emulated = await AwsEndpoint.start({
+    lambda: host,
+    stepFunctions: empty,
+    emulator: `http://${formatAddress(emulator)}`,
+  });
+  const client = new SFN({ ...SETTINGS, endpoint: emulated.environment.AWS_ENDPOINT_URL_SFN });
+  try {
+    await expect(
+      client.startExecution({ stateMachineArn: stateMachineArn.replace('waiter', 'custom-resource-kit-1') }),
+    ).rejects.toMatchObject({ name: 'StateMachineDoesNotExist' });
+  } finally {
+    client.destroy();
+    emulated.close();
+    emulator.close();
+  }
 });
 
 test('a request for an unknown resource is forwarded to the emulator, if there is one', async () => {

@@ -163,7 +163,7 @@ export function checkMissingThing(survey: Survey): readonly Run[] {
 }
 
 function describeUnseenChanges({ subject }: Survey): Inconclusive {
-  const remedy = `let ${subject.nameOption('observe')} show a value that the examples change`;
+  const remedy = `let ${subject.nameOption('observe')} show a value that the examples change, in an object or JSON. Other text is ignored if it has a time or an ID`;
   return new Inconclusive('No change between the examples affects what is observed.', remedy);
 }
 

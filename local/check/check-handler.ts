@@ -42,7 +42,7 @@ export interface CheckHandlerOptions<P extends object = object>
    *
    * `ownership` covers every scenario with a second owner. `delete` allows the check to change a setting, which is a
    * thing that always exists. Skip it also if the handler keeps its data on purpose. The check then does not look for
-   * existing things.
+   * existing things, and may overwrite them.
    *
    * @default - every rule is checked
    */

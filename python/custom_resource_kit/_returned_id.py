@@ -59,7 +59,8 @@ def choose_id(wanted: Identity, before: Identity, new_id: str, functions: Collec
         ):
             log.warning(
                 f'If another library has generated the ID "{old_id}", it does not lead to the thing. '
-                "Then delete must go by the properties, or the thing will be orphaned. If it does, ignore this warning."
+                "Then delete must go by the properties, or the thing will be orphaned. "
+                "If delete already does, ignore this warning."
             )
         return old_id
     if "apply" in functions and "delete" in functions:

@@ -11,7 +11,7 @@ export interface AwsCallProps extends SharedFunctionProps {
    *
    * When one of them changes, or the thing's region or account, `onCreate` creates a new thing and `onDelete` deletes
    * the old one. Any other change of what `onUpdate` sends runs that call. List a tenant's name, for example, and not
-   * its plan. To add it to a deployed resource, or to change the number of its values, deploy that on its own.
+   * its plan. To add `identity` to a deployed resource, or to change the number of its values, deploy that on its own.
    *
    * @default - the function infers a replacement from the calls, and fails the update or keeps the thing if in doubt
    */

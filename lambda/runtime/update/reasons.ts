@@ -68,6 +68,6 @@ export function describeSparedThing(id: string, definition: HandlerDefinition): 
 export function describeGeneratedId(id: string): string {
   return (
     `If another library has generated the ID "${id}", it does not lead to the thing. ` +
-    'Then delete must go by the properties, or the thing will be orphaned. If it does, ignore this warning.'
+    'Then delete must go by the properties, or the thing will be orphaned. If delete already does, ignore this warning.'
   );
 }

@@ -112,7 +112,7 @@ function findHint(result: StackResult, { logs, watch, state }: TextOptions): str
     return 'Run deploy --no-rollback to retry from here, or rollback to return to the last stable state.';
   }
   if (reason === SERVICE_TOKEN_CHANGED)
-    return "Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before.";
+    return "Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before. For a RelayProvider or your own topic, restore that ID with overrideLogicalId.";
   const alreadyExists = /already exists|exists already/i.test(reason);
   const hasFailedCreate = events.some((event) => event.status === 'CREATE_FAILED');
   if (status === 'UPDATE_ROLLBACK_COMPLETE' && hasFailedCreate && alreadyExists) {
@@ -138,8 +138,9 @@ function findRenamedCallHint(events: readonly StackEvent[]): string | undefined 
   const removed = listCalls('DELETE_COMPLETE').find((id) => !listCalls('UPDATE_COMPLETE').includes(id));
   if (created === undefined || removed === undefined) return undefined;
   return (
-    `${created} was created, and ${removed} was deleted. If that is a renamed construct, onDelete has deleted ` +
-    `its thing. To keep the thing, call overrideLogicalId('${removed}') on its CfnResource.`
+    `${created} was created, and ${removed} was deleted. If that is a renamed construct, any onDelete has deleted ` +
+    `its thing. To keep the thing on AWS, call overrideLogicalId('${removed}') on its CfnResource before you ` +
+    'deploy there. Locally, start with a new state file.'
   );
 }
 

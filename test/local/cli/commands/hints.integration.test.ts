@@ -42,7 +42,7 @@ test('a resource that has another provider gets the prop that keeps its ServiceT
   const moved = anApp({ ServiceToken: { 'Fn::GetAtt': ['Other', 'Arn'] } });
 
   expect((await runCli(['deploy', moved, '--state', state])).stdout).toContain(
-    "hint: Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before.\n",
+    "hint: Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before. ",
   );
 });
 

@@ -80,7 +80,7 @@ test.each([
 
   new TextReporter(screen).result({ stackName: 'Demo', status: 'UPDATE_COMPLETE', failed: false, events, outputs: {} });
 
-  expect(printed.includes("To keep the thing, call overrideLogicalId('Old')")).toBe(hasHint);
+  expect(printed.includes("To keep the thing on AWS, call overrideLogicalId('Old')")).toBe(hasHint);
 });
 
 test.each([

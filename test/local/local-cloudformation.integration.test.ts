@@ -11,6 +11,17 @@ afterEach(async () => {
   await Promise.all(open.splice(0).map((cloudFormation) => cloudFormation.close()));
 });
 
+test('forceRollback rolls a stack back, and is rejected together with rollback: false', async () => {
+  const template = { Resources: { Bucket: { Type: 'AWS::S3::Bucket' } } };
+  const cloudFormation = new LocalCloudFormation(writeAssembly({ stacks: { Demo: { template } } }));
+  open.push(cloudFormation);
+
+  await expect(cloudFormation.deploy('Demo', { forceRollback: true, rollback: false })).rejects.toThrow(
+    'forceRollback cannot be combined with rollback: false.',
+  );
+  expect((await cloudFormation.deploy('Demo', { forceRollback: true })).status).toBe('ROLLBACK_COMPLETE');
+});
+
 test('events take their time from `clock` and their IDs from `ids`', async () => {
   const now = new Date('2030-01-02T03:04:05Z');
   const template = { Resources: { Bucket: { Type: 'AWS::S3::Bucket' } } };

@@ -1,0 +1,43 @@
+"""Describes a failure for the stack's events and for the log."""
+
+from __future__ import annotations
+
+import inspect
+import logging
+import os
+import traceback
+from collections.abc import Callable, Iterable
+
+from ._deadline import DeadlineExceeded
+from ._secrets import mask_secrets
+
+log = logging.getLogger("custom_resource_kit")
+
+_MAX_MESSAGE_LENGTH = 4096  # The responder truncates further, but it needs a result that fits in Lambda's record.
+
+
+class RequestError(Exception):
+    """A failure that this module has found. Its message is complete without a traceback."""
+
+
+def report_failure(error: BaseException, functions: Iterable[Callable[..., object]]) -> str:
+    """Logs the error, and returns the failure reason.
+
+    :param functions: the handler's functions, whose line the reason names
+    """
+    if isinstance(error, RequestError):
+        reason = mask_secrets(str(error))
+        log.error("%s", reason)
+        return reason[:_MAX_MESSAGE_LENGTH]
+    log.error("%s", mask_secrets("".join(traceback.format_exception(error))))
+    message = str(error) if isinstance(error, DeadlineExceeded) else f"{type(error).__name__}: {error}"
+    return mask_secrets(message).rstrip(": \n")[:_MAX_MESSAGE_LENGTH] + _describe_line(error, functions)
+
+
+def _describe_line(error: BaseException, functions: Iterable[Callable[..., object]]) -> str:
+    """Names the last line that ran in the files of the functions. Other lines are usually those of a library."""
+    files = {code.co_filename for one in functions if (code := getattr(inspect.unwrap(one), "__code__", None))}
+    for frame, number in reversed(list(traceback.walk_tb(error.__traceback__))):
+        if frame.f_code.co_filename in files:
+            return f" (in {frame.f_code.co_name}, {os.path.basename(frame.f_code.co_filename)}:{number})"
+    return ""

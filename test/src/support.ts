@@ -104,8 +104,9 @@ export function listCreatedBefore(stack: Stack, logicalId: string): string[] {
   const resources = getResources(stack);
   const found = new Set([logicalId]);
   for (const id of found) {
-    const named = JSON.stringify(resources[id]).match(/(?<=")\w+(?=")/g) ?? [];
-    for (const name of named) if (name in resources) found.add(name);
+    // A logical ID in any other string is no dependency, such as that in the tag of an emptier's bucket.
+    const referenced = JSON.stringify(resources[id]).match(/(?<="Ref":"|"Fn::GetAtt":\[")\w+/g) ?? [];
+    for (const name of [...referenced, ...listDependsOn(stack, id)]) if (name in resources) found.add(name);
   }
   return [...found].slice(1);
 }

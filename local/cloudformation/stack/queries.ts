@@ -4,6 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_Operations.html
  */
 import { StackState } from './stack-state';
+import { toRecord } from '../../../lambda/shared/values';
 import { escapeXml } from '../../store/s3-error';
 
 /** @returns undefined for any other action, and for a stack that is not local */
@@ -26,6 +27,8 @@ function buildResult(action: string | null, stack: StackState, stacks: readonly 
       return describeEvents(stack);
     case 'ListStackResources':
       return listResources(stack);
+    case 'GetTemplate':
+      return formatTemplate(stack);
     default:
       return undefined;
   }
@@ -40,7 +43,27 @@ function describeStack(stack: StackState, stacks: readonly StackState[]): string
   const RootId = ParentId && findRoot(ParentId);
   const outputs = [...stack.outputs].map(([OutputKey, { value }]) => ({ OutputKey, OutputValue: value }));
   const elements = formatElements({ StackName, StackId, StackStatus, ParentId, RootId });
-  return `<Stacks><member>${elements}${formatList('Outputs', outputs)}</member></Stacks>`;
+  const lists = formatList('Outputs', outputs) + formatList('Parameters', listParameters(stack));
+  return `<Stacks><member>${elements}${lists}</member></Stacks>`;
+}
+
+/** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/parameters-section-structure.html (NoEcho) */
+function listParameters({ plan: { template, parameters } }: StackState): Elements[] {
+  const isHidden = (name: string): boolean =>
+    String(toRecord(toRecord(template.source.Parameters)[name]).NoEcho) === 'true';
+  return [...parameters].map(([ParameterKey, value]) => ({
+    ParameterKey,
+    ParameterValue: isHidden(ParameterKey) ? '****' : String(value),
+  }));
+}
+
+/**
+ * CloudFormation returns `?` for each character beyond ASCII.
+ *
+ * https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/814
+ */
+function formatTemplate({ plan }: StackState): string {
+  return formatElements({ TemplateBody: JSON.stringify(plan.template.source).replace(/\P{ASCII}/gu, '?') });
 }
 
 function describeEvents({ stackName, stackId, recentEvents = [] }: StackState): string {
@@ -61,14 +84,16 @@ function describeEvents({ stackName, stackId, recentEvents = [] }: StackState): 
 }
 
 /** A resource that an update removes stays in the list until the cleanup is over. */
-function listResources({ resources, update }: StackState): string {
+function listResources({ resources, update, recentEvents = [] }: StackState): string {
   const listed = new Map([...(update?.before ?? []), ...resources]);
+  const statuses = new Map(recentEvents.map((event) => [`${event.logicalId}/${event.physicalId}`, event.status]));
   return formatList(
     'StackResourceSummaries',
     [...listed.values()].map(({ logicalId, physicalId, type }) => ({
       LogicalResourceId: logicalId,
       PhysicalResourceId: physicalId,
       ResourceType: type,
+      ResourceStatus: statuses.get(`${logicalId}/${physicalId}`),
     })),
   );
 }

@@ -1,4 +1,4 @@
-/** Replaces the AWS SDK's client if the project lacks it. It covers a stack's status, for `AwsCall` and `DeployTask`. */
+/** Replaces the AWS SDK's client if the project lacks it. It covers what `AwsCall` and `DeployTask` ask. */
 const { rejectOtherUses, throwMissing } = require('./missing.cjs');
 const { CloudFormation: S3ConstructsClient } = require('./s3-constructs/client-cloudformation.cjs');
 
@@ -13,6 +13,14 @@ exports.CloudFormation = class CloudFormation {
 
   async describeStacks(input) {
     return this.client.describeStacks(input);
+  }
+
+  async getTemplate(input) {
+    return this.client.getTemplate(input);
+  }
+
+  async listStackResources(input) {
+    return this.client.listStackResources(input);
   }
 };
 rejectOtherUses(NAME, exports, exports.CloudFormation);

@@ -7,8 +7,14 @@ exports.CloudFormation = class CloudFormation {
   }
 
   async describeStacks(input) {
-    const { StackStatus, RootId } = parseElements(await query(this, 'DescribeStacks', input));
-    return { Stacks: [{ StackStatus, RootId }] };
+    const xml = await query(this, 'DescribeStacks', input);
+    const { StackStatus, RootId } = parseElements(xml);
+    const [, parameters = ''] = /<Parameters>(.*)<\/Parameters>/s.exec(xml) ?? [];
+    return { Stacks: [{ StackStatus, RootId, Parameters: parseMembers(parameters) }] };
+  }
+
+  async getTemplate(input) {
+    return parseElements(await query(this, 'GetTemplate', input));
   }
 
   async describeStackEvents(input) {

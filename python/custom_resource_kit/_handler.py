@@ -72,6 +72,9 @@ class Handler(Generic[P]):
         It is called if `update` has failed, if the ID does not show the thing's `replace_on` values, and before a
         replacement that may get the default ID. To find a moved thing, it is called with the new properties, and
         with the old ones.
+
+        If it finds nothing before a replacement, the thing counts as new, and is deleted after a failure. That does not
+        apply if it has called `owns`, because the thing may only lack its mark. So test a mark with `owns`.
         """
         return self._register(function, "read")
 

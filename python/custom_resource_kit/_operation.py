@@ -91,7 +91,10 @@ class Operation:
         return self._succeed(self._wanted.format_physical_id(thing_id), expect_result(self._name("create"), returned))
 
     def _find_absent_id(self) -> str | None:
-        """Returns the default ID of a replacement, if `read` finds no thing under it."""
+        """Returns the default ID of a replacement, if `read` finds no thing under it.
+
+        A `read` that has called `owns` also returns `None` for an unmarked thing, which `create` may then adopt.
+        """
         if self._event.request_type == "Create" or "read" not in self._functions:
             return None
         # A handler that has chosen the current ID will choose the next, and may have no permission to read another.
@@ -100,7 +103,8 @@ class Operation:
         default_id = self._wanted.default_id
         try:
             # S3 denies the lookup of a missing key. Retries would use up the time that `create` needs.
-            return default_id if self._read(default_id, self._wanted, may_retry=False) is None else None
+            request = replace(self._build_request(default_id), _may_retry=False)
+            return default_id if self._call_read(request) is None and not request._tested_marks else None
         except Exception as error:
             log.info('Cannot determine whether "%s" exists already: %s', default_id, mask_secrets(repr(error)))
             return None
@@ -222,8 +226,10 @@ class Operation:
             )
         return self._succeed(poll.physical_id, expect_result("poll", returned))
 
-    def _read(self, thing_id: str, identity: Identity, *, may_retry: bool = True) -> ReadResult | None:
-        request = replace(self._build_request(thing_id), properties=identity.properties, _may_retry=may_retry)
+    def _read(self, thing_id: str, identity: Identity) -> ReadResult | None:
+        return self._call_read(replace(self._build_request(thing_id), properties=identity.properties))
+
+    def _call_read(self, request: Request[Any]) -> ReadResult | None:
         found = self._functions["read"](request) if "read" in self._functions else None
         if found is None or isinstance(found, ReadResult):
             return found

@@ -70,6 +70,7 @@ class Request(Generic[P]):
     """In `poll`, the last `pending` value."""
     lambda_context: Any = field(repr=False)
     _checkpoints: list[str] = field(default_factory=list, repr=False)
+    _tested_marks: list[object] = field(default_factory=list, repr=False)
     _is_local: bool = field(repr=False)
     _may_retry: bool = field(default=True, repr=False)
 
@@ -80,6 +81,7 @@ class Request(Generic[P]):
 
     def owns(self, mark: object) -> bool:
         """Whether an ownership mark is this resource's. That includes an earlier stack with the same name."""
+        self._tested_marks.append(mark)
         return isinstance(mark, str) and _strip_stack_uuid(mark) == _strip_stack_uuid(self.owner)
 
     def checkpoint(self, physical_resource_id: str) -> str:

@@ -78,7 +78,7 @@ function createMethods(shape: Shape, service: Service) {
   };
   const create = async (request: Request, checkpoint: (id: string) => unknown) => {
     const existing = shape.id === 'assigned' ? undefined : findByName(request);
-    if (existing && shape.adopts && existing.owner === request.owner) {
+    if (existing && shape.adopts && [request.owner, ''].includes(existing.owner)) {
       if (shape.hasCheckpoint === 'also for an adopted user') await checkpoint(existing.id);
       return configure(existing, request);
     }
@@ -99,8 +99,9 @@ function createMethods(shape: Shape, service: Service) {
     return shape.updateReturns === 'outputs' ? result : {};
   };
   // Neither looks at the mark of a user that it finds by name, so only the library protects another owner's.
-  const read = (request: Request) => {
+  const read = (request: Request & { owns(mark: unknown): boolean }) => {
     const user = shape.lookup === 'properties' ? find(request) : findOwn(request);
+    if (shape.hasRead === 'with owns' && !request.owns(user?.owner)) return undefined;
     return user && { properties: { pool: user.pool, name: user.name, size: user.size } };
   };
   const remove = (request: Request) => {

@@ -73,6 +73,7 @@ async function play(scenario: Scenario, firstShape: Shape, kind: Kind) {
   });
   for (const step of scenario.steps) {
     if (step === 'deleted by hand') service.users = [];
+    else if (step === 'marks removed') service.users = service.users.map((user) => ({ ...user, owner: '' }));
     else if (step === 'resource removed') await deploy({});
     else if (step === 'stack deleted') {
       const { status, reason } = await stack.cloud.destroy();

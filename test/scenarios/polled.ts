@@ -74,6 +74,23 @@ const AFTER_CREATE = LATE_FAILURES.flatMap(({ size, how, polls }): Scenario[] =>
       ...rename({ id: 'default' }),
       users: [BOB],
     },
+    ...(['name', 'default'] as const).flatMap((id): Scenario[] => [
+      {
+        name: `${how}: a read that calls owns leaves the proof to a checkpoint (${id} ID)`,
+        ...rename({ id, hasRead: 'with owns', hasCheckpoint: true }),
+        users: [BOB],
+      },
+      ...returns.map(
+        ({ names, name, users }): Scenario => ({
+          name: `${how}: the adopted ${name} stays, although read hides it for lack of a mark (${id} ID)`,
+          shape: { id, hasRead: 'with owns', polls, adopts: true },
+          retain: true,
+          steps: [{}, ...names.map((one) => ({ name: one })), 'marks removed', { name, size }],
+          statuses: ['ok', ...names.map(() => 'ok' as const), 'rolled back'],
+          users,
+        }),
+      ),
+    ]),
     { name: `${how}: without read, a new thing stays`, ...rename({ id: 'default', hasRead: false }), ...spared },
     { name: `${how}: a new thing with an assigned ID stays`, ...rename({ id: 'assigned' }), ...spared },
     ...(['name', 'arn', 'default'] as const).flatMap((id) =>

@@ -8,8 +8,9 @@ export interface Shape {
   readonly replaceOn: readonly string[];
   /** What its methods look a user up by. */
   readonly lookup: 'id' | 'properties';
-  readonly hasRead: boolean;
-  /** Whether it takes a user that has its ownership mark, instead of failing with "already exists". */
+  /** With `owns`, it tests the ownership mark, and so reports only marked users. */
+  readonly hasRead: boolean | 'with owns';
+  /** Whether it takes a user that has its ownership mark or none, instead of failing with "already exists". */
   readonly adopts: boolean;
   /** What `update` returns. With `id`, it creates a missing user, like crhelper's usual function for both. */
   readonly updateReturns: 'outputs' | 'id' | 'nothing';
@@ -26,6 +27,7 @@ export interface User {
   readonly id: string;
   readonly pool: string;
   readonly name: string;
+  /** Empty without a mark. */
   readonly owner: string;
   size: string;
 }
@@ -57,6 +59,8 @@ export type Step =
   | { readonly foreignId: string }
   /** Another owner creates a user with this name. */
   | { readonly taken: string }
+  /** Every user loses its ownership mark, as if it were older than the handler's marks. */
+  | 'marks removed'
   | 'deleted by hand'
   | 'resource removed'
   | 'stack deleted';

@@ -3,14 +3,14 @@ import type { Facts, Lookup, Observation } from './facts';
 import { hasFailed, type UpdateNote } from './last-updates';
 import { planUpdate } from './plan';
 import { describeGeneratedId, describeMissingThing, describeSameId } from './reasons';
-import { lookBeforeCreate } from './retained';
+import { lookBeforeCreate, observe } from './retained';
 import { isGenerated, judgeReturnedId } from './returned-id';
 import { isDefaultId } from '../../../src/wire/default-id';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import { DECIDES_IDS } from '../../shared/own-ids';
 import type { Response } from '../../shared/protocol/response';
 import { formatError, failWith, joinSentences } from '../../shared/reason';
-import { isRecord, toRecord } from '../../shared/values';
+import { isRecord } from '../../shared/values';
 import { findEarlier, wasCreatedWith, isNamedBy, parsePhysicalId, type Thing } from '../things/thing';
 import type { PhysicalResourceRequest } from '../types';
 import type { ResolvedProperties, RequestContext } from '../work/context';
@@ -112,9 +112,8 @@ export class Update {
     };
     const properties = lookup === 'currentAsOld' ? methodRequest.oldProperties : methodRequest.properties;
     try {
-      const found = await this.#read({ ...methodRequest, properties, physicalResourceId: ids[lookup] ?? '' }, failure);
-      const { properties: values } = toRecord(found);
-      this.#observed[lookup] = { exists: Boolean(found), properties: isRecord(values) ? values : undefined };
+      const request = { ...methodRequest, properties, physicalResourceId: ids[lookup] ?? '' };
+      this.#observed[lookup] = await observe(request, async (watched) => this.#read(watched, failure));
     } catch (error) {
       // The error of `update` is the one that the user needs to see.
       if (failure) this.context.log.warn(`read failed, too: ${formatError(error)}`, { error });
@@ -233,12 +232,12 @@ export class Update {
 
   async #replace(goneId: string | undefined): Promise<Response> {
     const { current, resolved, outcome, context } = this;
-    const isNew = await lookBeforeCreate(context, resolved, {
-      current,
-      goneId,
-      underDefaultId: this.#observed.defaultId,
-    });
+    const isNew = await lookBeforeCreate(context, resolved, { current, goneId, observed: this.#observed });
+    // The rollback may delete what an interrupted `create` has left. If that could be an unmarked thing that it has
+    // adopted, the stage waits for a checkpoint.
+    const mayAdopt = this.#observed.defaultId?.hasCalledOwns === true;
     const recordId: RecordId = (id, hasCheckpoint) => {
+      if (mayAdopt && hasCheckpoint && !context.signal.aborted) this.#note.record('creating');
       if (current?.id !== id)
         return outcome.record(id, resolved, { replaced: current, goneId, isNew: isNew(id, hasCheckpoint) });
       // Another library's ID, such as `app-7`, may not depend on the properties. Then `create` has changed
@@ -250,7 +249,7 @@ export class Update {
       if (!dependsOnProperties) return current.physicalId;
       failWith(describeSameId(id, resolved.differences, context.definition));
     };
-    this.#note.record('creating');
+    if (!mayAdopt) this.#note.record('creating');
     try {
       const response = await callCreate(context, resolved, outcome, recordId);
       // If the ID stays, `create` has changed the thing in place, and has to do so again in a rollback.

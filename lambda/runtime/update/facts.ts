@@ -49,6 +49,8 @@ export interface Observation {
   readonly exists: boolean;
   /** The thing's actual `replaceOn` values, if `read` returned them. */
   readonly properties?: Properties;
+  /** If so, `read` may have returned nothing for a thing that exists without the resource's ownership mark. */
+  readonly hasCalledOwns?: boolean;
 }
 
 /** The next step of an Update. */

@@ -75,7 +75,7 @@ class Methods:
 
     def create(self, request: Request[User]) -> Result:
         existing = None if self.shape["id"] == "assigned" else self.find_by_name(request)
-        if existing and self.shape["adopts"] and request.owns(existing["owner"]):
+        if existing and self.shape["adopts"] and (not existing["owner"] or request.owns(existing["owner"])):
             if self.shape["hasCheckpoint"] == "also for an adopted user":
                 request.checkpoint(existing["id"])
             return self.configure(existing, request)
@@ -102,6 +102,8 @@ class Methods:
 
     def read(self, request: Request[User]) -> ReadResult | None:
         user = self.find(request) if self.shape["lookup"] == "properties" else self.find_own(request)
+        if self.shape["hasRead"] == "with owns" and not request.owns(user and user["owner"]):
+            return None
         return ReadResult(properties=user) if user else None
 
     def delete(self, request: Request[User]) -> Result:

@@ -212,6 +212,23 @@ describe("the rollback of an interrupted replacement, with deleteUnknown: 'delet
     expect(environment.alerts).toEqual([expect.stringContaining(ABANDONED)]);
   });
 
+  test.each([
+    [false, []],
+    [true, [ABANDONED]],
+  ])('after a read that calls owns, deletes the thing only if it had a checkpoint: %s', async (isNew, deleted) => {
+    await new Promise<void>((kill) => {
+      const create: Handlers['create'] = async ({ checkpoint }) => {
+        if (isNew) await checkpoint(ABANDONED, String);
+        return new Promise(() => kill());
+      };
+      void environment.handle(update(defaultId(A), A, B), { create, read: ({ owns }) => owns(undefined) });
+    });
+
+    await environment.handle(update(defaultId(A), B, A), { deleteUnknown: 'delete', read: finds(ABANDONED) });
+
+    expect(environment.deleted).toEqual(deleted);
+  });
+
   test('deletes nothing after its own deadline, when a retry may have created the thing', async () => {
     await environment.handle(update(defaultId(A), A, B), { create: interrupted });
     const methods: Handlers = { deleteUnknown: 'delete', read: finds(ABANDONED), update: late(() => {}) };

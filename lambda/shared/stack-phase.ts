@@ -1,14 +1,15 @@
 /**
- * Asks CloudFormation what it is doing with a stack. A request does not show whether it is a rollback, or whether it
- * follows a deployment that failed without one.
+ * Asks CloudFormation what it is doing with a stack, and what the stack contains. A request does not show whether it is
+ * a rollback, or whether it follows a deployment that failed without one.
  *
  * Only the ready-made resources ask. Each function throws if CloudFormation is denied or unreachable, and its caller
  * decides what is safe without the response.
  */
 import { createRequire } from 'node:module';
-import type { CloudFormation, StackEvent, StackStatus } from '@aws-sdk/client-cloudformation';
-import { matches, retryWhileDenied, type Retrying } from './denied';
+import type { CloudFormation, StackEvent, StackResourceSummary, StackStatus } from '@aws-sdk/client-cloudformation';
+import { LAST_ATTEMPT_MS, matches, readStatus, retryWhileDenied, type Retrying } from './denied';
 import { retry } from './retry';
+import { toRecord } from './values';
 import { LOCAL_STACKS_VARIABLE } from '../../src/wire/deploy-task';
 
 export type StackPhase =
@@ -72,6 +73,8 @@ export interface StackQuery extends Retrying {
   readonly stackId: string;
   /** @default - the SDK's endpoint for CloudFormation */
   readonly endpoint?: string;
+  /** When to stop retrying a denial. @default - when a new permission must have propagated */
+  readonly deniedUntil?: number;
 }
 
 export async function readStackPhase(query: StackQuery): Promise<StackPhase> {
@@ -107,25 +110,93 @@ export async function readLastStableTime(query: StackQuery): Promise<number> {
 }
 
 /**
- * Whether a bucket is a resource of the stack. One that the current deployment has replaced, or whose
- * creation it rolls back, may be found only in the events.
+ * Returns the logical ID of a bucket, if it is a resource of the stack. One that the current deployment has replaced,
+ * or whose creation it rolls back, may be found only in the events.
  */
-export async function stackHasBucket(query: StackQuery, bucketName: string): Promise<boolean> {
+export async function findBucketInStack(query: StackQuery, bucketName: string): Promise<string | undefined> {
   const isBucket = ({ ResourceType, PhysicalResourceId }: Partial<StackEvent>): boolean =>
     ResourceType === 'AWS::S3::Bucket' && PhysicalResourceId === bucketName;
+  const bucket = (await listSummaries(query)).find(isBucket) ?? (await listRecentEvents(query)).find(isBucket);
+  return bucket?.LogicalResourceId;
+}
+
+/** A stack whose deployment or rollback has succeeded, and which now deletes the things that have left it. */
+export interface Cleanup {
+  readonly isRollback: boolean;
+  /** The values of the stack's parameters, by name. */
+  readonly parameters: ReadonlyMap<string, string | undefined>;
+}
+
+/**
+ * Returns undefined in any other phase. Every Delete of an `AwsCall` waits for this, so it gives up after two attempts
+ * if the function has no route to CloudFormation.
+ */
+export async function findCleanup(query: StackQuery): Promise<Cleanup | undefined> {
+  const stack = await describeStack(query, 2).catch(async (error: unknown) => {
+    // A server error shows that there is a route.
+    if (readStatus(error) >= 500) return describeStack(query);
+    throw error;
+  });
+  const phase = parsePhase(stack?.StackStatus);
+  if (phase !== 'cleaning-up' && phase !== 'cleaning-up-rollback') return undefined;
+  const parameters = (stack?.Parameters ?? []).map(
+    ({ ParameterKey = '', ParameterValue, ResolvedValue }) => [ParameterKey, ResolvedValue ?? ParameterValue] as const,
+  );
+  return { isRollback: isRollbackPhase(phase), parameters: new Map(parameters) };
+}
+
+export interface ListedResource {
+  readonly physicalId?: string;
+  /** Whether its deletion has begun. */
+  readonly isLeaving: boolean;
+}
+
+/**
+ * Returns the stack's resources by logical ID. In a cleanup, that includes those that are about to be deleted
+ * (https://repost.aws/knowledge-center/cloudformation-stack-cleanup-stuck).
+ */
+export async function listResources(query: StackQuery): Promise<ReadonlyMap<string, ListedResource>> {
+  return new Map(
+    (await listSummaries(query)).map(({ LogicalResourceId = '', PhysicalResourceId, ResourceStatus = '' }) => [
+      LogicalResourceId,
+      { physicalId: PhysicalResourceId, isLeaving: ResourceStatus.startsWith('DELETE_') },
+    ]),
+  );
+}
+
+/** The CDK deploys JSON, but people also deploy the YAML that `cdk synth` prints. */
+export class TemplateIsNotJson extends Error {}
+
+/**
+ * Returns the `Resources` of the template that the stack ends with: the new one in an update, and the old one in its
+ * rollback (https://github.com/aws/aws-cdk/blob/main/docs/CLOUDFORMATION.md).
+ */
+export async function readTemplateResources(query: StackQuery): Promise<Readonly<Record<string, unknown>>> {
+  const input = { StackName: query.stackId, TemplateStage: 'Processed' } as const;
+  const { TemplateBody = '' } = await ask(query, async (client, options) => client.getTemplate(input, options));
+  try {
+    return toRecord(toRecord(JSON.parse(TemplateBody)).Resources);
+  } catch {
+    // The parser's error would quote the template.
+    throw new TemplateIsNotJson("The stack's template is not JSON.");
+  }
+}
+
+async function describeStack(query: StackQuery, maxAttempts?: number) {
+  const input = { StackName: query.stackId };
+  return (await ask(query, async (client, options) => client.describeStacks(input, options), maxAttempts)).Stacks?.[0];
+}
+
+async function listSummaries(query: StackQuery): Promise<readonly StackResourceSummary[]> {
+  const summaries: StackResourceSummary[] = [];
   let NextToken: string | undefined;
   do {
     const input = { StackName: query.stackId, NextToken };
     const page = await ask(query, async (client, options) => client.listStackResources(input, options));
-    if (page.StackResourceSummaries?.some(isBucket) === true) return true;
+    summaries.push(...(page.StackResourceSummaries ?? []));
     NextToken = page.NextToken;
   } while (NextToken !== undefined);
-  return (await listRecentEvents(query)).some(isBucket);
-}
-
-async function describeStack(query: StackQuery) {
-  const input = { StackName: query.stackId };
-  return (await ask(query, async (client, options) => client.describeStacks(input, options))).Stacks?.[0];
+  return summaries;
 }
 
 /** The events of a stack, newest first, back to the one of its last stable status. */
@@ -147,12 +218,11 @@ async function listRecentEvents(query: StackQuery): Promise<readonly StackEvent[
 const isStable = ({ StackId, PhysicalResourceId, ResourceStatus }: StackEvent): boolean =>
   PhysicalResourceId === StackId && findPhase(ResourceStatus) === 'stable';
 
-const CLIENT_CONFIG = {
-  // In a VPC without a route to CloudFormation, or behind a proxy that never responds, an attempt would hang.
-  requestHandler: { connectionTimeout: 3_000, requestTimeout: 5_000, throwOnRequestTimeout: true },
-  // Parallel deployments share the account's quota of calls.
-  maxAttempts: 6,
-} as const;
+/** In a VPC without a route to CloudFormation, or behind a proxy that never responds, an attempt would hang. */
+const TIMEOUTS = { connectionTimeout: 3_000, requestTimeout: 5_000, throwOnRequestTimeout: true } as const;
+
+/** Parallel deployments share the account's quota of calls. */
+const MAX_ATTEMPTS = 6;
 
 /** The longest time for one call, including the SDK's retries. */
 const MAX_CALL_MS = 30_000;
@@ -169,12 +239,13 @@ const THROTTLING_PAUSES = { firstPauseMs: 5_000, maxPauseMs: 20_000 } as const;
 async function ask<T>(
   query: StackQuery,
   call: (client: CloudFormation, options: { abortSignal: AbortSignal }) => Promise<T>,
+  maxAttempts = MAX_ATTEMPTS,
 ): Promise<T> {
   // Lambda's own SDK is loaded on first use, because many requests are handled without the stack's status.
   const sdk: typeof import('@aws-sdk/client-cloudformation') = createRequire(__filename)(
     '@aws-sdk/client-cloudformation',
   );
-  const client = new sdk.CloudFormation({ ...CLIENT_CONFIG, endpoint: query.endpoint });
+  const client = new sdk.CloudFormation({ requestHandler: TIMEOUTS, maxAttempts, endpoint: query.endpoint });
   const send = async (): Promise<T> => {
     const halfMs = Math.max(0, Math.floor((query.deadline.getTime() - query.now()) / 2));
     const timeout = AbortSignal.timeout(Math.min(MAX_CALL_MS, halfMs));
@@ -185,7 +256,8 @@ async function ask<T>(
     }
   };
   const halfway = (query.now() + query.deadline.getTime()) / 2;
-  return retry(async () => retryWhileDenied(send, query), {
+  const deadline = new Date(Math.min(query.deadline.getTime(), (query.deniedUntil ?? Infinity) + LAST_ATTEMPT_MS));
+  return retry(async () => retryWhileDenied(send, { ...query, deadline }), {
     ...THROTTLING_PAUSES,
     signal: query.signal,
     sleep: async (ms) => query.sleep(ms),

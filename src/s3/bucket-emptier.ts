@@ -112,7 +112,8 @@ export class BucketEmptier extends Construct {
     applyResourceOptions(this, resource, props);
     grantEmptying(resource.grantPrincipal, bucket);
 
-    const queries = own === undefined ? ['DescribeStacks'] : ['ListStackResources', 'DescribeStackEvents'];
+    const queries =
+      own === undefined ? ['DescribeStacks'] : ['ListStackResources', 'DescribeStackEvents', 'GetTemplate'];
     resource.grantPrincipal.addToPrincipalPolicy(allowStackQueries(queries, [Stack.of(this)]));
     if (own !== undefined) {
       own.tags.setTag(EMPTIER_TAG, Lazy.string({ produce: () => toEmptierTag(resource) }));

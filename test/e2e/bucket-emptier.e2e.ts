@@ -31,14 +31,15 @@ interface Given {
   readonly emptier?: string;
   readonly name?: string;
   readonly sibling?: string;
+  readonly removalPolicy?: RemovalPolicy;
 }
 
-const deploy = async ({ emptier, name = bucketName, sibling = 'one' }: Given) =>
+const deploy = async ({ emptier, name = bucketName, sibling = 'one', removalPolicy = RemovalPolicy.DESTROY }: Given) =>
   stack.deploy((scope: Stack) => {
     const bucket = new s3.Bucket(scope, 'Bucket', {
       bucketName: name,
       versioned: true,
-      removalPolicy: RemovalPolicy.DESTROY,
+      removalPolicy,
       enforceSSL: true,
     });
     if (emptier !== undefined) new BucketEmptier(scope, emptier, { bucket });
@@ -90,4 +91,14 @@ test('a bucket that is replaced is emptied and deleted, its successor is not', a
   expect(await deploy({ emptier: 'Emptier', name: `${bucketName}-new` })).toMatchObject({ status: 'UPDATE_COMPLETE' });
 
   expect((await bucketNames()).filter((name) => name?.startsWith(bucketName))).toEqual([`${bucketName}-new`]);
+});
+
+test('a bucket that is retained and replaced in one deployment keeps its objects', async () => {
+  await deploy({ emptier: 'Emptier' });
+  await fill(50);
+
+  const result = await deploy({ name: `${bucketName}-new`, removalPolicy: RemovalPolicy.RETAIN });
+
+  expect(result).toMatchObject({ status: 'UPDATE_COMPLETE' });
+  expect(await lab.versions(bucketName, 'photo')).toEqual({ versions: 51, markers: 1 });
 });

@@ -118,7 +118,12 @@ describe('moving a bucket with cdk refactor', () => {
   });
 
   test('removing the emptier deletes nothing', async () => {
-    const deps = { ...realDeps, readStackPhase: async () => undefined, stackHasBucket: async () => true };
+    const deps = {
+      ...realDeps,
+      readStackPhase: async () => undefined,
+      findBucketInStack: async () => 'Bucket',
+      readTemplateResources: async () => ({}),
+    };
     const stack = new InProcessStack(defineHandler(bucketEmptier, createMethods(deps)));
     stack.onOperation = (logicalId, _operation, { Tags }) => {
       if (logicalId === 'Bucket') s3.bucket.tags = Tags === undefined ? {} : { [EMPTIER_TAG]: 'Emptier' };

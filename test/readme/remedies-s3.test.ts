@@ -4,6 +4,7 @@ import { defineHandler } from '../../lambda/runtime';
 import { bucketEmptier } from '../../lambda/s3/emptier/contract';
 import { createMethods } from '../../lambda/s3/emptier/methods';
 import { realDeps } from '../../lambda/s3/shared/deps';
+import { toRecord } from '../../lambda/shared/values';
 import { EMPTIER_TAG } from '../../src/wire/s3';
 import { aRelease, Resource, s3, site, SUCCESS, useServers } from '../lambda/s3/folder/function';
 
@@ -14,8 +15,13 @@ describe('bucket-emptier.md', () => {
 
   /** A stack whose bucket `photos` is the fake server's. CloudFormation writes the template's tag to it. */
   function aBucketStack(): InProcessStack {
-    const deps = { ...realDeps, readStackPhase: async () => undefined, stackHasBucket: async () => true };
-    const stack = new InProcessStack(defineHandler(bucketEmptier, createMethods(deps)));
+    const deps = {
+      ...realDeps,
+      readStackPhase: async () => undefined,
+      findBucketInStack: async () => 'Bucket',
+      readTemplateResources: async () => toRecord(stack.cloud.stacks[0]?.plan.template.source.Resources),
+    };
+    const stack: InProcessStack = new InProcessStack(defineHandler(bucketEmptier, createMethods(deps)));
     stack.onOperation = (logicalId, operation, { BucketName, Tags }) => {
       if (logicalId !== 'Bucket' || BucketName !== 'photos' || operation === 'Delete') return;
       s3.bucket.tags = Tags === undefined ? {} : { [EMPTIER_TAG]: 'Emptier' };
@@ -36,30 +42,26 @@ describe('bucket-emptier.md', () => {
     Emptier: { ...aResource({ bucketName: { Ref: 'Bucket' } }), Type: bucketEmptier.resourceType },
   });
 
-  test.each([
-    ['is kept if the emptier is removed in an earlier deployment', true, OBJECTS],
-    ['is emptied otherwise', false, 0],
-  ])('a replaced bucket %s', async (_name, takesTwo, left) => {
-    const stack = aBucketStack();
-    await stack.deploy(withEmptier('photos'));
+  test.each([true, false])(
+    'a bucket that is retained and replaced is kept, in two deployments: %s',
+    async (takesTwo) => {
+      const stack = aBucketStack();
+      await stack.deploy(withEmptier('photos'));
 
-    if (takesTwo) await stack.deploy(bucket('photos', RETAIN));
-    expect(await stack.deploy(bucket('pictures', RETAIN))).toBe('UPDATE_COMPLETE');
+      if (takesTwo) await stack.deploy(bucket('photos', RETAIN));
+      expect(await stack.deploy(bucket('pictures', RETAIN))).toBe('UPDATE_COMPLETE');
 
-    expect(s3.bucket.size).toBe(left);
-  });
+      expect(s3.bucket.size).toBe(OBJECTS);
+    },
+  );
 
-  test.each([
-    ['is kept if the tag is removed', true, OBJECTS],
-    ['is emptied otherwise', false, 0],
-  ])('a bucket with a DeletionPolicy that was added by hand %s', async (_name, removesTag, left) => {
+  test('a bucket with a DeletionPolicy that was added by hand is kept', async () => {
     const stack = aBucketStack();
     await stack.deploy(withEmptier('photos', RETAIN));
 
-    if (removesTag) s3.bucket.tags = {};
     expect((await stack.cloud.destroy()).status).toBe('DELETE_COMPLETE');
 
-    expect(s3.bucket.size).toBe(left);
+    expect(s3.bucket.size).toBe(OBJECTS);
   });
 
   test.each([

@@ -77,7 +77,11 @@ function setTag({ bucket, emptier }: Template): void {
 }
 
 async function send(request: typeof aCreate, LogicalResourceId: string): Promise<void> {
-  const stack = { readStackPhase: async () => undefined, stackHasBucket: async () => true };
+  const stack = {
+    readStackPhase: async () => undefined,
+    findBucketInStack: async () => 'Bucket',
+    readTemplateResources: async () => ({}),
+  };
   const methods = createMethods({ ...realDeps, ...stack });
   const { kind }: DefinedHandler = defineHandler(bucketEmptier, methods);
   const responses: string[] = [];

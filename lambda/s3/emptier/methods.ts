@@ -6,6 +6,7 @@ import { deleteVersions, listVersionPages } from './versions';
 import { blockWriters, unblockWriters } from './writers';
 import type { EmptierProperties } from '../../../src/wire/s3';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
+import { limitDenials } from '../../shared/optional-queries';
 import { joinSentences } from '../../shared/reason';
 import { createStackQuery, type StackPhase, type StackQuery } from '../../shared/stack-phase';
 import { toRecord } from '../../shared/values';
@@ -21,7 +22,8 @@ interface Progress {
 
 interface EmptierDeps extends Deps {
   readStackPhase(query: StackQuery): Promise<StackPhase | undefined>;
-  stackHasBucket(query: StackQuery, bucketName: string): Promise<boolean>;
+  findBucketInStack(query: StackQuery, bucketName: string): Promise<string | undefined>;
+  readTemplateResources(query: StackQuery): Promise<Readonly<Record<string, unknown>>>;
 }
 
 type Request = PhysicalResourceRequest<Partial<EmptierProperties>>;
@@ -80,7 +82,8 @@ async function emptyUntilDeadline(
         importedBucketName,
         logicalResourceId,
         readPhase: async () => deps.readStackPhase(query),
-        isInStack: async () => deps.stackHasBucket(query, bucket),
+        findBucket: async () => deps.findBucketInStack(query, bucket),
+        readTemplateResources: async () => deps.readTemplateResources(limitDenials(query)),
       });
       if (reason !== undefined) return log.warn(`Did not empty the bucket, because ${reason}.`, { bucket });
       await blockWriters(context, parsePartition(request.stackId));

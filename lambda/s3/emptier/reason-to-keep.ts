@@ -5,8 +5,10 @@
 import { GetBucketTaggingCommand } from '@aws-sdk/client-s3';
 import { listVersionPages } from './versions';
 import { EMPTIER_TAG } from '../../../src/wire/s3';
+import { describeFix, isTemporary } from '../../shared/optional-queries';
 import { formatError } from '../../shared/reason';
 import type { StackPhase } from '../../shared/stack-phase';
+import { toRecord } from '../../shared/values';
 import type { S3Context } from '../shared/context';
 import { isMissing } from '../shared/errors';
 import { retryWhileDenied } from '../shared/retry-while-denied';
@@ -15,13 +17,15 @@ interface Emptier {
   readonly importedBucketName?: string;
   readonly logicalResourceId: string;
   readPhase(): Promise<StackPhase | undefined>;
-  isInStack(): Promise<boolean>;
+  /** Returns the bucket's logical ID, if it is in the stack. */
+  findBucket(): Promise<string | undefined>;
+  readTemplateResources(): Promise<Readonly<Record<string, unknown>>>;
 }
 
 /** @returns why the bucket must not be emptied, as a clause for the log; undefined if it may be emptied */
 export async function findReasonToKeep(
   context: S3Context,
-  { importedBucketName, logicalResourceId, readPhase, isInStack }: Emptier,
+  { importedBucketName, logicalResourceId, readPhase, findBucket, readTemplateResources }: Emptier,
 ): Promise<string | undefined> {
   if (importedBucketName !== undefined) {
     // If the status cannot be read, for example while a policy propagates, keep the objects. Others use the bucket.
@@ -33,18 +37,39 @@ export async function findReasonToKeep(
   // CloudFormation updates the remaining resources before it deletes any. So a bucket that stays has lost its tag by
   // now, or has the tag of its new emptier.
   if ((await readEmptierTag(context)) !== logicalResourceId) return 'it is not tagged for this emptier';
-  // A bucket that has left the stack, as with `cdk orphan`, keeps its tag.
+  let logicalId: string | undefined;
   try {
-    return (await isInStack()) ? undefined : 'it is no longer in the stack';
+    logicalId = await findBucket();
   } catch (cause) {
-    // CloudFormation can delete an empty bucket without help, so the question does not matter.
-    if ((await listVersionPages(context).next()).done === true) return 'it is already empty';
-    throw new Error(
+    const message =
       `Cannot determine whether the bucket "${context.bucket}" is still in the stack. Give the function a route to ` +
-        'CloudFormation, and allow it to call ListStackResources and DescribeStackEvents.',
-      { cause },
-    );
+      'CloudFormation, and allow it to call ListStackResources and DescribeStackEvents.';
+    return failUnlessEmpty(context, new Error(message, { cause }));
   }
+  // A bucket that has left the stack, as with `cdk orphan`, keeps its tag.
+  if (logicalId === undefined) return 'it is no longer in the stack';
+  // So does one that is retained and replaced in one deployment. Only the template shows that policy.
+  try {
+    return isRetained((await readTemplateResources())[logicalId]) ? 'the template retains it' : undefined;
+  } catch (cause) {
+    const unknown = `Cannot determine whether the template retains the bucket "${context.bucket}"`;
+    if (isTemporary(cause)) return failUnlessEmpty(context, new Error(`${unknown}. Nothing was deleted.`, { cause }));
+    const fix = describeFix(cause, 'cloudformation:GetTemplate');
+    context.log.warn(`${unknown}, so it is emptied. ${fix}`, { error: cause });
+    return undefined;
+  }
+}
+
+/** Synthesis allows an emptier only if both policies are `Delete`, so any other has been added to keep the bucket. */
+function isRetained(definition: unknown): boolean {
+  const { DeletionPolicy = 'Delete', UpdateReplacePolicy = 'Delete' } = toRecord(definition);
+  return DeletionPolicy !== 'Delete' || UpdateReplacePolicy !== 'Delete';
+}
+
+/** CloudFormation can delete an empty bucket without help, so a question about that does not matter. */
+async function failUnlessEmpty(context: S3Context, error: Error): Promise<string> {
+  if ((await listVersionPages(context).next()).done === true) return 'it is already empty';
+  throw error;
 }
 
 async function readEmptierTag(context: S3Context): Promise<string | undefined> {

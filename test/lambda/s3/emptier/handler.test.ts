@@ -19,8 +19,9 @@ const LOCKED = { code: 'AccessDenied', message: 'Access Denied because object pr
 
 let s3: FakeS3;
 let status: string;
-const stackHasBucket = jest.fn<Promise<boolean>, []>();
-const deps = { ...realDeps, readStackPhase: async () => findPhase(status), stackHasBucket };
+const findBucketInStack = jest.fn<Promise<string | undefined>, []>();
+const readTemplateResources = jest.fn<Promise<Record<string, unknown>>, []>();
+const deps = { ...realDeps, readStackPhase: async () => findPhase(status), findBucketInStack, readTemplateResources };
 const environment = { ...process.env };
 
 beforeAll(async () => {
@@ -45,7 +46,8 @@ beforeEach(() => {
   s3.bucket.rejectDeletion = () => undefined;
   s3.bucket.operations.length = 0;
   status = 'DELETE_IN_PROGRESS';
-  stackHasBucket.mockResolvedValue(true);
+  findBucketInStack.mockResolvedValue('Bucket');
+  readTemplateResources.mockResolvedValue({ Bucket: { DeletionPolicy: 'Delete', UpdateReplacePolicy: 'Delete' } });
 });
 
 /** An emptier that has already been created. */
@@ -106,7 +108,7 @@ test.each([
 
 test('the Delete fails and deletes nothing if CloudFormation cannot confirm the bucket', async () => {
   const emptier = await anEmptier();
-  stackHasBucket.mockRejectedValue(new Error('AccessDenied'));
+  findBucketInStack.mockRejectedValue(new Error('AccessDenied'));
 
   const { reason } = await emptier.delete();
 
@@ -116,12 +118,51 @@ test('the Delete fails and deletes nothing if CloudFormation cannot confirm the 
 
 test('the Delete of an empty bucket succeeds without CloudFormation, and changes nothing', async () => {
   const emptier = await anEmptier();
-  stackHasBucket.mockRejectedValue(new Error('AccessDenied'));
+  findBucketInStack.mockRejectedValue(new Error('AccessDenied'));
   s3.bucket.fill(0);
 
   expect(await emptier.delete()).toMatchObject({ status: 'SUCCESS' });
 
   expect(s3.bucket.operations.filter((operation) => !operation.startsWith('GET'))).toEqual([]);
+});
+
+test.each([
+  [{ DeletionPolicy: 'Retain', UpdateReplacePolicy: 'Retain' }, 2500],
+  [{ DeletionPolicy: 'RetainExceptOnCreate' }, 2500],
+  [{ DeletionPolicy: 'Delete', UpdateReplacePolicy: 'Retain' }, 2500],
+  [{}, 0],
+  [undefined, 0],
+])('a bucket that the template defines as %j keeps %d versions', async (Bucket, size) => {
+  readTemplateResources.mockResolvedValue({ Bucket, Other: { DeletionPolicy: 'Retain' } });
+
+  expect(await (await anEmptier()).delete()).toMatchObject({ status: 'SUCCESS' });
+
+  expect(s3.bucket.size).toBe(size);
+});
+
+const anError = (name: string, httpStatusCode?: number): Error =>
+  Object.assign(new Error(name), { name, $metadata: { httpStatusCode } });
+
+test.each([anError('Throttling', 400), anError('InternalFailure', 500), anError('TimeoutError')])(
+  'after $name for the template, the Delete fails and deletes nothing',
+  async (error) => {
+    readTemplateResources.mockRejectedValue(error);
+
+    const { reason } = await (await anEmptier()).delete();
+
+    expect(reason).toContain('Cannot determine whether the template retains the bucket "photos".');
+    expect(s3.bucket.size).toBe(2500);
+  },
+);
+
+test('if the template is denied, the bucket is emptied, and the log names the permission', async () => {
+  readTemplateResources.mockRejectedValue(anError('AccessDenied', 403));
+
+  const { status: deleted, logs } = await (await anEmptier()).delete();
+
+  expect([deleted, s3.bucket.size]).toEqual(['SUCCESS', 0]);
+  const message = expect.stringContaining('Allow the function to call cloudformation:GetTemplate on this stack.');
+  expect(logs).toContainEqual(expect.objectContaining({ level: 'warn', message }));
 });
 
 test('an Update deletes nothing, not even when it fails after another bucket was named', async () => {

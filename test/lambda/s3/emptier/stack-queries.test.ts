@@ -2,13 +2,13 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { stackHasBucket } from '../../../../lambda/shared/stack-phase';
+import { findBucketInStack, readTemplateResources } from '../../../../lambda/shared/stack-phase';
 import { respondToQuery } from '../../../../local/cloudformation/stack/queries';
 import { ScriptedCloud } from '../../../local/support/scripted-cloud';
 import { aStackQuery } from '../../shared/stack-query';
 
 let cloud: ScriptedCloud;
-let results: boolean[];
+let results: object[];
 const environment = { ...process.env };
 const server = createServer(async (request, response) =>
   response.end(respondToQuery(new URLSearchParams(await text(request)), cloud.stacks)),
@@ -31,7 +31,9 @@ beforeEach(() => {
   cloud = new ScriptedCloud(undefined, {
     failures: async ({ logicalId, operation }) => {
       const isEmptied = logicalId === 'Emptier' && operation === 'Delete';
-      if (isEmptied) results.push(await stackHasBucket(aStackQuery(), 'photos'));
+      if (!isEmptied) return undefined;
+      const { Bucket } = await readTemplateResources(aStackQuery());
+      results.push({ found: await findBucketInStack(aStackQuery(), 'photos'), Bucket });
       return undefined;
     },
   });
@@ -45,19 +47,21 @@ const aBucket = (BucketName = 'photos', more = {}) => ({
   ...more,
 });
 
+const RETAINED = aBucket('videos', { UpdateReplacePolicy: 'Retain' });
+
 test.each([
-  ['is removed', true, [{ Rest }]],
-  ['is replaced', true, [{ Rest, Bucket: aBucket('videos') }]],
+  ['is removed', { found: 'Bucket' }, [{ Rest }]],
+  ['is retained and replaced', { found: 'Bucket', Bucket: RETAINED }, [{ Rest, Bucket: RETAINED }]],
   [
     'was detached by cdk orphan',
-    false,
+    {},
     [
       { Rest, Bucket: aBucket('photos', { DeletionPolicy: 'Retain' }), Emptier: Rest },
       { Rest, Emptier: Rest },
       { Rest },
     ],
   ],
-])('a bucket that %s is in the stack: %s', async (_, expected, updates) => {
+])('a bucket that %s is found with its final definition: %j', async (_, expected, updates) => {
   await cloud.deploy({ Resources: { Rest, Bucket: aBucket(), Emptier } });
 
   for (const Resources of updates) await cloud.deploy({ Resources });

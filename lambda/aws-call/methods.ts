@@ -1,6 +1,7 @@
 /** What an `AwsCall` does for each request. update/declared.ts decides what an Update does. */
 import { isSurelyOwn, type Adoptions } from './adoptions';
 import { findInvalidCall } from './check';
+import { isHeldByAnother } from './holders';
 import { createLookups } from './lookups';
 import { collectOutputs, type Result } from './outputs';
 import { parseCalls } from './properties';
@@ -107,7 +108,7 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
 
     delete: async (request) => {
       const [calls, run] = [parseCalls(request.properties), runFor(request)];
-      return (await adoptions.mustKeep(request, calls, run)) ? undefined : change(calls, 'delete', run);
+      return (await adoptions.mustKeep(request, calls, run)) ? undefined : deleteUnlessHeld(request, calls, run);
     },
 
     deleteUnknown: async (request) => {
@@ -115,7 +116,7 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
       const id = predictId(calls.create ?? calls.update, request);
       if (calls.delete === undefined) return undefined;
       const run = createRun(clock, request, id);
-      if (calls.deleteUnknown && id !== undefined) return change(calls, 'delete', run);
+      if (calls.deleteUnknown && id !== undefined) return deleteUnlessHeld(request, calls, run);
       return request.log.warn('onDelete was skipped, because the outcome of the creation is unknown.');
     },
 
@@ -131,6 +132,14 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
       return after === 'delete' ? undefined : collectOutputs(calls, fields, run);
     },
   };
+}
+
+async function deleteUnlessHeld(
+  request: ResourceRequest,
+  calls: SentCalls,
+  run: Run,
+): Promise<Result | PendingResult<Waiting>> {
+  return (await isHeldByAnother(request, calls, run)) ? {} : change(calls, 'delete', run);
 }
 
 function findCall({ create, update, delete: remove }: SentCalls, step: Step): SentCreate | undefined {

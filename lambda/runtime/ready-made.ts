@@ -6,6 +6,8 @@
  */
 import type { Handlers } from './handlers';
 import { serve } from './serve';
+import { computeFingerprint } from './things/identity';
+import { parsePhysicalId } from './things/thing';
 import type { LambdaHandler, Properties } from './types';
 import type { Methods, UpdateHook } from './work/definition';
 import { restoreProperties } from '../../src/wire/property-types';
@@ -40,4 +42,15 @@ export function defineReadyMade(
     const replaceOn = Object.keys({ ...hook?.oldValues, ...hook?.values });
     return { handlers: { ...OWN_IDS, ...methods, replaceOn }, hook };
   });
+}
+
+/**
+ * Whether the physical ID of a resource shows that its thing was created with these `values` of an `UpdateHook`. The
+ * resource need not be that of the request.
+ */
+export function hasFingerprint(
+  { stackId, logicalId, physicalId }: Readonly<Record<'stackId' | 'logicalId' | 'physicalId', string>>,
+  values: Properties,
+): boolean {
+  return parsePhysicalId(physicalId).fingerprint === computeFingerprint({ stackId, logicalId }, values);
 }

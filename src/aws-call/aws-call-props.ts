@@ -13,6 +13,9 @@ export interface AwsCallProps extends SharedFunctionProps {
    * the old one. Any other change of what `onUpdate` sends runs that call. List a tenant's name, for example, and not
    * its plan. To add `identity` to a deployed resource, or to change the number of its values, deploy that on its own.
    *
+   * The old thing is also deleted if `onDelete` goes by the physical ID, and the response of `onUpdate` has a new one,
+   * as for a layer version. To keep old things, set `removalPolicy`.
+   *
    * @default - the function infers a replacement from the calls, and fails the update or keeps the thing if in doubt
    */
   readonly identity?: string[];
@@ -35,6 +38,9 @@ export interface AwsCallProps extends SharedFunctionProps {
    * Deletes the thing.
    *
    * Editing only this call sends nothing. A later deletion has the new parameters.
+   *
+   * It is skipped if another `AwsCall` that remains in the stack has the same request, as after you rename the
+   * construct. That resource sends it when it leaves. To send it for each resource, give each another `identity`.
    *
    * @default - nothing is called
    */

@@ -6,7 +6,7 @@
  */
 import { canonicalJson, sha256 } from './hash';
 
-interface ResourceAddress {
+export interface ResourceAddress {
   readonly stackId: string;
   readonly logicalId: string;
 }

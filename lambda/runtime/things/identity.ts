@@ -1,6 +1,11 @@
 /** Distinguishes things by the values of their `replaceOn` properties. */
 import type { ReadProperties } from '../../../src/contract/validate';
-import { computeDefaultId, extractFingerprint, FINGERPRINT_LENGTH } from '../../../src/wire/default-id';
+import {
+  computeDefaultId,
+  extractFingerprint,
+  FINGERPRINT_LENGTH,
+  type ResourceAddress,
+} from '../../../src/wire/default-id';
 import { canonicalJson, sha256 } from '../../../src/wire/hash';
 import { stripReservedProperties } from '../../../src/wire/property-types';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
@@ -65,6 +70,11 @@ export function computeIdentity(
     isInvalid,
     sentDigest: sha256(canonicalJson(stripReservedProperties(sent))).slice(0, FINGERPRINT_LENGTH),
   };
+}
+
+/** Returns the `fingerprint` of an identity with these `replaceOn` values. */
+export function computeFingerprint(resource: ResourceAddress, values: Properties): string {
+  return extractFingerprint(computeDefaultId(resource, stringifyScalars(values)));
 }
 
 function listReplaceOnNames(replaceOn: ReplaceOn, { given, lasting }: ReadProperties): readonly string[] {

@@ -21,6 +21,10 @@ export function grantCalls(scope: Grantee, props: AwsCallProps): void {
   // The function asks whether the stack is rolling back before it rejects an update or replaces a thing.
   const stacks = [Stack.of(scope), ...(mayAdopt(props) ? [findRootStack(scope)] : [])];
   grantPrincipal.addToPrincipalPolicy(allowStackQueries(['DescribeStacks'], stacks));
+  // Before it sends `onDelete`, it asks whether another resource holds the thing.
+  if (props.onDelete !== undefined) {
+    grantPrincipal.addToPrincipalPolicy(allowStackQueries(['GetTemplate', 'ListStackResources'], [Stack.of(scope)]));
+  }
   const countGrants = (): number => (grantPrincipal instanceof ProviderPrincipal ? grantPrincipal.grants : 0);
   const derived = countGrants();
   for (const statement of props.policy?.statements ?? []) grantPrincipal.addToPrincipalPolicy(statement);

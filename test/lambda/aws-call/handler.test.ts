@@ -45,6 +45,7 @@ test('a thing is created, updated and deleted, and an ignored error counts as su
   expect(aws.calls.map(({ action, parameters }) => [action, parameters.AccountAlias])).toEqual([
     ['CreateAccountAlias', 'acme'],
     ['CreateAccountAlias', 'acme-test'],
+    ['DescribeStacks', undefined],
     ['DeleteAccountAlias', 'acme-test'],
   ]);
 });
@@ -217,6 +218,7 @@ test('the ID from a response is used by later calls, also inside a string', asyn
 
   expect(aws.calls.slice(1).map(({ parameters }) => parameters)).toEqual([
     { ClientRequestToken: expect.anything(), SecretId: 'arn:db', Description: 'key of arn:db' },
+    expect.objectContaining({ Action: 'DescribeStacks' }),
     { SecretId: 'arn:db' },
   ]);
 });
@@ -268,7 +270,7 @@ test('a thing that fails to get ready is deleted', async () => {
   });
 
   expect(created).toMatchObject({ status: 'FAILED', rollback: { status: 'SUCCESS' } });
-  expect(aws.actions).toEqual(['CreateSecret', 'DescribeSecret', 'DeleteSecret']);
+  expect(aws.actions).toEqual(['CreateSecret', 'DescribeSecret', 'DescribeStacks', 'DeleteSecret']);
 });
 
 test("a role is assumed in the function's own region, and then signs the call", async () => {
@@ -339,7 +341,7 @@ describe('nothing is sent', () => {
 test('an onDelete with an unknown parameter, which an earlier version has accepted, still deletes', async () => {
   succeeded(await deleteExisting(secret('DeleteSecret', { SecretId: 'db', Force: true })));
 
-  expect(aws.actions).toEqual(['DeleteSecret']);
+  expect(aws.actions).toEqual(['DescribeStacks', 'DeleteSecret']);
 });
 
 test.each([
@@ -380,7 +382,7 @@ test('ignoreErrorCodesMatching also covers a role that can no longer be assumed'
 
   succeeded(await deleteExisting(remove));
 
-  expect(aws.actions).toEqual(['AssumeRole']);
+  expect(aws.actions).toEqual(['DescribeStacks', 'AssumeRole']);
 });
 
 test('rerunOn sends an unchanged onUpdate again', async () => {

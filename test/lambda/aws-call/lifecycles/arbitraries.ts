@@ -39,6 +39,21 @@ const drawShapes = (families: fc.Arbitrary<Shape['family']>): fc.Arbitrary<Shape
 
 export const shapes = drawShapes(keysOf(FAMILIES));
 
+/** Removes the mistakes that no declaration can make up for. */
+export function correct(shape: Shape): Shape {
+  const { isUpsert } = findFamily(shape);
+  // A rule cannot be created twice, and the deletion of a record or a label needs its current value.
+  const needsOnUpdate = shape.calls === 'onCreate' ? /record|label/.test(shape.family) : !isUpsert;
+  return {
+    ...shape,
+    names: shape.names.slice(0, shape.family === 'tags' ? undefined : 1),
+    calls: needsOnUpdate ? 'create and update' : shape.calls,
+    deletesBy: shape.deletesBy ?? 'name',
+    // An ignored error has no response to take the ID from.
+    adopts: shape.adopts && !isUpsert && !shape.id.startsWith('returned'),
+  };
+}
+
 /** The comparison with aws-cdk-lib's handler has the exceptions of these families. */
 export const peerShapes = drawShapes(fc.constantFrom('secret', 'item', 'policy', 'user', 'tags', 'tenant', 'row'));
 

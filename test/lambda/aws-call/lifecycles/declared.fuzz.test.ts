@@ -4,7 +4,7 @@
  */
 import './quick-runtime';
 import * as fc from 'fast-check';
-import { names, setting, shapes, sometimes } from './arbitraries';
+import { correct, names, setting, shapes, sometimes } from './arbitraries';
 import { editShape } from './lifecycle';
 import { useFakeClients, type Account } from './services';
 import { BAD_SETTING, findFamily, listDeclared, type Shape } from './shapes';
@@ -80,21 +80,6 @@ const lifecycles: fc.Arbitrary<Lifecycle> = fc.record({
   access: fc.constantFrom<Lifecycle['access'][]>('granted', 'granted', 'denied', 'unreachable'),
   isCold: fc.boolean(),
 });
-
-/** Removes the mistakes that no declaration can make up for. */
-function correct(shape: Shape): Shape {
-  const { isUpsert } = findFamily(shape);
-  // A rule cannot be created twice, and the deletion of a record or a label needs its current value.
-  const needsOnUpdate = shape.calls === 'onCreate' ? /record|label/.test(shape.family) : !isUpsert;
-  return {
-    ...shape,
-    names: shape.names.slice(0, shape.family === 'tags' ? undefined : 1),
-    calls: needsOnUpdate ? 'create and update' : shape.calls,
-    deletesBy: shape.deletesBy ?? 'name',
-    // An ignored error has no response to take the ID from.
-    adopts: shape.adopts && !isUpsert && !shape.id.startsWith('returned'),
-  };
-}
 
 async function play(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Promise<void> {
   const { first, past, steps, isCold, access } = lifecycle;

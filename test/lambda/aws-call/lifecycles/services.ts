@@ -3,7 +3,7 @@
  * use its commands and models.
  */
 import { BAD_SETTING } from './shapes';
-import { cloudFormation } from './stack';
+import { cloudFormation, toLogicalId } from './stack';
 
 export interface Thing {
   readonly setting: string;
@@ -155,6 +155,21 @@ class FakeClient {
     const { access } = Account.current;
     if (access !== 'granted') fail(access === 'denied' ? 'AccessDenied' : 'TimeoutError');
     return { Stacks: [{ StackStatus: cloudFormation.status }] };
+  }
+
+  async getTemplate(): Promise<object> {
+    const resources = cloudFormation.template.map((one) => [toLogicalId(one), { Properties: one.properties }]);
+    return { TemplateBody: JSON.stringify({ Resources: Object.fromEntries(resources) }) };
+  }
+
+  async listStackResources(): Promise<object> {
+    const { listed } = cloudFormation;
+    return {
+      StackResourceSummaries: listed.map((one) => ({
+        LogicalResourceId: toLogicalId(one),
+        PhysicalResourceId: one.id,
+      })),
+    };
   }
 
   destroy(): void {}

@@ -25,7 +25,7 @@ interface Response {
   readonly Data?: Readonly<Record<string, unknown>>;
 }
 
-interface Resource {
+export interface Resource {
   readonly shape: Shape;
   readonly construct: Construct;
   readonly properties: Properties;
@@ -39,10 +39,17 @@ export interface Result {
   readonly reason?: string;
 }
 
-/** What `DescribeStacks` is to report. */
-export const cloudFormation = { status: '' };
+/** What CloudFormation is to report: the stack's status, its template, and its list of resources. */
+export const cloudFormation: { status: string; template: readonly Resource[]; listed: readonly Resource[] } = {
+  status: '',
+  template: [],
+  listed: [],
+};
 
-const ROLLBACK_CLEANUP = 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS';
+export const toLogicalId = ({ shape }: Pick<Resource, 'shape'>): string => shape.constructId ?? 'Call';
+
+export const CLEANUP = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS';
+export const ROLLBACK_CLEANUP = 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS';
 
 let response: Response | undefined;
 let isCapturing = false;
@@ -84,10 +91,8 @@ let slept = 0;
 const CLOCK = { now: () => Date.now() + slept, sleep: async (ms: number) => void (slept += ms) };
 const theirHandler = jest.requireActual(THEIR_HANDLER).handler;
 
-export class SmallStack {
-  /** The outputs in the last response to a Create or an Update. */
-  outputs: Readonly<Record<string, unknown>> = {};
-  private resource?: Resource;
+/** The function of one stack. */
+export class Provider {
   private readonly id = `arn:aws:cloudformation:us-east-1:123456789012:stack/shop/${randomUUID()}`;
   private handler: LambdaHandler;
   private notes = new RuntimeNotes();
@@ -101,6 +106,42 @@ export class SmallStack {
     private readonly start: (clock: Clock) => LambdaHandler = createHandler,
   ) {
     this.handler = start(CLOCK);
+  }
+
+  /** @param code the construct whose code the function has */
+  async send(type: string, resource: Resource, old?: Resource, code = resource.construct): Promise<Response> {
+    // A test that has timed out must not go on, because its responses would leave the process.
+    if (!isCapturing) throw new Error('No test is capturing the responses.');
+    const toSent = ({ construct, properties }: Resource): object =>
+      construct === 'AwsCustomResource' ? { ...properties } : toSentProperties(properties, SERVICE_TOKEN);
+    const event = {
+      RequestId: aRequestId(),
+      ResponseURL: aSignedUrl('https://responses.invalid'),
+      RequestType: type,
+      StackId: this.id,
+      ResourceType: resource.construct === 'AwsCall' ? 'Custom::AwsCall' : 'Custom::AWS',
+      LogicalResourceId: toLogicalId(resource),
+      ResourceProperties: toSent(resource),
+      ...(type !== 'Create' && { PhysicalResourceId: resource.id }),
+      ...(old && { OldResourceProperties: toSent(old) }),
+    };
+    if (this.isCold) [this.handler, this.notes] = [this.start(CLOCK), new RuntimeNotes()];
+    [response, slept] = [undefined, 0];
+    const context = aContext(900_000);
+    if (code === 'AwsCustomResource') await theirHandler(event, context);
+    else await this.notes.provide(Object(event), async () => this.handler(event, context));
+    return takeResponse();
+  }
+}
+
+export class SmallStack {
+  /** The outputs in the last response to a Create or an Update. */
+  outputs: Readonly<Record<string, unknown>> = {};
+  private resource?: Resource;
+  private readonly provider: Provider;
+
+  constructor(...options: ConstructorParameters<typeof Provider>) {
+    this.provider = new Provider(...options);
   }
 
   /** The version of the app that the stack has. */
@@ -137,7 +178,7 @@ export class SmallStack {
     const next = { ...wanted, id };
     if (Status === 'SUCCESS' && !siblingFails) {
       this.resource = next;
-      cloudFormation.status = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS';
+      cloudFormation.status = CLEANUP;
       // The function has the new code by now.
       if (old && id !== current?.id) await this.send('Delete', old, undefined, construct);
       return { status: 'deployed' };
@@ -175,29 +216,9 @@ export class SmallStack {
     return { status: 'rolled back' };
   }
 
-  /** @param code the construct whose code the function has */
-  private async send(type: string, resource: Resource, old?: Resource, code = resource.construct): Promise<Response> {
-    // A test that has timed out must not go on, because its responses would leave the process.
-    if (!isCapturing) throw new Error('No test is capturing the responses.');
-    const toSent = ({ construct, properties }: Resource): object =>
-      construct === 'AwsCustomResource' ? { ...properties } : toSentProperties(properties, SERVICE_TOKEN);
-    const event = {
-      RequestId: aRequestId(),
-      ResponseURL: aSignedUrl('https://responses.invalid'),
-      RequestType: type,
-      StackId: this.id,
-      ResourceType: resource.construct === 'AwsCall' ? 'Custom::AwsCall' : 'Custom::AWS',
-      LogicalResourceId: resource.shape.constructId ?? 'Call',
-      ResourceProperties: toSent(resource),
-      ...(type !== 'Create' && { PhysicalResourceId: resource.id }),
-      ...(old && { OldResourceProperties: toSent(old) }),
-    };
-    if (this.isCold) [this.handler, this.notes] = [this.start(CLOCK), new RuntimeNotes()];
-    [response, slept] = [undefined, 0];
-    const context = aContext(900_000);
-    if (code === 'AwsCustomResource') await theirHandler(event, context);
-    else await this.notes.provide(Object(event), async () => this.handler(event, context));
-    const taken = takeResponse();
+  private async send(type: string, resource: Resource, old?: Resource, code?: Construct): Promise<Response> {
+    cloudFormation.template = cloudFormation.listed = this.resource ? [this.resource] : [];
+    const taken = await this.provider.send(type, resource, old, code);
     if (type !== 'Delete') this.outputs = taken.Data ?? {};
     return taken;
   }

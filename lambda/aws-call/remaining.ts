@@ -1,0 +1,81 @@
+/** Finds the resources that remain in a stack after its cleanup, and evaluates their properties as far as possible. */
+import { listResources, readTemplateResources, type Cleanup, type StackQuery } from '../shared/stack-phase';
+import { isRecord, toRecord } from '../shared/values';
+
+type Members = Readonly<Record<string, unknown>>;
+
+/** The values of a template's expressions, by their JSON. */
+export type Expressions = ReadonlyMap<string, unknown>;
+
+export interface Remaining {
+  readonly stackId: string;
+  readonly logicalId: string;
+  readonly physicalId: string;
+  /** As the template has them. */
+  readonly properties: Members;
+  /** Each `Ref` whose value CloudFormation reports. */
+  readonly known: Expressions;
+}
+
+export async function listRemaining(
+  query: StackQuery,
+  { parameters }: Cleanup,
+  isWanted: (logicalId: string, properties: Members) => boolean,
+): Promise<readonly Remaining[]> {
+  const { stackId } = query;
+  const wanted = Object.entries(await readTemplateResources(query))
+    .map(([logicalId, definition]) => {
+      const { Properties, Condition } = toRecord(definition);
+      return { logicalId, properties: toRecord(Properties), isConditional: Condition !== undefined };
+    })
+    .filter(({ logicalId, properties }) => isWanted(logicalId, properties));
+  if (wanted.length === 0) return [];
+
+  const listed = await listResources(query);
+  const references = [
+    ...listPseudoParameters(stackId),
+    ...parameters,
+    ...[...listed].map(([logicalId, { physicalId }]) => [logicalId, physicalId] as const),
+  ];
+  const known = new Map(references.flatMap(([Ref, value]) => (value ? [[JSON.stringify({ Ref }), value]] : [])));
+  return wanted.flatMap(({ logicalId, properties, isConditional }) => {
+    const { physicalId, isLeaving } = listed.get(logicalId) ?? {};
+    // A resource stays in the template if its condition turns false. Of several such, the last one deletes the thing.
+    return physicalId && !(isConditional && isLeaving) ? [{ stackId, logicalId, physicalId, properties, known }] : [];
+  });
+}
+
+/** @see https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/pseudo-parameter-reference.html */
+function listPseudoParameters(stackId: string): (readonly [name: string, value: string | undefined])[] {
+  const [, partition, , region, account] = stackId.split(':');
+  return [
+    ['AWS::AccountId', account],
+    ['AWS::Partition', partition],
+    ['AWS::Region', region],
+    ['AWS::StackId', stackId],
+    ['AWS::StackName', stackId.split('/')[1]],
+    ['AWS::URLSuffix', partition === 'aws' ? 'amazonaws.com' : undefined],
+  ];
+}
+
+/** Replaces the known expressions. Any other one stays an object, and so equals no value of a request. */
+export function evaluate(value: unknown, known: Expressions): unknown {
+  const found = known.get(JSON.stringify(value));
+  if (found !== undefined) return found;
+  if (Array.isArray(value)) return value.map((element: unknown) => evaluate(element, known));
+  if (!isRecord(value)) return value;
+  const members = Object.entries(value).map(([name, member]) => [name, evaluate(member, known)] as const);
+  const [[name, operands] = []] = members;
+  return (Array.isArray(operands) ? applyFunction(name, operands) : undefined) ?? Object.fromEntries(members);
+}
+
+/** The functions with which the CDK builds a string, and takes a part of an ARN or of a physical ID. */
+function applyFunction(name: string | undefined, [first, second]: readonly unknown[]): unknown {
+  const isString = (value: unknown): value is string => typeof value === 'string';
+  if (name === 'Fn::Select' && Array.isArray(second)) return second[Number(first)];
+  if (name === 'Fn::Split' && isString(first) && isString(second)) return second.split(first);
+  if (name === 'Fn::Join' && isString(first) && Array.isArray(second) && second.every(isString)) {
+    return second.join(first);
+  }
+  return undefined;
+}

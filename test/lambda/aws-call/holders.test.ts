@@ -1,0 +1,211 @@
+/** Whether a Delete sends `onDelete`, for what CloudFormation responds over HTTP. */
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { useSimulatedAws } from './support';
+import { createHandler } from '../../../lambda/router/handler';
+import { LocalResource } from '../../../local';
+import { escapeXml } from '../../../local/store/s3-error';
+import { encodePropertyTypes } from '../../../src/wire/property-types';
+import type { SimulatedAws } from '../../fakes/simulated-aws';
+
+const aws = useSimulatedAws();
+
+type Response = ReturnType<SimulatedAws['respond']>;
+
+const remove = (SecretId: unknown, more: object = {}) => ({
+  service: 'secrets-manager',
+  action: 'DeleteSecret',
+  parameters: { SecretId },
+  ...more,
+});
+const OWN = { identity: ['db'], delete: remove('db') };
+
+interface Surroundings {
+  readonly status?: string;
+  /** The properties of the resource `Other`. */
+  readonly other?: object;
+  /** Its other members, and its entry in the stack's list. */
+  readonly definition?: object;
+  readonly listed?: object;
+  /** Takes the place of CloudFormation's responses to some actions. */
+  readonly failures?: Readonly<Record<string, () => Response | undefined>>;
+}
+
+/** Deletes a resource, in a stack that also has the resource `Other`. */
+async function deleteResource(surroundings: Surroundings, own: object = OWN) {
+  const { status = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS', other = OWN, definition, listed, failures } = surroundings;
+  const Properties = { ...other, PropertyTypes: encodePropertyTypes(other) };
+  const Parameters = {
+    member: [
+      { ParameterKey: 'Name', ParameterValue: 'db' },
+      { ParameterKey: 'FromSsm', ParameterValue: '/name', ResolvedValue: 'db' },
+    ],
+  };
+  const member = [
+    { LogicalResourceId: 'Other', PhysicalResourceId: 'db~~0123abcd', ResourceStatus: 'CREATE_COMPLETE', ...listed },
+    { LogicalResourceId: 'Secret', PhysicalResourceId: 'db~~89abcdef' },
+  ];
+  const responses: Record<string, Response> = {
+    DescribeStacks: { Stacks: { member: { StackStatus: status, Parameters } } },
+    GetTemplate: { TemplateBody: escapeXml(JSON.stringify({ Resources: { Other: { Properties, ...definition } } })) },
+    ListStackResources: { StackResourceSummaries: { member } },
+  };
+  aws.respond = ({ action }) => failures?.[action]?.() ?? responses[action] ?? {};
+  let sleptMs = 0;
+  const handler = createHandler({ now: () => Date.now() + sleptMs, sleep: async (ms) => void (sleptMs += ms) });
+  const resource = new LocalResource(handler, { timeout: 900 });
+  await resource.create({ ...own });
+
+  const { status: result, reason, logs } = await resource.delete();
+
+  const warnings = logs.filter(({ level }) => level === 'warn').map(({ message }) => message);
+  return { result, reason, isSent: aws.actions.includes('DeleteSecret'), warning: warnings.at(-1), sleptMs };
+}
+
+const SKIPPED = { result: 'SUCCESS', isSent: false };
+const SENT = { result: 'SUCCESS', isSent: true };
+const join = (...parts: unknown[]) => ({ 'Fn::Join': ['', parts] });
+
+test('the log of a skip names the holder', async () => {
+  expect(await deleteResource({})).toMatchObject({
+    ...SKIPPED,
+    warning: 'onDelete was skipped, because Other holds the thing, and has the same onDelete.',
+  });
+});
+
+test('in a rollback, it also names rerunOn', async () => {
+  expect(await deleteResource({ status: 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS' })).toMatchObject({
+    ...SKIPPED,
+    warning: expect.stringMatching(/because Other holds the thing.* give Other a new value in rerunOn/),
+  });
+});
+
+test.each(['DELETE_IN_PROGRESS', 'ROLLBACK_IN_PROGRESS'])('in %s, no resource remains', async (status) => {
+  expect(await deleteResource({ status })).toMatchObject({ ...SENT, warning: undefined });
+  expect(aws.actions).toEqual(['DescribeStacks', 'DeleteSecret']);
+});
+
+test.each<[string, object]>([
+  ['no identity', { delete: remove('db') }],
+  ['its own physical ID', { delete: remove('PHYSICAL:RESOURCEID:') }],
+  ['a parameter', { identity: [{ Ref: 'Name' }], delete: remove({ Ref: 'Name' }) }],
+  ['a parameter from SSM', { delete: remove({ Ref: 'FromSsm' }) }],
+  ['joined strings', { delete: remove(join('d', 'b')) }],
+  ["another resource's ref", { delete: remove({ 'Fn::Select': [0, { 'Fn::Split': ['~~', { Ref: 'Secret' }] }] }) }],
+  ["the stack's region", { delete: remove('db', { region: { Ref: 'AWS::Region' } }) }],
+  ['other error handling', { delete: remove('db', { ignoreErrorCodesMatching: 'NotFound', waitFor: remove({}) }) }],
+])('the same request with %s holds the thing', async (_, other) => {
+  expect(await deleteResource({ other })).toMatchObject(SKIPPED);
+});
+
+test('numbers, booleans, null and the idempotency token count as they are sent', async () => {
+  const parameters = { SecretId: 'IDEMPOTENCY:TOKEN:', RecoveryWindowInDays: 7, ForceDeleteWithoutRecovery: null };
+  const both = { delete: remove('', { parameters }) };
+
+  expect(await deleteResource({ other: both }, both)).toMatchObject(SKIPPED);
+});
+
+test.each<[string, Surroundings]>([
+  ['another value', { other: { delete: remove('db2') } }],
+  ['another identity', { other: { ...OWN, identity: ['db', 'second'] } }],
+  ['another region', { other: { delete: remove('db', { region: 'sa-east-1' }) } }],
+  ['another account', { other: { delete: remove('db', { assumedRoleArn: 'arn:aws:iam::999999999999:role/x' }) } }],
+  ['another service', { other: { delete: remove('db', { service: 'sqs' }) } }],
+  ['another physical ID', { other: { delete: remove('PHYSICAL:RESOURCEID:') }, listed: { PhysicalResourceId: 'db2' } }],
+  ['an attribute', { other: { delete: remove({ 'Fn::GetAtt': ['Secret', 'Name'] }) } }],
+  ['an unknown part', { other: { delete: remove(join('db', { 'Fn::ImportValue': 'suffix' })) } }],
+  ['an unknown region', { other: { delete: remove('db', { region: { 'Fn::ImportValue': 'region' } }) } }],
+  [
+    'an attribute in an identity of other values',
+    { other: { ...OWN, identity: [{ 'Fn::GetAtt': ['Secret', 'Name'] }] } },
+  ],
+  ['a reference that no onDelete can have', { other: { delete: remove('RESPONSE:FIELD:Name:') } }],
+  ['a false condition', { definition: { Condition: 'Never' }, listed: { LogicalResourceId: 'Unrelated' } }],
+  [
+    'a condition that has turned false',
+    { definition: { Condition: 'Was' }, listed: { ResourceStatus: 'DELETE_IN_PROGRESS' } },
+  ],
+])('a resource with %s does not hold it', async (_, surroundings) => {
+  expect(await deleteResource(surroundings)).toMatchObject({ ...SENT, warning: undefined });
+});
+
+describe('if a query fails', () => {
+  const QUERIES = ['DescribeStacks', 'GetTemplate', 'ListStackResources'];
+  const throttle = (): Response => ({ error: 'Throttling' });
+  const failOnServer = (): Response => ({
+    status: 503,
+    raw: '<ErrorResponse><Error><Code>Unavailable</Code></Error></ErrorResponse>',
+  });
+  const deny = (): Response => ({ error: 'AccessDenied' });
+  const failTimes = (count: number, fail: () => Response) => {
+    let calls = 0;
+    return () => ((calls += 1) <= count ? fail() : undefined);
+  };
+  // The SDK multiplies its pauses by a random number.
+  beforeEach(() => jest.spyOn(Math, 'random').mockReturnValue(0));
+  afterEach(() => jest.restoreAllMocks());
+
+  describe.each(QUERIES)('%s', (action) => {
+    test.each([
+      ['throttling', 13, throttle],
+      ['a server error', 5, failOnServer],
+      ['a denial', 3, deny],
+    ])('%s is retried', async (_, count, fail) => {
+      expect(await deleteResource({ failures: { [action]: failTimes(count, fail) } })).toMatchObject(SKIPPED);
+    });
+
+    test('a denial soon sends onDelete, and the log names the permissions', async () => {
+      const outcome = await deleteResource({ failures: { [action]: deny } });
+
+      const fix = 'Allow the function to call cloudformation:DescribeStacks, GetTemplate and ListStackResources';
+      expect(outcome).toMatchObject({ ...SENT, warning: expect.stringContaining(fix), sleptMs: 7_000 });
+    });
+  });
+
+  test('the retries of all denials share their time', async () => {
+    const failures = { DescribeStacks: failTimes(3, deny), GetTemplate: failTimes(1, deny), ListStackResources: deny };
+
+    const { isSent, sleptMs } = await deleteResource({ failures });
+
+    expect([isSent, sleptMs <= 10_000]).toEqual([true, true]);
+  });
+
+  test.each(QUERIES.slice(1).flatMap((action) => [throttle, failOnServer].map((fail) => ({ action, fail }))))(
+    'in a cleanup, an outage of $action fails the Delete (%#)',
+    async ({ action, fail }) => {
+      expect(await deleteResource({ failures: { [action]: fail } })).toMatchObject({
+        result: 'FAILED',
+        isSent: false,
+        reason: expect.stringContaining('so onDelete was not sent'),
+      });
+    },
+  );
+
+  test.each([throttle, failOnServer])('an outage that hides the phase does not block a deletion (%#)', async (fail) => {
+    expect(await deleteResource({ failures: { DescribeStacks: fail } })).toMatchObject(SENT);
+  });
+
+  test('a template in YAML sends onDelete, and the log names the fix', async () => {
+    const failures = { GetTemplate: () => ({ TemplateBody: 'Resources: {}' }) };
+
+    expect(await deleteResource({ failures })).toMatchObject({ ...SENT, warning: expect.stringContaining('as JSON') });
+  });
+
+  test('without a route, onDelete follows the second attempt, and the log names the fix', async () => {
+    let attempts = 0;
+    const server = createServer((socket) => {
+      attempts += 1;
+      socket.once('data', () => socket.destroy());
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const address = server.address();
+    process.env.AWS_ENDPOINT_URL_CLOUDFORMATION = `http://127.0.0.1:${typeof address === 'object' && address?.port}`;
+    try {
+      const warning = expect.stringContaining('Give the function a route to CloudFormation');
+      expect({ ...(await deleteResource({})), attempts }).toMatchObject({ ...SENT, warning, attempts: 2, sleptMs: 0 });
+    } finally {
+      delete process.env.AWS_ENDPOINT_URL_CLOUDFORMATION;
+      server.close();
+    }
+  });
+});

@@ -1,0 +1,168 @@
+/** Renamed constructs, with their real templates and the bundle that ships, judged by the rows that exist afterwards. */
+import { App, CfnCondition, CfnParameter, CfnResource, Fn, NestedStack, Stack } from 'aws-cdk-lib';
+import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
+import { LocalCloudFormation } from '../../../local';
+import { AwsCall, type AwsCallProps } from '../../../src';
+import { SimulatedAws } from '../../fakes/simulated-aws';
+
+let aws: SimulatedAws;
+let cloudFormation: LocalCloudFormation | undefined;
+/** The plan of each row, by its key. */
+const rows = new Map<string, string>();
+let deleted: string[];
+
+beforeAll(async () => {
+  aws = await SimulatedAws.start();
+  aws.respond = ({ action, parameters: { Item, Key, SecretId } }) => {
+    if (action === 'PutItem') rows.set(Item.id.S, Item.plan.S);
+    if (action.startsWith('Delete') && rows.delete(SecretId ?? Key.id.S)) deleted.push(SecretId ?? Key.id.S);
+    if (action !== 'CreateSecret') return {};
+    rows.set(`secret-${rows.size}`, 'new');
+    return { Name: `secret-${rows.size - 1}` };
+  };
+});
+afterAll(async () => aws.close());
+beforeEach(() => rows.clear());
+afterEach(async () => {
+  await cloudFormation?.close();
+  cloudFormation = undefined;
+});
+
+/** @returns the rows that the deployment has deleted */
+async function deploy(declare: (stack: Stack) => unknown, forceRollback = false): Promise<readonly string[]> {
+  const app = new App();
+  const stack = new Stack(app, 'Shop');
+  new CfnResource(stack, 'Other', { type: 'AWS::CloudFormation::WaitConditionHandle' });
+  declare(stack);
+  const assembly = app.synth();
+  deleted = [];
+  cloudFormation ??= new LocalCloudFormation(assembly, { lambda: { environment: { AWS_ENDPOINT_URL: aws.endpoint } } });
+  const { status } = await cloudFormation.deploy('Shop', { assembly, forceRollback });
+  expect(status).toMatch(forceRollback ? /^UPDATE_ROLLBACK_COMPLETE$/ : /^(?:CREATE|UPDATE)_COMPLETE$/);
+  return deleted;
+}
+
+interface Row extends Partial<AwsCallProps> {
+  readonly plan?: string;
+  readonly table?: string;
+}
+
+function addRow(
+  scope: Stack,
+  id: string,
+  name: string,
+  { plan = 'small', table = 'tenants', ...props }: Row = {},
+): AwsCall {
+  const call = (action: string, parameters: object) => ({
+    service: 'DynamoDB',
+    action,
+    parameters: { TableName: table, ...parameters },
+  });
+  return new AwsCall(scope, id, {
+    identity: [name],
+    onUpdate: call('putItem', { Item: { id: { S: name }, plan: { S: plan } } }),
+    onDelete: call('deleteItem', { Key: { id: { S: name } } }),
+    resources: ['*'],
+    ...props,
+  });
+}
+
+const aTable = (stack: Stack): CfnResource => new CfnResource(stack, 'Table', { type: 'AWS::DynamoDB::Table' });
+
+test('tenants of a numbered list survive an insertion at the front, its rollback, and a removal', async () => {
+  const list =
+    (...names: string[]) =>
+    (stack: Stack) => {
+      const table = aTable(stack).ref;
+      names.forEach((name, index) => addRow(stack, `Tenant${index}`, name, { table }));
+    };
+  await deploy(list('blue', 'grün'));
+
+  expect(await deploy(list('red', 'blue', 'grün'), true)).toEqual(['red']);
+  expect(await deploy(list('red', 'blue', 'grün'))).toEqual([]);
+  expect(await deploy(list('blue', 'grün'))).toEqual(['red']);
+
+  await cloudFormation?.destroy();
+  expect([...rows]).toEqual([]);
+});
+
+test('after the rollback of a rename with an edit, rerunOn restores the values', async () => {
+  await deploy((stack) => addRow(stack, 'Tenant', 'blue'));
+
+  await deploy((stack) => addRow(stack, 'Customer', 'blue', { plan: 'large' }), true);
+  expect([...rows]).toEqual([['blue', 'large']]);
+
+  await deploy((stack) => addRow(stack, 'Tenant', 'blue', { rerunOn: ['1'] }));
+  expect([...rows]).toEqual([['blue', 'small']]);
+});
+
+test('an attribute in onDelete counts once identity lists it', async () => {
+  const declare = (id: string, isListed: boolean) => (stack: Stack) => {
+    const table = aTable(stack).getAtt('Arn').toString();
+    addRow(stack, id, 'blue', { table, identity: isListed ? ['blue', table] : ['blue'] });
+  };
+  await deploy(declare('Tenant', false));
+
+  expect(await deploy(declare('Tenant', true))).toEqual([]);
+  expect(await deploy(declare('Customer', true))).toEqual([]);
+  expect(await deploy(declare('Client', true), true)).toEqual([]);
+  expect(await deploy(() => {})).toEqual(['blue']);
+});
+
+test('a rename inside a nested stack keeps its row, with values from the parent', async () => {
+  const declare = (id: string) => (stack: Stack) => {
+    const name = new CfnParameter(stack, 'Name', { default: 'blue' }).valueAsString;
+    addRow(new NestedStack(stack, 'Tenants'), id, name, { table: aTable(stack).getAtt('Arn').toString() });
+  };
+  await deploy(declare('Tenant'));
+
+  expect(await deploy(declare('Customer'), true)).toEqual([]);
+  expect(await deploy(declare('Customer'))).toEqual([]);
+});
+
+test('a row passes between two conditions, and is deleted when both are false', async () => {
+  const declare =
+    (...active: string[]) =>
+    (stack: Stack) => {
+      for (const id of ['First', 'Second']) {
+        const expression = Fn.conditionEquals(active.includes(id), true);
+        addRow(stack, id, 'blue', { condition: new CfnCondition(stack, `Has${id}`, { expression }) });
+      }
+    };
+  await deploy(declare('First'));
+
+  expect(await deploy(declare('Second'))).toEqual([]);
+  expect(await deploy(declare('First', 'Second'))).toEqual([]);
+  expect(await deploy(declare())).toEqual(['blue']);
+});
+
+test('of two calls that delete by their assigned IDs, removing one deletes its thing', async () => {
+  const declare =
+    (...ids: string[]) =>
+    (stack: Stack) => {
+      const call = (action: string, parameters: object) => ({ service: 'SecretsManager', action, parameters });
+      const physicalResourceId = PhysicalResourceId.fromResponse('Name');
+      for (const id of ids) {
+        new AwsCall(stack, id, {
+          identity: [],
+          onCreate: { ...call('createSecret', { Name: 'any' }), physicalResourceId },
+          onDelete: call('deleteSecret', { SecretId: new PhysicalResourceIdReference() }),
+          resources: ['*'],
+        });
+      }
+    };
+  await deploy(declare('First'));
+  await deploy(declare('First', 'Second'));
+
+  expect(await deploy(declare('Second'))).toEqual(['secret-0']);
+  expect([...rows.keys()]).toEqual(['secret-1']);
+});
+
+test('an identical onDelete runs for each resource, once each has an identity of its own', async () => {
+  const declare = (ids: string[], hasIdentity: boolean) => (stack: Stack) =>
+    ids.map((id) => addRow(stack, id, 'cache', { identity: hasIdentity ? [id] : undefined }));
+  await deploy(declare(['First', 'Second'], false));
+
+  expect(await deploy(declare(['First', 'Second'], true))).toEqual([]);
+  expect(await deploy(declare(['Second'], true))).toEqual(['cache']);
+});

@@ -32,6 +32,7 @@ export interface Question {
 
 /** test/e2e/README.md lists how the engine differs from AWS. */
 export const GAPS = {
+  cleanup: 'The engine reports no cleanup after an update, and restores the template only after that of a rollback',
   concurrency: 'The engine creates one resource after the other',
   containers: 'The engine runs no containers',
   destinations: 'The engine calls no destinations for a custom resource',

@@ -3,6 +3,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { PutBucketPolicyCommand, PutObjectCommand } from '@aws-sdk/client-s3';
+import { CLEANUP_QUESTIONS } from './cleanup-questions';
 import { EXPRESS_QUESTIONS } from './express-questions';
 import { filler, type ProbeStack } from './probe';
 import { type Answer, GAPS, type Question } from './question';
@@ -14,6 +15,7 @@ import { DEFAULT_VARIANTS } from '../../local/cloudformation/protocol/variants';
 
 export const QUESTIONS: readonly Question[] = [
   ...ROLLBACK_QUESTIONS,
+  ...CLEANUP_QUESTIONS,
   ...EXPRESS_QUESTIONS,
   ...TASK_QUESTIONS,
   ...RUNTIME_QUESTIONS,

@@ -1,8 +1,11 @@
 /** Each question must recognize the variant that is simulated. */
+import { CLEANUP_QUESTIONS } from './cleanup-questions';
 import { ProbeStack } from './probe';
 import { ROLLBACK_QUESTIONS } from './rollback-questions';
 import { SimulatedAccount } from './simulated-account';
 import { Variants } from '../../local';
+
+const QUESTIONS = [...ROLLBACK_QUESTIONS, ...CLEANUP_QUESTIONS];
 
 const OTHER_VARIANTS: readonly Partial<Variants>[] = [
   { rollbackPhysicalId: 'new' },
@@ -13,13 +16,13 @@ const OTHER_VARIANTS: readonly Partial<Variants>[] = [
 ];
 
 test.each([
-  ...ROLLBACK_QUESTIONS.map(({ id, local }) => ({ id, reading: local, variants: {} })),
+  ...QUESTIONS.map(({ id, local }) => ({ id, reading: local, variants: {} })),
   ...OTHER_VARIANTS.flatMap((variants) => Object.entries(variants).map(([id, reading]) => ({ id, reading, variants }))),
 ])(
   '$id is read as $reading',
   async ({ id, reading, variants }) => {
     const account = new SimulatedAccount(variants);
-    const question = ROLLBACK_QUESTIONS.find((each) => each.id === id);
+    const question = QUESTIONS.find((each) => each.id === id);
 
     const answer = await question?.ask(new ProbeStack(account, 'run', id), '').finally(async () => account.close());
 

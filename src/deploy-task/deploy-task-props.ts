@@ -77,6 +77,9 @@ export interface DeployTaskProps extends SharedFunctionProps {
    * It runs after `before` is deleted, and while `after` still exists. It does not run if you remove or rename the
    * construct, or a nested stack around it. If it fails, so does the deletion.
    *
+   * If the job refers to a bucket of the stack, it ends before a `BucketEmptier` or `autoDeleteObjects` empties that.
+   * List a `BucketFolder` or `BucketObject` that it reads in `after`, and also the emptier of an imported bucket.
+   *
    * @default - nothing runs
    */
   readonly onDestroy?: Job;

@@ -188,7 +188,7 @@ export class DeployTask extends Construct implements ec2.IConnectable, iam.IGran
       }
     });
     this.network.addSecurityGroup(...(job.securityGroups ?? []));
-    this.jobs.push({ resource: cfnResource, job });
+    this.jobs.push({ resource: cfnResource, job, runsOnDestroy: !isMain });
     return cfnResource;
   }
 

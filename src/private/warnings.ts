@@ -9,7 +9,7 @@ const SHARED_FUNCTION = 'This prop of a `DeployTask` configures the shared funct
 
 export const WARNINGS = {
   bundlingWarning: 'esbuild has reported a warning, or an import whose name is computed.',
-  changingPhysicalResourceId: 'A physical ID contains the current time.',
+  changingPhysicalResourceId: 'A physical ID or `identity` contains the current time.',
   codeChangeNotDetected: 'Code or an image depends on a value whose change neither updates a resource nor runs a job.',
   codeIsNotBundled: 'A hash depends on code in a stack that is not selected.',
   compiledFileIsOutdated: 'The bundle contains a compiled file that is older than its TypeScript source.',
@@ -34,6 +34,8 @@ export const WARNINGS = {
   memorySizeOfSharedFunction: SHARED_FUNCTION,
   migrationsNotDeployed: "A job has a database, but its code has none of the project's migrations.",
   noEchoParameterInProperties: 'A property refers to a secret parameter, which the handler receives in plain text.',
+  objectsArePruned: 'A `BucketDeployment` would delete what a `BucketObject` or a `BucketFolder` writes.',
+  objectsGoBeforeJob: 'The objects of a bucket that `onDestroy` refers to can be deleted before that job has ended.',
   outputLostInMigration: 'A move from `AwsCustomResource` would lose an output that the stack reads.',
   packageNeedsItsFiles: 'A bundled package loads native code.',
   packageVersionsDiffer: 'The importers of a package in `nodeModules` use different versions.',

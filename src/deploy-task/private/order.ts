@@ -5,6 +5,7 @@ import { Construct, IConstruct } from 'constructs';
 import { findAttachments } from './attachments';
 import { BoundJob, Needs } from './bound-job';
 import { collectEarlierStacks, DependencyGraph, listDeployedWith, listResources } from './graph';
+import { runBeforeObjectsGo } from './needed-objects';
 import { misuse, spellName } from '../../private/checks';
 import { findRootStack } from '../../private/permissions/stack-queries';
 import { findAccessResources } from '../../private/provider/implicit-dependencies';
@@ -16,6 +17,7 @@ import { DeployTaskProps } from '../deploy-task-props';
 export interface JobResource {
   readonly resource: CfnResource;
   readonly job: BoundJob;
+  readonly runsOnDestroy: boolean;
 }
 
 interface TaskOrder extends Pick<DeployTaskProps, 'after' | 'before' | 'condition'> {
@@ -48,6 +50,11 @@ export function orderTask(order: TaskOrder): void {
     for (const one of tasks) addDependents(one, (part) => part.cfnResourceType === DEPLOY_TASK_TYPE);
     for (const one of tasks) addAttachments(one, tasks);
     for (const one of tasks) addDependents(one, () => true);
+    for (const { task: owner, jobs } of tasks) {
+      for (const { resource, job } of jobs.filter(({ runsOnDestroy }) => runsOnDestroy)) {
+        runBeforeObjectsGo(owner, resource, listNeededResources(owner, job));
+      }
+    }
   });
 }
 

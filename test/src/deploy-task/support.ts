@@ -6,9 +6,9 @@ import { EcsFargateLaunchTarget, EcsRunTask } from 'aws-cdk-lib/aws-stepfunction
 import type { Construct } from 'constructs';
 import { getResources, theOne } from '../support';
 
-export function aFunction(stack: Stack, id = 'Fn', props: Partial<lambda.FunctionProps> = {}): lambda.Function {
+export function aFunction(scope: Construct, id = 'Fn', props: Partial<lambda.FunctionProps> = {}): lambda.Function {
   const code = lambda.Code.fromInline('exports.handler = async () => 1');
-  return new lambda.Function(stack, id, {
+  return new lambda.Function(scope, id, {
     runtime: lambda.Runtime.NODEJS_22_X,
     handler: 'index.handler',
     code,

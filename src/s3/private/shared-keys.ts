@@ -7,6 +7,7 @@
 import { Annotations, CfnResource, Stack } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { grantTakeover } from './object-permissions';
+import { warnOfPruning } from './pruning';
 import { addWarning } from '../../private/warnings';
 import { whenComplete } from '../../private/when-complete';
 import type { TypedCustomResource } from '../../typed-custom-resource';
@@ -42,6 +43,7 @@ export function registerObject(object: DeclaredObject): void {
   const { folders, objects } = getRegistry(object.construct);
   objects.push(object);
   for (const folder of folders) allowTakeover(folder, object);
+  warnOfPruning(object.construct, object.props.bucket, () => [object.props.key]);
 }
 
 export function registerFolder(folder: DeclaredFolder): void {
@@ -49,6 +51,8 @@ export function registerFolder(folder: DeclaredFolder): void {
   const earlier = [...folders];
   folders.push(folder);
   for (const object of objects) allowTakeover(folder, object);
+  const { bucket, prefix = '' } = folder.props;
+  warnOfPruning(folder.construct, bucket, () => [...folder.files].map((name) => prefix + name));
   whenComplete(folder.construct, () => {
     yieldToObjects(folder, objects);
     for (const other of earlier) rejectOverlap(folder, other);

@@ -297,6 +297,9 @@ test.each<[AwsCallProps, string]>([
   [{ identity: [], onUpdate: timed }, 'of onUpdate contains the current time.* deployment, move the time to rerunOn'],
   [{ identity: [], onCreate: timed, onUpdate: rotate }, 'of onCreate contains .* deployment, move the time to rerunOn'],
   [{ identity: [], onCreate: timed }, 'of onCreate contains .* make it the onUpdate, and move the time to rerunOn'],
+  [{ identity: [`audit-${NOW}`], onCreate: rotate, onDelete: rotate }, 'identity contains the current time.* rerunOn'],
+  [{ identity: ['db', new Date().toISOString()], onUpdate: rotate, onDelete: rotate }, 'deletes the last one'],
+  [{ identity: [String(Date.now() / 1000)], onUpdate: rotate, onDelete: rotate }, 'deletes the last one'],
 ])('what works differently than in AwsCustomResource is a warning (%#)', (props, warning) => {
   const stack = aStack();
   new AwsCall(stack, 'Call', props);
@@ -320,6 +323,7 @@ test.each<AwsCallProps>([
   { identity: [], onUpdate: timed, rerunOn: [NOW] },
   { identity: [], onCreate: timed, onUpdate: rotate, rerunOn: [NOW] },
   { identity: [`run-${NOW}`], onCreate: timed },
+  { identity: ['audit-1715564800000', '123456789012'], onUpdate: rotate, onDelete: rotate, rerunOn: [NOW] },
 ])('an old time, or one that the app has declared, is no warning (%#)', (props) => {
   const stack = aStack();
   new AwsCall(stack, 'Call', props);

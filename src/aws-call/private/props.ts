@@ -21,7 +21,7 @@ export function checkProps(scope: Construct, props: AwsCallProps): void {
   if (pollsSecrets(props)) warn('secretInExecution', STORED_SECRET);
   const { onCreate, onUpdate } = props;
   if (props.identity !== undefined) {
-    const message = findTimeWithoutEffect(props);
+    const message = findTimeInIdentity(props) ?? findTimeWithoutEffect(props);
     return message === undefined ? undefined : warn('changingPhysicalResourceId', message);
   }
   const time = onUpdate === undefined ? findCurrentTime(onCreate?.physicalResourceId?.id) : undefined;
@@ -30,6 +30,17 @@ export function checkProps(scope: Construct, props: AwsCallProps): void {
   // `AwsCustomResource` calls nothing in an Update without `onUpdate`, so such an ID has no effect there.
   if (props.migratedFromAwsCustomResource) throw misuse(scope, spellNames(RUNS_ALWAYS));
   warn('changingPhysicalResourceId', RUNS_ALWAYS);
+}
+
+/** Without `onDelete`, that only sends `onCreate` in every deployment, which an app may want. */
+function findTimeInIdentity({ identity = [], onDelete }: AwsCallProps): string | undefined {
+  const hasTime = (value: unknown): boolean =>
+    ['string', 'number'].includes(typeof value) && findRecentTime(String(value)) !== undefined;
+  if (onDelete === undefined || !identity.some(hasTime)) return undefined;
+  return (
+    'identity contains the current time, so every deployment creates another thing, and deletes the last one. To ' +
+    'keep the thing, use a constant instead of the time. To send onUpdate in every deployment, put the time into rerunOn.'
+  );
 }
 
 /** With `identity`, a time in an ID runs nothing, unless the app has declared that it does. */

@@ -33,7 +33,7 @@ const UNKNOWN_HOLDER = 'Cannot determine whether another resource holds the thin
 /**
  * Whether a Delete must leave the thing alone. The log then names the resource that holds it.
  *
- * @throws if CloudFormation fails for now, and has reported a cleanup. A Delete that fails there only orphans
+ * @throws if CloudFormation has reported a cleanup, and then fails temporarily. A Delete that fails there only orphans
  */
 export async function isHeldByAnother(request: ResourceRequest, calls: SentCalls, run: Run): Promise<boolean> {
   const { stackId, logicalResourceId, requestType } = request;
@@ -68,41 +68,47 @@ export async function isHeldByAnother(request: ResourceRequest, calls: SentCalls
 }
 
 function holds(other: Remaining, calls: SentCalls, run: Run): boolean {
-  const known = new Map([...revealIdentity(other, calls), ...other.known]);
+  // If the fingerprint in the other's physical ID fits this resource's `identity`, both have these values.
+  const fits = calls.identity !== undefined && hasFingerprint(other, identifyDeclared(calls, other.stackId));
+  const shared = fits ? (calls.identity ?? []) : [];
+  const known = new Map([...revealExpressions(other.properties.identity, shared), ...other.known]);
   const { identity, delete: remove } = restoreProperties(evaluate(other.properties, known));
-  if (identity !== undefined && calls.identity !== undefined && !isSameValue(identity, calls.identity)) return false;
+  const isSameIdentity = isSameValue(garble(identity, shared), garble(calls.identity, shared));
+  if (identity !== undefined && calls.identity !== undefined && !isSameIdentity) return false;
 
   // The other members do not count for the request, and may have unknown values.
   const { service, action, parameters, region, assumedRoleArn } = toRecord(remove);
   const theirs = parseOldCalls({ delete: { service, action, parameters, region, assumedRoleArn } }).delete;
   // Only a `waitFor` can refer to a field, so such a request can never be sent.
   if (theirs === undefined || listReferencedFields(theirs).length > 0) return false;
-  const fillId = (call: SentCall | undefined, id: string | undefined): SentCall | undefined =>
-    call && { ...call, parameters: toRecord(fill(call.parameters, { ...run, id })) };
+  const complete = (call: SentCall | undefined, id: string | undefined): SentCall | undefined =>
+    call && { ...call, parameters: toRecord(garble(fill(call.parameters, { ...run, id }), shared)) };
   const theirId = toThingId(stripIdSuffix(other.physicalId));
-  return isSameRequest(fillId(theirs, theirId), fillId(calls.delete, run.id), other.stackId);
+  return isSameRequest(complete(theirs, theirId), complete(calls.delete, run.id), other.stackId);
 }
 
-/**
- * Returns the values of the expressions in another resource's `identity`, such as an `Fn::GetAtt`. They are this
- * resource's values, if the fingerprint in the other's physical ID fits those.
- */
-function revealIdentity(other: Remaining, calls: SentCalls): Expressions {
-  const { identity } = other.properties;
-  const fits = calls.identity !== undefined && hasFingerprint(other, identifyDeclared(calls, other.stackId));
-  if (!fits || !Array.isArray(identity)) return new Map();
+/** Gives the expressions in a template's `identity`, such as an `Fn::GetAtt` or a dynamic reference, their values. */
+function revealExpressions(identity: unknown, values: readonly unknown[]): Expressions {
+  const isExpression = (value: unknown): boolean => typeof value === 'object' || String(value).includes('{{resolve:');
+  const given: readonly unknown[] = Array.isArray(identity) ? identity : [];
   return new Map(
-    identity.flatMap((value: unknown, index) =>
-      isLiteral(value) ? [] : [[JSON.stringify(value), calls.identity?.[index]] as const],
-    ),
+    values.flatMap((value, index) => (isExpression(given[index]) ? [[JSON.stringify(given[index]), value]] : [])),
   );
 }
 
 /**
- * Whether the template shows the value that a request has. `GetTemplate` does not resolve a dynamic reference, and
- * returns `?` for a character beyond ASCII (https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/814).
+ * Writes some strings as `GetTemplate` does, wherever they occur: with `?` for each character beyond ASCII. Only
+ * strings that both resources are known to have may be compared that way.
+ *
+ * @see https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/814
  */
-const isLiteral = (value: unknown): boolean => typeof value !== 'object' && !/\?|\{\{resolve:/.test(String(value));
+function garble(value: unknown, strings: readonly unknown[]): unknown {
+  const json = strings
+    .map((one) => JSON.stringify(String(one)).slice(1, -1))
+    .sort((one, other) => other.length - one.length)
+    .reduce((whole, one) => whole.split(one).join(one.replace(/\P{ASCII}/gu, '?')), JSON.stringify(value ?? null));
+  return JSON.parse(json);
+}
 
 /** A rollback sends the remaining resource no request, so nothing restores the values that the leaving one has sent. */
 function describeSkip({ logicalId }: Remaining, { isRollback }: Cleanup): string {

@@ -17,6 +17,9 @@ export interface Remaining {
   readonly known: Expressions;
 }
 
+/** What `DescribeStacks` returns for a parameter with `NoEcho`. */
+const NO_ECHO = '****';
+
 export async function listRemaining(
   query: StackQuery,
   { parameters }: Cleanup,
@@ -37,7 +40,11 @@ export async function listRemaining(
     ...parameters,
     ...[...listed].map(([logicalId, { physicalId }]) => [logicalId, physicalId] as const),
   ];
-  const known = new Map(references.flatMap(([Ref, value]) => (value ? [[JSON.stringify({ Ref }), value]] : [])));
+  const known = new Map(
+    references
+      .filter(([, value]) => value !== undefined && value !== NO_ECHO)
+      .map(([Ref, value]) => [JSON.stringify({ Ref }), value]),
+  );
   return wanted.flatMap(({ logicalId, properties, isConditional }) => {
     const { physicalId, isLeaving } = listed.get(logicalId) ?? {};
     // A resource stays in the template if its condition turns false. Of several such, the last one deletes the thing.

@@ -110,7 +110,7 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
    * The runtime calls this method if the physical ID does not show the thing's `replaceOn` values, before a
    * replacement, and after `update` has thrown. It may pass an ID that does not exist.
    *
-   * If it finds nothing before a replacement, the runtime takes the thing for new, and deletes it after a failure. That
+   * If it finds nothing before a replacement, the runtime treats the thing as new, and deletes it after a failure. That
    * does not apply if it has called `owns`, because the thing may only lack its mark. So test a mark with `owns`.
    *
    * @default - no lookup, which is safe only if the thing is never replaced

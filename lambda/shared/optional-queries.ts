@@ -5,7 +5,7 @@
  * | the query                                            | the Delete                                      |
  * |------------------------------------------------------|-------------------------------------------------|
  * | is throttled or fails on the server, despite retries | fails, and deletes nothing                      |
- * | is denied, or can never succeed for another reason   | soon goes ahead, and the log has the fix        |
+ * | is denied, or can never succeed for another reason   | proceeds within 10 seconds, and logs the fix    |
  */
 import { isThrottled } from './aws/errors';
 import { isDenied, readStatus } from './denied';

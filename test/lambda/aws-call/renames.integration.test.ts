@@ -96,7 +96,7 @@ test('after the rollback of a rename with an edit, rerunOn restores the values',
   expect([...rows]).toEqual([['blue', 'small']]);
 });
 
-test('an attribute in onDelete counts once identity lists it', async () => {
+test('an attribute in onDelete counts for a resource that was created with it in identity', async () => {
   const declare = (id: string, isListed: boolean) => (stack: Stack) => {
     const table = aTable(stack).getAtt('Arn').toString();
     addRow(stack, id, 'blue', { table, identity: isListed ? ['blue', table] : ['blue'] });
@@ -158,11 +158,28 @@ test('of two calls that delete by their assigned IDs, removing one deletes its t
   expect([...rows.keys()]).toEqual(['secret-1']);
 });
 
-test('an identical onDelete runs for each resource, once each has an identity of its own', async () => {
-  const declare = (ids: string[], hasIdentity: boolean) => (stack: Stack) =>
-    ids.map((id) => addRow(stack, id, 'cache', { identity: hasIdentity ? [id] : undefined }));
-  await deploy(declare(['First', 'Second'], false));
+test.each([undefined, ['cache']])(
+  'an identical onDelete runs for each resource, once each has added a value to the identity %j',
+  async (identity) => {
+    const declare = (ids: string[], hasOwn: boolean) => (stack: Stack) =>
+      ids.map((id) => addRow(stack, id, 'cache', { identity: hasOwn ? [...(identity ?? []), id] : identity }));
+    await deploy(declare(['First', 'Second'], false));
 
-  expect(await deploy(declare(['First', 'Second'], true))).toEqual([]);
-  expect(await deploy(declare(['Second'], true))).toEqual(['cache']);
+    expect(await deploy(declare(['First', 'Second'], true))).toEqual([]);
+    expect(await deploy(declare(['Second'], true))).toEqual(['cache']);
+  },
+);
+
+test('a rename keeps rows with an empty or a secret parameter, and with names that GetTemplate garbles', async () => {
+  const declare = (prefix: string, names: string[]) => (stack: Stack) => {
+    const suffix = new CfnParameter(stack, 'Suffix', { default: '' }).valueAsString;
+    addRow(stack, `${prefix}Empty`, 'blue', { table: `tenants${suffix}` });
+    addRow(stack, `${prefix}Secret`, new CfnParameter(stack, 'Name', { default: 'red', noEcho: true }).valueAsString);
+    for (const [index, name] of names.entries()) {
+      addRow(stack, `${prefix}${index}`, `${name}/営業`, { identity: [name, '営業'] });
+    }
+  };
+  await deploy(declare('Tenant', ['東京', '大阪']));
+
+  expect(await deploy(declare('Customer', ['東京']))).toEqual(['大阪/営業']);
 });

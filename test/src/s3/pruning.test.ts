@@ -1,5 +1,5 @@
 /** Synthesis warns of a `BucketDeployment` that would prune the objects of this library's constructs. */
-import { Stack } from 'aws-cdk-lib';
+import { Aws, Stack } from 'aws-cdk-lib';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source, type BucketDeploymentProps } from 'aws-cdk-lib/aws-s3-deployment';
 import { BucketFolder, BucketObject, ObjectSource } from '../../../src';
@@ -63,4 +63,28 @@ test.each([
   addDeployment(second, target === 'the same bucket' ? bucket : declare(second));
 
   expect(listWarnings(object)).toEqual(isPruned ? [WARNING] : []);
+});
+
+test.each<[string, (stack: Stack, bucket: s3.Bucket, deployment: BucketDeployment) => s3.IBucket]>([
+  ['deployedBucket', (_stack, _bucket, deployment) => deployment.deployedBucket],
+  ['an import of its name', (stack) => s3.Bucket.fromBucketName(stack, 'Imported', 'site')],
+])('the bucket is recognized as %s', (_, refer) => {
+  const stack = aStack();
+  const bucket = new s3.Bucket(stack, 'Bucket', { bucketName: 'site' });
+  const object = addObject(stack, refer(stack, bucket, addDeployment(stack, bucket)));
+
+  expect(listWarnings(object)).toEqual([WARNING]);
+});
+
+test("under a prefix with a token, the warning's pattern ends the warning", () => {
+  const warn = (exclude: string[]): string[] => {
+    const stack = aStack();
+    const bucket = new s3.Bucket(stack, 'Bucket');
+    addDeployment(stack, bucket, { destinationKeyPrefix: `web/${Aws.STACK_NAME}`, exclude });
+    const key = `web/${Aws.STACK_NAME}/config-${Aws.REGION}.json`;
+    return listWarnings(new BucketObject(stack, 'Config', { bucket, key, source: ObjectSource.json({}) }));
+  };
+
+  expect(warn([])).toEqual([expect.stringContaining('as with "config-*.json"')]);
+  expect(warn(['config-*.json'])).toEqual([]);
 });

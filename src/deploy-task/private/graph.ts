@@ -1,5 +1,5 @@
 /** Determines what waits for what in a deployment: among resources, and among the stacks of an app. */
-import { CfnResource, Stack } from 'aws-cdk-lib';
+import { CfnResource, CfnStack, Stack } from 'aws-cdk-lib';
 import { Dependable, IConstruct, IDependable } from 'constructs';
 import { findRootStack } from '../../private/permissions/stack-queries';
 import { listDependencies } from '../../private/template-graph';
@@ -56,10 +56,14 @@ export class DependencyGraph {
   }
 }
 
-/** A resource outside a nested stack can only wait for all of that stack. */
+/** A resource outside a nested stack can only wait for all of that stack, and so for what the stack waits for. */
 function widen(dependency: CfnResource, dependent: CfnResource): CfnResource[] {
-  const isOtherNestedStack = (scope: IConstruct): boolean =>
+  const isOtherNestedStack = (scope: IConstruct): scope is Stack =>
     Stack.isStack(scope) && scope.nested && !dependent.node.scopes.includes(scope);
-  const nested = dependency.node.scopes.find(isOtherNestedStack);
-  return nested === undefined ? [dependency] : listResources([nested]);
+  // `Stack.addDependency` orders two nested stacks by their resources in the parent.
+  const siblings = dependency instanceof CfnStack ? (dependency.node.scope?.node.scope?.node.children ?? []) : [];
+  const nested =
+    dependency.node.scopes.find(isOtherNestedStack) ??
+    siblings.filter(isOtherNestedStack).find(({ nestedStackResource }) => nestedStackResource === dependency);
+  return nested === undefined ? [dependency] : listResources([nested, nested.nestedStackResource ?? nested]);
 }

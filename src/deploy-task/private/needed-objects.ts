@@ -59,8 +59,11 @@ function listBuckets(resource: CfnResource, property = /^/): CfnResource[] {
 function describeRace(deleter: CfnResource, isCycle: boolean): string {
   // Each of these resources is two levels below the construct that the app has declared.
   const { path } = (deleter.node.scope?.node.scope ?? deleter).node;
+  // Emptiers that are declared before the task share a policy, and so wait for each other's buckets.
+  const cycleFix =
+    'List it in after. If that fails, remove what makes it depend on the task, or declare it below the task';
   const [when, fix] = isCycle
-    ? ['before the job runs, because it depends on the task', 'Remove that dependency, and list it in after']
+    ? ['before the job runs, because it depends on the task', cycleFix]
     : ['while the job runs', 'List it in after'];
   return (
     `${spellName('onDestroy')} refers to a bucket whose objects ${path} deletes ${when}. ${fix}. If the job does ` +

@@ -1,5 +1,6 @@
 /** `onDestroy` ends before the objects of its bucket are deleted, or synthesis warns. `getResources` fails for a cycle. */
 import { CfnCondition, Fn, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Construct } from 'constructs';
 import { aFargateTask, aFunction, listWarnings } from './support';
@@ -138,8 +139,38 @@ test.each([false, true])(
     aFunction(uploads, 'Api');
     const task = addBackup(stack, bucket, { before: [uploads], after: isListed ? [emptier] : [] });
 
-    const warning = expect.stringMatching(/Stack\/Uploads\/Emptier deletes before the job runs.* list it in after/);
+    const warning = expect.stringMatching(/Stack\/Uploads\/Emptier deletes before the job runs.* List it in after/);
     expect(listDeletedLater(stack).includes('Custom::BucketEmptier')).toBe(isListed);
     expect(listWarnings(task)).toEqual(isListed ? [] : [warning]);
   },
 );
+
+test.each([true, false])(
+  'an emptier that shares a policy with one in before is a warning, if it is declared first: %s',
+  (isFirst) => {
+    const stack = aStack();
+    const [bucket, later] = [aBucket(stack), aBucket(stack, 'Later')];
+    const addEmptier = (): unknown => new BucketEmptier(stack, 'Emptier', { bucket });
+    new BucketEmptier(stack, 'LaterEmptier', { bucket: later });
+    if (isFirst) addEmptier();
+    const task = addBackup(stack, bucket, { before: [later] });
+    if (!isFirst) addEmptier();
+
+    expect(listDeletedLater(stack).includes('Custom::BucketEmptier')).toBe(!isFirst);
+    expect(listWarnings(task)).toEqual(isFirst ? [expect.stringContaining('declare it below the task')] : []);
+  },
+);
+
+test('an order between nested stacks causes a warning instead of a cycle', () => {
+  const stack = aStack();
+  const bucket = aBucket(stack, 'Bucket', true);
+  const [jobs, readers] = [new NestedStack(stack, 'Jobs'), new NestedStack(stack, 'Readers')];
+  const task = addBackup(jobs, bucket);
+  readers.addDependency(jobs);
+  const reader = new iam.Role(readers, 'Reader', { assumedBy: new iam.AccountRootPrincipal() });
+  const resources = [bucket.bucketArn];
+  bucket.addToResourcePolicy(new iam.PolicyStatement({ actions: ['s3:ListBucket'], principals: [reader], resources }));
+
+  expect(Object.keys(getResources(stack))).not.toEqual([]);
+  expect(listWarnings(task)).toEqual([expect.stringContaining('because it depends on the task')]);
+});

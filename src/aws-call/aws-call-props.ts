@@ -40,7 +40,7 @@ export interface AwsCallProps extends SharedFunctionProps {
    * Editing only this call sends nothing. A later deletion has the new parameters.
    *
    * It is skipped if another `AwsCall` that remains in the stack has the same request, as after you rename the
-   * construct. That resource sends it when it leaves. To send it for each resource, give each another `identity`.
+   * construct. That resource sends it when it leaves. To send it for each, add a value of its own to each `identity`.
    *
    * @default - nothing is called
    */

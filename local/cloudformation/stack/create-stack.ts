@@ -11,7 +11,7 @@ import { Plan } from './plan';
 import { UnfinishedUpdate } from './stack-state';
 import { CREATION_CANCELLED, describeFailedResources, UPDATE_CANCELLED } from '../protocol/messages';
 
-const ROLLBACK_FORCED = 'All resources succeeded, and the rollback was forced.';
+export const ROLLBACK_FORCED = 'All resources succeeded, and the rollback was forced.';
 
 /** @returns the reason for the failure, or undefined if the stack was created */
 export async function createStack(operation: StackOperation): Promise<string | undefined> {

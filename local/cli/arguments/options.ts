@@ -88,7 +88,10 @@ export const OPTIONS = {
     help: ['After a failure, keep what succeeded, as cdk deploy --no-rollback does.'],
   },
   'force-rollback': {
-    help: ['Fail the first stack that changes, after its last resource has succeeded,', 'to try its rollback.'],
+    help: [
+      'Fail the first stack that changes, after its last resource has succeeded,',
+      'to try its rollback. The exit code is then 1.',
+    ],
   },
   watch: { help: ['After each change to the app, synthesize it, deploy it and run its handlers.'] },
   event: { value: 'FILE', help: ['Read the event from this JSON file. Use - for standard input.'] },

@@ -18,6 +18,7 @@ import {
   asUsageError,
 } from '../open-cloudformation';
 import { FailurePlaces } from '../output/failure-places';
+import { describeUnreachedStacks } from '../output/forced-rollback';
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
 import { Warnings } from '../output/warnings';
@@ -111,7 +112,8 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
   try {
     const once = async (): Promise<ExitCode> => {
       // Select the stacks on every run, because a change to the app may add some.
-      for (const { stackName, parameters } of await selectStacks(operation)) {
+      const stacks = await selectStacks(operation);
+      for (const [index, { stackName, parameters }] of stacks.entries()) {
         isWorking = true;
         const result = await work(cloudFormation, stackName, parameters).finally(() => {
           isWorking = false;
@@ -121,7 +123,11 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
         reporter.result(result);
         places.clear();
         if (isInterrupted) return ExitCode.INTERRUPTED;
-        if (result.failed) return ExitCode.FAILED;
+        if (!result.failed) continue;
+        const unreached = stacks.slice(index + 1).map((stack) => stack.stackName);
+        if (operation.command === 'deploy' && operation.forceRollback && unreached.length > 0)
+          io.stderr.write(`${describeUnreachedStacks(unreached)}\n`);
+        return ExitCode.FAILED;
       }
       return ExitCode.COMPLETE;
     };

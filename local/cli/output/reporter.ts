@@ -1,5 +1,6 @@
 /** Prints an operation, as text for people or as JSON lines for programs. */
 import { hasPlace } from './failure-places';
+import { describeForcedRollback, isCleanForcedRollback } from './forced-rollback';
 import { toMaskedJson } from './mask';
 import { Progress } from './progress';
 import { Screen } from './screen';
@@ -65,7 +66,7 @@ export class TextReporter implements Reporter {
   }
 
   result(result: StackResult): void {
-    const { stackName, status, failed, reason, events, outputs } = result;
+    const { stackName, status, failed, events, outputs } = result;
     this.screen.showStatus('');
     const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
     if (isUnknown) return this.screen.write(`\n${stackName} is not deployed, so there is nothing to do.\n`);
@@ -74,9 +75,8 @@ export class TextReporter implements Reporter {
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
       this.screen.write(`\nOutputs:\n${entries.map(([name, value]) => `${stackName}.${name} = ${value}\n`).join('')}`);
-    const why = reason === undefined ? '' : `: ${stripBoilerplate(reason).replace(RESPONDERS_PLACE, '')}`;
-    const detail = failed ? `, failed${why}` : events.length === 0 ? ', nothing to do' : '';
-    this.screen.write(`\n${stackName}: ${status}${detail}\n`);
+    const detail = describeResult(result)?.replace(RESPONDERS_PLACE, '');
+    this.screen.write(`\n${stackName}: ${status}${detail === undefined ? '' : `, ${detail}`}\n`);
   }
 
   tick(now: number): void {
@@ -89,6 +89,12 @@ export class TextReporter implements Reporter {
 /** After a crash, the responder names places in the bundle and in Lambda's runtime, because it has no source map. */
 const RESPONDERS_PLACE = / Thrown at .*?\d\)?\.(?= |$)/;
 
+function describeResult(result: StackResult): string | undefined {
+  const { failed, reason, events } = result;
+  if (!failed) return events.length === 0 ? 'nothing to do' : undefined;
+  return describeForcedRollback(result) ?? (reason === undefined ? 'failed' : `failed: ${stripBoilerplate(reason)}`);
+}
+
 function addPlace(reason: string, thrownAt: string): string {
   const rest = reason.replace(RESPONDERS_PLACE, '');
   return hasPlace(rest, thrownAt) ? rest : `${rest}\nThrown at ${thrownAt}.`;
@@ -96,6 +102,7 @@ function addPlace(reason: string, thrownAt: string): string {
 
 function findHint(result: StackResult, { logs, watch, state }: TextOptions): string | undefined {
   const { status, failed, reason = '', events } = result;
+  if (isCleanForcedRollback(result)) return undefined;
   if (/No module named 'boto(3|core)'/.test(reason))
     return 'Lambda provides boto3. To use it locally, run pip install boto3.';
   if (/\bENOENT\b|No such file or directory|Cannot find (module|package) '(?!@aws-sdk)|No module named/.test(reason))

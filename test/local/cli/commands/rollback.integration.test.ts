@@ -1,6 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeAssembly } from '../../support/mini-assembly';
 import { anApp } from '../support/app';
 import { runCli } from '../support/run-cli';
 
@@ -31,9 +32,53 @@ test('--force-rollback undoes an update that has succeeded, so the next deployme
   const forced = await runCli(['deploy', changed, '--state', state, '--force-rollback']);
   const next = await runCli(['deploy', changed, '--state', state]);
 
-  expect(forced.stdout).toContain(
-    'Demo: UPDATE_ROLLBACK_COMPLETE, failed: All resources succeeded, and the rollback was forced.\n',
-  );
+  expect(forced.stdout).toContain('Demo: UPDATE_ROLLBACK_COMPLETE, the forced rollback succeeded\n');
+  expect(forced.stdout).not.toMatch(/failed|hint/);
+  expect(forced.stderr).toBe('');
   expect([forced.code, next.code]).toEqual([1, 0]);
   expect(next.stdout).toContain('Demo: UPDATE_COMPLETE\n');
 }, 30_000);
+
+test('--force-rollback names the resource whose rollback fails, and a failure of the deployment itself', async () => {
+  const [stuck, failed] = await Promise.all(
+    ['fail-Delete', 'fail'].map(async (Do) => runCli(['deploy', anApp({ Do, Reason: 'busy' }), '--force-rollback'])),
+  );
+
+  expect(stuck?.stdout).toContain('Demo: ROLLBACK_FAILED, the forced rollback failed at Thing: busy\n');
+  expect(failed?.stdout).toContain('Demo: ROLLBACK_COMPLETE, failed: busy\n');
+  expect([stuck?.code, failed?.code]).toEqual([1, 1]);
+}, 30_000);
+
+test('a forced rollback that completes is not clean if its cleanup leaves a thing', async () => {
+  const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+  const Properties = { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Do: 'fail-Delete', Reason: 'busy' };
+  const changed = anApp({}, { Added: { Type: 'Custom::Thing', Properties } });
+  await runCli(['deploy', anApp(), '--state', state]);
+
+  const { stdout } = await runCli(['deploy', changed, '--state', state, '--force-rollback']);
+
+  expect(stdout).toContain('Demo: UPDATE_ROLLBACK_COMPLETE, the forced rollback failed at Added: busy\n');
+}, 30_000);
+
+test('--force-rollback names the stacks that it did not reach, and rolls one back that is passed by name', async () => {
+  const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+  const template = { Resources: { Queue: { Type: 'AWS::SQS::Queue' } } };
+  const app = writeAssembly({
+    stacks: {
+      Network: { template },
+      Data: { template, dependencies: ['Network'] },
+      Shop: { template, dependencies: ['Data'] },
+    },
+  });
+  const deploy = async (...words: string[]) => runCli(['deploy', app, ...words, '--state', state]);
+
+  const first = await deploy('--force-rollback');
+  await deploy('Network');
+  const second = await deploy('--force-rollback');
+  const named = await deploy('Data', '--force-rollback');
+
+  expect(first.stderr).toMatch(/^Not reached: Data, Shop\. /);
+  expect(second.stderr).toMatch(/^Not reached: Shop\. /);
+  expect(named).toMatchObject({ code: 1, stderr: '' });
+  expect(named.stdout).toContain('Data: ROLLBACK_COMPLETE, the forced rollback succeeded\n');
+});

@@ -1,0 +1,33 @@
+/** Describes the result of `--force-rollback`, whose stack has failed only because the user asked for it. */
+import { StackEvent } from '../../cloudformation/events/stack-event';
+import { stripBoilerplate } from '../../cloudformation/protocol/messages';
+import { ROLLBACK_FORCED } from '../../cloudformation/stack/create-stack';
+import { StackResult } from '../../cloudformation/stack/descriptions';
+
+/** Whether every resource succeeded, and was then rolled back without a failure. */
+export function isCleanForcedRollback(result: StackResult): boolean {
+  return result.reason === ROLLBACK_FORCED && findLastingFailure(result.events) === undefined;
+}
+
+/** @returns undefined unless the stack's rollback was forced */
+export function describeForcedRollback({ reason, events }: StackResult): string | undefined {
+  if (reason !== ROLLBACK_FORCED) return undefined;
+  const failure = findLastingFailure(events);
+  if (failure === undefined) return 'the forced rollback succeeded';
+  return `the forced rollback failed at ${failure.logicalId}: ${stripBoilerplate(failure.reason ?? failure.status)}`;
+}
+
+export function describeUnreachedStacks(stackNames: readonly string[]): string {
+  return (
+    `Not reached: ${stackNames.join(', ')}. --force-rollback stops at the first stack that changes. To roll back a ` +
+    "later stack, first deploy those that it depends on, and then pass that stack's name."
+  );
+}
+
+/** The cleanup retries a Delete. If it gives up, the rollback still completes, so the stack's status is not enough. */
+function findLastingFailure(events: readonly StackEvent[]): StackEvent | undefined {
+  const deleted = events.filter(({ status }) => status === 'DELETE_COMPLETE');
+  const wasDeleted = ({ stackId, logicalId, physicalId }: StackEvent): boolean =>
+    deleted.some((one) => one.stackId === stackId && one.logicalId === logicalId && one.physicalId === physicalId);
+  return events.find((event) => event.status.endsWith('_FAILED') && !wasDeleted(event));
+}

@@ -47,7 +47,8 @@ export async function callCreate(
     const fix = lacksCheckpoint ? ' Use checkpoint to have it deleted.' : '';
     const warning = `If it had already created ${what}, that is orphaned.${fix}`;
     const mayBeOrphaned = checkpointIds.length === 0 && !definition.lacksDelete && !definition.hook?.isRejected;
-    if (mayBeOrphaned) log.warn(`${nameCreateMethod(definition)} threw. ${warning}`);
+    // The CLI shows a guess only with --logs (local/cli/output/warnings.ts).
+    if (mayBeOrphaned) log.warn(`${nameCreateMethod(definition)} threw. ${warning}`, { isGuess: true });
     throw error;
   }
   const id = findId(returned) ?? checkpointIds.at(-1) ?? announcedId ?? wanted.defaultId;

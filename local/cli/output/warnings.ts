@@ -1,4 +1,4 @@
-/** Finds the warnings in functions' logs. They are printed even without `--logs`, and listed in the report. */
+/** Finds the warnings in functions' logs, except guesses. They are printed without `--logs`, and are in the report. */
 import { isRecord, tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 
@@ -42,5 +42,7 @@ function parseWarning(line: string): string | undefined {
   // This package's logger, Powertools and Lambda's JSON format all use these two fields.
   const entry = tryParseJson(text ?? line);
   if (!isRecord(entry) || !/^warn(ing)?$/i.test(String(entry.level))) return text;
+  // The runtime cannot know whether a `create` that threw has created anything (lambda/runtime/work/create.ts).
+  if (entry.isGuess === true) return undefined;
   return typeof entry.message === 'string' ? entry.message : (text ?? line);
 }

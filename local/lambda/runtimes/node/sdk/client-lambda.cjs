@@ -1,4 +1,7 @@
 /** Replaces the AWS SDK's client if the project lacks it. It covers only what aws-cdk-lib's functions and `DeployTask` use. */
+const { once } = require('node:events');
+const { buffer } = require('node:stream/consumers');
+
 class Lambda {
   /** Local functions are updated at once. */
   async getFunctionConfiguration() {
@@ -6,20 +9,18 @@ class Lambda {
   }
 
   async invoke({ FunctionName, InvocationType = 'RequestResponse', Payload }) {
-    const response = await fetch(
-      `${process.env.AWS_ENDPOINT_URL_LAMBDA}/2015-03-31/functions/${encodeURIComponent(FunctionName)}/invocations`,
-      {
-        method: 'POST',
-        headers: { 'X-Amz-Invocation-Type': InvocationType },
-        body: Payload,
-      },
-    );
-    const body = Buffer.from(await response.arrayBuffer());
-    if (!response.ok)
-      throw Object.assign(new Error(JSON.parse(body).Message), { name: response.headers.get('X-Amzn-ErrorType') });
+    const url = `${process.env.AWS_ENDPOINT_URL_LAMBDA}/2015-03-31/functions/${encodeURIComponent(FunctionName)}/invocations`;
+    // `fetch` would give up after five minutes, while the function is still running or paused at a breakpoint.
+    const { request } = require(url.startsWith('https:') ? 'node:https' : 'node:http');
+    const sent = request(url, { method: 'POST', headers: { 'X-Amz-Invocation-Type': InvocationType } });
+    const [response] = await once(sent.end(Payload), 'response');
+    const { statusCode, headers } = response;
+    const body = await buffer(response);
+    if (statusCode >= 300)
+      throw Object.assign(new Error(JSON.parse(body).Message), { name: headers['x-amzn-errortype'] });
     return {
-      StatusCode: response.status,
-      FunctionError: response.headers.get('X-Amz-Function-Error') ?? undefined,
+      StatusCode: statusCode,
+      FunctionError: headers['x-amz-function-error'],
       Payload: body,
     };
   }

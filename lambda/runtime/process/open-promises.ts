@@ -57,6 +57,8 @@ export async function runWithPromiseWatch(
   if (stop === undefined) return work();
   const timer = timers
     .setTimeout(() => {
+      // The time may have passed at a breakpoint.
+      if (process.getBuiltinModule('inspector').url() !== undefined) return;
       // The timer for the runtime's deadline is always active.
       const isIdle = process.getActiveResourcesInfo().length <= logPipeCount + 1;
       warnOfLongWait([...pending.values()], isIdle, warn);

@@ -9,6 +9,7 @@ import { Emulator } from './cloudformation/resources/emulator';
 import { createRegistry } from './cloudformation/resources/registry';
 import { respondToQuery } from './cloudformation/stack/queries';
 import { StackEngine } from './cloudformation/stack/stack-engine';
+import { withInspectedProviders } from './inspected-provider';
 import { Network } from './lambda/function-definition';
 import { LambdaHost } from './lambda/lambda-host';
 import { LocalCloudFormationOptions } from './local-cloudformation-options';
@@ -91,7 +92,7 @@ export async function startServices(
   const { region, accountId = emulatedAccountId, updateUnchanged } = options;
   const engine: StackEngine = new StackEngine({
     ...shared,
-    registry,
+    registry: lambda.inspector === undefined ? registry : withInspectedProviders(registry, lambda.inspector),
     region,
     accountId,
     updateUnchanged,

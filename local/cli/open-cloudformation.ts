@@ -9,6 +9,7 @@ import { AssemblyStack, findStack, readStacks } from '../cloudformation/assembly
 import { StackState } from '../cloudformation/stack/stack-state';
 import { readStateFile } from '../cloudformation/stack/state-file';
 import { getErrorMessage } from '../json';
+import { findPortProblem } from '../lambda/inspect/inspector';
 import { LocalCloudFormation } from '../local-cloudformation';
 import { LocalCloudFormationOptions } from '../local-cloudformation-options';
 
@@ -45,13 +46,14 @@ export async function listDeployedStacks(state: string): Promise<readonly StackS
 /**
  * Opens a local CloudFormation, with the stacks and the emulator of the state file if it exists.
  *
- * @throws UsageError if the file is not a state file, or its emulator cannot be used
+ * @throws UsageError if the file is not a state file, or its emulator or the port of `--inspect` cannot be used
  */
 export async function openCloudFormation(
   { assembly, state }: StackCommand,
   io: Io,
   options: LocalCloudFormationOptions,
 ): Promise<LocalCloudFormation> {
+  await checkInspectPort(options.lambda?.inspectPort);
   if (state === undefined || !existsSync(state)) return new LocalCloudFormation(assembly, options);
   const saved = await asUsageError('--state', () => readStateFile(state));
   const emulator = await chooseEmulator(state, saved, options.emulator, (message) => io.stderr.write(`${message}\n`));
@@ -61,6 +63,11 @@ export async function openCloudFormation(
   return asUsageError('--state', async () =>
     LocalCloudFormation.load(state, { ...options, assembly, emulator, lambda }),
   );
+}
+
+async function checkInspectPort(port: number | undefined): Promise<void> {
+  const problem = port === undefined ? undefined : await findPortProblem(port);
+  if (problem !== undefined) throw new UsageError(`--inspect: ${problem}`);
 }
 
 /** Runs `work`, and rethrows any error as a `UsageError` whose message starts with `prefix`. */

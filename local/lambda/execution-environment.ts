@@ -5,6 +5,7 @@
  */
 import { FunctionDefinition, LATEST, parseFunctionArn } from './function-definition';
 import { FunctionProcess, ProcessEnd, ProcessExit } from './function-process';
+import { Inspector } from './inspect/inspector';
 import { LogLine, newLogStreamName } from './invocation';
 import { Processes, removeFolder } from './processes';
 import { RuntimeResponse, RuntimeApi, RuntimeInvocation } from './runtime-api';
@@ -14,6 +15,7 @@ import { Programs } from './runtimes/programs';
 /** The dependencies that all execution environments of a host share. */
 export interface EnvironmentDependencies {
   readonly programs: Programs;
+  readonly inspector?: Inspector;
   readonly environment: Readonly<Record<string, string>>;
   readonly processes: Processes;
   readonly onLog: (line: LogLine) => void;
@@ -49,13 +51,16 @@ export class ExecutionEnvironment {
     dependencies: EnvironmentDependencies,
     temporaryFolder: string,
   ): Promise<ExecutionEnvironment> {
-    const api = await RuntimeApi.start();
-    try {
-      return new ExecutionEnvironment(definition, dependencies, api, temporaryFolder);
-    } catch (error) {
-      api.close();
-      throw error;
-    }
+    const start = async (inspectPort?: number): Promise<ExecutionEnvironment> => {
+      const api = await RuntimeApi.start();
+      try {
+        return new ExecutionEnvironment(definition, dependencies, api, temporaryFolder, inspectPort);
+      } catch (error) {
+        api.close();
+        throw error;
+      }
+    };
+    return dependencies.inspector?.start(definition, start) ?? start();
   }
 
   public readonly logStreamName = newLogStreamName();
@@ -71,6 +76,7 @@ export class ExecutionEnvironment {
     private readonly dependencies: EnvironmentDependencies,
     private readonly api: RuntimeApi,
     public readonly temporaryFolder: string,
+    private readonly inspectPort: number | undefined,
   ) {
     const { programs, environment, processes } = dependencies;
     api.listener = {
@@ -85,7 +91,7 @@ export class ExecutionEnvironment {
       },
       initFailed: (body) => this.endPhase?.({ kind: 'init-error', body }),
     };
-    const { program, taskRoot } = programs.select(definition);
+    const { program, taskRoot } = programs.select(definition, inspectPort);
     const own = { logStreamName: this.logStreamName, runtimeApi: api.endpoint, temporaryFolder, taskRoot };
     this.process = processes.start({
       program,
@@ -102,6 +108,11 @@ export class ExecutionEnvironment {
   public async end(): Promise<void> {
     await this.process.kill();
     await removeFolder(this.temporaryFolder);
+  }
+
+  /** Kills the process, unless it is handling an event. */
+  public abortInit(): void {
+    if (this.requestId === undefined) void this.process.kill();
   }
 
   /** Runs one event. The process is killed unless it then asks for the next event. */
@@ -126,7 +137,9 @@ export class ExecutionEnvironment {
     const { process, definition } = this;
     const leftMs = Math.max(0, deadlineMs - Date.now());
     const timer = setTimeout(() => this.endPhase?.({ kind: 'deadline' }), leftMs);
-    const unwatch = process.watchMemory(definition.memorySizeMb, () => {
+    // A debugger's copies of the code and its map count as the process's memory.
+    const limitMb = this.inspectPort === undefined ? definition.memorySizeMb : Infinity;
+    const unwatch = process.watchMemory(limitMb, () => {
       this.endPhase?.({ kind: 'memory', exit: KILLED });
     });
     const end = await this.phase;

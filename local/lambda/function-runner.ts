@@ -8,6 +8,7 @@ import { Attempt, AttemptReport, toAttemptResult } from './attempt';
 import { EnvironmentDependencies, ExecutionEnvironment, PhaseEnd } from './execution-environment';
 import { FunctionDefinition } from './function-definition';
 import { LambdaHostOptions } from './lambda-host-options';
+import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../src/wire';
 
 const MS_PER_SECOND = 1000;
 
@@ -117,11 +118,8 @@ export class FunctionRunner {
   }
 
   private async runNow(attempt: Attempt): Promise<AttemptReport> {
-    const {
-      definition,
-      options: { initTimeoutMs = INIT_TIMEOUT_MS },
-    } = this;
-    const { timeoutSeconds } = definition;
+    const { definition } = this;
+    const { timeoutSeconds, initTimeoutMs } = this.chooseTimeouts();
     const last = this.idle.pop();
     const warm = last?.process.alive === true ? last : undefined;
     // Lambda resets an environment after a crash or a timeout, and the reset does not clear /tmp.
@@ -139,10 +137,23 @@ export class FunctionRunner {
     const payload = replaceUrls(definition, attempt.payload);
     const ended = init.kind === 'next' ? await environment.invoke({ ...attempt, payload, deadlineMs }) : { end: init };
     const { logStreamName } = environment;
-    if (definition === this.definition && !this.removed) this.idle.push(environment);
+    // The next process needs the debugger's port.
+    const isReused = definition === this.definition && !this.removed && this.dependencies.inspector === undefined;
+    if (isReused) this.idle.push(environment);
     else await environment.end();
     const result = toAttemptResult(attempt.requestId, timeoutSeconds, ended);
     return { ...result, durationMs: Date.now() - started, logStreamName, coldStart: warm === undefined };
+  }
+
+  /** With a debugger, every function has as long as a request can have, because it may be waiting for a paused one. */
+  private chooseTimeouts(): Readonly<Record<'timeoutSeconds' | 'initTimeoutMs', number>> {
+    if (this.dependencies.inspector !== undefined)
+      return {
+        timeoutSeconds: MAX_SERVICE_TIMEOUT_SECONDS,
+        initTimeoutMs: MAX_SERVICE_TIMEOUT_SECONDS * MS_PER_SECOND,
+      };
+    const { initTimeoutMs = INIT_TIMEOUT_MS } = this.options;
+    return { timeoutSeconds: this.definition.timeoutSeconds, initTimeoutMs };
   }
 
   private async start(definition: FunctionDefinition, folder: string): Promise<ExecutionEnvironment> {

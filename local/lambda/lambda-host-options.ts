@@ -42,6 +42,13 @@ export interface LambdaHostOptions {
   readonly environment?: Readonly<Record<string, string>>;
 
   /**
+   * The port of the CLI's `--inspect`.
+   *
+   * @internal
+   */
+  readonly inspectPort?: number;
+
+  /**
    * The delays before the second and third attempts of a failed event, in milliseconds.
    *
    * @default [60000, 120000]

@@ -15,6 +15,7 @@ import {
   parseFunctionArn,
 } from './function-definition';
 import { FunctionRunner } from './function-runner';
+import { Inspector } from './inspect/inspector';
 import { InvocationRecord, InvocationResult, LogLine } from './invocation';
 import { LambdaHostOptions } from './lambda-host-options';
 import { Processes } from './processes';
@@ -29,6 +30,8 @@ import { Programs } from './runtimes/programs';
  * the same host. On Windows, it freezes only Node.js functions.
  */
 export class LambdaHost {
+  /** @internal */
+  public readonly inspector: Inspector | undefined;
   private readonly runners = new Map<string, FunctionRunner>();
   private readonly queue: EventQueue;
   private readonly activity = new Activity();
@@ -47,8 +50,11 @@ export class LambdaHost {
     });
     const processes = new Processes();
     const copies = new CodeCopies(() => processes.createFolder());
+    const log = (message: string): void => this.log(message);
+    this.inspector = options.inspectPort === undefined ? undefined : new Inspector(options.inspectPort, copies, log);
     this.dependencies = {
-      programs: new Programs(options, copies, (message) => this.log(message)),
+      programs: new Programs(options, copies, log),
+      inspector: this.inspector,
       environment: options.environment ?? {},
       processes,
       onLog: (line) => {

@@ -86,6 +86,12 @@ export function timeout(arg: string | undefined): number | undefined {
   return reject('timeout', 'must be a whole number of seconds from 1 to 3600', arg);
 }
 
+export function inspectPort(arg: string | undefined): number | undefined {
+  if (arg === undefined) return undefined;
+  if (/^[1-9]\d*$/.test(arg) && Number(arg) <= 65_535) return Number(arg);
+  return reject('inspect', 'must be a port from 1 to 65535, such as 9229', arg);
+}
+
 /** The interpreters that run functions, and what each prints for `--version`. */
 const LANGUAGES = {
   node: { name: 'Node.js', version: /^v\d+\./ },

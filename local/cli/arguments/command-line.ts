@@ -63,6 +63,8 @@ export function parseCommandLine([name, ...args]: readonly string[]): CommandLin
 
 function parseOperation(options: ReadOptions) {
   const { settings, ...command } = parseStackCommand(options);
+  if (options.has('inspect') && options.has('timeout'))
+    throw new UsageError('--timeout would fail a request that is paused by --inspect. Remove one of them.');
   return {
     ...command,
     settings: {
@@ -169,6 +171,7 @@ function parseStackCommand(options: ReadOptions) {
       accountId: check.account(options.value('account')),
       lambda: {
         environment: check.environment(options.values('env'), options.value('endpoint')),
+        inspectPort: check.inspectPort(options.value('inspect')),
         node: check.executable('node', options.value('node')),
         python: check.executable('python', options.value('python')),
       },

@@ -56,6 +56,13 @@ export const OPTIONS = {
       'python3.13), or else the first one from 3.10 on.',
     ],
   },
+  inspect: {
+    value: 'PORT',
+    help: [
+      'Let your Node.js functions wait for a debugger at this port of 127.0.0.1, such',
+      'as 9229. Requests are sent one at a time, and each may take an hour.',
+    ],
+  },
   timeout: {
     value: 'SECONDS',
     help: [
@@ -171,6 +178,7 @@ const STACK_OPTIONS = ['state', 'endpoint', 'env', 'region', 'account', 'node', 
 /** The options of the commands that operate on a whole stack. */
 const OPERATION_OPTIONS = [
   ...STACK_OPTIONS,
+  'inspect',
   'timeout',
   'strict',
   'deliver-twice',
@@ -220,7 +228,7 @@ export const COMMANDS: Readonly<Record<CommandName, CommandDefinition>> = {
   invoke: {
     usage: 'invoke <cdk.out> <stack> <logical id> --event FILE',
     summary: 'Invoke one function with your own event.',
-    options: ['event', 'parameters', ...STACK_OPTIONS, 'json', 'help'],
+    options: ['event', 'parameters', ...STACK_OPTIONS, 'inspect', 'json', 'help'],
   },
 };
 

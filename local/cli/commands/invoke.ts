@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { distributeParameters } from './stack-parameters';
 import { createEvent, deleteEvent, updateEvent } from '../../in-process/raw-events';
+import { extendTimeouts } from '../../inspected-provider';
 import { isRecord, tryParseJson } from '../../json';
 import { InvocationResult } from '../../lambda/invocation';
 import { LocalCloudFormation } from '../../local-cloudformation';
@@ -43,7 +44,10 @@ async function invokeFunction(
   try {
     const functionArn = await findFunction(cloudFormation, command);
     const pending = await cloudFormation.openResponse();
-    const result = await cloudFormation.lambda.invoke(functionArn, redirectResponse(event, pending.url));
+    const { inspector } = cloudFormation.lambda;
+    const sent = redirectResponse(event, pending.url, inspector !== undefined);
+    const result = await cloudFormation.lambda.invoke(functionArn, sent);
+    inspector?.reportIfUnused();
     return createReport(result, pending);
   } finally {
     await cloudFormation.close();
@@ -94,18 +98,24 @@ async function readEvent(file: string, io: Io): Promise<unknown> {
  * Other events are returned unchanged.
  *
  * An event that was copied from a real stack must not cause a response to that stack.
+ *
+ * @param isInspected whether the request may pause at a breakpoint, which its `ServiceTimeout` must allow for
  */
-export function redirectResponse(event: unknown, url: string): unknown {
-  if (isRequest(event)) return { ...EVENTS.get(event.RequestType)?.(), ...event, ResponseURL: url };
+export function redirectResponse(event: unknown, url: string, isInspected = false): unknown {
+  if (isRequest(event)) {
+    const { ResourceType: type, ResourceProperties: properties } = event;
+    const extended = isInspected && isRecord(properties) && { ResourceProperties: extendTimeouts(type, properties) };
+    return { ...EVENTS.get(event.RequestType)?.(), ...event, ...extended, ResponseURL: url };
+  }
   if (!isRecord(event) || !Array.isArray(event.Records)) return event;
-  return { ...event, Records: event.Records.map((record: unknown) => redirectRecord(record, url)) };
+  return { ...event, Records: event.Records.map((record: unknown) => redirectRecord(record, url, isInspected)) };
 }
 
-function redirectRecord(record: unknown, url: string): unknown {
+function redirectRecord(record: unknown, url: string, isInspected: boolean): unknown {
   if (!isRecord(record) || !isRecord(record.Sns) || typeof record.Sns.Message !== 'string') return record;
   const request = tryParseJson(record.Sns.Message);
   if (!isRequest(request)) return record;
-  return { ...record, Sns: { ...record.Sns, Message: JSON.stringify(redirectResponse(request, url)) } };
+  return { ...record, Sns: { ...record.Sns, Message: JSON.stringify(redirectResponse(request, url, isInspected)) } };
 }
 
 /** Builders for a complete request, by request type. */

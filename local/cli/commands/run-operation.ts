@@ -93,7 +93,9 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     },
     onPending: (pending) => reporter.progress.observePending(pending),
   });
-  const timer = setInterval(() => reporter.tick(Date.now()), TICK_MS);
+  const { inspector } = cloudFormation.lambda;
+  // A request that is paused at a breakpoint is not stuck.
+  const timer = inspector === undefined ? setInterval(() => reporter.tick(Date.now()), TICK_MS) : undefined;
   const { state } = operation;
   let isWorking = false;
   let isInterrupted = false;
@@ -103,6 +105,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       const rollsBack = operation.command === 'deploy' && operation.rollback;
       const next = rollsBack ? 'Rolling back' : 'Stopping after this stack';
       io.stderr.write(`${next}. Press Ctrl+C again to exit immediately, which may orphan resources.\n`);
+      inspector?.release();
       return cloudFormation.cancel();
     }
     if (state !== undefined) await cloudFormation.saveNow(state);
@@ -131,10 +134,15 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       }
       return ExitCode.COMPLETE;
     };
-    if (app === undefined) return await once();
+    const run = async (): Promise<ExitCode> => {
+      const code = await once();
+      inspector?.reportIfUnused();
+      return code;
+    };
+    if (app === undefined) return await run();
     for (;;) {
       // Keep watching if CloudFormation rejects the deployment. The next change to the app may fix it.
-      await once().catch((error: unknown) => io.stderr.write(`${getErrorMessage(error)}\n`));
+      await run().catch((error: unknown) => io.stderr.write(`${getErrorMessage(error)}\n`));
       if (isInterrupted) return ExitCode.INTERRUPTED;
       await app.nextSynthesis();
     }

@@ -5,7 +5,7 @@ import { FunctionDefinition } from '../function-definition';
 import { Program } from '../function-process';
 import { LambdaHostOptions } from '../lambda-host-options';
 import { inspectBootstrap } from './custom-runtime';
-import { createNodeProgram } from './node/node-program';
+import { createNodeProgram, waitForDebugger } from './node/node-program';
 import { PythonPrograms } from './python/python-programs';
 import { getErrorMessage } from '../../json';
 
@@ -38,12 +38,19 @@ export class Programs {
     this.pythons = new PythonPrograms(options, warn);
   }
 
-  /** @throws if the function cannot run locally */
-  public select(definition: FunctionDefinition): { readonly program: Program; readonly taskRoot: string } {
+  /**
+   * @param inspectPort where a Node.js function waits for a debugger
+   * @throws if the function cannot run locally
+   */
+  public select(
+    definition: FunctionDefinition,
+    inspectPort?: number,
+  ): { readonly program: Program; readonly taskRoot: string } {
     const reason = findReasonNotToRun(definition);
     if (reason !== undefined) throw new Error(reason);
     const taskRoot = this.copies.resolveTaskRoot(definition);
-    return { program: this.createProgram(definition, taskRoot), taskRoot };
+    const program = this.createProgram(definition, taskRoot);
+    return { program: inspectPort === undefined ? program : waitForDebugger(program, inspectPort), taskRoot };
   }
 
   /** Returns why a function cannot run with what is installed here. */

@@ -173,6 +173,7 @@ describe('help', () => {
       'account',
       'node',
       'python',
+      'inspect',
       'timeout',
       'strict',
       'deliver-twice',

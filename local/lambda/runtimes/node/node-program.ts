@@ -84,3 +84,11 @@ export function createNodeProgram(definition: FunctionDefinition, options: Lambd
     environment: { CUSTOM_RESOURCE_KIT_PROJECT: process.cwd() },
   };
 }
+
+export function waitForDebugger({ command, args, environment }: Program, port: number): Program {
+  return {
+    command,
+    args: ['--require', join(__dirname, 'inspect.cjs'), ...args],
+    environment: { ...environment, CUSTOM_RESOURCE_KIT_INSPECT: String(port) },
+  };
+}

@@ -6,7 +6,7 @@ import { UsageError } from '../../../../local/cli/usage-error';
 
 const FOLDER = mkdtempSync(join(tmpdir(), 'command-line-'));
 const EVERY_DEPLOY_OPTION =
-  '--parameters, --no-rollback, --force-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
+  '--parameters, --no-rollback, --force-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --inspect, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
 afterAll(() => rmSync(FOLDER, { recursive: true }));
 
 function captureUsageError(words: readonly string[]): string {
@@ -23,6 +23,16 @@ describe('a usage error gives the cause and the fix', () => {
       'no command',
       [],
       'A command is required. Use one of: deploy, destroy, rollback, continue-update-rollback, list, check, invoke.',
+    ],
+    ...['0', '65536', '1e3', '0.0.0.0:9229'].map((port): [string, string[], string] => [
+      `the port ${port}`,
+      ['deploy', 'cdk.out', '--inspect', port],
+      `--inspect must be a port from 1 to 65535, such as 9229. Got "${port}".`,
+    ]),
+    [
+      '--inspect with --timeout',
+      ['destroy', 'cdk.out', '--inspect', '9229', '--timeout', '20'],
+      '--timeout would fail a request that is paused by --inspect. Remove one of them.',
     ],
     [
       'an unknown command',
@@ -308,4 +318,8 @@ test.each<[readonly string[], object]>([
   [['--version'], { command: 'version' }],
 ])('%j asks for the help or the version', (words, expected) => {
   expect(parseCommandLine(words)).toEqual(expected);
+});
+
+test.each(['check', 'list'])('%s rejects --inspect', (command) => {
+  expect(captureUsageError([command, '--inspect', '9229'])).toMatch(/^Unknown option "--inspect"/);
 });

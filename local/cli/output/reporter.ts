@@ -3,10 +3,8 @@ import { hasPlace } from './failure-places';
 import { describeForcedRollback, isCleanForcedRollback } from './forced-rollback';
 import { toMaskedJson } from './mask';
 import { Progress } from './progress';
+import { findRenameHint } from './renames';
 import { Screen } from './screen';
-import { stripIdSuffix } from '../../../src/wire';
-import { AWS_CALL_TYPE } from '../../../src/wire/aws-call';
-import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
 import { SERVICE_TOKEN_CHANGED, stripBoilerplate } from '../../cloudformation/protocol/messages';
@@ -22,7 +20,8 @@ export interface Reporter {
   log(line: LogLine | HostMessage): void;
   /** Prints a function's warning, if its other lines are not printed. */
   warning(line: LogLine): void;
-  result(result: StackResult): void;
+  /** @param holders the `AwsCall`s for which another has skipped its `onDelete`, by logical ID */
+  result(result: StackResult, holders?: ReadonlySet<string>): void;
   /** Called periodically while an operation runs. */
   tick(now: number): void;
 }
@@ -65,12 +64,12 @@ export class TextReporter implements Reporter {
     this.log({ ...line, message: `warning: ${line.message}` });
   }
 
-  result(result: StackResult): void {
+  result(result: StackResult, holders: ReadonlySet<string> = new Set()): void {
     const { stackName, status, failed, events, outputs } = result;
     this.screen.showStatus('');
     const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
     if (isUnknown) return this.screen.write(`\n${stackName} is not deployed, so there is nothing to do.\n`);
-    const hint = findHint(result, this.options);
+    const hint = findHint(result, this.options, holders);
     if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
@@ -100,7 +99,11 @@ function addPlace(reason: string, thrownAt: string): string {
   return hasPlace(rest, thrownAt) ? rest : `${rest}\nThrown at ${thrownAt}.`;
 }
 
-function findHint(result: StackResult, { logs, watch, state }: TextOptions): string | undefined {
+function findHint(
+  result: StackResult,
+  { logs, watch, state }: TextOptions,
+  holders: ReadonlySet<string>,
+): string | undefined {
   const { status, failed, reason = '', events } = result;
   if (isCleanForcedRollback(result)) return undefined;
   if (/No module named 'boto(3|core)'/.test(reason))
@@ -129,45 +132,10 @@ function findHint(result: StackResult, { logs, watch, state }: TextOptions): str
   if (failed) return wasHandlerCalled && !logs ? "Use --logs to see the functions' logs." : undefined;
   const why = state === undefined ? 'you did not pass --state FILE' : `${state} had no stack to update`;
   if (status === 'CREATE_COMPLETE' && events.length > 0) return `This is a new stack, because ${why}.`;
-  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE')
-    return findRenameHint(events) ?? findRenamedCallHint(events);
+  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return findRenameHint(events, holders);
   if (events.length === 0) return 'If you have changed the app, run cdk synth first.';
   if (status !== 'UPDATE_COMPLETE') return undefined;
   return 'Handlers run only if a property changes. Use deploy --watch to run them after every change.';
-}
-
-/** An `AwsCall` usually has a default ID, which does not show whether two resources name one thing. */
-function findRenamedCallHint(events: readonly StackEvent[]): string | undefined {
-  const listCalls = (wanted: StackEvent['status']): string[] =>
-    events.filter(({ type, status }) => type === AWS_CALL_TYPE && status === wanted).map(({ logicalId }) => logicalId);
-  const [created] = listCalls('CREATE_COMPLETE');
-  // A resource that was replaced is deleted, too.
-  const removed = listCalls('DELETE_COMPLETE').find((id) => !listCalls('UPDATE_COMPLETE').includes(id));
-  if (created === undefined || removed === undefined) return undefined;
-  return (
-    `${created} was created, and ${removed} was deleted. If that is a renamed construct, any onDelete has deleted ` +
-    `its thing. To keep the thing on AWS, call overrideLogicalId('${removed}') on its CfnResource before you ` +
-    'deploy there. Locally, start with a new state file.'
-  );
-}
-
-/** A renamed construct is a new resource. If it has the same physical ID, the old resource's Delete may delete it. */
-function findRenameHint(events: readonly StackEvent[]): string | undefined {
-  const things = events
-    .filter(({ type }) => isCustomResource(type) && !hasRoutineIdChanges(type))
-    .map((event) => ({ ...event, id: stripIdSuffix(event.physicalId ?? '') }));
-  for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {
-    const successor = things.find(
-      (other) =>
-        other.status === 'CREATE_COMPLETE' && other.type === type && other.id === id && other.logicalId !== logicalId,
-    );
-    if (successor === undefined) continue;
-    return (
-      `${logicalId} was deleted, and ${successor.logicalId} has the same physical ID "${id}". Unless delete ` +
-      'checks the ownership mark, that thing is gone. Keep the logical ID when you rename a construct.'
-    );
-  }
-  return undefined;
 }
 
 /** Prints one JSON object per line. Its `record` field identifies the kind of object. */

@@ -2,6 +2,10 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { App, Stack } from 'aws-cdk-lib';
+import { PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
+import { AwsCall } from '../../../../src';
+import { SimulatedAws } from '../../../fakes/simulated-aws';
 import { anApp } from '../support/app';
 import { runCli } from '../support/run-cli';
 
@@ -59,3 +63,36 @@ test('a missing boto3 should be installed, not bundled', async () => {
 
   expect(stdout).toContain('hint: Lambda provides boto3. To use it locally, run pip install boto3.\n');
 });
+
+test('a renamed AwsCall gets a hint only if its onDelete was sent', async () => {
+  const aws = await SimulatedAws.start();
+  const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+  const deploy = async (id: string, physicalResourceId: string, RecoveryWindowInDays = 7): Promise<string> => {
+    const app = new App();
+    const call = (action: string, more = {}) => ({
+      service: 'SecretsManager',
+      action,
+      parameters: { SecretId: 'db', ...more },
+    });
+    new AwsCall(new Stack(app, 'Shop'), id, {
+      onCreate: { ...call('restoreSecret'), physicalResourceId: PhysicalResourceId.of(physicalResourceId) },
+      onDelete: call('deleteSecret', { RecoveryWindowInDays }),
+      resources: ['*'],
+    });
+    const words = ['deploy', app.synth().directory, '--state', state, '--env', `AWS_ENDPOINT_URL=${aws.endpoint}`];
+    return (await runCli(words)).stdout;
+  };
+  try {
+    await deploy('First', 'db');
+
+    const kept = await deploy('Second', 'db');
+    const lost = await deploy('Third', 'other', 30);
+
+    expect(kept).toContain('warning: onDelete was skipped, because Second');
+    expect(kept).not.toContain('hint:');
+    expect(lost).toMatch(/hint: Third\w+ was created, and Second\w+ was deleted/);
+    expect(aws.actions.filter((action) => action === 'DeleteSecret')).toHaveLength(1);
+  } finally {
+    await aws.close();
+  }
+}, 60_000);

@@ -1,0 +1,53 @@
+/** Recognizes a renamed construct in a deployment's events, because its old resource may have deleted the thing. */
+import { stripIdSuffix } from '../../../src/wire';
+import { AWS_CALL_TYPE } from '../../../src/wire/aws-call';
+import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
+import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
+import { toRecord, tryParseJson } from '../../json';
+import { LogLine } from '../../lambda/invocation';
+
+/** Returns the `AwsCall` for which another has skipped its `onDelete`, as lambda/aws-call/holders.ts logs it. */
+export function parseHolder({ message }: LogLine): string | undefined {
+  const { holder } = toRecord(tryParseJson(message));
+  return typeof holder === 'string' ? holder : undefined;
+}
+
+/** @param holders the resources that are known to have kept their thing */
+export function findRenameHint(events: readonly StackEvent[], holders: ReadonlySet<string>): string | undefined {
+  const others = events.filter(({ logicalId }) => !holders.has(logicalId));
+  return findSameIdHint(others) ?? findRenamedCallHint(others);
+}
+
+/** An `AwsCall` usually has a default ID, which does not show whether two resources name one thing. */
+function findRenamedCallHint(events: readonly StackEvent[]): string | undefined {
+  const listCalls = (wanted: StackEvent['status']): string[] =>
+    events.filter(({ type, status }) => type === AWS_CALL_TYPE && status === wanted).map(({ logicalId }) => logicalId);
+  const [created] = listCalls('CREATE_COMPLETE');
+  // A resource that was replaced is deleted, too.
+  const removed = listCalls('DELETE_COMPLETE').find((id) => !listCalls('UPDATE_COMPLETE').includes(id));
+  if (created === undefined || removed === undefined) return undefined;
+  return (
+    `${created} was created, and ${removed} was deleted. If that is a renamed construct, any onDelete has deleted ` +
+    `its thing. To keep the thing on AWS, call overrideLogicalId('${removed}') on its CfnResource before you ` +
+    'deploy there. Locally, start with a new state file.'
+  );
+}
+
+/** A renamed construct is a new resource. If it has the same physical ID, the old resource's Delete may delete it. */
+function findSameIdHint(events: readonly StackEvent[]): string | undefined {
+  const things = events
+    .filter(({ type }) => isCustomResource(type) && !hasRoutineIdChanges(type))
+    .map((event) => ({ ...event, id: stripIdSuffix(event.physicalId ?? '') }));
+  for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {
+    const successor = things.find(
+      (other) =>
+        other.status === 'CREATE_COMPLETE' && other.type === type && other.id === id && other.logicalId !== logicalId,
+    );
+    if (successor === undefined) continue;
+    return (
+      `${logicalId} was deleted, and ${successor.logicalId} has the same physical ID "${id}". Unless delete ` +
+      'checks the ownership mark, that thing is gone. Keep the logical ID when you rename a construct.'
+    );
+  }
+  return undefined;
+}

@@ -17,7 +17,7 @@ import { Queue } from 'aws-cdk-lib/aws-sqs';
 import * as fc from 'fast-check';
 import { cloudFormation, s3 } from './support/engine';
 import { LocalCloudFormation, succeeded } from '../../local';
-import { findTakenName } from '../../local/check/emulated-names';
+import { findTakenName } from '../../local/cloudformation/resources/emulated-names';
 import { Emulator } from '../../local/cloudformation/resources/emulator';
 import { ValueObject } from '../../local/cloudformation/template/value';
 import { skipAllBut } from '../local/check/support/run';

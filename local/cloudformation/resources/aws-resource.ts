@@ -7,7 +7,9 @@
  *
  * Limits: an emulator deletes a replaced resource immediately, not in the cleanup of the stack's update.
  */
-import { Emulator, EmulatorRejection } from './emulator';
+import { emulate } from './emulate';
+import { Emulator } from './emulator';
+import { EmulatorRejection } from './emulator-stack';
 import { arn, generateName, findGivenName, toRef } from './names';
 import { findRepeatedProperty } from './repeated-property';
 import {
@@ -25,7 +27,7 @@ import { CREATION_CANCELLED, REPLACEMENT_WITHOUT_ROLLBACK, UPDATE_CANCELLED } fr
 import { Settings } from '../protocol/ports';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
-import { isList, toMembers, isSameValue, Value, ValueObject } from '../template/value';
+import { isSameValue, Value, ValueObject } from '../template/value';
 
 /** The local behavior of a resource type, where it differs from a plain stand-in. */
 export interface LocalType {
@@ -184,24 +186,4 @@ export class AwsResourceProvider implements ResourceProvider {
 function describeRejection(error: unknown, what: 'resource' | 'deletion'): string {
   if (error instanceof EmulatorRejection) return `The emulator rejected the ${what}: ${error.message}`;
   throw error;
-}
-
-/** Reads the `Tags` of most types, which are a list. */
-function readTags({ Tags: given = [] }: ValueObject): Record<string, string> {
-  const tags = (isList(given) ? given : []).map(toMembers);
-  return Object.fromEntries(tags.map(({ Key: key, Value: value }) => [String(key), String(value)]));
-}
-
-async function emulate(request: ResourceRequest | ResourceUpdate, emulator: Emulator): Promise<Partial<Success>> {
-  const { stack, type, properties, attributesRead } = request;
-  const emulated = await emulator.put(request);
-  const tags = readTags(properties);
-  const oldTags = 'oldProperties' in request ? readTags(request.oldProperties) : {};
-  const removed = Object.keys(oldTags).filter((key) => !Object.hasOwn(tags, key));
-  const id = arn(type, emulated.physicalId, stack);
-  if (Object.keys(tags).length > 0) await emulator.tag(id, stack.region, tags);
-  if (removed.length > 0) await emulator.untag(id, stack.region, removed);
-  const unsupported = attributesRead.filter((name) => emulated.attributes[name] === undefined);
-  if (unsupported.length === 0) return emulated;
-  return { ...emulated, standIn: `The emulator does not return the attributes [${unsupported.join(', ')}].` };
 }

@@ -1,36 +1,15 @@
 /**
- * Creates resources through an emulator's CloudFormation, so that functions can find them there. Each resource gets its
- * own stack, named after the local stack and the logical ID.
+ * The client of an emulator, whose CloudFormation creates resources so that functions can find them there.
  *
- * The requests are built by hand to avoid a dependency on the AWS SDK:
- * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/CommonParameters.html
+ * The requests are built by hand to avoid a dependency on the AWS SDK.
  */
-import { setTimeout as delay } from 'node:timers/promises';
+import { deriveStackName, EmulatedResource, EmulatorStack } from './emulator-stack';
 import { describeMissingEmulator } from './emulator-url';
 import { deleteWithManagedPolicies, IamThing } from './managed-policies';
-import { ResourceRequest, Success } from './resource-provider';
-import { sha256 } from '../../../src/wire/hash';
+import { readElement } from './xml';
 import { tryParseJson, toRecord } from '../../json';
-import { Value } from '../template/value';
 
-const POLL_MS = 100;
 const API_VERSION = '2010-05-15';
-
-/** The limit for stack names: https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_CreateStack.html */
-const MAX_NAME_LENGTH = 128;
-const HASH_LENGTH = 8;
-
-/** Separates the members of a list attribute, because outputs must be strings. */
-const SEPARATOR = '\n';
-
-/** The emulator rejected a request. An emulator that cannot be reached causes a plain `Error` instead. */
-export class EmulatorRejection extends Error {}
-
-/** Identifies a resource's stack in the emulator. */
-export interface EmulatedResource {
-  readonly stack: Pick<ResourceRequest['stack'], 'stackName' | 'region'>;
-  readonly logicalId: string;
-}
 
 type EmulatedThing = EmulatedResource & IamThing;
 
@@ -44,76 +23,15 @@ export class Emulator {
     private readonly closing: AbortSignal,
   ) {}
 
-  /**
-   * Creates or updates the resource.
-   *
-   * @returns its physical ID, and the attributes that the emulator supports
-   * @throws EmulatorRejection
-   */
-  async put(resource: ResourceRequest): Promise<Pick<Success, 'physicalId' | 'attributes'>> {
-    const read = async (values: readonly Value[]) =>
-      this.deploy(resource, values).catch((error: unknown) => {
-        if (error instanceof EmulatorRejection) return undefined;
-        throw error;
-      });
-    // One attribute that is a list, or that the emulator does not support, fails the whole stack. Each attribute is
-    // then requested separately.
-    const readOne = async (value: Value) => (await read([value]))?.outputs[0];
-    const toGetAtt = (name: string) => ({ name, value: { 'Fn::GetAtt': ['Resource', name] } });
-    const wanted = resource.attributesRead.map(toGetAtt);
-    const whole = wanted.length === 0 ? undefined : await read(wanted.map(({ value }) => value));
-    const { physicalId } = whole ?? (await this.deploy(resource, []));
-    const attributes: Record<string, Value> = {};
-    for (const [index, { name, value }] of wanted.entries()) {
-      const scalar = whole === undefined ? await readOne(value) : (whole.outputs[index] ?? '');
-      const found = scalar ?? (await readOne({ 'Fn::Join': [SEPARATOR, value] }))?.split(SEPARATOR);
-      if (found !== undefined) attributes[name] = found;
-    }
-    return { physicalId, attributes };
-  }
-
-  private async deploy(
-    request: ResourceRequest,
-    values: readonly Value[],
-  ): Promise<{ readonly physicalId: string; readonly outputs: readonly (string | undefined)[] }> {
-    const {
-      stack: { region },
-      type,
-      properties,
-    } = request;
-    const stackName = deriveStackName(request);
-    const outputs = values.map((value, index) => [`Attribute${index}`, { Value: value }]);
-    const template = {
-      Resources: { Resource: { Type: type, Properties: properties } },
-      Outputs: { Ref: { Value: { Ref: 'Resource' } }, ...Object.fromEntries(outputs) },
-    };
-    const parameters = {
-      StackName: stackName,
-      TemplateBody: JSON.stringify(template),
-      'Capabilities.member.1': 'CAPABILITY_NAMED_IAM',
-    };
-    const created = await this.call('CreateStack', region, parameters);
-    const changed = created.includes('AlreadyExistsException')
-      ? await this.call('UpdateStack', region, parameters)
-      : created;
-    if (!changed.includes('No updates are to be performed')) throwIfRejected(changed);
-    if (!/<(Create|Update)StackResponse|No updates/.test(changed))
-      throw new EmulatorRejection('The emulator has failed for this resource, or does not emulate CloudFormation.');
-    const found = parseOutputs(await this.waitForStack(stackName, region));
-    return {
-      physicalId: found.get('Ref') ?? stackName,
-      outputs: values.map((_, index) => found.get(`Attribute${index}`)),
-    };
+  /** Returns the resource's stack, whether or not it exists. */
+  getStack(resource: EmulatedResource): EmulatorStack {
+    const { region } = resource.stack;
+    return new EmulatorStack(deriveStackName(resource), async (...args) => this.call(region, ...args), this.closing);
   }
 
   /** @returns the resource's physical ID, or undefined if the emulator has not created it */
   async find(resource: EmulatedResource): Promise<string | undefined> {
-    const description = await this.call('DescribeStacks', resource.stack.region, {
-      StackName: deriveStackName(resource),
-    });
-    return readElement(description, 'StackStatus') === 'DELETE_COMPLETE'
-      ? undefined
-      : parseOutputs(description).get('Ref');
+    return (await this.getStack(resource).read())?.Ref;
   }
 
   /** Whether the emulator has created the thing, and has not replaced it since. */
@@ -128,46 +46,11 @@ export class Emulator {
    */
   async remove(thing: EmulatedThing): Promise<void> {
     if (!(await this.has(thing))) return;
-    const { region } = thing.stack;
-    const stackName = deriveStackName(thing);
     await deleteWithManagedPolicies(
       thing,
-      async (parameters) => this.query('iam', region, parameters),
-      async () => {
-        throwIfRejected(await this.call('DeleteStack', region, { StackName: stackName }));
-        await this.waitForStack(stackName, region);
-      },
+      async (parameters) => this.query('iam', thing.stack.region, parameters),
+      async () => this.getStack(thing).delete(),
     );
-  }
-
-  /**
-   * Waits until the stack has no operation in progress.
-   *
-   * @returns the stack's description, which is empty if the stack was deleted
-   * @throws EmulatorRejection if the operation failed
-   */
-  private async waitForStack(stackName: string, region: string): Promise<string> {
-    for (;;) {
-      const description = await this.call('DescribeStacks', region, { StackName: stackName });
-      const status = readElement(description, 'StackStatus') ?? 'DELETE_COMPLETE';
-      if (!status.endsWith('_IN_PROGRESS')) {
-        if (/^(CREATE|UPDATE|DELETE)_COMPLETE$/.test(status)) return description;
-        const reason = await this.findFailureReason(stackName, region);
-        // Nothing was created, and the failed stack would block the next attempt.
-        if (/^(CREATE_FAILED|ROLLBACK_)/.test(status)) {
-          await this.call('DeleteStack', region, { StackName: stackName });
-          await this.waitForStack(stackName, region);
-        }
-        throw new EmulatorRejection(reason);
-      }
-      await delay(POLL_MS, undefined, { signal: this.closing });
-    }
-  }
-
-  private async findFailureReason(stackName: string, region: string): Promise<string> {
-    const events = (await this.call('DescribeStackEvents', region, { StackName: stackName })).split('<member>');
-    const failed = events.filter((event) => /<ResourceStatus>\w+_FAILED</.test(event)).at(-1) ?? '';
-    return readElement(failed, 'ResourceStatusReason') ?? 'The emulator gave no reason.';
   }
 
   /** @returns the account that owns the emulator's resources, or undefined if the emulator does not report it */
@@ -234,7 +117,7 @@ export class Emulator {
   }
 
   /** Calls CloudFormation, and returns the body of the response even if it is an error. */
-  private async call(action: string, region: string, parameters: Readonly<Record<string, string>>): Promise<string> {
+  private async call(region: string, action: string, parameters: Readonly<Record<string, string>>): Promise<string> {
     return this.query('cloudformation', region, { Action: action, Version: API_VERSION, ...parameters });
   }
 
@@ -266,39 +149,4 @@ export class Emulator {
     this.hasResponded = true;
     return response.text();
   }
-}
-
-export function deriveStackName({ stack, logicalId }: EmulatedResource): string {
-  const name = `${stack.stackName}-${logicalId}`;
-  if (name.length <= MAX_NAME_LENGTH) return name;
-  return `${name.slice(0, MAX_NAME_LENGTH - HASH_LENGTH - 1)}-${sha256(name).slice(0, HASH_LENGTH)}`;
-}
-
-function throwIfRejected(response: string): void {
-  if (response.includes('<ErrorResponse')) throw new EmulatorRejection(readElement(response, 'Message') ?? response);
-}
-
-function parseOutputs(description: string): ReadonlyMap<string, string> {
-  return new Map(
-    description.split('<member>').flatMap((member): [string, string][] => {
-      const [name, value] = [readElement(member, 'OutputKey'), readElement(member, 'OutputValue')];
-      return name === undefined || value === undefined ? [] : [[name, value]];
-    }),
-  );
-}
-
-const ENTITIES: Readonly<Record<string, string>> = {
-  '&lt;': '<',
-  '&gt;': '>',
-  '&quot;': '"',
-  '&apos;': "'",
-  '&#x27;': "'",
-  '&amp;': '&',
-};
-
-/** Returns the content of the first element with that name. */
-function readElement(xml: string, element: string): string | undefined {
-  return new RegExp(`<${element}>([^<]*)</${element}>`)
-    .exec(xml)?.[1]
-    ?.replace(/&[^;]+;/g, (entity) => ENTITIES[entity] ?? entity);
 }

@@ -2,8 +2,8 @@
  * Looks up the name that a template gives to a resource. Emulators often adopt an existing resource where AWS would
  * fail, and then delete it with the stack: moto 5.2 does so for queues and secrets, and ministack 1.5 also for tables.
  */
-import { Emulator } from '../cloudformation/resources/emulator';
-import { isList, ValueObject } from '../cloudformation/template/value';
+import { Emulator } from './emulator';
+import { isList, ValueObject } from '../template/value';
 
 interface LookUp {
   /** The property that holds the name. */

@@ -1,0 +1,149 @@
+/**
+ * A stack in an emulator's CloudFormation. Each resource gets its own, named after the local stack and the logical ID.
+ *
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/CommonParameters.html
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { ResourceRequest } from './resource-provider';
+import { readElement } from './xml';
+import { sha256 } from '../../../src/wire/hash';
+import { Value, ValueObject } from '../template/value';
+
+const POLL_MS = 100;
+
+/** The limit for stack names: https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_CreateStack.html */
+const MAX_NAME_LENGTH = 128;
+const HASH_LENGTH = 8;
+
+/** The logical ID of the stack's only resource. */
+const RESOURCE = 'Resource';
+
+/** The emulator rejected a request. An emulator that cannot be reached causes a plain `Error` instead. */
+export class EmulatorRejection extends Error {}
+
+/** Identifies a resource's stack in the emulator. */
+export interface EmulatedResource {
+  readonly stack: Pick<ResourceRequest['stack'], 'stackName' | 'region'>;
+  readonly logicalId: string;
+}
+
+/** A resource, as the emulator receives it. */
+export interface Declaration {
+  readonly Type: string;
+  readonly Properties: ValueObject;
+}
+
+/** The outputs of the stack. A later command reads them, so do not rename them. */
+export interface Outputs {
+  /** The resource's ID in the emulator. */
+  readonly Ref?: string;
+  /** The values that the last deployment asked for. */
+  readonly [attribute: `Attribute${number}`]: string | undefined;
+}
+
+/** Calls CloudFormation, and returns the body of the response even if it is an error. */
+type Call = (action: string, parameters: Readonly<Record<string, string>>) => Promise<string>;
+
+export class EmulatorStack {
+  /** @param closing ends every wait */
+  constructor(
+    public readonly name: string,
+    private readonly call: Call,
+    private readonly closing: AbortSignal,
+  ) {}
+
+  /** @returns undefined if the stack does not exist */
+  async read(): Promise<Outputs | undefined> {
+    const description = await this.call('DescribeStacks', { StackName: this.name });
+    return readStatus(description) === 'DELETE_COMPLETE' ? undefined : parseOutputs(description);
+  }
+
+  /**
+   * Creates or updates the stack.
+   *
+   * @param outputs its outputs besides `Ref`
+   * @throws EmulatorRejection
+   */
+  async deploy(resource: Declaration, outputs: Readonly<Record<string, Value | undefined>>): Promise<Outputs> {
+    const all = Object.entries({ ...outputs, Ref: { Ref: RESOURCE } }).filter(([, value]) => value !== undefined);
+    const template = {
+      Resources: { [RESOURCE]: resource },
+      Outputs: Object.fromEntries(all.map(([name, value]) => [name, { Value: value }])),
+    };
+    const parameters = {
+      StackName: this.name,
+      TemplateBody: JSON.stringify(template),
+      'Capabilities.member.1': 'CAPABILITY_NAMED_IAM',
+    };
+    const created = await this.call('CreateStack', parameters);
+    const changed = created.includes('AlreadyExistsException') ? await this.call('UpdateStack', parameters) : created;
+    if (!changed.includes('No updates are to be performed')) throwIfRejected(changed);
+    if (!/<(Create|Update)StackResponse|No updates/.test(changed))
+      throw new EmulatorRejection('The emulator has failed for this resource, or does not emulate CloudFormation.');
+    return parseOutputs(await this.wait());
+  }
+
+  /** @throws EmulatorRejection */
+  async delete(): Promise<void> {
+    throwIfRejected(await this.call('DeleteStack', { StackName: this.name }));
+    await this.wait();
+  }
+
+  /**
+   * Waits until the stack has no operation in progress.
+   *
+   * @returns the stack's description, which is empty if the stack was deleted
+   * @throws EmulatorRejection if the operation failed
+   */
+  private async wait(): Promise<string> {
+    for (;;) {
+      const description = await this.call('DescribeStacks', { StackName: this.name });
+      const status = readStatus(description);
+      if (!status.endsWith('_IN_PROGRESS')) {
+        if (/^(CREATE|UPDATE|DELETE)_COMPLETE$/.test(status)) return description;
+        const reason = await this.findFailureReason();
+        // Nothing was created, and the failed stack would block the next attempt.
+        if (/^(CREATE_FAILED|ROLLBACK_)/.test(status)) {
+          await this.call('DeleteStack', { StackName: this.name });
+          await this.wait();
+        }
+        throw new EmulatorRejection(reason);
+      }
+      await delay(POLL_MS, undefined, { signal: this.closing });
+    }
+  }
+
+  private async findFailureReason(): Promise<string> {
+    const events = (await this.call('DescribeStackEvents', { StackName: this.name })).split('<member>');
+    const failed = events.filter((event) => /<ResourceStatus>\w+_FAILED</.test(event)).at(-1) ?? '';
+    return readElement(failed, 'ResourceStatusReason') ?? 'The emulator gave no reason.';
+  }
+}
+
+export function deriveStackName({ stack, logicalId }: EmulatedResource): string {
+  const name = `${stack.stackName}-${logicalId}`;
+  if (name.length <= MAX_NAME_LENGTH) return name;
+  return `${name.slice(0, MAX_NAME_LENGTH - HASH_LENGTH - 1)}-${sha256(name).slice(0, HASH_LENGTH)}`;
+}
+
+/** Returns the value of an output that reads an attribute of the resource. */
+export function toGetAtt(attribute: string): Value {
+  return { 'Fn::GetAtt': [RESOURCE, attribute] };
+}
+
+function throwIfRejected(response: string): void {
+  if (response.includes('<ErrorResponse')) throw new EmulatorRejection(readElement(response, 'Message') ?? response);
+}
+
+function readStatus(description: string): string {
+  return readElement(description, 'StackStatus') ?? 'DELETE_COMPLETE';
+}
+
+function parseOutputs(description: string): Outputs {
+  return Object.fromEntries(
+    description.split('<member>').flatMap((member): [string, string][] => {
+      const [name, value] = [readElement(member, 'OutputKey'), readElement(member, 'OutputValue')];
+      return name === undefined || value === undefined ? [] : [[name, value]];
+    }),
+  );
+}

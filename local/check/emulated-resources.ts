@@ -1,5 +1,5 @@
 /** Lets the check create a resource in the emulator only if it does not exist, and deletes exactly those afterwards. */
-import { StackEvent } from '../cloudformation/events/stack-event';
+import { StackEvent, STAND_IN_PREFIX } from '../cloudformation/events/stack-event';
 import { ResourceOperation } from '../cloudformation/resources/aws-resource';
 import { findTakenName } from '../cloudformation/resources/emulated-names';
 import { Emulator } from '../cloudformation/resources/emulator';
@@ -29,22 +29,17 @@ export class EmulatedResources {
     return this.conflict && `${this.conflict} ${FIX}`;
   }
 
-  onEvent({ stackName, stackId, logicalId, physicalId, type, status, reason = '' }: StackEvent): void {
-    const region = stackId.split(':')[3] ?? '';
-    this.regions.set(stackName, region);
-    if (!isEmulated(type)) return;
+  onEvent({ stackName, stackId, logicalId, type, reason = '' }: StackEvent): void {
+    this.regions.set(stackName, stackId.split(':')[3] ?? '');
+    if (!isEmulated(type) || !reason.startsWith(STAND_IN_PREFIX)) return;
     const resource = `${logicalId} (${type})`;
-    // moto accepts a type that it does not know, and returns no ID. The name of the emulator's stack then stands in.
-    if (status === 'CREATE_COMPLETE' && physicalId === deriveStackName({ stack: { stackName, region }, logicalId }))
-      this.rejections.push(`The emulator has returned no ID for ${resource}, so it may not have created it.`);
-    const [, rejection] = /emulator rejected[^:]*: (.*)/is.exec(reason) ?? [];
-    if (rejection === undefined) return;
+    const why = reason.slice(STAND_IN_PREFIX.length);
     // A rejected resource becomes a stand-in with the same name, so the handler would work on the existing one.
-    if (/already ?exist/i.test(rejection)) this.conflict ??= `${resource} already exists in the emulator.`;
-    else this.rejections.push(`The emulator could not create ${resource}: ${rejection}`);
+    if (/already ?exist/i.test(why)) this.conflict ??= `${resource} already exists in the emulator.`;
+    else this.rejections.push(`Using a stand-in for ${resource}. ${why}`);
   }
 
-  /** Names the resources that the handler may need, but that the emulator has rejected or ignored. */
+  /** Names the resources that the handler may need, but that the emulator has rejected or skipped. */
   describeRejections(): readonly string[] {
     return this.rejections.length === 0 ? [] : [...this.rejections, SUPPLY];
   }

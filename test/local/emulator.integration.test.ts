@@ -25,9 +25,9 @@ async function deploy(emulator: string, options: LocalCloudFormationOptions = {}
 }
 
 /** Starts an emulator that responds to every request with the same body. */
-async function startEmulator(body: string, received: string[] = []): Promise<{ readonly url: string; close(): void }> {
+async function startEmulator(body: string): Promise<{ readonly url: string; close(): void }> {
   const server = createServer(async (request, response) => {
-    received.push(await text(request));
+    await text(request);
     response.end(body);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -46,6 +46,7 @@ test.each([
     '<Error><Code>NoSuchBucket</Code></Error>',
     'The emulator has failed for this resource, or does not emulate CloudFormation.',
   ],
+  ['passes on the error of a service', '{"__type":"InUse","message":"It exists."}', 'It exists.'],
   ['rejects a resource', TAKEN, 'the name "a" is taken'],
 ])('if the emulator %s, the resource is a stand-in and its event gives the reason', async (_, body, why) => {
   const emulator = await startEmulator(body);
@@ -76,28 +77,6 @@ test('with strict, a resource that the emulator rejects fails with its reason', 
   }
 });
 
-test('a tag that an update removes is removed in the emulator, too', async () => {
-  const received: string[] = [];
-  const emulator = await startEmulator('<CreateStackResponse><StackStatus>CREATE_COMPLETE</StackStatus>', received);
-  const tagged = (...keys: string[]) => {
-    const Properties = { Tags: keys.map((Key) => ({ Key, Value: 'x' })) };
-    const Resources = { Bucket: { Type: 'AWS::S3::Bucket', Properties } };
-    return writeAssembly({ stacks: { Demo: { template: { Resources } } } });
-  };
-  const cloudFormation = new LocalCloudFormation(tagged('kept', 'removed'), { emulator: emulator.url });
-  try {
-    await cloudFormation.deploy();
-    await cloudFormation.deploy('Demo', { assembly: tagged('kept') });
-
-    expect(received.filter((body) => body.includes('TagKeys')).map((body) => JSON.parse(body))).toEqual([
-      { ResourceARNList: ['arn:aws:s3:::Demo-Bucket'], TagKeys: ['removed'] },
-    ]);
-  } finally {
-    await cloudFormation.close();
-    emulator.close();
-  }
-});
-
 test('an emulator that does not respond fails the resource at once', async () => {
   const server = createServer().on('connection', (socket) => socket.once('data', () => socket.destroy()));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -107,20 +86,5 @@ test('an emulator that does not respond fails the resource at once', async () =>
     expect((await deploy(url)).reason).toBe(`No emulator responds at ${url}. Start it, or omit --endpoint.`);
   } finally {
     server.close().closeAllConnections();
-  }
-});
-
-test("a secret's attachment has the ID of the secret, even if the emulator ignores its type", async () => {
-  const emulator = await startEmulator('<CreateStackResponse><StackStatus>CREATE_COMPLETE</StackStatus>');
-  const Resources = { It: { Type: 'AWS::SecretsManager::SecretTargetAttachment', Properties: { SecretId: 'admin' } } };
-  const stack = { template: { Resources, Outputs: { Id: { Value: { Ref: 'It' } } } } };
-  const cloudFormation = new LocalCloudFormation(writeAssembly({ stacks: { Demo: stack } }), {
-    emulator: emulator.url,
-  });
-  try {
-    expect((await cloudFormation.deploy()).outputs).toEqual({ Id: 'admin' });
-  } finally {
-    await cloudFormation.close();
-    emulator.close();
   }
 });

@@ -4,6 +4,9 @@ export const STACK_TYPE = 'AWS::CloudFormation::Stack';
 /** The prefix of reasons that only the simulator reports, such as a stand-in or a failure while it waits. */
 export const LOCAL_PREFIX = 'here: ';
 
+/** The prefix of the reason that a resource, or a part of it, is a stand-in. */
+export const STAND_IN_PREFIX = `${LOCAL_PREFIX}Using a stand-in. `;
+
 export function isCustomResource(type: string): boolean {
   return type.startsWith('Custom::') || type === 'AWS::CloudFormation::CustomResource';
 }

@@ -2,12 +2,12 @@
  * Provides every AWS resource type. The emulator creates the resource, if there is one. Otherwise the resource is a
  * stand-in, whose attributes repeat its properties or are derived from its name.
  *
- * Only the resources that a custom resource needs have to be real. So a resource that the emulator rejects becomes a
- * stand-in, and its event gives the reason.
+ * Only the resources that a custom resource needs have to be real. So a resource that the emulator rejects or skips
+ * becomes a stand-in, and its event gives the reason.
  *
  * Limits: an emulator deletes a replaced resource immediately, not in the cleanup of the stack's update.
  */
-import { emulate } from './emulate';
+import { emulate, Emulated, Emulation } from './emulate';
 import { Emulator } from './emulator';
 import { EmulatorRejection } from './emulator-stack';
 import { arn, generateName, findGivenName, toRef } from './names';
@@ -41,8 +41,6 @@ export interface LocalType {
   readonly identity?: (request: ResourceRequest) => Value | undefined;
   /** @default - the name or the ARN */
   readonly newId?: (request: ResourceRequest) => string;
-  /** Whether that ID holds even if there is an emulator. moto reports success for a type that it ignores. */
-  readonly keepsId?: boolean;
   /** Creates or updates the thing, or restores it from a loaded state. */
   readonly put?: (thing: ResourceDeletion) => void;
   readonly remove?: (thing: ResourceDeletion) => void;
@@ -88,7 +86,9 @@ export class AwsResourceProvider implements ResourceProvider {
   }
 
   async create(request: ResourceRequest): Promise<Outcome> {
-    return this.runWithFailureRule('Create', request, async () => this.put(request, this.newId(request)));
+    return this.runWithFailureRule('Create', request, async () =>
+      this.put({ request, isInPlace: false }, this.newId(request)),
+    );
   }
 
   async update(request: ResourceUpdate): Promise<Outcome> {
@@ -96,7 +96,7 @@ export class AwsResourceProvider implements ResourceProvider {
       const before = this.identity({ ...request, properties: request.oldProperties });
       const isSameThing = isSameValue(this.identity(request), before);
       if (!isSameThing && request.disableRollback === true) return rejectOperation(REPLACEMENT_WITHOUT_ROLLBACK);
-      return this.put(request, isSameThing ? request.physicalId : this.newId(request));
+      return this.put({ request, isInPlace: isSameThing }, isSameThing ? request.physicalId : this.newId(request));
     });
   }
 
@@ -140,7 +140,7 @@ export class AwsResourceProvider implements ResourceProvider {
       properties,
       cancelled,
     } = request;
-    const { failures, strict = false } = this.settings;
+    const { failures } = this.settings;
     const cancellation = new Promise<string>((resolve) => {
       const reason = operation === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED;
       cancelled?.addEventListener('abort', () => resolve(reason), { once: true });
@@ -149,24 +149,29 @@ export class AwsResourceProvider implements ResourceProvider {
       const ruleResult = failures({ operation, phase, stackName, logicalId, type, properties });
       const reason = await Promise.race([ruleResult, cancellation]);
       if (reason !== undefined) return rejectOperation(reason);
-      const outcome = await work();
-      return strict && outcome.ok && outcome.standIn !== undefined ? rejectOperation(outcome.standIn) : outcome;
+      return await work();
     } catch (error) {
       return rejectOperation(getErrorMessage(error));
     }
   }
 
   /** @param standInId the thing's ID if the emulator does not assign one */
-  private async put(request: ResourceRequest | ResourceUpdate, standInId: string): Promise<Outcome> {
+  private async put(emulation: Emulation, standInId: string): Promise<Outcome> {
     const { local, emulator } = this;
+    const { request } = emulation;
     const attributes = 'attributes' in request ? request.attributes : {};
     const result = await local.result?.(request);
-    const asStandIn = (error: unknown): Partial<Success> => ({ standIn: describeRejection(error, 'resource') });
-    const real = emulator && (await emulate(request, emulator).catch(asStandIn));
-    const known = { physicalId: standInId, attributes, noEcho: false, ...result, ...real };
-    const success: Success = { ok: true, ...known, ...(local.keepsId && { physicalId: standInId }) };
+    const asStandIn = (error: unknown): Emulated => ({ standIn: describeRejection(error, 'resource') });
+    const real = emulator && (await emulate(emulation, emulator).catch(asStandIn));
+    const success: Success = { ok: true, physicalId: standInId, attributes, noEcho: false, ...result, ...real };
     local.put?.({ ...request, physicalId: success.physicalId });
-    return success;
+    // A rollback meets the same gap in the emulator again, and its failure would get the stack stuck.
+    if (success.standIn === undefined || this.settings.strict !== true || request.phase === 'rollback') return success;
+    // With the ID, the rollback undoes what the emulator has done.
+    const physicalId = real?.physicalId;
+    return physicalId === undefined
+      ? rejectOperation(success.standIn)
+      : { ok: false, reason: success.standIn, physicalId };
   }
 
   private identity(request: ResourceRequest): Value | undefined {

@@ -29,5 +29,4 @@ export const DATABASE: LocalType = { identity: ({ properties }) => REPLACING.map
 export const SECRET_ATTACHMENT: LocalType = {
   identity: ({ properties }) => properties.SecretId,
   newId: ({ properties }) => String(properties.SecretId),
-  keepsId: true,
 };

@@ -7,9 +7,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ResourceRequest } from './resource-provider';
 import { readElement } from './xml';
 import { sha256 } from '../../../src/wire/hash';
+import { toRecord, tryParseJson } from '../../json';
 import { Value, ValueObject } from '../template/value';
 
-const POLL_MS = 100;
+const POLL_MS = 25;
 
 /** The limit for stack names: https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_CreateStack.html */
 const MAX_NAME_LENGTH = 128;
@@ -35,8 +36,14 @@ export interface Declaration {
 
 /** The outputs of the stack. A later command reads them, so do not rename them. */
 export interface Outputs {
-  /** The resource's ID in the emulator. */
+  /** The resource's ID in the emulator. It is absent if the emulator has skipped the type or an update. */
   readonly Ref?: string;
+  /**
+   * The resource's ID in the local stack. It outlives a skipped update.
+   *
+   * @default - `Ref`
+   */
+  readonly PhysicalId?: string;
   /** The values that the last deployment asked for. */
   readonly [attribute: `Attribute${number}`]: string | undefined;
 }
@@ -52,10 +59,11 @@ export class EmulatorStack {
     private readonly closing: AbortSignal,
   ) {}
 
-  /** @returns undefined if the stack does not exist */
+  /** @returns undefined if the emulator reports that the stack does not exist */
   async read(): Promise<Outputs | undefined> {
     const description = await this.call('DescribeStacks', { StackName: this.name });
-    return readStatus(description) === 'DELETE_COMPLETE' ? undefined : parseOutputs(description);
+    const isGone = /<ErrorResponse.*does not exist|<StackStatus>DELETE_COMPLETE</s.test(description);
+    return isGone ? undefined : parseOutputs(description);
   }
 
   /**
@@ -76,16 +84,17 @@ export class EmulatorStack {
       'Capabilities.member.1': 'CAPABILITY_NAMED_IAM',
     };
     const created = await this.call('CreateStack', parameters);
-    const changed = created.includes('AlreadyExistsException') ? await this.call('UpdateStack', parameters) : created;
-    if (!changed.includes('No updates are to be performed')) throwIfRejected(changed);
-    if (!/<(Create|Update)StackResponse|No updates/.test(changed))
-      throw new EmulatorRejection('The emulator has failed for this resource, or does not emulate CloudFormation.');
+    // A service's `ResourceAlreadyExistsException` is about the resource.
+    const response = /\bAlreadyExistsException/.test(created) ? await this.call('UpdateStack', parameters) : created;
+    if (!/<(Create|Update)StackResponse|No updates are to be performed/.test(response))
+      throw new EmulatorRejection(readError(response));
     return parseOutputs(await this.wait());
   }
 
   /** @throws EmulatorRejection */
   async delete(): Promise<void> {
-    throwIfRejected(await this.call('DeleteStack', { StackName: this.name }));
+    const response = await this.call('DeleteStack', { StackName: this.name });
+    if (response.includes('<ErrorResponse')) throw new EmulatorRejection(readError(response));
     await this.wait();
   }
 
@@ -98,7 +107,7 @@ export class EmulatorStack {
   private async wait(): Promise<string> {
     for (;;) {
       const description = await this.call('DescribeStacks', { StackName: this.name });
-      const status = readStatus(description);
+      const status = readElement(description, 'StackStatus') ?? 'DELETE_COMPLETE';
       if (!status.endsWith('_IN_PROGRESS')) {
         if (/^(CREATE|UPDATE|DELETE)_COMPLETE$/.test(status)) return description;
         const reason = await this.findFailureReason();
@@ -131,12 +140,16 @@ export function toGetAtt(attribute: string): Value {
   return { 'Fn::GetAtt': [RESOURCE, attribute] };
 }
 
-function throwIfRejected(response: string): void {
-  if (response.includes('<ErrorResponse')) throw new EmulatorRejection(readElement(response, 'Message') ?? response);
+export function findPhysicalId(outputs: Outputs | undefined): string | undefined {
+  return outputs?.PhysicalId ?? outputs?.Ref;
 }
 
-function readStatus(description: string): string {
-  return readElement(description, 'StackStatus') ?? 'DELETE_COMPLETE';
+function readError(response: string): string {
+  if (response.includes('<ErrorResponse')) return readElement(response, 'Message') ?? response;
+  // moto passes on the error of the resource's own service, in that service's format.
+  const { message } = toRecord(tryParseJson(response));
+  if (typeof message === 'string') return message;
+  return 'The emulator has failed for this resource, or does not emulate CloudFormation.';
 }
 
 function parseOutputs(description: string): Outputs {

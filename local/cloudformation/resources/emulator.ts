@@ -3,7 +3,7 @@
  *
  * The requests are built by hand to avoid a dependency on the AWS SDK.
  */
-import { deriveStackName, EmulatedResource, EmulatorStack } from './emulator-stack';
+import { deriveStackName, EmulatedResource, EmulatorRejection, EmulatorStack, findPhysicalId } from './emulator-stack';
 import { describeMissingEmulator } from './emulator-url';
 import { deleteWithManagedPolicies, IamThing } from './managed-policies';
 import { readElement } from './xml';
@@ -31,7 +31,7 @@ export class Emulator {
 
   /** @returns the resource's physical ID, or undefined if the emulator has not created it */
   async find(resource: EmulatedResource): Promise<string | undefined> {
-    return (await this.getStack(resource).read())?.Ref;
+    return findPhysicalId(await this.getStack(resource).read());
   }
 
   /** Whether the emulator has created the thing, and has not replaced it since. */
@@ -45,11 +45,17 @@ export class Emulator {
    * @throws EmulatorRejection with the emulator's reason
    */
   async remove(thing: EmulatedThing): Promise<void> {
-    if (!(await this.has(thing))) return;
+    const stack = this.getStack(thing);
+    const outputs = await stack.read();
+    if (findPhysicalId(outputs) !== thing.physicalId) return;
+    if (outputs?.Ref === undefined) {
+      await stack.delete();
+      throw new EmulatorRejection('It has lost track of the resource, in an update that it skipped.');
+    }
     await deleteWithManagedPolicies(
       thing,
       async (parameters) => this.query('iam', thing.stack.region, parameters),
-      async () => this.getStack(thing).delete(),
+      async () => stack.delete(),
     );
   }
 

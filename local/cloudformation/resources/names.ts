@@ -18,7 +18,7 @@ export function generateName(stack: StackIdentity, logicalId: string, suffix: st
 
 /** Returns the name in the template: `<Kind>Name`, such as a function's `FunctionName`, or else `Name`. */
 export function findGivenName(type: string, properties: ValueObject): string | undefined {
-  const kind = type.split('::').at(-1) ?? type;
+  const kind = type === 'AWS::DynamoDB::GlobalTable' ? 'Table' : type.split('::').at(-1);
   return [properties[`${kind}Name`], properties.Name].find((value) => typeof value === 'string');
 }
 

@@ -18,6 +18,7 @@ import {
   STACK_TYPE,
   StackEvent,
   StackStatus,
+  STAND_IN_PREFIX,
 } from '../events/stack-event';
 import { Settings } from '../protocol/ports';
 import { Registry } from '../resources/registry';
@@ -72,7 +73,7 @@ export interface UpdateResult {
 }
 
 type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted'> &
-  Partial<Pick<ResourceState, 'attributes' | 'noEcho'>>;
+  Partial<Pick<Success, 'attributes' | 'noEcho' | 'standIn'>>;
 
 /** The prefix of a resource's statuses. It is `UPDATE_ROLLBACK` if the resource is rolled back without its stack. */
 export type UpdateKind = 'UPDATE' | 'UPDATE_ROLLBACK';
@@ -198,7 +199,7 @@ export class StackOperation {
   /** @param thing the resource's new state */
   completeUpdate(resource: PlannedResource, thing: Thing, kind: UpdateKind = 'UPDATE'): void {
     this.hold(resource, thing);
-    this.resourceStatus(resource, `${kind}_COMPLETE`, { physicalId: thing.physicalId });
+    this.resourceStatus(resource, `${kind}_COMPLETE`, { physicalId: thing.physicalId, reason: describeStandIn(thing) });
   }
 
   skipDelete(thing: ResourceState): void {
@@ -265,6 +266,6 @@ export class StackOperation {
   }
 }
 
-function describeStandIn({ standIn }: Success): string | undefined {
-  return standIn && `${LOCAL_PREFIX}Using a stand-in. ${standIn}`;
+function describeStandIn({ standIn }: Pick<Success, 'standIn'>): string | undefined {
+  return standIn && STAND_IN_PREFIX + standIn;
 }

@@ -1,7 +1,7 @@
 /** test/local/check/verdict.test.ts covers the verdicts. These tests cover what only the CLI knows. */
 import { createServer } from 'node:http';
-import { EmulatedResources } from '../../../../local/check/emulated-resources';
 import { skipAllBut } from '../../check/support/run';
+import { startEmulator } from '../../support/fake-emulator';
 import { writeFiles } from '../handler-file/write-files';
 import { runCli } from '../support/run-cli';
 
@@ -28,16 +28,15 @@ test("the notice of another version of Node.js is not quoted as the handler's lo
   expect(stdout).not.toContain('The handler logged');
 }, 60_000);
 
-test('a resource for which the emulator returns no ID is named, because moto ignores unknown types', () => {
-  const emulated = new EmulatedResources('http://127.0.0.1:1');
-  const stack = { stackName: 'Shop', stackId: 'arn:aws:cloudformation:us-east-1:123456789012:stack/Shop/0' };
-  const created = { ...stack, timestamp: new Date(), status: 'CREATE_COMPLETE', type: 'AWS::SQS::Queue' } as const;
+test('a resource that the emulator skips is named', async () => {
+  const { url } = await startEmulator(() => ({}));
+  const ZipFile = "exports.handler = (event, context) => require('cfn-response').send(event, context, 'FAILED');";
+  const [Function, Key] = [{ Runtime: 'nodejs22.x', Code: { ZipFile } }, { Type: 'AWS::KMS::Key' }];
 
-  emulated.onEvent({ ...created, logicalId: 'Known', physicalId: 'https://queue' });
-  emulated.onEvent({ ...created, logicalId: 'Ignored', physicalId: 'Shop-Ignored' });
+  const { stdout } = await checkTemplate(Function, { DependsOn: 'Key' }, { Key }, '--endpoint', url);
 
-  expect(emulated.describeRejections()).toEqual([expect.stringContaining('no ID for Ignored'), expect.any(String)]);
-});
+  expect(stdout).toMatch(/stand-in for Key .*skips the type/);
+}, 60_000);
 
 test('the hints lead from a table that the emulator lacks to a verdict', async () => {
   let hasTable = false;
@@ -62,7 +61,7 @@ test('the hints lead from a table that the emulator lacks to a verdict', async (
 
   expect([unrelated, rejected, supplied]).toMatchObject([
     { code: 2, stdout: expect.stringContaining('DependsOn') },
-    { code: 2, stdout: expect.stringMatching(/could not create Themes .*Not supported\n.*in the emulator yourself/) },
+    { code: 2, stdout: expect.stringMatching(/stand-in for Themes .*Not supported\n.*in the emulator yourself/) },
     { code: 0 },
   ]);
 }, 60_000);

@@ -1,0 +1,156 @@
+/** What an emulator does not really do is named. test/ordinary-stack has the same rules on real emulators. */
+import { LocalCloudFormation, LocalCloudFormationOptions, StackResult } from '../../../../local';
+import { aShop, Provide, startEmulator } from '../../support/fake-emulator';
+
+const TABLE = 'AWS::DynamoDB::Table';
+
+const opened: LocalCloudFormation[] = [];
+afterEach(async () => Promise.all(opened.splice(0).map(async (cloudFormation) => cloudFormation.close())));
+
+async function open(provide?: Provide, options: LocalCloudFormationOptions = {}) {
+  const emulator = await startEmulator(provide);
+  const cloudFormation = new LocalCloudFormation(aShop(TABLE), { emulator: emulator.url, ...options });
+  opened.push(cloudFormation);
+  const deploy = async (...args: Parameters<typeof aShop>) =>
+    cloudFormation.deploy('Shop', { assembly: aShop(...args) });
+  return { ...emulator, cloudFormation, deploy };
+}
+
+const listNotes = ({ events }: StackResult): readonly string[] =>
+  events.flatMap(({ reason }) => (reason?.startsWith('here: ') ? reason : []));
+
+const skipsType: Provide = () => ({});
+const skipsUpdate: Provide = (_, __, before) => (before ? {} : { Ref: 'orders', Arn: 'arn:orders' });
+const replaces: Provide = (_, __, before) => ({ Ref: `${before?.Ref ?? 'orders'}+` });
+
+test('a type that the emulator skips is a named stand-in with an ID of the right form, and leaves no stack', async () => {
+  const { deploy, stacks } = await open(skipsType);
+
+  const result = await deploy('AWS::SNS::Topic');
+
+  expect(result.outputs.Ref).toMatch(/^arn:aws:sns:/);
+  expect(listNotes(result)).toEqual(['here: Using a stand-in. The emulator skips the type AWS::SNS::Topic.']);
+  expect([...stacks.keys()]).toEqual([]);
+});
+
+test('an attribute that the emulator omits is a named stand-in, and the others are real', async () => {
+  const { deploy } = await open(() => ({ Ref: 'orders', Arn: 'arn:orders' }));
+
+  const result = await deploy(TABLE, {}, 'Arn', 'StreamArn');
+
+  expect(result.outputs).toEqual({ Ref: 'orders', Arn: 'arn:orders', StreamArn: expect.stringMatching(/^arn:aws:/) });
+  expect(listNotes(result)).toEqual([expect.stringMatching(/stand-in.*\[StreamArn\]/)]);
+});
+
+test('after updates that the emulator skips, the resource keeps its ID and attributes, and is named as an orphan', async () => {
+  const { deploy, cloudFormation, stacks } = await open(skipsUpdate);
+  const { outputs } = await deploy(TABLE, { Size: 1 }, 'Arn');
+
+  const updates = [await deploy(TABLE, { Size: 2 }, 'Arn'), await deploy(TABLE, { Size: 3 }, 'Arn')];
+  const destroyed = await cloudFormation.destroy();
+
+  for (const update of updates) {
+    expect(update.outputs).toEqual(outputs);
+    expect(listNotes(update)).toEqual([expect.stringMatching(/stand-in.*skipped the update/)]);
+  }
+  expect(listNotes(destroyed)).toEqual([expect.stringContaining('"orders" may be orphaned')]);
+  expect([...stacks.keys()]).toEqual([]);
+});
+
+test('a new stack creates its resource, even if the emulator has skipped an update of an earlier one', async () => {
+  const { deploy, url } = await open(skipsUpdate);
+  await deploy(TABLE, { Size: 1 });
+  await deploy(TABLE, { Size: 2 });
+
+  const again = await (await open(undefined, { emulator: url })).deploy(TABLE, { Size: 2 });
+
+  expect([again.outputs, listNotes(again)]).toEqual([{ Ref: 'orders' }, []]);
+});
+
+test('an update that the emulator turns into a replacement is named, and the cleanup keeps the new resource', async () => {
+  const { deploy, stacks } = await open(replaces);
+  await deploy(TABLE, { Size: 1 });
+
+  const result = await deploy(TABLE, { Size: 2 });
+
+  expect(result.outputs).toEqual({ Ref: 'orders++' });
+  expect(listNotes(result)).toEqual([expect.stringMatching(/stand-in.*has replaced "orders\+"/)]);
+  expect([...stacks.keys()]).toEqual(['Shop-It']);
+});
+
+test.each([TABLE, 'AWS::DynamoDB::GlobalTable'])('the replacement of a renamed %s is not named', async (type) => {
+  const { deploy } = await open(replaces, { strict: true });
+  await deploy(type, { TableName: 'a' });
+
+  const result = await deploy(type, { TableName: 'b' });
+
+  expect([result.status, listNotes(result)]).toEqual(['UPDATE_COMPLETE', []]);
+});
+
+test('a resource that the emulator has rejected is created once it is corrected', async () => {
+  const { deploy } = await open(({ Properties }, _, before) => {
+    if (Properties.Size === 0) throw new Error('Too small.');
+    return before ?? { Ref: 'orders' };
+  });
+  await deploy(TABLE, { Size: 0 });
+
+  const result = await deploy(TABLE, { Size: 1 });
+
+  expect([result.outputs, listNotes(result)]).toEqual([{ Ref: 'orders' }, []]);
+});
+
+describe('with strict', () => {
+  test.each([
+    ['a skipped type', skipsType],
+    ['an omitted attribute', () => ({ Ref: 'orders' })],
+  ])('%s fails the creation, and its rollback leaves nothing in the emulator', async (_, provide) => {
+    const { deploy, stacks } = await open(provide, { strict: true });
+
+    const { status } = await deploy(TABLE, {}, 'Arn');
+
+    expect([status, [...stacks.keys()]]).toEqual(['ROLLBACK_COMPLETE', []]);
+  });
+
+  test.each([
+    ['a skipped update', skipsUpdate],
+    ['a replacement', replaces],
+  ])('%s fails the update, and the stack rolls back to the resource that exists', async (_, provide) => {
+    const { deploy, stacks, cloudFormation } = await open(provide, { strict: true });
+    await deploy(TABLE, { Size: 1 });
+
+    const { status } = await deploy(TABLE, { Size: 2 });
+
+    expect(status).toBe('UPDATE_ROLLBACK_COMPLETE');
+    const { It: resource } = (await cloudFormation.stack()).resources;
+    expect(resource?.physicalId).toBe(stacks.get('Shop-It')?.values.Ref ?? 'orders');
+  });
+});
+
+test('a replacement in a rollback is named, too', async () => {
+  const { deploy, cloudFormation } = await open(replaces);
+  await deploy(TABLE, { Size: 1 });
+
+  const result = await cloudFormation.deploy('Shop', { assembly: aShop(TABLE, { Size: 2 }), forceRollback: true });
+
+  expect(listNotes(result)).toEqual([expect.stringContaining('"orders+"'), expect.stringContaining('"orders++"')]);
+});
+
+test('a tag that an update removes is removed in the emulator, too', async () => {
+  const { deploy, others } = await open();
+  const tag = (...keys: string[]) => ({ Tags: keys.map((Key) => ({ Key, Value: 'x' })) });
+  await deploy('AWS::S3::Bucket', tag('kept', 'removed'));
+
+  await deploy('AWS::S3::Bucket', tag('kept'));
+
+  expect(others.filter((body) => body.includes('TagKeys')).map((body) => JSON.parse(body))).toEqual([
+    { ResourceARNList: ['arn:aws:s3:::Shop-It'], TagKeys: ['removed'] },
+  ]);
+});
+
+test("a secret's attachment has the ID of the secret, even if the emulator skips its type", async () => {
+  const { deploy } = await open(skipsType);
+
+  const { outputs } = await deploy('AWS::SecretsManager::SecretTargetAttachment', { SecretId: 'admin' });
+
+  expect(outputs).toEqual({ Ref: 'admin' });
+});

@@ -87,7 +87,7 @@ export class AwsResourceProvider implements ResourceProvider {
 
   async create(request: ResourceRequest): Promise<Outcome> {
     return this.runWithFailureRule('Create', request, async () =>
-      this.put({ request, isInPlace: false }, this.newId(request)),
+      this.put({ request, isInPlace: false, standInId: this.newId(request) }),
     );
   }
 
@@ -96,7 +96,8 @@ export class AwsResourceProvider implements ResourceProvider {
       const before = this.identity({ ...request, properties: request.oldProperties });
       const isSameThing = isSameValue(this.identity(request), before);
       if (!isSameThing && request.disableRollback === true) return rejectOperation(REPLACEMENT_WITHOUT_ROLLBACK);
-      return this.put({ request, isInPlace: isSameThing }, isSameThing ? request.physicalId : this.newId(request));
+      const standInId = isSameThing ? request.physicalId : this.newId(request);
+      return this.put({ request, isInPlace: isSameThing, standInId });
     });
   }
 
@@ -155,10 +156,9 @@ export class AwsResourceProvider implements ResourceProvider {
     }
   }
 
-  /** @param standInId the thing's ID if the emulator does not assign one */
-  private async put(emulation: Emulation, standInId: string): Promise<Outcome> {
+  private async put(emulation: Emulation): Promise<Outcome> {
     const { local, emulator } = this;
-    const { request } = emulation;
+    const { request, standInId } = emulation;
     const attributes = 'attributes' in request ? request.attributes : {};
     const result = await local.result?.(request);
     const asStandIn = (error: unknown): Emulated => ({ standIn: describeRejection(error, 'resource') });

@@ -7,21 +7,27 @@
  * | no ID, after an update of a resource with an ID | stays as it was, and the update is a stand-in        |
  * | no ID otherwise                                 | is a stand-in                                        |
  * | another ID, although the identity is the same   | has that ID, and the update is a stand-in            |
- * | no value for an attribute                       | exists, and the attribute is a stand-in              |
+ * | no real value for the ID or an attribute        | exists, and that value is a stand-in                 |
  */
 import { Emulator } from './emulator';
-import { EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
+import { correctValue, declare, getCorrection } from './emulator-differences';
+import { deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
 import { arn } from './names';
 import { ResourceRequest, ResourceUpdate, Success } from './resource-provider';
+import { sha256 } from '../../../src/wire/hash';
 import { isList, toMembers, Value, ValueObject } from '../template/value';
 
 /** Separates the members of a list attribute, because outputs must be strings. */
 const SEPARATOR = '\n';
 
+const SUFFIX_LENGTH = 12;
+
 export interface Emulation {
   readonly request: ResourceRequest | ResourceUpdate;
   /** Whether the request is an update that needs no replacement, as far as the simulator knows. */
   readonly isInPlace: boolean;
+  /** The resource's ID if the emulator does not assign one. */
+  readonly standInId: string;
 }
 
 /** The ID and the attributes are absent if the emulator has done nothing. */
@@ -37,47 +43,68 @@ export async function emulate(emulation: Emulation, emulator: Emulator): Promise
 }
 
 async function put(emulation: Emulation, emulator: Emulator, before: Outputs | undefined): Promise<Emulated> {
-  const { request, isInPlace } = emulation;
-  const { type, properties, attributesRead } = request;
+  const { request } = emulation;
+  const { type, properties } = request;
   const stack = emulator.getStack(request);
   const oldId = findPhysicalId(before);
+  // A resource that an earlier version has created keeps its name, because another one would replace it.
+  const GeneratedName = oldId === undefined ? generateName(request) : before?.GeneratedName;
   const deploy: Deploy = async (outputs) =>
-    stack.deploy({ Type: type, Properties: properties }, { PhysicalId: oldId, ...outputs });
+    stack.deploy(declare(type, properties, GeneratedName), { PhysicalId: oldId, GeneratedName, ...outputs });
   // Attributes come later, because a missing one fails the whole stack, or hides all of its outputs.
   const { Ref: ref } = await deploy().catch(async (error: unknown) => {
     // moto keeps the stack of a resource that it rejects, and would treat the next attempt as an update.
     if (before === undefined) await stack.delete().catch(() => undefined);
     throw error;
   });
-  if (ref === undefined) {
-    if ('physicalId' in request && oldId !== undefined)
-      return { standIn: `The emulator has skipped the update, so "${oldId}" keeps its old properties.` };
-    // The stack holds nothing. If it is older than this request, only a new one shows whether the type is skipped.
-    await stack.delete();
-    return before === undefined
-      ? { standIn: `The emulator skips the type ${type}.` }
-      : put(emulation, emulator, undefined);
-  }
-  const attributes = await readAttributes(attributesRead, deploy);
-  const physicalId = ref;
+  if (ref !== undefined) return complete(emulation, emulator, { before, ref, deploy });
+  if ('physicalId' in request && oldId !== undefined)
+    return { standIn: `The emulator has skipped the update, so "${oldId}" keeps its old properties.` };
+  // The stack holds nothing. If it is older than this request, only a new one shows whether the type is skipped.
+  await stack.delete();
+  if (before !== undefined) return put(emulation, emulator, undefined);
+  return { standIn: `The emulator skips the type ${type}.` };
+}
+
+/** Reads the ID and the attributes of a resource that the emulator has, and sets its tags. */
+async function complete(
+  { request, isInPlace, standInId }: Emulation,
+  emulator: Emulator,
+  { before, ref, deploy }: { readonly before?: Outputs; readonly ref: string; readonly deploy: Deploy },
+): Promise<Emulated> {
+  const { refAttribute } = getCorrection(request.type);
+  const names = [...new Set([...request.attributesRead, ...(refAttribute === undefined ? [] : [refAttribute])])];
+  const attributes = await readAttributes(names, deploy, emulator.url);
+  const oldId = findPhysicalId(before);
+  const corrected = refAttribute === undefined ? undefined : attributes[refAttribute];
+  const newId = typeof corrected === 'string' ? corrected : correctValue(ref, emulator.url);
+  // The same resource keeps its ID, even one that an earlier version has not corrected.
+  const physicalId = (before?.Ref === ref ? oldId : newId) ?? standInId;
   // This also restores the outputs that a missing attribute has hidden.
-  if (attributesRead.length > 0 || physicalId !== (oldId ?? ref)) await deploy({ PhysicalId: physicalId });
+  if (names.length > 0 || physicalId !== (oldId ?? ref)) await deploy({ PhysicalId: physicalId });
   await updateTags(request, physicalId, emulator);
-  const missing = attributesRead.filter((name) => attributes[name] === undefined);
+  const missing = request.attributesRead.filter((name) => attributes[name] === undefined);
   const isReplaced = isInPlace && before?.Ref !== undefined && before.Ref !== ref;
   const reasons = [
     isReplaced && `The emulator has replaced "${oldId}" with a new resource. CloudFormation may update it in place.`,
+    newId === undefined && "The emulator does not return the resource's ID.",
     missing.length > 0 && `The emulator does not return the attributes [${missing.join(', ')}].`,
   ];
   return { physicalId, attributes, standIn: reasons.filter(Boolean).join(' ') || undefined };
 }
 
+/** Generates a name of the form `<logical ID>-<12 letters or digits>`, as CloudFormation does for a secret. */
+function generateName(request: ResourceRequest): string | undefined {
+  if (!getCorrection(request.type).needsName) return undefined;
+  return `${request.logicalId}-${sha256(deriveStackName(request)).slice(0, SUFFIX_LENGTH)}`;
+}
+
 /** @returns the attributes that the emulator has */
-async function readAttributes(names: readonly string[], deploy: Deploy): Promise<ValueObject> {
+async function readAttributes(names: readonly string[], deploy: Deploy, emulatorUrl: string): Promise<ValueObject> {
   const read = async (values: readonly Value[]): Promise<readonly (string | undefined)[]> => {
     try {
       const outputs = await deploy(Object.fromEntries(values.map((value, index) => [`Attribute${index}`, value])));
-      return values.map((_, index) => outputs[`Attribute${index}`]);
+      return values.map((_, index) => correctValue(outputs[`Attribute${index}`], emulatorUrl));
     } catch (error) {
       if (error instanceof EmulatorRejection) return [];
       throw error;

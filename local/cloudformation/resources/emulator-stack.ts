@@ -44,6 +44,8 @@ export interface Outputs {
    * @default - `Ref`
    */
   readonly PhysicalId?: string;
+  /** The name that the resource has unless its template gives one. */
+  readonly GeneratedName?: string;
   /** The values that the last deployment asked for. */
   readonly [attribute: `Attribute${number}`]: string | undefined;
 }

@@ -154,3 +154,55 @@ test("a secret's attachment has the ID of the secret, even if the emulator skips
 
   expect(outputs).toEqual({ Ref: 'admin' });
 });
+
+describe('known differences', () => {
+  const SECRET = 'AWS::SecretsManager::Secret';
+  const likeMinistack: Provide = ({ Properties: { Name = 'Shop-It-Resource-1' } }) => ({
+    Ref: String(Name),
+    Id: `arn:aws:secretsmanager:us-east-1:123456789012:secret:${Name}-a1b2c3`,
+  });
+
+  test("a secret's ID is its ARN, whose name has one hyphen, and the secret is deleted by that ID", async () => {
+    const { deploy, cloudFormation, stacks } = await open(likeMinistack);
+
+    const { outputs } = await deploy(SECRET);
+    await cloudFormation.destroy();
+
+    expect(outputs.Ref).toMatch(/:secret:It-\w{12}-a1b2c3$/);
+    expect([...stacks.keys()]).toEqual([]);
+  });
+
+  test('a secret that an earlier version has created keeps its name and its ID', async () => {
+    const { deploy, stacks } = await open(likeMinistack, { strict: true });
+    stacks.set('Shop-It', {
+      Resources: { Resource: { Type: SECRET, Properties: {} } },
+      Outputs: { Ref: { Value: { Ref: 'Resource' } } },
+      values: { Ref: 'Shop-It-Resource-1' },
+    });
+
+    const results = [await deploy(SECRET), await deploy(SECRET, { Description: 'new' })];
+
+    expect(results).toMatchObject(Array(2).fill({ failed: false, outputs: { Ref: 'Shop-It-Resource-1' } }));
+  });
+
+  test("a queue's URL leads to the emulator, and the queue is deleted by that URL", async () => {
+    const Ref = 'https://sqs.eu-west-1.amazonaws.com/123456789012/jobs';
+    const { deploy, cloudFormation, stacks, url } = await open(() => ({ Ref, QueueUrl: Ref }));
+
+    const { outputs } = await deploy('AWS::SQS::Queue', {}, 'QueueUrl');
+    await cloudFormation.destroy();
+
+    expect(outputs).toEqual({ Ref: `${url}/123456789012/jobs`, QueueUrl: `${url}/123456789012/jobs` });
+    expect([...stacks.keys()]).toEqual([]);
+  });
+
+  test('a Python object in place of an ID is a named stand-in, and the resource is still deleted', async () => {
+    const { deploy, cloudFormation, stacks } = await open(() => ({ Ref: '<moto.iot.models.Thing object at 0x7f>' }));
+
+    const result = await deploy('AWS::IoT::Thing', { ThingName: 'lamp' });
+    await cloudFormation.destroy();
+
+    expect([result.outputs, listNotes(result)]).toEqual([{ Ref: 'lamp' }, [expect.stringMatching(/stand-in.* ID/)]]);
+    expect([...stacks.keys()]).toEqual([]);
+  });
+});

@@ -76,6 +76,7 @@ export interface AwsResourceSettings extends Settings {
 export class AwsResourceProvider implements ResourceProvider {
   /** An emulator has already deleted the replaced thing, so the rollback needs another update. */
   public readonly updatesBackFromReplacement: boolean;
+  public readonly returnsOnlyAttributesRead: boolean;
 
   constructor(
     private readonly settings: AwsResourceSettings,
@@ -83,6 +84,7 @@ export class AwsResourceProvider implements ResourceProvider {
     private readonly emulator?: Emulator,
   ) {
     this.updatesBackFromReplacement = emulator !== undefined;
+    this.returnsOnlyAttributesRead = emulator !== undefined;
   }
 
   async create(request: ResourceRequest): Promise<Outcome> {

@@ -69,6 +69,8 @@ export interface ResourceProvider {
    * still exists.
    */
   readonly updatesBackFromReplacement: boolean;
+  /** Whether it returns only the attributes that the template reads, so that reading another one needs an update. */
+  readonly returnsOnlyAttributesRead?: boolean;
   create(request: ResourceRequest): Promise<Outcome>;
   /** A different physical ID in the outcome means a replacement. The old thing is deleted in the stack's cleanup. */
   update(request: ResourceUpdate): Promise<Outcome>;

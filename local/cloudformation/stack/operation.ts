@@ -125,7 +125,7 @@ export class StackOperation {
     // A nested stack is always updated, because only it can determine whether its resources have changed.
     // https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-stack.html ("initiates an update to its nested stacks")
     const isCalledAgain = this.settings.updateUnchanged === true && isCustomResource(resource.type);
-    const isAlwaysUpdated = isCalledAgain || resource.type === STACK_TYPE;
+    const isAlwaysUpdated = isCalledAgain || resource.type === STACK_TYPE || this.lacksAttributes(wanted, before);
     if (!isAlwaysUpdated && isSameValue(stringify(wanted.properties), stringify(before.properties))) {
       this.hold(wanted, before);
       return { touched: false };
@@ -204,6 +204,12 @@ export class StackOperation {
 
   skipDelete(thing: ResourceState): void {
     this.resourceStatus(thing, 'DELETE_SKIPPED', { physicalId: thing.physicalId });
+  }
+
+  /** Whether the template now reads an attribute that the provider has not been asked for. */
+  private lacksAttributes({ type, attributesRead }: PlannedResource, before: ResourceState): boolean {
+    const isNew = (name: string) => !before.attributesRead.includes(name) && before.attributes[name] === undefined;
+    return this.settings.registry(type).returnsOnlyAttributesRead === true && attributesRead.some(isNew);
   }
 
   /** An operation only ever waits for providers, so this is where it ends when the engine closes. */

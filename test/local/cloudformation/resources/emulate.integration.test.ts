@@ -42,6 +42,15 @@ test('an attribute that the emulator omits is a named stand-in, and the others a
   expect(listNotes(result)).toEqual([expect.stringMatching(/stand-in.*\[StreamArn\]/)]);
 });
 
+test('an attribute that only a later template reads comes from the emulator', async () => {
+  const { deploy } = await open(skipsUpdate, { strict: true });
+  await deploy(TABLE);
+
+  const { outputs } = await deploy(TABLE, {}, 'Arn');
+
+  expect(outputs).toEqual({ Ref: 'orders', Arn: 'arn:orders' });
+});
+
 test('after updates that the emulator skips, the resource keeps its ID and attributes, and is named as an orphan', async () => {
   const { deploy, cloudFormation, stacks } = await open(skipsUpdate);
   const { outputs } = await deploy(TABLE, { Size: 1 }, 'Arn');

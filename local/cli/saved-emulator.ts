@@ -12,9 +12,11 @@
  */
 import { UsageError } from './usage-error';
 import { Emulator } from '../cloudformation/resources/emulator';
+import { EmulatedResource, findPhysicalId } from '../cloudformation/resources/emulator-stack';
 import { lacksCredentials, maskCredentials } from '../cloudformation/resources/emulator-url';
 import { isEmulated } from '../cloudformation/resources/registry';
-import { StackState } from '../cloudformation/stack/stack-state';
+import { describeOtherOwner, findOtherOwner } from '../cloudformation/resources/state-file-owner';
+import { ResourceState, StackState } from '../cloudformation/stack/stack-state';
 import { SavedState } from '../cloudformation/stack/state-file';
 
 /** An emulator that has been paused accepts connections, and never responds. */
@@ -58,6 +60,24 @@ export async function chooseEmulator(
   return url;
 }
 
+/**
+ * Stops before any handler runs, because a Delete may empty a resource. A copy of a state file is the usual cause.
+ *
+ * @throws UsageError if another state file owns one of the stacks' resources
+ */
+export async function checkOwner(file: string, { stacks }: SavedState, url: string): Promise<void> {
+  const emulator = connect(url);
+  for (const thing of listEmulated(stacks)) {
+    // If the emulator does not respond, the operation reports that.
+    const outputs = await emulator
+      .getStack(thing)
+      .read()
+      .catch(() => undefined);
+    const owner = findPhysicalId(outputs) === thing.physicalId ? findOtherOwner(outputs, file) : undefined;
+    if (owner !== undefined) throw new UsageError(describeOtherOwner(thing.logicalId, owner));
+  }
+}
+
 async function isRunning(url: string): Promise<boolean> {
   const emulator = connect(url);
   await emulator.accountId();
@@ -66,12 +86,16 @@ async function isRunning(url: string): Promise<boolean> {
 
 /** Whether the stacks have resources for an emulator, and this one has none of them or does not respond. */
 async function lacksResources(url: string, stacks: readonly StackState[]): Promise<boolean> {
-  const things = stacks.flatMap((stack) =>
-    [...stack.resources.values()].filter(({ type }) => isEmulated(type)).map((thing) => ({ ...thing, stack })),
-  );
+  const things = listEmulated(stacks);
   const emulator = connect(url);
   for (const thing of things) if (await emulator.has(thing).catch(() => false)) return false;
   return things.length > 0;
+}
+
+function listEmulated(stacks: readonly StackState[]): readonly (ResourceState & EmulatedResource)[] {
+  return stacks.flatMap((stack) =>
+    [...stack.resources.values()].filter(({ type }) => isEmulated(type)).map((thing) => ({ ...thing, stack })),
+  );
 }
 
 function connect(url: string): Emulator {

@@ -14,6 +14,7 @@ import { correctValue, declare, getCorrection } from './emulator-differences';
 import { deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
 import { arn } from './names';
 import { ResourceRequest, ResourceUpdate, Success } from './resource-provider';
+import { describeOtherOwner, findOtherOwner, findOwnerOfName, recordOwner } from './state-file-owner';
 import { sha256 } from '../../../src/wire/hash';
 import { isList, toMembers, Value, ValueObject } from '../template/value';
 
@@ -36,10 +37,17 @@ export type Emulated = Partial<Pick<Success, 'physicalId' | 'attributes' | 'stan
 /** Deploys the resource, with these outputs besides those that every deployment has. */
 type Deploy = (outputs?: Readonly<Record<string, Value>>) => Promise<Outputs>;
 
-/** @throws EmulatorRejection */
+/** @throws EmulatorRejection, or an `Error` if the resource belongs to another state file */
 export async function emulate(emulation: Emulation, emulator: Emulator): Promise<Emulated> {
-  const before = await emulator.getStack(emulation.request).read();
-  return put(emulation, emulator, before);
+  const { request, isInPlace } = emulation;
+  const { stack, logicalId, type, properties } = request;
+  const before = await emulator.getStack(request).read();
+  const takesName = findPhysicalId(before) === undefined || ('physicalId' in request && !isInPlace);
+  const owner =
+    findOtherOwner(before, emulator.stateFile) ??
+    (takesName ? await findOwnerOfName(emulator, stack.region, declare(type, properties)) : undefined);
+  if (owner === undefined) return put(emulation, emulator, before);
+  throw new Error(`${describeOtherOwner(logicalId, owner)} To keep both, use a new state file and a second emulator.`);
 }
 
 async function put(emulation: Emulation, emulator: Emulator, before: Outputs | undefined): Promise<Emulated> {
@@ -49,8 +57,9 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
   const oldId = findPhysicalId(before);
   // A resource that an earlier version has created keeps its name, because another one would replace it.
   const GeneratedName = oldId === undefined ? generateName(request) : before?.GeneratedName;
-  const deploy: Deploy = async (outputs) =>
-    stack.deploy(declare(type, properties, GeneratedName), { PhysicalId: oldId, GeneratedName, ...outputs });
+  const resource = declare(type, properties, GeneratedName);
+  const recorded = { PhysicalId: oldId, GeneratedName, ...recordOwner(emulator, resource, before) };
+  const deploy: Deploy = async (outputs) => stack.deploy(resource, { ...recorded, ...outputs });
   // Attributes come later, because a missing one fails the whole stack, or hides all of its outputs.
   const { Ref: ref } = await deploy().catch(async (error: unknown) => {
     // moto keeps the stack of a resource that it rejects, and would treat the next attempt as an update.

@@ -29,7 +29,7 @@ export function getCorrection(type: string): Correction {
 }
 
 /** @param generatedName for a resource that has no `Name` */
-export function declare(Type: string, properties: ValueObject, generatedName: string | undefined): Declaration {
+export function declare(Type: string, properties: ValueObject, generatedName?: string): Declaration {
   const resource = { Type, Properties: { ...(generatedName && { Name: generatedName }), ...properties } };
   return getCorrection(Type).declare?.(resource) ?? resource;
 }

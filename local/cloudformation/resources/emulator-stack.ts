@@ -46,6 +46,10 @@ export interface Outputs {
   readonly PhysicalId?: string;
   /** The name that the resource has unless its template gives one. */
   readonly GeneratedName?: string;
+  /** The resource's type, and the name that it is declared with. */
+  readonly GivenName?: string;
+  /** The URL of the state file that owns the resource. Versions before 0.5.0 did not record it. */
+  readonly StateFile?: string;
   /** The values that the last deployment asked for. */
   readonly [attribute: `Attribute${number}`]: string | undefined;
 }

@@ -17,16 +17,31 @@ export class Emulator {
   /** Whether anything at the URL has responded so far. */
   public hasResponded = false;
 
-  /** @param closing ends every wait */
+  /**
+   * @param closing ends every wait
+   * @param stateFile the path of the file that owns the resources that this client deploys
+   */
   constructor(
     public readonly url: string,
     private readonly closing: AbortSignal,
+    public readonly stateFile?: string,
   ) {}
 
   /** Returns the resource's stack, whether or not it exists. */
   getStack(resource: EmulatedResource): EmulatorStack {
-    const { region } = resource.stack;
-    return new EmulatorStack(deriveStackName(resource), async (...args) => this.call(region, ...args), this.closing);
+    return this.getStackByName(resource.stack.region, deriveStackName(resource));
+  }
+
+  /** Lists every stack, which may include deleted ones. */
+  async listStacks(region: string): Promise<readonly EmulatorStack[]> {
+    const names = new Set<string>();
+    let NextToken: string | undefined;
+    do {
+      const page = await this.call(region, 'ListStacks', NextToken === undefined ? {} : { NextToken });
+      for (const name of page.match(/(?<=<StackName>)[^<]+/g) ?? []) names.add(name);
+      NextToken = readElement(page, 'NextToken');
+    } while (NextToken);
+    return [...names].map((name) => this.getStackByName(region, name));
   }
 
   /** @returns the resource's physical ID, or undefined if the emulator has not created it */
@@ -120,6 +135,10 @@ export class Emulator {
   async ask(service: string, region: string, target: string, request: object): Promise<unknown> {
     const headers = { 'Content-Type': 'application/x-amz-json-1.1', 'X-Amz-Target': target };
     return tryParseJson(await this.send({ service, region, headers, body: JSON.stringify(request) }));
+  }
+
+  private getStackByName(region: string, name: string): EmulatorStack {
+    return new EmulatorStack(name, async (...args) => this.call(region, ...args), this.closing);
   }
 
   /** Calls CloudFormation, and returns the body of the response even if it is an error. */

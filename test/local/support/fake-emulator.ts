@@ -2,6 +2,7 @@
 import { createServer, Server } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { writeAssembly } from './mini-assembly';
+import { toRecord, tryParseJson } from '../../../local/json';
 import { formatAddress, listenOnLoopback } from '../../../local/loopback';
 import { escapeXml } from '../../../local/store/s3-error';
 
@@ -40,10 +41,15 @@ afterEach(() => servers.splice(0).forEach((server) => server.close().closeAllCon
 export async function startEmulator(provide: Provide = (_, name) => ({ Ref: name })): Promise<FakeEmulator> {
   const stacks = new Map<string, FakeStack>();
   const others: string[] = [];
+  const findQueue = (name: string) =>
+    [...stacks.values()].some(({ Resources }) => Resources.Resource.Properties.QueueName === name) ? `/${name}` : '';
   const handle = (body: string): string => {
     const { Action, StackName = '', TemplateBody = '' } = Object.fromEntries(new URLSearchParams(body));
+    const { QueueName } = toRecord(tryParseJson(body));
     const before = stacks.get(StackName);
     if (Action === 'DescribeStacks') return before ? describe(before) : toError('The stack does not exist');
+    if (Action === 'ListStacks') return [...stacks.keys()].map((name) => `<StackName>${name}</StackName>`).join('');
+    if (QueueName !== undefined) return JSON.stringify({ QueueUrl: findQueue(String(QueueName)) });
     if (Action === 'CreateStack' && before !== undefined) return toError('AlreadyExistsException');
     if (Action === 'CreateStack' || Action === 'UpdateStack') {
       const template: Template = JSON.parse(TemplateBody);

@@ -1,0 +1,57 @@
+/**
+ * Keeps a state file away from the resources of another one. An emulator would hand them over, and then delete them.
+ *
+ * A resource's stack in the emulator records the file that last deployed it. That counts while the file exists.
+ */
+import { existsSync, realpathSync } from 'node:fs';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { findTakenName } from './emulated-names';
+import { Emulator } from './emulator';
+import { Declaration, Outputs } from './emulator-stack';
+import { findGivenName } from './names';
+
+type Ownership = Pick<Outputs, 'StateFile' | 'GivenName'>;
+
+/** Returns the outputs that record the owner. A run without a state file keeps the one that is recorded. */
+export function recordOwner({ stateFile }: Emulator, resource: Declaration, before: Outputs | undefined): Ownership {
+  const StateFile = stateFile === undefined ? before?.StateFile : pathToFileURL(stateFile).href;
+  return { StateFile, GivenName: qualifyGivenName(resource) };
+}
+
+/** @returns the path of the file that owns the stack, unless that is `stateFile` or no longer exists */
+export function findOtherOwner(outputs: Outputs | undefined, stateFile: string | undefined): string | undefined {
+  if (outputs?.StateFile === undefined || stateFile === undefined) return undefined;
+  const owner = fileURLToPath(outputs.StateFile);
+  if (!existsSync(owner)) return undefined;
+  return existsSync(stateFile) && realpathSync.native(stateFile) === realpathSync.native(owner) ? undefined : owner;
+}
+
+/** @returns the path of another file that has a resource with this one's given name, in any of its stacks */
+export async function findOwnerOfName(
+  emulator: Emulator,
+  region: string,
+  resource: Declaration,
+): Promise<string | undefined> {
+  const name = qualifyGivenName(resource);
+  if (emulator.stateFile === undefined || name === undefined) return undefined;
+  const taken = await findTakenName(emulator, region, { type: resource.Type, properties: resource.Properties });
+  if (taken === undefined) return undefined;
+  for (const stack of await emulator.listStacks(region)) {
+    const outputs = await stack.read();
+    const owner = outputs?.GivenName === name ? findOtherOwner(outputs, emulator.stateFile) : undefined;
+    if (owner !== undefined) return owner;
+  }
+  return undefined;
+}
+
+export function describeOtherOwner(logicalId: string, owner: string): string {
+  return (
+    `${logicalId} exists in the emulator, and belongs to the state file ${owner}. Pass that file to --state. ` +
+    'If you no longer need it, destroy its stacks and remove it.'
+  );
+}
+
+function qualifyGivenName({ Type, Properties }: Declaration): string | undefined {
+  const name = findGivenName(Type, Properties);
+  return name && `${Type} ${name}`;
+}

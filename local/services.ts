@@ -52,7 +52,8 @@ export async function startServices(
       options.lambda?.log?.({ time: new Date(), message });
     },
   });
-  const emulator = options.emulator === undefined ? undefined : new Emulator(options.emulator, closing);
+  const emulator =
+    options.emulator === undefined ? undefined : new Emulator(options.emulator, closing, options.stateFile);
   const { environment = {} } = options.lambda ?? {};
   const aws = await AwsEndpoint.start({
     lambda,

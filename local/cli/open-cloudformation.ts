@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { StackCommand } from './arguments/command-line';
 import { CommandName } from './arguments/options';
 import { Io } from './output/screen';
-import { chooseEmulator } from './saved-emulator';
+import { checkOwner, chooseEmulator } from './saved-emulator';
 import { UsageError } from './usage-error';
 import { AssemblyStack, findStack, readStacks } from '../cloudformation/assembly/cloud-assembly';
 import { StackState } from '../cloudformation/stack/stack-state';
@@ -54,14 +54,16 @@ export async function openCloudFormation(
   options: LocalCloudFormationOptions,
 ): Promise<LocalCloudFormation> {
   await checkInspectPort(options.lambda?.inspectPort);
-  if (state === undefined || !existsSync(state)) return new LocalCloudFormation(assembly, options);
+  if (state === undefined || !existsSync(state))
+    return new LocalCloudFormation(assembly, { ...options, stateFile: state });
   const saved = await asUsageError('--state', () => readStateFile(state));
   const emulator = await chooseEmulator(state, saved, options.emulator, (message) => io.stderr.write(`${message}\n`));
+  if (emulator !== undefined) await checkOwner(state, saved, emulator);
   // As with --endpoint, the variable takes precedence over one that a function declares.
   const environment = { ...(emulator && { AWS_ENDPOINT_URL: emulator }), ...options.lambda?.environment };
   const lambda = { ...options.lambda, environment };
   return asUsageError('--state', async () =>
-    LocalCloudFormation.load(state, { ...options, assembly, emulator, lambda }),
+    LocalCloudFormation.load(state, { ...options, assembly, emulator, lambda, stateFile: state }),
   );
 }
 

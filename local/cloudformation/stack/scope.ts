@@ -8,12 +8,15 @@
 import { Plan } from './plan';
 import { listExports, ResourceState, StackState } from './stack-state';
 import { createTemplateScope, unresolved } from './template-scope';
-import { isCustomResource } from '../events/stack-event';
 import { Registry } from '../resources/registry';
 import { getCondition } from '../template/conditions';
+import { evaluate } from '../template/evaluate';
 import { listCalls, listReferences } from '../template/references';
 import { Scope } from '../template/scope';
-import { UnavailableValueError } from '../template/value';
+import { UnavailableValueError, Value } from '../template/value';
+
+/** The functions that can return a value of another stack: as a parameter, an output or an export. */
+const CROSSING = ['Ref', 'Fn::GetAtt', 'Fn::GetStackOutput', 'Fn::ImportValue'];
 
 /** @param stacks every stack by name, for exports and outputs. The providers supply missing attributes. */
 export function createStackScope(
@@ -30,20 +33,22 @@ export function createStackScope(
     const value = Object.hasOwn(resource.attributes, name) ? resource.attributes[name] : undefined;
     return value ?? registry(resource.type).missingAttribute(resource, name, stack);
   };
-  return {
+  const scope: Scope = {
     ...known,
     condition,
     attribute,
     standIn: (value, path) => {
-      const read = listCalls(value, condition, path)
+      const calls = listCalls(value, condition, path);
+      const read = calls
         .flatMap(listReferences)
-        .find(
-          ({ name, attribute: of }) =>
-            of !== undefined &&
-            !isCustomResource(getResource(name, path).type) &&
-            getResource(name, path).attributes[of] === undefined,
-        );
-      return read?.attribute && attribute(read.name, read.attribute, path);
+        .find(({ name, attribute: of }) => of !== undefined && getResource(name, path).attributes[of] === undefined);
+      if (read?.attribute !== undefined) return attribute(read.name, read.attribute, path);
+      const crossed = calls
+        .filter(({ name }) => CROSSING.includes(name))
+        .flatMap<unknown>(({ name, argument }) => evaluate({ [name]: argument }, scope, path));
+      return [...stacks.values()]
+        .flatMap((other) => listStandIns(other, registry))
+        .find((one) => crossed.includes(one));
     },
     ref: (name, path) => (resources.has(name) ? getResource(name, path).physicalId : known.ref(name, path)),
     importedValue: (name) => {
@@ -59,6 +64,23 @@ export function createStackScope(
       return output.value;
     },
   };
+  return scope;
+}
+
+/** Lists the values that stand in for the attributes that the stack's template reads. */
+function listStandIns(stack: StackState, registry: Registry): readonly Value[] {
+  return [...stack.resources.values()].flatMap((resource) =>
+    resource.attributesRead
+      .filter((name) => resource.attributes[name] === undefined)
+      .flatMap((name) => {
+        try {
+          return registry(resource.type).missingAttribute(resource, name, stack);
+        } catch (error) {
+          if (error instanceof UnavailableValueError) return [];
+          throw error;
+        }
+      }),
+  );
 }
 
 /** Returns the value of an export, or undefined if no stack exports that name. */

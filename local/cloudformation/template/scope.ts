@@ -11,7 +11,7 @@ export interface Scope {
   ref(name: string, path: string): Value | NoValue;
   /** `Fn::GetAtt`. */
   attribute(logicalId: string, name: string, path: string): Value;
-  /** Returns the first stand-in among the attributes that the value reads. Scopes without resources omit it. */
+  /** Returns a stand-in that the value reads, from this stack or another. Scopes without resources omit it. */
   standIn?(value: Value, path: string): Value | undefined;
   /** A named condition of the template. */
   condition(name: string, path: string): boolean;

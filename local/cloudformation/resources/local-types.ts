@@ -1,6 +1,7 @@
 /** The AWS resource types that are more than stand-ins: functions, topics and state machines run locally. */
 import { LocalType } from './aws-resource';
 import { DATABASE, SECRET_ATTACHMENT } from './databases';
+import { Emulator } from './emulator';
 import { FunctionSettings, createFunctionType } from './lambda-function';
 import { arn as toResourceArn, functionArn } from './names';
 import { ResourceRequest } from './resource-provider';
@@ -15,10 +16,11 @@ import { isList, toMembers, ValueObject } from '../template/value';
 export interface LocalTypeSettings extends FunctionSettings, WaitSettings {
   readonly stateMachines: StateMachines;
   readonly topics: Topics;
+  readonly emulator?: Emulator;
 }
 
 export function createLocalTypes(settings: LocalTypeSettings): ReadonlyMap<string, LocalType> {
-  const { functions, stateMachines, topics } = settings;
+  const { functions, stateMachines, topics, emulator } = settings;
   const { condition, handle } = createWaitConditionTypes(settings);
   return new Map<string, LocalType>([
     ['AWS::CloudFormation::WaitCondition', condition],
@@ -65,6 +67,10 @@ export function createLocalTypes(settings: LocalTypeSettings): ReadonlyMap<strin
           if (subscribed !== undefined) topics.subscribe(String(properties.TopicArn), subscribed, physicalId);
         },
         remove: ({ physicalId }) => topics.unsubscribe(physicalId),
+        result: async ({ properties }) =>
+          emulator === undefined || findSubscriber(properties) !== undefined
+            ? {}
+            : { standIn: 'Subscriptions are not created in the emulator, so the endpoint receives no messages.' },
       },
     ],
     ['AWS::StepFunctions::StateMachine', createStateMachineType(stateMachines, settings.code)],

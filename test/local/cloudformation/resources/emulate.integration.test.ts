@@ -108,6 +108,20 @@ test('a resource that the emulator has rejected is created once it is corrected'
   expect([result.outputs, listNotes(result)]).toEqual([{ Ref: 'orders' }, []]);
 });
 
+test.each([
+  ['AWS::SNS::Subscription', { TopicArn: 'arn:topic', Protocol: 'sqs', Endpoint: 'arn:queue' }, 1],
+  ['AWS::Lambda::Url', {}, 1],
+  ['AWS::StepFunctions::Activity', {}, 1],
+  ['AWS::Lambda::Permission', {}, 0],
+  ['AWS::CDK::Metadata', {}, 0],
+])('%s is never sent to the emulator, and is named if a handler could miss it', async (type, properties, count) => {
+  const { deploy, stacks } = await open();
+
+  const result = await deploy(type, properties);
+
+  expect([result.failed, listNotes(result).length, stacks.size]).toEqual([false, count, 0]);
+});
+
 describe('with strict', () => {
   test.each([
     ['a skipped type', skipsType],

@@ -17,6 +17,9 @@ import { LOCAL_STACKS_VARIABLE } from '../src/wire/deploy-task';
 /** https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html, and API_GetFunction(Configuration).html */
 const FUNCTION_PATH = /^\/2015-03-31\/functions\/([^/?]+)(\/invocations|\/configuration)?(?:\?Qualifier=([^&]+))?$/;
 
+/** The start of every path that names a function. */
+const ANY_FUNCTION_PATH = /^\/[\d-]+\/functions\/([^/?]+)/;
+
 /** The operations of Step Functions by their `X-Amz-Target`, and the error if the resource is not local. */
 const STEP_FUNCTIONS = new Map(
   Object.entries({
@@ -92,7 +95,20 @@ export class AwsEndpoint {
 
   private async handle(request: IncomingMessage): Promise<HttpResponse> {
     const body = await buffer(request);
-    return (await this.handleLocally(request, body.toString('utf8'))) ?? this.forward(request, body);
+    const response = await this.handleLocally(request, body.toString('utf8'));
+    if (response !== undefined) return response;
+    this.rejectLocalFunction(request);
+    return this.forward(request, body);
+  }
+
+  /** The emulator would report that the function does not exist. The error keeps that name, which handlers expect. */
+  private rejectLocalFunction({ url = '', method }: IncomingMessage): void {
+    const name = decodeURIComponent(ANY_FUNCTION_PATH.exec(url)?.[1] ?? '');
+    if (name === '' || this.options.lambda.findFunction(name) === undefined) return;
+    const message =
+      `Cannot serve ${method} ${decodeURIComponent(url)}. The function runs locally, where it can only be invoked ` +
+      'and described. For other calls, create a function in an emulator, and pass its name to the handler.';
+    throw Object.assign(new Error(message), { name: 'ResourceNotFoundException' });
   }
 
   /** @returns undefined if the resource is not local */
@@ -114,8 +130,10 @@ export class AwsEndpoint {
     const named = decodeURIComponent(qualifier === '' ? name : `${name}:${qualifier}`);
     const functionArn = lambda.findFunction(named);
     if (functionArn === undefined) return undefined;
+    const { functionName, configuration } = lambda.findDefinition(functionArn) ?? {};
     // Callers that wait for a function to become active can continue immediately.
-    const Configuration = { FunctionArn: functionArn, State: 'Active', LastUpdateStatus: 'Successful' };
+    const status = { State: 'Active', LastUpdateStatus: 'Successful' };
+    const Configuration = { ...configuration, FunctionName: functionName, FunctionArn: functionArn, ...status };
     const described = { body: suffix === undefined ? { Configuration } : Configuration };
     if (suffix !== '/invocations') return method === 'GET' ? described : undefined;
     const event: unknown = body === '' ? {} : JSON.parse(body);

@@ -49,6 +49,13 @@ export interface FunctionDefinition {
   /** The memory of one execution environment, in MB from 128 to 10,240. */
   readonly memorySizeMb: number;
 
+  /**
+   * What `GetFunctionConfiguration` returns for the template's properties.
+   *
+   * @internal
+   */
+  readonly configuration?: Readonly<Record<string, unknown>>;
+
   /** The value of `context.logGroupName`. */
   readonly logGroupName: string;
 

@@ -53,6 +53,7 @@ describe('AWS::Lambda::Function', () => {
       environment: { STACK: 'Demo', PORT: '5432', ON: 'true' },
       timeoutSeconds: 900,
       memorySizeMb: 256,
+      configuration: expect.objectContaining({ Timeout: 900, MemorySize: 256 }),
       logGroupName: '/custom/logs',
       network: { routes: {} },
     });

@@ -103,8 +103,7 @@ async function complete(
 }
 
 /** Generates a name of the form `<logical ID>-<12 letters or digits>`, as CloudFormation does for a secret. */
-function generateName(request: ResourceRequest): string | undefined {
-  if (!getCorrection(request.type).needsName) return undefined;
+function generateName(request: ResourceRequest): string {
   return `${request.logicalId}-${sha256(deriveStackName(request)).slice(0, SUFFIX_LENGTH)}`;
 }
 

@@ -2,11 +2,16 @@
 import { Declaration } from './emulator-stack';
 import { isList, toMembers, ValueObject } from '../template/value';
 
+/** https://docs.aws.amazon.com/secretsmanager/latest/apireference/API_GetRandomPassword.html */
+const DEFAULT_PASSWORD_LENGTH = 32;
+
 interface Correction {
-  /** Returns what the emulator receives instead of the resource. */
-  readonly declare?: (resource: Declaration) => Declaration;
-  /** Whether a resource without a `Name` gets a generated one. */
-  readonly needsName?: true;
+  /**
+   * Returns what the emulator receives instead of the resource.
+   *
+   * @param generatedName is absent for a resource that an earlier version has created
+   */
+  readonly declare?: (resource: Declaration, generatedName: string | undefined) => Declaration;
   /** The attribute that has the value of `Ref`, according to the type's page in CloudFormation's reference. */
   readonly refAttribute?: string;
 }
@@ -19,19 +24,18 @@ const CORRECTIONS: Readonly<Partial<Record<string, Correction>>> = {
   // moto cannot describe a key whose policy is an object.
   'AWS::KMS::Key': { declare: stringifyKeyPolicy },
   // ministack's `Ref` is the name. `secret.secretName` cuts the name out of the ARN, and expects one hyphen in it.
-  'AWS::SecretsManager::Secret': { needsName: true, refAttribute: 'Id' },
+  // ministack also generates no value for an empty `GenerateSecretString`, which is the CDK's default.
+  'AWS::SecretsManager::Secret': { declare: completeSecret, refAttribute: 'Id' },
   // moto fails without a name, and ministack's is a path, for which `parameter.parameterArn` is wrong.
-  'AWS::SSM::Parameter': { needsName: true },
+  'AWS::SSM::Parameter': { declare: addName },
 };
 
 export function getCorrection(type: string): Correction {
   return CORRECTIONS[type] ?? {};
 }
 
-/** @param generatedName for a resource that has no `Name` */
-export function declare(Type: string, properties: ValueObject, generatedName?: string): Declaration {
-  const resource = { Type, Properties: { ...(generatedName && { Name: generatedName }), ...properties } };
-  return getCorrection(Type).declare?.(resource) ?? resource;
+export function declare(Type: string, Properties: ValueObject, generatedName?: string): Declaration {
+  return getCorrection(Type).declare?.({ Type, Properties }, generatedName) ?? { Type, Properties };
 }
 
 /**
@@ -59,6 +63,18 @@ function toPlainTable({ Properties: table }: Declaration): Declaration {
     BillingMode: 'PAY_PER_REQUEST',
   };
   return { Type: 'AWS::DynamoDB::Table', Properties };
+}
+
+function addName({ Type, Properties }: Declaration, generatedName: string | undefined): Declaration {
+  return { Type, Properties: { ...(generatedName && { Name: generatedName }), ...Properties } };
+}
+
+function completeSecret({ Type, Properties }: Declaration, generatedName: string | undefined): Declaration {
+  const { GenerateSecretString: rules } = Properties;
+  // Other rules would overwrite the value of an earlier version's secret.
+  if (rules === undefined || generatedName === undefined) return addName({ Type, Properties }, generatedName);
+  const GenerateSecretString = { PasswordLength: DEFAULT_PASSWORD_LENGTH, ...toMembers(rules) };
+  return addName({ Type, Properties: { ...Properties, GenerateSecretString } }, generatedName);
 }
 
 function stringifyKeyPolicy({ Type, Properties }: Declaration): Declaration {

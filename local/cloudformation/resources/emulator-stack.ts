@@ -44,7 +44,7 @@ export interface Outputs {
    * @default - `Ref`
    */
   readonly PhysicalId?: string;
-  /** The name that the resource has unless its template gives one. */
+  /** The name for a resource that needs one. Versions before 0.5.0 left that to the emulator. */
   readonly GeneratedName?: string;
   /** The resource's type, and the name that it is declared with. */
   readonly GivenName?: string;

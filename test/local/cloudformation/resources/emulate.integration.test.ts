@@ -195,7 +195,7 @@ describe('known differences', () => {
     expect([...stacks.keys()]).toEqual([]);
   });
 
-  test('a secret that an earlier version has created keeps its name and its ID', async () => {
+  test('a secret that an earlier version has created keeps its name, its ID and its value', async () => {
     const { deploy, stacks } = await open(likeMinistack, { strict: true });
     stacks.set('Shop-It', {
       Resources: { Resource: { Type: SECRET, Properties: {} } },
@@ -203,9 +203,10 @@ describe('known differences', () => {
       values: { Ref: 'Shop-It-Resource-1' },
     });
 
-    const results = [await deploy(SECRET), await deploy(SECRET, { Description: 'new' })];
+    const results = [await deploy(SECRET), await deploy(SECRET, { GenerateSecretString: {} })];
 
     expect(results).toMatchObject(Array(2).fill({ failed: false, outputs: { Ref: 'Shop-It-Resource-1' } }));
+    expect(stacks.get('Shop-It')?.Resources.Resource.Properties).toEqual({ GenerateSecretString: {} });
   });
 
   test("a queue's URL leads to the emulator, and the queue is deleted by that URL", async () => {

@@ -53,7 +53,7 @@ export TMPDIR=$workspace
 
 # Give each job its own process group, so that it can be stopped with its children.
 set -m
-BIND_HOST=127.0.0.1 GATEWAY_PORT=$port IOT_MTLS_ENABLED=0 LAMBDA_ASYNC_RETRY_BASE_SECONDS=0.2 SFN_WAIT_SCALE=0.1 NODE_EXTRA_CA_CERTS= \
+BIND_HOST=127.0.0.1 GATEWAY_PORT=$port IOT_MTLS_ENABLED=0 SFTP_ENABLED=0 LAMBDA_ASYNC_RETRY_BASE_SECONDS=0.2 SFN_WAIT_SCALE=0.1 NODE_EXTRA_CA_CERTS= \
   "$venv/bin/ministack" >"$workspace/engine.log" 2>&1 </dev/null &
 engine=$!
 

@@ -128,6 +128,16 @@ describe('the guide', () => {
     expect(new Set(ports)).toEqual(new Set(['4566']));
   });
 
+  test('installs the ministack that is tested, and starts it only on loopback', () => {
+    const find = (pattern: RegExp) => new Set(guide.flatMap((page) => listMatches(read(page), pattern)));
+
+    expect(find(/pip install .*(ministack\S*)/g)).toEqual(new Set([read('test/e2e/requirements.txt').trim()]));
+    // BIND_HOST does not apply to its listeners for IoT and SFTP, which start if their packages are installed.
+    expect(find(/^((?:\w+=\S+ )*)ministack$/gm)).toEqual(
+      new Set(['BIND_HOST=127.0.0.1 IOT_MTLS_ENABLED=0 SFTP_ENABLED=0 ']),
+    );
+  });
+
   test('takes its terms from the glossary, not from the README', () => {
     expect(guide.filter((page) => read(page).includes('../README.md#how-it-works'))).toEqual([]);
   });

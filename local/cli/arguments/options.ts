@@ -59,8 +59,8 @@ export const OPTIONS = {
   inspect: {
     value: 'PORT',
     help: [
-      'Let your Node.js functions wait for a debugger at this port of 127.0.0.1, such',
-      'as 9229. Requests are sent one at a time, and each may take an hour.',
+      'Let Node.js functions with a source map wait for a debugger at this port of',
+      '127.0.0.1, such as 9229. Requests are sent one at a time, and may take an hour.',
     ],
   },
   timeout: {

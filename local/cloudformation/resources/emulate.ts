@@ -9,10 +9,11 @@
  * | another ID, although the identity is the same   | has that ID, and the update is a stand-in            |
  * | no real value for the ID or an attribute        | exists, and that value is a stand-in                 |
  */
+import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
 import { correctValue, declare, getCorrection } from './emulator-differences';
 import { deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
-import { arn } from './names';
+import { arn, findGivenName } from './names';
 import { ResourceRequest, ResourceUpdate, Success } from './resource-provider';
 import { describeOtherOwner, findOtherOwner, findOwnerOfName, recordOwner } from './state-file-owner';
 import { sha256 } from '../../../src/wire/hash';
@@ -37,17 +38,35 @@ export type Emulated = Partial<Pick<Success, 'physicalId' | 'attributes' | 'stan
 /** Deploys the resource, with these outputs besides those that every deployment has. */
 type Deploy = (outputs?: Readonly<Record<string, Value>>) => Promise<Outputs>;
 
-/** @throws EmulatorRejection, or an `Error` if the resource belongs to another state file */
+/** @throws EmulatorRejection, or an `Error` if the resource belongs to another state file or logical ID */
 export async function emulate(emulation: Emulation, emulator: Emulator): Promise<Emulated> {
   const { request, isInPlace } = emulation;
   const { stack, logicalId, type, properties } = request;
   const before = await emulator.getStack(request).read();
   const takesName = findPhysicalId(before) === undefined || ('physicalId' in request && !isInPlace);
+  if (!('physicalId' in request)) await checkNameIsFree(request, emulator);
   const owner =
     findOtherOwner(before, emulator.stateFile) ??
     (takesName ? await findOwnerOfName(emulator, stack.region, declare(type, properties)) : undefined);
   if (owner === undefined) return put(emulation, emulator, before);
   throw new Error(`${describeOtherOwner(logicalId, owner)} To keep both, use a new state file and a second emulator.`);
+}
+
+/**
+ * CloudFormation fails a renamed construct whose resource keeps its name. An emulator may hand it over instead, and
+ * the cleanup would then delete it. The name of an inline policy is not unique.
+ */
+async function checkNameIsFree(
+  { stack, logicalId, type, properties }: ResourceRequest,
+  emulator: Emulator,
+): Promise<void> {
+  const name = findGivenName(type, properties);
+  const holder = [...(stack.resources?.values() ?? [])].find(
+    (one) => one.logicalId !== logicalId && one.type === type && findGivenName(type, one.properties) === name,
+  );
+  if (name === undefined || holder === undefined || type === 'AWS::IAM::Policy') return;
+  if ((await findTakenName(emulator, stack.region, { type, properties })) === undefined) return;
+  throw new Error(`${name} already exists in stack ${stack.stackName}, as ${holder.logicalId}.`);
 }
 
 async function put(emulation: Emulation, emulator: Emulator, before: Outputs | undefined): Promise<Emulated> {

@@ -84,8 +84,8 @@ export class Inspector {
     if (this.hasWaited || this.isReleased) return;
     this.log(
       'No function has waited for a debugger. --inspect applies to Node.js functions with a source map, as from ' +
-        'ProviderHandler.fromEntry, and none of them ran. For other functions and ready-made resources, read the logs ' +
-        '(--logs).',
+        'ProviderHandler.fromEntry, and none of them ran. For other functions and ready-made resources, read the logs, ' +
+        'which a deployment shows with --logs.',
     );
   }
 

@@ -1,6 +1,7 @@
 /** What an emulator does not really do is named. test/ordinary-stack has the same rules on real emulators. */
 import { LocalCloudFormation, LocalCloudFormationOptions, StackResult } from '../../../../local';
 import { aShop, Provide, startEmulator } from '../../support/fake-emulator';
+import { writeAssembly } from '../../support/mini-assembly';
 
 const TABLE = 'AWS::DynamoDB::Table';
 
@@ -120,6 +121,22 @@ test.each([
   const result = await deploy(type, properties);
 
   expect([result.failed, listNotes(result).length, stacks.size]).toEqual([false, count, 0]);
+});
+
+test('a renamed construct whose queue keeps its name fails, as on AWS, and the queue stays', async () => {
+  const { cloudFormation, stacks } = await open();
+  const deploy = async (logicalId: string) => {
+    const Resources = { [logicalId]: { Type: 'AWS::SQS::Queue', Properties: { QueueName: 'jobs' } } };
+    return cloudFormation.deploy('Shop', {
+      assembly: writeAssembly({ stacks: { Shop: { template: { Resources } } } }),
+    });
+  };
+  await deploy('Jobs');
+
+  const { status, reason } = await deploy('Tasks');
+
+  expect([status, reason]).toEqual(['UPDATE_ROLLBACK_COMPLETE', 'jobs already exists in stack Shop, as Jobs.']);
+  expect([...stacks.keys()]).toEqual(['Shop-Jobs']);
 });
 
 describe('with strict', () => {

@@ -63,7 +63,8 @@ export async function isHeldByAnother(request: ResourceRequest, calls: SentCalls
     return false;
   }
   const holder = others.find((other) => holds(other, calls, run));
-  if (holder !== undefined) run.log.warn(describeSkip(holder, cleanup), { holder: holder.logicalId });
+  if (holder !== undefined)
+    run.log.warn(describeSkip(holder, cleanup), { holder: holder.logicalId, leaving: logicalResourceId });
   return holder !== undefined;
 }
 

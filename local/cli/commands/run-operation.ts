@@ -19,7 +19,7 @@ import {
 } from '../open-cloudformation';
 import { FailurePlaces } from '../output/failure-places';
 import { describeUnreachedStacks } from '../output/forced-rollback';
-import { parseHolder } from '../output/renames';
+import { parseHandover } from '../output/renames';
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
 import { Warnings } from '../output/warnings';
@@ -75,7 +75,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
   const reporter: Reporter = operation.json ? new JsonReporter(screen) : new TextReporter(screen, operation);
   const events: StackEvent[] = [];
   const warnings = new Warnings();
-  const holders = new Set<string>();
+  const settled = new Set<string>();
   const places = new FailurePlaces((name) => cloudFormation.lambda.findDefinition(name));
   const cloudFormation: LocalCloudFormation = await openCloudFormation(operation, io, {
     ...operation.settings,
@@ -84,8 +84,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       log: (line) => {
         if (!('functionName' in line)) return reporter.log(line);
         places.observe(line);
-        const holder = parseHolder(line);
-        if (holder !== undefined) holders.add(holder);
+        for (const logicalId of parseHandover(line)) settled.add(logicalId);
         const warning = warnings.observe(line);
         if (operation.logs) reporter.log(line);
         else if (warning !== undefined) reporter.warning(warning);
@@ -127,9 +126,9 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
         });
         // Save after a failure, too, so that the next command can continue from it.
         if (state !== undefined) await cloudFormation.save(state);
-        reporter.result(result, holders);
+        reporter.result(result, settled);
         places.clear();
-        holders.clear();
+        settled.clear();
         if (isInterrupted) return ExitCode.INTERRUPTED;
         if (!result.failed) continue;
         const unreached = stacks.slice(index + 1).map((stack) => stack.stackName);

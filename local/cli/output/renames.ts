@@ -6,15 +6,15 @@ import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-
 import { toRecord, tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 
-/** Returns the `AwsCall` for which another has skipped its `onDelete`, as lambda/aws-call/holders.ts logs it. */
-export function parseHolder({ message }: LogLine): string | undefined {
-  const { holder } = toRecord(tryParseJson(message));
-  return typeof holder === 'string' ? holder : undefined;
+/** Returns both `AwsCall`s, if the line reports that one has left its thing to the other (lambda/aws-call/holders.ts). */
+export function parseHandover({ message }: LogLine): readonly string[] {
+  const { holder, leaving } = toRecord(tryParseJson(message));
+  return typeof holder === 'string' && typeof leaving === 'string' ? [holder, leaving] : [];
 }
 
-/** @param holders the resources that are known to have kept their thing */
-export function findRenameHint(events: readonly StackEvent[], holders: ReadonlySet<string>): string | undefined {
-  const others = events.filter(({ logicalId }) => !holders.has(logicalId));
+/** @param settled the resources whose thing is known to have been handed over */
+export function findRenameHint(events: readonly StackEvent[], settled: ReadonlySet<string>): string | undefined {
+  const others = events.filter(({ logicalId }) => !settled.has(logicalId));
   return findSameIdHint(others) ?? findRenamedCallHint(others);
 }
 
@@ -22,13 +22,14 @@ export function findRenameHint(events: readonly StackEvent[], holders: ReadonlyS
 function findRenamedCallHint(events: readonly StackEvent[]): string | undefined {
   const listCalls = (wanted: StackEvent['status']): string[] =>
     events.filter(({ type, status }) => type === AWS_CALL_TYPE && status === wanted).map(({ logicalId }) => logicalId);
-  const [created] = listCalls('CREATE_COMPLETE');
+  const created = listCalls('CREATE_COMPLETE');
   // A resource that was replaced is deleted, too.
-  const removed = listCalls('DELETE_COMPLETE').find((id) => !listCalls('UPDATE_COMPLETE').includes(id));
-  if (created === undefined || removed === undefined) return undefined;
+  const removed = listCalls('DELETE_COMPLETE').filter((id) => !listCalls('UPDATE_COMPLETE').includes(id));
+  if (created.length === 0 || removed.length === 0) return undefined;
+  const oldId = removed.length === 1 ? `'${removed[0]}'` : 'its old ID';
   return (
-    `${created} was created, and ${removed} was deleted. If that is a renamed construct, any onDelete has deleted ` +
-    `its thing. To keep the thing on AWS, call overrideLogicalId('${removed}') on its CfnResource before you ` +
+    `Created: ${created.join(', ')}. Deleted: ${removed.join(', ')}. If that is a renamed construct, any onDelete ` +
+    `has deleted its thing. To keep the thing on AWS, call overrideLogicalId(${oldId}) on its CfnResource before you ` +
     'deploy there. Locally, start with a new state file.'
   );
 }
@@ -36,7 +37,7 @@ function findRenamedCallHint(events: readonly StackEvent[]): string | undefined 
 /** A renamed construct is a new resource. If it has the same physical ID, the old resource's Delete may delete it. */
 function findSameIdHint(events: readonly StackEvent[]): string | undefined {
   const things = events
-    .filter(({ type }) => isCustomResource(type) && !hasRoutineIdChanges(type))
+    .filter(({ type }) => isCustomResource(type) && !hasRoutineIdChanges(type) && type !== AWS_CALL_TYPE)
     .map((event) => ({ ...event, id: stripIdSuffix(event.physicalId ?? '') }));
   for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {
     const successor = things.find(

@@ -20,8 +20,8 @@ export interface Reporter {
   log(line: LogLine | HostMessage): void;
   /** Prints a function's warning, if its other lines are not printed. */
   warning(line: LogLine): void;
-  /** @param holders the `AwsCall`s for which another has skipped its `onDelete`, by logical ID */
-  result(result: StackResult, holders?: ReadonlySet<string>): void;
+  /** @param settled the `AwsCall`s that have handed over a thing or received one, by logical ID */
+  result(result: StackResult, settled?: ReadonlySet<string>): void;
   /** Called periodically while an operation runs. */
   tick(now: number): void;
 }
@@ -64,12 +64,12 @@ export class TextReporter implements Reporter {
     this.log({ ...line, message: `warning: ${line.message}` });
   }
 
-  result(result: StackResult, holders: ReadonlySet<string> = new Set()): void {
+  result(result: StackResult, settled: ReadonlySet<string> = new Set()): void {
     const { stackName, status, failed, events, outputs } = result;
     this.screen.showStatus('');
     const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
     if (isUnknown) return this.screen.write(`\n${stackName} is not deployed, so there is nothing to do.\n`);
-    const hint = findHint(result, this.options, holders);
+    const hint = findHint(result, this.options, settled);
     if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
@@ -102,7 +102,7 @@ function addPlace(reason: string, thrownAt: string): string {
 function findHint(
   result: StackResult,
   { logs, watch, state }: TextOptions,
-  holders: ReadonlySet<string>,
+  settled: ReadonlySet<string>,
 ): string | undefined {
   const { status, failed, reason = '', events } = result;
   if (isCleanForcedRollback(result)) return undefined;
@@ -132,7 +132,7 @@ function findHint(
   if (failed) return wasHandlerCalled && !logs ? "Use --logs to see the functions' logs." : undefined;
   const why = state === undefined ? 'you did not pass --state FILE' : `${state} had no stack to update`;
   if (status === 'CREATE_COMPLETE' && events.length > 0) return `This is a new stack, because ${why}.`;
-  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return findRenameHint(events, holders);
+  if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return findRenameHint(events, settled);
   if (events.length === 0) return 'If you have changed the app, run cdk synth first.';
   if (status !== 'UPDATE_COMPLETE') return undefined;
   return 'Handlers run only if a property changes. Use deploy --watch to run them after every change.';

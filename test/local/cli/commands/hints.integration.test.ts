@@ -86,11 +86,11 @@ test('a renamed AwsCall gets a hint only if its onDelete was sent', async () => 
     await deploy('First', 'db');
 
     const kept = await deploy('Second', 'db');
-    const lost = await deploy('Third', 'other', 30);
+    const lost = await deploy('Third', 'db', 30);
 
     expect(kept).toContain('warning: onDelete was skipped, because Second');
     expect(kept).not.toContain('hint:');
-    expect(lost).toMatch(/hint: Third\w+ was created, and Second\w+ was deleted/);
+    expect(lost).toMatch(/hint: Created: Third\w+[.] Deleted: Second\w+[.] If/);
     expect(aws.actions.filter((action) => action === 'DeleteSecret')).toHaveLength(1);
   } finally {
     await aws.close();

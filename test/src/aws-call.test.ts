@@ -306,17 +306,19 @@ test.each<[AwsCallProps, string]>([
   Annotations.fromStack(stack).hasWarning('/Stack/Call', Match.stringLikeRegexp(warning));
 });
 
-test.each([String(Date.now() / 1000), new Date().toISOString().replace('T', ' '), String(new Date())])(
-  'with identity, other forms of the current time cause that warning, too (%#)',
-  (id) => {
-    const stack = aStack();
-    new AwsCall(stack, 'Call', {
-      identity: [],
-      onUpdate: { ...rotate, physicalResourceId: PhysicalResourceId.of(id) },
-    });
-    Annotations.fromStack(stack).hasWarning('/Stack/Call', Match.stringLikeRegexp('move the time to rerunOn'));
-  },
-);
+test.each([
+  String(Date.now() / 1000),
+  new Date().toISOString().replace('T', ' '),
+  String(new Date()),
+  new Date().toUTCString(),
+])('with identity, other forms of the current time cause that warning, too (%#)', (id) => {
+  const stack = aStack();
+  new AwsCall(stack, 'Call', {
+    identity: [],
+    onUpdate: { ...rotate, physicalResourceId: PhysicalResourceId.of(id) },
+  });
+  Annotations.fromStack(stack).hasWarning('/Stack/Call', Match.stringLikeRegexp('move the time to rerunOn'));
+});
 
 test.each<AwsCallProps>([
   { identity: [], onUpdate: { ...rotate, physicalResourceId: PhysicalResourceId.of('seed-1715564800') } },

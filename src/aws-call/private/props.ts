@@ -90,7 +90,8 @@ function findCurrentTime(id = ''): string | undefined {
 /** Also in seconds, as Python's `time.time()` has it, or in an unknown time zone, as `datetime.now()` has it. */
 function findRecentTime(id = ''): string | undefined {
   const [time = ''] =
-    /(?<!\d)\d{10}(?:\d{3})?(?!\d)|(?:\d{4}-\d\d-\d\d[T ]|\w{3} \d\d \d{4} )\d\d:\d\d:\d\d/.exec(id) ?? [];
+    /(?<!\d)\d{10}(?:\d{3})?(?!\d)|(?:\d{4}-\d\d-\d\d[T ]|(?:\w{3} \d\d|\d\d \w{3}) \d{4} )\d\d:\d\d:\d\d/.exec(id) ??
+    [];
   const ageMs = Math.abs(Date.now() - (Number(time.padEnd(13, '0')) || Date.parse(time)));
   return ageMs < Duration.days(1).toMilliseconds() ? time : undefined;
 }

@@ -12,7 +12,7 @@
 import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
 import { correctValue, declare, getCorrection } from './emulator-differences';
-import { deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
+import { Declaration, deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
 import { arn, findGivenName } from './names';
 import { ResourceRequest, ResourceUpdate, Success } from './resource-provider';
 import { describeOtherOwner, findOtherOwner, findOwnerOfName, recordOwner } from './state-file-owner';
@@ -70,13 +70,18 @@ async function checkNameIsFree(
 }
 
 async function put(emulation: Emulation, emulator: Emulator, before: Outputs | undefined): Promise<Emulated> {
-  const { request } = emulation;
+  const { request, isInPlace } = emulation;
   const { type, properties } = request;
   const stack = emulator.getStack(request);
   const oldId = findPhysicalId(before);
   // A resource that an earlier version has created keeps its name, because another one would replace it.
   const GeneratedName = oldId === undefined ? generateName(request) : before?.GeneratedName;
-  const resource = declare(type, properties, GeneratedName);
+  // The emulator deletes a replaced resource at once. moto takes the policy for a change, so only a replacement has it.
+  const isRetained = 'physicalId' in request && !isInPlace && request.updateReplacePolicy === 'Retain';
+  const resource: Declaration = {
+    ...declare(type, properties, GeneratedName),
+    ...(isRetained && { UpdateReplacePolicy: 'Retain' }),
+  };
   const recorded = { PhysicalId: oldId, GeneratedName, ...recordOwner(emulator, resource, before) };
   const deploy: Deploy = async (outputs) => stack.deploy(resource, { ...recorded, ...outputs });
   // Attributes come later, because a missing one fails the whole stack, or hides all of its outputs.

@@ -32,6 +32,7 @@ export interface EmulatedResource {
 export interface Declaration {
   readonly Type: string;
   readonly Properties: ValueObject;
+  readonly UpdateReplacePolicy?: 'Retain';
 }
 
 /** The outputs of the stack. A later command reads them, so do not rename them. */

@@ -30,6 +30,7 @@ export interface ResourceUpdate extends ResourceRequest {
   readonly physicalId: string;
   readonly oldProperties: ValueObject;
   readonly attributes: ValueObject;
+  readonly updateReplacePolicy?: ResourceState['updateReplacePolicy'];
   /** Whether the deployment runs without rollback. */
   readonly disableRollback?: boolean;
 }

@@ -146,7 +146,9 @@ async function readAttributes(names: readonly string[], deploy: Deploy, emulator
   const attributes: Record<string, Value> = {};
   for (const [index, name] of names.entries()) {
     const scalar = together[index] ?? (await read([toGetAtt(name)]))[0];
-    const value = scalar ?? (await read([{ 'Fn::Join': [SEPARATOR, toGetAtt(name)] }]))[0]?.split(SEPARATOR);
+    const [joined] = scalar === undefined ? await read([{ 'Fn::Join': [SEPARATOR, toGetAtt(name)] }]) : [];
+    // ministack returns an empty list for one that it does not fill, such as the interfaces of a VPC endpoint.
+    const value = scalar ?? (joined ? joined.split(SEPARATOR) : undefined);
     if (value !== undefined) attributes[name] = value;
   }
   return attributes;

@@ -93,8 +93,9 @@ export class EmulatorStack {
     const created = await this.call('CreateStack', parameters);
     // A service's `ResourceAlreadyExistsException` is about the resource.
     const response = /\bAlreadyExistsException/.test(created) ? await this.call('UpdateStack', parameters) : created;
-    if (!/<(Create|Update)StackResponse|No updates are to be performed/.test(response))
-      throw new EmulatorRejection(readError(response));
+    // The status may still be that of an earlier request, which has asked for a missing attribute.
+    if (response.includes('No updates are to be performed')) return (await this.read()) ?? {};
+    if (!/<(Create|Update)StackResponse/.test(response)) throw new EmulatorRejection(readError(response));
     return parseOutputs(await this.wait());
   }
 

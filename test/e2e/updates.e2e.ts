@@ -1,8 +1,10 @@
-/** Replaces resources that the engine creates for the simulator. */
+/** Replaces and updates resources that the engine creates for the simulator. */
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { ListObjectsV2Command, PutObjectCommand } from '@aws-sdk/client-s3';
-import { RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { CfnOutput, Fn, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { UserPool } from 'aws-cdk-lib/aws-cognito';
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
+import { CfnVPC, CfnVPCEndpoint } from 'aws-cdk-lib/aws-ec2';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { s3 } from './support/engine';
 import { synthesize, withCloudFormation } from '../examples/support';
@@ -56,4 +58,28 @@ test.each([
       expect({ status, KeyCount, Count, notes }).toEqual(expected);
     },
   );
+});
+
+test('a missing attribute and an empty list are named, and the update of their resource is not', async () => {
+  const declarePool = (minLength: number) =>
+    synthesize((app) => {
+      const stack = new Stack(app, 'Attributes');
+      const pool = new UserPool(stack, 'Pool', { passwordPolicy: { minLength } });
+      const vpcId = new CfnVPC(stack, 'Vpc', { cidrBlock: '10.0.0.0/16' }).ref;
+      const serviceName = 'com.amazonaws.us-east-1.ssm';
+      const endpoint = new CfnVPCEndpoint(stack, 'Endpoint', { vpcId, serviceName, vpcEndpointType: 'Interface' });
+      new CfnOutput(stack, 'Url', { value: pool.userPoolProviderUrl });
+      new CfnOutput(stack, 'Interfaces', { value: Fn.join(',', endpoint.attrNetworkInterfaceIds) });
+    });
+  await withCloudFormation(declarePool(8), { emulator: process.env.AWS_ENDPOINT_URL }, async (cloudFormation) => {
+    const created = await cloudFormation.deploy();
+    const updated = await cloudFormation.deploy('Attributes', { assembly: declarePool(12) });
+
+    const [first, second] = [created, updated].map(({ events }) =>
+      events
+        .flatMap(({ reason }) => (reason?.startsWith('here: ') ? reason.replace(/.* the attributes /, '') : []))
+        .sort(),
+    );
+    expect([first, second]).toEqual([['[NetworkInterfaceIds].', '[ProviderURL].'], ['[ProviderURL].']]);
+  });
 });

@@ -3,7 +3,7 @@ import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { ListObjectsV2Command, PutObjectCommand } from '@aws-sdk/client-s3';
 import { CfnOutput, Fn, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { UserPool } from 'aws-cdk-lib/aws-cognito';
-import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
+import { AttributeType, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { CfnVPC, CfnVPCEndpoint } from 'aws-cdk-lib/aws-ec2';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { s3 } from './support/engine';
@@ -81,5 +81,20 @@ test('a missing attribute and an empty list are named, and the update of their r
         .sort(),
     );
     expect([first, second]).toEqual([['[NetworkInterfaceIds].', '[ProviderURL].'], ['[ProviderURL].']]);
+  });
+});
+
+test('a TableV2 cannot take the name of a Table in its stack, which keeps its items', async () => {
+  const props = { tableName: 'moved', partitionKey: { name: 'id', type: AttributeType.STRING } };
+  const first = synthesize((app) => new Table(new Stack(app, 'Moved'), 'Old', props));
+  const assembly = synthesize((app) => new TableV2(new Stack(app, 'Moved'), 'New', props));
+  await withCloudFormation(first, { emulator: process.env.AWS_ENDPOINT_URL }, async (cloudFormation) => {
+    await cloudFormation.deploy();
+    await dynamoDb.putItem({ TableName: 'moved', Item: { id: { S: 'first' } } });
+
+    const { reason } = await cloudFormation.deploy('Moved', { assembly });
+
+    expect(reason).toContain('moved already exists');
+    expect((await dynamoDb.scan({ TableName: 'moved' })).Count).toBe(1);
   });
 });

@@ -54,7 +54,7 @@ export async function emulate(emulation: Emulation, emulator: Emulator): Promise
 
 /**
  * CloudFormation fails a renamed construct whose resource keeps its name. An emulator may hand it over instead, and
- * the cleanup would then delete it. The name of an inline policy is not unique.
+ * the cleanup would then delete it. The name of an inline policy is not unique, and that of a rule only on its bus.
  */
 async function checkNameIsFree(
   { stack, logicalId, type, properties }: ResourceRequest,
@@ -62,7 +62,11 @@ async function checkNameIsFree(
 ): Promise<void> {
   const name = findGivenName(type, properties);
   const holder = [...(stack.resources?.values() ?? [])].find(
-    (one) => one.logicalId !== logicalId && one.type === type && findGivenName(type, one.properties) === name,
+    (one) =>
+      one.logicalId !== logicalId &&
+      findGivenName(one.type, one.properties) === name &&
+      declare(one.type, one.properties).Type === declare(type, properties).Type &&
+      one.properties.EventBusName === properties.EventBusName,
   );
   if (name === undefined || holder === undefined || type === 'AWS::IAM::Policy') return;
   if ((await findTakenName(emulator, stack.region, { type, properties })) === undefined) return;

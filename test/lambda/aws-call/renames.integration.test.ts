@@ -1,5 +1,5 @@
 /** Renamed constructs, with their real templates and the bundle that ships, judged by the rows that exist afterwards. */
-import { App, CfnCondition, CfnParameter, CfnResource, Fn, NestedStack, Stack } from 'aws-cdk-lib';
+import { App, CfnCondition, CfnParameter, CfnResource, Fn, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { LocalCloudFormation } from '../../../local';
 import { AwsCall, type AwsCallProps } from '../../../src';
@@ -183,3 +183,16 @@ test('a rename keeps rows with an empty or a secret parameter, and with names th
 
   expect(await deploy(declare('Customer', ['東京']))).toEqual(['大阪/営業']);
 });
+
+test.each([
+  [RemovalPolicy.RETAIN, []],
+  [RemovalPolicy.DESTROY, ['blue']],
+])(
+  'a call that moves to a nested stack after a deployment with the policy %s deletes %j',
+  async (removalPolicy, lost) => {
+    await deploy((stack) => addRow(stack, 'Tenant', 'blue'));
+    await deploy((stack) => addRow(stack, 'Tenant', 'blue', { removalPolicy }));
+
+    expect(await deploy((stack) => addRow(new NestedStack(stack, 'Tenants'), 'Tenant', 'blue'))).toEqual(lost);
+  },
+);

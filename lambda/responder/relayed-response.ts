@@ -68,13 +68,13 @@ function buildDeleteResponse(request: ReceivedRequest, result: unknown): Respons
 }
 
 function buildCreateOrUpdateResponse(request: ReceivedRequest, result: unknown): Response {
-  const { PhysicalResourceId: id, Data, NoEcho: noEcho = false, Pending, Existed: mayBeOlder } = toRecord(result);
+  const { PhysicalResourceId: id, Data, NoEcho: noEcho = false, Pending, Existed } = toRecord(result);
   if (typeof noEcho !== 'boolean') failWith(`NoEcho must be true or false, but is ${JSON.stringify(noEcho)}.`);
   const physicalId = id === undefined ? chooseFallbackId(request) : validateId(id, request);
   if (Pending !== undefined) {
     // The Python module reports a thing that it does not know to be new, because a failed poll must not delete it.
-    const Existed = physicalId === request.PhysicalResourceId || mayBeOlder === true;
-    return buildPendingResponse(request, { PhysicalResourceId: physicalId, Pending, Existed });
+    const isNew = physicalId !== request.PhysicalResourceId && Existed !== true;
+    return buildPendingResponse(request, { PhysicalResourceId: physicalId, Pending, Existed: !isNew });
   }
   return buildSuccessResponse({ request, physicalId, noEcho, data: Data === undefined ? undefined : flatten(Data) });
 }

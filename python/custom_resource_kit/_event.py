@@ -26,7 +26,7 @@ class Poll:
 
     physical_id: str
     pending: object
-    existed: bool
+    is_new: bool
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,7 +62,7 @@ def parse_event(event: Mapping[str, Any]) -> Event:
         if "Records" in event:
             event = json.loads(event["Records"][0]["Sns"]["Message"])
         elif event["RequestType"] == "Poll":
-            poll = Poll(event["Poll"]["PhysicalResourceId"], event["Poll"]["Pending"], event["Poll"]["Existed"])
+            poll = Poll(event["Poll"]["PhysicalResourceId"], event["Poll"]["Pending"], not event["Poll"]["Existed"])
             event = event["Request"]
         if event["RequestType"] not in ("Create", "Update", "Delete"):
             raise KeyError("RequestType")

@@ -46,7 +46,7 @@ class Operation:
         self._spared: str | None = None
         """The ID of a thing that `create` may have adopted, which the module never deletes."""
         if event.poll and event.request_type != "Delete":
-            self._record(split_physical_id(event.poll.physical_id)[0], is_new=not event.poll.existed)
+            self._record(split_physical_id(event.poll.physical_id)[0], is_new=event.poll.is_new)
 
     def run(self) -> Response:
         try:
@@ -250,7 +250,7 @@ class Operation:
                 "Register @handler.read, and return ReadResult(outputs=...)."
             )
         return build_success(
-            self._event, physical_id, result, existed=split_physical_id(physical_id)[0] not in self._created
+            self._event, physical_id, result, is_new=split_physical_id(physical_id)[0] in self._created
         )
 
     def _fail(self, error: BaseException) -> Response:

@@ -36,12 +36,12 @@ def expect_result(name: str, returned: object) -> Result:
     )
 
 
-def build_success(event: Event, physical_id: str, result: Result, *, existed: bool) -> Response:
-    """:param existed: whether the thing must survive a failed poll, because it is not known to be new"""
+def build_success(event: Event, physical_id: str, result: Result, *, is_new: bool) -> Response:
+    """:param is_new: whether this request is known to have created the thing. Any other must survive a failed poll"""
     response: Response = {"Status": "SUCCESS", "PhysicalResourceId": physical_id}
     copied = {"RequestId": event.request_id, "StackId": event.stack_id, "LogicalResourceId": event.logical_id}
     if result.pending is not None:
-        response |= {"Pending": _expect_json(result.pending), "Existed": existed}
+        response |= {"Pending": _expect_json(result.pending), "Existed": not is_new}
         _expect_time_to_poll(event, result.pending)
         if count_json_bytes({**response, **copied}) > MAX_RESPONSE_BYTES:
             raise RequestError(

@@ -246,14 +246,14 @@ export class Update {
 
   async #replace(goneId: string | undefined): Promise<Response> {
     const { current, resolved, outcome, context } = this;
-    const isNew = await lookBeforeCreate(context, resolved, { current, goneId, observed: this.#observed });
+    const isNewByLookup = await lookBeforeCreate(context, resolved, { current, goneId, observed: this.#observed });
     // The rollback may delete what an interrupted `create` has left. If that could be an unmarked thing that it has
     // adopted, the stage waits for a checkpoint.
     const mayAdopt = this.#observed.defaultId?.hasCalledOwns === true;
-    const recordId: RecordId = (id, hasCheckpoint) => {
-      if (mayAdopt && hasCheckpoint && !context.signal.aborted) this.#note.record('creating');
+    const recordId: RecordId = (id, isNew) => {
+      if (mayAdopt && isNew && !context.signal.aborted) this.#note.record('creating');
       if (current?.id !== id)
-        return outcome.record(id, resolved, { replaced: current, goneId, isNew: isNew(id, hasCheckpoint) });
+        return outcome.record(id, resolved, { replaced: current, goneId, isNew: isNewByLookup(id) ?? isNew });
       // Another library's ID, such as `app-7`, may not depend on the properties. Then `create` has changed
       // the thing in place.
       const dependsOnProperties =

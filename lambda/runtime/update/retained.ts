@@ -31,8 +31,11 @@ interface Replacement {
   readonly observed: Facts['observed'];
 }
 
-/** Whether this request is known to have created the thing with the handler's ID. */
-export type IsNew = (id: string, hasCheckpoint: boolean) => boolean;
+/**
+ * Whether the thing with the handler's ID is new, that is, created by this request. Undefined if the lookups do not
+ * show it, so that `checkpoint` decides.
+ */
+export type IsNew = (id: string) => boolean | undefined;
 
 /** Looks up the things that `create` may adopt, so call it just before `create`. Never throws. */
 export async function lookBeforeCreate(
@@ -56,7 +59,7 @@ export async function lookBeforeCreate(
   const predictedId = current && predictId(current, differences);
   if (hook) {
     const { exists: isTaken } = await lookUp(predictedId ?? defaultId);
-    return (id, hasCheckpoint) => hasCheckpoint && !isTaken && !olderIds.includes(id);
+    return (id) => (isTaken || olderIds.includes(id) ? false : undefined);
   }
 
   const absentIds = isSurelyAbsent(observed.previous) ? [goneId] : [];
@@ -70,7 +73,10 @@ export async function lookBeforeCreate(
     const choosesIds = current !== undefined && wasCreatedWith(current, before) && !isDefaultId(current.id);
     if (!choosesIds && isSurelyAbsent(observed.defaultId ?? (await lookUp(defaultId)))) absentIds.push(defaultId);
   }
-  return (id, hasCheckpoint) => !olderIds.includes(id) && (hasCheckpoint || absentIds.includes(id));
+  return (id) => {
+    if (olderIds.includes(id)) return false;
+    return absentIds.includes(id) ? true : undefined;
+  };
 }
 
 const isSurelyAbsent = (observation: Observation | undefined): boolean =>

@@ -8,8 +8,12 @@ import { failWith } from '../../shared/reason';
 import { isNonEmptyString, describeType } from '../../shared/values';
 import type { Awaitable } from '../types';
 
-/** Records the handler's ID of the thing, and returns its physical ID. */
-export type RecordId = (id: string, hasCheckpoint: boolean) => string;
+/**
+ * Records the handler's ID of the thing, and returns its physical ID.
+ *
+ * @param isNew whether the handler has declared, with `checkpoint`, that this request has created the thing
+ */
+export type RecordId = (id: string, isNew: boolean) => string;
 
 export async function callCreate(
   { definition, log, signal }: RequestContext,

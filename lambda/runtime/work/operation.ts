@@ -78,8 +78,8 @@ export class Operation {
     if (resolved.validationError !== undefined) failWith(resolved.validationError);
     // This matters for a thing that the response cannot name, because its ID is invalid or comes after the deadline.
     const isDisposable = this.#context.definition.handlers.deleteUnknown === 'delete';
-    return callCreate(this.#context, resolved, this.#outcome, (id, hasCheckpoint) =>
-      this.#outcome.record(id, resolved, { isNew: hasCheckpoint || isDisposable }),
+    return callCreate(this.#context, resolved, this.#outcome, (id, isNew) =>
+      this.#outcome.record(id, resolved, { isNew: isNew || isDisposable }),
     );
   }
 

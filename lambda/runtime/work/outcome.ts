@@ -121,8 +121,8 @@ export class Outcome {
     const { outputs, noEcho, pending: state } = parseResult(returned);
     if (state !== undefined) {
       // The response to a failed Create names its thing in any case, because CloudFormation applies the removal policy.
-      const Existed = request.RequestType !== 'Create' && this.#created.at(-1)?.isNew !== true;
-      return this.pending({ PhysicalResourceId: physicalId, Pending: state, Existed });
+      const isNew = request.RequestType === 'Create' || this.#created.at(-1)?.isNew === true;
+      return this.pending({ PhysicalResourceId: physicalId, Pending: state, Existed: !isNew });
     }
     this.#noEcho ||= noEcho;
     const data = toData(definition, outputs, secrets);

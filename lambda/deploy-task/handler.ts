@@ -4,9 +4,9 @@ import { choosePhysicalId, computeRunId, planRun } from './plan';
 import { parseTask } from './properties';
 import { Run, type Running, type RunRequest } from './run';
 import type { SentTask } from '../../src/wire/deploy-task';
-import { defineHandler, type LambdaHandler } from '../runtime';
+import type { LambdaHandler } from '../runtime';
+import { defineReadyMade, type ReadyMadeMethods } from '../runtime/ready-made';
 import type { Clock } from '../shared/clock';
-import { OWN_IDS } from '../shared/own-ids';
 import { isRollbackPhase, readRootPhase, type StackPhase } from '../shared/stack-phase';
 
 /** The phases in which a stack deletes all of its resources. In any other, a Delete may be that of a rename. */
@@ -16,9 +16,7 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
   const abandon = async (task: SentTask, request: RunRequest): Promise<void> =>
     task.runs === 'destroy' ? undefined : new Run(task, request, clock).abandon();
 
-  return defineHandler<Running>({
-    ...OWN_IDS,
-
+  const methods: ReadyMadeMethods<Running> = {
     create: async (request) => {
       const task = parseTask(request.properties);
       if (task.runs === 'destroy') return {};
@@ -56,5 +54,6 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
     deleteUnknown: async (request) => abandon(parseTask(request.properties), request),
 
     poll: async (request) => new Run(parseTask(request.properties), request, clock).poll(request.pending),
-  });
+  };
+  return defineReadyMade(() => methods);
 }

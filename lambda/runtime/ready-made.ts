@@ -1,5 +1,5 @@
 /**
- * The runtime's entry point for `AwsCall`, which is not public.
+ * The runtime's entry point for `AwsCall` and `DeployTask`, which is not public.
  *
  * An author's handler serves one kind of thing, so its `replaceOn` is fixed. The properties of an `AwsCall` describe
  * the kind of thing itself, so its methods and the values that identify the thing depend on the request.
@@ -8,7 +8,7 @@ import type { Handlers } from './handlers';
 import { serve } from './serve';
 import { computeFingerprint } from './things/identity';
 import { parsePhysicalId } from './things/thing';
-import type { LambdaHandler, Properties } from './types';
+import type { AddedCreateMembers, AddedMembers, LambdaHandler, Properties } from './types';
 import type { HandlerDefinition, Methods } from './work/definition';
 import { restoreProperties } from '../../src/wire/property-types';
 import { OWN_IDS } from '../shared/own-ids';
@@ -26,7 +26,7 @@ export interface ReadyMadeRequest {
 
 type Options = Pick<HandlerDefinition, 'hook' | 'lacksDelete'>;
 
-export type ReadyMadeMethods<State = unknown> = Handlers<State> & Options;
+export type ReadyMadeMethods<State = unknown> = Handlers<State, AddedMembers & AddedCreateMembers> & Options;
 
 /** @param chooseMethods runs for each invocation. If it throws, the request fails */
 export function defineReadyMade(chooseMethods: (request: ReadyMadeRequest) => Methods & Options): LambdaHandler {

@@ -8,7 +8,7 @@ import type { Handlers } from './handlers';
 import { serve } from './serve';
 import { computeFingerprint } from './things/identity';
 import { parsePhysicalId } from './things/thing';
-import type { AddedCreateMembers, AddedMembers, LambdaHandler, Properties } from './types';
+import type { AddedMembers, LambdaHandler, Properties } from './types';
 import type { HandlerDefinition, Methods } from './work/definition';
 import { restoreProperties } from '../../src/wire/property-types';
 import { OWN_IDS } from '../shared/own-ids';
@@ -26,7 +26,7 @@ export interface ReadyMadeRequest {
 
 type Options = Pick<HandlerDefinition, 'hook' | 'lacksDelete'>;
 
-export type ReadyMadeMethods<State = unknown> = Handlers<State, AddedMembers & AddedCreateMembers> & Options;
+export type ReadyMadeMethods<State = unknown> = Handlers<State, AddedMembers> & Options;
 
 /** @param chooseMethods runs for each invocation. If it throws, the request fails */
 export function defineReadyMade(chooseMethods: (request: ReadyMadeRequest) => Methods & Options): LambdaHandler {

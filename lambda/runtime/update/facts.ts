@@ -24,8 +24,10 @@ export interface Facts {
    */
   readonly reverses?: Stage;
   readonly handler: { readonly hasRead: boolean; readonly recreateIfMissing: boolean };
-  /** Set for a ready-made resource that has an `UpdateHook`. It has `hasNewValues` once the planner has asked. */
-  readonly hook?: { readonly hasNewValues?: boolean };
+  /** Whether a ready-made resource can be asked which values the current thing has. */
+  readonly canAsk?: boolean;
+  /** Its response, once the planner has asked. */
+  readonly hasNewValues?: boolean;
   /** The results of the `read` calls that the planner has asked for so far. */
   readonly observed: { readonly [lookup in Lookup]?: Observation };
   /** True once `update` has thrown for the current thing. */
@@ -57,7 +59,7 @@ export interface Observation {
 export type Step =
   /** Call `read`, and plan again with its result. */
   | { readonly action: 'read'; readonly lookup: Lookup }
-  /** Ask the hook which values the current thing has, and plan again. */
+  /** Ask the ready-made resource which values the current thing has, and plan again. */
   | { readonly action: 'ask' }
   /** Call `update` for the current thing, and respond with the request's physical ID. */
   | { readonly action: 'update' }

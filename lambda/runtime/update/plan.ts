@@ -34,9 +34,9 @@ export function planUpdate(facts: Facts): Plan {
   return { step: second.decision, rules: [first.rule, second.rule] };
 }
 
-function chooseTable({ hasUpdateFailed, hook }: Facts): Table<Facts, Step | Replace> {
+function chooseTable({ hasUpdateFailed, canAsk }: Facts): Table<Facts, Step | Replace> {
   if (hasUpdateFailed) return AFTER_FAILED_UPDATE;
-  return hook ? ASK_THE_HOOK : UPDATE_OR_REPLACE;
+  return canAsk ? ASK_THE_HOOK : UPDATE_OR_REPLACE;
 }
 
 /** The rules that need nothing from the handler. */
@@ -130,9 +130,9 @@ const ASK_THE_HOOK: Table<Facts, Step | Replace> = {
   rules: BY_ID_OR_NOTE,
   otherwise: {
     name: 'hook-decides',
-    decide: ({ hook }) => {
-      if (hook?.hasNewValues === undefined) return { action: 'ask' };
-      return hook.hasNewValues ? UPDATE : REPLACE;
+    decide: ({ hasNewValues }) => {
+      if (hasNewValues === undefined) return { action: 'ask' };
+      return hasNewValues ? UPDATE : REPLACE;
     },
   },
 };

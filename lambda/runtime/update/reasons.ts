@@ -1,9 +1,9 @@
 /** The messages about an Update that the runtime rejects, or warns of. */
 import type { Facts } from './facts';
-import { DECIDES_IDS } from '../../shared/own-ids';
 import { canReplace, compareObserved, type Difference } from '../things/identity';
 import type { Thing } from '../things/thing';
-import { getReplaceOn, nameCreateMethod, type HandlerDefinition } from '../work/definition';
+import type { Logger, PhysicalResourceRequest } from '../types';
+import { getReplaceOn, type HandlerDefinition } from '../work/definition';
 
 const START_OVER = 'remove the resource from the stack, deploy, and add it again';
 
@@ -37,32 +37,44 @@ export function describeUnknownValues({ current, differences, observed }: Facts)
 }
 
 /** A replacement has returned the current ID, as for a user with the same name in another pool. */
-export function describeSameId(id: string, differences: readonly Difference[], definition: HandlerDefinition): string {
-  const problem = `${nameCreateMethod(definition)} returned "${id}", the ID of the thing to be replaced.`;
-  // The users of a ready-made resource cannot change its methods.
-  if (DECIDES_IDS in definition.handlers)
-    return `${problem} A new thing needs another ID. If one was created, it is orphaned.`;
+export function describeSameIdFix(
+  id: string,
+  differences: readonly Difference[],
+  definition: HandlerDefinition,
+): string {
   const names = differences.map(({ name }) => name).join(' and ');
   const inPlace =
     definition.handlers.update === 'replace' ? 'write an update method' : `remove ${names} from replaceOn`;
   return (
-    `${problem} Nothing was deleted, so "${id}" with the new ${names} may be orphaned. If that is a separate thing, ` +
+    `Nothing was deleted, so "${id}" with the new ${names} may be orphaned. If that is a separate thing, ` +
     `delete it, and return an ID that includes ${names}. delete must still accept the old IDs. If it is the same thing, ${inPlace}.`
   );
 }
 
 /** A request has failed, and the runtime does not know that it has created this thing (retained.ts). */
-export function describeSparedThing(id: string, definition: HandlerDefinition): string {
-  const { handlers, hook } = definition;
-  const needsRead = !handlers.read && canReplace(getReplaceOn(definition));
-  const ownFix = `pass it to checkpoint when you create it${needsRead ? ', and add read' : ''}`;
-  // The users of a ready-made resource cannot change its methods.
-  const fix = DECIDES_IDS in handlers ? hook?.cleanupFix : ownFix;
+export function describeSparedThing(id: string, fix: string | undefined): string {
   return [
     `"${id}" was not deleted, because it may have existed before this request.`,
     'If it is new and unused after the rollback, delete it yourself.',
     ...(fix === undefined ? [] : [`To have that done next time, ${fix}.`]),
   ].join(' ');
+}
+
+export function describeCleanupFix(definition: HandlerDefinition): string {
+  const needsRead = !definition.handlers.read && canReplace(getReplaceOn(definition));
+  return `pass it to checkpoint when you create it${needsRead ? ', and add read' : ''}`;
+}
+
+export function warnOfRenameInPlace(
+  { physicalResourceId, changed, oldProperties }: PhysicalResourceRequest,
+  log: Logger,
+): void {
+  const name = changed.find((changedName) => oldProperties[changedName] === physicalResourceId);
+  if (name === undefined) return;
+  log.warn(
+    `${name} has changed, but the physical ID keeps its old value. If it names the thing, ` +
+      'change it back and deploy, add it to replaceOn and deploy, then change it again.',
+  );
 }
 
 export function describeGeneratedId(id: string): string {

@@ -23,7 +23,7 @@ import { listEarlierIds, predictId, wasCreatedWith, type Thing } from '../things
 import type { Awaitable, PhysicalResourceRequest } from '../types';
 import type { RequestContext, ResolvedProperties } from '../work/context';
 
-interface Replacement {
+export interface Replacement {
   readonly current: Thing | undefined;
   /** The ID of an earlier thing that `read` has reported as gone. */
   readonly goneId: string | undefined;
@@ -37,41 +37,33 @@ interface Replacement {
  */
 export type IsNew = (id: string) => boolean | undefined;
 
-/** Looks up the things that `create` may adopt, so call it just before `create`. Never throws. */
-export async function lookBeforeCreate(
-  { definition: { handlers, hook }, log }: RequestContext,
-  { methodRequest, differences, before, wanted: { defaultId } }: ResolvedProperties,
-  { current, goneId, observed }: Replacement,
-): Promise<IsNew> {
-  const lookUp = async (id: string): Promise<Observation> => {
-    // A denial of the default ID may be for good, and its retries would use up the time that `create` needs.
-    const once = id === defaultId && { retryWhileDenied: async <T>(call: () => Awaitable<T>) => call() };
-    const request = { ...methodRequest, physicalResourceId: id, ...once };
-    try {
-      return await observe(request, (watched) => (hook ? hook.isTaken(watched) : handlers.read?.(watched)));
-    } catch (error) {
-      log.info(`Cannot determine whether "${id}" exists already.`, { error });
-      return { exists: true };
-    }
-  };
-  const olderIds = listEarlierIds(current).filter((id) => id !== goneId);
-  // The history lacks the thing that the stack left when it went back to an earlier one: blue, green, blue, green.
-  const predictedId = current && predictId(current, differences);
-  if (hook) {
-    const { exists: isTaken } = await lookUp(predictedId ?? defaultId);
-    return (id) => (isTaken || olderIds.includes(id) ? false : undefined);
-  }
+type Read = (request: PhysicalResourceRequest) => Awaitable<unknown>;
 
+/** Looks up the things that `create` may adopt with the handler's `read`. Never throws. */
+export async function readBeforeCreate(
+  context: RequestContext,
+  resolved: ResolvedProperties,
+  replacement: Replacement,
+): Promise<IsNew> {
+  const { handlers } = context.definition;
+  const { current, goneId, observed } = replacement;
+  const { defaultId } = resolved.wanted;
+  const read = async (id: string): Promise<Observation> =>
+    lookUp(context, resolved, id, (request) => handlers.read?.(request));
+
+  const olderIds = listOlderIds(replacement);
   const absentIds = isSurelyAbsent(observed.previous) ? [goneId] : [];
   if (handlers.read) {
+    // The history lacks the thing that the stack left when it went back to an earlier one: blue, green, blue, green.
+    const predictedId = current && predictId(current, resolved.differences);
     if (predictedId !== undefined && ![goneId, ...olderIds].includes(predictedId)) {
-      const predicted = await lookUp(predictedId);
+      const predicted = await read(predictedId);
       if (predicted.exists) olderIds.push(predictedId);
       if (isSurelyAbsent(predicted)) absentIds.push(predictedId);
     }
     // A handler that has chosen the current ID will choose the next, and may have no permission to read another.
-    const choosesIds = current !== undefined && wasCreatedWith(current, before) && !isDefaultId(current.id);
-    if (!choosesIds && isSurelyAbsent(observed.defaultId ?? (await lookUp(defaultId)))) absentIds.push(defaultId);
+    const choosesIds = current !== undefined && wasCreatedWith(current, resolved.before) && !isDefaultId(current.id);
+    if (!choosesIds && isSurelyAbsent(observed.defaultId ?? (await read(defaultId)))) absentIds.push(defaultId);
   }
   return (id) => {
     if (olderIds.includes(id)) return false;
@@ -79,14 +71,45 @@ export async function lookBeforeCreate(
   };
 }
 
+/** Asks a ready-made resource whether `create` may adopt a thing, under whatever ID it reports. Never throws. */
+export async function askBeforeCreate(
+  context: RequestContext,
+  resolved: ResolvedProperties,
+  replacement: Replacement,
+  isTaken: Read,
+): Promise<IsNew> {
+  const { current } = replacement;
+  const predictedId = current && predictId(current, resolved.differences);
+  const { exists } = await lookUp(context, resolved, predictedId ?? resolved.wanted.defaultId, isTaken);
+  return (id) => (exists || listOlderIds(replacement).includes(id) ? false : undefined);
+}
+
+function listOlderIds({ current, goneId }: Replacement): string[] {
+  return listEarlierIds(current).filter((id) => id !== goneId);
+}
+
+/** A thing that cannot be looked up counts as one that exists. */
+async function lookUp(
+  { log }: RequestContext,
+  { methodRequest, wanted }: ResolvedProperties,
+  id: string,
+  read: Read,
+): Promise<Observation> {
+  // A denial of the default ID may be for good, and its retries would use up the time that `create` needs.
+  const once = id === wanted.defaultId && { retryWhileDenied: async <T>(call: () => Awaitable<T>) => call() };
+  try {
+    return await observe({ ...methodRequest, physicalResourceId: id, ...once }, read);
+  } catch (error) {
+    log.info(`Cannot determine whether "${id}" exists already.`, { error });
+    return { exists: true };
+  }
+}
+
 const isSurelyAbsent = (observation: Observation | undefined): boolean =>
   observation !== undefined && !observation.exists && !observation.hasCalledOwns;
 
 /** Calls `read`, and notes whether it tests an ownership mark. */
-export async function observe(
-  request: PhysicalResourceRequest,
-  read: (request: PhysicalResourceRequest) => Awaitable<unknown>,
-): Promise<Observation> {
+export async function observe(request: PhysicalResourceRequest, read: Read): Promise<Observation> {
   let hasCalledOwns = false;
   const owns = (mark: unknown): boolean => {
     hasCalledOwns = true;

@@ -1,5 +1,5 @@
 /** The context of a request, and what its properties mean for the handler's methods and for the thing. */
-import { validateProperties, getReplaceOn, type HandlerDefinition } from './definition';
+import { validateProperties, getReplaceOn, type HandlerDefinition, type UpdateHook } from './definition';
 import type { Issue } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
 import { skipValidation } from '../../../src/contract/validate';
@@ -12,7 +12,7 @@ import { failWith, joinSentences } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import { describeType, isNonEmptyString, toRecord } from '../../shared/values';
 import { listChangedNames, listDifferences, computeIdentity, type Difference, type Identity } from '../things/identity';
-import type { Awaitable, Logger, ResourceRequest } from '../types';
+import type { AddedMembers, Awaitable, Logger, ResourceRequest } from '../types';
 import type { LastUpdates } from '../update/last-updates';
 
 export interface RequestContext {
@@ -37,7 +37,7 @@ export interface RequestContext {
 /** The request's properties, after the contract has been applied. */
 export interface ResolvedProperties {
   /** The request that every method receives. */
-  readonly methodRequest: ResourceRequest;
+  readonly methodRequest: ResourceRequest & AddedMembers;
   /** The identity of the new properties. */
   readonly wanted: Identity;
   /** The identity of the old properties. */
@@ -51,7 +51,11 @@ export interface ResolvedProperties {
 /** AWS APIs often require client tokens of 32 to 64 characters. */
 const TOKEN_LENGTH = 32;
 
-export async function resolveProperties(context: RequestContext): Promise<ResolvedProperties> {
+/** @param declared the values that identify the thing, if they are not the `replaceOn` properties */
+export async function resolveProperties(
+  context: RequestContext,
+  declared?: Pick<UpdateHook, 'values' | 'oldValues'>,
+): Promise<ResolvedProperties> {
   const { request, definition, signal, deadline, waitingTime, log, lambdaContext } = context;
   const { RequestType, RequestId, StackId, LogicalResourceId, ResourceType, ResponseURL } = request;
   const { ResourceProperties: sent, OldResourceProperties: oldSent } = request;
@@ -61,9 +65,8 @@ export async function resolveProperties(context: RequestContext): Promise<Resolv
   const oldProperties = isUpdate
     ? await validateProperties(definition, restoreProperties(oldSent))
     : skipValidation({});
-  const { hook } = definition;
-  const values = hook ? skipValidation(hook.values) : properties;
-  const oldValues = hook ? skipValidation(hook.oldValues) : oldProperties;
+  const values = declared ? skipValidation(declared.values) : properties;
+  const oldValues = declared ? skipValidation(declared.oldValues) : oldProperties;
   const wanted = computeIdentity(request, { sent, properties: values }, replaceOn);
   const before = computeIdentity(request, { sent: oldSent, properties: oldValues }, replaceOn);
   // A retried deployment has the same RequestId (https://github.com/aws/aws-cdk/issues/35957), but a different

@@ -3,6 +3,7 @@ import type { ResolvedProperties, RequestContext } from './context';
 import { nameCreateMethod } from './definition';
 import type { Outcome } from './outcome';
 import { findId } from './result';
+import type { Strategy } from './strategy';
 import type { Response } from '../../shared/protocol/response';
 import { failWith } from '../../shared/reason';
 import { isNonEmptyString, describeType } from '../../shared/values';
@@ -15,18 +16,25 @@ import type { Awaitable } from '../types';
  */
 export type RecordId = (id: string, isNew: boolean) => string;
 
+/** What the steps of a Create or an Update share. */
+export interface Work {
+  readonly context: RequestContext;
+  readonly strategy: Strategy;
+  readonly resolved: ResolvedProperties;
+  readonly outcome: Outcome;
+}
+
 export async function callCreate(
-  { definition, log, signal }: RequestContext,
-  { methodRequest, wanted }: ResolvedProperties,
-  outcome: Outcome,
+  { context, strategy, resolved, outcome }: Work,
   recordId: RecordId,
 ): Promise<Response> {
+  const { definition, log, signal } = context;
+  const { methodRequest, wanted } = resolved;
   const checkpointIds: string[] = [];
   let announcedId: string | undefined;
-  // The user of a ready-made resource has no handler in which to call it.
-  let lacksCheckpoint = definition.hook === undefined;
+  let suggestsCheckpoint = strategy.suggestsCheckpoint;
   const checkpoint = async <T>(creating: Awaitable<T>, getId: (created: T) => string): Promise<T> => {
-    lacksCheckpoint = false;
+    suggestsCheckpoint = false;
     const created = await creating;
     const physicalResourceId: unknown = getId(created);
     const id = findId({ physicalResourceId }) ?? wanted.defaultId;
@@ -48,9 +56,9 @@ export async function callCreate(
   } catch (error) {
     // Without a checkpoint, nothing is deleted. The error may be "already exists", about another owner's thing.
     const what = announcedId === undefined ? 'anything' : `"${announcedId}"`;
-    const fix = lacksCheckpoint ? ' Use checkpoint to have it deleted.' : '';
+    const fix = suggestsCheckpoint ? ' Use checkpoint to have it deleted.' : '';
     const warning = `If it had already created ${what}, that is orphaned.${fix}`;
-    const mayBeOrphaned = checkpointIds.length === 0 && !definition.lacksDelete && !definition.hook?.isRejected;
+    const mayBeOrphaned = checkpointIds.length === 0 && strategy.mayOrphan;
     // The CLI shows a guess only with --logs (local/cli/output/warnings.ts).
     if (mayBeOrphaned) log.warn(`${nameCreateMethod(definition)} threw. ${warning}`, { isGuess: true });
     throw error;

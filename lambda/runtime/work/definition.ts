@@ -6,12 +6,19 @@ import { flatten, expectPlainOutputs, type Data } from '../../shared/protocol/fl
 import { failWith } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import type { ReplaceOn } from '../things/identity';
-import type { CreateRequest, PhysicalResourceRequest, PollRequest, Properties, ResourceRequest } from '../types';
+import type {
+  AddedMembers,
+  CreateRequest,
+  PhysicalResourceRequest,
+  PollRequest,
+  Properties,
+  ResourceRequest,
+} from '../types';
 
 /** The handler's methods. They may return anything, because JavaScript handlers are not type-checked. */
 export interface Methods {
-  readonly update: 'replace' | ((request: PhysicalResourceRequest) => unknown);
-  readonly deleteUnknown?: 'delete' | ((request: ResourceRequest) => unknown);
+  readonly update: 'replace' | ((request: PhysicalResourceRequest & AddedMembers) => unknown);
+  readonly deleteUnknown?: 'delete' | ((request: ResourceRequest & AddedMembers) => unknown);
   readonly recreateIfMissing?: boolean;
   create(request: CreateRequest): unknown;
   delete(request: PhysicalResourceRequest): unknown;
@@ -30,24 +37,25 @@ export interface UpdateHook {
   /** How the user can have a new thing deleted, if `isTaken` cannot rule out that it exists. */
   readonly cleanupFix?: string;
   /** Whether the current thing has the new values. It is asked only if neither the ID nor the note shows that. */
-  hasNewValues(request: ResourceRequest): Promise<boolean>;
+  readonly hasNewValues: (request: ResourceRequest) => Promise<boolean>;
   /**
    * Whether `create` may succeed for a thing that exists already. A failed replacement then deletes nothing.
    *
    * @param request has the ID that the thing is likely to get, or else the default ID
    */
-  isTaken(request: PhysicalResourceRequest): Promise<boolean>;
+  readonly isTaken: (request: PhysicalResourceRequest) => Promise<boolean>;
   /** Whether the thing is gone, after `update` has failed. The runtime may then create it again. */
-  isMissing(request: PhysicalResourceRequest): Promise<boolean>;
+  readonly isMissing: (request: PhysicalResourceRequest) => Promise<boolean>;
   /** Called before any method, if the Update reverses one that has failed in this execution environment. */
-  noteRollback(): void;
+  readonly noteRollback: () => void;
   /** Whether an Update that has failed succeeds without outputs instead. The hook logs why. */
-  acceptsFailure(request: ResourceRequest, error: unknown): Promise<boolean>;
+  readonly acceptsFailure: (request: ResourceRequest, error: unknown) => Promise<boolean>;
 }
 
 export interface HandlerDefinition {
   readonly handlers: Methods & { readonly replaceOn?: readonly string[] };
   readonly contract?: AnyContract;
+  /** Only strategy.ts reads it. */
   readonly hook?: UpdateHook;
   /** Whether `create` and `update` both call the author's `apply`. */
   readonly usesApply?: boolean;

@@ -3,10 +3,11 @@
  * an Update calls. outcome.ts records what they have created, and builds the response.
  */
 import { resolveProperties, type ResolvedProperties, type RequestContext } from './context';
-import { callCreate } from './create';
+import { callCreate, type Work } from './create';
 import { rejectResourceType } from './definition';
 import { NO_POLL, Outcome } from './outcome';
 import { findId, isPending } from './result';
+import { chooseStrategy, type Strategy } from './strategy';
 import { parsePlaceholderId, NOTHING_CREATED, UNKNOWN, type PlaceholderId } from '../../../src/wire';
 import { stripReservedProperties } from '../../../src/wire/property-types';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
@@ -16,7 +17,7 @@ import { publishError } from '../../shared/publish-error';
 import { failWith } from '../../shared/reason';
 import { formatErrorWithPlace } from '../../shared/trace';
 import { parsePhysicalId, type Thing } from '../things/thing';
-import { Update } from '../update/apply';
+import { applyUpdate } from '../update/apply';
 
 const OTHER_CONTRACT = 'If another version of the contract created the thing, it has a different ID and is orphaned.';
 
@@ -26,6 +27,7 @@ export class Operation {
   readonly #current: Thing | undefined;
   /** Set if the request has the placeholder ID of a failed Create instead of a thing's ID. */
   readonly #placeholderId: PlaceholderId | undefined;
+  readonly #strategy: Strategy;
   readonly #outcome: Outcome;
 
   constructor(context: RequestContext) {
@@ -33,7 +35,8 @@ export class Operation {
     this.#context = context;
     this.#placeholderId = parsePlaceholderId(PhysicalResourceId, StackId, LogicalResourceId);
     this.#current = PhysicalResourceId === '' || this.#placeholderId ? undefined : parsePhysicalId(PhysicalResourceId);
-    this.#outcome = new Outcome(context);
+    this.#strategy = chooseStrategy(context);
+    this.#outcome = new Outcome(context, this.#strategy);
   }
 
   /**
@@ -67,20 +70,19 @@ export class Operation {
     if (request.RequestType === 'Delete') lastUpdates.forget(request);
     if (request.RequestType === 'Delete' && this.#isNothingToDelete()) return this.#respondDeleted();
     this.#expectOwnType();
-    const resolved = await resolveProperties(this.#context);
+    const resolved = await resolveProperties(this.#context, this.#strategy.declared);
     if (request.poll) return this.#poll(resolved, request.poll);
     if (request.RequestType === 'Delete') return this.#delete(resolved);
-    if (request.RequestType === 'Create') return this.#create(resolved);
-    return new Update(this.#context, resolved, this.#outcome, this.#current).respond();
+    const work = { context: this.#context, strategy: this.#strategy, resolved, outcome: this.#outcome };
+    return request.RequestType === 'Create' ? this.#create(work) : applyUpdate(work, this.#current);
   }
 
-  async #create(resolved: ResolvedProperties): Promise<Response> {
+  async #create(work: Work): Promise<Response> {
+    const { context, resolved, outcome } = work;
     if (resolved.validationError !== undefined) failWith(resolved.validationError);
     // This matters for a thing that the response cannot name, because its ID is invalid or comes after the deadline.
-    const isDisposable = this.#context.definition.handlers.deleteUnknown === 'delete';
-    return callCreate(this.#context, resolved, this.#outcome, (id, isNew) =>
-      this.#outcome.record(id, resolved, { isNew: isNew || isDisposable }),
-    );
+    const isDisposable = context.definition.handlers.deleteUnknown === 'delete';
+    return callCreate(work, (id, isNew) => outcome.record(id, resolved, { isNew: isNew || isDisposable }));
   }
 
   async #delete({ methodRequest }: ResolvedProperties): Promise<Response> {

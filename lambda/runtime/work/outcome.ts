@@ -2,6 +2,7 @@
 import type { ResolvedProperties, RequestContext } from './context';
 import { toData, getReplaceOn } from './definition';
 import { isPending, parseResult } from './result';
+import type { Strategy } from './strategy';
 import {
   type PlaceholderId,
   parsePlaceholderId,
@@ -10,8 +11,6 @@ import {
   NOTHING_CREATED,
   UNKNOWN,
 } from '../../../src/wire';
-import { DECIDES_IDS } from '../../shared/own-ids';
-import { appendPackagingFix } from '../../shared/packaging-fixes';
 import { expectTimeToPoll, type PendingWork } from '../../shared/protocol/poll';
 import {
   buildFailedResponse,
@@ -42,6 +41,7 @@ interface CreatedThing {
 
 export class Outcome {
   readonly #context: RequestContext;
+  readonly #strategy: Strategy;
   /**
    * The things that `create` has reported. The last one is the resource's new thing. There are others if the handler
    * has recorded several IDs.
@@ -52,8 +52,9 @@ export class Outcome {
   readonly #problems: string[] = [];
   #noEcho: boolean;
 
-  constructor(context: RequestContext) {
+  constructor(context: RequestContext, strategy: Strategy) {
     this.#context = context;
+    this.#strategy = strategy;
     this.#noEcho = (context.definition.contract?.secretOutputs ?? []).length > 0;
   }
 
@@ -176,7 +177,7 @@ export class Outcome {
     let placeholderId: PlaceholderId = NOTHING_CREATED;
     for (const created of this.#listUnreported(this.#findFailureId())) {
       if (!created.isNew) {
-        this.#problems.push(describeSparedThing(getId(created), definition));
+        this.#problems.push(describeSparedThing(getId(created), this.#strategy.cleanupFix));
         continue;
       }
       try {
@@ -214,7 +215,7 @@ export class Outcome {
     const { definition, log } = this.#context;
     for (const created of this.#listUnreported(this.#respondedId)) {
       if (!created.isNew) {
-        log.warn(describeSparedThing(getId(created), definition));
+        log.warn(describeSparedThing(getId(created), this.#strategy.cleanupFix));
         continue;
       }
       try {
@@ -250,14 +251,12 @@ export class Outcome {
 
   /** @param placeholderId the ID to use if a failed Create has not created a thing with a valid ID */
   #buildFailure(placeholderId: PlaceholderId): Response {
-    const { request, definition, lambdaContext, secrets } = this.#context;
-    const message = joinSentences(this.#problems);
-    const isReadyMade = DECIDES_IDS in definition.handlers;
+    const { request, lambdaContext, secrets } = this.#context;
     return buildFailedResponse({
       request,
       physicalId: this.#findFailureId() ?? placeholderId,
       noEcho: this.#noEcho,
-      message: isReadyMade ? message : appendPackagingFix(message),
+      message: this.#strategy.appendFix(joinSentences(this.#problems)),
       logLocation: describeInvocationLog(lambdaContext),
       secrets,
     });

@@ -1,0 +1,79 @@
+/** Calls the handler's `create` during an Update: for a replacement, or for a thing that is gone. */
+import { readThing } from './lookups';
+import { describeMissingThing } from './reasons';
+import type { Failure, Update } from './update';
+import type { Response } from '../../shared/protocol/response';
+import { failWith } from '../../shared/reason';
+import { isNamedBy, parsePhysicalId, wasCreatedWith, type Thing } from '../things/thing';
+import { callCreate, type RecordId } from '../work/create';
+import { nameCreateMethod } from '../work/definition';
+
+/** @param goneId the ID of an earlier thing that `read` has reported as gone */
+export async function replaceThing(update: Update, goneId: string | undefined): Promise<Response> {
+  const { context, strategy, resolved, outcome, current, note, observed } = update;
+  const { signal } = context;
+  const isNewByLookup = await strategy.lookBeforeCreate(resolved, { current, goneId, observed });
+  // The rollback may delete what an interrupted `create` has left. If that could be an unmarked thing that it has
+  // adopted, the stage waits for a checkpoint.
+  const mayAdopt = observed.defaultId?.hasCalledOwns === true;
+  const recordId: RecordId = (id, isNew) => {
+    if (mayAdopt && isNew && !signal.aborted) note.record('creating');
+    if (current?.id === id) return keepCurrentId(update, current);
+    return outcome.record(id, resolved, { replaced: current, goneId, isNew: isNewByLookup(id) ?? isNew });
+  };
+
+  if (!mayAdopt) note.record('creating');
+  try {
+    const response = await callCreate(update, recordId);
+    // If the ID stays, `create` has changed the thing in place, and has to do so again in a rollback.
+    if (response.PhysicalResourceId === current?.physicalId) context.lastUpdates.forget(context.request);
+    else if (!signal.aborted) note.record('replaced', response.PhysicalResourceId);
+    return response;
+  } catch (error) {
+    if (!signal.aborted) note.record('create-failed');
+    throw error;
+  }
+}
+
+/**
+ * Another library's ID, such as `app-7`, may not depend on the properties. If `create` returns it again, it has changed
+ * the thing in place.
+ *
+ * @throws if the ID does depend on the properties
+ */
+function keepCurrentId({ context, strategy, resolved: { before, differences } }: Update, current: Thing): string {
+  const dependsOnProperties =
+    current.fingerprint !== undefined || wasCreatedWith(current, before) || isNamedBy(current, before);
+  if (!dependsOnProperties) return current.physicalId;
+  const problem = `${nameCreateMethod(context.definition)} returned "${current.id}", the ID of the thing to be replaced.`;
+  failWith(`${problem} ${strategy.describeSameIdFix(current.id, differences)}`);
+}
+
+export async function recreateThing(update: Update, allowsNewId: boolean, failure?: Failure): Promise<Response> {
+  const { context, resolved, outcome, current, note } = update;
+  if (resolved.validationError !== undefined) failWith(resolved.validationError);
+  let hasSameId = false;
+  const recordId: RecordId = (id, isNew) => {
+    hasSameId = current?.id === id;
+    if (current && hasSameId) return current.physicalId;
+    if (allowsNewId) return outcome.record(id, resolved, { isNew });
+    // It is not deleted: a `delete` that goes by name could hit the original, if that still exists.
+    const method = nameCreateMethod(context.definition);
+    failWith(`${describeMissingThing(current)} ${method} returned another ID, "${id}", which may be orphaned.`);
+  };
+
+  const response = await callCreate(update, recordId).catch((error: unknown) => {
+    if (!hasSameId) throw error;
+    // Not even a checkpoint deletes it, because `read` may have been wrong, and this the original thing.
+    const fix = 'If it is, delete it before you deploy again';
+    throw new Error(`"${current?.id}" was missing, and may now be half created. ${fix}`, { cause: error });
+  });
+  note.record('updating');
+
+  // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.
+  const request = { ...resolved.methodRequest, physicalResourceId: parsePhysicalId(response.PhysicalResourceId).id };
+  if (response.Status === 'SUCCESS' && !(await readThing(update, request, failure))) throw failure?.error;
+  note.record('updated');
+  context.log.warn(`"${current?.id}" was gone, and has been created again.`, { ...failure });
+  return response;
+}

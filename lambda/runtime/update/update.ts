@@ -1,0 +1,20 @@
+/** What the steps of an Update share. */
+import type { Lookup, Observation } from './facts';
+import type { UpdateNote } from './last-updates';
+import type { Thing } from '../things/thing';
+import type { Work } from '../work/create';
+
+export interface Update extends Work {
+  /** The resource's thing. Undefined after a failed Create. */
+  readonly current: Thing | undefined;
+  readonly note: UpdateNote;
+  /** Whether this Update reverses one that has failed in this execution environment. */
+  readonly undoesFailure: boolean;
+  /** The results of the lookups so far. */
+  readonly observed: { [lookup in Lookup]?: Observation };
+}
+
+/** What `update` threw. It is wrapped because a method can throw `undefined`. */
+export interface Failure {
+  readonly error: unknown;
+}

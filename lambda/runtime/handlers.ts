@@ -61,8 +61,11 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
    * new properties swapped.
    *
    * Return a `physicalResourceId` only if the method has created another thing. If the ID changes, CloudFormation
-   * deletes the old thing, or the new one if the deployment fails. The old ID is kept, with a warning, if the
-   * properties show no new thing: for example, if none has changed, or if only the new ID is an unchanged value.
+   * deletes the old thing, or the new one if the deployment fails.
+   *
+   * If both IDs may name one thing, the runtime keeps the old ID, and logs a warning. Suppose that `db-1` has the
+   * property `name: 'orders'`, and only its `size` changes. If the method returns `orders`, the ID stays `db-1`. It
+   * also stays if no property has changed.
    *
    * With `'replace'`, every change calls `create` for a new thing, and CloudFormation deletes the old one after
    * updating the whole stack. Declare `read` as well: it supplies the outputs and `noEcho` whenever an Update keeps the

@@ -20,8 +20,9 @@ export function describePlan(context: CheckContext, examples: readonly Example[]
 }
 
 function describeCause({ subject, findings, observe, command }: CheckContext, hasLooked: boolean): string {
-  if (subject.neverDeletes) return 'It does not look, because the handler deletes nothing.';
-  if (findings.isDecided('delete')) return 'It does not look, because the rule "delete" is skipped.';
+  const asSetting = 'so the check treats each thing as a setting that always exists, such as a password policy.';
+  if (subject.neverDeletes) return `The handler deletes nothing, ${asSetting}`;
+  if (findings.isDecided('delete')) return `The rule "delete" is skipped, ${asSetting}`;
   if (!hasLooked) return `To let it look first, use ${subject.nameOption('observe')}.`;
   return command?.describeDoubt() ?? `${observe ? 'observe' : 'read'} has failed for them.`;
 }

@@ -9,7 +9,8 @@ import { Example, quote, Thing } from '../subjects/subject';
 
 export const STAYS = 'It still exists after its Delete succeeded.';
 export const AFTER_REJECTION =
-  'A request for a taken name has failed. The check may have left anything that the handler created before that.';
+  'The check has deliberately requested a name that was taken, and that request has failed. ' +
+  'If the handler had created something by then, such as a role for the thing, that may still exist.';
 const SPARED = 'The check sent no Delete, because the thing may have existed before.';
 
 export interface Entry {

@@ -226,7 +226,7 @@ describe.each([
     const { verdict, caveat = '' } = await check(handler, options);
 
     expect([verdict, caveat]).toEqual(['no-bug', expect.not.stringContaining('failed Create')]);
-    expect(caveat.match(/taken name has failed.*may have left/g)).toHaveLength(1);
+    expect(caveat.match(/deliberately requested a name that was taken.*may still exist/g)).toHaveLength(1);
   });
 });
 

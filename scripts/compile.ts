@@ -6,11 +6,18 @@
 import { spawnSync, type SpawnSyncOptions } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { deferImports } from './defer-imports';
 
 const MINIMUM = 'scripts/minimum';
 const STAGE = `${MINIMUM}/.cache/jsii`;
 const STAGED = ['src', 'README.md', 'LICENSE', '.npmignore', 'tsconfig.json'];
-const INPUTS = [...STAGED, 'package.json', 'scripts/compile.ts', `${MINIMUM}/package-lock.json`];
+const INPUTS = [
+  ...STAGED,
+  'package.json',
+  'scripts/compile.ts',
+  'scripts/defer-imports.ts',
+  `${MINIMUM}/package-lock.json`,
+];
 
 function compile(): void {
   checkPath();
@@ -32,6 +39,7 @@ function compile(): void {
 
   rmSync('lib', { recursive: true, force: true });
   cpSync(join(STAGE, 'lib'), 'lib', { recursive: true });
+  deferImports('lib');
   // jsii does not emit the JSON files that the sources import.
   cpSync('src', 'lib', { recursive: true, filter: (path) => path.endsWith('.json') || statSync(path).isDirectory() });
   writeFileSync('.jsii', readFileSync(join(STAGE, '.jsii')));

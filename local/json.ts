@@ -1,3 +1,5 @@
+import { parseJson } from '../lambda/shared/values';
+
 export { isRecord, toRecord } from '../lambda/shared/values';
 
 /** Returns the message of any thrown value, including errors from another realm, which test runners create. */
@@ -8,11 +10,8 @@ export function getErrorMessage(error: unknown): string {
 
 /** Parses a string as JSON, or returns it unchanged if it is not JSON. */
 export function tryParseJson(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return json;
-  }
+  const value = parseJson(json);
+  return value === undefined ? json : value;
 }
 
 /** Makes the compiler check that a `switch` is exhaustive. */

@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module';
 import { keepTrying } from './keep-trying';
 import { mayBeAllowedLater, PROPAGATION_MS } from '../shared/denied';
-import { isNonEmptyString, toRecord } from '../shared/values';
+import { isNonEmptyString, parseJson, toRecord } from '../shared/values';
 
 export interface Credentials {
   readonly username: string;
@@ -17,7 +17,7 @@ export async function readCredentials(secretId: string, deadline: number): Promi
       : String(cause);
     throw new Error(`Cannot read the database's secret ${secretId}: ${problem}`);
   });
-  const { username, password, dbname } = toRecord(parseSecret(json));
+  const { username, password, dbname } = toRecord(parseJson(json));
   if (isNonEmptyString(username) && isNonEmptyString(password)) {
     return { username, password, dbname: isNonEmptyString(dbname) ? dbname : undefined };
   }
@@ -40,13 +40,4 @@ async function fetchSecret(SecretId: string, deadline: number): Promise<string> 
 function isUnreachable(error: unknown): boolean {
   const { name, code } = toRecord(error);
   return name === 'AbortError' || name === 'TimeoutError' || /^E(?:AI_)?[A-Z]+$/.test(String(code));
-}
-
-/** The message of a syntax error would quote the secret. */
-function parseSecret(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
 }

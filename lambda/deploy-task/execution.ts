@@ -10,7 +10,7 @@ import { classifyInvocation } from './setbacks';
 import type { SentExecution } from '../../src/wire/deploy-task';
 import { appendCauses } from '../shared/lambda-error';
 import { appendPackagingFix } from '../shared/packaging-fixes';
-import { isNonEmptyString, toRecord } from '../shared/values';
+import { isNonEmptyString, parseJson, toRecord } from '../shared/values';
 
 export function createExecutionJob({ stateMachineArn, functionArn, input = {}, settings = {} }: SentExecution): Job {
   const region = readRegion(stateMachineArn);
@@ -94,7 +94,7 @@ const STACK_FRAMES = /\n[ \t]+at .*/g;
 
 /** @see https://docs.aws.amazon.com/step-functions/latest/apireference/API_DescribeExecution.html */
 function toState(name: string, { status, output, error, cause }: DescribeExecutionOutput, link: string): JobState {
-  if (status === 'SUCCEEDED') return { status: 'succeeded', link, result: parseJson(output) };
+  if (status === 'SUCCEEDED') return { status: 'succeeded', link, result: parseJson(output ?? '') };
   if (status === 'RUNNING' || status === 'PENDING_REDRIVE') return { status: 'running', link };
   const ending = status === 'TIMED_OUT' ? 'timed out' : status === 'ABORTED' ? 'was stopped' : 'failed';
   const details = [error, summarizeCause(cause)?.replace(STACK_FRAMES, '')].filter(isNonEmptyString).map(quoteJob);
@@ -113,12 +113,4 @@ function summarizeCause(cause: unknown): string | undefined {
   const { errorMessage, StoppedReason, Cause, message } = toRecord(parsed);
   const summary = [errorMessage, StoppedReason, message].find(isNonEmptyString) ?? summarizeCause(Cause);
   return appendCauses(summary ?? '', parsed);
-}
-
-function parseJson(json = ''): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,5 +1,6 @@
 /** Lists the strings by which a secret may appear in a message. */
 import { stripUnreadable } from './reason';
+import { parseJson } from './values';
 
 /** Shorter secrets are not masked, because masking them would leave messages unreadable. */
 const MIN_SECRET_LENGTH = 4;
@@ -13,7 +14,8 @@ export function listSecretParts(secret: unknown, seen = new Set<unknown>()): rea
   if (typeof secret === 'string') {
     const [, password] = URL_PASSWORD.exec(secret) ?? [];
     const passwords = password === undefined ? [] : [password, decodePercent(password)];
-    return [secret, ...passwords, ...listSecretParts(parseJsonObject(secret), seen)];
+    const members = /^\s*[[{]/.test(secret) ? parseJson(secret) : undefined;
+    return [secret, ...passwords, ...listSecretParts(members, seen)];
   }
   if (typeof secret !== 'object' || secret === null || seen.has(secret)) return [];
   seen.add(secret);
@@ -46,14 +48,6 @@ export function listMaskedForms(values: readonly string[]): readonly string[] {
     ];
   });
   return [...new Set(forms.filter(isLongEnough))];
-}
-
-function parseJsonObject(json: string): unknown {
-  try {
-    return /^\s*[[{]/.test(json) ? JSON.parse(json) : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 function decodePercent(encoded: string): string {

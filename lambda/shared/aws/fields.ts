@@ -1,6 +1,6 @@
 /** The fields of a response by path, and references to them in later calls. */
 import { ID_REFERENCE, REFERENCE, TOKEN_REFERENCE } from '../../../src/wire/aws-call';
-import { isRecord } from '../values';
+import { isRecord, parseJson } from '../values';
 
 /**
  * Returns the fields at a path: at most one, unless the path has a `*`. Then each element of that list
@@ -39,14 +39,6 @@ function collect(value: unknown, path: string, count: (fields?: unknown[]) => un
     if (members.has(name)) return collect(members.get(name), parts.slice(length).join('.'), count);
   }
   return undefined;
-}
-
-function parseJson(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
 }
 
 /** What references stand for. */

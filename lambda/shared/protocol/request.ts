@@ -6,7 +6,7 @@
  */
 import { isPollEvent, type Poll } from './poll';
 import type { Properties, RequestType } from '../types';
-import { isRecord, isNonEmptyString, toRecord, describeType } from '../values';
+import { isRecord, isNonEmptyString, toRecord, describeType, parseJson } from '../values';
 
 /** The first sentence of the error for an event that fails validation. */
 export const INVALID_REQUEST = 'The event is not a valid CloudFormation request.';
@@ -50,15 +50,8 @@ export function parseRequest(event: unknown): ReceivedRequest {
   if (!Array.isArray(Records)) return parseFields(event);
   // SNS sends one message in each event.
   const { Message, Timestamp } = toRecord(toRecord(Records[0]).Sns);
-  return { ...parseFields(parseJson(Message)), publishedAt: isNonEmptyString(Timestamp) ? Timestamp : undefined };
-}
-
-function parseJson(json: unknown): unknown {
-  try {
-    return JSON.parse(String(json));
-  } catch {
-    return undefined;
-  }
+  const publishedAt = isNonEmptyString(Timestamp) ? Timestamp : undefined;
+  return { ...parseFields(parseJson(String(Message))), publishedAt };
 }
 
 const REQUEST_TYPES: readonly RequestType[] = ['Create', 'Update', 'Delete'];

@@ -3,17 +3,12 @@
  *
  * The result may appear in stack events, which are widely readable, so it has names and line numbers but no source code.
  */
+import { parseNodeFrames, parsePythonFrames } from './frames';
 import { formatError, joinSentences } from './reason';
 import { applySourceMaps } from './source-map';
 import { toRecord } from './values';
 
 const MAX_FRAMES = 3;
-
-/** `    at async connect (/var/task/index.js:3:9)`, where the function's name and the parentheses are optional. */
-const NODE_FRAME = /^ +at (?:async )?(.{1,400}:\d+:\d+\)?)$/gm;
-
-/** `  File "/var/task/index.py", line 3, in connect` */
-const PYTHON_FRAME = /^ +File "(.{1,400})", line (\d+), in (\S+)$/gm;
 
 /** Code of the language, of Lambda's runtime, or of a dependency. */
 const NOT_THE_AUTHORS =
@@ -46,12 +41,12 @@ export function formatErrorWithPlace(thrown: unknown): string {
 }
 
 function listNodeFrames(trace: string): readonly string[] {
-  const frames = [...trace.matchAll(NODE_FRAME)].map(([, frame = '']) => frame);
+  const frames = parseNodeFrames(trace).map(({ text }) => text);
   return frames.filter(isTheAuthors).slice(0, MAX_FRAMES);
 }
 
 function listPythonFrames(trace: string): readonly string[] {
-  const frames = [...trace.matchAll(PYTHON_FRAME)].map(([, file, line, name]) => `${name} (${file}:${line})`);
+  const frames = parsePythonFrames(trace).map(({ text }) => text);
   const innermostFirst = frames.filter(isTheAuthors).reverse();
   // Dependencies are installed next to the author's files, so only the handler's own frame is surely the author's.
   return innermostFirst.filter((_frame, index) => index < MAX_FRAMES - 1 || index === innermostFirst.length - 1);

@@ -6,6 +6,7 @@
  * @see https://nodejs.org/api/v8.html#promise-hooks
  */
 import type { HookCallbacks } from 'node:v8';
+import { parseNodeFrames } from '../../shared/frames';
 import { MISSING_AWAIT } from '../../shared/inspect';
 import type { Response } from '../../shared/protocol/response';
 import { applySourceMaps } from '../../shared/source-map';
@@ -134,8 +135,10 @@ function findHandlerLocation(frames: readonly string[]): string | undefined {
   return undefined;
 }
 
-function parseLocation(frame = ''): string | undefined {
-  return /(?:[(]|at )([^()]+:\d+:\d+)[)]?$/.exec(frame)?.[1];
+function parseLocation(line = ''): string | undefined {
+  const [frame] = parseNodeFrames(line);
+  // Evaluated code has no file, but another frame in parentheses.
+  return frame === undefined || /[()]/.test(frame.file) ? undefined : `${frame.file}:${frame.position}`;
 }
 
 /** Finds the runtime's file in a stack trace, because an ES module has no `__filename`. */

@@ -6,6 +6,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { parseNodeFrames, parsePythonFrames } from '../../../lambda/shared/frames';
 import { applySourceMaps } from '../../../lambda/shared/source-map';
 import { FunctionDefinition } from '../../lambda/function-definition';
 
@@ -20,10 +21,7 @@ const MAX_MEAN_LINE_LENGTH = 200;
 const NOT_THE_AUTHORS = /^node:|^\[eval\]|<anonymous>|(?:^|\/)node_modules\/|\/assets\/\w+\/index\.mjs$/;
 
 const NODE_TRACE = /(?:^ +at .*\n?)+/gm;
-/** `    at async connect (/var/task/index.js:3:9)`, where the function's name and the parentheses are optional. */
-const NODE_FRAME = /^ +at (?:async )?(?:([^(\n]+) \()?(?:file:\/\/)?(.+\.[cm]?[jt]sx?):(\d+):(\d+)\)?(?: \{)?$/gm;
-/** `  File "/var/task/index.py", line 3, in connect`. Amazon's client indents with no-break spaces. */
-const PYTHON_FRAME = /^[ \u00a0]+File "(.+)", line (\d+), in (\S+)$/gm;
+const SCRIPT = /\.[cm]?[jt]sx?$/;
 
 /** @returns the frames, innermost first */
 export function listAuthorsFrames(log: string, code: AuthorsCode): readonly string[] {
@@ -34,14 +32,17 @@ export function listAuthorsFrames(log: string, code: AuthorsCode): readonly stri
 }
 
 function listNodeFrames(trace: string, { codePath }: AuthorsCode): readonly string[] {
-  const frames = [...applySourceMaps(trace, 'dependency').matchAll(NODE_FRAME)];
-  return frames.flatMap(([, name, file = '', line, column]) => {
+  // `console.error` opens the error's members after the last frame.
+  const frames = parseNodeFrames(applySourceMaps(trace, 'dependency').replace(/ \{$/gm, ''));
+  return frames.flatMap(({ name, file: fileOrUrl, position }) => {
+    const file = fileOrUrl.replace(/^file:\/\//, '');
+    if (!SCRIPT.test(file)) return [];
     // A source map gives relative paths.
     const isMapped = !isAbsolute(file);
     const shown = isMapped ? file : toAssetPath(file, codePath);
     if (NOT_THE_AUTHORS.test(shown)) return [];
     if (!isMapped && (shown.startsWith('../') || isMinified(file))) return [];
-    const location = `${shown}:${line}:${column}`;
+    const location = `${shown}:${position}`;
     return name === undefined ? location : `${name} (${location})`;
   });
 }
@@ -49,9 +50,10 @@ function listNodeFrames(trace: string, { codePath }: AuthorsCode): readonly stri
 /** Packages are installed in folders beside the author's files, so only the handler's own folder is surely the author's. */
 function listPythonFrames(trace: string, { codePath, handler }: AuthorsCode): readonly string[] {
   const folder = join(codePath, ...handler.split(/[./]/).slice(0, -2));
-  return [...trace.matchAll(PYTHON_FRAME)]
-    .filter(([, file = '']) => relative(folder, dirname(file)) === '')
-    .map(([, file = '', line, name]) => `${name} (${toAssetPath(file, codePath)}:${line})`)
+  // Amazon's client indents with no-break spaces.
+  return parsePythonFrames(trace.replace(/^[ \u00a0]+/gm, ' '))
+    .filter(({ file }) => relative(folder, dirname(file)) === '')
+    .map(({ name, file, position }) => `${name} (${toAssetPath(file, codePath)}:${position})`)
     .reverse();
 }
 

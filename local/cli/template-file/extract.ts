@@ -3,8 +3,7 @@
  * not concern the handler, and would fill the emulator.
  */
 import { simplifyFunction } from './functions';
-import { splitAtFirstDot } from '../../cloudformation/template/functions/lookups';
-import { listSubReferences } from '../../cloudformation/template/functions/strings';
+import { listUncheckedReferences, Reference } from '../../cloudformation/template/references';
 import { isList, isObject, toMembers, Value, ValueObject } from '../../cloudformation/template/value';
 
 /** The types that change how a request reaches a function, each with the property that names what it is attached to. */
@@ -56,7 +55,7 @@ export function extractResource(template: ValueObject, logicalId: string, parame
 function keepAttributesRead({ Resources = {}, Outputs = {} }: ValueObject, logicalId: string): ValueObject {
   const attributes = listObjects([Resources, Outputs])
     .flatMap(listReferences)
-    .flatMap(([name, attribute]) => (name === logicalId && attribute !== undefined ? [attribute] : []));
+    .flatMap(({ name, attribute }) => (name === logicalId && attribute !== undefined ? [attribute] : []));
   return Object.fromEntries(
     [...new Set(attributes)].map((name, index) => [`Read${index}`, { Value: { 'Fn::GetAtt': [logicalId, name] } }]),
   );
@@ -69,16 +68,12 @@ export function isAttached({ Type, Properties }: ValueObject, logicalId: string)
 
 /** Lists the resources and parameters that an object refers to, if it is a call of a function. */
 export function listNames(call: ValueObject): readonly string[] {
-  return listReferences(call).map(([name = '']) => name);
+  return listReferences(call).map(({ name }) => name);
 }
 
-/** @returns each name, followed by the attribute if there is one. A malformed call is left to the plan, which has its path */
-function listReferences({ Ref: ref, 'Fn::GetAtt': getAtt = [], 'Fn::Sub': sub }: ValueObject): (readonly string[])[] {
-  if (typeof ref === 'string') return [[ref]];
-  const [text, variables = {}] = [sub ?? []].flat();
-  if (typeof text === 'string') return listSubReferences([text, toMembers(variables)], '').map(splitAtFirstDot);
-  const names = typeof getAtt === 'string' ? splitAtFirstDot(getAtt) : [getAtt].flat();
-  return typeof names[0] === 'string' ? [names.filter((name) => typeof name === 'string')] : [];
+/** A malformed call is left to the plan, which has its path. */
+function listReferences(call: ValueObject): readonly Reference[] {
+  return Object.entries(call).flatMap(([name, argument]) => listUncheckedReferences({ name, argument, path: '' }));
 }
 
 /** Lists the objects at any depth. Conditions are not evaluated yet, so both branches of an `Fn::If` count. */

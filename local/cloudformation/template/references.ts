@@ -5,9 +5,9 @@
  */
 import { parseIntrinsicCall } from './functions/intrinsic';
 import { parseGetAtt, parseIf, splitAtFirstDot } from './functions/lookups';
-import { listSubReferences } from './functions/strings';
+import { listSubReferences, parseSub } from './functions/strings';
 import { Scope } from './scope';
-import { isList, isObject, Value } from './value';
+import { isList, isObject, toMembers, Value } from './value';
 
 export interface Reference {
   /** A logical ID, a parameter or a pseudo parameter. */
@@ -39,21 +39,35 @@ export function listCalls(value: Value, condition: Scope['condition'], path: str
   return condition(chosenBy, inside) ? below(whenTrue, `${name}/1`) : below(whenFalse, `${name}/2`);
 }
 
-/** Lists the names that a call refers to, which are its implicit dependencies. */
-export function listReferences({ name, argument, path }: FunctionCall): readonly Reference[] {
+/**
+ * Lists the names that a call refers to, which are its implicit dependencies.
+ *
+ * @throws TemplateError if the call is malformed
+ */
+export function listReferences(call: FunctionCall): readonly Reference[] {
+  if (call.name === 'Fn::GetAtt') parseGetAtt(call.argument, call.path);
+  if (call.name === 'Fn::Sub') parseSub(call.argument, call.path);
+  return listUncheckedReferences(call);
+}
+
+/** Like `listReferences`, but lists whatever a malformed call names. */
+export function listUncheckedReferences({ name, argument, path }: FunctionCall): readonly Reference[] {
   switch (name) {
     case 'Ref':
       return typeof argument === 'string' ? [{ name: argument, kind: 'Ref', path }] : [];
     case 'Fn::GetAtt': {
-      const { logicalId, attribute: read } = parseGetAtt(argument, path);
+      const [logicalId, read] = typeof argument === 'string' ? splitAtFirstDot(argument) : [argument].flat();
       const attribute = typeof read === 'string' ? read : undefined;
-      return [{ name: logicalId, kind: 'Fn::GetAtt', attribute, path }];
+      return typeof logicalId === 'string' ? [{ name: logicalId, kind: 'Fn::GetAtt', attribute, path }] : [];
     }
-    case 'Fn::Sub':
-      return listSubReferences(argument, path).map((variable): Reference => {
+    case 'Fn::Sub': {
+      const [template, variables] = [argument].flat();
+      if (typeof template !== 'string') return [];
+      return listSubReferences([template, toMembers(variables)], path).map((variable): Reference => {
         const [target = '', attribute] = splitAtFirstDot(variable);
         return { name: target, kind: attribute === undefined ? 'Ref' : 'Fn::GetAtt', attribute, path };
       });
+    }
     default:
       return [];
   }

@@ -7,7 +7,7 @@ import type { SentCall } from '../../src/wire/aws-call';
 import type { Logger, ResourceRequest } from '../runtime';
 import {
   FailureInResponse,
-  isDenied,
+  isAuthorizationError,
   isThrottled,
   isUnconvertedTimestamp,
   matches,
@@ -124,7 +124,7 @@ function describeFailure(call: SentCall, error: unknown): string {
       'timestamp by. Leave the timestamp out, or send this call from your own handler'
     );
   }
-  if (!isDenied(error)) return `${describeCall(call)} failed`;
+  if (!isAuthorizationError(error)) return `${describeCall(call)} failed`;
   const fix =
     call.assumedRoleArn === undefined
       ? 'Check the ARNs in resources, or use "*" if the action has no resource-level permissions'

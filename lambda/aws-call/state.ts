@@ -2,7 +2,7 @@
 import { expectFound } from './sdk';
 import { describeCall, prepareInput, send, tryOnce, withClient, type Run } from './send';
 import type { SentChange, SentLook } from '../../src/wire/aws-call';
-import { FailureInResponse, isNotFound, isTransient } from '../shared/aws/errors';
+import { FailureInResponse, isNotFound, isServerErrorOrReset } from '../shared/aws/errors';
 import { findUnmetCheck, isEmpty, matchesAny, quoteField, readReason, type Resolve } from '../shared/aws/expect';
 import { fill, findFields } from '../shared/aws/fields';
 import { toOutput } from '../shared/aws/response';
@@ -31,7 +31,7 @@ export async function pollState(call: SentLook, run: Run): Promise<Observation> 
   } catch (error) {
     const { cause } = toRecord(error);
     if (call.untilGone && isNotFound(cause)) return { isReached: true };
-    if (isTransient(cause)) return { isReached: false, state: toRecord(cause).name };
+    if (isServerErrorOrReset(cause)) return { isReached: false, state: toRecord(cause).name };
     throw error;
   }
 }

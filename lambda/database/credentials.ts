@@ -32,7 +32,7 @@ async function fetchSecret(SecretId: string, deadline: number): Promise<string> 
   const client = new sdk.SecretsManagerClient();
   const { SecretString = '' } = await keepTrying(
     async (abortSignal) => client.send(new sdk.GetSecretValueCommand({ SecretId }), { abortSignal }),
-    { longestMs: PROPAGATION_MS, deadline, isTransient: (error) => mayBeAllowedLater(error) || isUnreachable(error) },
+    { longestMs: PROPAGATION_MS, deadline, shouldRetry: (error) => mayBeAllowedLater(error) || isUnreachable(error) },
   );
   return SecretString;
 }

@@ -13,7 +13,7 @@ export interface Patience {
   readonly longestMs: number;
   /** When the function times out. */
   readonly deadline: number;
-  isTransient(error: unknown): boolean;
+  shouldRetry(error: unknown): boolean;
 }
 
 /** @throws the error of the last attempt */
@@ -25,6 +25,6 @@ export async function keepTrying<T>(attempt: (signal: AbortSignal) => Promise<T>
     firstPauseMs: PAUSE_MS,
     signal: new AbortController().signal,
     sleep: async (ms) => delay(ms),
-    choosePause: ({ error }) => (patience.isTransient(error) && Date.now() + PAUSE_MS < end ? PAUSE_MS : undefined),
+    choosePause: ({ error }) => (patience.shouldRetry(error) && Date.now() + PAUSE_MS < end ? PAUSE_MS : undefined),
   });
 }

@@ -28,8 +28,8 @@ const SSL_REQUEST = Buffer.from('0000000804d2162f', 'hex');
 
 export async function waitForDatabase(address: Address, deadline: number): Promise<void> {
   // The errors of the network have a code, and so has a timeout.
-  const isTransient = (error: unknown): boolean => toRecord(error).code !== undefined;
-  const patience = { longestMs: LONGEST_WAIT_MS, deadline, isTransient };
+  const hasCode = (error: unknown): boolean => toRecord(error).code !== undefined;
+  const patience = { longestMs: LONGEST_WAIT_MS, deadline, shouldRetry: hasCode };
   await keepTrying(async (signal) => probe(address, signal), patience).catch((cause: unknown) => {
     const { name, message } = toRecord(cause);
     throw new Error(

@@ -96,15 +96,15 @@ def _read_credentials(secret_id: str, deadline: float) -> tuple[str, str, object
         limits = config.Config(connect_timeout=seconds, read_timeout=seconds, retries={"total_max_attempts": 1})
         return boto3.client("secretsmanager", config=limits).get_secret_value(SecretId=secret_id)
 
-    def is_transient(error: Exception) -> bool:
+    def should_retry(error: Exception) -> bool:
         if not isinstance(error, errors.ClientError):
             return isinstance(error, unreachable)
         code, status = error.response["Error"]["Code"], error.response["ResponseMetadata"]["HTTPStatusCode"]
-        is_denied = code == "AccessDeniedException" and "explicit deny" not in str(error)
-        return bool(is_denied or code == "ThrottlingException" or status >= 500)
+        may_be_allowed_later = code == "AccessDeniedException" and "explicit deny" not in str(error)
+        return bool(may_be_allowed_later or code == "ThrottlingException" or status >= 500)
 
     try:
-        response = _keep_trying(fetch, _SECRET_WAIT_SECONDS, deadline, is_transient)
+        response = _keep_trying(fetch, _SECRET_WAIT_SECONDS, deadline, should_retry)
     except Exception as error:
         advice = "Secrets Manager did not respond. The job needs a NAT gateway, or an endpoint for that service."
         problem = advice if isinstance(error, unreachable) else error
@@ -141,13 +141,13 @@ def _wait_for_database(host: str, port: int, deadline: float) -> None:
 
 
 def _keep_trying(
-    attempt: Callable[[float], T], longest_seconds: float, deadline: float, is_transient: Callable[[Exception], bool]
+    attempt: Callable[[float], T], longest_seconds: float, deadline: float, should_retry: Callable[[Exception], bool]
 ) -> T:
     end = min(time.monotonic() + longest_seconds, deadline - _RESERVE_SECONDS)
     while True:
         try:
             return attempt(max(_PAUSE_SECONDS, min(_ATTEMPT_SECONDS, end - time.monotonic())))
         except Exception as error:
-            if not is_transient(error) or time.monotonic() + _PAUSE_SECONDS >= end:
+            if not should_retry(error) or time.monotonic() + _PAUSE_SECONDS >= end:
                 raise
         time.sleep(_PAUSE_SECONDS)

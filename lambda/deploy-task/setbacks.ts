@@ -4,7 +4,7 @@
  * A failure is a *setback* if AWS says to retry it, and the job cannot have run. Every other failure is final.
  */
 import type { Task } from '@aws-sdk/client-ecs';
-import { isThrottled, isTransient } from '../shared/aws/errors';
+import { isThrottled, isServerErrorOrReset } from '../shared/aws/errors';
 import { toRecord } from '../shared/values';
 
 export interface Setback {
@@ -53,7 +53,7 @@ export function classifyStartError(error: unknown): Setback | undefined {
   // A quota of 0 never has room.
   if (name === 'AccountLimitExceededException') return /more than 0 /.test(String(message)) ? undefined : CAPACITY;
   if (name === 'ExecutionLimitExceeded' || NO_CAPACITY.test(String(message))) return CAPACITY;
-  return name === 'ServerException' || isThrottled(error) || isTransient(error) ? SERVICE : undefined;
+  return name === 'ServerException' || isThrottled(error) || isServerErrorOrReset(error) ? SERVICE : undefined;
 }
 
 /** @see https://repost.aws/knowledge-center/ecs-fargate-runtask-capacity */

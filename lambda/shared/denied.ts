@@ -66,7 +66,7 @@ export function readStatus(error: unknown): number {
 /** What the SDK calls an error that has no name, such as the response to a HEAD request, or a proxy's. */
 export const UNNAMED = /^(?:Unknown(?:Error)?|(?:Syntax|Type)?Error|\d+)$/;
 
-export function isDenied(error: unknown): boolean {
+export function isAuthorizationError(error: unknown): boolean {
   return (
     matches(/denied|unauthori[sz]ed|notauthori[sz]ed|authorizationerror|forbidden/i, error) ||
     (matches(UNNAMED, error) && [401, 403].includes(readStatus(error)))
@@ -79,5 +79,5 @@ export const LOCKED = /object lock|WORM protected/i;
 /** A new permission can take a while to propagate, but it never overrides an explicit deny. */
 export function mayBeAllowedLater(error: unknown): boolean {
   const message = String(toRecord(error).message);
-  return isDenied(error) && !/explicit deny/i.test(message) && !LOCKED.test(message);
+  return isAuthorizationError(error) && !/explicit deny/i.test(message) && !LOCKED.test(message);
 }

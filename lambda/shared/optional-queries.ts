@@ -8,7 +8,7 @@
  * | is denied, or can never succeed for another reason   | proceeds within 10 seconds, and logs the fix    |
  */
 import { isThrottled } from './aws/errors';
-import { isDenied, readStatus } from './denied';
+import { isAuthorizationError, readStatus } from './denied';
 import { TemplateIsNotJson, type StackQuery } from './stack-phase';
 
 /** Enough for four attempts. The permission is as old as the deployment that ends with this Delete, or older. */
@@ -25,7 +25,7 @@ export function isTemporary(error: unknown): boolean {
 
 /** @param actions the IAM actions of the queries */
 export function describeFix(error: unknown, actions: string): string {
-  if (isDenied(error)) return `Allow the function to call ${actions} on this stack.`;
+  if (isAuthorizationError(error)) return `Allow the function to call ${actions} on this stack.`;
   if (error instanceof TemplateIsNotJson) return 'Deploy the template as JSON, as cdk deploy does.';
   const hasResponded = !Number.isNaN(readStatus(error));
   return hasResponded

@@ -4,7 +4,7 @@ import { hashProperties, type Wanted } from './content';
 import { DIGEST_METADATA } from '../../../src/wire/s3';
 import { discardBackup } from '../shared/backup';
 import { toS3Uri, type ObjectContext } from '../shared/context';
-import { isConflict, isDenied, isNoSuchKey } from '../shared/errors';
+import { isConflict, isS3AccessDenied, isNoSuchKey } from '../shared/errors';
 import { parseOwnership } from '../shared/ownership';
 import { retryTransient } from '../shared/retry-transient';
 import type { StackView } from '../shared/stack-view';
@@ -30,7 +30,7 @@ export async function takeOver(
   } catch (error) {
     const cause = error instanceof Error ? error.cause : undefined;
     if (isConflict(cause) || isNoSuchKey(cause)) return undefined;
-    if (overwrite || !isDenied(cause)) throw error;
+    if (overwrite || !isS3AccessDenied(cause)) throw error;
     // The construct grants access to the backup only if it sees the folder, which may have been removed.
     const problem = `Cannot take over ${toS3Uri(context)} from ${object.owner}.`;
     throw new Error(`${problem} Set overwrite: true.`, { cause });

@@ -12,13 +12,14 @@ const DENIED = ['AccessDenied', 'Forbidden', '403', 'Unknown', 'UnknownError'];
 
 export const isMissing = (error: unknown): boolean => getStatus(error) === 404;
 
-export const isDenied = (error: unknown): boolean => getStatus(error) === 403 && DENIED.includes(getErrorName(error));
+export const isS3AccessDenied = (error: unknown): boolean =>
+  getStatus(error) === 403 && DENIED.includes(getErrorName(error));
 
 /** S3 is throttling or temporarily unavailable, so a retry may succeed. */
 export const isBusy = (error: unknown): boolean => getStatus(error) >= 500;
 
 /** Denied by Object Lock, which no permission overrides. */
-export const isLocked = (error: unknown): boolean => isDenied(error) && LOCKED.test(getErrorMessage(error));
+export const isLocked = (error: unknown): boolean => isS3AccessDenied(error) && LOCKED.test(getErrorMessage(error));
 
 /** The condition of a write was not met, or another write was in progress. */
 export const isConflict = (error: unknown): boolean => [409, 412].includes(getStatus(error));
@@ -67,13 +68,13 @@ function describeError(error: unknown, action: string, context: S3Context): stri
   if (name.startsWith('KMS.')) {
     return `The KMS key for ${uri} cannot be used. Enable it, or pass another encryptionKey.`;
   }
-  if (isDenied(error) && getErrorMessage(error).includes('kms:')) {
+  if (isS3AccessDenied(error) && getErrorMessage(error).includes('kms:')) {
     return (
       `Access to the KMS key for ${uri} is denied. Pass the key as encryptionKey of the bucket or of a ` +
       'BucketObject, and allow kms:GenerateDataKey and kms:Decrypt for handlerRole in the key policy.'
     );
   }
-  if (isDenied(error)) {
+  if (isS3AccessDenied(error)) {
     return (
       `Permission to ${action} ${uri} is denied. Allow handlerRole in the bucket policy, and check the ` +
       'organization and VPC endpoint policies for a Deny.'

@@ -1,7 +1,7 @@
 /** Reads the headers and metadata of an object. */
 import { HeadObjectCommand, ListObjectsV2Command, type HeadObjectCommandOutput } from '@aws-sdk/client-s3';
 import type { ObjectContext } from './context';
-import { isDenied, isMissing } from './errors';
+import { isS3AccessDenied, isMissing } from './errors';
 import { ENCODED, decodeKey } from './keys';
 import { retryWhileDenied } from './retry-while-denied';
 
@@ -23,7 +23,7 @@ export async function find(
       if (isMissing(error)) return undefined;
       // Without permission to list the whole bucket, S3 denies access to an object that does not exist:
       // https://docs.aws.amazon.com/AmazonS3/latest/API/API_HeadObject.html
-      if (isDenied(error) && input.VersionId === undefined && !(await isListed(context))) return undefined;
+      if (isS3AccessDenied(error) && input.VersionId === undefined && !(await isListed(context))) return undefined;
       throw error;
     }
   });

@@ -23,7 +23,7 @@ export async function retryTransient<T>(context: S3Context, work: (attempt: numb
       const cause = error instanceof Error && error.cause !== undefined ? error.cause : error;
       // The other request has already finished, so there is nothing to wait for.
       if (isConflict(cause) || isNoSuchKey(cause)) return 0;
-      if (!isTransient(cause)) return undefined;
+      if (!isBusyOrDisconnected(cause)) return undefined;
       const pause = pauseMs * (0.5 + Math.random());
       log.warn('The request to S3 failed. Retrying after a pause.', { bucket, key, pause: Math.round(pause), error });
       return pause;
@@ -32,7 +32,7 @@ export async function retryTransient<T>(context: S3Context, work: (attempt: numb
 }
 
 /** Whether S3 was busy or the connection broke. A broken connection has a Node.js error code, or is a timeout. */
-function isTransient(cause: unknown): boolean {
+function isBusyOrDisconnected(cause: unknown): boolean {
   if (cause instanceof S3ServiceException) return isBusy(cause) || cause.name === 'RequestTimeout';
   const { code, name } = toRecord(cause);
   return code !== undefined || name === 'TimeoutError';

@@ -2,7 +2,7 @@
 import { matches, readStatus, UNNAMED } from '../denied';
 import { toRecord } from '../values';
 
-export { isDenied, matches, mayBeAllowedLater } from '../denied';
+export { isAuthorizationError, matches, mayBeAllowedLater } from '../denied';
 
 /** A successful response that reports a failure. */
 export class FailureInResponse extends Error {
@@ -41,7 +41,7 @@ export function isUnconvertedTimestamp(error: unknown): boolean {
 }
 
 /** The service or the network has failed. The call may have been executed. */
-export function isTransient(error: unknown): boolean {
+export function isServerErrorOrReset(error: unknown): boolean {
   const isReset = ['ECONNRESET', 'EPIPE'].includes(String(toRecord(error).code));
   return isReset || [500, 502, 503, 504].includes(readStatus(error));
 }

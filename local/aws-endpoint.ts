@@ -9,6 +9,7 @@ import { request as httpsRequest } from 'node:https';
 import { buffer } from 'node:stream/consumers';
 import { LambdaHost } from './lambda/lambda-host';
 import { formatAddress, listenOnLoopback } from './loopback';
+import { parseParameters } from './step-functions/parameters';
 import { StepFunctions } from './step-functions/step-functions';
 import { escapeXml } from './store/s3-error';
 import { STATE_MACHINE_PREFIX } from '../src/wire';
@@ -117,10 +118,10 @@ export class AwsEndpoint {
     const { lambda, stepFunctions } = this.options;
     const operation = STEP_FUNCTIONS.get(String(headers['x-amz-target']));
     if (operation !== undefined) {
-      const parameters = Object(JSON.parse(body));
+      const parameters = parseParameters(body);
       const result = stepFunctions[operation.method](parameters);
       // The responder learns from this error that no provider has a `totalTimeout`. An emulator may report another.
-      if (result === undefined && String(parameters.stateMachineArn).includes(`:stateMachine:${STATE_MACHINE_PREFIX}`))
+      if (result === undefined && parameters.stateMachineArn.includes(`:stateMachine:${STATE_MACHINE_PREFIX}`))
         throw Object.assign(new Error('The stack has no state machine that polls.'), { name: operation.missing });
       return result && { headers: { 'Content-Type': 'application/x-amz-json-1.0' }, body: result };
     }

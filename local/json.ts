@@ -1,10 +1,10 @@
-import { parseJson } from '../lambda/shared/values';
+import { getMember, parseJson } from '../lambda/shared/values';
 
 export { isRecord, toRecord } from '../lambda/shared/values';
 
 /** Returns the message of any thrown value, including errors from another realm, which test runners create. */
 export function getErrorMessage(error: unknown): string {
-  const { message }: { readonly message?: unknown } = Object(error);
+  const message = getMember(error, 'message');
   return typeof message === 'string' ? message : String(error);
 }
 

@@ -11,7 +11,7 @@ import { Credentials, readCredentials } from './credentials';
 import { Address, LOCAL_ADVICE, waitForDatabase } from './wait';
 import { DATABASE_VARIABLES, DATABASE_WRAPPER } from '../../src/wire/deploy-task';
 import { listMaskedForms } from '../shared/secret-forms';
-import { toRecord } from '../shared/values';
+import { getMember, toRecord } from '../shared/values';
 
 interface Context {
   getRemainingTimeInMillis(): number;
@@ -76,11 +76,11 @@ async function callHandler(event: unknown, context: Context): Promise<unknown> {
   const loaded: unknown = existsSync(esModule)
     ? await import(pathToFileURL(esModule).href)
     : createRequire(__filename)(`./${file}.js`);
-  const original: unknown = Reflect.get(Object(loaded), name);
+  const original = getMember(loaded, name);
   if (typeof original !== 'function') throw new Error(`The entry's export "${name}" is not a function.`);
   const result: unknown = original(event, context);
   // Otherwise, the job would succeed while its queries are still running.
-  if (typeof Reflect.get(Object(result), 'then') === 'function') return result;
+  if (typeof getMember(result, 'then') === 'function') return result;
   throw new Error('The handler of a job with a database must return a promise. Make it async, and await its queries.');
 }
 

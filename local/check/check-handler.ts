@@ -11,7 +11,7 @@ import { Example } from './subjects/subject';
 import { describeType } from '../../lambda/shared/values';
 import { LambdaFunction } from '../in-process/call-handler';
 import { checkOptions, LocalResourceOptions } from '../in-process/options';
-import { ProviderHandlers, toLambdaFunction } from '../in-process/provider-framework';
+import { findContractType, ProviderHandlers, toLambdaFunction } from '../in-process/provider-framework';
 import { SERVICE_TOKEN, toSentProperties } from '../in-process/raw-events';
 
 /** Options for `checkHandler`. */
@@ -126,7 +126,7 @@ export async function checkHandler<P extends object>(
   const invoked = toLambdaFunction(handler, 'checkHandler');
   const { examples, observe, skip = {}, require: required = [], ...further } = validate(options);
   const { ignore = [], onReport = console.info, ...settings } = further;
-  const { resourceType: contractType = 'Custom::Resource' }: { readonly resourceType?: string } = Object(handler);
+  const contractType = findContractType(handler) ?? 'Custom::Resource';
   const { resourceType = contractType, timeout = DEFAULT_TIMEOUT_SECONDS } = settings;
   const [first, ...others] = Array.isArray(examples) ? examples.map(parseExample) : [];
   if (first === undefined) reject('examples must be a list with at least one set of properties.');

@@ -5,7 +5,7 @@
  * plain HTTP on the loopback interface, which every other client can reach without trusting a certificate. Only requests
  * for such a URL are rerouted, and only to its own port.
  */
-import type { ClientRequest, RequestOptions } from 'node:http';
+import type { RequestOptions } from 'node:http';
 import { urlToHttpOptions } from 'node:url';
 import { toRecord } from '../json';
 
@@ -25,7 +25,7 @@ export function routeHttps(responseUrl: string): void {
 }
 
 /** Sends a request to the local port. Returns undefined if the request has no route. */
-type Reroute = (routes: Routes, args: readonly unknown[]) => ClientRequest | undefined;
+type Reroute = (routes: Routes, args: readonly unknown[]) => object | undefined;
 
 /** Uses a proxy, so that a method that the test has mocked is still recognized as a mock. */
 function hook(owner: object, name: string, reroute: Reroute): Routes {
@@ -59,8 +59,8 @@ const rerouteRequest: Reroute = (routes, args) => {
 
 /** For `const { request } = require('node:https')`, which keeps the function from before the hook. */
 const rerouteConnection: Reroute = (routes, args) => {
-  const request: ClientRequest = Object(args[0]);
-  const local = findRoute(routes, Object(args[1]), request.path);
+  const request = toRecord(args[0]);
+  const local = findRoute(routes, toRecord(args[1]), request.path);
   if (local === undefined) return undefined;
   const agent = new (process.getBuiltinModule('http').Agent)();
   Reflect.set(request, 'agent', agent);
@@ -75,9 +75,9 @@ function toOptions(argument: unknown): object {
   return typeof href === 'string' && path === undefined ? toOptions(href) : toRecord(argument);
 }
 
-function findRoute(routes: Routes, { hostname, host }: RequestOptions, path: RequestOptions['path']) {
+function findRoute(routes: Routes, { hostname, host }: Partial<Record<'hostname' | 'host', unknown>>, path: unknown) {
   // On AWS, the `host` of the URL has no port, so handlers also pass it as the host name.
   const address = String(hostname ?? host).replace(/:\d+$/, '');
-  const port = routes.get(`${address}${path?.split('?')[0]}`);
+  const port = routes.get(`${address}${String(path).split('?')[0]}`);
   return port === undefined ? undefined : { host: address, hostname: address, port };
 }

@@ -8,7 +8,7 @@ import { getPersistentChannel } from '../../lambda/shared/channel';
 import { computeWaitingTime } from '../../lambda/shared/protocol/deadline';
 import { computePollDelay, buildPollEvent } from '../../lambda/shared/protocol/poll';
 import { parseRequest } from '../../lambda/shared/protocol/request';
-import { ERRORS, PublishedError } from '../../lambda/shared/publish-error';
+import { ERRORS } from '../../lambda/shared/publish-error';
 import { PENDING } from '../../src/wire';
 import { PendingAnswer } from '../cloudformation/protocol/ports';
 import { CustomResourceRequest, readResponse } from '../cloudformation/protocol/request';
@@ -156,7 +156,7 @@ export class InProcessFunction {
     const { timeout = DEFAULT_TIMEOUT_SECONDS, context: given, onLog } = this.options;
     const context = lambdaContext({ timeout, ...given });
     const onError = (message: unknown): void => {
-      const { lambdaContext: publisher, error }: Partial<PublishedError> = Object(message);
+      const { lambdaContext: publisher, error } = toRecord(message);
       if (isRecord(publisher) && publisher.awsRequestId === context.awsRequestId) invocation.error ??= error;
     };
     getPersistentChannel(ERRORS).subscribe(onError);

@@ -10,7 +10,7 @@ import { computeWaitingTime } from '../../lambda/shared/protocol/deadline';
 import { computePollDelay, isPollEvent } from '../../lambda/shared/protocol/poll';
 import { parseRequest } from '../../lambda/shared/protocol/request';
 import { publishError } from '../../lambda/shared/publish-error';
-import { describeType } from '../../lambda/shared/values';
+import { describeType, getMember } from '../../lambda/shared/values';
 import { PENDING } from '../../src/wire';
 import { getErrorMessage, isRecord, toRecord } from '../json';
 
@@ -61,6 +61,12 @@ export function toLambdaFunction(handler: LambdaFunction | ProviderHandlers, cal
     throw new Error(`${caller}: Pass ${misspelled} under the name isComplete.`);
   }
   return async (event: Members, context: LambdaContext) => ({ answer: await respond(handler, event, context) });
+}
+
+/** Returns the resource type of the contract that a handler was defined with, if any. */
+export function findContractType(handler: LambdaFunction | ProviderHandlers): string | undefined {
+  const resourceType = getMember(handler, 'resourceType');
+  return typeof resourceType === 'string' ? resourceType : undefined;
 }
 
 async function respond(handlers: ProviderHandlers, event: Members, context: LambdaContext): Promise<Members> {

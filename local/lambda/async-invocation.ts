@@ -6,6 +6,7 @@
 import { Attempt, AttemptReport } from './attempt';
 import { AsyncInvokeConfiguration, LATEST } from './function-definition';
 import { DestinationCondition } from './invocation';
+import { toRecord } from '../json';
 
 /** Lambda's defaults for a function, version or alias without a configuration: two retries within six hours. */
 export const DEFAULT_ASYNC_CONFIGURATION: AsyncInvokeConfiguration = {
@@ -40,7 +41,7 @@ export interface End {
 
 /** Describes the error as Lambda reports it. */
 export function describe({ report, condition }: End): string {
-  const { errorType = condition, errorMessage = '' }: Readonly<Record<string, unknown>> = Object(report?.payload);
+  const { errorType = condition, errorMessage = '' } = toRecord(report?.payload);
   return `${String(errorType)}: ${String(errorMessage)}`;
 }
 

@@ -15,7 +15,7 @@
  * | is an output that only the Update returns               | no template can rely on it       |
  */
 import { canonicalJson } from '../../../src/wire/hash';
-import { isRecord } from '../../json';
+import { isRecord, toRecord } from '../../json';
 
 /** What is known about a thing at one moment. */
 export interface Snapshot {
@@ -87,7 +87,7 @@ function compare(
   const isStable = (project: (sample: unknown) => unknown): boolean =>
     new Set(samples.map((sample) => normalize(project(sample)))).size === 1;
   if (samples.every(isRecord) && isRecord(actual)) {
-    const hasStableKeys = isStable((sample) => Object.keys(Object(sample)));
+    const hasStableKeys = isStable((sample) => Object.keys(toRecord(sample)));
     // Keys that vary are generated, so only those of all samples are compared.
     const keys = hasStableKeys
       ? Object.keys({ ...samples[0], ...actual })
@@ -185,10 +185,18 @@ export function keepsChanging({ path, actual }: Difference, later: readonly Diff
 /** Copies a value as JSON, because `observe` may return an object that the service goes on changing. */
 export function copyAsJson(value: unknown): unknown {
   const json = JSON.stringify(value, (_key, member: unknown) => {
-    const type = Object.prototype.toString.call(member);
-    if (type === '[object Map]') return Object.fromEntries(Object(member));
-    if (type === '[object Set]') return Array.from(Object(member));
+    if (isMap(member)) return Object.fromEntries(member);
+    if (isSet(member)) return [...member];
     return typeof member === 'bigint' ? String(member) : member;
   });
   return JSON.parse(json ?? 'null');
+}
+
+/** `instanceof` would miss a map from another realm, which test runners create. */
+function isMap(value: unknown): value is ReadonlyMap<PropertyKey, unknown> {
+  return Object.prototype.toString.call(value) === '[object Map]';
+}
+
+function isSet(value: unknown): value is ReadonlySet<unknown> {
+  return Object.prototype.toString.call(value) === '[object Set]';
 }

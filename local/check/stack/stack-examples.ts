@@ -45,11 +45,12 @@ function vary({ properties: base, sent: baseSent }: Example, variation: Variatio
 function change(parent: object, path: string, value: unknown): object {
   const members = new Map<string, unknown>(Object.entries(parent));
   // Names may contain dots, as tags often do, so the path is matched against the names that exist.
-  const [through] = [...members.keys()]
-    .filter((name) => path.startsWith(`${name}.`) && Object(members.get(name)) === members.get(name))
-    .sort((one, other) => other.length - one.length);
+  const [through] = [...members]
+    .flatMap(([name, child]) => (typeof child === 'object' && child !== null ? [{ name, child }] : []))
+    .filter(({ name }) => path.startsWith(`${name}.`))
+    .sort((one, other) => other.name.length - one.name.length);
   if (through !== undefined && !members.has(path)) {
-    members.set(through, change(Object(members.get(through)), path.slice(through.length + 1), value));
+    members.set(through.name, change(through.child, path.slice(through.name.length + 1), value));
   } else if (Array.isArray(parent) && !members.has(path) && path !== String(parent.length)) {
     throw new Error(`--example names "${path}" in a list. Use an index from 0 to ${parent.length}.`);
   } else if (value === null) members.delete(path);

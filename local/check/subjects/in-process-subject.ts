@@ -53,7 +53,7 @@ export class InProcessSubject implements Subject {
       const call = (): unknown => this.target(event, context, callback);
       return typeof Attempt === 'number' ? delay((Attempt - 1) * POLL_STEP_MS).then(call) : call();
     }, options);
-    const { [INSPECT]: inspection }: Partial<Inspectable> = Object(handler);
+    const inspection = isInspectable(handler) ? handler[INSPECT] : undefined;
     const definition = inspection?.lookUp(resourceType);
     this.api = inspection === undefined ? 'plain' : 'defineHandler';
     this.warning = definition?.warning;
@@ -123,4 +123,8 @@ export class InProcessSubject implements Subject {
     outcome ??= readResponse((returned ?? pending.puts[0])?.body ?? '', request);
     return { outcome, logs: [...logs, ...printed] };
   }
+}
+
+function isInspectable(handler: object): handler is Inspectable {
+  return Reflect.get(handler, INSPECT) !== undefined;
 }

@@ -1,5 +1,5 @@
 /** A PUT that does not overwrite a response before CloudFormation has read it. */
-import type { Deps } from './respond';
+import type { Deps } from './deps';
 import type { Sending } from '../shared/protocol/deliver';
 
 /** S3 already has a response. */

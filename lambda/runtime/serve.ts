@@ -2,6 +2,7 @@
  * `serve` wraps a handler in a Lambda handler function, and connects the runtime to the process, the clock and the
  * network.
  */
+import type { RuntimeDependencies } from './dependencies';
 import { invoke } from './invoke';
 import { endProcess } from './process/crash';
 import type { LambdaHandler } from './types';
@@ -9,34 +10,8 @@ import { INSPECT } from '../shared/inspect';
 import { checkNodeVersion } from '../shared/node-version';
 import { ResponseCache } from './protocol/response-cache';
 import { LastUpdates } from './update/last-updates';
-import type { HandlerDefinition } from './work/definition';
-import { put, type Put } from '../shared/protocol/put';
-import type { ReceivedRequest } from '../shared/protocol/request';
+import { put } from '../shared/protocol/put';
 import { RegisteredSecrets } from '../shared/secrets';
-
-/** What the runtime needs from its environment, and the state that it keeps between invocations. */
-export interface RuntimeDependencies {
-  readonly put: Put;
-  readonly responseCache: ResponseCache;
-  readonly lastUpdates: LastUpdates;
-  readonly registeredSecrets: RegisteredSecrets;
-  /** Whether this is a unit test, where no other process can receive the same request and the log may go unread. */
-  readonly isInTest: boolean;
-  /** Whether the handler runs locally, either in a unit test or in the Lambda host in local/. */
-  readonly isLocal: boolean;
-  /** Returns the methods and the contract for a resource type. */
-  findDefinition(resourceType: string, request: ReceivedRequest): HandlerDefinition;
-  now(): number;
-  sleep(ms: number): Promise<void>;
-  /** Writes one line to the log. */
-  write(line: string): void;
-  /**
-   * Ends the process before the invocation returns.
-   *
-   * @param result what the invocation would have returned
-   */
-  endProcess(result: object, lambdaContext: unknown): Promise<void>;
-}
 
 /** By default, a stack trace has 10 frames. Those of a call to S3 all belong to the AWS SDK. */
 const LOCAL_STACK_FRAMES = 30;

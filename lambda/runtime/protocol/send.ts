@@ -6,7 +6,7 @@
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, PENDING, WIRE_VERSION } from '../../../src/wire';
 import { deliver } from '../../shared/protocol/deliver';
 import type { Response } from '../../shared/protocol/response';
-import type { RuntimeDependencies } from '../serve';
+import type { RuntimeDependencies } from '../dependencies';
 import type { Logger } from '../types';
 
 /**

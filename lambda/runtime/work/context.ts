@@ -6,7 +6,7 @@ import { skipValidation } from '../../../src/contract/validate';
 import { sha256 } from '../../../src/wire/hash';
 import { stripReservedProperties, restoreProperties } from '../../../src/wire/property-types';
 import { LAST_ATTEMPT_MS, PROPAGATION_MS, retryWhileDenied } from '../../shared/denied';
-import type { WaitingTime } from '../../shared/protocol/deadline';
+import type { WaitingTime } from '../../shared/protocol/poll';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
 import { failWith, joinSentences } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';

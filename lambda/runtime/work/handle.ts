@@ -14,8 +14,8 @@ import { publishError } from '../../shared/publish-error';
 import { formatDuration, formatError } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import { formatErrorWithPlace } from '../../shared/trace';
+import type { RuntimeDependencies } from '../dependencies';
 import { runWithPromiseWatch } from '../process/open-promises';
-import type { RuntimeDependencies } from '../serve';
 import type { Logger } from '../types';
 
 /**

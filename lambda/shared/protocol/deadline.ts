@@ -1,14 +1,8 @@
 /** Computes how long a request may take: until Lambda or CloudFormation stops waiting, less the time to respond. */
+import type { WaitingTime } from './poll';
 import type { ReceivedRequest } from './request';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
 import { isNonEmptyString, toRecord } from '../values';
-
-/** The period in which CloudFormation waits for a response, in milliseconds since the epoch. */
-export interface WaitingTime {
-  /** When CloudFormation sent the request. Polls do not change it. */
-  readonly sentAt: number;
-  readonly endsAt: number;
-}
 
 /** The times of one invocation, in milliseconds since the epoch. */
 export interface Timetable {

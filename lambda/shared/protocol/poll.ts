@@ -14,7 +14,6 @@
  * `ResponseURL` until `ServiceTimeout` has elapsed (deadline.ts). Both fail the request if there is no time for another
  * poll (`expectTimeToPoll`). The responder chooses the delays.
  */
-import type { WaitingTime } from './deadline';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
 import { formatDuration, failWith } from '../reason';
 import { isRecord, isNonEmptyString, toRecord } from '../values';
@@ -46,6 +45,13 @@ export interface Poll extends PendingWork {
   readonly Attempt: number;
   /** How many consecutive polls ended without a response. */
   readonly Lost: number;
+}
+
+/** The period in which CloudFormation waits for a response, in milliseconds since the epoch. */
+export interface WaitingTime {
+  /** When CloudFormation sent the request. Polls do not change it. */
+  readonly sentAt: number;
+  readonly endsAt: number;
 }
 
 const POLL = 'Poll';

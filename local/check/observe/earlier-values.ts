@@ -5,10 +5,10 @@
  * changed on purpose, so that is only a warning.
  */
 import { copyAsJson, listDifferences, Snapshot } from './compare';
-import { listPossibleIds } from './existing';
+import { listPossibleIds } from './example-values';
 import { stripIdSuffix } from '../../../src/wire';
-import type { CheckContext } from '../play/context';
-import { Example, isThing, Thing } from '../subjects/subject';
+import { Findings } from '../report/findings';
+import { Example, isThing, Observe, Thing } from '../subjects/subject';
 
 const FIX = 'To restore it, save its earlier value before the first change, as docs/recipes/restored-setting.md shows.';
 
@@ -22,7 +22,11 @@ interface Aftermath extends Look {
   readonly steps: readonly string[];
 }
 
-type Observe = NonNullable<CheckContext['observe']>;
+/** What the check has seen by its end. */
+interface Seen {
+  readonly baselines: ReadonlyMap<Example, readonly Snapshot[]>;
+  readonly findings: Findings;
+}
 
 export class EarlierValues {
   /** Looks at the thing of each example. Call it before the first request. */
@@ -69,7 +73,7 @@ export class EarlierValues {
    *
    * @returns the report's line, if the examples have visibly changed it, and each scenario has restored it
    */
-  judge({ baselines, findings }: CheckContext, ignore: readonly string[]): string | undefined {
+  judge({ baselines, findings }: Seen, ignore: readonly string[]): string | undefined {
     const listChanges = ({ example, id, state }: Look): readonly string[] => {
       const earlier = this.findEarlier(example, id);
       return earlier && baselines.has(example) ? listChangedFields(earlier.state, state, ignore) : [];

@@ -8,6 +8,9 @@ const ADDRESS_NAME = /host|url|endpoint|region|\bport$/i;
 /** Such a property holds what a thing contains, which may be secret. */
 const CONTENT_NAME = /(?:value|content|text|body|data|string)$/i;
 
+/** Each costs a call of `observe`, which may be a slow command. */
+const MAX_CANDIDATES = 24;
+
 const MAX_SHOWN_VALUES = 4;
 const MAX_SHOWN_LENGTH = 120;
 
@@ -36,6 +39,15 @@ export function listCandidates(properties: object): readonly Candidate[] {
     isAddress: ADDRESS_NAME.test(path) || value.includes('://'),
   }));
   return candidates.sort((one, other) => Number(other.isName) - Number(one.isName));
+}
+
+export function listPossibleIds(
+  { properties }: Pick<Example, 'properties'>,
+  unusedId: string,
+  ownIds: readonly string[] = [],
+): readonly string[] {
+  const candidates = listCandidates(properties).filter(({ value, isName }) => isName || !ownIds.includes(value));
+  return [...new Set([unusedId, ...candidates.map(({ value }) => value)])].slice(0, MAX_CANDIDATES + 1);
 }
 
 /** Names an example with the values by which a user can find its thing, such as `examples[0] (name "orders")`. */

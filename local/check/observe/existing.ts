@@ -15,7 +15,7 @@
  * | that Create returns the same ID                                  | is not deleted                             |
  */
 import { describePlan } from './announcement';
-import { listCandidates } from './example-values';
+import { listCandidates, listPossibleIds } from './example-values';
 import { CommandFailure, InvalidCommand } from './observe-command';
 import { stripIdSuffix } from '../../../src/wire';
 import { isDefaultId } from '../../../src/wire/default-id';
@@ -25,9 +25,6 @@ import { Result, Scenario } from '../play/scenario';
 import { inOtherStack } from '../play/stacks';
 import { Inconclusive, Violation } from '../rules/rule-book';
 import { Example, isThing, quote, ReadRequest, Resource } from '../subjects/subject';
-
-/** Each costs a call of `observe`, which may be a slow command. */
-const MAX_CANDIDATES = 24;
 
 /** One way to look for an example's thing. */
 interface Finder {
@@ -150,15 +147,6 @@ export async function lookFor(
   const free = ids.filter((id) => exists.get(id) === false);
   // If an unused ID finds something, the thing is found by its properties, and no ID is its name.
   return { ...finder, taken: found.includes(unusedId) ? [unusedId] : found, free };
-}
-
-export function listPossibleIds(
-  { properties }: Pick<Example, 'properties'>,
-  unusedId: string,
-  ownIds: readonly string[] = [],
-): readonly string[] {
-  const candidates = listCandidates(properties).filter(({ value, isName }) => isName || !ownIds.includes(value));
-  return [...new Set([unusedId, ...candidates.map(({ value }) => value)])].slice(0, MAX_CANDIDATES + 1);
 }
 
 /** Whether the looks have worked, at least for the example's name. */

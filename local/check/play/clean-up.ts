@@ -1,7 +1,6 @@
 /** Deletes what a scenario has created, and reports what stays. */
 import type { CheckContext } from './context';
 import { Blocked, findGap } from './obstacles';
-import type { Scenario } from './scenario';
 import { parsePlaceholderId } from '../../../src/wire';
 import { describeExample } from '../observe/example-values';
 import { LOG_STREAM, Violation } from '../rules/rule-book';
@@ -36,9 +35,17 @@ export interface Failure extends Omit<Thing, 'physicalId'> {
   readonly physicalId?: string;
 }
 
+/** What the cleanup needs of a `Scenario`. */
+interface PlayedScenario {
+  readonly steps: readonly string[];
+  readonly hasDeleted: boolean;
+  delete(thing: Thing): Promise<{ readonly reason?: string }>;
+  remains(thing: Thing, existence?: Suspect['seenBy']): Promise<boolean | undefined>;
+}
+
 export class CleanUp {
   constructor(
-    private readonly scenario: Pick<Scenario, 'delete' | 'remains' | 'steps' | 'hasDeleted' | 'resource'>,
+    private readonly scenario: PlayedScenario,
     private readonly context: CheckContext,
   ) {}
 

@@ -1,11 +1,11 @@
 /** What all scenarios of one check share. */
 import { UnsentRequest } from '../../cloudformation/protocol/request';
 import { Snapshot } from '../observe/compare';
-import type { EarlierValues } from '../observe/earlier-values';
+import { EarlierValues } from '../observe/earlier-values';
 import { GeneratedOutputs } from '../observe/generated-outputs';
 import { ObserveCommand } from '../observe/observe-command';
 import { Findings } from '../report/findings';
-import { Example, Subject } from '../subjects/subject';
+import { Example, Observe, Subject } from '../subjects/subject';
 
 /** How the check sees things. The survey chooses the best that works. */
 export interface Sight {
@@ -41,7 +41,7 @@ export interface CheckContext {
   readonly generated: GeneratedOutputs;
   /** Only if the author has opted out of `delete`, and has passed `observe`. */
   readonly earlier?: EarlierValues;
-  readonly observe?: (id: string, properties: never) => unknown;
+  readonly observe?: Observe;
   /** The IDs of the things that the check has created for the examples to refer to. */
   readonly ownIds?: readonly string[];
   /** The command behind `observe`, if it is one. Unlike a function, it can fail and miss in the same way. */

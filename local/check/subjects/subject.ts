@@ -80,3 +80,6 @@ export function quote({ physicalId }: Thing): string {
 export function isThing(found: unknown): boolean {
   return found !== undefined && found !== null && found !== false;
 }
+
+/** The author's function that looks at a thing. */
+export type Observe = (id: string, properties: never) => unknown;

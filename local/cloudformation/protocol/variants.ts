@@ -63,13 +63,16 @@ export interface Variants {
   readonly retriedCreate?: 'create-first' | 'delete-first';
 }
 
+/** The record also has answers about other services. */
+const SEEN: Partial<Variants> & Readonly<Record<string, string>> = SEEN_ON_AWS;
+
 export const DEFAULT_VARIANTS: Variants = {
   rollbackPhysicalId: 'none',
   requestsInFlight: 'cancel',
   failedUpdatePhysicalId: 'answered',
   failedUpdateWithoutRollback: 'reverted',
   retriedCreate: 'create-first',
-  ...SEEN_ON_AWS,
+  ...SEEN,
 };
 
 /** Returns the variants that the options specify, with defaults for the others. */

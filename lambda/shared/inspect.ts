@@ -15,6 +15,3 @@ export interface Inspectable {
     serve(lookUp: () => InspectedDefinition): (event: unknown, context: unknown) => Promise<unknown>;
   };
 }
-
-/** Ends the runtime's warnings about work that outlives a method. */
-export const MISSING_AWAIT = 'Is an await missing?';

@@ -1,4 +1,5 @@
 /** Masks secrets in logs and failure reasons: signed URLs in any encoding, and values that are known to be secret. */
+import { SIGNED_URL } from './phrases';
 import { listMaskedForms, listSecretParts } from './secret-forms';
 
 /** Matches only signed URLs and signed headers. The `=` may be JSON-escaped, or URL-encoded one or more times. */
@@ -17,7 +18,7 @@ export function maskSignedUrls(message: string): string {
     const before = word.slice(0, Math.max(0, word.search(URL_START)));
     // In JSON that is nested in a JSON string, the word ends with the backslash that escapes the next quote.
     const [escape = ''] = /\\*$/.exec(word) ?? [];
-    return `${SIGNED.test(before) ? '' : before}[signed URL]${escape}`;
+    return `${SIGNED.test(before) ? '' : before}${SIGNED_URL}${escape}`;
   });
 }
 

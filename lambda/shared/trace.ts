@@ -4,6 +4,7 @@
  * The result may appear in stack events, which are widely readable, so it has names and line numbers but no source code.
  */
 import { parseNodeFrames, parsePythonFrames } from './frames';
+import { THROWN_AT } from './phrases';
 import { formatError, joinSentences } from './reason';
 import { applySourceMaps } from './source-map';
 import { toRecord } from './values';
@@ -20,7 +21,7 @@ const TASK_ROOT = /[^ (]*[/]var[/]task[/]/;
 /** Appends where an error was thrown to its message, if the trace has a frame in the author's code. */
 export function appendPlace(message: string, trace: string): string {
   const frames = [...listNodeFrames(trace), ...listPythonFrames(trace)].map((frame) => frame.replace(TASK_ROOT, ''));
-  return frames.length === 0 ? message : joinSentences([message, `Thrown at ${frames.join(', from ')}.`]);
+  return frames.length === 0 ? message : joinSentences([message, `${THROWN_AT} ${frames.join(', from ')}.`]);
 }
 
 /**

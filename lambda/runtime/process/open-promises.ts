@@ -7,7 +7,7 @@
  */
 import type { HookCallbacks } from 'node:v8';
 import { parseNodeFrames } from '../../shared/frames';
-import { MISSING_AWAIT } from '../../shared/inspect';
+import { MISSING_AWAIT } from '../../shared/phrases';
 import type { Response } from '../../shared/protocol/response';
 import { applySourceMaps } from '../../shared/source-map';
 

@@ -3,6 +3,7 @@ import type { Data } from './flatten';
 import type { PendingWork } from './poll';
 import type { ReceivedRequest } from './request';
 import { MAX_RESPONSE_BYTES, PENDING } from '../../../src/wire';
+import { LOG_GROUP } from '../phrases';
 import { stripUnreadable, failWith, truncateMiddle } from '../reason';
 import type { Secrets } from '../secrets';
 import { countJsonBytes, toRecord } from '../values';
@@ -93,7 +94,7 @@ export function buildFailedResponse(failure: Failure): Response {
  */
 export function describeInvocationLog(lambdaContext: unknown): string {
   const { logGroupName, logStreamName, awsRequestId } = toRecord(lambdaContext);
-  const group = `log group ${String(logGroupName)}, request ${String(awsRequestId)}`;
+  const group = `${LOG_GROUP} ${String(logGroupName)}, request ${String(awsRequestId)}`;
   return ` (${group}) CloudWatch Log Stream: ${String(logStreamName)}`;
 }
 

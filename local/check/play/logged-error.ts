@@ -1,5 +1,6 @@
 /** Finds a handler's error in its logs, for a reason that only says where the logs are. */
 import { shortenReason } from './reasons';
+import { SIGNED_URL } from '../../../lambda/shared/phrases';
 import { maskSignedUrls } from '../../../lambda/shared/secrets';
 import { isRecord } from '../../json';
 
@@ -23,7 +24,7 @@ const LEVEL = /^\[?(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|CRITICAL)\]?(?:\s+|$)/
 
 /** Handlers and response modules log the request and the response. */
 const PROTOCOL = [
-  /^(?:(?:START|END|REPORT) RequestId|Response (?:body|URL)|Status (?:code|message)|The response was sent|\[signed URL\])/i,
+  /^(?:(?:START|END|REPORT) RequestId|Response (?:body|URL)|Status (?:code|message)|The response was sent)/i,
   /\b(?:RequestType|ResponseURL|LogicalResourceId)['"]?:/,
 ];
 /** botocore's account of each call, that of aws-cdk-lib's `Provider`, and the warnings of Node.js and packages.py. */
@@ -88,7 +89,7 @@ function findThrown(log: string): ReadonlySet<string | undefined> {
 }
 
 function isProtocol(message: string): boolean {
-  return PROTOCOL.some((words) => words.test(message));
+  return message.startsWith(SIGNED_URL) || PROTOCOL.some((words) => words.test(message));
 }
 
 /** A structured logger, such as that of Powertools, writes each entry as JSON. */

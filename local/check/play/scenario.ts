@@ -6,6 +6,7 @@ import { findLoggedError, onlyNamesLogs } from './logged-error';
 import { Blocked, findGap, findMissing, isOutage, STOPPED, toServiceWords } from './obstacles';
 import { shortenReason } from './reasons';
 import { generateId, getOwner, inNewStack } from './stacks';
+import { THROWN_AT } from '../../../lambda/shared/phrases';
 import { stripIdSuffix } from '../../../src/wire';
 import { UnsentRequest } from '../../cloudformation/protocol/request';
 import { getErrorMessage } from '../../json';
@@ -293,7 +294,7 @@ export class Scenario {
     const result = failure === undefined ? success : `FAILED: ${failure}`;
     this.lastLogs = logs;
     this.steps.push(
-      `${request}${note === '' ? '' : ` (${note})`} -> ${result}${thrownAt ? `\nThrown at ${thrownAt}.` : ''}`,
+      `${request}${note === '' ? '' : ` (${note})`} -> ${result}${thrownAt ? `\n${THROWN_AT} ${thrownAt}.` : ''}`,
     );
     if (failure !== undefined) this.addFailedRequest(this.lastRequestType, failure, this.lastStep);
     if (outcome.physicalId === undefined) this.noteMissingResponse();

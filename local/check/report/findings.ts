@@ -4,7 +4,7 @@ import { CAUSES, groupByCause } from './causes';
 import { BrokenRule, CheckResult, Finding, Obstacle } from './result';
 import { ShownValues } from './shown-values';
 import { decideVerdict } from './verdict';
-import { MISSING_AWAIT } from '../../../lambda/shared/inspect';
+import { MISSING_AWAIT, RECEIVED } from '../../../lambda/shared/phrases';
 import { isRecord } from '../../json';
 import { Blocked } from '../play/obstacles';
 import { Inconclusive, RULE_NAMES, RuleName, RULES, Violation } from '../rules/rule-book';
@@ -157,7 +157,7 @@ export class Findings {
   /** Looks for the runtime's warning of a missing `await`, and returns whether there is one. */
   findMissingAwait(logs: readonly unknown[], steps: readonly string[]): boolean {
     const entries = logs.filter(isRecord);
-    this.usesRuntime ||= entries.some((entry) => entry.message === 'received' && 'RequestType' in entry);
+    this.usesRuntime ||= entries.some((entry) => entry.message === RECEIVED && 'RequestType' in entry);
     const warning = entries.find(({ level, message }) => level === 'warn' && String(message).endsWith(MISSING_AWAIT));
     if (warning !== undefined)
       this.addViolation('await', new Violation('missing-await', String(warning.message), steps.slice(-1)));

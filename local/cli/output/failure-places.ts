@@ -1,5 +1,6 @@
 /** Finds the stack trace of a failed custom resource in the functions' logs, so that its event can show the line. */
 import { AuthorsCode, listAuthorsFrames } from './authors-frames';
+import { FAILED, INTERRUPTED } from '../../../lambda/shared/phrases';
 import { shortenReason } from '../../check/play/reasons';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
@@ -7,7 +8,7 @@ import { tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 
 /** The entry in which this package's runtime logs the error of a request. Other entries may have other traces. */
-const RUNTIME_FAILURE = /\{"message":"(?:Create|Update|Delete) (?:failed|was interrupted): /;
+const RUNTIME_FAILURE = new RegExp(`[{]"message":"(?:Create|Update|Delete) (?:${FAILED}|${INTERRUPTED}) `);
 
 /** The responder writes the error's type and further sentences after its message. */
 const ERROR_TYPE = / \([\w.]+\)\..*/;

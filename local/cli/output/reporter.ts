@@ -5,6 +5,7 @@ import { toMaskedJson } from './mask';
 import { Progress } from './progress';
 import { findRenameHint } from './renames';
 import { Screen } from './screen';
+import { THROWN_AT } from '../../../lambda/shared/phrases';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
 import { SERVICE_TOKEN_CHANGED, stripBoilerplate } from '../../cloudformation/protocol/messages';
@@ -86,7 +87,7 @@ export class TextReporter implements Reporter {
 }
 
 /** After a crash, the responder names places in the bundle and in Lambda's runtime, because it has no source map. */
-const RESPONDERS_PLACE = / Thrown at .*?\d\)?\.(?= |$)/;
+const RESPONDERS_PLACE = new RegExp(String.raw` ${THROWN_AT} .*?\d\)?\.(?= |$)`);
 
 function describeResult(result: StackResult): string | undefined {
   const { failed, reason, events } = result;
@@ -96,7 +97,7 @@ function describeResult(result: StackResult): string | undefined {
 
 function addPlace(reason: string, thrownAt: string): string {
   const rest = reason.replace(RESPONDERS_PLACE, '');
-  return hasPlace(rest, thrownAt) ? rest : `${rest}\nThrown at ${thrownAt}.`;
+  return hasPlace(rest, thrownAt) ? rest : `${rest}\n${THROWN_AT} ${thrownAt}.`;
 }
 
 function findHint(

@@ -3,6 +3,7 @@
  *
  * Each is quoted from a public report. Messages that appear in no report are approximated in `request.ts`.
  */
+import { LOG_GROUP } from '../../../lambda/shared/phrases';
 
 /** https://github.com/aws-samples/aws-cdk-examples/issues/671 */
 export function describeFailedResponse(reason: string, requestId: string): string {
@@ -61,7 +62,7 @@ export function describeFailedResources(verb: 'create' | 'update' | 'delete', lo
 export const REASON_BOILERPLATE = new RegExp(
   [
     '^Received response status .*? Message returned: ',
-    ' \\((?:log group|RequestId:) [^)]*\\)(?: CloudWatch Log Stream: \\S+)?',
+    ` \\((?:${LOG_GROUP}|RequestId:) [^)]*\\)(?: CloudWatch Log Stream: \\S+)?`,
     ' Please check your logs for requestId .* attach the updated version[.]',
   ].join('|'),
   'g',

@@ -1,0 +1,24 @@
+/**
+ * The words by which local/ recognizes the functions' log lines and failure reasons, which reach it only as strings.
+ *
+ * local/ also runs the bundles of earlier versions. To reword a phrase, keep its old wording in a `compat` folder there.
+ */
+
+/** The message of the line that the runtime logs for each request. */
+export const RECEIVED = 'received';
+
+/** One of these follows the request's type in the line that has the request's error. */
+export const FAILED = 'failed:';
+export const INTERRUPTED = 'was interrupted:';
+
+/** Ends the runtime's warnings about work that outlives a method. */
+export const MISSING_AWAIT = 'Is an await missing?';
+
+/** Begins the sentence that lists the author's stack frames. */
+export const THROWN_AT = 'Thrown at';
+
+/** Begins the parentheses at the end of a reason, which locate the log. */
+export const LOG_GROUP = 'log group';
+
+/** Replaces a signed URL. */
+export const SIGNED_URL = '[signed URL]';

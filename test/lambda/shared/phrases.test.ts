@@ -1,0 +1,11 @@
+import { readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { globSync } from 'tinyglobby';
+import * as phrases from '../../../lambda/shared/phrases';
+
+const cwd = path.join(__dirname, '../../released/0.4.0/deployed/assembly');
+const bundles = globSync('asset.*/index.js', { cwd, absolute: true }).map((file) => readFileSync(file, 'utf8'));
+
+test.each(Object.entries(phrases))('%s also recognizes what the bundles of 0.4.0 write', (_name, phrase) => {
+  expect(bundles.some((bundle) => bundle.includes(phrase))).toBe(true);
+});

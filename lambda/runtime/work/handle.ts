@@ -6,6 +6,7 @@
 import type { RequestContext } from './context';
 import { Operation } from './operation';
 import { NOTHING_CREATED } from '../../../src/wire';
+import { INTERRUPTED } from '../../shared/phrases';
 import type { Timetable } from '../../shared/protocol/deadline';
 import { SERVICE_TIMEOUT, describePollTimeout } from '../../shared/protocol/poll';
 import { expectRequest, type CustomResourceRequest, type ReceivedRequest } from '../../shared/protocol/request';
@@ -113,7 +114,7 @@ async function runUntilDeadline(context: Omit<RequestContext, 'signal'>, invocat
   try {
     return { response: await Promise.race([running, timeUp, crashed]) };
   } catch (reason) {
-    log.error(`${request.RequestType} was interrupted: ${formatErrorWithPlace(reason)}`, { error: reason });
+    log.error(`${request.RequestType} ${INTERRUPTED} ${formatErrorWithPlace(reason)}`, { error: reason });
     publishError({ lambdaContext: context.lambdaContext, error: reason });
     const response = operation.interrupt(reason);
     controller.abort(reason);

@@ -11,6 +11,7 @@ import { chooseStrategy, type Strategy } from './strategy';
 import { parsePlaceholderId, NOTHING_CREATED, UNKNOWN, type PlaceholderId } from '../../../src/wire';
 import { stripReservedProperties } from '../../../src/wire/property-types';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
+import { FAILED } from '../../shared/phrases';
 import type { Poll } from '../../shared/protocol/poll';
 import { buildSuccessResponse, type Response } from '../../shared/protocol/response';
 import { publishError } from '../../shared/publish-error';
@@ -52,7 +53,7 @@ export class Operation {
       return response;
     } catch (error) {
       const properties = Object.keys(stripReservedProperties(request.ResourceProperties));
-      log.error(`${request.RequestType} failed: ${formatErrorWithPlace(error)}`, { properties, error });
+      log.error(`${request.RequestType} ${FAILED} ${formatErrorWithPlace(error)}`, { properties, error });
       publishError({ lambdaContext, error });
       if (!signal.aborted) return this.#outcome.failed(error);
       await this.#outcome.deleteLateThings();

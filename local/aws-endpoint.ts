@@ -9,6 +9,7 @@ import { request as httpsRequest } from 'node:https';
 import { buffer } from 'node:stream/consumers';
 import { LambdaHost } from './lambda/lambda-host';
 import { formatAddress, listenOnLoopback } from './loopback';
+import { PROCESS_PHRASES } from './phrases';
 import { parseParameters } from './step-functions/parameters';
 import { StepFunctions } from './step-functions/step-functions';
 import { escapeXml } from './store/s3-error';
@@ -152,7 +153,7 @@ export class AwsEndpoint {
       const action = url === '/' ? new URLSearchParams(body.toString('utf8')).get('Action') : null;
       const asked = String(headers['x-amz-target'] ?? action ?? `${method} ${decodeURIComponent(url)}`);
       const reason =
-        `Cannot serve ${asked}. The resource does not exist locally, and no emulator is configured. ` +
+        `Cannot serve ${asked}. The resource does not exist locally, and ${PROCESS_PHRASES.noEmulator}. ` +
         "Pass --endpoint URL, or set AWS_ENDPOINT_URL in the function's environment.";
       if (action !== null) return toQueryError(reason);
       // After a "not found" error, the AWS SDK would wait for minutes for the function to appear.

@@ -10,6 +10,7 @@ import { LogLine, newLogStreamName } from './invocation';
 import { Processes, removeFolder } from './processes';
 import { RuntimeResponse, RuntimeApi, RuntimeInvocation } from './runtime-api';
 import { getOperatingSystem } from '../operating-system';
+import { PROCESS_PHRASES } from '../phrases';
 import { Programs } from './runtimes/programs';
 
 /** The dependencies that all execution environments of a host share. */
@@ -193,6 +194,7 @@ function buildEnvironment(
     AWS_SESSION_TOKEN: `test-${logStreamName.replace(/^.*\]/, '')}`,
     ...extra,
     CUSTOM_RESOURCE_KIT_NETWORK: JSON.stringify(definition.network ?? { routes: {} }),
+    CUSTOM_RESOURCE_KIT_PHRASES: JSON.stringify(PROCESS_PHRASES),
     _HANDLER: definition.handler,
     LAMBDA_TASK_ROOT: taskRoot,
     AWS_LAMBDA_RUNTIME_API: runtimeApi,

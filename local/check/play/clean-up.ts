@@ -2,6 +2,7 @@
 import type { CheckContext } from './context';
 import { Blocked, findGap } from './obstacles';
 import { parsePlaceholderId } from '../../../src/wire';
+import { FAILED_STEP } from '../../phrases';
 import { describeExample } from '../observe/example-values';
 import { LOG_STREAM, Violation } from '../rules/rule-book';
 import { Example, quote, Thing } from '../subjects/subject';
@@ -121,7 +122,7 @@ export class CleanUp {
     const { findings, baselines, unclean } = this.context;
     findings.addLeftover(name, reason);
     const gap = findGap(reason);
-    if (gap !== undefined) findings.addObstacle(new Blocked(gap, `Delete ${quote(thing)} -> FAILED: ${reason}`));
+    if (gap !== undefined) findings.addObstacle(new Blocked(gap, `Delete ${quote(thing)} -> ${FAILED_STEP} ${reason}`));
     unclean.add(thing.example);
     for (const [example, [direct]] of baselines) {
       if (direct && (await this.scenario.remains({ ...thing, example, physicalId: direct.id }))) unclean.add(example);

@@ -3,6 +3,7 @@ import { shortenReason } from './reasons';
 import { SIGNED_URL } from '../../../lambda/shared/phrases';
 import { maskSignedUrls } from '../../../lambda/shared/secrets';
 import { isRecord } from '../../json';
+import { PROCESS_PHRASES, RESPONSE_SENT } from '../../phrases';
 
 const MAX_LINES = 3;
 /** The patterns below take quadratic time within a line, and the report shows far less of it. */
@@ -24,12 +25,11 @@ const LEVEL = /^\[?(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|CRITICAL)\]?(?:\s+|$)/
 
 /** Handlers and response modules log the request and the response. */
 const PROTOCOL = [
-  /^(?:(?:START|END|REPORT) RequestId|Response (?:body|URL)|Status (?:code|message)|The response was sent)/i,
+  /^(?:(?:START|END|REPORT) RequestId|Response (?:body|URL)|Status (?:code|message))/i,
   /\b(?:RequestType|ResponseURL|LogicalResourceId)['"]?:/,
 ];
-/** botocore's account of each call, that of aws-cdk-lib's `Provider`, and the warnings of Node.js and packages.py. */
-const NOISE =
-  /^\[?(?:DEBUG|TRACE)\b|\(node:\d+\) |\[provider-framework\]|^\(Use `node --trace-|^WARN \S+ is not in the function's code\./;
+/** botocore's account of each call, that of aws-cdk-lib's `Provider`, and the warnings of Node.js. */
+const NOISE = /^\[?(?:DEBUG|TRACE)\b|\(node:\d+\) |\[provider-framework\]|^\(Use `node --trace-/;
 /** A line of an object that is printed with indentation. */
 const MEMBER = /^(?:"[^"]*": |[\s{}[\],]*$)/;
 /** A line with a level, the type of an error, or botocore's words. */
@@ -60,7 +60,7 @@ export function findLoggedError(
 ): readonly string[] {
   const messages = logs.map((entry) => maskSignedUrls(toMessage(entry)).replace(PREFIX, '').replace(GLUED, ''));
   const own = messages
-    .filter((message) => !NOISE.test(message))
+    .filter((message) => !NOISE.test(message) && !isPackageWarning(message))
     .filter((message) => /^\[?ERROR/.test(message) || !isProtocol(message.replace(LEVEL, '')));
   const log = mask(own.join('\n')).replace(LONG_LINE, '$1');
   const lines = shortenReason(log)
@@ -89,7 +89,13 @@ function findThrown(log: string): ReadonlySet<string | undefined> {
 }
 
 function isProtocol(message: string): boolean {
-  return message.startsWith(SIGNED_URL) || PROTOCOL.some((words) => words.test(message));
+  const isOurs = [SIGNED_URL, RESPONSE_SENT].some((phrase) => message.startsWith(phrase));
+  return isOurs || PROTOCOL.some((words) => words.test(message));
+}
+
+/** packages.py warns of a package that is only installed locally. */
+function isPackageWarning(message: string): boolean {
+  return message.startsWith('WARN ') && message.includes(PROCESS_PHRASES.notInCode);
 }
 
 /** A structured logger, such as that of Powertools, writes each entry as JSON. */

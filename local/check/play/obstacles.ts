@@ -13,6 +13,7 @@
  * rule, whatever has caused it.
  */
 import { findEmulatorGap } from './reasons';
+import { PROCESS_PHRASES } from '../../phrases';
 import { listScalars } from '../report/shown-values';
 import { Inconclusive } from '../rules/rule-book';
 import { Example } from '../subjects/subject';
@@ -77,20 +78,22 @@ const QUOTA = /quota|limit|maximum|too many|exceed/i;
 const TAKEN =
   /already|exists|EEXIST|taken|in ?use|duplicate|unique|conflict|\b409\b|own(?:ed|er|s)\b|belongs|another|for deletion/i;
 
-/** The first two are the words of the simulator, in `local/lambda/runtimes/` and `local/aws-endpoint.ts`. */
-const LOCAL_GAPS: readonly (readonly [RegExp, Lack])[] = [
+const NO_BOTO3: Lack = {
+  problem: 'Lambda provides boto3, but this machine lacks it.',
+  remedy: 'run pip install boto3',
+};
+
+const LOCAL_GAPS: readonly (readonly [string, Lack])[] = [
   [
-    /no emulator is configured/,
+    PROCESS_PHRASES.noEmulator,
     { problem: 'The handler calls AWS, and has no emulator.', remedy: 'start an emulator, and use --endpoint' },
   ],
   [
-    /instead of the emulator, because/,
+    PROCESS_PHRASES.bypassedEmulator,
     { problem: "A client ignores the emulator's address.", remedy: 'pass AWS_ENDPOINT_URL to the client' },
   ],
-  [
-    /No module named 'boto(3|core)'/,
-    { problem: 'Lambda provides boto3, but this machine lacks it.', remedy: 'run pip install boto3' },
-  ],
+  ["No module named 'boto3'", NO_BOTO3],
+  ["No module named 'botocore'", NO_BOTO3],
 ];
 
 /** @returns what AWS has and the local environment lacks, if the reason shows that */
@@ -98,7 +101,7 @@ export function findGap(reason: string): Lack | undefined {
   const words = findEmulatorGap(reason);
   const problem = `The emulator does not implement an action that the handler calls (${words}).`;
   const action = { problem, remedy: 'use an emulator that has this action' };
-  const lack = words === undefined ? LOCAL_GAPS.find(([pattern]) => pattern.test(reason))?.[1] : action;
+  const lack = words === undefined ? LOCAL_GAPS.find(([phrase]) => reason.includes(phrase))?.[1] : action;
   return lack && { ...lack, isGap: true };
 }
 

@@ -10,6 +10,7 @@ import { THROWN_AT } from '../../../lambda/shared/phrases';
 import { stripIdSuffix } from '../../../src/wire';
 import { UnsentRequest } from '../../cloudformation/protocol/request';
 import { getErrorMessage } from '../../json';
+import { FAILED_STEP } from '../../phrases';
 import { copyAsJson, Snapshot } from '../observe/compare';
 import { CommandFailure } from '../observe/observe-command';
 import { Cause } from '../report/causes';
@@ -291,7 +292,7 @@ export class Scenario {
     { success = 'SUCCESS', failure }: { readonly success?: string; readonly failure?: string },
     { outcome, logs, thrownAt }: Reply,
   ): Promise<void> {
-    const result = failure === undefined ? success : `FAILED: ${failure}`;
+    const result = failure === undefined ? success : `${FAILED_STEP} ${failure}`;
     this.lastLogs = logs;
     this.steps.push(
       `${request}${note === '' ? '' : ` (${note})`} -> ${result}${thrownAt ? `\n${THROWN_AT} ${thrownAt}.` : ''}`,

@@ -7,10 +7,11 @@ import { listHandlers } from './runnable-provider';
 import { CheckResult } from '../../check/report/result';
 import { FunctionDefinition } from '../../lambda/function-definition';
 import { LambdaHost } from '../../lambda/lambda-host';
+import { FAILED_STEP } from '../../phrases';
 import { UsageError } from '../usage-error';
 
 /** Lambda's error for code that does not load. aws-cdk-lib's `Provider` passes on only its message. */
-const NOT_LOADED = /Runtime\.ImportModuleError|FAILED: Error: (Cannot find|Unable to import)/;
+const NOT_LOADED = new RegExp(`Runtime[.]ImportModuleError|${FAILED_STEP} Error: (Cannot find|Unable to import)`);
 
 /** The errors of Python, CommonJS and ES modules. A relative or absolute path is a file of the handler. */
 const MISSING = /(?:No module named|Cannot find (?:module|package)) '([\w@][^':]*)'/;

@@ -1,5 +1,6 @@
 /** Tracks the resources that an operation is waiting for. */
 import { LOCAL_PREFIX, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
+import { WAIT_PHRASES } from '../../phrases';
 import { PendingWork } from '../../step-functions/step-functions';
 
 /** Shorter waits show no progress, because the line would only flash. */
@@ -11,9 +12,6 @@ const MAX_SILENCE_MS = 25_000;
 
 /** Advice that is shown after a wait of 15 seconds without news. */
 const ADVICE = { afterMs: 15_000, message: '. If it is stuck, press Ctrl+C and rerun with --logs --timeout 20.' };
-
-/** Matches the notes of exchange.ts and wait-conditions.ts that explain a wait. Other notes are about properties. */
-const ABOUT_WAITING = new RegExp(`^${LOCAL_PREFIX}(Waiting |The function failed |S3 rejected )`);
 
 interface Waiting {
   readonly logicalId: string;
@@ -37,7 +35,7 @@ export class Progress {
     const before = this.waiting.get(key);
     if (!status.endsWith('_IN_PROGRESS')) this.waiting.delete(key);
     else if (before?.status !== status) this.waiting.set(key, { logicalId, status, since: timestamp.getTime() });
-    else if (reason !== undefined && ABOUT_WAITING.test(reason)) before.news = reason.slice(LOCAL_PREFIX.length);
+    else if (reason !== undefined && explainsWait(reason)) before.news = reason.slice(LOCAL_PREFIX.length);
   }
 
   observePending({ stackId, logicalId, pending }: PendingWork): void {
@@ -66,4 +64,9 @@ export class Progress {
     this.silenceMs = Math.min(this.silenceMs * 2, MAX_SILENCE_MS);
     return line;
   }
+}
+
+/** Other reports are about properties. */
+function explainsWait(reason: string): boolean {
+  return Object.values(WAIT_PHRASES).some((phrase) => reason.startsWith(LOCAL_PREFIX + phrase));
 }

@@ -10,6 +10,7 @@ import { RemoteProviders, Settings } from './ports';
 import { CustomResourceRequest, readResponse, UnsentRequest } from './request';
 import { getErrorMessage } from '../../json';
 import { OnRetry } from '../../lambda/async-invocation';
+import { WAIT_PHRASES } from '../../phrases';
 import { Outcome, ResourceRequest } from '../resources/resource-provider';
 
 const MS_PER_SECOND = 1000;
@@ -54,14 +55,15 @@ export async function exchange(
   const reportWhileWaiting = (message: string): void => {
     if (!ended.aborted) report?.(message);
   };
-  pending.onRefused = ({ status, why }) => reportWhileWaiting(`S3 rejected the response with ${status} ${why}.`);
+  pending.onRefused = ({ status, why }) =>
+    reportWhileWaiting(`${WAIT_PHRASES.rejectedResponse} with ${status} ${why}.`);
 
   const receiveResponse = async (): Promise<Outcome> => {
     await settings.send(request.ServiceToken, request, {
       // CloudFormation itself would report nothing until `ServiceTimeout` has passed.
       onGivenUp: (reason) => givenUp.abort(new Error(`The function ended without a response: ${reason}`)),
       onRetry: (reason, delayMs) =>
-        reportWhileWaiting(`The function failed and will be retried in ${delayMs / MS_PER_SECOND} s: ${reason}`),
+        reportWhileWaiting(`${WAIT_PHRASES.retry} and will be retried in ${delayMs / MS_PER_SECOND} s: ${reason}`),
     });
     const { body } = await pending.next(ended);
     return readResponse(body, request);

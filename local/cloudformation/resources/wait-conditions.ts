@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { LocalType } from './aws-resource';
 import { ResourceRequest } from './resource-provider';
 import { isRecord, tryParseJson } from '../../json';
+import { WAIT_PHRASES } from '../../phrases';
 import { PendingResponse, StoredPut } from '../../store/pending-response';
 import { isCustomResource } from '../events/stack-event';
 import { CREATION_CANCELLED } from '../protocol/messages';
@@ -47,7 +48,9 @@ export function createWaitConditionTypes({
     if (senders.length > 0)
       return { standIn: `Only ${senders.join(' and ')} can signal it, which does not run locally.` };
     const seconds = Math.min(Number(timeout), longestWaitSeconds);
-    report?.(`Waiting up to ${seconds} s for ${Number(count)} signal(s). Locally, only functions can send them.`);
+    report?.(
+      `${WAIT_PHRASES.signals} ${seconds} s for ${Number(count)} signal(s). Locally, only functions can send them.`,
+    );
     const signal = AbortSignal.any([closing, ...(cancelled === undefined ? [] : [cancelled])]);
     for (const end = Date.now() + seconds * MS_PER_SECOND; ; ) {
       const signals = parseSignals(sent.get(String(handle)) ?? []);

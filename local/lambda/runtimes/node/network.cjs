@@ -8,6 +8,7 @@ const { Socket } = require('node:net');
 const tls = require('node:tls');
 
 const { routes, certificate } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_NETWORK);
+const { noEmulator, bypassedEmulator } = JSON.parse(process.env.CUSTOM_RESOURCE_KIT_PHRASES);
 
 /** Linux abandons a connection attempt after six retransmissions, which takes 127 seconds. */
 const CONNECT_TIMEOUT_MS = 127_000;
@@ -51,8 +52,8 @@ Socket.prototype.connect = function (...given) {
   if (AWS_HOST.test(host) && process.env.AWS_ACCESS_KEY_ID === 'test') {
     const message =
       process.env.AWS_ENDPOINT_URL === undefined
-        ? `The function called ${host}, but no emulator is configured. Pass --endpoint URL, or set AWS_ENDPOINT_URL or AWS credentials in the function's environment.`
-        : `The function called ${host} instead of the emulator, because its client ignores AWS_ENDPOINT_URL. Use version 3 of the AWS SDK, or pass the endpoint to the client.`;
+        ? `The function called ${host}, but ${noEmulator}. Pass --endpoint URL, or set AWS_ENDPOINT_URL or AWS credentials in the function's environment.`
+        : `The function called ${host} ${bypassedEmulator} its client ignores AWS_ENDPOINT_URL. Use version 3 of the AWS SDK, or pass the endpoint to the client.`;
     return fail(this, 0, Object.assign(new Error(message), { stack: `Error: ${message}` }));
   }
   return connect.apply(this, given);

@@ -18,6 +18,7 @@ CONNECT_TIMEOUT_SECONDS = 127
 # https://docs.aws.amazon.com/general/latest/gr/rande.html
 AWS_HOST = re.compile(r"\.(amazonaws\.com(\.cn)?|api\.aws)$")
 
+phrases = json.loads(os.environ["CUSTOM_RESOURCE_KIT_PHRASES"])
 network = json.loads(os.environ["CUSTOM_RESOURCE_KIT_NETWORK"])
 routes = network["routes"]
 certificate = network.get("certificate")
@@ -35,12 +36,12 @@ def getaddrinfo(host, port, *args, **kwargs):
     if isinstance(host, str) and AWS_HOST.search(host) and os.environ.get("AWS_ACCESS_KEY_ID") == "test":
         if "AWS_ENDPOINT_URL" in os.environ:
             message = (
-                f"The function called {host} instead of the emulator, because its client ignores AWS_ENDPOINT_URL. "
+                f"The function called {host} {phrases['bypassedEmulator']} its client ignores AWS_ENDPOINT_URL. "
                 "Use boto3 1.28 or later, or pass the endpoint to the client."
             )
         else:
             message = (
-                f"The function called {host}, but no emulator is configured. "
+                f"The function called {host}, but {phrases['noEmulator']}. "
                 "Pass --endpoint URL, or set AWS_ENDPOINT_URL or AWS credentials in the function's environment."
             )
         # The AWS SDK would hide the message of an OSError, and retry.

@@ -16,6 +16,7 @@ IN_LAMBDA = "awslambdaric simplejson boto3 botocore s3transfer jmespath dateutil
 CODE = os.getcwd() + os.sep
 # See PythonSetup in python-program.ts.
 SETTINGS = json.loads(os.environ.pop("CUSTOM_RESOURCE_KIT_PACKAGES"))
+PHRASES = json.loads(os.environ["CUSTOM_RESOURCE_KIT_PHRASES"])
 FIX = "Unless a layer provides it, add it to the handler's requirements.txt, and use ProviderHandler.fromPython."
 
 
@@ -45,7 +46,7 @@ class LambdaPathFinder(PathFinder):
         if not importer.startswith(CODE):
             return spec
         if re.match(r"\w*", importer[len(CODE) :])[0] not in SETTINGS["installed"]:
-            print(json.dumps({"level": "warn", "message": f"{name} is not in the function's code. {FIX}"}))
+            print(json.dumps({"level": "warn", "message": f"{name} {PHRASES['notInCode']} {FIX}"}))
         elif SETTINGS["isOtherVersion"]:
             # A package may require a backport, such as typing_extensions, only on this version of Python.
             return spec

@@ -224,6 +224,16 @@ export class ProviderHandler {
     return 'pythonFile' in this.source;
   }
 
+  /**
+   * The file or folder that the author passed.
+   *
+   * @internal
+   */
+  public get _location(): string {
+    if ('pythonFile' in this.source) return String(this.source.pythonFile);
+    return String('path' in this.source ? this.source.path : this.source.entry);
+  }
+
   /** @internal */
   public _bind(scope: Construct, context: HandlerContext): HandlerConfig {
     const given = this.findExplicitRuntime(scope, context.runtime);

@@ -7,7 +7,7 @@ import * as path from 'path';
 import { Aws, Duration, Fn, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { Construct } from 'constructs';
+import { Construct, IConstruct } from 'constructs';
 import { createPrebuiltCode } from './packaging/shared/prebuilt-code';
 import { misuse } from './private/checks';
 import { acknowledgeDefaultRuntime } from './private/default-runtime';
@@ -73,6 +73,11 @@ export function getOrCreateResponder(scope: Construct): lambda.Function {
     responder,
     'This ID is reserved for the responder of cdk-custom-resource-kit. Give your construct a different ID.',
   );
+}
+
+/** Whether a construct is a responder that this copy of the library has created. */
+export function isOwnResponder(construct: IConstruct): boolean {
+  return construct instanceof Responder;
 }
 
 /** Lists the policies that the responder needs before its first invocation. Older copies of this library create none. */

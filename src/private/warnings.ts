@@ -22,6 +22,7 @@ export const WARNINGS = {
   fileNotDeployed: 'A path or a glob finds no migration or other script in Lambda.',
   files: "A Python function's code includes the whole CDK app.",
   functionNameOfSharedFunction: SHARED_FUNCTION,
+  functionOfOtherCopy: '`configureSharedFunctions` does not reach a function of another copy of this package.',
   handler: 'Loading the handler has revealed a mistake or a risk, such as a missing `read`.',
   handlerNotChecked: 'The handler could not be loaded, so it is not checked, and `cdk diff` may miss a replacement.',
   installLatestAwsSdk: 'This prop has no effect, because the function uses the AWS SDK that Lambda provides.',

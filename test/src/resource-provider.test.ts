@@ -970,9 +970,8 @@ describe('getOrCreate', () => {
     new Construct(stack, 'ResourceProvider-P');
 
     expect(captureMessage(() => ResourceProvider.getOrCreate(stack, 'P', { handler: aHandler() }))).toBe(
-      'Stack/ResourceProvider-P: This ID is needed for a shared provider, but it belongs to another construct ' +
-        'or to another copy of this library. Choose a different uniqueId, or install only one copy (see npm ls ' +
-        'cdk-custom-resource-kit).',
+      'Stack/ResourceProvider-P: This ID is needed for a shared provider, but it belongs to another construct. ' +
+        'Choose a different uniqueId.',
     );
   });
 });

@@ -6,6 +6,27 @@
  */
 import { Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
+import { compareLocations, IF_INSTALLED_TWICE } from './copies';
+import type { ResourceProviderProps } from '../../resource-provider-props';
+import { misuse } from '../checks';
+
+/** Throws unless a later call of `getOrCreate` asks for the provider that the first one has created. */
+export function checkSameProps(
+  scope: Construct,
+  provider: Construct,
+  { first, given }: Record<'first' | 'given', ResourceProviderProps>,
+): void {
+  const different = listDifferences(first, given, ['initialPolicy']);
+  if (different.length === 0) return;
+  const [existing, requested] = [first, given].map(({ handler }) => handler?._location);
+  const fix =
+    existing === requested ? 'Pass' : `${compareLocations(existing, requested)} ${IF_INSTALLED_TWICE} Otherwise pass`;
+  throw misuse(
+    scope,
+    `The shared provider ${provider.node.path} was created with a different ${different.join(' and ')}. ${fix} the ` +
+      'same props in every call, or use a different uniqueId to create a separate provider.',
+  );
+}
 
 /** Lists the members in which `a` and `b` differ. */
 export function listDifferences(a: object, b: object, ignored: readonly string[]): string[] {

@@ -164,7 +164,7 @@ export interface AwsCallProps extends SharedFunctionProps {
   /**
    * What happens to the thing when the resource is removed from the stack or replaced.
    *
-   * @default RemovalPolicy.DESTROY
+   * @default - RemovalPolicy.DESTROY, unless a blueprint (property injector) for `CustomResource` sets another
    */
   readonly removalPolicy?: RemovalPolicy;
 

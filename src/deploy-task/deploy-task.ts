@@ -19,7 +19,7 @@ import { checkOutput } from '../private/outputs';
 import { allowStackQueries, findRootStack } from '../private/permissions/stack-queries';
 import { whenComplete } from '../private/when-complete';
 import { ResourceProvider } from '../resource-provider';
-import { findCfnResource, TypedCustomResource } from '../typed-custom-resource';
+import { findCfnResource, ignoreInjectedRemovalPolicy, TypedCustomResource } from '../typed-custom-resource';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../wire';
 import { DEPLOY_TASK_TYPE, SentTask, STOP_RESERVE_SECONDS } from '../wire/deploy-task';
 
@@ -171,6 +171,7 @@ export class DeployTask extends Construct implements ec2.IConnectable, iam.IGran
       resourceType: DEPLOY_TASK_TYPE,
       properties: { ...properties },
     });
+    ignoreInjectedRemovalPolicy(resource);
     const cfnResource = findCfnResource(resource);
     // It may be shorter than the function's timeout: the function also stops when CloudFormation does.
     cfnResource.addPropertyOverride('ServiceTimeout', timeoutSeconds + STOP_RESERVE_SECONDS);

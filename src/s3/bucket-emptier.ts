@@ -12,7 +12,7 @@ import { allowStackQueries } from '../private/permissions/stack-queries';
 import { getSharedProvider } from '../private/provider/shared-provider';
 import { ProviderHandler } from '../provider-handler';
 import { SharedFunctionProps } from '../shared-functions';
-import { TypedCustomResource } from '../typed-custom-resource';
+import { ignoreInjectedRemovalPolicy, TypedCustomResource } from '../typed-custom-resource';
 import { BUCKET_EMPTIER_TYPE, EMPTIER_TAG, EmptierProperties } from '../wire/s3';
 
 /** The name of the provider that all emptiers in a stack share. */
@@ -109,6 +109,7 @@ export class BucketEmptier extends Construct {
       resourceType: BUCKET_EMPTIER_TYPE,
       properties: { ...properties },
     });
+    ignoreInjectedRemovalPolicy(resource);
     applyResourceOptions(this, resource, props);
     grantEmptying(resource.grantPrincipal, bucket);
 

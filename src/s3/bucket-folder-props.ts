@@ -151,7 +151,7 @@ export interface BucketFolderProps extends SharedFunctionProps {
    * What happens to the files when the folder is removed from the stack or replaced. With `RETAIN`, they
    * stay. With `RETAIN_ON_UPDATE_OR_DELETE`, they are deleted only to roll back the creation of the folder.
    *
-   * @default RemovalPolicy.DESTROY
+   * @default - RemovalPolicy.DESTROY, unless a blueprint (property injector) for `CustomResource` sets another
    */
   readonly removalPolicy?: RemovalPolicy;
 

@@ -137,7 +137,7 @@ export interface BucketObjectProps extends SharedFunctionProps {
    * What happens to the object when the resource is removed from the stack or replaced. With `RETAIN`, the
    * object stays. With `RETAIN_ON_UPDATE_OR_DELETE`, it is deleted only to roll back its creation.
    *
-   * @default RemovalPolicy.DESTROY
+   * @default - RemovalPolicy.DESTROY, unless a blueprint (property injector) for `CustomResource` sets another
    */
   readonly removalPolicy?: RemovalPolicy;
 

@@ -12,7 +12,7 @@ import { addWarning } from '../../private/warnings';
 import { whenComplete } from '../../private/when-complete';
 import { IResourceProvider } from '../../resource-provider-ref';
 import { findExposedSecrets } from '../../typed/exposed-secrets';
-import { findCfnResource, TypedCustomResource } from '../../typed-custom-resource';
+import { findCfnResource, ignoreInjectedRemovalPolicy, TypedCustomResource } from '../../typed-custom-resource';
 import {
   isListPath,
   KEPT_OUTPUT_TYPE,
@@ -206,6 +206,7 @@ export function keepOutput(
     properties: { ...properties },
     outputs: { [name]: type },
   });
+  ignoreInjectedRemovalPolicy(keeper);
   const own = findCfnResource(keeper);
   // So the value survives if the app renames the construct and overrides the logical ID of its resource.
   own.overrideLogicalId(

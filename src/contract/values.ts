@@ -8,6 +8,18 @@ export function isPlain(value: unknown): value is Record<string, unknown> {
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
+/**
+ * Lets the caller read the members of any value, each as `unknown`. Null and undefined have none. Any other value stays
+ * as it is, also a list, a function or a string, so do not use `in` on the result.
+ */
+export function toMembers(value: unknown): Readonly<Record<string, unknown>> {
+  return hasMembers(value) ? value : {};
+}
+
+function hasMembers(value: unknown): value is Readonly<Record<string, unknown>> {
+  return value !== undefined && value !== null;
+}
+
 /** Describes the type of a value for an error message. It never includes the value, which may be secret. */
 export function describeType(value: unknown): string {
   if (value === undefined || value === null) return String(value);

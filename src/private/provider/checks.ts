@@ -2,6 +2,7 @@
 import { Duration, Size, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
+import { toMembers } from '../../contract/values';
 import { ResourceProviderProps } from '../../resource-provider-props';
 import {
   checkDuration,
@@ -67,7 +68,7 @@ const OPTIONAL: readonly Expected[] = [
 
 /** Throws for the first invalid prop. */
 export function checkProviderProps(scope: IConstruct, props: ResourceProviderProps): void {
-  checkTypes(scope, Object(props));
+  checkTypes(scope, toMembers(props));
   checkLimits(scope, props);
   checkEnvironment(scope, props);
   checkNetwork(scope, props);

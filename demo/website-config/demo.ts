@@ -4,6 +4,7 @@
  */
 import { BUCKET, SIBLING, STACK_NAME, synthesize } from './demo-stack';
 import { DESTROYED, STEPS, TAKEN, THEIRS } from './steps';
+import { toRecord } from '../../lambda/shared/values';
 import { FakeS3 } from '../../test/fakes/s3';
 import type { Report } from '../report';
 import { runLifecycle } from '../run-lifecycle';
@@ -33,21 +34,21 @@ async function main(): Promise<boolean> {
 /** Fetches the configuration as a browser would, and checks its headers, its fields and the type of its number. */
 async function checkConfig(report: Report, url: string, timeoutSeconds: number): Promise<void> {
   const response = await fetch(url);
-  const config: unknown = await response.json();
+  const config = toRecord(await response.json());
   report.check(
     'content type and caching',
     [response.headers.get('content-type'), response.headers.get('cache-control')],
     ['application/json', 'no-cache'],
   );
-  report.check('fields', Object.keys(Object(config)), ['title', 'region', 'api', 'auth']);
-  report.check('API timeout', Object(config).api?.timeoutSeconds, timeoutSeconds);
+  report.check('fields', Object.keys(config), ['title', 'region', 'api', 'auth']);
+  report.check('API timeout', toRecord(config.api).timeoutSeconds, timeoutSeconds);
 }
 
 function readTitles({ objects }: FakeS3): Record<string, unknown> {
   return Object.fromEntries(
     [...objects].map(([name, { text }]) => [
       name.slice(BUCKET.length + 1),
-      text.startsWith('{') ? Object(JSON.parse(text)).title : THEIRS,
+      text.startsWith('{') ? toRecord(JSON.parse(text)).title : THEIRS,
     ]),
   );
 }

@@ -3,6 +3,7 @@ import type { OldMembers } from './compat/old-methods';
 import type { Omittable } from './compat/omittable';
 import type { OutputsOf, OutputTable } from './outputs';
 import { isStandardSchema, type StandardSchema } from './standard-schema';
+import { toMembers } from './values';
 
 /**
  * A custom resource, declared once with `defineResource`.
@@ -33,7 +34,7 @@ export type AnyContract = Contract<unknown, unknown, OutputTable>;
 
 /** Whether a value is a contract that `defineResource` returned. */
 export function isContract(value: unknown): value is AnyContract {
-  const { resourceType, properties } = Object(value);
+  const { resourceType, properties } = toMembers(value);
   return typeof resourceType === 'string' && isStandardSchema(properties);
 }
 

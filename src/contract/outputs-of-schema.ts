@@ -1,6 +1,7 @@
 /** Derives a table of outputs (outputs.ts) from a schema, which is how earlier versions declared outputs. */
 import type { OutputKind, OutputTable, Plain } from './outputs';
-import type { StandardSchema } from './standard-schema';
+import { type StandardSchema, toJsonSchema } from './standard-schema';
+import { toMembers } from './values';
 
 /** The types of outputs, by their names in JSON Schema. */
 const KINDS = new Map<unknown, OutputKind>([
@@ -36,8 +37,7 @@ export type TableIn<Outputs> =
 
 /** @throws if the library cannot describe the schema as JSON Schema */
 export function toOutputTable(schema: StandardSchema): OutputTable {
-  const { jsonSchema } = Object(schema['~standard']);
-  const { properties, required = [] } = Object(jsonSchema?.output({ target: 'draft-2020-12' }));
+  const { properties, required } = toMembers(toJsonSchema(schema, 'output'));
   if (properties === undefined) {
     throw new Error(
       'Cannot determine the names and types of outputs from this schema. ' +
@@ -45,12 +45,12 @@ export function toOutputTable(schema: StandardSchema): OutputTable {
     );
   }
   return Object.fromEntries(
-    Object.entries(properties).map(([name, property]) => {
+    Object.entries(toMembers(properties)).map(([name, property]) => {
       // A nullable property has a list of types, or a list of schemas.
-      const { type, anyOf = [] } = Object(property);
-      const types: unknown[] = [type, ...anyOf.map((one: unknown) => Object(one).type)].flat();
+      const { type, anyOf = [] } = toMembers(property);
+      const types = [type, ...[anyOf].flat().map((one) => toMembers(one).type)].flat();
       const kind = types.map((one) => KINDS.get(one)).find((found) => found !== undefined) ?? 'string';
-      return [name, required.includes(name) ? kind : (`${kind}?` as const)];
+      return [name, [required].flat().includes(name) ? kind : (`${kind}?` as const)];
     }),
   );
 }

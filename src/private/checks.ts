@@ -5,6 +5,7 @@
  */
 import { Duration, Token } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
+import { toMembers } from '../contract/values';
 
 /** The construct that an error is about, or its path if it has not been created yet. */
 export type Where = IConstruct | string;
@@ -43,8 +44,12 @@ export interface Expected {
 }
 
 /** Throws unless `value` has the member. */
-export function checkIs(where: Where, value: unknown, { name, member, allowed, fix }: Expected): void {
-  if (Object(value)[member] !== undefined) return;
+export function checkIs<Value>(
+  where: Where,
+  value: Value,
+  { name, member, allowed, fix }: Expected,
+): asserts value is NonNullable<Value> {
+  if (toMembers(value)[member] !== undefined) return;
   throw createValueError(where, { name, allowed, fix }, describeValue(value));
 }
 

@@ -17,6 +17,7 @@ import { IConstruct } from 'constructs';
 import { findRootStack } from './permissions/stack-queries';
 import { findReferencedResources, resolveKeepingReferences } from './template-graph';
 import { addWarning } from './warnings';
+import { toMembers } from '../contract/values';
 import { excludeLibraryCode } from '../packaging/shared/built-code';
 
 /** Options for `hashFunctionCode`. */
@@ -107,7 +108,7 @@ class CodeDigest {
     if (typeof source !== 'string') this.warnOfSkippedBundling(source);
     const given = resolveKeepingReferences(source, this.fn, this.references);
     const resolved = typeof source === 'string' ? given : excludeLibraryCode(source, given);
-    const { Code, Handler, ImageConfig, Layers, Environment } = Object(resolved);
+    const { Code, Handler, ImageConfig, Layers, Environment } = toMembers(resolved);
     const code = typeof source === 'string' ? resolved : { Code: dropLocation(Code), Handler, ImageConfig, Layers };
     const described = [this.describe(code, true), includeEnvironment ? this.describe(Environment, false) : undefined];
     return this.finish(described);
@@ -115,7 +116,7 @@ class CodeDigest {
 
   public computeForProperties(resource: CfnResource, names: readonly string[]): string {
     this.warnOfSkippedBundling(resource);
-    const resolved = Object(
+    const resolved = toMembers(
       excludeLibraryCode(resource, resolveKeepingReferences(resource, resource, this.references)),
     );
     return this.finish(names.map((name) => this.describe(resolved[name], false)));
@@ -147,7 +148,7 @@ class CodeDigest {
       isCode &&
       ['Layers', 'Command', 'EntryPoint'].includes(key) &&
       !Array.isArray(value) &&
-      !('Fn::If' in Object(value));
+      !Object.hasOwn(toMembers(value), 'Fn::If');
     return this.describe(isListExpression ? { 'Fn::Join': [',', value] } : value, isCode);
   }
 
@@ -155,7 +156,7 @@ class CodeDigest {
     const layer = this.findReference(expression)?.target;
     if (isCode && CfnResource.isCfnResource(layer) && layer.cfnResourceType === 'AWS::Lambda::LayerVersion') {
       this.warnOfSkippedBundling(layer);
-      const { Content } = Object(resolveKeepingReferences(layer, layer, this.references));
+      const { Content } = toMembers(resolveKeepingReferences(layer, layer, this.references));
       return this.describe(dropLocation(Content), isCode);
     }
     const targets: IConstruct[] = [];
@@ -178,7 +179,8 @@ class CodeDigest {
   }
 
   private findReference(value: unknown): Reference | undefined {
-    return this.references.get(Object(value).Ref);
+    const { Ref } = toMembers(value);
+    return typeof Ref === 'string' ? this.references.get(Ref) : undefined;
   }
 
   /** In a stack that is not selected, aws-cdk-lib bundles nothing, and gives the asset a hash that never changes. */
@@ -209,8 +211,8 @@ class CodeDigest {
 
 /** Reduces code that is stored under its own hash to that hash, because another bucket or repository changes nothing. */
 function dropLocation(code: unknown): unknown {
-  if (isIntrinsic(Object(code))) return code;
-  const { S3Key, ImageUri, S3Bucket, S3ObjectVersion, ZipFile } = Object(code);
+  if (isIntrinsic(toMembers(code))) return code;
+  const { S3Key, ImageUri, S3Bucket, S3ObjectVersion, ZipFile } = toMembers(code);
   const location = JSON.stringify(S3Key ?? ImageUri ?? '');
   const hash = location.includes('"Fn::If"') ? undefined : CONTENT_HASH.exec(location)?.[1];
   return hash === undefined ? { S3Bucket, S3Key, S3ObjectVersion, ImageUri, ZipFile } : { hash, S3ObjectVersion };
@@ -223,7 +225,7 @@ function isIntrinsic(value: object): boolean {
 
 function selectsBlock(branches: unknown): boolean {
   const isBlock = (branch: unknown): boolean =>
-    typeof branch === 'object' && (!isIntrinsic(Object(branch)) || Object(branch).Ref === 'AWS::NoValue');
+    typeof branch === 'object' && (!isIntrinsic(toMembers(branch)) || toMembers(branch).Ref === 'AWS::NoValue');
   return Array.isArray(branches) && branches.some(isBlock);
 }
 

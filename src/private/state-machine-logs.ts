@@ -12,6 +12,7 @@ import { createLogGroup } from './provider/logs';
 import { destroyOnRemoval } from './provider/removal';
 import { resolveResource } from './template-graph';
 import { whenComplete } from './when-complete';
+import { toMembers } from '../contract/values';
 import { getSharedFunctionOptions } from '../shared-functions';
 import { addNote } from './warnings';
 
@@ -138,7 +139,7 @@ export function excludeExecutionData(stateMachine: sfn.StateMachine): void {
   if (!(resource instanceof sfn.CfnStateMachine)) return;
   whenComplete(resource, () => {
     const { LoggingConfiguration } = resolveResource(resource).Properties ?? {};
-    if (!Object(LoggingConfiguration).IncludeExecutionData) return;
+    if (!toMembers(LoggingConfiguration).IncludeExecutionData) return;
     resource.addPropertyOverride('LoggingConfiguration.IncludeExecutionData', false);
     addNote(
       stateMachine,

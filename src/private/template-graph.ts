@@ -17,6 +17,7 @@ import {
   Tokenization,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
+import { toMembers } from '../contract/values';
 
 /** The metadata by which aws-cdk-lib's `CustomResourceConfig` finds the log groups and functions that it configures. */
 export const CONFIGURABLE_LOG_GROUP = 'aws:cdk:is-custom-resource-handler-logGroup';
@@ -144,7 +145,9 @@ class ReferenceCollector extends DefaultTokenResolver {
       this.found.push({ path: context.documentPath, element: token.target, reference: token });
     }
     const resolved: unknown = super.resolveToken(token, context, postProcessor);
-    const { 'Fn::If': [name] = [], Condition = name } = Object(resolved);
+    const members = toMembers(resolved);
+    const [name] = [members['Fn::If']].flat();
+    const { Condition = name } = members;
     const condition = this.conditions.find(({ logicalId, stack }) => stack.resolve(logicalId) === Condition);
     if (condition !== undefined) context.resolve(condition.expression);
     return resolved;

@@ -5,6 +5,7 @@
  *
  * @see https://github.com/smithy-lang/smithy-typescript/tree/main/packages/types/src/schema
  */
+import { toMembers } from '../../contract/values';
 
 /** The type of a value. `any` is a document, or whatever an SDK without schemas takes. */
 export type Shape =
@@ -49,7 +50,7 @@ export function readShape(schema: unknown): Shape {
 
   const [kind, , , traits, first, second] = schema;
   // The SDK serializes an object that it gets for a JSON string.
-  if (kind === SIMPLE) return /json$/.test(Object(traits).mediaType) ? { type: 'any' } : readShape(first);
+  if (kind === SIMPLE) return /json$/.test(String(toMembers(traits).mediaType)) ? { type: 'any' } : readShape(first);
   if (kind === LIST) return { type: 'list', element: first };
   if (kind === MAP) return { type: 'map', element: second };
   if (kind !== STRUCTURE && kind !== UNION) return { type: 'any' };

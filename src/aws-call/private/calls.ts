@@ -2,7 +2,7 @@
 import { Token } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkWithInstalledSdk } from './installed-sdk';
-import { isPlain } from '../../contract/values';
+import { isPlain, toMembers } from '../../contract/values';
 import { misuse, spellName } from '../../private/checks';
 import { warnOfJsonBytes } from '../../private/json-bytes';
 import { BINARY_PREFIX, MAP_ENTRIES, SentCheck, SentCreate, SentLook } from '../../wire/aws-call';
@@ -32,17 +32,21 @@ export function renderCall(scope: Construct, where: string, call: AnyCall): Sent
   const problem = findProblem(sent) ?? checkWithInstalledSdk(sent)[0];
   if (problem !== undefined) throw misuse(scope, `${where}.${problem}`);
   warnOfJsonBytes(scope, `${where}.parameters`, call.parameters, 'In Go, pass string(bytes)');
-  return { ...sent, parameters: sent.parameters && Object(mapDeeply(sent.parameters, encodeTokenKeys)) };
+  return { ...sent, parameters: sent.parameters && toMembers(mapDeeply(sent.parameters, encodeTokenKeys)) };
 }
 
 /** Returns parameters as JSON can hold them. Tokens stay. */
 export function encodeParameters(parameters: object | undefined): Record<string, unknown> | undefined {
-  return parameters && Object(mapDeeply(parameters, encodeScalar));
+  return parameters && toMembers(mapDeeply(parameters, encodeScalar));
 }
 
 function findProblem(call: SentLook & SentCreate): string | undefined {
   const listGiven = (...names: (keyof typeof call)[]): string[] =>
     names.filter((name) => call[name] !== undefined).map(spellName);
+  // JavaScript does not check types.
+  if (call.parameters && typeof call.parameters !== 'object') {
+    return 'parameters must be an object. Pass the parameters by name, and not as a string of JSON.';
+  }
   for (const name of ['ignoreErrorCodesMatching', 'retryErrorCodesMatching'] as const) {
     if (!isPattern(call[name])) return `${spellName(name)} is not a regular expression: ${call[name]}`;
   }

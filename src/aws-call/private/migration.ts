@@ -9,6 +9,7 @@ import { AwsCustomResource } from 'aws-cdk-lib/custom-resources';
 import { IConstruct } from 'constructs';
 import { encodeParameters } from './calls';
 import { isKnownField } from './installed-sdk';
+import { toMembers } from '../../contract/values';
 import { misuse, spellName } from '../../private/checks';
 import { SETTINGS_ID } from '../../private/provider/function';
 import { resolveResource } from '../../private/template-graph';
@@ -82,7 +83,7 @@ function checkSameSettings(provider: ResourceProvider, singleton: lambda.Functio
   const [theirs, ours] = [singleton, provider.handlerFunction].map((handler) => {
     const resource = findResource(handler);
     const { FunctionName, VpcConfig } = (resource && resolveResource(resource).Properties) ?? {};
-    return { functionName: FunctionName, vpc: Object(VpcConfig).SubnetIds };
+    return { functionName: FunctionName, vpc: toMembers(VpcConfig).SubnetIds };
   });
   for (const name of ['functionName', 'vpc'] as const) {
     if (theirs?.[name] === undefined || isDeepStrictEqual(theirs[name], ours?.[name])) continue;

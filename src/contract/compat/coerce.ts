@@ -4,7 +4,7 @@
  *
  * @see https://json-schema.org/draft/2020-12/json-schema-core
  */
-import { isPlain } from '../values';
+import { isPlain, toMembers } from '../values';
 
 type Schema = Readonly<Record<string, unknown>>;
 
@@ -117,7 +117,7 @@ function applyToList(schema: Schema, list: readonly unknown[], context: Context)
 function applyToObject(schema: Schema, object: Schema, context: Context): Coerced {
   const applyToMember = (name: string, member: unknown): Coerced & { readonly name: string } => {
     const named = getMember(schema.properties, name);
-    const matching = Object.entries(Object(schema.patternProperties))
+    const matching = Object.entries(toMembers(schema.patternProperties))
       .filter(([pattern]) => matches(pattern, name))
       .map(([, part]) => part);
     const parts = named === undefined && matching.length === 0 ? [schema.additionalProperties] : matching;
@@ -170,7 +170,7 @@ function isSentAs(literal: unknown, sent: unknown): boolean {
     return literal === sent || literal === (typeof sent === 'string' ? parseScalar(sent) : (sent ?? null));
   }
   if (Array.isArray(literal) ? !Array.isArray(sent) : !isPlain(sent)) return false;
-  return Object.keys({ ...literal, ...Object(sent) }).every((key) =>
+  return Object.keys({ ...literal, ...toMembers(sent) }).every((key) =>
     isSentAs(getMember(literal, key) ?? null, getMember(sent, key)),
   );
 }
@@ -200,7 +200,7 @@ function matches(pattern: string, name: string): boolean {
 }
 
 function getMember(parent: unknown, key: string): unknown {
-  return Object.getOwnPropertyDescriptor(Object(parent), key)?.value;
+  return Object.getOwnPropertyDescriptor(toMembers(parent), key)?.value;
 }
 
 function toList(value: unknown): readonly unknown[] {

@@ -4,7 +4,9 @@ import { restoreProperties } from '../../wire/property-types';
 import type { AnyContract } from '../contract';
 import { toRedactedIssue } from '../issues';
 import { findOutputIssues } from '../outputs';
+import { toJsonSchema } from '../standard-schema';
 import { convertScalars } from '../validate';
+import { toMembers } from '../values';
 
 type Values = Readonly<Record<string, unknown>>;
 
@@ -43,13 +45,13 @@ export function addOldMembers(contract: AnyContract): AnyContract {
       return { valid: false, issues: result.issues.map((issue) => toRedactedIssue(issue, coerced)) };
     },
     async validateOutputs(returned) {
-      const value: Values = Object(returned);
+      const value = toMembers(returned);
       const issues = findOutputIssues(contract.outputs, value);
       return issues.length === 0 ? { valid: true, value } : { valid: false, issues };
     },
   };
   for (const [name, value] of Object.entries(methods)) Object.defineProperty(contract, name, { value });
   return Object.defineProperty(contract, 'propertiesSchema', {
-    get: () => Object(standard).jsonSchema?.input({ target: 'draft-2020-12' }),
+    get: () => toJsonSchema(contract.properties, 'input'),
   });
 }

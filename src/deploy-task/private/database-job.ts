@@ -6,6 +6,7 @@ import { BoundJob, JobScope } from './bound-job';
 import { BoundDatabase } from './database';
 import { hashForeignDatabase } from './other-stacks';
 import { allowReading, identifySecret } from './secrets';
+import { toMembers } from '../../contract/values';
 import { misuse, spellName } from '../../private/checks';
 import { isSecret } from '../../private/properties/secrets';
 import { resolveResource } from '../../private/template-graph';
@@ -39,7 +40,8 @@ export function passDatabase(
 /** The wrapper would take the variable for that of a local deployment. A blueprint or an aspect may set it, too. */
 function validateEnvironment({ node: { defaultChild: resource } }: lambda.Function): string[] {
   const { Environment } = (CfnResource.isCfnResource(resource) && resolveResource(resource).Properties) || {};
-  if (Object(Environment).Variables?.DATABASE_URL === undefined) return [];
+  const { Variables } = toMembers(Environment);
+  if (toMembers(Variables).DATABASE_URL === undefined) return [];
   return [
     `database sets DATABASE_URL, so remove that from environment and ${spellName('secretArns')}, and let blueprints ` +
       'and aspects skip this function. To set it in a local deployment, pass it with --env.',

@@ -83,6 +83,9 @@ function readEndpoint(scope: Construct, cluster: rds.IDatabaseCluster): rds.Endp
   }
 }
 
+/** The interfaces do not declare the secret, which most of their classes have. */
+type Server = (rds.IDatabaseInstance | rds.IDatabaseCluster) & { readonly secret?: secretsmanager.ISecret };
+
 interface ServerOptions extends JobDatabaseOptions {
   readonly kind: Kind;
   readonly endpoint: rds.Endpoint;
@@ -90,8 +93,8 @@ interface ServerOptions extends JobDatabaseOptions {
 
 function bindServer(
   scope: Construct,
-  server: rds.IDatabaseInstance | rds.IDatabaseCluster,
-  { kind, endpoint, databaseName, secret = Object(server).secret }: ServerOptions,
+  server: Server,
+  { kind, endpoint, databaseName, secret = server.secret }: ServerOptions,
 ): BoundDatabase {
   const { engine, node, connections } = server;
   if (engine !== undefined && !engine.engineType.includes('postgres')) {

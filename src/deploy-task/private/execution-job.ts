@@ -1,5 +1,5 @@
 /** The jobs that run as an execution in Step Functions: a state machine, and a function. */
-import { ArnFormat, Aws, Stack } from 'aws-cdk-lib';
+import { ArnFormat, Aws, Stack, Token } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
@@ -8,6 +8,7 @@ import { BoundJob, checkTarget, JobScope } from './bound-job';
 import { checkForeignRevision } from './other-stacks';
 import { hashParts, listInvokedFunctions, listNeedsOfParts } from './parts';
 import { warnOfEncodedInput } from './warnings';
+import { toMembers } from '../../contract/values';
 import { misuse } from '../../private/checks';
 import { hashFunctionCode } from '../../private/function-hash';
 import { checkInvocable } from '../../private/invocable-function';
@@ -146,9 +147,12 @@ function allowExecutions({ task }: JobScope, stateMachine: sfn.IStateMachine): i
  * @see https://docs.aws.amazon.com/step-functions/latest/dg/encryption-at-rest.html
  */
 function allowKey(stateMachine: sfn.StateMachine | undefined): iam.PolicyStatement[] {
-  const { kmsKeyId } = Object(Object(stateMachine?.node.defaultChild).encryptionConfiguration);
+  const { encryptionConfiguration } = toMembers(stateMachine?.node.defaultChild);
+  const { kmsKeyId } = toMembers(encryptionConfiguration);
   if (kmsKeyId === undefined) return [];
-  return [new iam.PolicyStatement({ actions: ['kms:Decrypt', 'kms:GenerateDataKey'], resources: [kmsKeyId] })];
+  return [
+    new iam.PolicyStatement({ actions: ['kms:Decrypt', 'kms:GenerateDataKey'], resources: [Token.asString(kmsKeyId)] }),
+  ];
 }
 
 /** The job waits until these functions have their new code (lambda/deploy-task/functions.ts). */
@@ -171,5 +175,6 @@ function findLogGroup(fn: lambda.IFunction): string | undefined {
   const unqualified = toUnqualified(fn);
   const resource = unqualified.permissionsNode.defaultChild;
   if (!(resource instanceof lambda.CfnFunction)) return undefined;
-  return Object(resource.loggingConfig).logGroup ?? `/aws/lambda/${unqualified.functionName}`;
+  const { logGroup } = toMembers(resource.loggingConfig);
+  return Token.asString(logGroup ?? `/aws/lambda/${unqualified.functionName}`);
 }

@@ -1,6 +1,7 @@
 /** Checks the options of `Job.fromHandler`. */
 import { Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
+import { toMembers } from '../../contract/values';
 import { checkDuration, checkIs, describeValue, misuse, spellName } from '../../private/checks';
 import { checkProviderProps } from '../../private/provider/checks';
 import { ProviderHandler } from '../../provider-handler';
@@ -76,7 +77,7 @@ export function checkHandlerJob(scope: Construct, handler: ProviderHandler, opti
 
 function checkSecrets(scope: Construct, { secretArns = {}, environment = {} }: HandlerJobOptions): void {
   for (const [name, secret] of Object.entries(secretArns)) {
-    if (Object(secret).secretArn === undefined) {
+    if (toMembers(secret).secretArn === undefined) {
       throw misuse(
         scope,
         `${spellName('secretArns')} must have a secret for ${name}, but it has ${describeValue(secret)}. Pass the ` +

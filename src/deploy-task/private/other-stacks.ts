@@ -8,6 +8,7 @@
 import { CfnParameter, CfnResource, Lazy, Reference, Stack } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { DependencyGraph } from './graph';
+import { toMembers } from '../../contract/values';
 import { spellName } from '../../private/checks';
 import { findRootStack } from '../../private/permissions/stack-queries';
 import { findReferencedResources, findReferences, resolveKeepingReferences } from '../../private/template-graph';
@@ -95,8 +96,8 @@ function warnOfExport(task: Construct, revision: CfnResource): void {
 /** The value of another stack's parameter is in no template, so nothing changes in the task's. */
 function warnOfParameters(task: Construct, revision: CfnResource): void {
   const references = new Map<string, Reference>();
-  const { ContainerDefinitions: containers } = Object(resolveKeepingReferences(revision, revision, references));
-  const images = JSON.stringify([containers].flat().map((container) => Object(container).Image));
+  const { ContainerDefinitions: containers } = toMembers(resolveKeepingReferences(revision, revision, references));
+  const images = JSON.stringify([containers].flat().map((container) => toMembers(container).Image));
   const [parameter] = [...references]
     .filter(([key, { target }]) => target instanceof CfnParameter && images.includes(JSON.stringify(key)))
     .map(([, { target }]) => target.node.path);

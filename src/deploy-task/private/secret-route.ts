@@ -9,6 +9,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
 import { listResources } from './graph';
 import { coversPort, includes, listIds, listRules } from './rules';
+import { toMembers } from '../../contract/values';
 import { spellName } from '../../private/checks';
 import { findReferencedResources, resolveKeepingReferences } from '../../private/template-graph';
 import { addWarning } from '../../private/warnings';
@@ -21,7 +22,7 @@ export function warnOfUnreachableSecrets(scope: Construct, fn: lambda.Function):
     validate: () => {
       const resources = listResources([scope.node.root]);
       if (fn.isBoundToVpc) warnOfClosedGroups(scope, fn.connections.securityGroups, resources);
-      const subnet = findReferencedResources(Object(fn.node.defaultChild).vpcConfig, fn)
+      const subnet = findReferencedResources(toMembers(fn.node.defaultChild).vpcConfig, fn)
         .filter((one) => one instanceof ec2.CfnSubnet)
         .find((one) => !hasRoute(one, resources) && !hasEndpoint(one, resources));
       if (subnet === undefined) return [];

@@ -9,6 +9,7 @@ import { Construct } from 'constructs';
 import { JobScope } from './bound-job';
 import { listResources } from './graph';
 import { findParts } from './parts';
+import { toMembers } from '../../contract/values';
 import { spellName } from '../../private/checks';
 import { warnOfJsonBytes } from '../../private/json-bytes';
 import { findRootStack } from '../../private/permissions/stack-queries';
@@ -22,8 +23,9 @@ import { DeployTaskProps, Runs } from '../deploy-task-props';
 export function warnOfEncodedInput({ task, prop }: JobScope, name: string, value: unknown): void {
   if (typeof value !== 'string') return warnOfJsonBytes(task, `${prop}.${name}`, value);
   // `Stack.toJsonString` returns a token, which resolves to a string or joins several.
-  const { 'Fn::Join': [, [first] = []] = [] } = Object(Stack.of(task).resolve(value));
-  if (!/^\s*(?:\{\s*["}]|\[\s*["[\]{\d])/.test(String(first ?? Stack.of(task).resolve(value)))) return;
+  const resolved: unknown = Stack.of(task).resolve(value);
+  const [, first] = [toMembers(resolved)['Fn::Join']].flat(2);
+  if (!/^\s*(?:\{\s*["}]|\[\s*["[\]{\d])/.test(String(first ?? resolved))) return;
   addWarning(
     task,
     'encodedInput',
@@ -96,7 +98,7 @@ export interface TemplateContainer {
 /** Returns nothing for an imported task definition. */
 export function listContainers({ node: { defaultChild: resource } }: ecs.ITaskDefinition): TemplateContainer[] {
   if (!(resource instanceof ecs.CfnTaskDefinition)) return [];
-  const { ContainerDefinitions: containers } = Object(resolveKeepingReferences(resource, resource, new Map()));
+  const { ContainerDefinitions: containers } = toMembers(resolveKeepingReferences(resource, resource, new Map()));
   return Array.isArray(containers) ? containers : [];
 }
 

@@ -4,6 +4,7 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { Construct, IConstruct } from 'constructs';
+import { toMembers } from '../../contract/values';
 
 /**
  * The metadata key under which cdk-nag 3 and the CDK's own validations look for acknowledged findings
@@ -80,8 +81,8 @@ const explanations = new WeakMap<iam.PolicyStatement, Readonly<Record<string, st
 export function formatForFindings(arn: unknown): string {
   // The CDK's validation also rejects a template that has `${…}` outside an `Fn::Sub`.
   if (typeof arn === 'string') return arn.replaceAll('${', '<').replaceAll('}', '>');
-  const { Ref: name, 'Fn::GetAtt': attribute, 'Fn::Join': join, ...others } = Object(arn);
-  const inner: unknown = others['Fn::Sub'] ?? others['Fn::ImportValue'];
+  const { Ref: name, 'Fn::GetAtt': attribute, 'Fn::Join': join, ...others } = toMembers(arn);
+  const inner = others['Fn::Sub'] ?? others['Fn::ImportValue'];
   if (inner !== undefined) return formatForFindings(inner);
   if (Array.isArray(join)) return join[1].map(formatForFindings).join(join[0]);
   if (name === undefined && attribute === undefined) return JSON.stringify(arn);

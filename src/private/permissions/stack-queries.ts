@@ -2,6 +2,7 @@
 import { Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { IConstruct } from 'constructs';
+import { toMembers } from '../../contract/values';
 
 /** @param actions such as `DescribeStacks` */
 export function allowStackQueries(actions: readonly string[], stacks: readonly Stack[]): iam.PolicyStatement {
@@ -13,7 +14,7 @@ export function allowStackQueries(actions: readonly string[], stacks: readonly S
 
 /** Whether roles are created outside the app (`Role.customizeRoles`), before the stack has an ID. */
 export function usesPrecreatedRoles(scope: IConstruct): boolean {
-  const { preventSynthesis } = Object(scope.node.tryGetContext('@aws-cdk/iam:customizeRoles'));
+  const { preventSynthesis } = toMembers(scope.node.tryGetContext('@aws-cdk/iam:customizeRoles'));
   return preventSynthesis === true;
 }
 

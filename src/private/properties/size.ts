@@ -2,7 +2,7 @@
 import { CfnResource } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { isIntrinsic } from './secrets';
-import { isPlain } from '../../contract/values';
+import { isPlain, toMembers } from '../../contract/values';
 import { BUCKET_OBJECT_TYPE } from '../../wire/s3';
 import { misuse, Where } from '../checks';
 import { MAX_EVENT_BYTES, MAX_MESSAGE_BYTES, MAX_RECORD_BYTES, MAX_STATE_BYTES } from '../quotas';
@@ -126,7 +126,7 @@ function toSentJson(value: unknown, evaluate: (intrinsic: unknown) => string): s
 
 /** Concatenates the literal parts of an `Fn::Join`. */
 function extractLiterals(intrinsic: unknown): string {
-  const { 'Fn::Join': join } = Object(intrinsic);
+  const { 'Fn::Join': join } = toMembers(intrinsic);
   const parts: unknown[] = [join].flat(2);
   return parts.filter((part) => typeof part === 'string').join('');
 }

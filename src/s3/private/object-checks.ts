@@ -43,7 +43,7 @@ export function checkObjectProps(scope: Construct, props: BucketObjectProps): vo
       `${spellName('serviceTimeout')} is the old name of timeout, but both are set. Keep only timeout.`,
     );
   }
-  const { bucket, key, source }: Partial<BucketObjectProps> = Object(props);
+  const { bucket, key, source } = props;
   checkIs(scope, bucket, BUCKET);
   checkIs(scope, source, {
     name: 'source',

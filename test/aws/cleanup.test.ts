@@ -1,9 +1,10 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { DescribeStackResourcesCommand } from '@aws-sdk/client-cloudformation';
+import { DescribeStackResourcesCommand, type StackEvent } from '@aws-sdk/client-cloudformation';
 import { Account, STACK_TYPE, useOnly } from './account';
 import { cleanUp, findLeftovers, type Leftover, splitRunsByAge } from './cleanup';
 import { type Part, playSession } from './session';
+import { getPort } from '../support/port';
 
 const RUN = 'resource-kit-test-1a2b3c';
 
@@ -25,7 +26,7 @@ async function withAccount<Result>(
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const environment = jest.replaceProperty(process, 'env', { ...process.env });
-  useOnly(`http://127.0.0.1:${Object(server.address()).port}`);
+  useOnly(`http://127.0.0.1:${getPort(server)}`);
   try {
     return await work(new Account(new AbortController().signal));
   } finally {
@@ -94,11 +95,15 @@ test.each([
   async (usesLibrary, result) => {
     const play: Part['play'] = async () => ({ id: 'it', result: 'passed', note: '' });
     const part: Part = { id: 'it', group: 'cases', minutes: 1, cents: 1, usesLibrary, play };
-    const event = Object({
+    const event: StackEvent = {
+      StackId: undefined,
+      StackName: undefined,
+      EventId: undefined,
+      Timestamp: undefined,
       LogicalResourceId: 'Thing',
       ResourceType: 'Custom::Thing',
       ResourceStatus: 'DELETE_FAILED',
-    });
+    };
 
     const [verdict] = await withAccount({}, async (account) => {
       jest.spyOn(account, 'createBucket').mockResolvedValue();

@@ -4,6 +4,7 @@ import { DeleteLogGroupCommand, paginateDescribeLogGroups } from '@aws-sdk/clien
 import * as s3 from '@aws-sdk/client-s3';
 import { type Account, parseRun, STACK_TYPE } from './account';
 import type { Verdict } from './session';
+import { toRecord } from '../../lambda/shared/values';
 
 export interface Leftover {
   readonly kind: keyof typeof DELETERS;
@@ -113,7 +114,7 @@ async function discardStack(account: Account, StackName: string): Promise<void> 
   }
   await account.deleteStack(StackName, { RetainResources }).catch(async (error: unknown) => {
     // Whether an express stack accepts a plain request is one of the questions.
-    if (DeploymentConfig?.Mode !== 'EXPRESS' || Object(error).name !== 'ValidationError') throw error;
+    if (DeploymentConfig?.Mode !== 'EXPRESS' || toRecord(error).name !== 'ValidationError') throw error;
     await account.deleteStack(StackName, { RetainResources, DeploymentConfig: { Mode: 'EXPRESS' } });
   });
 }

@@ -6,6 +6,7 @@
 import type { ProbeStack } from './probe';
 import { type Answer, GAPS, type Question } from './question';
 import { ROLLBACK_QUESTIONS } from './rollback-questions';
+import { toRecord } from '../../lambda/shared/values';
 
 /** `local/` simulates express mode as `--no-rollback`, so these are asked in both modes. */
 const WITHOUT_ROLLBACK = [
@@ -57,7 +58,7 @@ const ONLY_IN_EXPRESS_MODE: readonly Question[] = [
         const status = await stack.account.continueRollback(stack.name, ['Thing']);
         return { did: `ended in ${status}`, reading: status === 'UPDATE_ROLLBACK_COMPLETE' ? 'continued' : undefined };
       } catch (error) {
-        if (Object(error).name !== 'ValidationError') throw error;
+        if (toRecord(error).name !== 'ValidationError') throw error;
         return { did: String(error), reading: 'rejected' };
       }
     },
@@ -95,7 +96,7 @@ async function failAndDelete(stack: ProbeStack, Fails: 'Create' | 'Update'): Pro
     await stack.account.deleteStack(stack.name);
     return { did: 'deleted the stack', reading: 'deleted' };
   } catch (error) {
-    if (Object(error).name !== 'ValidationError') throw error;
+    if (toRecord(error).name !== 'ValidationError') throw error;
     return { did: `in ${StackStatus}: ${error}`, reading: 'rejected' };
   }
 }

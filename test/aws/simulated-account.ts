@@ -39,14 +39,17 @@ export class SimulatedAccount extends Account {
   }
 
   override async events(): Promise<readonly StackEvent[]> {
-    return (this.cloud?.events ?? []).map(({ logicalId, physicalId, status, reason }) =>
-      Object({
-        LogicalResourceId: logicalId,
-        PhysicalResourceId: physicalId,
-        ResourceStatus: status,
-        ResourceStatusReason: reason,
-      }),
-    );
+    // @ts-expect-error the SDK's type lacks the statuses of a stack's cleanup, which its events do have
+    return (this.cloud?.events ?? []).map(({ logicalId, physicalId, status, reason }) => ({
+      StackId: undefined,
+      StackName: undefined,
+      EventId: undefined,
+      Timestamp: undefined,
+      LogicalResourceId: logicalId,
+      PhysicalResourceId: physicalId,
+      ResourceStatus: status,
+      ResourceStatusReason: reason,
+    }));
   }
 
   async close(): Promise<void> {

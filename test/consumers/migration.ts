@@ -9,6 +9,7 @@ import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import * as path from 'node:path';
 import { promisify } from 'node:util';
+import { toRecord } from '../../lambda/shared/values';
 import { EmbeddedDatabase } from '../fakes/embedded-database';
 
 const exec = promisify(execFile);
@@ -32,7 +33,7 @@ async function run(cwd: string, cli: string): Promise<void> {
   const deploy = async (): Promise<string> => {
     await exec('python3', ['app.py'], { cwd, env: { ...process.env, CDK_OUTDIR: 'cdk.out' } });
     const options = ['--state', 'local.json', '--logs', ...variables];
-    const { stdout, stderr } = await exec(cli, ['deploy', 'cdk.out', ...options], { cwd }).catch(Object);
+    const { stdout, stderr } = await exec(cli, ['deploy', 'cdk.out', ...options], { cwd }).catch(toRecord);
     return `${stdout}${stderr}`;
   };
   try {

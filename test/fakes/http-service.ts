@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { toMembers } from '../../src/contract/values';
 
 export interface ServiceRequest {
   readonly method: string;
@@ -54,7 +55,7 @@ export abstract class HttpService {
       method,
       headers,
       url,
-      body: sent === '' ? {} : Object(JSON.parse(sent)),
+      body: sent === '' ? {} : toMembers(JSON.parse(sent)),
     });
     this.onResponse?.(`${method} ${url.pathname} ${status}`);
     if (delivery.isLost) return void response.destroy();

@@ -9,6 +9,7 @@ import { Duration, Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as ssm from 'aws-cdk-lib/aws-ssm';
+import { toRecord } from '../../lambda/shared/values';
 import { LocalCloudFormation } from '../../local/local-cloudformation';
 import { LocalCloudFormationOptions } from '../../local/local-cloudformation-options';
 import {
@@ -202,7 +203,7 @@ test("a function that does not use this package's runtime is polled, too", async
 });
 
 test('a Create that Lambda delivers twice is polled once', async () => {
-  const isCreate = (payload: unknown) => Object(payload).RequestType === 'Create';
+  const isCreate = (payload: unknown) => toRecord(payload).RequestType === 'Create';
   const faults = { duplicates: ({ payload }: { readonly payload: unknown }) => Number(isCreate(payload)) };
   const cloud = aStack({ Looks: 2 }, { lambda: { environment: { WORLD: world }, faults } });
 

@@ -14,6 +14,7 @@ import { createCertificate } from '../../local/store/certificate';
 import { DATABASE_VARIABLES } from '../../src/wire/deploy-task';
 import { withCloudFormation } from '../examples/support';
 import { aFolder, removeTemporaryFolders, ROOT, temporaryFolder } from '../src/support';
+import { getPort } from '../support/port';
 import { DeployTask, Job, JobDatabase, ProviderHandler } from 'cdk-custom-resource-kit';
 import type { LocalCloudFormation, LocalCloudFormationOptions, StackResult } from 'cdk-custom-resource-kit/local';
 
@@ -103,7 +104,7 @@ async function withStall(test: (port: string) => Promise<void>): Promise<void> {
     void resumed.then(() => forward(client));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  await test(String(Object(server.address()).port)).finally(() => {
+  await test(String(getPort(server))).finally(() => {
     server.close();
     for (const socket of sockets) socket.destroy();
   });

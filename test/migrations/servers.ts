@@ -6,6 +6,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { createCertificate } from '../../local/store/certificate';
+import { getPort } from '../support/port';
 
 /** It needs escaping in a URL and in `alembic.ini`. */
 export const PASSWORD = 'p@ss/w:rd%41?# $';
@@ -103,7 +104,7 @@ async function stop(server: ChildProcess, folder: string): Promise<void> {
 async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const { port } = Object(server.address());
+  const port = getPort(server);
   server.close();
   return port;
 }

@@ -9,6 +9,7 @@ import { DatabaseUserStack, DatabaseUserStackProps } from '../../examples/databa
 import { synthesize, withCloudFormation } from '../examples/support';
 import { EmbeddedDatabase } from '../fakes/embedded-database';
 import { runCli } from '../local/cli/support/run-cli';
+import { getPort } from '../support/port';
 
 useInstallers();
 
@@ -82,7 +83,7 @@ test('it passes the check', async () => {
   await once(observer, 'listening');
   const get = [
     'import socket, sys',
-    `connection = socket.create_connection(("127.0.0.1", ${Object(observer.address()).port}))`,
+    `connection = socket.create_connection(("127.0.0.1", ${getPort(observer)}))`,
     'connection.sendall(sys.argv[1].encode())',
     'print(connection.makefile().read() or sys.exit(1))',
   ].join('; ');

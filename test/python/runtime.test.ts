@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { aPythonFunction, PYTHON, withoutPackages } from './support';
+import { toRecord } from '../../lambda/shared/values';
 import { FunctionDefinition } from '../../local/lambda/function-definition';
 import { InvocationResult } from '../../local/lambda/invocation';
 import { listen } from '../fakes/response-server';
@@ -223,8 +224,8 @@ def handler(event, context):
       trace: expect.stringMatching(/^Root=1-[0-9a-f]{8}-[0-9a-f]{24};Parent=[0-9a-f]{16};Sampled=0$/),
       execution: 'AWS_Lambda_python3.13',
     });
-    expect(Object(payload).remaining).toBeGreaterThan(0);
-    expect(Object(payload).remaining).toBeLessThanOrEqual(10_000);
+    expect(toRecord(payload).remaining).toBeGreaterThan(0);
+    expect(toRecord(payload).remaining).toBeLessThanOrEqual(10_000);
   });
 
   test('what a function prints and logs is kept by invocation', async () => {

@@ -10,6 +10,7 @@ import { parseCodeBlocks } from './code-blocks';
 import { aResource, InProcessStack, loadSample, readPage, RETAIN } from './in-process-stack';
 import { defineHandler, defineHandlers, type LambdaHandler } from '../../lambda/runtime';
 import type { Handlers, PlainHandlers } from '../../lambda/runtime/handlers';
+import { toRecord } from '../../lambda/shared/values';
 import { LocalResource, succeeded } from '../../local';
 import { AwsCall, ProviderHandler, ProviderTransport, ResourceProvider, TypedCustomResource } from '../../src';
 import { defineResource } from '../../src/contract';
@@ -560,7 +561,7 @@ describe('operate/troubleshooting.md', () => {
     };
     const before = synthesize((stack) => add(stack, ''));
     const logicalIds = ['User', 'Call'].map((name) => Object.keys(before).find((id) => id.startsWith(name)) ?? '');
-    const [functionId] = Object(before[logicalIds[0]!]?.Properties?.ServiceToken)['Fn::GetAtt'];
+    const [functionId] = [toRecord(before[logicalIds[0]!]?.Properties?.ServiceToken)['Fn::GetAtt']].flat().map(String);
 
     const after = synthesize((stack) => {
       for (const [index, resource] of add(stack, 'Renamed', functionId).entries()) {

@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import { parseCodeBlocks } from './code-blocks';
 import { loadSample } from './in-process-stack';
 import { defineHandler } from '../../lambda/runtime';
+import { toRecord } from '../../lambda/shared/values';
 import { LocalResource, succeeded } from '../../local';
 
 const ROOT = path.join(__dirname, '..', '..');
@@ -51,10 +52,11 @@ test.each([
     deleteRecord: async (name: string) => void records.delete(name),
   }).kind!;
   const create: typeof handlers.create = async (request) => ({
-    ...Object(await handlers.create(request)),
+    ...toRecord(await handlers.create(request)),
     outputs: { large: request.requestType === 'Update' ? 'x'.repeat(5000) : '' },
   });
-  const resource = new LocalResource(defineHandler(Object({ ...handlers, create })));
+  // @ts-expect-error the type of a loaded handler does not show which methods it has
+  const resource = new LocalResource(defineHandler({ ...handlers, create }));
   const properties = { name: 'www', value: '192.0.2.1' };
   if (movedId === undefined) succeeded(await resource.create(properties));
   else await resource.importThing(movedId, properties);

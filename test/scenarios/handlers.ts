@@ -6,6 +6,7 @@ import type { DefinedHandler } from '../../lambda/runtime/define-handler';
 import type { LastUpdates } from '../../lambda/runtime/update/last-updates';
 import type { PollEvent } from '../../lambda/shared/protocol/poll';
 import type { Put } from '../../lambda/shared/protocol/put';
+import { toRecord } from '../../lambda/shared/values';
 import type { CustomResourceRequest } from '../../local/cloudformation/protocol/request';
 import type { Process } from '../readme/in-process-stack';
 import { aFailure, aSuccess, relayed } from '../support/records';
@@ -162,9 +163,10 @@ export const TYPESCRIPT: Kind = {
   },
 };
 
-function toRequest(event: CustomResourceRequest): Request {
-  const physicalResourceId = event.RequestType === 'Create' ? '' : event.PhysicalResourceId;
-  return { properties: event.ResourceProperties, physicalResourceId, owner: event.LogicalResourceId };
+function toRequest(event: object): Request {
+  const { RequestType, PhysicalResourceId, ResourceProperties, LogicalResourceId } = toRecord(event);
+  const physicalResourceId = RequestType === 'Create' ? '' : String(PhysicalResourceId);
+  return { properties: toRecord(ResourceProperties), physicalResourceId, owner: String(LogicalResourceId) };
 }
 
 /** A function that follows docs/providers/relay-provider.md: it replaces a thing itself, and guards its Delete. */
@@ -173,7 +175,7 @@ export const RELAYED: Kind = {
   start(shape, service): Process {
     const { create, update, remove, poll, find } = createMethods(shape, service);
     const handle = async (event: CustomResourceRequest | PollEvent): Promise<Result> => {
-      if (event.RequestType === 'Poll') return poll(toRequest(Object(event.Request)), event.Poll.Pending);
+      if (event.RequestType === 'Poll') return poll(toRequest(event.Request), event.Poll.Pending);
       const request = toRequest(event);
       const { physicalResourceId: id, properties } = request;
       if (event.RequestType === 'Delete') return shape.lookup === 'id' || id === properties.name ? remove(request) : {};

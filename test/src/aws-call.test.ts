@@ -478,7 +478,7 @@ describe('a migration', () => {
     const stack = aStack();
     const value = new AwsCall(stack, 'Call', { ...props, migratedFromAwsCustomResource: true }).getResponseField('ARN');
     if (reader === 'own stack') new CfnOutput(stack, 'Arn', { value });
-    if (reader === 'other stack') new CfnOutput(new Stack(Object(stack.node.scope), 'Other'), 'Arn', { value });
+    if (reader === 'other stack') new CfnOutput(new Stack(stack.node.scope, 'Other'), 'Arn', { value });
 
     const warning = Match.stringLikeRegexp('The stack reads "ARN" from the response of onCreate.*Add an onRead');
     expect(Annotations.fromStack(stack).findWarning('/Stack/Call', warning)).toHaveLength(isLost ? 1 : 0);

@@ -6,6 +6,7 @@ import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { aHandler, aProvider, aStack, captureMessage, removeTemporaryFolders, getResources, theOne } from './support';
+import { toRecord } from '../../lambda/shared/values';
 import {
   BucketObject,
   IResourceProvider,
@@ -244,7 +245,7 @@ test("fifty polled providers stay within every role's quota, and each can be inv
   /** Replaces each reference with a string as long as the longest function ARN. */
   const substitute = (document: unknown) =>
     JSON.stringify(document, (_key, part) =>
-      Object(part)['Fn::GetAtt'] === undefined && Object(part).Ref === undefined ? part : 'x'.repeat(122),
+      toRecord(part)['Fn::GetAtt'] === undefined && toRecord(part).Ref === undefined ? part : 'x'.repeat(122),
     );
 
   for (const [
@@ -258,7 +259,7 @@ test("fifty polled providers stay within every role's quota, and each can be inv
     );
     const documents = [
       ...attached.map(([, { Properties }]) => Properties.PolicyDocument),
-      ...[Policies].flat().map((policy) => Object(policy).PolicyDocument),
+      ...[Policies].flat().map((policy) => toRecord(policy).PolicyDocument),
     ];
     expect(documents.map((document) => substitute(document)).join('').length).toBeLessThanOrEqual(10_240);
   }

@@ -413,7 +413,8 @@ describe('an imported function', () => {
 });
 
 test('a ProviderHandler instead of a function is an error', () => {
-  expect(captureMessage(() => aRelay(aStack(), Object(aHandler())))).toBe(
+  // @ts-expect-error JavaScript does not check types
+  expect(captureMessage(() => aRelay(aStack(), aHandler()))).toBe(
     'Stack/Relay: handler must be a Lambda function, but it is a ProviderHandler. To use a ProviderHandler, ' +
       'create a ResourceProvider instead.',
   );

@@ -276,7 +276,8 @@ describe('props', () => {
     ['timeout with a fraction', () => ({ timeout: Duration.millis(1500) }), /timeout .* 1 second 500 millis/],
     [
       'timeout as a number',
-      () => Object({ timeout: 30 }),
+      // @ts-expect-error JavaScript does not check types
+      () => ({ timeout: 30 }),
       'timeout must be a Duration, but it is 30. Pass Duration.seconds(…).',
     ],
     [
@@ -360,29 +361,34 @@ describe('props', () => {
     ],
     [
       'an undefined environment variable',
-      () => ({ environment: Object({ TABLE: undefined }) }),
+      // @ts-expect-error JavaScript does not check types
+      () => ({ environment: { TABLE: undefined } }),
       'The environment variable TABLE must be a string, but it is undefined. Give it a value, or omit it.',
     ],
     [
       'a path instead of a handler',
-      () => Object({ handler: 'lib/user.handler.ts' }),
+      // @ts-expect-error JavaScript does not check types
+      () => ({ handler: 'lib/user.handler.ts' }),
       'handler must be a ProviderHandler, but it is "lib/user.handler.ts". Use a method of ProviderHandler to ' +
         'load a file or folder. To use your own function, create a RelayProvider.',
     ],
     [
       'a transport by its name',
-      () => Object({ transport: 'sns' }),
+      // @ts-expect-error JavaScript does not check types
+      () => ({ transport: 'sns' }),
       'transport must be a ProviderTransport, but it is "sns". Pass ProviderTransport.snsTopic(), or omit it.',
     ],
     [
       'one statement instead of a list',
-      () => Object({ initialPolicy: new iam.PolicyStatement() }),
+      // @ts-expect-error JavaScript does not check types
+      () => ({ initialPolicy: new iam.PolicyStatement() }),
       'initialPolicy must be a list of statements, but it is a PolicyStatement. Wrap it in a list.',
     ],
     ['no handler', () => ({ handler: undefined }), /handler .*ProviderHandler.* undefined/],
     [
       'a function instead of a handler',
-      (stack) => Object({ handler: lambda.Function.fromFunctionName(stack, 'Users', 'users') }),
+      // @ts-expect-error JavaScript does not check types
+      (stack) => ({ handler: lambda.Function.fromFunctionName(stack, 'Users', 'users') }),
       /handler .*ProviderHandler.* Stack\/Users/,
     ],
     [

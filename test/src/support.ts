@@ -76,6 +76,7 @@ interface TemplateResource {
   readonly Type: string;
   readonly Properties: Record<string, unknown>;
   readonly DependsOn?: string[];
+  readonly Condition?: string;
 }
 
 const synthesized = new WeakMap<Stack, Record<string, TemplateResource>>();

@@ -1,5 +1,6 @@
 /** Invocation records, as Lambda sends them to a destination. */
 import { SERVICE_TOKEN } from './requests';
+import { toRecord } from '../../lambda/shared/values';
 
 export function aFailure(event: unknown, errorType: string, errorMessage: string, more: object = {}): unknown {
   return {
@@ -52,6 +53,6 @@ export const RELAY_ARN = `${SERVICE_TOKEN}:custom-resource-kit-relay-0123456789a
 
 /** Turns a record into that of a function behind a `RelayProvider`. */
 export function relayed(record: unknown): unknown {
-  const { requestContext } = Object(record);
-  return { ...Object(record), requestContext: { ...requestContext, functionArn: RELAY_ARN } };
+  const { requestContext } = toRecord(record);
+  return { ...toRecord(record), requestContext: { ...toRecord(requestContext), functionArn: RELAY_ARN } };
 }

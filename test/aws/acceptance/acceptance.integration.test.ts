@@ -7,6 +7,7 @@ import { type Case, DATA, OUTPUT, REPLACED, THING } from './case';
 import { CASES, type Deployable, playLifecycle } from './lifecycle';
 import { defineStack, SIBLING_REASON } from './synth';
 import { toRecord } from '../../../local/json';
+import { toMembers } from '../../../src/contract/values';
 import { removeTemporaryFolders, temporaryFolder } from '../../src/support';
 import { PREFIX } from '../account';
 import * as kit from 'cdk-custom-resource-kit';
@@ -82,15 +83,16 @@ const PROMISES: Readonly<Record<string, (synthesized: Synthesized) => boolean>> 
 };
 
 describe('the cases', () => {
-  const factories: Record<string, () => unknown> = Object(kit.Job);
-  const kinds = Object.getOwnPropertyNames(kit.Job).filter((name) => typeof factories[name] === 'function');
+  const isFactory = (name: string): name is Exclude<keyof typeof kit.Job, 'prototype'> =>
+    typeof toMembers(kit.Job)[name] === 'function';
+  const kinds = Object.getOwnPropertyNames(kit.Job).filter(isFactory);
   let unusedKinds: readonly string[] = [];
   let cases: readonly Synthesized[] = [];
   const listAll = (type: string) =>
     cases.flatMap(({ tested, list }) => list(type).map((resource) => ({ id: tested.id, ...resource })));
 
   beforeAll(() => {
-    const spies = kinds.map((name) => [name, jest.spyOn(factories, name)] as const);
+    const spies = kinds.map((name) => [name, jest.spyOn(kit.Job, name)] as const);
     cases = CASES.map(synthesize);
     unusedKinds = spies.filter(([, spy]) => spy.mock.calls.length === 0).map(([name]) => name);
   });
@@ -98,7 +100,7 @@ describe('the cases', () => {
   test('use every exported construct, and every kind of job', () => {
     const used = new Set<unknown>(cases.flatMap(({ constructs }) => constructs.map(({ constructor }) => constructor)));
 
-    const classes = Object.entries(kit).filter(([, value]) => Object(value).prototype instanceof Construct);
+    const classes = Object.entries(kit).filter(([, value]) => toMembers(value).prototype instanceof Construct);
     expect([classes.length > 0, kinds.length > 0]).toEqual([true, true]);
     expect(classes.filter(([, type]) => !used.has(type)).map(([name]) => name)).toEqual([]);
     expect(unusedKinds).toEqual([]);

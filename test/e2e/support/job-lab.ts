@@ -5,9 +5,10 @@
 import { once } from 'node:events';
 import { createServer, request as httpRequest, type IncomingMessage, type ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { Lambda } from '@aws-sdk/client-lambda';
+import { Lambda, Runtime } from '@aws-sdk/client-lambda';
 import { SFN } from '@aws-sdk/client-sfn';
 import { ACCOUNT, JobPermissions, type Call } from './job-permissions';
+import { toRecord } from '../../../lambda/shared/values';
 import { LocalCloudFormation, type StackResult } from '../../../local';
 import type { ResourceOperation } from '../../../local/cloudformation/resources/aws-resource';
 import { formatAddress, listenOnLoopback } from '../../../local/loopback';
@@ -87,17 +88,24 @@ export class JobLab {
 
   /** local/ keeps functions and state machines to itself. Of the functions, only the job's has a name. */
   private async copyToEngine({ operation, type, properties }: ResourceOperation): Promise<void> {
-    const { StateMachineName: name, DefinitionString: definition, RoleArn: roleArn } = Object(properties);
+    const read = (property: string): string => String(properties[property]);
+    const [name, definition, roleArn] = [read('StateMachineName'), read('DefinitionString'), read('RoleArn')];
     if (type === 'AWS::StepFunctions::StateMachine' && !POLLING.test(name)) {
       const [sfn, stateMachineArn] = [new SFN(), `arn:aws:states:us-east-1:${ACCOUNT}:stateMachine:${name}`];
       if (operation === 'Create') await sfn.createStateMachine({ name, definition, roleArn });
       if (operation === 'Update') await sfn.updateStateMachine({ stateMachineArn, definition });
       if (operation === 'Delete') await sfn.deleteStateMachine({ stateMachineArn });
     }
-    const { FunctionName, Code, Handler, Role, Runtime, Timeout } = Object(properties);
-    if (type === 'AWS::Lambda::Function' && FunctionName !== undefined) {
-      const [lambda, ZipFile] = [new Lambda(), aZip({ 'index.js': Code.ZipFile })];
-      const settings = { FunctionName, Handler, Role, Runtime, Timeout };
+    const { FunctionName, Code, Timeout } = properties;
+    if (type === 'AWS::Lambda::Function' && typeof FunctionName === 'string') {
+      const [lambda, ZipFile] = [new Lambda(), aZip({ 'index.js': String(toRecord(Code).ZipFile) })];
+      const settings = {
+        FunctionName,
+        Handler: read('Handler'),
+        Role: read('Role'),
+        Runtime: Object.values(Runtime).find((one) => one === properties.Runtime),
+        Timeout: Timeout === undefined ? undefined : Number(Timeout),
+      };
       if (operation === 'Create') await lambda.createFunction({ ...settings, Code: { ZipFile } });
       if (operation === 'Update') await lambda.updateFunctionCode({ FunctionName, ZipFile });
       if (operation === 'Delete') await lambda.deleteFunction({ FunctionName });

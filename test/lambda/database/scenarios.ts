@@ -5,9 +5,11 @@ import { writeFileSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { toRecord } from '../../../lambda/shared/values';
 import { DATABASE_VARIABLES, DATABASE_WRAPPER } from '../../../src/wire/deploy-task';
 import { HttpService, type ServiceResponse } from '../../fakes/http-service';
 import { removeTemporaryFolders } from '../../src/support';
+import { getPort } from '../../support/port';
 
 export const PASSWORD = 'p@ss/w:rd%41?#"\'é $';
 
@@ -40,7 +42,7 @@ export function describeWrapper({ tls: [query, mode], prepare }: Language): void
   /** What the server does with the next connections. Afterwards, it responds as PostgreSQL does. */
   let reactions: ((socket: Socket) => void)[];
   let isNameGiven: boolean;
-  const findPort = (): string => String(Object(server.address()).port);
+  const findPort = (): string => String(getPort(server));
 
   beforeEach(async () => {
     secrets = await new Secrets().start();
@@ -76,8 +78,10 @@ export function describeWrapper({ tls: [query, mode], prepare }: Language): void
       [DATABASE_VARIABLES.secret]: 'admin',
       ...variables,
     };
-    const { stdout, stderr, code } = await promisify(execFile)(command, args, { cwd, env }).catch(Object);
-    return code === undefined ? stdout + stderr : `FAILED ${stdout}${stderr}`;
+    const { stdout, stderr, code } = toRecord(
+      await promisify(execFile)(command, args, { cwd, env }).catch((error: unknown) => error),
+    );
+    return code === undefined ? `${stdout}${stderr}` : `FAILED ${stdout}${stderr}`;
   }
 
   test("the author's module finds the construct's address and the secret's credentials on import", async () => {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { StackStatus } from '@aws-sdk/client-cloudformation';
 import { aStackQuery } from './stack-query';
 import { findPhase, readStackPhase } from '../../../lambda/shared/stack-phase';
+import { getPort } from '../../support/port';
 
 type Reply = (response: ServerResponse) => void;
 
@@ -30,7 +31,7 @@ beforeAll(async () => {
   Object.assign(process.env, {
     ...{ AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test' },
     AWS_EC2_METADATA_DISABLED: 'true',
-    AWS_ENDPOINT_URL_CLOUDFORMATION: `http://127.0.0.1:${Object(server.address()).port}`,
+    AWS_ENDPOINT_URL_CLOUDFORMATION: `http://127.0.0.1:${getPort(server)}`,
   });
 });
 afterAll(() => {

@@ -15,6 +15,7 @@ import { createPlainHandler } from './support/plain';
 import { check, skipAllBut } from './support/run';
 import { createHookHandler, HOOK_BUGS, HOOKS, Webhooks } from './support/webhooks';
 import { defineHandler } from '../../../lambda/runtime';
+import { toRecord } from '../../../lambda/shared/values';
 import { checkHandler, type LambdaFunction, LocalResource, succeeded } from '../../../local';
 import { RULE_NAMES } from '../../../local/check/rules/rule-book';
 import { describeAwsRisk } from '../../../local/check/subjects/aws-credentials';
@@ -92,7 +93,8 @@ describe('the things that existed before the check are unchanged after it', () =
         for (const { name, owner } of existing) things.set(toId(name), { id: name, name, owner, rows: 1000 });
         const before = JSON.stringify([...things]);
         const ids = [...things.keys()];
-        const observe = (id: string, properties: object) => things.get(isFoundByName ? Object(properties).name : id);
+        const observe = (id: string, properties: object) =>
+          things.get(isFoundByName ? String(toRecord(properties).name) : id);
         const options = { examples, observe: usesRead && hasRead ? undefined : observe, skip: skipAllBut(rule) };
         const exceptions = new Exceptions();
 

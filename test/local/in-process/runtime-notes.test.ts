@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { defineHandler } from '../../../lambda/runtime';
+import { toRecord } from '../../../lambda/shared/values';
 import { LocalResource } from '../../../local/local-resource';
 import { sha256 } from '../../../src/wire/hash';
 
@@ -19,7 +20,7 @@ test("the runtime's notes reach the rollback, and nothing stays in the temporary
   const notes = (): string[] => readdirSync(tmpdir()).filter((name) => name.includes(hash));
   const found: number[] = [];
   const resource = new LocalResource(async (...args: Parameters<typeof handler>) => {
-    const { StackId, LogicalResourceId } = Object(args[0]);
+    const { StackId, LogicalResourceId } = toRecord(args[0]);
     hash = sha256(`${StackId}/${LogicalResourceId}`);
     found.push(notes().length);
     return handler(...args);

@@ -75,14 +75,14 @@ test('each version is copied once, with the targets of its links, and close remo
   symlinkSync('../../node_modules/left-pad', join(first.codePath, 'linked'));
   const fixture = aHost();
   const run = async (overrides: Partial<FunctionDefinition>) =>
-    Object((await invoke({ ...first, ...overrides }, fixture)).payload);
+    [(await invoke({ ...first, ...overrides }, fixture)).payload].flat();
 
   const [[copy, linked], [same], [other]] = [await run({}), await run({}), await run({ codeVersion: 'next' })];
   await fixture.host.close();
 
   expect({ same, linked }).toEqual({ same: copy, linked: 'padded' });
   expect(other).not.toBe(copy);
-  expect([copy, other, first.codePath].map(existsSync)).toEqual([false, false, true]);
+  expect([copy, other, first.codePath].map(String).map(existsSync)).toEqual([false, false, true]);
 });
 
 test('an invocation is rejected at once if the code is gone', () => {

@@ -1,6 +1,7 @@
 /** Faults that tests can inject into the Lambda host. */
 import { createServer } from 'node:http';
 import { aFunction, aHost } from './fixture';
+import { toRecord } from '../../../lambda/shared/values';
 import { LambdaFaults } from '../../../local/lambda/lambda-host-options';
 import { listen } from '../../fakes/response-server';
 
@@ -40,7 +41,7 @@ test('an event that is delivered twice runs twice, with the same request ID', as
 
 test('an event that is throttled beyond its maximum age is discarded without running', async () => {
   const { host, seen, definition, records } = withDestination(ECHO, {
-    throttledSeconds: ({ payload }) => (Object(payload).wait === true ? 61 : 0),
+    throttledSeconds: ({ payload }) => (toRecord(payload).wait === true ? 61 : 0),
   });
 
   host.invokeAsync(definition.functionArn, { wait: true });

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { aFunction, aHost } from './fixture';
+import { toRecord } from '../../../lambda/shared/values';
 
 const ECHO = 'exports.handler = async (event) => event;';
 const FAIL = 'exports.handler = async () => { throw new Error("no"); };';
@@ -42,8 +43,9 @@ describe('environments', () => {
 
     // Half a second unfrozen would have been a hundred ticks.
     expect(payload).toEqual({ before: expect.any(Number), after: expect.any(Number) });
-    expect(Reflect.get(Object(payload), 'before')).toBeLessThan(20);
-    expect(Reflect.get(Object(payload), 'after')).toBeGreaterThan(Reflect.get(Object(payload), 'before'));
+    const { before, after } = toRecord(payload);
+    expect(before).toBeLessThan(20);
+    expect(after).toBeGreaterThan(Number(before));
   });
 
   test('concurrent events run in separate environments', async () => {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { aFunction, aHost } from './fixture';
+import { toRecord } from '../../../lambda/shared/values';
 import { FunctionDefinition } from '../../../local/lambda/function-definition';
 
 /** Writes the file that the event names, and returns what its temporary folder holds. */
@@ -21,8 +22,10 @@ function deployed(overrides: Partial<FunctionDefinition> = {}) {
   const { host } = aHost();
   const definition = aFunction(CODE, overrides);
   host.putFunction(definition);
-  const invoke = async (event: object): Promise<{ folder: string; files: string[] }> =>
-    Object((await host.invoke(definition.functionArn, event)).payload);
+  const invoke = async (event: object): Promise<{ folder: string; files: unknown }> => {
+    const { folder, files } = toRecord((await host.invoke(definition.functionArn, event)).payload);
+    return { folder: String(folder), files };
+  };
   return { host, definition, invoke };
 }
 

@@ -60,7 +60,7 @@ function listAddedRules(define: (parts: Parts) => void, options: Options = {}): 
     .sort();
 }
 
-const findGroup = ({ connections }: rds.DatabaseInstance): ec2.ISecurityGroup => Object(connections.securityGroups[0]);
+const findGroup = ({ connections }: rds.DatabaseInstance): ec2.ISecurityGroup => connections.securityGroups[0]!;
 
 test.each<[string, (parts: Parts) => void]>([
   ['its default port', ({ database, clients }) => database.connections.allowDefaultPortFrom(clients)],

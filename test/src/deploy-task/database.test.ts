@@ -10,6 +10,7 @@ import { listWarnings, theTask } from './support';
 import { DeployTask, DeployTaskProps, HandlerJobOptions, Job, JobDatabase, ProviderHandler, Runs } from '../../../src';
 import { addDatabaseWrapper } from '../../../src/packaging/shared/database-wrapper';
 import { DATABASE_VARIABLES } from '../../../src/wire/deploy-task';
+import { getDefaultChild } from '../../support/default-child';
 import {
   aFolder,
   aHandler,
@@ -223,7 +224,7 @@ describe('synthesis does not guess the name of the database', () => {
     new rds.DatabaseInstanceFromSnapshot(stack, 'Database', { engine, vpc, snapshotIdentifier: 'last' });
   const overridden = (stack: Stack, vpc: ec2.IVpc) => {
     const database = anInstance(stack, { vpc });
-    Object(database.node.defaultChild).addPropertyOverride('DBName', 'shop');
+    getDefaultChild(database, rds.CfnDBInstance).addPropertyOverride('DBName', 'shop');
     return database;
   };
 
@@ -273,12 +274,14 @@ test.each<[string, (stack: Stack) => unknown, RegExp]>([
   ],
   [
     'the construct itself',
-    (stack) => aTask(stack, { database: Object(anInstance(stack)) }),
+    // @ts-expect-error JavaScript does not check types
+    (stack) => aTask(stack, { database: anInstance(stack) }),
     /Wrap it, as in JobDatabase.fromInstance/,
   ],
   [
     'a cluster as an instance',
-    (stack) => aTask(stack, connect(Object(aCluster(stack)))),
+    // @ts-expect-error JavaScript does not check types
+    (stack) => aTask(stack, connect(aCluster(stack))),
     /use JobDatabase.fromCluster/,
   ],
   [
@@ -309,7 +312,7 @@ test.each(['environment', 'a blueprint'])('a DATABASE_URL from %s is rejected, b
 test("the manual's remedies give the job a managed secret, and the key of an imported one", () => {
   const stack = aStack();
   const database = anInstance(stack);
-  const { attrMasterUserSecretSecretArn }: rds.CfnDBInstance = Object(database.node.defaultChild);
+  const { attrMasterUserSecretSecretArn } = getDefaultChild(database, rds.CfnDBInstance);
   const secret = Secret.fromSecretCompleteArn(stack, 'Managed', attrMasterUserSecretSecretArn);
 
   const task = aTask(stack, { vpc: database.vpc, database: JobDatabase.fromInstance(database, { secret }) });

@@ -10,6 +10,7 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { CustomResourceConfig } from 'aws-cdk-lib/custom-resources';
 import { aFunction, theTask } from './support';
+import { toRecord } from '../../../lambda/shared/values';
 import { DeployTask, DeployTaskProps, HandlerJobOptions, Job, ProviderHandler } from '../../../src';
 import { aFolder, aHandler, anApp, aStack, getResources, removeTemporaryFolders, theOne } from '../support';
 
@@ -78,7 +79,7 @@ test('a job reaches a database in another stack and its secret, and waits for th
     Statement: [
       {
         Action: expect.arrayContaining(['secretsmanager:GetSecretValue']),
-        Resource: Object(theFunction(stack).Environment).Variables.DATABASE,
+        Resource: toRecord(toRecord(theFunction(stack).Environment).Variables).DATABASE,
       },
     ],
   });
@@ -141,7 +142,7 @@ test("the task's connections are those of the function", () => {
   aTask(stack, { vpc }).connections.allowTo(cache, ec2.Port.tcp(6379));
 
   const [, { SourceSecurityGroupId }] = theOne(stack, 'AWS::EC2::SecurityGroupIngress');
-  expect(Object(theFunction(stack).VpcConfig).SecurityGroupIds).toEqual([SourceSecurityGroupId]);
+  expect(toRecord(theFunction(stack).VpcConfig).SecurityGroupIds).toEqual([SourceSecurityGroupId]);
 });
 
 test('blueprints and CustomResourceConfig reach the function and its log group', () => {

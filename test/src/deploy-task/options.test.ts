@@ -42,7 +42,7 @@ test("a condition covers the task's resources and permissions, but not what the 
 
   const own = Object.entries(getResources(stack)).filter(([id]) => /^Task|AwsCallRights/.test(id));
   const listTypes = (Condition?: string) =>
-    own.filter(([, one]) => Object(one).Condition === Condition).map(([, { Type }]) => Type);
+    own.filter(([, one]) => one.Condition === Condition).map(([, { Type }]) => Type);
   expect(listTypes(undefined).sort()).toEqual(['AWS::EC2::SecurityGroup', 'AWS::IAM::Role']);
   expect(listTypes('IsWanted')).toEqual(
     expect.arrayContaining(['Custom::DeployTask', 'Custom::AwsCallOutput', 'AWS::IAM::ManagedPolicy']),
@@ -263,7 +263,8 @@ describe('expect', () => {
     [{ statusCode: 200 }, 'onDestroy.expect must be a list of conditions'],
   ])('cannot be %j', (given, message) => {
     const stack = aStack();
-    const onDestroy = Job.lambdaFunction(aFunction(stack), { expect: Object(given) });
+    // @ts-expect-error JavaScript does not check types
+    const onDestroy = Job.lambdaFunction(aFunction(stack), { expect: given });
 
     expect(() => new DeployTask(stack, 'Task', { onDestroy })).toThrow(message);
   });

@@ -4,6 +4,7 @@ import * as ecs from 'aws-cdk-lib/aws-ecs';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { EcsFargateLaunchTarget, EcsRunTask } from 'aws-cdk-lib/aws-stepfunctions-tasks';
 import type { Construct } from 'constructs';
+import { toRecord } from '../../../lambda/shared/values';
 import { getResources, theOne } from '../support';
 
 export function aFunction(scope: Construct, id = 'Fn', props: Partial<lambda.FunctionProps> = {}): lambda.Function {
@@ -44,7 +45,8 @@ export function theTask(stack: Stack, id = 'Task'): [string, Record<string, any>
 export function listGranted(stack: Stack): Record<string, any>[] {
   return Object.entries(getResources(stack))
     .filter(([id]) => id.startsWith('ResourceProviderAwsCallRights'))
-    .flatMap(([, { Properties }]) => Object(Properties.PolicyDocument).Statement);
+    .flatMap(([, { Properties }]) => toRecord(Properties.PolicyDocument).Statement)
+    .map(toRecord);
 }
 
 /** Synthesizes the task's app, and returns the warnings of this library about the task. */

@@ -1,6 +1,7 @@
 /** Validation during synthesis, when tokens stand for values that are not yet known. */
 import { Aws, IResolvable, Lazy, Token } from 'aws-cdk-lib';
 import * as z from 'zod';
+import { toRecord } from '../../../lambda/shared/values';
 import { StandardSchema } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
 import { findIssuesAtSynth } from '../../../src/typed/issues-at-synth';
@@ -54,7 +55,7 @@ test('undefined members are omitted', () => {
   expect(
     issues(
       { a: undefined, b: { c: undefined } },
-      validating((value) => ({ issues: [{ message: JSON.stringify(Object.keys(Object(value))) }] })),
+      validating((value) => ({ issues: [{ message: JSON.stringify(Object.keys(toRecord(value))) }] })),
     ),
   ).toEqual(['["b"]']);
 });

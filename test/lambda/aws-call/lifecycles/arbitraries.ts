@@ -2,6 +2,7 @@
 import * as fc from 'fast-check';
 import type { Lifecycle, Step } from './lifecycle';
 import { BAD_SETTING, FAMILIES, findFamily, IDS, type Shape } from './shapes';
+import { toRecord } from '../../../../lambda/shared/values';
 import type { Exceptions } from '../../../support/tally';
 
 const keysOf = <T extends object>(table: T) => fc.constantFrom(...(Object.keys(table) as (keyof T)[]));
@@ -25,7 +26,7 @@ const drawShapes = (families: fc.Arbitrary<Shape['family']>): fc.Arbitrary<Shape
     .map(({ sendsSetting, ...shape }) => {
       const { isUpsert, isOpaque, fields } = findFamily(shape);
       const isReturned = { 'returned name': fields?.name, 'returned version': fields?.version };
-      const id = shape.id in isReturned && !Object(isReturned)[shape.id] ? 'name' : shape.id;
+      const id = shape.id in isReturned && !toRecord(isReturned)[shape.id] ? 'name' : shape.id;
       const isAddress = (id === 'name' || id === 'returned name') && shape.idOn !== 'onUpdate' && !isOpaque;
       return {
         ...shape,

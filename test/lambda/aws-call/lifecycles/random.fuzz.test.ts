@@ -16,6 +16,7 @@ import { listTables } from './tables';
 import { renderProperties } from './templates';
 import { INFERRED } from '../../../../lambda/aws-call/inference/planner';
 import { FAIL_OR_SKIP } from '../../../../lambda/aws-call/update/common-rules';
+import { toRecord } from '../../../../lambda/shared/values';
 import { AwsCall } from '../../../../src';
 import { resolveResource } from '../../../../src/private/template-graph';
 import { SEED } from '../../../support/fuzz';
@@ -101,7 +102,7 @@ test('the lifecycles deploy the properties that the constructs put in their temp
   const stack = new Stack(new App(), 'Stack');
   const policy = AwsCustomResourcePolicy.fromSdkCalls({ resources: ['*'] });
   const parseCalls = (properties: object) =>
-    ['Create', 'Update', 'Delete'].map((name) => JSON.parse(Object(properties)[name] ?? 'null'));
+    ['Create', 'Update', 'Delete'].map((name) => JSON.parse(String(toRecord(properties)[name] ?? 'null')));
   const valid = fc.sample(shapes, { numRuns: 20, seed: SEED });
 
   for (const [index, shape] of valid.entries()) {

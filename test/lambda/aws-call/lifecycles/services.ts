@@ -4,6 +4,7 @@
  */
 import { BAD_SETTING } from './shapes';
 import { cloudFormation, toLogicalId } from './stack';
+import { toMembers } from '../../../../src/contract/values';
 
 export interface Thing {
   readonly setting: string;
@@ -148,7 +149,7 @@ class FakeClient {
     if (fault !== 'outage') account.fault = undefined;
     if (fault === 'error' || fault === 'outage') fail('InternalFailure', 500);
     const response = ACTIONS[action]?.(account, command.input, region ? `${region}/` : '');
-    return fault === undefined ? { ...Object(response) } : fail('InternalFailure', 500);
+    return fault === undefined ? { ...toMembers(response) } : fail('InternalFailure', 500);
   }
 
   async describeStacks(): Promise<object> {

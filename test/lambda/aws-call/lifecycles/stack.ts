@@ -64,7 +64,8 @@ export function captureResponses(): void {
       write: take,
       end: (body?: string) => {
         take(body);
-        Object(args.at(-1))({ statusCode: 200, destroy: () => {} });
+        const onResponse = args.at(-1);
+        if (typeof onResponse === 'function') onResponse({ statusCode: 200, destroy: () => {} });
       },
     };
     return put;
@@ -129,7 +130,8 @@ export class Provider {
     [response, slept] = [undefined, 0];
     const context = aContext(900_000);
     if (code === 'AwsCustomResource') await theirHandler(event, context);
-    else await this.notes.provide(Object(event), async () => this.handler(event, context));
+    // @ts-expect-error the compiler cannot tell that the members suit the request's type
+    else await this.notes.provide(event, async () => this.handler(event, context));
     return takeResponse();
   }
 }

@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { findBucketInStack, readTemplateResources } from '../../../../lambda/shared/stack-phase';
 import { respondToQuery } from '../../../../local/cloudformation/stack/queries';
 import { ScriptedCloud } from '../../../local/support/scripted-cloud';
+import { getPort } from '../../../support/port';
 import { aStackQuery } from '../../shared/stack-query';
 
 let cloud: ScriptedCloud;
@@ -19,7 +20,7 @@ beforeAll(async () => {
   Object.assign(process.env, {
     ...{ AWS_REGION: 'eu-west-1', AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test' },
     AWS_EC2_METADATA_DISABLED: 'true',
-    AWS_ENDPOINT_URL_CLOUDFORMATION: `http://127.0.0.1:${Object(server.address()).port}`,
+    AWS_ENDPOINT_URL_CLOUDFORMATION: `http://127.0.0.1:${getPort(server)}`,
   });
 });
 afterAll(() => {

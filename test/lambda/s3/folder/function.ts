@@ -9,9 +9,10 @@ import { FakeCloudFront } from '../../../fakes/cloudfront';
 import { startResponseServer, type ResponseBody, type ResponseServer } from '../../../fakes/response-server';
 import { FakeS3 } from '../../../fakes/s3';
 import { aZip, type ZipOptions } from '../../../fakes/zip';
+import { getPort } from '../../../support/port';
 import { aContext, aCreate, aDelete, anUpdate, type RequestEvent } from '../../../support/requests';
 
-type Handler = (event: unknown, context: unknown) => Promise<unknown>;
+type Handler = (event: unknown, context: unknown) => Promise<{ readonly answer?: PendingWork & ResponseBody }>;
 const timers: typeof import('node:timers/promises') = createRequire(__filename)('node:timers/promises');
 const { setTimeout } = timers;
 const bundle: Record<'bucketFolder' | 'bucketObject', Handler> = createRequire(__filename)(
@@ -91,7 +92,7 @@ export function useServers(): void {
       AWS_MAX_ATTEMPTS: '1',
       AWS_ENDPOINT_URL: s3.endpoint,
       AWS_ENDPOINT_URL_CLOUDFRONT: cloudFront.endpoint,
-      AWS_ENDPOINT_URL_CLOUDFORMATION: `http://127.0.0.1:${Object(stacks.address()).port}`,
+      AWS_ENDPOINT_URL_CLOUDFORMATION: `http://127.0.0.1:${getPort(stacks)}`,
     };
     // The function pauses for requests that may run at the same time. These tests send one at a time.
     jest.spyOn(timers, 'setTimeout').mockImplementation(async (ms = 0, ...rest) => setTimeout(ms / 100, ...rest));
@@ -159,12 +160,10 @@ export class Resource {
     const handler = bundle[`bucket${this.type}`];
     cloudFormation.clear();
     s3.requests.length = 0;
-    let returned: { readonly answer?: PendingWork & ResponseBody } = Object(
-      await handler(event, aContext(this.remainingTime)),
-    );
+    let returned = await handler(event, aContext(this.remainingTime));
     for (let Attempt = 1; returned.answer?.Status === 'PENDING'; Attempt += 1) {
       const poll = { ...returned.answer, Since: new Date().toISOString(), Attempt, Lost: 0 };
-      returned = Object(await handler(buildPollEvent(event, poll), aContext()));
+      returned = await handler(buildPollEvent(event, poll), aContext());
     }
     const response = returned.answer ?? cloudFormation.response;
     this.id = response.PhysicalResourceId;

@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:net';
 import { put } from '../../../../lambda/shared/protocol/put';
 import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
+import { getPort } from '../../../support/port';
 import { aSignedUrl } from '../../../support/requests';
 
 let server: ResponseServer;
@@ -80,9 +81,7 @@ test('uses TLS for an https URL', async () => {
       }),
     );
   });
-  const port = await new Promise<number>((resolve) =>
-    plain.listen(0, '127.0.0.1', () => resolve(Number(Object(plain.address()).port))),
-  );
+  const port = await new Promise<number>((resolve) => plain.listen(0, '127.0.0.1', () => resolve(getPort(plain))));
 
   await expect(put(aSignedUrl(`https://127.0.0.1:${port}`), { body: '{}', timeoutMs: 30_000 })).rejects.toThrow();
 

@@ -274,7 +274,11 @@ describe('a pass means something', () => {
   });
 
   describe('if things stay, and the thing of the new example has existed beforehand', () => {
-    const play = async (examples: { name: string; days?: number }[], writes: readonly string[], toId = String) => {
+    const play = async (
+      examples: { name: string; days?: number }[],
+      writes: readonly string[],
+      toId: (name: unknown) => string = String,
+    ) => {
       const handler = createPlainHandler(({ RequestType, ResourceProperties: { name, days } }) => {
         if (writes.includes(RequestType)) things.set(String(name), { name, days });
         return RequestType === 'Delete' ? undefined : { PhysicalResourceId: toId(name) };
@@ -288,7 +292,7 @@ describe('a pass means something', () => {
       ['returns a new ID', String],
       ['returns an ID that no Create has', () => String(Math.random())],
     ])('an ignored Update that %s does not pass', async (_name, toId) => {
-      const { skipped } = await play([{ name: 'a' }, { name: 'b' }], ['Create'], Object(toId));
+      const { skipped } = await play([{ name: 'a' }, { name: 'b' }], ['Create'], toId);
 
       expect(skipped).toContainEqual({ rule: 'update', reason: expect.stringContaining('existed before the Update') });
     });

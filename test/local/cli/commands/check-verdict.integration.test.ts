@@ -1,5 +1,6 @@
 /** test/local/check/verdict.test.ts covers the verdicts. These tests cover what only the CLI knows. */
 import { createServer } from 'node:http';
+import { getPort } from '../../../support/port';
 import { skipAllBut } from '../../check/support/run';
 import { startEmulator } from '../../support/fake-emulator';
 import { writeFiles } from '../handler-file/write-files';
@@ -45,7 +46,7 @@ test('the hints lead from a table that the emulator lacks to a verdict', async (
     else response.writeHead(400).end('<ErrorResponse><Message>Not supported</Message></ErrorResponse>');
   }).unref();
   await new Promise<void>((resolve) => emulator.listen(0, '127.0.0.1', resolve));
-  const endpoint = ['--endpoint', `http://127.0.0.1:${Object(emulator.address()).port}`];
+  const endpoint = ['--endpoint', `http://127.0.0.1:${getPort(emulator)}`];
   const ZipFile = `exports.handler = (event, context) => void fetch(process.env.AWS_ENDPOINT_URL + '/themes').then(({ ok }) => {
     if (!ok) console.error('Error: the table does not exist');
     require('cfn-response').send(event, context, ok ? 'SUCCESS' : 'FAILED', {}, 'seed');

@@ -9,6 +9,7 @@ import { Provider } from 'aws-cdk-lib/custom-resources';
 import type { RuleName } from '../../../../local';
 import { listExamples } from '../../../../local/check/stack/stack-examples';
 import { announceWait } from '../../../../local/check/subjects/wait-notice';
+import { getPort } from '../../../support/port';
 import { skipAllBut } from '../../check/support/run';
 import { writeAssembly } from '../../support/mini-assembly';
 import { records, runCli } from '../support/run-cli';
@@ -91,7 +92,7 @@ describe('a custom resource that the checked one depends on', () => {
     const rejection = '<ErrorResponse><Message>DB instance already exists</Message></ErrorResponse>';
     const emulator = createServer((_request, response) => response.end(rejection));
     await new Promise<void>((resolve) => emulator.listen(0, '127.0.0.1', resolve));
-    const endpoint = `http://127.0.0.1:${Object(emulator.address()).port}`;
+    const endpoint = `http://127.0.0.1:${getPort(emulator)}`;
     const app = createInlineApp({}, { Database: { Type: 'AWS::RDS::DBInstance' } });
     const args = ['check', app, 'App', 'Note', '--env', `FOLDER=${folder}`, '--endpoint', endpoint, ...only()];
 
@@ -153,7 +154,7 @@ test("with an emulator, --observe gets the functions' Region and credentials ins
   const observe = 'echo "<$AWS_PROFILE $AWS_REGION $AWS_DEFAULT_REGION $AWS_ACCESS_KEY_ID>" >&2; exit 127';
   const emulator = createServer((_request, response) => response.end());
   await new Promise<void>((resolve) => emulator.listen(0, '127.0.0.1', resolve));
-  const endpoint = `http://127.0.0.1:${Object(emulator.address()).port}`;
+  const endpoint = `http://127.0.0.1:${getPort(emulator)}`;
 
   const { stderr } = await runCli([
     ...['check', createInlineApp(), 'App', 'Base', '--endpoint', endpoint],

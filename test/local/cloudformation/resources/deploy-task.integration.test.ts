@@ -11,6 +11,7 @@ import { LambdaInvoke } from 'aws-cdk-lib/aws-stepfunctions-tasks';
 import { LocalCloudFormation, LocalCloudFormationOptions, renderEvents } from '../../../../local';
 import { DeployTask, Job, OutputType } from '../../../../src';
 import { anApp, removeTemporaryFolders, ROOT, temporaryFolder } from '../../../src/support';
+import { getDefaultChild } from '../../../support/default-child';
 
 const opened: LocalCloudFormation[] = [];
 beforeEach(() => jest.spyOn(process, 'cwd').mockReturnValue(temporaryFolder()));
@@ -39,7 +40,7 @@ function aFunction(stack: Stack, id: string, body: string): lambda.Function {
 
 function aJavaFunction(stack: Stack): lambda.Function {
   const fn = aFunction(stack, 'Java', '');
-  Object(fn.node.defaultChild).runtime = 'java21';
+  getDefaultChild(fn, lambda.CfnFunction).runtime = 'java21';
   return fn;
 }
 

@@ -1,5 +1,5 @@
 /** A contract: plain data that the construct and the runtime read. */
-import type { OldMembers } from './compat/old-methods';
+import type { OldMembers } from './compat/old-members';
 import type { Omittable } from './compat/omittable';
 import type { OutputsOf, OutputTable } from './outputs';
 import { isStandardSchema, type StandardSchema } from './standard-schema';

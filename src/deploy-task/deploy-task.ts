@@ -9,7 +9,7 @@ import { checkProps } from './private/checks';
 import { JobResource, orderTask } from './private/order';
 import { warnOfForeignValues } from './private/other-stacks';
 import { warnOfSharedFunctionProps } from './private/shared-function-props';
-import { warnOfUploads } from './private/warnings';
+import { warnOfUploads } from './private/upload-warnings';
 import { findInvalidCheck } from '../aws-call/private/calls';
 import { keepOutput } from '../aws-call/private/outputs';
 import { getAwsCallProvider } from '../aws-call/private/provider';

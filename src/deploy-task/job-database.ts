@@ -1,34 +1,8 @@
 /** The database that the handler of a job connects to. */
 import type * as rds from 'aws-cdk-lib/aws-rds';
-import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import { Construct } from 'constructs';
+import { JobDatabaseOptions } from './job-database-options';
 import { BoundDatabase, bindCluster, bindInstance } from './private/database';
-
-/** Options for a `JobDatabase`. */
-export interface JobDatabaseOptions {
-  /**
-   * The secret with the `username` and the `password` to log in with. Its `host` and `port` are not used.
-   *
-   * Neither is its `dbname`. If that is another database, and you pass no `databaseName`, the job logs a warning, or
-   * fails if the server was created without a name.
-   *
-   * If you import the secret without its customer managed key, call the key's `grantDecrypt` for the task.
-   *
-   * @default - the database's own `secret`. Synthesis fails if it has none
-   */
-  readonly secret?: secretsmanager.ISecret;
-
-  /**
-   * The name of the database on the server. It must exist.
-   *
-   * The job fails if it contains `/`, `?` or `#`. Other special characters are percent-encoded, which SQLAlchemy before
-   * 2.1 and Postgres.js 3 do not decode.
-   *
-   * @default - the name that the instance or cluster was created with, or else `postgres`. Synthesis fails if the
-   * instance or cluster is imported, or restored from a snapshot
-   */
-  readonly databaseName?: string;
-}
 
 /**
  * A PostgreSQL database in Amazon RDS, which the code of `Job.fromHandler` finds in `DATABASE_URL`.

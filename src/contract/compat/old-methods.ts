@@ -1,5 +1,5 @@
 /** The members that a contract had in version 6b3743b. They delegate to the current implementation. */
-import type { Validated } from './old-names';
+import type { OldMembers } from './old-members';
 import { restoreProperties } from '../../wire/property-types';
 import type { AnyContract } from '../contract';
 import { toRedactedIssue } from '../issues';
@@ -7,25 +7,6 @@ import { findOutputIssues } from '../outputs';
 import { toJsonSchema } from '../standard-schema';
 import { convertScalars } from '../validate';
 import { toMembers } from '../values';
-
-type Values = Readonly<Record<string, unknown>>;
-
-/** Members of every contract that `defineResource` returns. */
-export interface OldMembers<Properties> {
-  /** @deprecated get the JSON Schema of `contract.properties` from your schema library */
-  readonly propertiesSchema: Values;
-  /**
-   * Converts each string that the schema rejects to the number or boolean that it spells. An asynchronous
-   * schema cannot be asked in time, so only `PropertyTypes` converts strings then.
-   *
-   * @deprecated handlers receive `properties` with their types
-   */
-  coerceProperties(sent: unknown): Values;
-  /** @deprecated validate with the contract's schema, `contract.properties` */
-  validateProperties(coerced: unknown): Promise<Validated<Properties>>;
-  /** @deprecated the runtime checks the outputs that a handler returns */
-  validateOutputs(returned: unknown): Promise<Validated<Values>>;
-}
 
 /** Adds the members. They are not enumerable, so that a contract still compares and prints as plain data. */
 export function addOldMembers(contract: AnyContract): AnyContract {

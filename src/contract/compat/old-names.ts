@@ -1,6 +1,5 @@
 /** Names of types from earlier versions. */
 import type { AnyContract, ContractOutputs } from '../contract';
-import type { Issue } from '../issues';
 import type { OutputKind, OutputTable } from '../outputs';
 import type { StandardSchema } from '../standard-schema';
 
@@ -24,7 +23,3 @@ export interface OutputDeclaration {
 
 /** @deprecated use `OutputTable` */
 export type OutputMap = OutputTable;
-
-/** @deprecated only deprecated methods return it */
-export type Validated<Value> =
-  { readonly valid: true; readonly value: Value } | { readonly valid: false; readonly issues: readonly Issue[] };

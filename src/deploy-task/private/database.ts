@@ -7,7 +7,7 @@ import { Construct } from 'constructs';
 import { listResources } from './graph';
 import { checkIs, misuse, spellName } from '../../private/checks';
 import { resolveResource } from '../../private/template-graph';
-import type { JobDatabaseOptions } from '../job-database';
+import type { JobDatabaseOptions } from '../job-database-options';
 
 export interface BoundDatabase extends ec2.IConnectable {
   readonly host: string;

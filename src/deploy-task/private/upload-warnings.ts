@@ -1,0 +1,66 @@
+/** Warns of a job that waits for uploaded files, but does not run again when they change. */
+import { CfnResource, Reference } from 'aws-cdk-lib';
+import { Construct } from 'constructs';
+import { listResources } from './graph';
+import { findParts } from './parts';
+import { spellName } from '../../private/checks';
+import { findRootStack } from '../../private/permissions/stack-queries';
+import { findResourceReferences, resolveKeepingReferences } from '../../private/template-graph';
+import { addWarning } from '../../private/warnings';
+import { SentJob } from '../../wire/deploy-task';
+import { BUCKET_FOLDER_TYPE, BUCKET_OBJECT_TYPE } from '../../wire/s3';
+import { DeployTaskProps, Runs } from '../deploy-task-props';
+
+interface Upload {
+  /** The attributes that change with the files. */
+  readonly attributes: RegExp;
+  /** The construct's member to recommend. */
+  readonly member: string;
+}
+
+const UPLOADS: Readonly<Partial<Record<string, Upload>>> = {
+  'Custom::CDKBucketDeployment': { attributes: /#SourceObjectKeys$/, member: 'objectKeys' },
+  [BUCKET_FOLDER_TYPE]: { attributes: /#revision$/, member: 'revision' },
+  [BUCKET_OBJECT_TYPE]: { attributes: /#(?:eTag|versionId|checksumSha256)$/, member: 'checksumSha256' },
+};
+
+/** Warns of each upload that the job waits for, unless the job runs again when its files change. */
+export function warnOfUploads(task: Construct, resource: CfnResource, job: SentJob, props: DeployTaskProps): void {
+  const { after = [], runs = Runs.ON_CHANGE } = props;
+  if (runs !== Runs.ON_CHANGE) return;
+  const parts = findParts(task, identifyTarget(job));
+  const referenced = [resource, ...parts].flatMap((one) =>
+    findResourceReferences(one, []).map(({ element }) => element),
+  );
+  const uploads = [...new Set([...listResources([...after, ...task.node.dependencies]), ...referenced])]
+    .filter((one) => CfnResource.isCfnResource(one))
+    .filter(({ cfnResourceType }) => cfnResourceType in UPLOADS);
+  if (uploads.length === 0) return;
+  const references = new Map<string, Reference>();
+  const properties = JSON.stringify([resource, ...parts].map((one) => resolveKeepingReferences(one, one, references)));
+  for (const upload of uploads) {
+    const { attributes, member = '' } = UPLOADS[upload.cfnResourceType] ?? {};
+    const other = findRootStack(upload) === findRootStack(task) ? undefined : findRootStack(upload);
+    const isRead = [...references].some(([key, { target }]) => target === upload && attributes?.test(key));
+    // The app may have passed the hashes of the upload's assets.
+    const hashes = JSON.stringify(resolveKeepingReferences(upload, upload, new Map())).match(/[0-9a-f]{64}/g);
+    if ((isRead && other === undefined) || hashes?.every((hash) => properties.includes(hash))) continue;
+    const owner = upload.node.scopes.filter((scope) => member in scope).pop() ?? upload;
+    const fix =
+      other === undefined
+        ? `Add the upload's ${spellName(member)} to ${spellName('rerunOn')}.`
+        : `Move the task to ${other.node.path}, or add FileSystem.fingerprint of the files to ${spellName('rerunOn')} ` +
+          'and acknowledge this warning.';
+    addWarning(
+      task,
+      'uploadIsNotWatched',
+      `The job waits for ${owner.node.path}, but does not run again when its files change. ${fix} If the job does ` +
+        'not read the files, acknowledge this warning.',
+    );
+  }
+}
+
+function identifyTarget(job: SentJob): string {
+  if (job.kind === 'execution') return job.functionArn ?? job.stateMachineArn;
+  return job.kind === 'build' ? job.projectName : job.taskDefinition;
+}

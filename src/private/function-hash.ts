@@ -15,6 +15,7 @@ import { AssetStaging, CfnParameter, CfnResource, Lazy, Reference, Stack, Token 
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { findRootStack } from './permissions/stack-queries';
+import { isIntrinsic } from './properties/secrets';
 import { findReferencedResources, resolveKeepingReferences } from './template-graph';
 import { addWarning } from './warnings';
 import { toMembers } from '../contract/values';
@@ -211,21 +212,16 @@ class CodeDigest {
 
 /** Reduces code that is stored under its own hash to that hash, because another bucket or repository changes nothing. */
 function dropLocation(code: unknown): unknown {
-  if (isIntrinsic(toMembers(code))) return code;
+  if (isIntrinsic(code)) return code;
   const { S3Key, ImageUri, S3Bucket, S3ObjectVersion, ZipFile } = toMembers(code);
   const location = JSON.stringify(S3Key ?? ImageUri ?? '');
   const hash = location.includes('"Fn::If"') ? undefined : CONTENT_HASH.exec(location)?.[1];
   return hash === undefined ? { S3Bucket, S3Key, S3ObjectVersion, ImageUri, ZipFile } : { hash, S3ObjectVersion };
 }
 
-function isIntrinsic(value: object): boolean {
-  const [key = '', ...others] = Object.keys(value);
-  return others.length === 0 && (key === 'Ref' || key.startsWith('Fn::'));
-}
-
 function selectsBlock(branches: unknown): boolean {
   const isBlock = (branch: unknown): boolean =>
-    typeof branch === 'object' && (!isIntrinsic(toMembers(branch)) || toMembers(branch).Ref === 'AWS::NoValue');
+    typeof branch === 'object' && (!isIntrinsic(branch) || toMembers(branch).Ref === 'AWS::NoValue');
   return Array.isArray(branches) && branches.some(isBlock);
 }
 

@@ -3,6 +3,8 @@
  *
  * A name is a parameter by which an API addresses a thing, such as `SecretId` in DeleteSecret. What is inside a
  * payload, a statement or a message is never one: there, a tenant's name and its quota look alike.
+ *
+ * The examples show the calls before and after an Update. A parameter without a value is the same in both.
  */
 import { ID_REFERENCE, type SentCall, type SentCalls } from '../../../src/wire/aws-call';
 import { findPlace, isSameValue } from '../compare';
@@ -37,7 +39,13 @@ export interface Rename {
   readonly to: string;
 }
 
-/** Lists the names that change both in the creation and in `onDelete`, or in the creation if there is no `onDelete`. */
+/**
+ * Lists the names that change both in the creation and in `onDelete`, or in the creation if there is no `onDelete`.
+ *
+ *     before  CreateSecret { Name: 'blue' }, DeleteSecret { SecretId: 'blue' }
+ *     after   CreateSecret { Name: 'green' }, DeleteSecret { SecretId: 'green' }
+ *     result  [{ parameter: 'Name', from: 'blue', to: 'green' }]
+ */
 export function listRenames(old: Version, next: Version, listLeavesToCompare = listNames): Rename[] {
   const hasOnDelete = old.calls.delete !== undefined && next.calls.delete !== undefined;
   const [before, after] = [old, next].map(({ calls, id }) => {
@@ -56,6 +64,10 @@ export function listRenames(old: Version, next: Version, listLeavesToCompare = l
 /**
  * Whether `onDelete` goes to another thing, given that a new ID announces one. Then a value of a removal counts as a
  * name if the ID has it, such as the CIDR in RevokeSecurityGroupIngress. A number is an option, except for a port.
+ *
+ *     before  Authorize… and RevokeSecurityGroupIngress { GroupId, CidrIp: '10.0.0.0/16' }, ID 'allow-10.0.0.0/16'
+ *     after   Authorize… and RevokeSecurityGroupIngress { GroupId, CidrIp: '10.1.0.0/16' }, ID 'allow-10.1.0.0/16'
+ *     result  true, but false with the IDs 'v1' and 'v2'
  */
 export function removesAnotherThing(old: Version, next: Version): boolean {
   const isTarget = ({ keys, value }: Leaf): boolean =>
@@ -66,7 +78,13 @@ export function removesAnotherThing(old: Version, next: Version): boolean {
   return listRenames(old, next).length > 0 || listRenames(old, next, listTargets).some(isInIds);
 }
 
-/** Whether the fixed ID changes with the thing's name: it has the name, or the word in which the two names differ. */
+/**
+ * Whether the fixed ID changes with the thing's name: it has the name, or the word in which the two names differ.
+ *
+ *     before  CreateSecret { Name: 'shop-blue' }, ID 'secret-blue'
+ *     after   CreateSecret { Name: 'shop-green' }, ID 'secret-green'
+ *     result  true, but false with the IDs 'v1' and 'v2'
+ */
 export function isRenamedWithId(change: Change): boolean {
   const [id, oldId] = [findFixedId(change.calls), findFixedId(change.before)];
   if (id === undefined || oldId === undefined || id === oldId) return false;
@@ -82,6 +100,10 @@ export function isRenamedWithId(change: Change): boolean {
 /**
  * For a resource that has only `onCreate`, lists the parameters with a value that changes together with the fixed ID.
  * `isWhole` is false if the value is only a part of the parameter.
+ *
+ *     before  PutItem { TableName, Item: { id: { S: 'blue' } } }, ID 'seed-blue'
+ *     after   PutItem { TableName, Item: { id: { S: 'green' } } }, ID 'seed-green'
+ *     result  [{ parameter: 'Item', isWhole: false }]
  */
 export function listParametersInId({ calls, before }: Change): { parameter: string; isWhole: boolean }[] {
   if ([calls, before].some((one) => (one.update ?? one.delete) !== undefined)) return [];
@@ -99,7 +121,15 @@ export function listParametersInId({ calls, before }: Change): { parameter: stri
   });
 }
 
-/** Returns the parameters of the creation whose change may also point `onDelete` at something else. */
+/**
+ * Returns the parameters of the creation whose change may also point `onDelete` at something else.
+ *
+ *     before  PutItem { TableName, Item: { id: { S: 'blue' } } }
+ *             DeleteItem { TableName, Key: { id: { S: 'blue' } } }
+ *     after   PutItem { TableName, Item: { id: { S: 'green' } } }
+ *             DeleteItem { TableName, Key: { id: { S: 'green' } } }
+ *     result  ['Item']
+ */
 export function listChangedParameters(old: Version, next: Version, stackId: string): string[] {
   const creation = findCreation(next.calls);
   if (creation === undefined || next.calls.delete === undefined) return [];
@@ -112,6 +142,10 @@ export function listChangedParameters(old: Version, next: Version, stackId: stri
 /**
  * Whether an ID that the service has returned, such as an ARN, has the old name, region or account, and no new one.
  * This never holds both for an Update and for its rollback.
+ *
+ *     before  CreateTopic { Name: 'blue' }, ID from the response
+ *     after   CreateTopic { Name: 'green' }, ID from the response
+ *     result  true if the current ID is 'arn:aws:sns:…:blue', but false if it is 'arn:aws:sns:…:green'
  */
 export function hasOldThingInId({ calls, before, id, stackId }: Change): boolean {
   if (before.create?.physicalResourceIdPath === undefined) return false;
@@ -128,7 +162,13 @@ export function hasOldThingInId({ calls, before, id, stackId }: Change): boolean
   return signs.includes(1) && !signs.includes(-1);
 }
 
-/** Whether an `onUpdate` sends both the old and the new name, as UpdateUser does. */
+/**
+ * Whether an `onUpdate` sends both the old and the new name, as UpdateUser does.
+ *
+ *     before  CreateUser { UserName: 'ann' }
+ *     after   CreateUser { UserName: 'bob' }, UpdateUser { UserName: 'ann', NewUserName: 'bob' }
+ *     result  true, but false with UpdateUser { UserName: 'bob' }
+ */
 export function canRenameInPlace(old: Version, next: Version): boolean {
   const sends = ({ update }: SentCalls, own: string, other: string): boolean => {
     const values = listLeaves(update?.parameters).map(({ value }) => value);
@@ -142,6 +182,10 @@ export function canRenameInPlace(old: Version, next: Version): boolean {
 /**
  * Whether each ID contains a value that changes in `onDelete`, and none that stays. In `blue-large`, the part that
  * stays may be the name, and the other a setting. A number is more often a size or a version than a name.
+ *
+ *     before  onDelete Invoke { FunctionName, Payload: '{"name":"blue","size":"small"}' }, ID 'blue-small'
+ *     after   onDelete Invoke { FunctionName, Payload: '{"name":"blue","size":"large"}' }, ID 'blue-large'
+ *     result  false, but true with the IDs 'small' and 'large'
  */
 export function spellsWhatChanges(old: Version, next: Version): boolean {
   const spells = (own: Version, other: Version): boolean => {
@@ -156,7 +200,13 @@ export function spellsWhatChanges(old: Version, next: Version): boolean {
   return spells(old, next) && spells(next, old);
 }
 
-/** Whether `onDelete` still sends the unchanged fixed ID, as a value of its own. */
+/**
+ * Whether `onDelete` still sends the unchanged fixed ID, as a value of its own.
+ *
+ *     before  onDelete Invoke { FunctionName, Payload: '{"name":"blue","size":"small"}' }, ID 'blue'
+ *     after   onDelete Invoke { FunctionName, Payload: '{"name":"blue","size":"large"}' }, ID 'blue'
+ *     result  true, but false if the ID is 'tenant-blue' in both
+ */
 export function stillSendsId({ calls, before }: Change): boolean {
   const id = findFixedId(calls);
   return id !== undefined && id === findFixedId(before) && listContent(calls.delete).includes(id);

@@ -186,7 +186,13 @@ export const INFERRED: Planner = {
   },
 };
 
-/** Lists the parameters whose new name `onDelete` will go by, although the thing keeps its physical ID. */
+/**
+ * Lists the parameters whose new name `onDelete` will go by, although the thing keeps its physical ID.
+ *
+ *     before  PutParameter { Name: 'blue' }, DeleteParameter { Name: 'blue' }
+ *     after   PutParameter { Name: 'green' }, DeleteParameter { Name: 'green' }
+ *     result  ['Name'], but [] without `onDelete`
+ */
 export function listUnreplacedNames(change: Change): string[] {
   if (change.calls.delete === undefined) return [];
   const versions = listVersionsById(change);
@@ -195,11 +201,31 @@ export function listUnreplacedNames(change: Change): string[] {
   return change.calls.update !== undefined && canRenameInPlace(...versions) ? [] : names;
 }
 
+/**
+ * Whether the app asks for a replacement, through `replaceOn` or a move.
+ *
+ *     before  CreateQueue { QueueName: 'blue' }
+ *     after   CreateQueue { QueueName: 'green' }
+ *     result  true if `replaceOn` has 'QueueName', and otherwise false
+ */
 const isRequested = (change: Change): boolean => listNewValues(change).length > 0 || isMoved(change);
 
+/**
+ * Whether a replacement could end with the deletion of the thing that must stay.
+ *
+ *     before  PutParameter { Name: 'blue', Value: 'small' }, DeleteParameter { Name: 'blue' }
+ *     after   PutParameter { Name: 'blue', Value: 'large' }, DeleteParameter { Name: 'blue' }
+ *     result  true, but false if `Name` becomes 'green' in both calls
+ */
 const isUnsafe = (change: Change): boolean => mayDeleteSameThing(...listVersions(change), change.stackId);
 
-/** Lists the parameters in `replaceOn` that have a new value. */
+/**
+ * Lists the parameters in `replaceOn` that have a new value.
+ *
+ *     before  PutParameter { Name: 'blue', Value: 'small' }, replaceOn ['Name']
+ *     after   PutParameter { Name: 'green', Value: 'large' }, replaceOn ['Name']
+ *     result  ['Name']
+ */
 function listNewValues({ calls, before }: Change): string[] {
   const [now, old] = [calls, before].map((one) => findCreation(one)?.parameters);
   return listReplaceOn(calls).filter((name) => !isSameValue(now?.[name], old?.[name]));
@@ -211,7 +237,13 @@ function listReplaceOn({ thing, update, create = update }: SentCalls): string[] 
   return Object.keys(thing).filter((name) => name !== 'id' || isSameValue(thing.id, create?.parameters?.id));
 }
 
-/** Whether the creation goes to another region or account. */
+/**
+ * Whether the creation goes to another region or account.
+ *
+ *     before  CreateQueue { QueueName: 'blue' }, no region
+ *     after   CreateQueue { QueueName: 'blue' }, region 'eu-west-1'
+ *     result  true, unless the stack is in eu-west-1
+ */
 function isMoved({ calls, before, stackId }: Change): boolean {
   return !isSameValue(findPlace(findCreation(calls), stackId), findPlace(findCreation(before), stackId));
 }

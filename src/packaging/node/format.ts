@@ -5,6 +5,7 @@
  */
 import { basename } from 'path';
 import { BuildResult, Esbuild, isBuildFailure } from './esbuild';
+import { toMembers } from '../shared/members';
 
 /** Replaces `import.meta` in CommonJS. */
 export const META = '__import_meta';
@@ -18,7 +19,7 @@ export const COMMON_JS_BANNER =
 
 /** @param options esbuild's options, with a `format` only if it must be `esm` */
 export function buildInFormat(esbuild: Esbuild, options: Readonly<Record<string, unknown>>): BuildResult {
-  const define = { 'import.meta': META, ...Object(options.define) };
+  const define = { 'import.meta': META, ...toMembers(options.define) };
   const commonJs = { ...options, define, format: 'cjs', outfile: 'index.js' };
   const esModule = { ...options, format: 'esm', outfile: 'index.mjs', banner: { js: COMMON_JS_BANNER } };
   if (options.format === 'esm') return esbuild.buildSync(esModule);

@@ -11,6 +11,7 @@ import { fileURLToPath, pathToFileURL } from 'url';
 import { runInNewContext } from 'vm';
 import type { DefinedHandler, Load } from './rehearsal';
 import { DEFINE_HANDLER_HOOK } from '../../wire';
+import { toMembers } from '../shared/members';
 
 const [STDIN, STDOUT] = [0, 1];
 
@@ -67,9 +68,9 @@ const definitions = new Set<unknown>();
 let exported: unknown;
 
 function describeHandler(definition: unknown): DefinedHandler {
-  const { handlers, contract } = Object(definition);
-  const { update, read, replaceOn = [] } = Object(handlers);
-  const { resourceType, replaceOn: names = replaceOn } = Object(contract);
+  const { handlers, contract } = toMembers(definition);
+  const { update, read, replaceOn = [] } = toMembers(handlers);
+  const { resourceType, replaceOn: names = replaceOn } = toMembers(contract);
   const isList = Array.isArray(names) && names.every((name) => typeof name === 'string');
   return {
     alwaysReplaces: update === 'replace',
@@ -133,9 +134,10 @@ async function load(bundle: string, asset: object): Promise<void> {
     if (isSecond) await runInNewContext(`(async () => {${bundle}\n})()`, context);
     else runInNewContext(bundle, context);
   } catch (error) {
-    const { message = 'It throws a value that is no error' } = Object(error);
+    const { message: given = 'It throws a value that is no error' } = toMembers(error);
+    const message = String(given);
     // Only errors from `defineHandler` are problems, because the stubs may have caused any others.
-    report(/^defineHandlers?: /.test(message) ? `failed to load: ${message}` : '', String(message));
+    report(/^defineHandlers?: /.test(message) ? `failed to load: ${message}` : '', message);
   }
   report(findProblem(Reflect.get(module.exports, exportName)));
 }
@@ -156,7 +158,7 @@ function findProblem(handler: unknown): string {
       'async function, or pass this handler to a ResourceProvider.'
     );
   }
-  const hasPoll = Object(definition).handlers?.poll !== undefined;
+  const hasPoll = toMembers(toMembers(definition).handlers).poll !== undefined;
   if (!hasPoll || use === 'polled') return '';
   return 'has a poll method, which requires totalTimeout on the provider. Set it to how long the work can take.';
 }

@@ -6,6 +6,7 @@ import type { Metafile } from './esbuild';
 import { COMMON_JS_BANNER, META, META_BANNER } from './format';
 import { listImports } from './imports';
 import { isBare, locatePackage } from './packages';
+import { toMembers } from '../shared/members';
 
 /** @param metafile that of the whole bundle */
 export function buildOwnCode(scope: IConstruct, source: EntrySource, target: BuildTarget, metafile: Metafile): string {
@@ -16,8 +17,8 @@ export function buildOwnCode(scope: IConstruct, source: EntrySource, target: Bui
   const stubs = Object.fromEntries(listPackageImports(metafile).map((name) => [name, renderStub(name)]));
   const { outputFiles } = build(scope, source, target, (options) => ({
     ...options,
-    stdin: { ...Object(options.stdin), contents },
-    alias: { ...stubs, ...Object(options.alias) },
+    stdin: { ...toMembers(options.stdin), contents },
+    alias: { ...stubs, ...toMembers(options.alias) },
     define: { 'import.meta': META, ...source.define },
     // Errors quote the author's names, and `isWrittenOut` reads this layout.
     minify: false,

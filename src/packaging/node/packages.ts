@@ -1,6 +1,7 @@
 /** Reads what installed packages declare in their `package.json`. */
 import * as fs from 'fs';
 import * as path from 'path';
+import { toMembers } from '../shared/members';
 
 /** An installed package. */
 export interface Package {
@@ -52,11 +53,11 @@ export function findPackage(name: string, from: string, top?: string): Package |
 /** @see https://docs.npmjs.com/cli/configuring-npm/package-json */
 export function readPackage(name: string, folder: string): Package {
   const manifest = readJson(path.join(folder, 'package.json'));
-  const listEntries = (field: string): [string, unknown][] => Object.entries(Object(manifest[field]));
+  const listEntries = (field: string): [string, unknown][] => Object.entries(toMembers(manifest[field]));
   const listStrings = (field: string): string[] => [manifest[field] ?? []].flat().map(String);
   const optional = new Map(listEntries('optionalDependencies').map(([one, range]) => [one, String(range)]));
   const peers = listEntries('peerDependencies').filter(
-    ([one]) => !Object(manifest.peerDependenciesMeta)[one]?.optional,
+    ([one]) => !toMembers(toMembers(manifest.peerDependenciesMeta)[one]).optional,
   );
   return {
     name,
@@ -78,7 +79,7 @@ export function readJson(file: string): Readonly<Record<string, unknown>> {
       .replace(/\\["\\]/g, (escaped) => (escaped === '\\"' ? '\\u0022' : escaped))
       .replace(/"[^"]*"|^\uFEFF|\/\/.*|\/\*[^]*?(?:\*\/|$)/g, keepString)
       .replace(/"[^"]*"|,(?=\s*[\]}])/g, keepString);
-    return Object(JSON.parse(json));
+    return toMembers(JSON.parse(json));
   } catch {
     return {};
   }

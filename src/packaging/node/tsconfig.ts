@@ -4,6 +4,7 @@ import { isTypeScript } from './compiled-files';
 import { tryResolve } from './esbuild';
 import { findPackage, isBare, locatePackage, readJson } from './packages';
 import { findAncestorWith } from '../shared/asset-files';
+import { toMembers } from '../shared/members';
 
 /**
  * Returns an option for a source file, as `tsc` determines it.
@@ -30,7 +31,7 @@ function readInherited(tsconfig: string | undefined, option: string, visited: re
   const inherited = [bases]
     .flat()
     .map((base) => readInherited(resolveBase(tsconfig, String(base)), option, [...visited, tsconfig]));
-  return [...inherited, Object(compilerOptions)[option]].filter((value) => value !== undefined).at(-1);
+  return [...inherited, toMembers(compilerOptions)[option]].filter((value) => value !== undefined).at(-1);
 }
 
 /** `extends` is a path, with or without `.json`, or a package, which may name its file in a `tsconfig` field. */

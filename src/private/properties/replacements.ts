@@ -12,6 +12,7 @@
 import { Aspects, CfnElement, CfnResource, Lazy, Stack } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import type { DefinedHandler } from '../../packaging/node/rehearsal';
+import { toMembers } from '../../packaging/shared/members';
 import { canonicalJson, sha256 } from '../../wire/hash';
 import { stripReservedProperties } from '../../wire/property-types';
 import { resolveResource } from '../template-graph';
@@ -115,7 +116,8 @@ function readProperties(resource: CfnResource, defaults: readonly string[]): unk
 }
 
 function readMember(value: unknown, key: string): unknown {
-  return Object.hasOwn(Object(value), key) ? Object(value)[key] : undefined;
+  const members = toMembers(value);
+  return Object.hasOwn(members, key) ? members[key] : undefined;
 }
 
 /**

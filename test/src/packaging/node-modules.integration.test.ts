@@ -5,7 +5,7 @@ import { PropertyInjectors, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { startRegistry } from './registry';
-import { aPackage, bundle, findStaged, invoke, listWarnings, returning } from './support';
+import { aPackage, bundle, findCfnFunction, findStaged, invoke, listWarnings, returning } from './support';
 import { readJson } from '../../../src/packaging/node/packages';
 import { aFolder, aStack, removeTemporaryFolders } from '../support';
 
@@ -211,7 +211,7 @@ describe('a package that was compiled during its installation', () => {
   test('is rejected if the architecture is overridden later', () => {
     const { handlerFunction } = bundle(aNativeProject(), OPTIONS);
 
-    Object(handlerFunction.node.defaultChild).addPropertyOverride('Architectures', ['arm64']);
+    findCfnFunction(handlerFunction).addPropertyOverride('Architectures', ['arm64']);
 
     expect(() => Template.fromStack(Stack.of(handlerFunction))).toThrow('Set architecture as a prop instead.');
   });
@@ -224,7 +224,8 @@ test.each([
   [['../image'], 'must be the name of a package'],
   ['image', 'must be a list of packages'],
 ])('nodeModules: %j is an error', (nodeModules, message) => {
-  expect(() => bundle(aFolder({ 'handler.ts': 'export const handler = () => 1;' }), Object({ nodeModules }))).toThrow(
-    message,
-  );
+  const folder = aFolder({ 'handler.ts': 'export const handler = () => 1;' });
+
+  // @ts-expect-error JavaScript can pass a string
+  expect(() => bundle(folder, { nodeModules })).toThrow(message);
 });

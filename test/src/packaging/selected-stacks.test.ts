@@ -12,7 +12,7 @@ import {
 } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
-import { bundle, findStaged, listWarnings } from './support';
+import { bundle, findCfnFunction, findStaged, listWarnings } from './support';
 import { DeployTask, Job, ProviderHandler, TypedCustomResource } from '../../../src';
 import { aFolder, anApp, aProject, aStack, removeTemporaryFolders, theOne } from '../support';
 
@@ -154,7 +154,7 @@ test('under a synthesizer like that of cdk-stacksets, the parent uploads each ha
   const keys = [PLAIN, PLAIN.replace('1', '2')].map((code, index) => {
     const member = new Stack(parent, `Member${index}`, { synthesizer: new MemberSynthesizer() });
     const { handlerFunction } = bundle(aFolder({ 'handler.ts': code }), {}, {}, member);
-    return member.resolve(Object(handlerFunction.node.defaultChild).code).s3Key;
+    return member.resolve(findCfnFunction(handlerFunction).code).s3Key;
   });
 
   expect(new Set(keys).size).toBe(2);

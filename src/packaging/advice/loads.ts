@@ -2,7 +2,7 @@
 import * as path from 'path';
 import { Warning } from './file-warnings';
 import type { Bundle } from '../node/bundle';
-import type { DefinedHandler } from '../node/rehearsal';
+import type { DefinedHandler } from '../node/findings';
 
 const STUBS = 'Synthesis loads the code with stubs for its packages, environment variables and network.';
 

@@ -1,9 +1,9 @@
 /** What bundle-entry.ts builds a bundle for, and what it knows of it afterwards. */
 import type { EntrySource } from './build';
 import type { BuildResult } from './esbuild';
+import type { Rehearsal } from './findings';
 import type { Cpu } from './linux-builds';
 import type { PackageChoice } from './package-versions';
-import type { Rehearsal } from './rehearsal';
 import type { LocalFile, NamedFile } from '../shared/asset-files';
 
 /** All that a bundle depends on, apart from its source. */

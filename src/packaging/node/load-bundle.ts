@@ -9,7 +9,7 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { fileURLToPath, pathToFileURL } from 'url';
 import { runInNewContext } from 'vm';
-import type { DefinedHandler, Load } from './rehearsal';
+import type { DefinedHandler, Load } from './findings';
 import { DEFINE_HANDLER_HOOK } from '../../wire';
 import { toMembers } from '../shared/members';
 

@@ -14,9 +14,12 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import type { BuildResult } from './esbuild';
+import type { DefinedHandler, Load, Rehearsal } from './findings';
 import { Layout } from './layout';
 import { hasOtherList, isDefinedDirectly, isWrittenOut } from './own-code';
 import { writeFiles } from '../shared/asset-files';
+
+export type { DefinedHandler };
 
 /** The path of the compiled program, which is used even if this file runs from source. */
 const PROGRAM = path.join(__dirname, '..', '..', '..', 'lib', 'packaging', 'node', 'load-bundle.js');
@@ -37,36 +40,6 @@ interface RehearsalOptions {
   readonly isJob: boolean;
   readonly layout: Layout;
   readonly buildOwnCode: () => string;
-}
-
-/** What was passed to one call of `defineHandler`. */
-export interface DefinedHandler {
-  /** Whether `update` is `'replace'`. */
-  readonly alwaysReplaces: boolean;
-  readonly hasRead: boolean;
-  readonly hasContract: boolean;
-  /** The resource type of its contract. */
-  readonly resourceType?: string;
-  /** The properties whose change replaces the thing, unless the load cannot show them. */
-  readonly replaceOn?: readonly string[] | 'all';
-  /** Whether the bundle exports this very handler. */
-  readonly isExported: boolean;
-}
-
-/** What one load reported. */
-export interface Load {
-  /** The end of the sentence "The handler entry <path> …", or an empty string if the bundle is valid. */
-  readonly problem: string;
-  /** Only for display. No template depends on them. */
-  readonly warnings: readonly string[];
-  readonly handlers: readonly DefinedHandler[];
-  /** Why the findings are incomplete. */
-  readonly failure?: string;
-}
-
-export interface Rehearsal {
-  readonly first: Load;
-  readonly second?: Load;
 }
 
 const NOTHING_REPORTED: Load = { problem: '', warnings: [], handlers: [] };

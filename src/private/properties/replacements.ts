@@ -11,7 +11,7 @@
  */
 import { Aspects, CfnElement, CfnResource, Lazy, Stack } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import type { DefinedHandler } from '../../packaging/node/rehearsal';
+import type { DefinedHandler } from '../../packaging/node/findings';
 import { toMembers } from '../../packaging/shared/members';
 import { canonicalJson, sha256 } from '../../wire/hash';
 import { stripReservedProperties } from '../../wire/property-types';

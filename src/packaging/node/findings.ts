@@ -1,0 +1,31 @@
+/** What the loads of a handler find. load-bundle.ts prints it, and rehearsal.ts reads it. */
+
+/** What was passed to one call of `defineHandler`. */
+export interface DefinedHandler {
+  /** Whether `update` is `'replace'`. */
+  readonly alwaysReplaces: boolean;
+  readonly hasRead: boolean;
+  readonly hasContract: boolean;
+  /** The resource type of its contract. */
+  readonly resourceType?: string;
+  /** The properties whose change replaces the thing, unless the load cannot show them. */
+  readonly replaceOn?: readonly string[] | 'all';
+  /** Whether the bundle exports this very handler. */
+  readonly isExported: boolean;
+}
+
+/** What one load reported. */
+export interface Load {
+  /** The end of the sentence "The handler entry <path> …", or an empty string if the bundle is valid. */
+  readonly problem: string;
+  /** Only for display. No template depends on them. */
+  readonly warnings: readonly string[];
+  readonly handlers: readonly DefinedHandler[];
+  /** Why the findings are incomplete. */
+  readonly failure?: string;
+}
+
+export interface Rehearsal {
+  readonly first: Load;
+  readonly second?: Load;
+}

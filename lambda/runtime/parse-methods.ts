@@ -1,5 +1,6 @@
 /** Validates the methods that are passed to `defineHandler`. JavaScript handlers are not type-checked. */
 import { normalizeApply, type ApplyMethods } from './apply-methods';
+import { rejectDefinition, rejectType, warnOfDefinition } from './definition-problems';
 import type { HandlerDefinition, Methods } from './work/definition';
 import { describeType, isPlain, isRecord, toRecord } from '../shared/values';
 
@@ -15,20 +16,21 @@ const EITHER_FORM = 'Declare either apply, or create, update and delete.';
 /** @throws an error that names the invalid member */
 export function parseMethods(given: unknown): Omit<HandlerDefinition, 'contract'> {
   if (!isRecord(given)) {
-    throw new Error(`defineHandler: The methods must be passed as an object, but got ${describeType(given)}.`);
+    rejectType(`defineHandler: The methods must be passed as an object, but got ${describeType(given)}.`);
   }
   const declared = ['create', 'update'].filter((name) => given[name] !== undefined);
   if (declared.length === 0) {
-    if (given.apply === undefined) throw new Error(`defineHandler: There is no apply and no create. ${EITHER_FORM}`);
+    if (given.apply === undefined) rejectDefinition(`defineHandler: There is no apply and no create. ${EITHER_FORM}`);
     checkApplyMethods(given);
     return normalizeApply(given);
   }
   if (given.apply !== undefined) {
     // Earlier versions accepted any other member beside the three methods, such as a helper of a class.
     if (declared.length < 2 || given.delete === undefined) {
-      throw new Error(`defineHandler: apply cannot be combined with ${declared.join(' and ')}. ${EITHER_FORM}`);
+      rejectDefinition(`defineHandler: apply cannot be combined with ${declared.join(' and ')}. ${EITHER_FORM}`);
     }
-    if (isPlain(given)) console.warn(`defineHandler: The runtime calls create and update, not apply. ${EITHER_FORM}`);
+    if (isPlain(given))
+      warnOfDefinition(`defineHandler: The runtime calls create and update, not apply. ${EITHER_FORM}`);
   }
   checkMethods(given);
   return { handlers: given };
@@ -41,7 +43,7 @@ function checkMethods(given: object): asserts given is Methods {
 function checkApplyMethods(given: object): asserts given is ApplyMethods {
   checkMembers(given, WITH_APPLY);
   if (Reflect.get(given, 'deleteUnknown') === 'delete' && Reflect.get(given, 'delete') === undefined) {
-    throw new Error("defineHandler: deleteUnknown: 'delete' requires a delete method.");
+    rejectDefinition("defineHandler: deleteUnknown: 'delete' requires a delete method.");
   }
 }
 
@@ -52,16 +54,16 @@ function checkMembers(given: object, members: Alternatives): void {
     if (typeof method === 'function' || alternatives.includes(method)) continue;
     const values = alternatives.map((alternative) => String(JSON.stringify(alternative)));
     const expected = ['a function', ...values].join(' or ');
-    throw new Error(`defineHandler: ${name} must be ${expected}, but got ${String(JSON.stringify(method))}.`);
+    rejectType(`defineHandler: ${name} must be ${expected}, but got ${String(JSON.stringify(method))}.`);
   }
   const { replaceOn = [], recreateIfMissing = false, read } = handlers;
   if (typeof recreateIfMissing !== 'boolean') {
-    throw new Error(`defineHandler: recreateIfMissing must be a boolean, but got ${describeType(recreateIfMissing)}.`);
+    rejectType(`defineHandler: recreateIfMissing must be a boolean, but got ${describeType(recreateIfMissing)}.`);
   }
   if (recreateIfMissing && read === undefined) {
-    throw new Error('defineHandler: recreateIfMissing requires a read method, which detects that a thing is missing.');
+    rejectDefinition('defineHandler: recreateIfMissing requires a read method, which detects that a thing is missing.');
   }
   const isListOfNames = Array.isArray(replaceOn) && replaceOn.every((name) => typeof name === 'string');
   if (isListOfNames) return;
-  throw new Error(`defineHandler: replaceOn must be a list of property names, but got ${JSON.stringify(replaceOn)}.`);
+  rejectType(`defineHandler: replaceOn must be a list of property names, but got ${JSON.stringify(replaceOn)}.`);
 }

@@ -148,3 +148,12 @@ export const STATE_MACHINE_PREFIX = 'custom-resource-kit-';
  * `{ handlers, contract }`.
  */
 export const DEFINE_HANDLER_HOOK = 'cdkCustomResourceKitOnDefineHandler';
+
+/** Another such function. `defineHandler` calls it with each warning, instead of `console.warn`. */
+export const DEFINITION_WARNING_HOOK = 'cdkCustomResourceKitOnWarning';
+
+/** The `code` of the error that `defineHandler` throws for a value of the wrong type. */
+export const WRONG_TYPE_ERROR = 'ERR_HANDLER_WRONG_TYPE';
+
+/** The `code` of every other error of `defineHandler` and `defineHandlers`. */
+export const DEFINITION_ERROR = 'ERR_HANDLER_DEFINITION';

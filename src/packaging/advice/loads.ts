@@ -1,6 +1,7 @@
 /** Turns what the loads of a handler have found into warnings. */
 import * as path from 'path';
 import { Warning } from './file-warnings';
+import { WRONG_TYPE_ERROR } from '../../wire';
 import type { Bundle } from '../node/bundle';
 import type { DefinedHandler } from '../node/findings';
 
@@ -15,9 +16,9 @@ export function describeLoads({ source, isJob, rehearsal: { first, second } }: B
   const warnings = first.warnings.map((message): Warning => ({ id: 'handler', message }));
   if (second === undefined) return warnings;
   const entry = path.basename(source.entry);
-  const { problem, failure } = second;
+  const { problem, failure, errorCode } = second;
   // A stub has the wrong type wherever it is passed.
-  const isMistake = problem !== '' && !failure?.includes(', but got ');
+  const isMistake = problem !== '' && errorCode !== WRONG_TYPE_ERROR;
   const findings = [
     ...second.warnings.filter((message) => !first.warnings.includes(message)),
     ...(second.handlers.some(losesOutputs) && !first.handlers.some(losesOutputs) ? [LOSES_OUTPUTS] : []),
@@ -28,8 +29,7 @@ export function describeLoads({ source, isJob, rehearsal: { first, second } }: B
   }
   if (failure === undefined || isJob) return warnings;
   // A mistake is one of the findings, so that it still shows if this warning is acknowledged.
-  const cause =
-    isMistake && problem.includes(failure) ? 'defineHandler has thrown an error' : failure.replace(/\.$/, '');
+  const cause = isMistake && errorCode !== undefined ? 'defineHandler has thrown an error' : failure.replace(/\.$/, '');
   const message =
     `Synthesis could not check ${entry}, so a mistake in its methods shows only in Lambda, and cdk diff may not ` +
     `announce a replacement. The cause is: ${cause}. ${STUBS} If the code is correct, use those ` +

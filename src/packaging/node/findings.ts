@@ -23,6 +23,8 @@ export interface Load {
   readonly handlers: readonly DefinedHandler[];
   /** Why the findings are incomplete. */
   readonly failure?: string;
+  /** The code of the error in `failure`, if `defineHandler` or `defineHandlers` has thrown it. */
+  readonly errorCode?: string;
 }
 
 export interface Rehearsal {

@@ -9,8 +9,9 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { fileURLToPath, pathToFileURL } from 'url';
 import { runInNewContext } from 'vm';
+import { findCodeOfEarlierError, isEarlierWarning } from './compat/runtime-messages';
 import type { DefinedHandler, Load } from './findings';
-import { DEFINE_HANDLER_HOOK } from '../../wire';
+import { DEFINE_HANDLER_HOOK, DEFINITION_ERROR, DEFINITION_WARNING_HOOK, WRONG_TYPE_ERROR } from '../../wire';
 import { toMembers } from '../shared/members';
 
 const [STDIN, STDOUT] = [0, 1];
@@ -60,7 +61,7 @@ function listNodeGlobals(): string[] {
 /** The warnings of `defineHandler`. Other output of the bundle is dropped. */
 const warnings: string[] = [];
 const warn = (message: unknown): void => {
-  if (String(message).startsWith('defineHandler: ')) warnings.push(String(message));
+  if (isEarlierWarning(String(message))) warnings.push(String(message));
 };
 
 /** The methods and contract of each handler. They cannot be read from an export that wraps the handler. */
@@ -120,6 +121,7 @@ async function load(bundle: string, asset: object): Promise<void> {
     console: createStub({ warn }),
     process: createStub({ version: process.version }),
     [DEFINE_HANDLER_HOOK]: (definition: unknown) => definitions.add(definition),
+    [DEFINITION_WARNING_HOOK]: (message: unknown) => warnings.push(String(message)),
   };
   const globals = { ...Object.fromEntries(listNodeGlobals().map((name) => [name, stub])), ...real };
   try {
@@ -134,10 +136,11 @@ async function load(bundle: string, asset: object): Promise<void> {
     if (isSecond) await runInNewContext(`(async () => {${bundle}\n})()`, context);
     else runInNewContext(bundle, context);
   } catch (error) {
-    const { message: given = 'It throws a value that is no error' } = toMembers(error);
+    const { code, message: given = 'It throws a value that is no error' } = toMembers(error);
     const message = String(given);
+    const errorCode = code === DEFINITION_ERROR || code === WRONG_TYPE_ERROR ? code : findCodeOfEarlierError(message);
     // Only errors from `defineHandler` are problems, because the stubs may have caused any others.
-    report(/^defineHandlers?: /.test(message) ? `failed to load: ${message}` : '', message);
+    report(errorCode === undefined ? '' : `failed to load: ${message}`, message, errorCode);
   }
   report(findProblem(Reflect.get(module.exports, exportName)));
 }
@@ -166,9 +169,9 @@ function findProblem(handler: unknown): string {
 /** The message of an error may quote a long string. */
 const MAX_FAILURE_LENGTH = 500;
 
-function report(problem: string, failure?: string): never {
+function report(problem: string, failure?: string, errorCode?: string): never {
   const handlers = [...definitions].map(describeHandler);
-  const found: Load = { problem, warnings, handlers, failure: failure?.slice(0, MAX_FAILURE_LENGTH) };
+  const found: Load = { problem, warnings, handlers, failure: failure?.slice(0, MAX_FAILURE_LENGTH), errorCode };
   fs.writeSync(STDOUT, JSON.stringify(found));
   // Stop anything that the bundle has started.
   process.exit();

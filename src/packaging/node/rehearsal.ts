@@ -13,10 +13,12 @@ import { spawnSync } from 'child_process';
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
+import { hasEarlierRuntime } from './compat/runtime-messages';
 import type { BuildResult } from './esbuild';
 import type { DefinedHandler, Load, Rehearsal } from './findings';
 import { Layout } from './layout';
 import { hasOtherList, isDefinedDirectly, isWrittenOut } from './own-code';
+import { DEFINE_HANDLER_HOOK } from '../../wire';
 import { writeFiles } from '../shared/asset-files';
 
 export type { DefinedHandler };
@@ -53,8 +55,8 @@ export function rehearse({ outputFiles, metafile }: BuildResult, options: Rehear
   if (!isCommonJs && !bundle.includes('defineHandler')) return { first: NOTHING_REPORTED };
   const first = output?.path.endsWith('.mjs') ? UNFINISHED : loadWithFiles('first', bundle, options);
   const hasVerdict = first.problem !== '' || (first.failure === undefined && first.handlers.length > 0);
-  // Every version of the runtime has this start of its messages. Without it, there is nothing more to check.
-  return hasVerdict || !bundle.includes('defineHandler: ') ? { first } : { first, second: loadOwnCode(options) };
+  const hasRuntime = bundle.includes(DEFINE_HANDLER_HOOK) || hasEarlierRuntime(bundle);
+  return hasVerdict || !hasRuntime ? { first } : { first, second: loadOwnCode(options) };
 }
 
 /** Lists the handlers whose `replaceOn` may be announced. */

@@ -57,7 +57,7 @@ test('every handler is loaded, and causes no warning', () => {
   const [stack, runtime] = [aStack(), Runtime.NODEJS_22_X];
   const source = { entry: path.join(aFolder({ 'all.ts': all }), 'all.ts'), exportName: 'handler' };
   let loaded = 0;
-  const code = bundleEntry(stack, source, { runtime, hasLayers: false, isPolled: true }, (_, known) => {
+  const code = bundleEntry(stack, source, { runtime, hasLayers: false, isPolled: true }, (_, [known = []]) => {
     loaded = known.length;
   });
 

@@ -8,12 +8,12 @@ import type { Bundle, Target } from './bundle';
 import { resolveEntry } from './entry';
 import { BuildResult, Metafile } from './esbuild';
 import { readExtraFiles } from './extra-files';
-import type { DefinedHandler } from './findings';
+import type { DefinedHandler, KnownHandlers } from './findings';
 import { describeMissingModule, findChainToCdk, findMissingModules } from './imports';
 import { arrangeFiles } from './layout';
 import { Cpu } from './linux-builds';
 import { checkNodeModules, readNodeModules } from './node-modules';
-import { buildOwnCode } from './own-code';
+import { buildOwnCode, readOwnSource } from './own-code';
 import { choosePackages } from './package-versions';
 import { locatePackage, readJson } from './packages';
 import { listKnownHandlers, rehearse } from './rehearsal';
@@ -46,7 +46,7 @@ export function bundleEntry(
   scope: IConstruct,
   given: EntrySource,
   { runtime, hasLayers, isPolled, isJob = false, database }: HandlerContext & { readonly runtime: lambda.Runtime },
-  onLoaded: (ofFirstLoad: readonly DefinedHandler[], known: readonly DefinedHandler[]) => void,
+  onLoaded: (ofFirstLoad: readonly DefinedHandler[], known: KnownHandlers) => void,
 ): lambda.Code {
   checkNodeModules(scope, given.nodeModules);
   const version = `node${/^nodejs(\d+)\.x$/.exec(runtime.name)?.[1] ?? OLDEST_VERSION}`;
@@ -102,6 +102,7 @@ function assemble(scope: IConstruct, source: EntrySource, target: Target): Bundl
     // A rehearsal loads no packages.
     layout: { ...layout, extras: layout.extras.slice(0, files.length) },
     buildOwnCode: () => buildOwnCode(scope, source, { ...target, isEsModule: false }, result.metafile),
+    readOwnSource: () => readOwnSource(folder, result.metafile),
   });
   return {
     hash: hashFiles([...hashed, ...position, ...extras]),

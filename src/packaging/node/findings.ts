@@ -21,13 +21,23 @@ export interface Load {
   /** Only for display. No template depends on them. */
   readonly warnings: readonly string[];
   readonly handlers: readonly DefinedHandler[];
+  /** The environment variables that the code, its packages or the runtime have read. */
+  readonly variables: readonly string[];
   /** Why the findings are incomplete. */
   readonly failure?: string;
   /** The code of the error in `failure`, if `defineHandler` or `defineHandlers` has thrown it. */
   readonly errorCode?: string;
 }
 
+/** The handlers that a bundle defines, once for each environment in which it was loaded. */
+export type KnownHandlers = readonly (readonly DefinedHandler[])[];
+
 export interface Rehearsal {
   readonly first: Load;
   readonly second?: Load;
+  /** The handlers of the last load in each other environment where it succeeds. */
+  readonly variants: KnownHandlers;
 }
+
+export const NOTHING_REPORTED: Load = { problem: '', warnings: [], handlers: [], variables: [] };
+export const UNFINISHED: Load = { ...NOTHING_REPORTED, failure: 'The code does not finish loading' };

@@ -1,8 +1,9 @@
 /** Builds the script for the second load: the author's code, with a stub for each package. It is never deployed. */
+import * as fs from 'fs';
 import * as path from 'path';
 import { IConstruct } from 'constructs';
 import { build, BuildTarget, EntrySource, OWN_SUBPATHS } from './build';
-import type { Metafile } from './esbuild';
+import type { ImportRecord, Metafile } from './esbuild';
 import { COMMON_JS_BANNER, META, META_BANNER } from './format';
 import { listImports } from './imports';
 import { isBare, locatePackage } from './packages';
@@ -32,13 +33,42 @@ export function buildOwnCode(scope: IConstruct, source: EntrySource, target: Bui
     .replace(COMMON_JS_BANNER, META_BANNER);
 }
 
+/** Returns the text of the source files that the second load runs, except for this library's. */
+export function readOwnSource(folder: string, metafile: Metafile): string {
+  const ofLibrary = listLibraryImports(metafile);
+  const kept = findKeptOwners(ofLibrary);
+  const library = new Set(ofLibrary.map((one) => one.path));
+  return Object.keys(metafile.inputs)
+    .filter((name) => kept.has(toOwner(name)) && !library.has(name) && /\.[cm]?[jt]sx?$/.test(name))
+    .map((name) => path.resolve(folder, name))
+    .filter((file) => fs.existsSync(file))
+    .map((file) => fs.readFileSync(file, 'utf8'))
+    .join('\n');
+}
+
+/** An import, and the file that has it. */
+type Import = ImportRecord & { readonly file: string };
+
+function listAllImports(metafile: Metafile): Import[] {
+  return [...listImports(metafile)].flatMap(([file, all]) => all.map((one) => ({ ...one, file })));
+}
+
+function listLibraryImports(metafile: Metafile): Import[] {
+  return listAllImports(metafile).filter(({ original = '' }) => OWN_SUBPATHS.includes(original));
+}
+
+function toOwner(file: string): string | undefined {
+  return locatePackage(file)?.name;
+}
+
 /** This library is no stub, and neither is a package that imports it, which may hold the handler or its contract. */
+function findKeptOwners(ofLibrary: readonly Import[]): Set<string | undefined> {
+  return new Set([undefined, ...ofLibrary.flatMap((one) => [one.file, one.path].map(toOwner))]);
+}
+
 function listPackageImports(metafile: Metafile): string[] {
-  const toOwner = (file: string): string | undefined => locatePackage(file)?.name;
-  const imports = [...listImports(metafile)].flatMap(([file, all]) => all.map((one) => ({ ...one, file })));
-  const ofLibrary = imports.filter(({ original = '' }) => OWN_SUBPATHS.includes(original));
-  const kept = new Set([undefined, ...ofLibrary.flatMap((one) => [one.file, one.path].map(toOwner))]);
-  const stubbed = imports.filter(
+  const kept = findKeptOwners(listLibraryImports(metafile));
+  const stubbed = listAllImports(metafile).filter(
     (one) => kept.has(toOwner(one.file)) && (one.external || !kept.has(toOwner(one.path))),
   );
   const isValidAlias = (name: string): boolean => isBare(name.replace(/^node:/, '')) && !name.endsWith('/');

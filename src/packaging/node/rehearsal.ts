@@ -8,6 +8,15 @@
  *
  * Many packages do not load among stubs, as the AWS SDK does not. The second load cannot replace the first, because
  * other findings would change deployed resources (src/private/compat/without-read.ts).
+ *
+ * In both, each environment variable is a stub, which is truthy and empty. If the author's code has read one, and the
+ * load has failed or would announce a replacement, it is repeated with the variables set and unset (environments.ts):
+ *
+ * | with stubs, the load           | in the other environments, it | result                                           |
+ * |--------------------------------|-------------------------------|--------------------------------------------------|
+ * | is the first, and has an error | succeeds, and never has one   | no error. The second load follows                |
+ * | is the second, and fails       | finds a mistake, or succeeds  | that result counts instead                       |
+ * | succeeds                       | succeeds                      | only what all of them have in `replaceOn` counts |
  */
 import { spawnSync } from 'child_process';
 import * as fs from 'fs';
@@ -15,10 +24,10 @@ import * as os from 'os';
 import * as path from 'path';
 import { hasEarlierRuntime } from './compat/runtime-messages';
 import type { BuildResult } from './esbuild';
-import type { DefinedHandler, Load, Rehearsal } from './findings';
+import { DefinedHandler, KnownHandlers, Load, NOTHING_REPORTED, Rehearsal, UNFINISHED } from './findings';
 import { Layout } from './layout';
 import { hasOtherList, isDefinedDirectly, isWrittenOut } from './own-code';
-import { DEFINE_HANDLER_HOOK } from '../../wire';
+import { DEFINE_HANDLER_HOOK, WRONG_TYPE_ERROR } from '../../wire';
 import { writeFiles } from '../shared/asset-files';
 
 export type { DefinedHandler };
@@ -42,76 +51,118 @@ interface RehearsalOptions {
   readonly isJob: boolean;
   readonly layout: Layout;
   readonly buildOwnCode: () => string;
+  readonly readOwnSource: () => string;
 }
 
-const NOTHING_REPORTED: Load = { problem: '', warnings: [], handlers: [] };
-const UNFINISHED: Load = { ...NOTHING_REPORTED, failure: 'The code does not finish loading' };
+type LoadKind = 'first' | 'second';
 
 export function rehearse({ outputFiles, metafile }: BuildResult, options: RehearsalOptions): Rehearsal {
   const output = outputFiles.find((file) => /^index\.m?js$/.test(path.basename(file.path)));
   const bundle = Buffer.from(output?.contents ?? []);
   // esbuild has already checked the exports of an ES module, so only `defineHandler` could report anything here.
   const isCommonJs = metafile.inputs[options.entry]?.format === 'cjs';
-  if (!isCommonJs && !bundle.includes('defineHandler')) return { first: NOTHING_REPORTED };
-  const first = output?.path.endsWith('.mjs') ? UNFINISHED : loadWithFiles('first', bundle, options);
-  const hasVerdict = first.problem !== '' || (first.failure === undefined && first.handlers.length > 0);
+  if (!isCommonJs && !bundle.includes('defineHandler')) return { first: NOTHING_REPORTED, variants: [] };
+  let first = output?.path.endsWith('.mjs') ? UNFINISHED : loadWithStubs('first', bundle, options);
+  const hasVerdict = first.problem !== '' || (isComplete(first) && first.handlers.length > 0);
+  if (hasVerdict) {
+    const varied = loadInEnvironments('first', bundle, first, options);
+    const isErrorOfStub = first.problem !== '' && varied.some(isComplete) && varied.every((one) => one.problem === '');
+    if (!isErrorOfStub) return { first, variants: varied.filter(isComplete).map(({ handlers }) => handlers) };
+    first = { ...first, problem: '' };
+  }
   const hasRuntime = bundle.includes(DEFINE_HANDLER_HOOK) || hasEarlierRuntime(bundle);
-  return hasVerdict || !hasRuntime ? { first } : { first, second: loadOwnCode(options) };
+  return hasRuntime ? { first, ...loadOwnCode(options) } : { first, variants: [] };
 }
 
 /** Lists the handlers whose `replaceOn` may be announced. */
-export function listKnownHandlers({ first, second }: Rehearsal): readonly DefinedHandler[] {
-  return second === undefined || second.failure !== undefined ? first.handlers : second.handlers;
+export function listKnownHandlers({ first, second, variants }: Rehearsal): KnownHandlers {
+  return [second !== undefined && isComplete(second) ? second.handlers : first.handlers, ...variants];
 }
 
-function loadOwnCode(options: RehearsalOptions): Load {
+function isComplete({ failure }: Load): boolean {
+  return failure === undefined;
+}
+
+function loadOwnCode(options: RehearsalOptions): Omit<Rehearsal, 'first'> {
   let script: string;
   try {
     script = options.buildOwnCode();
   } catch (error) {
-    return { ...NOTHING_REPORTED, failure: String(error) };
+    return { second: { ...NOTHING_REPORTED, failure: String(error) }, variants: [] };
   }
-  const found = loadWithFiles('second', Buffer.from(script), options);
+  const bundle = Buffer.from(script);
+  const withStubs = loadWithStubs('second', bundle, options);
+  const varied = loadInEnvironments('second', bundle, withStubs, options);
+  const hasMistake = ({ problem, errorCode }: Load): boolean => problem !== '' && errorCode !== WRONG_TYPE_ERROR;
+  const found = isComplete(withStubs) ? withStubs : (varied.find(hasMistake) ?? varied.find(isComplete) ?? withStubs);
   // A stub may have chosen the export, or emptied a list.
   const isDirect = isDefinedDirectly(script);
-  const handlers = found.handlers.map((one) => ({
-    ...one,
-    isExported: one.isExported && isDirect,
-    replaceOn: one.replaceOn?.length === 0 ? undefined : one.replaceOn,
-  }));
-  return { ...found, handlers, failure: found.failure ?? findDoubt(script, handlers) };
+  const listHandlers = (load: Load): DefinedHandler[] =>
+    load.handlers.map((one) => ({
+      ...one,
+      isExported: one.isExported && isDirect,
+      replaceOn: one.replaceOn?.length === 0 ? undefined : one.replaceOn,
+    }));
+  const handlers = listHandlers(found);
+  const variants = varied.filter(isComplete).map(listHandlers);
+  const failure = found.failure ?? findDoubt(script, handlers, variants);
+  return { second: { ...found, handlers, failure }, variants };
 }
 
-function findDoubt(script: string, handlers: readonly DefinedHandler[]): string | undefined {
+function findDoubt(script: string, handlers: readonly DefinedHandler[], variants: KnownHandlers): string | undefined {
   if (handlers.length === 0) return 'The code does not call defineHandler while it loads';
-  const values = handlers.flatMap(({ replaceOn }) => (replaceOn === undefined ? [] : [replaceOn]));
+  const values = listReplaceOn(handlers);
   if (values.some((value) => !isWrittenOut(script, value))) return 'The value of replaceOn or update is computed';
   // A file of contracts may have more lists than the handler uses.
-  const isSkipped = handlers.every(({ hasContract }) => !hasContract) && hasOtherList(script, values);
+  if (handlers.some(({ hasContract }) => hasContract)) return undefined;
+  const isSkipped = hasOtherList(script, [...values, ...variants.flatMap(listReplaceOn)]);
   return isSkipped ? 'The code has several lists for replaceOn' : undefined;
 }
 
-function loadWithFiles(kind: 'first' | 'second', bundle: Uint8Array, options: RehearsalOptions): Load {
+function listReplaceOn(handlers: readonly DefinedHandler[]): (readonly string[] | 'all')[] {
+  return handlers.flatMap(({ replaceOn }) => (replaceOn === undefined || replaceOn.length === 0 ? [] : [replaceOn]));
+}
+
+function loadWithStubs(kind: LoadKind, bundle: Buffer, options: RehearsalOptions): Load {
+  // There is no output if the code ended the process, or timed out.
+  const [found = UNFINISHED] = runWithFiles([kind, 'stub'], bundle, options);
+  return found;
+}
+
+/** These loads have a process of their own, so that one that does not end cannot cost the findings of the first. */
+function loadInEnvironments(kind: LoadKind, bundle: Buffer, withStubs: Load, options: RehearsalOptions): Load[] {
+  const isValid = withStubs.problem === '' && isComplete(withStubs);
+  // The second load warns of a list that no load has used.
+  const hasList =
+    listReplaceOn(withStubs.handlers).length > 0 || (kind === 'second' && hasOtherList(String(bundle), []));
+  if (isValid && !hasList) return [];
+  // The runtime always reads variables, and so do many packages.
+  const source = options.readOwnSource();
+  if (!withStubs.variables.some((name) => source.includes(name))) return [];
+  return runWithFiles([kind, 'varied'], JSON.stringify({ bundle: bundle.toString(), source }), options);
+}
+
+function runWithFiles(mode: readonly string[], input: Buffer | string, options: RehearsalOptions): Load[] {
   const { exportName, isPolled, isJob, layout } = options;
-  const args = [kind, exportName, isJob ? 'job' : isPolled ? 'polled' : 'provider'];
-  if (layout.extras.length === 0) return load(bundle, args);
+  const args = [...mode, exportName, isJob ? 'job' : isPolled ? 'polled' : 'provider'];
+  if (layout.extras.length === 0) return run(input, args);
   // The handler may read its files while it loads.
   const root = fs.mkdtempSync(path.join(os.tmpdir(), 'handler-'));
   try {
     writeFiles(root, [...layout.code, ...layout.extras]);
-    return load(bundle, [...args, root, layout.bundleFolder]);
+    return run(input, [...args, root, layout.bundleFolder]);
   } finally {
     fs.rmSync(root, { recursive: true, force: true });
   }
 }
 
-function load(bundle: Uint8Array, args: readonly string[]): Load {
+function run(input: Buffer | string, args: readonly string[]): Load[] {
   const { stdout } = spawnSync(process.execPath, [PROGRAM, ...args], {
-    input: bundle,
+    input,
     env: ENVIRONMENT,
     timeout: MAX_LOAD_MS,
     encoding: 'utf8',
   });
-  // There is no output if the code exited the process, timed out, or awaits what never happens.
-  return stdout === '' ? UNFINISHED : JSON.parse(stdout);
+  const completeLines = stdout.split('\n').slice(0, -1);
+  return completeLines.map((line): Load => JSON.parse(line));
 }

@@ -11,7 +11,7 @@
  */
 import { Aspects, CfnElement, CfnResource, Lazy, Stack } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import type { DefinedHandler } from '../../packaging/node/findings';
+import type { DefinedHandler, KnownHandlers } from '../../packaging/node/findings';
 import { toMembers } from '../../packaging/shared/members';
 import { canonicalJson, sha256 } from '../../wire/hash';
 import { stripReservedProperties } from '../../wire/property-types';
@@ -36,17 +36,27 @@ export interface Replacements {
   readonly listDefaults?: () => readonly string[];
 }
 
-const handlersByProvider = new WeakMap<IConstruct, readonly DefinedHandler[]>();
+const handlersByProvider = new WeakMap<IConstruct, KnownHandlers>();
 const replacementsByResource = new WeakMap<CfnResource, Replacements>();
 
 /** @param handlers all handlers in the provider's bundle */
-export function noteReplaceOn(provider: IConstruct, handlers: readonly DefinedHandler[]): void {
+export function noteReplaceOn(provider: IConstruct, handlers: KnownHandlers): void {
   handlersByProvider.set(provider, handlers);
 }
 
-/** Returns the `replaceOn` of the handler for a resource type, or undefined if synth cannot determine it. */
+/** Returns the `replaceOn` that holds for a resource type in every environment, or undefined if synth cannot determine it. */
 export function findReplaceOn(provider: IConstruct, resourceType: string): ReplaceOn | undefined {
-  const handlers = handlersByProvider.get(provider) ?? [];
+  const inEachEnvironment = handlersByProvider.get(provider) ?? [[]];
+  return inEachEnvironment.map((handlers) => selectReplaceOn(handlers, resourceType)).reduce(intersect);
+}
+
+function intersect(one: ReplaceOn | undefined, other: ReplaceOn | undefined): ReplaceOn | undefined {
+  if (one === undefined || other === undefined) return undefined;
+  if (one === 'all') return other;
+  return other === 'all' ? one : one.filter((name) => other.includes(name));
+}
+
+function selectReplaceOn(handlers: readonly DefinedHandler[], resourceType: string): ReplaceOn | undefined {
   // If the export is a wrapper or `defineHandlers`, any handler in the bundle may get the request.
   const [first, ...others] =
     [

@@ -183,7 +183,7 @@ describe("a resource of a handler with update: 'replace' and no read keeps the p
 });
 
 describe('if neither load succeeds', () => {
-  const SETTINGS = 'JSON.parse(process.env.SETTINGS)';
+  const SETTINGS = 'JSON.parse(wrap())';
 
   test('the warning has the cause, and its advice gets the handler checked', () => {
     const failed = withHelpers(`const settings = ${SETTINGS};\n${ON_NAME}`);
@@ -208,7 +208,7 @@ describe('if neither load succeeds', () => {
   });
 
   test('an ordinary job causes no warning', () => {
-    const folder = aFolder({ 'job.js': `${SETTINGS};\nexports.handler = async () => {};` });
+    const folder = aFolder({ 'job.js': `JSON.parse(process.env.SETTINGS);\nexports.handler = async () => {};` });
     const job = Job.fromHandler(ProviderHandler.fromEntry(path.join(folder, 'job.js')));
 
     expect(new DeployTask(aStack(), 'Task', { job }).node.findAll().flatMap(listWarnings)).toEqual([]);

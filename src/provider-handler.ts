@@ -1,114 +1,18 @@
 /** The code of a provider: a source file that is bundled during synthesis, or prebuilt code. */
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
+import { EntryHandlerOptions } from './entry-handler-options';
 import { EntrySource } from './packaging/node/build';
 import { bundleEntry } from './packaging/node/bundle-entry';
 import { bindPython } from './packaging/python/bundle-python';
 import { formatHandler, PythonSource } from './packaging/python/sources';
 import { createAssetCode, AssetSource, USE_A_RELAY } from './packaging/shared/asset-handler';
+import type { HandlerConfig, HandlerContext } from './packaging/shared/handler-context';
 import { checkIs, checkPattern, misuse, spellName } from './private/checks';
 import { noteHandlersWithoutRead } from './private/compat/without-read';
 import { determineNodeRuntime } from './private/node-runtime';
 import { noteReplaceOn } from './private/properties/replacements';
 import { PythonHandlerOptions } from './python-handler-options';
-import type { WrapperSettings } from './wire/deploy-task';
-
-/** Bundling options for `ProviderHandler.fromEntry`. */
-export interface EntryHandlerOptions {
-  /**
-   * The name of the export that Lambda calls.
-   *
-   * @default 'handler'
-   */
-  readonly exportName?: string;
-
-  /**
-   * Files and folders to deploy with the bundle, such as `['migrations']`.
-   *
-   * Each path is absolute, or relative to the entry's folder. The files keep their position relative to the entry, so
-   * the handler finds them in Lambda as it does in the source: `path.join(__dirname, 'migrations')`. In a bundle,
-   * `__dirname` and `import.meta` refer to the entry's folder in every module.
-   *
-   * The files' names and contents count for `handlerHash`. Symbolic links are followed. Files of editors and operating
-   * systems, such as `.DS_Store`, are omitted. Synthesis fails if a path is missing, or is a folder without files.
-   *
-   * @default - only what the handler imports is deployed
-   */
-  readonly files?: string[];
-
-  /**
-   * Packages that cannot be bundled, such as `['sharp']`. They are deployed in a `node_modules` folder instead.
-   *
-   * They are copied from your project with their dependencies. Each has the version that its importers in the bundle
-   * use, or without an importer, the one that the entry would find. If a package publishes a build for each platform,
-   * npm downloads the one for the function, without Docker. Synthesis fails if a package was compiled during its
-   * installation, for another platform than the function's.
-   *
-   * Optional peers are not copied, so with `knex`, list `pg` too. Yarn's Plug'n'Play is not supported.
-   *
-   * @default - all packages are bundled
-   */
-  readonly nodeModules?: string[];
-
-  /**
-   * Packages to exclude from the bundle.
-   *
-   * `*` matches any characters.
-   *
-   * By default, everything is bundled, including the AWS SDK, so the handler runs with the versions that you tested.
-   * With `['@aws-sdk/*']`, the bundle is smaller and uses the SDK in the Lambda runtime. Synthesis fails if the handler
-   * statically imports an excluded package that is not in the Lambda runtime, a layer or `files`.
-   *
-   * A package's optional dependencies that are not installed, such as Knex's drivers, need not be listed.
-   *
-   * @default - all imports are bundled
-   */
-  readonly externalModules?: string[];
-
-  /**
-   * Whether to minify the bundle.
-   *
-   * Functions and classes keep their names, so stack traces stay readable.
-   *
-   * @default true
-   */
-  readonly minify?: boolean;
-
-  /**
-   * Whether to include a full source map, with the sources.
-   *
-   * Node.js uses it if the function's environment has `NODE_OPTIONS: '--enable-source-maps'`. If this option is false,
-   * the asset includes a small map of your own files, so logged stack traces still show their names.
-   *
-   * @default false
-   */
-  readonly sourceMap?: boolean;
-
-  /**
-   * Global identifiers to replace with constant expressions, such as `{ 'process.env.STAGE': '"test"' }`.
-   *
-   * @default - nothing is replaced
-   */
-  readonly define?: { [name: string]: string };
-
-  /**
-   * The esbuild loader for each file extension, such as `{ '.sql': 'text' }`.
-   *
-   * @default - esbuild's default loaders
-   * @see https://esbuild.github.io/content-types/
-   */
-  readonly loader?: { [extension: string]: string };
-
-  /**
-   * The path of the `tsconfig.json` to use.
-   *
-   * Its `customConditions` select the source of a workspace package, as they do for `tsc`. By default, those of a
-   * TypeScript entry apply to the whole bundle.
-   *
-   * @default - the `tsconfig.json` nearest to each source file
-   */
-  readonly tsconfig?: string;
-}
 
 /** Options for `ProviderHandler.fromAsset`. */
 export interface AssetHandlerOptions {
@@ -118,34 +22,6 @@ export interface AssetHandlerOptions {
    * @default - the provider's `runtime` if it is set, otherwise the latest Node.js runtime in the stack's region
    */
   readonly runtime?: lambda.Runtime;
-}
-
-/**
- * What a handler needs to know about its function.
- *
- * @internal
- */
-export interface HandlerContext {
-  /** The provider's `runtime`, if it has one. */
-  readonly runtime?: lambda.Runtime;
-  /** Whether it is the ordinary Lambda handler of a job, which receives no requests from CloudFormation. */
-  readonly isJob?: boolean;
-  /** Set if the code needs the wrapper that sets `DATABASE_URL`. */
-  readonly database?: WrapperSettings;
-  readonly hasLayers: boolean;
-  /** Whether the provider has a `totalTimeout`. Without one, the handler's `poll` is never called. */
-  readonly isPolled: boolean;
-}
-
-/**
- * The function props that a handler determines.
- *
- * @internal
- */
-export interface HandlerConfig {
-  readonly code: lambda.Code;
-  readonly handler: string;
-  readonly runtime: lambda.Runtime;
 }
 
 /** The code that a provider runs, or the job of a `DeployTask`. */

@@ -21,11 +21,11 @@ import { keepOwnSources } from './source-map';
 import { misuse, spellName } from '../../private/checks';
 import { MAX_UNZIPPED_CODE_BYTES } from '../../private/quotas';
 import { resolveResource } from '../../private/template-graph';
-import type { HandlerContext } from '../../provider-handler';
 import { warnOfBundle } from '../advice/node';
 import { findAncestorWith, hashFiles, NamedFile, writeFiles } from '../shared/asset-files';
 import { BuiltCode, createBuiltCode } from '../shared/built-code';
 import { addDatabaseWrapper } from '../shared/database-wrapper';
+import type { HandlerContext } from '../shared/handler-context';
 import { createAppCache } from '../shared/once-per-app';
 
 interface BundledEntry extends BuiltCode {

@@ -30,8 +30,6 @@ import { hasOtherList, isDefinedDirectly, isWrittenOut } from './own-code';
 import { DEFINE_HANDLER_HOOK, WRONG_TYPE_ERROR } from '../../wire';
 import { writeFiles } from '../shared/asset-files';
 
-export type { DefinedHandler };
-
 /** The path of the compiled program, which is used even if this file runs from source. */
 const PROGRAM = path.join(__dirname, '..', '..', '..', 'lib', 'packaging', 'node', 'load-bundle.js');
 

@@ -11,11 +11,11 @@ import { checkEntry, formatHandler, listSources, PythonSource } from './sources'
 import { misuse } from '../../private/checks';
 import { MAX_UNZIPPED_CODE_BYTES } from '../../private/quotas';
 import { resolveResource } from '../../private/template-graph';
-import type { HandlerConfig, HandlerContext } from '../../provider-handler';
 import { warnOfPythonCode } from '../advice/python';
 import { FileList, hashFiles, isLitter, listFiles, NamedFile, readFile, writeFiles } from '../shared/asset-files';
 import { BuiltCode, createBuiltCode } from '../shared/built-code';
 import { addDatabaseWrapper } from '../shared/database-wrapper';
+import type { HandlerConfig, HandlerContext } from '../shared/handler-context';
 import { listFrozenModuleFiles } from './compat/python-module';
 
 /** Holds the package `custom_resource_kit`. */

@@ -6,7 +6,7 @@
  * resources of these providers have neither property, as in all earlier versions.
  */
 import { IConstruct } from 'constructs';
-import type { DefinedHandler } from '../../packaging/node/rehearsal';
+import type { DefinedHandler } from '../../packaging/node/findings';
 import { addWarning } from '../warnings';
 
 const providers = new WeakSet<IConstruct>();

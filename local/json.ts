@@ -1,10 +1,11 @@
-import { getMember, parseJson } from '../lambda/shared/values';
+import { parseJson } from '../lambda/shared/values';
+import { toMembers } from '../src/contract/values';
 
 export { isRecord, toRecord } from '../lambda/shared/values';
 
 /** Returns the message of any thrown value, including errors from another realm, which test runners create. */
 export function getErrorMessage(error: unknown): string {
-  const message = getMember(error, 'message');
+  const { message } = toMembers(error);
   return typeof message === 'string' ? message : String(error);
 }
 

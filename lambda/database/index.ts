@@ -9,9 +9,10 @@ import { pathToFileURL } from 'node:url';
 import { inspect } from 'node:util';
 import { Credentials, readCredentials } from './credentials';
 import { Address, LOCAL_ADVICE, waitForDatabase } from './wait';
+import { toMembers } from '../../src/contract/values';
 import { DATABASE_VARIABLES, DATABASE_WRAPPER } from '../../src/wire/deploy-task';
 import { listMaskedForms } from '../shared/secret-forms';
-import { getMember, toRecord } from '../shared/values';
+import { toRecord } from '../shared/values';
 
 interface Context {
   getRemainingTimeInMillis(): number;
@@ -76,11 +77,11 @@ async function callHandler(event: unknown, context: Context): Promise<unknown> {
   const loaded: unknown = existsSync(esModule)
     ? await import(pathToFileURL(esModule).href)
     : createRequire(__filename)(`./${file}.js`);
-  const original = getMember(loaded, name);
+  const original = toMembers(loaded)[name];
   if (typeof original !== 'function') throw new Error(`The entry's export "${name}" is not a function.`);
   const result: unknown = original(event, context);
   // Otherwise, the job would succeed while its queries are still running.
-  if (typeof getMember(result, 'then') === 'function') return result;
+  if (typeof toMembers(result).then === 'function') return result;
   throw new Error('The handler of a job with a database must return a promise. Make it async, and await its queries.');
 }
 

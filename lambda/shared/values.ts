@@ -10,12 +10,6 @@ export function toRecord(value: unknown): Readonly<Record<string, unknown>> {
   return isRecord(value) ? value : {};
 }
 
-/** Reads a member of an object. Unlike `toRecord`, this also works for a function or an array. */
-export function getMember(value: unknown, key: PropertyKey): unknown {
-  const hasMembers = typeof value === 'function' || (typeof value === 'object' && value !== null);
-  return hasMembers ? Reflect.get(value, key) : undefined;
-}
-
 /** Whether a value is a non-empty string. */
 export function isNonEmptyString(value: unknown): value is string {
   return typeof value === 'string' && value !== '';

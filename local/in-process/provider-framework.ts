@@ -10,7 +10,8 @@ import { computeWaitingTime } from '../../lambda/shared/protocol/deadline';
 import { computePollDelay, isPollEvent } from '../../lambda/shared/protocol/poll';
 import { parseRequest } from '../../lambda/shared/protocol/request';
 import { publishError } from '../../lambda/shared/publish-error';
-import { describeType, getMember } from '../../lambda/shared/values';
+import { describeType } from '../../lambda/shared/values';
+import { toMembers } from '../../src/contract/values';
 import { PENDING } from '../../src/wire';
 import { getErrorMessage, isRecord, toRecord } from '../json';
 
@@ -65,7 +66,7 @@ export function toLambdaFunction(handler: LambdaFunction | ProviderHandlers, cal
 
 /** Returns the resource type of the contract that a handler was defined with, if any. */
 export function findContractType(handler: LambdaFunction | ProviderHandlers): string | undefined {
-  const resourceType = getMember(handler, 'resourceType');
+  const { resourceType } = toMembers(handler);
   return typeof resourceType === 'string' ? resourceType : undefined;
 }
 

@@ -5,7 +5,7 @@
  */
 import { basename } from 'path';
 import { BuildResult, Esbuild, isBuildFailure } from './esbuild';
-import { toMembers } from '../shared/members';
+import { toMembers } from '../../contract/values';
 
 /** Replaces `import.meta` in CommonJS. */
 export const META = '__import_meta';

@@ -15,8 +15,8 @@ import { runInNewContext, Script } from 'vm';
 import { findCodeOfEarlierError, isEarlierWarning } from './compat/runtime-messages';
 import { tryEnvironments } from './environments';
 import { DefinedHandler, Load, UNFINISHED } from './findings';
+import { toMembers } from '../../contract/values';
 import { DEFINE_HANDLER_HOOK, DEFINITION_ERROR, DEFINITION_WARNING_HOOK, WRONG_TYPE_ERROR } from '../../wire';
-import { toMembers } from '../shared/members';
 
 const [STDIN, STDOUT] = [0, 1];
 

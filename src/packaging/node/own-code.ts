@@ -7,7 +7,7 @@ import type { ImportRecord, Metafile } from './esbuild';
 import { COMMON_JS_BANNER, META, META_BANNER } from './format';
 import { listImports } from './imports';
 import { isBare, locatePackage } from './packages';
-import { toMembers } from '../shared/members';
+import { toMembers } from '../../contract/values';
 
 /** @param metafile that of the whole bundle */
 export function buildOwnCode(scope: IConstruct, source: EntrySource, target: BuildTarget, metafile: Metafile): string {

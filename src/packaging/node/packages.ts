@@ -1,7 +1,7 @@
 /** Reads what installed packages declare in their `package.json`. */
 import * as fs from 'fs';
 import * as path from 'path';
-import { toMembers } from '../shared/members';
+import { toMembers } from '../../contract/values';
 
 /** An installed package. */
 export interface Package {

@@ -3,8 +3,8 @@ import * as path from 'path';
 import { isTypeScript } from './compiled-files';
 import { tryResolve } from './esbuild';
 import { findPackage, isBare, locatePackage, readJson } from './packages';
+import { toMembers } from '../../contract/values';
 import { findAncestorWith } from '../shared/asset-files';
-import { toMembers } from '../shared/members';
 
 /**
  * Returns an option for a source file, as `tsc` determines it.

@@ -11,8 +11,8 @@
  */
 import { Aspects, CfnElement, CfnResource, Lazy, Stack } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
+import { toMembers } from '../../contract/values';
 import type { DefinedHandler, KnownHandlers } from '../../packaging/node/findings';
-import { toMembers } from '../../packaging/shared/members';
 import { canonicalJson, sha256 } from '../../wire/hash';
 import { stripReservedProperties } from '../../wire/property-types';
 import { resolveResource } from '../template-graph';

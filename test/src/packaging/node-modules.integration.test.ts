@@ -5,8 +5,9 @@ import { PropertyInjectors, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { startRegistry } from './registry';
-import { aPackage, bundle, findCfnFunction, findStaged, invoke, listWarnings, returning } from './support';
+import { aPackage, bundle, findStaged, invoke, listWarnings, returning } from './support';
 import { readJson } from '../../../src/packaging/node/packages';
+import { getDefaultChild } from '../../support/default-child';
 import { aFolder, aStack, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -211,7 +212,7 @@ describe('a package that was compiled during its installation', () => {
   test('is rejected if the architecture is overridden later', () => {
     const { handlerFunction } = bundle(aNativeProject(), OPTIONS);
 
-    findCfnFunction(handlerFunction).addPropertyOverride('Architectures', ['arm64']);
+    getDefaultChild(handlerFunction, lambda.CfnFunction).addPropertyOverride('Architectures', ['arm64']);
 
     expect(() => Template.fromStack(Stack.of(handlerFunction))).toThrow('Set architecture as a prop instead.');
   });

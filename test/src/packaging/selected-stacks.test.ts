@@ -12,8 +12,9 @@ import {
 } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
-import { bundle, findCfnFunction, findStaged, listWarnings } from './support';
+import { bundle, findStaged, listWarnings } from './support';
 import { DeployTask, Job, ProviderHandler, TypedCustomResource } from '../../../src';
+import { getDefaultChild } from '../../support/default-child';
 import { aFolder, anApp, aProject, aStack, removeTemporaryFolders, theOne } from '../support';
 
 afterAll(removeTemporaryFolders);
@@ -154,7 +155,7 @@ test('under a synthesizer like that of cdk-stacksets, the parent uploads each ha
   const keys = [PLAIN, PLAIN.replace('1', '2')].map((code, index) => {
     const member = new Stack(parent, `Member${index}`, { synthesizer: new MemberSynthesizer() });
     const { handlerFunction } = bundle(aFolder({ 'handler.ts': code }), {}, {}, member);
-    return member.resolve(findCfnFunction(handlerFunction).code).s3Key;
+    return member.resolve(getDefaultChild(handlerFunction, lambda.CfnFunction).code).s3Key;
   });
 
   expect(new Set(keys).size).toBe(2);

@@ -1,7 +1,6 @@
 import { execFileSync } from 'child_process';
 import * as path from 'path';
 import { Stack, Stage } from 'aws-cdk-lib';
-import { CfnFunction, IFunction } from 'aws-cdk-lib/aws-lambda';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
 import { EntryHandlerOptions, ProviderHandler, ResourceProvider, ResourceProviderProps } from '../../../src';
@@ -16,11 +15,6 @@ export function bundle(
 ): ResourceProvider {
   const handler = ProviderHandler.fromEntry(path.join(folder, 'handler'), options);
   return new ResourceProvider(stack, 'Provider', { handler, ...props });
-}
-
-export function findCfnFunction({ node }: IFunction): CfnFunction {
-  if (node.defaultChild instanceof CfnFunction) return node.defaultChild;
-  throw new Error(`${node.path} has no CfnFunction.`);
 }
 
 /** The staged folder of the first function under a construct. */

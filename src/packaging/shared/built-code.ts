@@ -138,6 +138,9 @@ function stage(stack: Stack, { hash, write }: BuiltCode): lambda.Code {
 /** Whether one of aws-cdk-lib's synthesizers publishes the stack's assets. */
 function hasOwnSynthesizer({ nestedStackParent, synthesizer }: Stack): boolean {
   if (nestedStackParent !== undefined) return hasOwnSynthesizer(nestedStackParent);
-  const own = [DefaultStackSynthesizer, CliCredentialsStackSynthesizer, LegacyStackSynthesizer];
-  return own.some((type) => synthesizer instanceof type);
+  return (
+    synthesizer instanceof DefaultStackSynthesizer ||
+    synthesizer instanceof CliCredentialsStackSynthesizer ||
+    synthesizer instanceof LegacyStackSynthesizer
+  );
 }

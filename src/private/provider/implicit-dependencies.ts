@@ -32,18 +32,21 @@ export function findImplicitDependencies(
   const { role, isBoundToVpc } = handlerFunction;
   const securityGroups = isBoundToVpc ? handlerFunction.connections.securityGroups : [];
   const customResources = new CustomResourceDependencies();
-  return findAccessResources(Stack.of(handlerFunction), role ? [role] : [], securityGroups).filter(
-    (resource) =>
-      !known.includes(resource) &&
-      ![...customResources.findForResource(resource)].some((custom) => isServed(custom, settings)),
+  return findAccessResources(Stack.of(handlerFunction), role ? [role] : [], securityGroups, known).filter(
+    (resource) => ![...customResources.findForResource(resource)].some((custom) => isServed(custom, settings)),
   );
 }
 
-/** Finds the policies that name one of the roles, and the rules and VPC endpoints for the security groups. */
+/**
+ * Finds the policies that name one of the roles, and the rules and VPC endpoints for the security groups.
+ *
+ * @param known the resources to leave out, which saves rendering them
+ */
 export function findAccessResources(
   stack: Stack,
   roles: readonly iam.IRole[],
   securityGroups: readonly ec2.ISecurityGroup[],
+  known: readonly IConstruct[] = [],
 ): CfnResource[] {
   const isMentioned = createValueMatcher(stack, [
     ...roles.flatMap(({ roleName, roleArn }) => [roleName, roleArn]),
@@ -53,8 +56,8 @@ export function findAccessResources(
     .findAll()
     .filter((construct) => CfnResource.isCfnResource(construct))
     .filter((resource) => {
-      if (resource.cfnResourceType === ENDPOINT) return securityGroups.length > 0;
-      return ACCESS_TYPES.test(resource.cfnResourceType) && isMentioned(resource);
+      if (resource.cfnResourceType === ENDPOINT) return securityGroups.length > 0 && !known.includes(resource);
+      return ACCESS_TYPES.test(resource.cfnResourceType) && !known.includes(resource) && isMentioned(resource);
     });
 }
 

@@ -31,7 +31,9 @@ export function createLogGroup(scope: Construct, props: LogOptions, logGroupName
       ...(logKey && { encryptionKey: logKey }),
     },
   );
-  if (injected.encryptionKey instanceof kms.Key) allowLogsToUse(injected.encryptionKey, Stack.of(scope));
+  // Reading `kms.Key` loads that module, which most apps do not need.
+  const { encryptionKey } = injected;
+  if (encryptionKey !== undefined && encryptionKey instanceof kms.Key) allowLogsToUse(encryptionKey, Stack.of(scope));
   else if (logKey !== undefined) allowLogsToUse(logKey, Stack.of(scope));
   const logGroup = new logs.LogGroup(scope, ID, {
     ...injected,

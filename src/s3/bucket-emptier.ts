@@ -1,9 +1,10 @@
 /** Empties a bucket before CloudFormation deletes it. */
 import * as path from 'path';
-import { Aspects, CfnCondition, CfnResource, Duration, Fn, Lazy, Stack } from 'aws-cdk-lib';
+import { Aspects, CfnResource, Duration, Fn, Lazy, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Construct, IConstruct } from 'constructs';
+import { BucketEmptierProps } from './bucket-emptier-props';
 import { findOwnBucket, validateRemovalPolicy } from './private/emptier-checks';
 import { findBucketRegion } from './private/region';
 import { applyResourceOptions } from './private/resource-options';
@@ -11,7 +12,6 @@ import { createExplainedStatement, formatForFindings } from '../private/permissi
 import { allowStackQueries } from '../private/permissions/stack-queries';
 import { getSharedProvider } from '../private/provider/shared-provider';
 import { ProviderHandler } from '../provider-handler';
-import { SharedFunctionProps } from '../shared-functions';
 import { ignoreInjectedRemovalPolicy, TypedCustomResource } from '../typed-custom-resource';
 import { BUCKET_EMPTIER_TYPE, EMPTIER_TAG, EmptierProperties } from '../wire/s3';
 
@@ -20,43 +20,6 @@ const PROVIDER_NAME = 'BucketEmptier';
 
 /** Where `projen bundle` puts the handler's code: next to lib/ (published) and src/ (tests). */
 const CODE_FOLDER = path.join(__dirname, '..', '..', 'assets', 's3');
-
-/** Properties for a `BucketEmptier`. */
-export interface BucketEmptierProps extends SharedFunctionProps {
-  /**
-   * The bucket to empty.
-   *
-   * It must be in the same stack as the emptier and have `removalPolicy: RemovalPolicy.DESTROY`, or be an imported
-   * bucket whose name you confirm in `importedBucketName`.
-   */
-  readonly bucket: s3.IBucket;
-
-  /**
-   * The name of an imported bucket, repeated to confirm that you want it emptied. CloudFormation does not delete an
-   * imported bucket, and others may be using it.
-   *
-   * The bucket is emptied only when the emptier's whole stack is deleted, never during an update or a rollback.
-   *
-   * @default - the bucket must be defined in the same stack
-   */
-  readonly importedBucketName?: string;
-
-  /**
-   * How long emptying the bucket may take: from 1 second to 1 hour.
-   *
-   * @default Duration.hours(1)
-   */
-  readonly timeout?: Duration;
-
-  /**
-   * A CloudFormation condition. The resource and its permissions exist only if it is true.
-   *
-   * A bucket that stays in the stack is not emptied when the condition becomes false.
-   *
-   * @default - the resource always exists
-   */
-  readonly condition?: CfnCondition;
-}
 
 /**
  * Empties a bucket just before CloudFormation deletes it.

@@ -9,7 +9,7 @@
 import { InjectionContext, PropertyInjectors } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { CONTROLLED } from './function-options';
+import { CONTROLLED } from './controlled-options';
 import { misuse, spellName } from '../checks';
 import { NOT_INVOCABLE } from '../invocable-function';
 import { addNote } from '../warnings';

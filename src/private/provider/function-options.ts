@@ -1,23 +1,8 @@
 /** Rejects Lambda function options that this library controls, or that are props of the provider. */
 import { IConstruct } from 'constructs';
+import { CONTROLLED } from './controlled-options';
 import type { ResourceProviderProps } from '../../resource-provider-props';
 import { misuse } from '../checks';
-import { NOT_INVOCABLE } from '../invocable-function';
-
-const TO_RESPONDER = 'every invocation must be reported to the responder';
-
-/** The options that this library controls, each with the reason. */
-export const CONTROLLED: Readonly<Record<string, string>> = {
-  onSuccess: TO_RESPONDER,
-  onFailure: TO_RESPONDER,
-  deadLetterQueue: TO_RESPONDER,
-  deadLetterQueueEnabled: TO_RESPONDER,
-  deadLetterTopic: TO_RESPONDER,
-  retryAttempts: 'requests must not be retried',
-  events: 'only CloudFormation may send events',
-  snapStart: 'it only works for published versions, and CloudFormation invokes $LATEST',
-  ...NOT_INVOCABLE,
-};
 
 /** The options that are props of the provider, which validates them and supplies defaults. */
 const PROPS = [

@@ -8,7 +8,7 @@ import { Construct } from 'constructs';
 import { BUCKET } from './object-checks';
 import { checkIs, misuse } from '../../private/checks';
 import { resolveResource } from '../../private/template-graph';
-import type { BucketEmptierProps } from '../bucket-emptier';
+import type { BucketEmptierProps } from '../bucket-emptier-props';
 
 /**
  * Returns the bucket's resource, or undefined if the bucket is imported.

@@ -40,7 +40,7 @@ tools=scripts/tools/node_modules/.bin
 # .jsii is data that jsii reads, not a module.
 "$tools/attw" "$tarball" --exclude-entrypoints .jsii
 
-# Loading each entry point reveals missing files, and a bundled dependency that is missing or does not load.
+# Loading each entry point reveals missing files.
 mkdir "$work/node_modules"
 mv "$work/package" "$work/node_modules/cdk-custom-resource-kit"
 node --import tsx scripts/check-packed-files.ts "$work/node_modules/cdk-custom-resource-kit"

@@ -33,9 +33,6 @@ function listLicenseProblems(root: string, file: string): string[] {
 
 function isResolvable(root: string, file: string, specifier: string): boolean {
   if (!specifier.startsWith('.')) {
-    // A bundled dependency is packed with its license. Only synthesis and the CLI may use it, and never a function.
-    if (/^(?:lib|lib-node\/local\/cli)\//.test(file) && existsSync(join(root, 'node_modules', specifier, 'LICENSE')))
-      return true;
     return isBuiltin(specifier) || PROVIDED.some(([packages, files]) => packages.test(specifier) && files.test(file));
   }
   const endings = SCRIPT.test(file) ? ['.js', '/index.js'] : ['.d.ts', '/index.d.ts'];

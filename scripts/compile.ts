@@ -16,6 +16,7 @@ const INPUTS = [
   'package.json',
   'scripts/compile.ts',
   'scripts/defer-imports.ts',
+  'scripts/link-parsers.ts',
   `${MINIMUM}/package-lock.json`,
 ];
 
@@ -24,14 +25,7 @@ function compile(): void {
   runNode(['scripts/install.mjs', MINIMUM]);
   rmSync(STAGE, { recursive: true, force: true });
   for (const path of STAGED) cpSync(path, join(STAGE, path), { recursive: true });
-  const manifest = createManifest();
-  // `npm run package` packs the staging folder, and npm takes bundled dependencies only from its own node_modules.
-  for (const name of manifest.bundledDependencies) {
-    // Node.js never loads the build for browsers, which is more than a third of `yaml`.
-    const filter = (path: string): boolean => path !== join('node_modules', name, 'browser');
-    cpSync(join('node_modules', name), join(STAGE, 'node_modules', name), { recursive: true, filter });
-  }
-  writeFileSync(join(STAGE, 'package.json'), JSON.stringify(manifest, undefined, 2));
+  writeFileSync(join(STAGE, 'package.json'), JSON.stringify(createManifest(), undefined, 2));
 
   // jsii works on Node.js 20, which this package still supports. scripts/check-languages.sh checks for reserved words.
   const env = { ...process.env, JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: '20' };
@@ -39,6 +33,7 @@ function compile(): void {
 
   rmSync('lib', { recursive: true, force: true });
   cpSync(join(STAGE, 'lib'), 'lib', { recursive: true });
+  runNode(['--import', 'tsx', 'scripts/link-parsers.ts', 'lib']);
   deferImports('lib');
   // jsii does not emit the JSON files that the sources import.
   cpSync('src', 'lib', { recursive: true, filter: (path) => path.endsWith('.json') || statSync(path).isDirectory() });
@@ -65,7 +60,7 @@ function readTime(path: string): number {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 }
 
-function createManifest(): { readonly bundledDependencies: readonly string[] } {
+function createManifest(): object {
   const project = JSON.parse(readFileSync('package.json', 'utf8'));
   const { dependencies } = JSON.parse(readFileSync(`${MINIMUM}/package.json`, 'utf8'));
   for (const [name, version] of Object.entries(dependencies)) {
@@ -74,9 +69,7 @@ function createManifest(): { readonly bundledDependencies: readonly string[] } {
       throw new Error(`${MINIMUM}/package.json: ${name} must be the lowest version in ${range}, but it is ${version}.`);
     }
   }
-  // Other languages install no npm packages, so the tarball has to contain them.
-  const bundledDependencies = Object.keys(project.dependencies);
-  return { ...project, bundledDependencies, devDependencies: { ...project.devDependencies, ...dependencies } };
+  return { ...project, devDependencies: { ...project.devDependencies, ...dependencies } };
 }
 
 function runNode(args: readonly string[], options: SpawnSyncOptions = {}): void {

@@ -53,6 +53,7 @@ pacmak --targets java --maven-local-repository "$root/dist/maven"
 scripts/install.mjs scripts/go
 rm -rf "$stage-go"
 cp -a "$stage" "$stage-go"
+mkdir -p "$stage-go/node_modules"
 ln -s "$root"/scripts/go/node_modules/* "$stage-go/node_modules"
 stage=$stage-go pacmak --targets go --code-only
 if command -v dotnet >/dev/null; then pacmak --targets dotnet; else pacmak --targets dotnet --code-only; fi

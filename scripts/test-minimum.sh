@@ -13,7 +13,6 @@ mkdir -p "$work/node_modules"
 tar -xzf "$work"/*.tgz -C "$work/node_modules"
 mv "$work/node_modules/package" "$work/node_modules/cdk-custom-resource-kit"
 cp -r scripts/minimum/node_modules/. "$work/node_modules"
-cp -r node_modules/{smol-toml,yaml} "$work/node_modules"
 cp scripts/minimum/consumer.cjs "$work"
 (cd "$work" && node consumer.cjs)
 

@@ -20,18 +20,6 @@ test('a bundle of unknown origin is reported', () => {
   ]);
 });
 
-test('a bundled dependency must be packed with its license, and only the constructs and the CLI may import it', () => {
-  const code = 'require("smol-toml");';
-  const constructs = { 'lib/a.js': code };
-  const parser = { 'node_modules/smol-toml/LICENSE': '' };
-
-  expect(listProblems(aFolder({ ...constructs, ...parser }))).toEqual([]);
-  expect(listProblems(aFolder(constructs))).toEqual([expect.stringContaining('lib/a.js imports smol-toml')]);
-  expect(listProblems(aFolder({ 'lib-node/local/cli/a.js': code, ...parser }))).toEqual([]);
-  expect(listProblems(aFolder({ 'lib-node/lambda/a.js': code, ...parser }))).toHaveLength(1);
-  expect(listProblems(aFolder({ 'lib-node/local/lambda/a.js': code, ...parser }))).toHaveLength(1);
-});
-
 test('code and types may import only packed files, Node.js and the peers', () => {
   const root = aFolder({
     'lib/a.js': 'require("./b"); require("./gone"); require("node:fs"); require("aws-cdk-lib/aws-s3"); require("zod");',

@@ -3,7 +3,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
 import { misuse } from './checks';
 import { markAsDefault } from './default-runtime';
-import { CONFIGURABLE_RUNTIME, resolveResource } from './template-graph';
+import { CONFIGURABLE_RUNTIME, mayHaveOverride, resolveResource } from './template-graph';
 
 /** The CDK context key. It can be set in `cdk.json` or on any construct. */
 const CONTEXT_KEY = 'cdk-custom-resource-kit:nodeRuntime';
@@ -33,6 +33,7 @@ export function acceptConfiguredRuntime({ node }: lambda.Function): void {
   const { runtime: byDefault } = resource;
   node.addValidation({
     validate: () => {
+      if (resource.runtime === byDefault && !mayHaveOverride(resource, 'Runtime')) return [];
       const { Runtime: name } = resolveResource(resource).Properties ?? {};
       if (typeof name !== 'string' || name === byDefault || SUPPORTED.test(name)) return [];
       return [

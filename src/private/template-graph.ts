@@ -17,7 +17,7 @@ import {
   Tokenization,
 } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { toMembers } from '../contract/values';
+import { isPlain, toMembers } from '../contract/values';
 
 /** The metadata by which aws-cdk-lib's `CustomResourceConfig` finds the log groups and functions that it configures. */
 export const CONFIGURABLE_LOG_GROUP = 'aws:cdk:is-custom-resource-handler-logGroup';
@@ -42,6 +42,18 @@ export interface FoundReference {
 export function resolveResource(resource: CfnResource): ResolvedResource {
   const { Resources = {} } = Stack.of(resource).resolve(renderResource(resource));
   return Object.values<ResolvedResource>(Resources)[0] ?? {};
+}
+
+/**
+ * Whether an override may change a property. If not, the member of the L1 construct has its final value, which is much
+ * quicker to read than `resolveResource`. If aws-cdk-lib renames its private member, every property may have one.
+ */
+export function mayHaveOverride(resource: CfnResource, property: string): boolean {
+  const { rawOverrides } = toMembers(resource);
+  if (!isPlain(rawOverrides)) return true;
+  if (!Object.hasOwn(rawOverrides, 'Properties')) return false;
+  const { Properties } = toMembers(rawOverrides);
+  return !isPlain(Properties) || Object.hasOwn(Properties, property);
 }
 
 /**

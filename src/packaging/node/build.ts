@@ -6,7 +6,16 @@ import { IConstruct } from 'constructs';
 import { findTypeScriptSource, isTypeScript } from './compiled-files';
 import { buildWithConditions } from './conditions';
 import { renderEntryPoint } from './entry-point';
-import { BuildResult, Esbuild, findEsbuild, isBuildFailure, Message, renderMessage, tryResolve } from './esbuild';
+import {
+  BuildResult,
+  Esbuild,
+  findEsbuild,
+  isBuildFailure,
+  listScripts,
+  Message,
+  renderMessage,
+  tryResolve,
+} from './esbuild';
 import { buildInFormat } from './format';
 import { SYNTH_ONLY } from './imports';
 import { locatePackage } from './packages';
@@ -106,9 +115,7 @@ function tryWithoutPlugin(esbuild: Esbuild, options: Options): BuildResult | und
     const importsCompiledFile = Object.entries(result.metafile.inputs)
       .flatMap(([file, { imports }]) => (isTypeScript(file) ? imports : []))
       .some((one) => !one.external && findTypeScriptSource(path.resolve(options.absWorkingDir, one.path)));
-    const hidesRequire = result.outputFiles.some(({ contents }) =>
-      HIDDEN_REQUIRE.test(Buffer.from(contents).toString()),
-    );
+    const hidesRequire = listScripts(result).some((script) => HIDDEN_REQUIRE.test(script.toString()));
     return importsCompiledFile || hidesRequire ? undefined : result;
   } catch (error) {
     // A compiled file can cause any error, for example by lacking a new export.

@@ -69,6 +69,11 @@ export function tryResolve(from: string, specifier: string): string | undefined 
   }
 }
 
+/** Returns the files of a build, except for its source map, which is several times as large. */
+export function listScripts({ outputFiles }: BuildResult): Buffer[] {
+  return outputFiles.filter((file) => !file.path.endsWith('.map')).map(({ contents }) => Buffer.from(contents));
+}
+
 /** Whether an error is the one that esbuild throws for a failed build. */
 export function isBuildFailure(error: unknown): error is { readonly errors: Message[] } {
   return typeof error === 'object' && error !== null && Array.isArray(Reflect.get(error, 'errors'));

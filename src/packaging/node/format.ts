@@ -4,7 +4,7 @@
  * Each format gets shims for the features of the other, because a bundle can contain packages written for either.
  */
 import { basename } from 'path';
-import { BuildResult, Esbuild, isBuildFailure } from './esbuild';
+import { BuildResult, Esbuild, isBuildFailure, listScripts } from './esbuild';
 import { toMembers } from '../../contract/values';
 
 /** Replaces `import.meta` in CommonJS. */
@@ -25,7 +25,7 @@ export function buildInFormat(esbuild: Esbuild, options: Readonly<Record<string,
   if (options.format === 'esm') return esbuild.buildSync(esModule);
   try {
     const result = esbuild.buildSync(commonJs);
-    const usesMeta = result.outputFiles.some(({ contents }) => Buffer.from(contents).includes(META));
+    const usesMeta = listScripts(result).some((script) => script.includes(META));
     return usesMeta ? addMetaBanner(result) : result;
   } catch (error) {
     if (!isTopLevelAwaitError(error)) throw error;

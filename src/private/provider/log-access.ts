@@ -14,7 +14,7 @@ import { IConstruct } from 'constructs';
 import { toMembers } from '../../contract/values';
 import { spellName } from '../checks';
 import { PolicyIndex } from './policy-index';
-import { resolveKeepingReferences } from '../template-graph';
+import { mayHaveOverride, resolveKeepingReferences } from '../template-graph';
 import { addNote, addWarning } from '../warnings';
 
 type Verdict = 'allowed' | 'unknown' | 'missing';
@@ -28,8 +28,10 @@ const policiesByStage = new WeakMap<IConstruct, PolicyIndex>();
 /** Checks the function's log group in the final template. */
 export function warnOfUnwritableLogGroup(fn: lambda.Function): void {
   const resource = fn.node.defaultChild;
-  if (!CfnResource.isCfnResource(resource)) return;
+  if (!(resource instanceof lambda.CfnFunction)) return;
   const validate = (): string[] => {
+    const isUnchanged = toMembers(resource.loggingConfig).logGroup === fn.logGroup.logGroupName;
+    if (isUnchanged && !mayHaveOverride(resource, 'LoggingConfig')) return [];
     const resolve = (value: CfnResource | string): unknown => resolveKeepingReferences(value, resource, new Map());
     const { LogGroup } = toMembers(toMembers(resolve(resource)).LoggingConfig);
     if (JSON.stringify(LogGroup) !== JSON.stringify(resolve(fn.logGroup.logGroupName))) report(fn, resource);

@@ -194,19 +194,23 @@ describe('configureSharedFunctions', () => {
     expect(warn.mock.calls.filter(([line]) => /do not reach Production\/Stack/.test(line))).toHaveLength(printed);
   });
 
-  test("a blueprint reaches the other copy's functions instead", () => {
+  test("a blueprint reaches the other copy's functions instead, and no log group of the app", () => {
     const app = anApp();
     const stack = new Stack(app, 'Stack');
     own.ResourceProvider.configureSharedFunctions(stack, ONE_YEAR);
     PropertyInjectors.of(stack).add({
       constructUniqueId: logs.LogGroup.PROPERTY_INJECTION_ID,
-      inject: (props: logs.LogGroupProps) => ({ retention: logs.RetentionDays.ONE_YEAR, ...props }),
+      inject: (props: logs.LogGroupProps, { scope }) => {
+        const isShared = /[/](ResourceProvider-|CustomResourceKitResponder)/.test(scope.node.path);
+        return isShared ? { retention: logs.RetentionDays.ONE_YEAR, ...props } : props;
+      },
     });
     Annotations.of(stack).acknowledgeWarning('cdk-custom-resource-kit:functionOfOtherCopy');
     addCall(other, stack);
+    new logs.LogGroup(stack, 'Audit');
 
     const groups = Object.values(getResources(stack)).filter(({ Type }) => Type === 'AWS::Logs::LogGroup');
-    expect(groups.map(({ Properties }) => Properties.RetentionInDays)).toEqual([365, 365]);
+    expect(groups.map(({ Properties }) => Properties.RetentionInDays)).toEqual([365, 365, 731]);
     expect(listWarnings(app)).toEqual([]);
   });
 });

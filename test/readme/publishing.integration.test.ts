@@ -6,7 +6,8 @@ import { parseCodeBlocks, parseFileName } from './code-blocks';
 import { UserProject } from './user-project';
 import { runCli } from '../local/cli/support/run-cli';
 
-const BLOCKS = parseCodeBlocks(readFileSync(path.join(__dirname, '../../docs/providers/publishing.md'), 'utf8'));
+const PAGE = readFileSync(path.join(__dirname, '../../docs/providers/publishing.md'), 'utf8');
+const BLOCKS = parseCodeBlocks(PAGE);
 const [SHARED_PROVIDER, OWN_PROVIDER] = BLOCKS.filter(({ language }) => language === 'js').map(({ code }) => code);
 
 /** Each user is a file in the folder `USERS`, which names the release that created it. */
@@ -135,3 +136,30 @@ test('without the old logical ID, the upgrade fails with the message that the pa
   expect((await run('deploy', 'plain')).stdout).toContain('Modifying service token is not allowed');
   expect(listUsers()).toEqual(['alice: old', 'bob: old']);
 });
+
+test("the paths in the page's table yield the logical IDs of the old functions", async () => {
+  const paths = [...PAGE.matchAll(/^\| `.*….*` \| `(.*)` \|$/gm)].map(([, one]) => one);
+  project.write(
+    'paths.ts',
+    `import { App, CustomResourceProvider, CustomResourceProviderRuntime, Stack } from 'aws-cdk-lib';
+     import { Code, Function, Runtime, SingletonFunction } from 'aws-cdk-lib/aws-lambda';
+     import { computeLogicalId } from './src/private/logical-id';
+     const [old, next] = [new Stack(new App(), 'Shop'), new Stack(new App(), 'Shop')];
+     const props = { code: Code.fromInline(' '), handler: 'index.handler', runtime: Runtime.NODEJS_22_X };
+     const tokens = [
+       new Function(old, 'UserFunction', props).functionArn,
+       new SingletonFunction(old, 'Handler', { uuid: 'ab12-cd34', ...props }).functionArn,
+       CustomResourceProvider.getOrCreate(old, 'Custom::User', {
+         codeDirectory: 'assets/handler',
+         runtime: CustomResourceProviderRuntime.NODEJS_22_X,
+       }),
+     ];
+     const actual = tokens.map((token) => old.resolve(token)['Fn::GetAtt'][0]);
+     const computed = ${JSON.stringify(paths)}.map((path) => computeLogicalId(next, path));
+     require('node:assert').deepEqual(computed, actual);`,
+  );
+  const options = { absWorkingDir: project.folder, bundle: true, platform: 'node', packages: 'external' } as const;
+  buildSync({ ...options, entryPoints: ['paths.ts'], outfile: 'paths.cjs' });
+
+  expect(await project.run(['paths.cjs'])).toMatchObject({ status: 0 });
+}, 60_000);

@@ -122,6 +122,16 @@ test.each([
   expect(listIds(task)).toEqual(ids);
 });
 
+test('a rule that drops a named log group is told to keep it', () => {
+  const stack = aStack();
+  const provider = aProvider(stack, { logGroup: logs.LogGroup.fromLogGroupName(stack, 'Central', '/central') });
+  redirect(provider, undefined);
+
+  expect(Object.values(listReports(provider))).toEqual([
+    expect.stringMatching(/lambda\/<Stack\/Provider\/Function\/Resource>\. No policy.*LoggingConfig\.LogFormat/),
+  ]);
+});
+
 test('a rule that keeps the log group is not reported', () => {
   const provider = aProvider(aStack());
   changeFunctions(provider, (resource) => resource.addPropertyOverride('LoggingConfig.LogFormat', 'JSON'));
@@ -140,7 +150,13 @@ describe('for the log group /org/central, a role with', () => {
     role.addManagedPolicy(iam.ManagedPolicy.fromAwsManagedPolicyName(name));
 
   test.each<[string, (role: iam.IRole, stack: Stack) => unknown, string[]]>([
-    ['all resources', grant('logs:Put*', '*'), []],
+    ['all resources', grant('logs:*', '*'), []],
+    ['no permission to create a stream', grant('logs:Put*', '*'), [WARNING]],
+    [
+      'a grant through an import of itself',
+      (role, stack) => grant('logs:*', '*')(iam.Role.fromRoleArn(stack, 'Imported', role.roleArn)),
+      [NOTE],
+    ],
     ['a prefix', grant('logs:*', 'arn:aws:logs:*:*:log-group:/org/*'), []],
     ["AWS's basic policy", manage('service-role/AWSLambdaBasicExecutionRole'), []],
     [

@@ -13,7 +13,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { toMembers } from '../../contract/values';
 import { spellName } from '../checks';
-import { PolicyIndex } from './policy-index';
+import { PolicyIndex, RolePermissions } from './policy-index';
 import { mayHaveOverride, resolveKeepingReferences } from '../template-graph';
 import { addNote, addWarning } from '../warnings';
 
@@ -21,6 +21,13 @@ type Verdict = 'allowed' | 'unknown' | 'missing';
 
 /** The managed policies of AWS that are commonly given to a function, and that allow writing to every log group. */
 const ALLOWS_ALL_LOGS = /:aws:policy\/(?:service-role\/AWSLambda\w+ExecutionRole|AdministratorAccess)$/;
+
+/** @see https://docs.aws.amazon.com/lambda/latest/dg/monitoring-cloudwatchlogs.html */
+const WRITING = ['logs:createlogstream', 'logs:putlogevents'];
+
+const KEEP_LOG_GROUP =
+  "That is Lambda's default, because it has replaced the whole LoggingConfig. Make it set only what it needs, as " +
+  'with an override of LoggingConfig.LogFormat.';
 
 /** A rule for all functions makes each of them search the app, so they share the result. */
 const policiesByStage = new WeakMap<IConstruct, PolicyIndex>();
@@ -44,18 +51,16 @@ function report(fn: lambda.Function, resource: CfnResource): void {
   const stage = Stage.of(fn) ?? fn.node.root;
   const policies = policiesByStage.get(stage) ?? new PolicyIndex(stage);
   policiesByStage.set(stage, policies);
-  const { LoggingConfig, FunctionName = policies.resolve(resource.ref, resource), Role } = policies.read(resource);
+  const { LoggingConfig, Role } = policies.read(resource);
   const { LogGroup } = toMembers(LoggingConfig);
   // Without a log group, Lambda uses one that is named after the function.
   const name =
     LogGroup === undefined
-      ? `/aws/lambda/${policies.spell(FunctionName, resource)}`
+      ? `/aws/lambda/${policies.spell(policies.resolve(resource.ref, resource), resource)}`
       : policies.spell(LogGroup, resource);
   const verdict = judgeRole(policies, policies.findTarget(Role, resource), name);
   const cause = `An aspect, a mixin or an override sends the logs of this function to the log group ${name}.`;
-  const fix =
-    `Pass that log group as ${spellName('logGroup')} to ${spellName('configureSharedFunctions')}, to your providers and in ` +
-    `the ${spellName('functionOptions')} of your jobs. Or allow the function's role to write to it.`;
+  const fix = LogGroup === undefined ? KEEP_LOG_GROUP : describePassingLogGroup();
   if (verdict === 'missing') {
     addWarning(fn, 'logGroupNotWritable', `${cause} No policy of the app lets the function write there. ${fix}`);
   } else if (verdict === 'unknown') {
@@ -63,9 +68,32 @@ function report(fn: lambda.Function, resource: CfnResource): void {
   }
 }
 
+function describePassingLogGroup(): string {
+  return (
+    `Pass that log group as ${spellName('logGroup')} to ${spellName('configureSharedFunctions')}, to your providers and in ` +
+    `the ${spellName('functionOptions')} of your jobs. Or allow the function's role to write to it.`
+  );
+}
+
 function judgeRole(policies: PolicyIndex, role: CfnResource | undefined, name: string): Verdict {
   if (role?.cfnResourceType !== 'AWS::IAM::Role') return 'unknown';
-  const { statements, importedArns } = policies.list(role);
+  const own = policies.list(role);
+  const verdicts = WRITING.map((action): Verdict => {
+    const verdict = judgeAction(policies, own, action, name);
+    if (verdict !== 'missing') return verdict;
+    // The app may have imported this very role, to grant it the permission.
+    return judgeAction(policies, policies.listForImportedRoles(), action, name) === 'missing' ? 'missing' : 'unknown';
+  });
+  if (verdicts.includes('missing')) return 'missing';
+  return verdicts.includes('unknown') ? 'unknown' : 'allowed';
+}
+
+function judgeAction(
+  policies: PolicyIndex,
+  { statements, importedArns }: RolePermissions,
+  action: string,
+  name: string,
+): Verdict {
   const verdicts = [
     ...importedArns.map((arn) => (ALLOWS_ALL_LOGS.test(arn) ? 'allowed' : 'unknown')),
     ...statements.flatMap(({ statement, holder }) => {
@@ -74,7 +102,7 @@ function judgeRole(policies: PolicyIndex, role: CfnResource | undefined, name: s
       // Such as `NotAction`, or a statement inside an `Fn::If`.
       if (Action === undefined || Resource === undefined) return ['unknown'];
       const spellAll = (values: unknown): string[] => [values].flat().map((value) => policies.spell(value, holder));
-      if (!spellAll(Action).some((action) => matches(action.toLowerCase(), 'logs:putlogevents'))) return [];
+      if (!spellAll(Action).some((pattern) => matches(pattern.toLowerCase(), action))) return [];
       return spellAll(Resource).map((arn) => judgeArn(arn, name));
     }),
   ];
@@ -88,7 +116,7 @@ function judgeArn(arn: string, name: string): Verdict {
   const segments = arn.split(':').map((segment, index) => ([1, 3, 4].includes(index) ? '*' : segment));
   const pattern = segments.join(':');
   if (matches(pattern, `arn::logs:::log-group:${name}:log-stream:any`)) return 'allowed';
-  // CloudFormation generates a name for one log group only.
+  // CloudFormation generates a name for one resource only.
   if (pattern.includes('<')) return 'missing';
   const mayMatchGenerated = name.includes('<') && /[*?]/.test(segments[6] ?? '');
   return mayMatchGenerated || `${pattern}${name}`.includes('{') ? 'unknown' : 'missing';

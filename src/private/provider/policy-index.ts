@@ -6,6 +6,7 @@ import { resolveKeepingReferences } from '../template-graph';
 
 const POLICY = /^AWS::IAM::(?:Managed|Role)?Policy$/;
 const LOG_GROUP = 'AWS::Logs::LogGroup';
+const FUNCTION = 'AWS::Lambda::Function';
 
 export interface RolePermissions {
   /** Each with the role or policy that contains it. */
@@ -18,7 +19,7 @@ export class PolicyIndex {
   private readonly references = new Map<string, Reference>();
   /** By the path of the stack, and the logical ID. */
   private readonly resources = new Map<string, CfnResource>();
-  /** The policies that name each role. */
+  /** The policies that name each role. Those of imported roles are under `undefined`. */
   private readonly attached = new Map<CfnResource | undefined, CfnResource[]>();
 
   constructor(scope: IConstruct) {
@@ -49,6 +50,12 @@ export class PolicyIndex {
     };
   }
 
+  /** Lists what the app allows to any role that it has imported. */
+  public listForImportedRoles(): RolePermissions {
+    const policies = this.attached.get(undefined) ?? [];
+    return { statements: policies.flatMap((policy) => listStatements(this.read(policy), policy)), importedArns: [] };
+  }
+
   /** Returns the properties of a resource, in the form that the other methods take. */
   public read(resource: CfnResource): Readonly<Record<string, unknown>> {
     return toMembers(this.resolve(resource, resource));
@@ -66,8 +73,8 @@ export class PolicyIndex {
   }
 
   /**
-   * Returns a value as a string. It has `<construct path>` for the generated name of a log group, and `{…}` for any
-   * other part that is known only at deployment. Neither contains a colon, which separates the segments of an ARN.
+   * Returns a value as a string. It has `<construct path>` for the generated name of a log group or a function, and
+   * `{…}` for any other part that is known only at deployment. Neither contains a colon, which separates the segments of an ARN.
    */
   public spell(value: unknown, holder: CfnResource): string {
     if (typeof value === 'string') return value;
@@ -75,11 +82,15 @@ export class PolicyIndex {
     const [separator, parts] = toList(join);
     if (Array.isArray(parts)) return parts.map((part) => this.spell(part, holder)).join(String(separator));
     const target = this.findTarget(value, holder);
-    if (target?.cfnResourceType !== LOG_GROUP) return JSON.stringify(value).replace(/"/g, '').replace(/:+/g, ' ');
-    const { LogGroupName = `<${target.node.path.replaceAll(':', ' ')}>` } = this.read(target);
-    const name = this.spell(LogGroupName, target);
     const isArn = attribute !== undefined || this.references.get(String(key))?.displayName === 'Arn';
+    if (target?.cfnResourceType === FUNCTION && !isArn) return this.spellName(target, 'FunctionName');
+    if (target?.cfnResourceType !== LOG_GROUP) return JSON.stringify(value).replace(/"/g, '').replace(/:+/g, ' ');
+    const name = this.spellName(target, 'LogGroupName');
     return isArn ? `arn::logs:::log-group:${name}:*` : name;
+  }
+
+  private spellName(resource: CfnResource, property: string): string {
+    return this.spell(this.read(resource)[property] ?? `<${resource.node.path.replaceAll(':', ' ')}>`, resource);
   }
 }
 

@@ -4,6 +4,9 @@
  *
  * Every module is rewritten, not only the index, because an ECMAScript module reads all exports of a CommonJS module
  * when it imports one. Each `require` and each export keeps its form, so bundlers and Node.js still find them.
+ *
+ * Under Jest, every module loads at once. After `jest.resetModules()`, a later `require` would create a second instance
+ * of a module, with other classes and without its state.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
@@ -28,5 +31,6 @@ export function deferImports(folder: string): void {
  */
 function deferImport(statement: string, variable: string, load: string, specifier: string): string {
   if (isBuiltin(specifier) || PEERS.includes(specifier)) return statement;
-  return `let ${variable} = new Proxy({}, { get: (_, name) => (${variable} = ${load})[name] });`;
+  const proxy = `new Proxy({}, { get: (_, name) => (${variable} = ${load})[name] })`;
+  return `let ${variable} = process.env.JEST_WORKER_ID ? ${load} : ${proxy};`;
 }

@@ -3,12 +3,15 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
+import type * as Cdk from 'aws-cdk-lib';
 import { buildSync } from 'esbuild';
 import * as ts from 'typescript';
 import type * as Kit from '../../src';
 
 const ROOT = path.join(__dirname, '../..');
 const LIB = path.join(ROOT, 'lib');
+
+const DEFERRAL = /^let (\w+) = .* : new Proxy/gm;
 
 let project = '';
 
@@ -25,7 +28,7 @@ afterAll(() => rmSync(project, { recursive: true, force: true }));
 /** Runs a program of the project, which prints JSON. */
 function run(name: string, source?: string): unknown {
   if (source !== undefined) writeFileSync(path.join(project, name), source);
-  const env = { ...process.env, CDK_VALIDATION: 'false' };
+  const env = { ...process.env, CDK_VALIDATION: 'false', JEST_WORKER_ID: undefined };
   return JSON.parse(execFileSync(process.execPath, [name], { cwd: project, env, encoding: 'utf8' }));
 }
 
@@ -80,16 +83,30 @@ test('Jest mocks every export, or spreads the actual ones', () => {
   expect(Object.values({ ...actual })).not.toContain(undefined);
 });
 
+test('after jest.resetModules, the classes that a test has imported still share their state', () => {
+  const { App, Stack } = jest.requireActual<typeof Cdk>('aws-cdk-lib');
+  const kit = jest.requireActual<typeof Kit>(LIB);
+  const stack = new Stack(new App({ outdir: path.join(project, 'reset.out') }), 'Shop');
+  kit.ResourceProvider.configureSharedFunctions(stack, { memorySize: 777 });
+
+  jest.resetModules();
+  const onCreate = { service: 'SQS', action: 'listQueues' };
+  new kit.AwsCall(stack, 'Call', { identity: [], onCreate, resources: ['*'] });
+
+  expect(stack.node.findAll().map((construct) => Reflect.get(construct, 'memorySize'))).toContain(777);
+});
+
 test('each deferred import is a statement of its module, which reads it only by member', () => {
   const files = readdirSync(LIB, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.js'));
 
+  expect(readFileSync(path.join(LIB, 'index.js'), 'utf8')).toMatch(DEFERRAL);
   expect(files.flatMap(findMisuses)).toEqual([]);
 });
 
 /** A proxy that is passed whole would seem to be empty, and a rewritten string would change the code of a function. */
 function findMisuses(file: string): string[] {
   const code = readFileSync(path.join(LIB, file), 'utf8');
-  const deferred = [...code.matchAll(/^let (\w+) = new Proxy/gm)];
+  const deferred = [...code.matchAll(DEFERRAL)];
   const source = ts.createSourceFile(file, code, ts.ScriptTarget.Latest, true);
   const starts = source.statements.map((statement) => statement.getStart());
   const misuses = deferred.filter(({ index }) => !starts.includes(index)).map(([line]) => `${file}: ${line}`);

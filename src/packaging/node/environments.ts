@@ -17,6 +17,14 @@ const DEFAULT_VALUE = '1000';
 /** For variables that the code parses in another way. An ARN is also a valid URL. */
 const OTHER_VALUES = ['true', '[]', 'arn:aws:iam::111122223333:role/name'];
 
+/**
+ * The variables that every function has.
+ *
+ * @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-envvars.html#configuration-envvars-runtime
+ */
+const ALWAYS_SET =
+  /^(?:_HANDLER|AWS_(?:DEFAULT_)?REGION|AWS_EXECUTION_ENV|AWS_LAMBDA_(?:FUNCTION_\w+|RUNTIME_API)|LAMBDA_TASK_ROOT)$/;
+
 /** A load takes some milliseconds. A limit on the time would make the template depend on the machine. */
 const MAX_LOADS = 300;
 
@@ -99,7 +107,8 @@ class Search {
     this.loads += 1;
     return this.loadWith((name) => {
       this.names.add(name);
-      return Object.hasOwn(environment, name) ? environment[name] : DEFAULT_VALUE;
+      if (!Object.hasOwn(environment, name)) return DEFAULT_VALUE;
+      return environment[name] ?? (ALWAYS_SET.test(name) ? DEFAULT_VALUE : undefined);
     });
   }
 }

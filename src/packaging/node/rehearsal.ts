@@ -9,14 +9,16 @@
  * Many packages do not load among stubs, as the AWS SDK does not. The second load cannot replace the first, because
  * other findings would change deployed resources (src/private/compat/without-read.ts).
  *
- * In both, each environment variable is a stub, which is truthy and empty. If the author's code has read one, and the
- * load has failed or would announce a replacement, it is repeated with the variables set and unset (environments.ts):
+ * In both, each environment variable is a stub, which is truthy and empty. If the author's code has read one, it is
+ * loaded again with the variables set and unset (environments.ts). Those loads run only the author's code where they
+ * can, because a package such as ArkType would take a tenth of a second in each.
  *
- * | with stubs, the load           | in the other environments, it | result                                           |
- * |--------------------------------|-------------------------------|--------------------------------------------------|
- * | is the first, and has an error | succeeds, and never has one   | no error. The second load follows                |
- * | is the second, and fails       | finds a mistake, or succeeds  | that result counts instead                       |
- * | succeeds                       | succeeds                      | only what all of them have in `replaceOn` counts |
+ * | with stubs, the load           | in the other environments, the code | result                                     |
+ * |--------------------------------|-------------------------------------|--------------------------------------------|
+ * | is the first, and has an error | loads, and never has one            | no error. The second load follows          |
+ * | is the second, and fails       | has a mistake, or loads             | that result counts instead                 |
+ * | finds a `replaceOn`            | loads                               | only what is in every `replaceOn` counts   |
+ * | finds a `replaceOn`            | runs out of time                    | nothing is announced                       |
  */
 import { spawnSync } from 'child_process';
 import * as fs from 'fs';
@@ -61,12 +63,14 @@ export function rehearse({ outputFiles, metafile }: BuildResult, options: Rehear
   const isCommonJs = metafile.inputs[options.entry]?.format === 'cjs';
   if (!isCommonJs && !bundle.includes('defineHandler')) return { first: NOTHING_REPORTED, variants: [] };
   let first = output?.path.endsWith('.mjs') ? UNFINISHED : loadWithStubs('first', bundle, options);
-  const hasVerdict = first.problem !== '' || (isComplete(first) && first.handlers.length > 0);
-  if (hasVerdict) {
+  if (first.problem !== '') {
     const varied = loadInEnvironments('first', bundle, first, options);
-    const isErrorOfStub = first.problem !== '' && varied.some(isComplete) && varied.every((one) => one.problem === '');
-    if (!isErrorOfStub) return { first, variants: varied.filter(isComplete).map(({ handlers }) => handlers) };
+    const isErrorOfStub = varied.some(isComplete) && varied.every((one) => one.problem === '');
+    if (!isErrorOfStub) return { first, variants: [] };
     first = { ...first, problem: '' };
+  } else if (isComplete(first) && first.handlers.length > 0) {
+    const mayVary = listReplaceOn(first.handlers).length > 0 && readsVariable(first, options.readOwnSource());
+    return { first, variants: mayVary ? loadOwnCode(options).variants : [] };
   }
   const hasRuntime = bundle.includes(DEFINE_HANDLER_HOOK) || hasEarlierRuntime(bundle);
   return hasRuntime ? { first, ...loadOwnCode(options) } : { first, variants: [] };
@@ -92,7 +96,9 @@ function loadOwnCode(options: RehearsalOptions): Omit<Rehearsal, 'first'> {
   const withStubs = loadWithStubs('second', bundle, options);
   const varied = loadInEnvironments('second', bundle, withStubs, options);
   const hasMistake = ({ problem, errorCode }: Load): boolean => problem !== '' && errorCode !== WRONG_TYPE_ERROR;
-  const found = isComplete(withStubs) ? withStubs : (varied.find(hasMistake) ?? varied.find(isComplete) ?? withStubs);
+  const isRejected = ({ errorCode }: Load): boolean => errorCode !== undefined;
+  const furthest = varied.find(hasMistake) ?? varied.find(isComplete) ?? varied.find(isRejected);
+  const found = isComplete(withStubs) ? withStubs : (furthest ?? withStubs);
   // A stub may have chosen the export, or emptied a list.
   const isDirect = isDefinedDirectly(script);
   const listHandlers = (load: Load): DefinedHandler[] =>
@@ -102,7 +108,7 @@ function loadOwnCode(options: RehearsalOptions): Omit<Rehearsal, 'first'> {
       replaceOn: one.replaceOn?.length === 0 ? undefined : one.replaceOn,
     }));
   const handlers = listHandlers(found);
-  const variants = varied.filter(isComplete).map(listHandlers);
+  const variants = varied.includes(UNFINISHED) ? [[]] : varied.filter(isComplete).map(listHandlers);
   const failure = found.failure ?? findDoubt(script, handlers, variants);
   return { second: { ...found, handlers, failure }, variants };
 }
@@ -122,7 +128,7 @@ function listReplaceOn(handlers: readonly DefinedHandler[]): (readonly string[] 
 }
 
 function loadWithStubs(kind: LoadKind, bundle: Buffer, options: RehearsalOptions): Load {
-  // There is no output if the code ended the process, or timed out.
+  // There is no output if the code ended the process.
   const [found = UNFINISHED] = runWithFiles([kind, 'stub'], bundle, options);
   return found;
 }
@@ -134,10 +140,14 @@ function loadInEnvironments(kind: LoadKind, bundle: Buffer, withStubs: Load, opt
   const hasList =
     listReplaceOn(withStubs.handlers).length > 0 || (kind === 'second' && hasOtherList(String(bundle), []));
   if (isValid && !hasList) return [];
-  // The runtime always reads variables, and so do many packages.
   const source = options.readOwnSource();
-  if (!withStubs.variables.some((name) => source.includes(name))) return [];
+  if (!readsVariable(withStubs, source)) return [];
   return runWithFiles([kind, 'varied'], JSON.stringify({ bundle: bundle.toString(), source }), options);
+}
+
+/** Whether the author's code has read a variable. The runtime always does, and so do many packages. */
+function readsVariable({ variables }: Load, source: string): boolean {
+  return variables.some((name) => source.includes(name));
 }
 
 function runWithFiles(mode: readonly string[], input: Buffer | string, options: RehearsalOptions): Load[] {
@@ -155,12 +165,14 @@ function runWithFiles(mode: readonly string[], input: Buffer | string, options: 
 }
 
 function run(input: Buffer | string, args: readonly string[]): Load[] {
-  const { stdout } = spawnSync(process.execPath, [PROGRAM, ...args], {
+  const { stdout, signal } = spawnSync(process.execPath, [PROGRAM, ...args], {
     input,
     env: ENVIRONMENT,
     timeout: MAX_LOAD_MS,
     encoding: 'utf8',
   });
+  // What was printed before the time ran out depends on the machine.
+  if (signal !== null) return [UNFINISHED];
   const completeLines = stdout.split('\n').slice(0, -1);
   return completeLines.map((line): Load => JSON.parse(line));
 }

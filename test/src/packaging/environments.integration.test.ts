@@ -55,6 +55,22 @@ test('a mistake is found behind a default', () => {
   expect(synthesize(code).warnings).toContainEqual(expect.stringMatching(/needs a delete method.*:handler]$/));
 });
 
+test('the warning names a missing method behind a default, and not the stub that hid it', () => {
+  const code = `JSON.parse(process.env.TAGS ?? '{}');\n${define('{ create, update }')}`;
+
+  expect(synthesize(code).warnings).toEqual([expect.stringContaining('delete must be a function')]);
+});
+
+test('the loads in other environments run no package', () => {
+  const spawnSync = jest.spyOn(childProcess, 'spawnSync');
+
+  const { notices } = synthesize(`import 'logger'; ${define("process.env.A === 'prod' ? methods : replacing")}`);
+
+  const varied = spawnSync.mock.calls.filter(([, args]) => args?.includes('varied'));
+  expect(varied.map(([, , options]) => String(options?.input).includes('LOG_LEVEL'))).toEqual([false]);
+  expect(notices).toEqual([]);
+});
+
 describe.each([
   ['first', ''],
   ['second', "import 'sdk';"],
@@ -76,6 +92,12 @@ describe.each([
     "{ ...methods, replaceOn: ['name'], ...(process.env.A && { replaceOn: ['name', 'size'] }) }",
     "process.env.A ? replacing : { ...methods, replaceOn: ['name'] }",
   ])('announces what holds either way: %s', (argument) => {
+    expect(synthesize(imports + define(argument))).toMatchObject({ notices: ['name'], warnings: [] });
+  });
+
+  test('takes a variable of Lambda to be set', () => {
+    const argument = "process.env.AWS_LAMBDA_FUNCTION_NAME ? { ...methods, replaceOn: ['name'] } : methods";
+
     expect(synthesize(imports + define(argument))).toMatchObject({ notices: ['name'], warnings: [] });
   });
 

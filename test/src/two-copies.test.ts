@@ -160,9 +160,9 @@ describe('configureSharedFunctions', () => {
       expect.stringContaining('(logRetention) do not reach Stack/CustomResourceKitResponder,'),
       'The options of configureSharedFunctions (logRetention, memorySize) do not reach ' +
         'Stack/ResourceProvider-AwsCall-Library, because another copy of cdk-custom-resource-kit has created it, from ' +
-        `${path.join(otherFolder, 'assets', 'aws-call')} (cdk-custom-resource-kit 9.8.7). Install only one copy (npm ` +
-        'ls cdk-custom-resource-kit shows who asks for each). Or configure the function with a blueprint, which ' +
-        'reaches every copy, and acknowledge this warning. [ack: cdk-custom-resource-kit:functionOfOtherCopy]',
+        `${path.join(otherFolder, 'assets', 'aws-call')} (cdk-custom-resource-kit 9.8.7). Configure the function with a ` +
+        'blueprint, which reaches every copy, and acknowledge this warning. Or install only one copy, unless a library ' +
+        'bundles its own. [ack: cdk-custom-resource-kit:functionOfOtherCopy]',
     ]);
   });
 
@@ -212,5 +212,21 @@ describe('configureSharedFunctions', () => {
     const groups = Object.values(getResources(stack)).filter(({ Type }) => Type === 'AWS::Logs::LogGroup');
     expect(groups.map(({ Properties }) => Properties.RetentionInDays)).toEqual([365, 365, 731]);
     expect(listWarnings(app)).toEqual([]);
+  });
+
+  test("a blueprint that overrides logGroup sends the other copy's logs there, with the permission", () => {
+    const app = anApp();
+    const stack = new Stack(app, 'Stack');
+    const logGroup = new logs.LogGroup(stack, 'Central');
+    PropertyInjectors.of(stack).add({
+      constructUniqueId: lambda.Function.PROPERTY_INJECTION_ID,
+      inject: (props: lambda.FunctionProps) => ({ ...props, logGroup }),
+    });
+    addCall(other, stack);
+
+    const functions = Object.values(getResources(stack)).filter(({ Type }) => Type === 'AWS::Lambda::Function');
+    const central = { LogGroup: stack.resolve(logGroup.logGroupName) };
+    expect(functions.map(({ Properties }) => Properties.LoggingConfig)).toMatchObject([central, central]);
+    expect(JSON.stringify(app.synth().getStackByName('Stack').messages)).not.toContain('logGroupNot');
   });
 });

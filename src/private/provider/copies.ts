@@ -81,8 +81,8 @@ function reportMissedOptions(scope: IConstruct, shared: IConstruct, names: reado
   const message =
     `The options of ${spellName('configureSharedFunctions')} (${names.map(spellName).join(', ')}) do not reach ` +
     `${shared.node.path}, because another copy of cdk-custom-resource-kit has created it, from ` +
-    `${describeLocation(findCodeLocation(shared))}. Install only one copy (npm ls cdk-custom-resource-kit shows who ` +
-    'asks for each). Or configure the function with a blueprint, which reaches every copy, and acknowledge this warning.';
+    `${describeLocation(findCodeLocation(shared))}. Configure the function with a blueprint, which reaches every copy, ` +
+    'and acknowledge this warning. Or install only one copy, unless a library bundles its own.';
   const entries = shared.node.metadata.length;
   addWarning(shared, 'functionOfOtherCopy', message);
   // aws-cdk-lib writes a stage's assembly, with its warnings, before it validates the scopes around the stage.

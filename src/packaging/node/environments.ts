@@ -25,15 +25,15 @@ const OTHER_VALUES = ['true', '[]', 'arn:aws:iam::111122223333:role/name'];
 const ALWAYS_SET =
   /^(?:_HANDLER|AWS_(?:DEFAULT_)?REGION|AWS_EXECUTION_ENV|AWS_LAMBDA_(?:FUNCTION_\w+|RUNTIME_API)|LAMBDA_TASK_ROOT)$/;
 
-/** A load takes some milliseconds. A limit on the time would make the template depend on the machine. */
-const MAX_LOADS = 300;
-
 const COMPARISON = /[=!]=|\bcase\b|\.(?:includes|has|startsWith|endsWith)\(/;
 const SHORT_STRING = /(?<=['"`])[\w.:/-]{1,40}(?=['"`])/g;
 
-/** @param source the author's code */
-export async function tryEnvironments(source: string, loadWith: LoadWith): Promise<void> {
-  const search = new Search(listValues(source), loadWith);
+/**
+ * @param source the author's code
+ * @param maxLoads a limit on the time would make the template depend on the machine
+ */
+export async function tryEnvironments(source: string, maxLoads: number, loadWith: LoadWith): Promise<void> {
+  const search = new Search(listValues(source), maxLoads, loadWith);
   const working = await search.findWorking();
   if (working !== undefined) await search.setEach(await search.unsetOptional(working));
 }
@@ -53,6 +53,7 @@ class Search {
 
   constructor(
     private readonly values: readonly string[],
+    private readonly maxLoads: number,
     private readonly loadWith: LoadWith,
   ) {}
 
@@ -60,7 +61,7 @@ class Search {
   public async findWorking(): Promise<Environment | undefined> {
     const places = new Set<string>();
     const candidates: Environment[] = [{}];
-    for (let next = candidates.shift(); next !== undefined && this.loads < MAX_LOADS; next = candidates.shift()) {
+    for (let next = candidates.shift(); next !== undefined && this.loads < this.maxLoads; next = candidates.shift()) {
       const environment = next;
       const place = await this.load(environment);
       if (place === undefined) return environment;
@@ -68,7 +69,7 @@ class Search {
       places.add(place);
       // The variable that was read last is the likeliest cause, and its default the likeliest fix.
       const suspects = [...this.names].reverse().filter((name) => !Object.hasOwn(environment, name));
-      const values = [undefined, ...this.values.slice(1, MAX_LOADS)];
+      const values = [undefined, ...this.values.slice(1, this.maxLoads)];
       candidates.unshift(...values.flatMap((value) => suspects.map((name) => ({ ...environment, [name]: value }))));
     }
     return undefined;
@@ -90,7 +91,7 @@ class Search {
     for (const value of this.values) {
       const accepted: Record<string, string> = {};
       for (const name of this.names) {
-        if (this.loads >= MAX_LOADS) return;
+        if (this.loads >= this.maxLoads) return;
         const known = this.names.size;
         if ((await this.load({ ...least, [name]: value })) === undefined) accepted[name] = value;
         // This value has led the code to further variables, which were set.

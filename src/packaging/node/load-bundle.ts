@@ -27,6 +27,9 @@ const [, , kind, environment, exportName = '', use = '', assetRoot, folderInAsse
 const isSecond = kind === 'second';
 const isVaried = environment === 'varied';
 
+/** The author's code takes some milliseconds to load, but a package such as ArkType a tenth of a second. */
+const MAX_LOADS = isSecond ? 300 : 20;
+
 /** Ends a loop over pages, whose `NextToken` is always truthy. */
 const MAX_READS = 100_000;
 let reads = 0;
@@ -231,7 +234,7 @@ function exitWith(found: Load): never {
 /** @param source the author's code. A variable that it does not name remains a stub */
 async function loadInEnvironments({ bundle, source }: { bundle: string; source: string }): Promise<never> {
   const words = new Set(source.match(/\w+/g));
-  await tryEnvironments(source, async (lookUp) => {
+  await tryEnvironments(source, MAX_LOADS, async (lookUp) => {
     const values: Record<string, unknown> = {};
     const env = watchVariables(values, (name) => {
       // The code may have assigned the variable, or read a member such as `hasOwnProperty`.

@@ -10,8 +10,8 @@
  * other findings would change deployed resources (src/private/compat/without-read.ts).
  *
  * In both, each environment variable is a stub, which is truthy and empty. If the author's code has read one, it is
- * loaded again with the variables set and unset (environments.ts). Those loads run only the author's code where they
- * can, because a package such as ArkType would take a tenth of a second in each.
+ * loaded again with the variables set and unset (environments.ts). The whole bundle gets a few such loads, because a
+ * package may pass a value on. The author's code gets many, to try the values that it compares.
  *
  * | with stubs, the load           | in the other environments, the code | result                                     |
  * |--------------------------------|-------------------------------------|--------------------------------------------|
@@ -69,8 +69,9 @@ export function rehearse({ outputFiles, metafile }: BuildResult, options: Rehear
     if (!isErrorOfStub) return { first, variants: [] };
     first = { ...first, problem: '' };
   } else if (isComplete(first) && first.handlers.length > 0) {
-    const mayVary = listReplaceOn(first.handlers).length > 0 && readsVariable(first, options.readOwnSource());
-    return { first, variants: mayVary ? loadOwnCode(options).variants : [] };
+    const varied = loadInEnvironments('first', bundle, first, options);
+    const ofOwnCode = varied.length > 0 ? loadOwnCode(options).variants : [];
+    return { first, variants: [...listVariants(varied), ...ofOwnCode] };
   }
   const hasRuntime = bundle.includes(DEFINE_HANDLER_HOOK) || hasEarlierRuntime(bundle);
   return hasRuntime ? { first, ...loadOwnCode(options) } : { first, variants: [] };
@@ -83,6 +84,11 @@ export function listKnownHandlers({ first, second, variants }: Rehearsal): Known
 
 function isComplete({ failure }: Load): boolean {
   return failure === undefined;
+}
+
+/** Without all loads, nothing is known to hold in every environment. */
+function listVariants(varied: readonly Load[]): KnownHandlers {
+  return varied.includes(UNFINISHED) ? [[]] : varied.filter(isComplete).map(({ handlers }) => handlers);
 }
 
 function loadOwnCode(options: RehearsalOptions): Omit<Rehearsal, 'first'> {
@@ -101,14 +107,14 @@ function loadOwnCode(options: RehearsalOptions): Omit<Rehearsal, 'first'> {
   const found = isComplete(withStubs) ? withStubs : (furthest ?? withStubs);
   // A stub may have chosen the export, or emptied a list.
   const isDirect = isDefinedDirectly(script);
-  const listHandlers = (load: Load): DefinedHandler[] =>
-    load.handlers.map((one) => ({
+  const correct = (loaded: readonly DefinedHandler[]): DefinedHandler[] =>
+    loaded.map((one) => ({
       ...one,
       isExported: one.isExported && isDirect,
       replaceOn: one.replaceOn?.length === 0 ? undefined : one.replaceOn,
     }));
-  const handlers = listHandlers(found);
-  const variants = varied.includes(UNFINISHED) ? [[]] : varied.filter(isComplete).map(listHandlers);
+  const handlers = correct(found.handlers);
+  const variants = listVariants(varied).map(correct);
   const failure = found.failure ?? findDoubt(script, handlers, variants);
   return { second: { ...found, handlers, failure }, variants };
 }
@@ -141,13 +147,9 @@ function loadInEnvironments(kind: LoadKind, bundle: Buffer, withStubs: Load, opt
     listReplaceOn(withStubs.handlers).length > 0 || (kind === 'second' && hasOtherList(String(bundle), []));
   if (isValid && !hasList) return [];
   const source = options.readOwnSource();
-  if (!readsVariable(withStubs, source)) return [];
+  // The runtime always reads variables, and so do many packages.
+  if (!withStubs.variables.some((name) => source.includes(name))) return [];
   return runWithFiles([kind, 'varied'], JSON.stringify({ bundle: bundle.toString(), source }), options);
-}
-
-/** Whether the author's code has read a variable. The runtime always does, and so do many packages. */
-function readsVariable({ variables }: Load, source: string): boolean {
-  return variables.some((name) => source.includes(name));
 }
 
 function runWithFiles(mode: readonly string[], input: Buffer | string, options: RehearsalOptions): Load[] {

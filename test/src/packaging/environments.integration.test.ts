@@ -16,6 +16,11 @@ const PRELUDE = `import { defineHandler } from 'cdk-custom-resource-kit/runtime'
 
 const PACKAGES = {
   ...aPackage('logger', {}, { 'index.js': 'globalThis.level = process.env.LOG_LEVEL;' }),
+  ...aPackage(
+    'helper',
+    {},
+    { 'index.js': "module.exports = { json: '{}', get: (name) => process.env[name], pass: (one) => one };" },
+  ),
   // Like the AWS SDK, it does not load among stubs.
   ...aPackage('sdk', {}, { 'index.js': "throw new Error('No stubs');" }),
 };
@@ -61,14 +66,19 @@ test('the warning names a missing method behind a default, and not the stub that
   expect(synthesize(code).warnings).toEqual([expect.stringContaining('delete must be a function')]);
 });
 
-test('the loads in other environments run no package', () => {
-  const spawnSync = jest.spyOn(childProcess, 'spawnSync');
+test.each([
+  "{ ...JSON.parse(helper.json), ...methods, ...(process.env.A && { replaceOn: ['name'] }) }",
+  "{ ...methods, ...(helper.get('A') && { replaceOn: ['name'] }) }",
+  "{ ...methods, ...(helper.pass(process.env.A) && { replaceOn: ['name'] }) }",
+])('nothing is announced that a variable decides through a package: %s', (argument) => {
+  expect(synthesize(`import helper from 'helper'; ${define(argument)}`)).toMatchObject({ notices: [], warnings: [] });
+});
 
-  const { notices } = synthesize(`import 'logger'; ${define("process.env.A === 'prod' ? methods : replacing")}`);
+test('a value is tried although the code compares dozens of others before it', () => {
+  const others = Array.from({ length: 40 }, (_, index) => `if (globalThis.state === 's${index}') console.log();`);
+  const code = ['const { STAGE } = process.env;', ...others, define("STAGE === 'prod' ? methods : replacing")];
 
-  const varied = spawnSync.mock.calls.filter(([, args]) => args?.includes('varied'));
-  expect(varied.map(([, , options]) => String(options?.input).includes('LOG_LEVEL'))).toEqual([false]);
-  expect(notices).toEqual([]);
+  expect(synthesize(code.join('\n')).notices).toEqual([]);
 });
 
 describe.each([

@@ -26,8 +26,8 @@ const ALLOWS_ALL_LOGS = /:aws:policy\/(?:service-role\/AWSLambda\w+ExecutionRole
 const WRITING = ['logs:createlogstream', 'logs:putlogevents'];
 
 const KEEP_LOG_GROUP =
-  "That is Lambda's default, because it has replaced the whole LoggingConfig. Make it set only what it needs, as " +
-  'with an override of LoggingConfig.LogFormat.';
+  'Lambda uses that log group because LoggingConfig no longer has a LogGroup. Override only what you need, such as ' +
+  'LoggingConfig.LogFormat.';
 
 /** A rule for all functions makes each of them search the app, so they share the result. */
 const policiesByStage = new WeakMap<IConstruct, PolicyIndex>();

@@ -7,7 +7,9 @@ import { join } from 'node:path';
 test('a clone whose path jsii cannot handle gets one error, with the fix', () => {
   const clone = realpathSync(mkdtempSync(join(tmpdir(), 'Zoë-')));
   const script = join(clone, 'scripts', 'compile.ts');
-  cpSync(join(__dirname, '..', 'scripts', 'compile.ts'), script);
+  for (const name of ['compile.ts', 'defer-imports.ts']) {
+    cpSync(join(__dirname, '..', 'scripts', name), join(clone, 'scripts', name));
+  }
 
   const { status, stderr } = spawnSync(process.execPath, ['--import', 'tsx', script], { encoding: 'utf8' });
 

@@ -94,7 +94,7 @@ export const measureBundling: Measure = async ({ runs, node, folder }): Promise<
         async () =>
           probe(node, 'bundling', kind, selection, COMPILED, folder),
     );
-    const values = await medians(probes, Math.min(runs, MAX_SYNTH_RUNS));
+    const values = await medians(probes, runs);
     figures.push({
       name: `time to synthesize 10 stacks with one handler, ${name}`,
       unit: 'ms',

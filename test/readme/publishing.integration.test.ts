@@ -149,6 +149,7 @@ test("the paths in the page's table yield the logical IDs of the old functions",
      const tokens = [
        new Function(old, 'UserFunction', props).functionArn,
        new SingletonFunction(old, 'Handler', { uuid: 'ab12-cd34', ...props }).functionArn,
+       new SingletonFunction(old, 'Named', { uuid: 'ab12-cd34', lambdaPurpose: 'Users', ...props }).functionArn,
        CustomResourceProvider.getOrCreate(old, 'Custom::User', {
          codeDirectory: 'assets/handler',
          runtime: CustomResourceProviderRuntime.NODEJS_22_X,

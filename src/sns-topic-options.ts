@@ -1,3 +1,4 @@
+/** The options of `ProviderTransport.snsTopic`. */
 import * as kms from 'aws-cdk-lib/aws-kms';
 import * as sns from 'aws-cdk-lib/aws-sns';
 

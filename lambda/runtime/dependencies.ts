@@ -1,3 +1,4 @@
+/** What serve.ts supplies to the rest of the runtime, and what a test replaces. */
 import type { ResponseCache } from './protocol/response-cache';
 import type { LastUpdates } from './update/last-updates';
 import type { HandlerDefinition } from './work/definition';

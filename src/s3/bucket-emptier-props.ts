@@ -1,3 +1,4 @@
+/** The props of `BucketEmptier`. */
 import { CfnCondition, Duration } from 'aws-cdk-lib';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { SharedFunctionProps } from '../shared-functions';

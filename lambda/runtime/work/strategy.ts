@@ -5,8 +5,10 @@
  * | the methods of                 | are recognized by | and                                                          |
  * |--------------------------------|-------------------|--------------------------------------------------------------|
  * | an author's handler            | neither           | `read` finds things, and a returned ID is judged             |
- * | `DeployTask` or `BucketFolder` | `DECIDES_IDS`     | each returned ID is taken, and no advice is about a method   |
+ * | `DeployTask` or `BucketFolder` | `DECIDES_IDS`     | each returned ID is taken, and reasons advise no code change |
  * | `AwsCall`                      | an `UpdateHook`   | the hook has the values, finds things and follows a rollback |
+ *
+ * `BucketObject` and `BucketEmptier` are written as an author's handler is.
  */
 import type { RequestContext, ResolvedProperties } from './context';
 import type { UpdateHook } from './definition';

@@ -63,7 +63,7 @@ export interface Variants {
   readonly retriedCreate?: 'create-first' | 'delete-first';
 }
 
-/** The record also has answers about other services. */
+/** The record also has observations of other services. */
 const SEEN: Partial<Variants> & Readonly<Record<string, string>> = SEEN_ON_AWS;
 
 export const DEFAULT_VARIANTS: Variants = {

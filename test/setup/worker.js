@@ -1,9 +1,8 @@
 /**
- * Jest's module loader, changed so that a test file reuses what its worker has loaded, and leaves no cost behind.
+ * Jest's module loader, changed so that a test file reuses what its worker has loaded.
  *
  * @see https://jestjs.io/docs/configuration#runtime-string
  */
-const asyncHooks = require('node:async_hooks');
 const { createRequire } = require('node:module');
 const { default: Runtime } = require('jest-runtime');
 
@@ -13,11 +12,9 @@ const { default: Runtime } = require('jest-runtime');
  */
 const SHARED = /^(aws-cdk-lib|constructs|cdk-nag)(\/|$)/;
 
-const { AsyncLocalStorage } = asyncHooks;
 const { env } = process;
 
 module.exports = class WorkerRuntime extends Runtime {
-  #storages = [];
   #mappings;
 
   constructor(config, environment, ...rest) {
@@ -27,13 +24,6 @@ module.exports = class WorkerRuntime extends Runtime {
     // Shared modules run outside the sandbox. They must see a test's environment variables, and recognize its dates.
     Object.defineProperty(process, 'env', { configurable: true, get: () => sandbox.process.env });
     sandbox.Date = Date;
-    const storages = this.#storages;
-    asyncHooks.AsyncLocalStorage = class extends AsyncLocalStorage {
-      constructor(...options) {
-        super(...options);
-        storages.push(this);
-      }
-    };
   }
 
   requireModule(from, name, ...rest) {
@@ -46,9 +36,6 @@ module.exports = class WorkerRuntime extends Runtime {
 
   teardown() {
     Object.defineProperty(process, 'env', { value: env, writable: true });
-    // Before Node.js 24, each enabled storage slows down every promise of the later files, and keeps its sandbox alive.
-    for (const storage of this.#storages.splice(0)) storage.disable();
-    asyncHooks.AsyncLocalStorage = AsyncLocalStorage;
     super.teardown();
   }
 };

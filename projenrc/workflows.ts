@@ -19,10 +19,10 @@ const DOWNLOAD: Step = { uses: 'actions/download-artifact@3e5f45b2cfb9172054b408
 const INSTALL: Step = { run: 'npm ci' };
 
 const setUpNode = (version: string): Step => ({ uses: 'actions/setup-node@v7.0.0', with: { 'node-version': version } });
-/** The oldest version that the package supports. */
-const NODE = setUpNode('20');
-/** Trusted publishing needs npm 11.5.1: https://docs.npmjs.com/trusted-publishers */
-const NODE_FOR_PUBLISHING = setUpNode('24');
+/** For jobs that need only one version. Trusted publishing needs its npm 11.5.1: https://docs.npmjs.com/trusted-publishers */
+const NODE = setUpNode('24');
+/** The oldest version that the package supports, and each later one with long-term support. */
+const SUPPORTED_NODE_VERSIONS = ['20.19', '22', '24', '26'];
 const PYTHON: Step = { uses: 'actions/setup-python@v7.0.0', with: { 'python-version': '3.11' } };
 const JAVA: Step = { uses: 'actions/setup-java@v6.0.0', with: { distribution: 'temurin', 'java-version': '17' } };
 const GO: Step = { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': '1.26', cache: false } };
@@ -44,12 +44,21 @@ const WHOLE_GATE: Job = {
   steps: [CHECKOUT, NODE, PYTHON, JAVA, GO, { run: '.ci/run --all' }],
 };
 
+/** The README's two commands, as a newcomer runs them. */
+const README: Job = {
+  runsOn: RUNS_ON,
+  permissions: { contents: READ },
+  timeoutMinutes: 30,
+  strategy: { failFast: false, matrix: { domain: { node: SUPPORTED_NODE_VERSIONS } } },
+  steps: [CHECKOUT, setUpNode('${{ matrix.node }}'), { run: 'npm ci && npm run demo' }, { run: 'npm ci && npm test' }],
+};
+
 /** The gate needs Linux. On other systems, this runs what a user does: the demo, `npm pack` and the CLI. */
 const smokeTest = (runner: string): Job => ({
   runsOn: [runner],
   permissions: { contents: READ },
   timeoutMinutes: 45,
-  steps: [CHECKOUT, setUpNode('22'), PYTHON, INSTALL, { run: 'npm run demo' }, { run: 'npm run test:smoke' }],
+  steps: [CHECKOUT, NODE, PYTHON, INSTALL, { run: 'npm run demo' }, { run: 'npm run test:smoke' }],
 });
 
 export function addWorkflows(project: Project): void {
@@ -63,7 +72,7 @@ export function addWorkflows(project: Project): void {
 function addGate(gitHub: github.GitHub): void {
   const workflow = gitHub.addWorkflow('gate');
   workflow.on({ pullRequest: {}, push: { branches: ['main'] } });
-  workflow.addJobs({ gate: GATE, windows: smokeTest('windows-latest'), macos: smokeTest('macos-latest') });
+  workflow.addJobs({ gate: GATE, readme: README, windows: smokeTest('windows-latest'), macos: smokeTest('macos-latest') });
 }
 
 const UPLOAD_ACTION = 'actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a';
@@ -73,6 +82,7 @@ function addRelease(gitHub: github.GitHub): void {
   workflow.on({ push: { tags: ['v*'] } });
   workflow.addJobs({
     gate: WHOLE_GATE,
+    readme: README,
     package: {
       runsOn: RUNS_ON,
       permissions: { contents: READ },
@@ -129,10 +139,10 @@ function publish(registry: string, tools: readonly Step[], env: Record<string, s
   const isTrusted = Object.keys(env).some((name) => name.endsWith('_TRUSTED_PUBLISHER'));
   return {
     runsOn: RUNS_ON,
-    needs: ['gate', 'package'],
+    needs: ['gate', 'readme', 'package'],
     environment: 'release',
     permissions: { contents: READ, ...(isTrusted && { idToken: WRITE }) },
-    steps: [NODE_FOR_PUBLISHING, ...tools, DOWNLOAD, { run: `npx --yes --package ${PUBLIB} publib-${registry}`, env }],
+    steps: [NODE, ...tools, DOWNLOAD, { run: `npx --yes --package ${PUBLIB} publib-${registry}`, env }],
   };
 }
 

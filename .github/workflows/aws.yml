@@ -26,7 +26,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: "20"
+          node-version: "24"
       - id: auto_2b624086
         uses: actions/setup-python@v7.0.0
         with:

@@ -19,7 +19,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: "20"
+          node-version: "24"
       - id: auto_2b624086
         uses: actions/setup-python@v7.0.0
         with:
@@ -37,6 +37,32 @@ jobs:
       - id: auto_83627bad
         run: .ci/run
     timeout-minutes: 60
+  readme:
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+    steps:
+      - id: auto_ba33701f
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
+        with:
+          persist-credentials: false
+      - id: auto_eed99646
+        uses: actions/setup-node@v7.0.0
+        with:
+          node-version: ${{ matrix.node }}
+      - id: auto_46924a67
+        run: npm ci && npm run demo
+      - id: auto_fc21ee81
+        run: npm ci && npm test
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        node:
+          - "20.19"
+          - "22"
+          - "24"
+          - "26"
   windows:
     runs-on: windows-latest
     permissions:
@@ -49,7 +75,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: "22"
+          node-version: "24"
       - id: auto_2b624086
         uses: actions/setup-python@v7.0.0
         with:
@@ -73,7 +99,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: "22"
+          node-version: "24"
       - id: auto_2b624086
         uses: actions/setup-python@v7.0.0
         with:

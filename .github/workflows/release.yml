@@ -18,7 +18,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: "20"
+          node-version: "24"
       - id: auto_2b624086
         uses: actions/setup-python@v7.0.0
         with:
@@ -36,6 +36,32 @@ jobs:
       - id: auto_e068557b
         run: .ci/run --all
     timeout-minutes: 90
+  readme:
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+    steps:
+      - id: auto_ba33701f
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
+        with:
+          persist-credentials: false
+      - id: auto_eed99646
+        uses: actions/setup-node@v7.0.0
+        with:
+          node-version: ${{ matrix.node }}
+      - id: auto_46924a67
+        run: npm ci && npm run demo
+      - id: auto_fc21ee81
+        run: npm ci && npm test
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        node:
+          - "20.19"
+          - "22"
+          - "24"
+          - "26"
   package:
     runs-on: ubuntu-latest
     permissions:
@@ -48,7 +74,7 @@ jobs:
       - id: auto_eed99646
         uses: actions/setup-node@v7.0.0
         with:
-          node-version: "20"
+          node-version: "24"
       - id: auto_2b624086
         uses: actions/setup-python@v7.0.0
         with:
@@ -90,6 +116,7 @@ jobs:
   npm:
     needs:
       - gate
+      - readme
       - package
     runs-on: ubuntu-latest
     permissions:
@@ -114,6 +141,7 @@ jobs:
   pypi:
     needs:
       - gate
+      - readme
       - package
     runs-on: ubuntu-latest
     permissions:
@@ -141,6 +169,7 @@ jobs:
   nuget:
     needs:
       - gate
+      - readme
       - package
     runs-on: ubuntu-latest
     permissions:
@@ -173,6 +202,7 @@ jobs:
   maven:
     needs:
       - gate
+      - readme
       - package
     runs-on: ubuntu-latest
     permissions:
@@ -204,6 +234,7 @@ jobs:
   go:
     needs:
       - gate
+      - readme
       - package
     runs-on: ubuntu-latest
     permissions:

@@ -2,8 +2,9 @@
 # Checks that the package that `npm run package` built is compatible with earlier versions: their API, programs written
 # for them, and stacks that they deployed. The working folder is dist/released.
 #
-# `run.sh store FOLDER` records the built version's API and a deployment of the app in FOLDER. It also records a
-# deployment for each scenario: a folder with its own play.ts, such as the upgrade of one ready-made resource.
+# `run.sh store FOLDER [SCENARIO...]` records the built version's API in FOLDER, and a deployment of the app there, if it
+# has one. It also records a deployment for each named scenario: a folder with its own play.ts, such as the upgrade of
+# one ready-made resource.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../.." && pwd)
@@ -36,19 +37,24 @@ synth() {
 }
 
 store() {
-  rm -rf "$1/deployed" "$1/api" ./*/deployed/"$1"*
-  mkdir -p "$1/deployed/things" "$1/api"
-  synth "$1" deployed/assembly
-  "$bin/tsx" play.ts store "$1"
-  for scenario in */play.ts; do "$bin/tsx" "$scenario" store "$1"; done
+  local version=$1 scenario deployed stored
+  shopt -s nullglob
+  rm -rf "$version/deployed" "$version/api" ./*/deployed/"$version"*
+  mkdir -p "$version/api"
+  if [ -f "$version/app.ts" ]; then
+    mkdir -p "$version/deployed/things"
+    synth "$version" deployed/assembly
+    "$bin/tsx" play.ts store "$version"
+  fi
+  for scenario in "${@:2}"; do "$bin/tsx" "$scenario/play.ts" store "$version"; done
   # Nothing reads these, and the assembly has the same code as the state file's folder.
-  for deployed in "$1/deployed" */deployed/"$1"*; do
+  for deployed in "$version"/deployed* */deployed/"$version"*; do
     rm -rf "$deployed"/assembly/{cdk.out,{tree,validation-report,*.metadata}.json} "$deployed/state.json.code"
   done
-  cp "$root"/api/*.txt "$1/api"
-  node >"$1/api/jsii.json" -p "JSON.stringify(JSON.parse(fs.readFileSync('$kit/.jsii')), (name, value) => (
+  cp "$root"/api/*.txt "$version/api"
+  node >"$version/api/jsii.json" -p "JSON.stringify(JSON.parse(fs.readFileSync('$kit/.jsii')), (name, value) => (
     ['docs', 'locationInModule', 'symbolId', 'readme', 'dependencyClosure'].includes(name) ? undefined : value))"
-  for stored in "$1/api" "$1/deployed" */deployed/"$1"*; do
+  for stored in "$version/api" "$version"/deployed* */deployed/"$version"*; do
     rm -rf "${here:?}/$stored"
     mkdir -p "$(dirname "$here/$stored")"
     cp -r "$stored" "$here/$stored"
@@ -69,7 +75,7 @@ check() {
 }
 
 if [ "${1:-}" = store ]; then
-  store "$2"
+  store "${@:2}"
   exit
 fi
 
@@ -86,6 +92,8 @@ for folder in */api; do
   check "$version: the TypeScript API and users' implementations" \
     "$bin/tsx" compare-api.ts "$version/api" "$root/api" "$kit/.jsii"
   check "$version: the jsii API" compare_jsii "$version"
+  # Its stacks have the formats of the version before it.
+  [ -f "$version/app.ts" ] || continue
   synth "$version" same LAST=two
   synth "$version" crash LAST=two CRASH=yes
   synth "$version" changed LAST=two CONNECTIONS=9

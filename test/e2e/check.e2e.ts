@@ -16,6 +16,7 @@ import { LogRetention } from 'aws-cdk-lib/aws-logs';
 import { Queue } from 'aws-cdk-lib/aws-sqs';
 import * as fc from 'fast-check';
 import { cloudFormation, s3 } from './support/engine';
+import { installClients } from './support/sdk-clients';
 import { LocalCloudFormation, succeeded } from '../../local';
 import { findTakenName } from '../../local/cloudformation/resources/emulated-names';
 import { Emulator } from '../../local/cloudformation/resources/emulator';
@@ -199,12 +200,8 @@ test('a retained bucket that the check has created and filled is deleted, so tha
 });
 
 describe("aws-cdk-lib's own handlers", () => {
-  /** Lambda would provide the AWS SDK, so the test project installs it. */
   const project = mkdtempSync(join(tmpdir(), 'project-'));
-  beforeAll(async () => {
-    const clients = ['cloudwatch-logs', 'ssm'].map((name) => `@aws-sdk/client-${name}`);
-    await run('npm', ['install', '--no-audit', '--no-fund', '--prefix', project, ...clients]);
-  });
+  beforeAll(async () => installClients(project, ['cloudwatch-logs', 'ssm']));
 
   /** A command that calls a service with the JSON protocol, and prints the response if it contains `member`. */
   const call = (region: string, service: string, target: string, input: string, member: string): string =>

@@ -11,6 +11,7 @@ import { DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
 import { GetObjectCommand, ListBucketsCommand } from '@aws-sdk/client-s3';
 import { Stack } from 'aws-cdk-lib';
 import { cloudFormation, s3 } from './support/engine';
+import { installClients } from './support/sdk-clients';
 import { WebsiteStack } from '../../examples/website/stack';
 import { AWS_CALLS, OWN_CODE } from '../local/custom-resources/cases';
 import { anApp } from '../src/support';
@@ -18,12 +19,10 @@ import { anApp } from '../src/support';
 const run = promisify(execFile);
 const CLI = join(__dirname, '../../lib-node/local/cli/main.js');
 
-/** The AWS SDK clients that the custom resources call. Lambda would provide them, so the test project installs them. */
-const CLIENTS = ['cloudwatch-logs', 'ec2', 's3', 'ssm'].map((name) => `@aws-sdk/client-${name}`);
 let project: string;
 beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), 'project-'));
-  await run('npm', ['install', '--no-audit', '--no-fund', '--prefix', project, ...CLIENTS]);
+  await installClients(project, ['cloudwatch-logs', 'ec2', 's3', 'ssm']);
 });
 afterAll(() => rmSync(project, { recursive: true }));
 

@@ -4,7 +4,7 @@
 #
 # Arguments: the cases to run, such as npm_git. The default is all of them.
 #
-# Installing from Git builds the package, which takes minutes. So only npm builds it, and pnpm and Yarn get a repository
+# Installing from Git builds the package, which takes minutes. So only npm_git builds it, and the others get a repository
 # whose build copies this folder's. With BUILD_ALWAYS=1, they build it too.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -72,14 +72,32 @@ npm_workspace() {
   deploy npx --no
 }
 
+# install_as_readme FOLDER REPOSITORY: creates the app, and adds the package with the README's command.
+install_as_readme() {
+  project "$1" '*'
+  npm pkg delete dependencies.cdk-custom-resource-kit
+  KIT=$2 bash -c "$(grep '^npm install .*git+file' "$root/README.md")"
+}
+
 npm_git() {
-  project npm-git "$(address "$root")"
   # pnpm builds with a temporary folder in its store, so the build must work where the path of a socket would exceed
   # 108 bytes. Node.js truncates such a path, and every prefix of this one exists.
   local long=$work/$(printf 'x/%.0s' {1..54})
   mkdir -p "$long"
-  TMPDIR=$long npm install
+  TMPDIR=$long install_as_readme npm-git "$root"
   deploy npx --no
+}
+
+# npm 12 rejects Git URLs and skips install scripts, unless they are allowed. It needs a current Node.js.
+npm12_git() {
+  mkdir "$work/npm12"
+  cd "$work/npm12"
+  echo '{ "dependencies": { "node": "24", "npm": "12" }, "allowScripts": { "node": true } }' >package.json
+  npm install
+  PATH=$work/npm12/node_modules/.bin:$PATH
+  install_as_readme npm12-git "$repository"
+  echo 'allow-git=root' >.npmrc
+  npm ci && deploy npx --no
 }
 
 pnpm_tarball() {
@@ -142,7 +160,7 @@ try() {
 }
 
 # Run two cases at a time, because they mostly wait for downloads.
-[ $# -gt 0 ] || set -- npm_git pnpm_git yarn_git npm_tarball npm_workspace pnpm_tarball yarn_tarball
+[ $# -gt 0 ] || set -- npm_git npm12_git pnpm_git yarn_git npm_tarball npm_workspace pnpm_tarball yarn_tarball
 for name in "$@"; do
   [ "$(jobs -rp | wc -l)" -lt 2 ] || wait -n
   try "$name" &

@@ -172,7 +172,8 @@ export class ResponseStore {
    */
   private check(object: StoredObject, request: IncomingMessage): S3Error | undefined {
     if (!METHODS.has(request.method ?? '')) return METHOD_NOT_ALLOWED;
-    if (request.method !== 'PUT' || `${this.origin}${request.url}` !== object.url) return SIGNATURE_DOES_NOT_MATCH;
+    const isSigned = toCanonicalQuery(request.url ?? '') === toCanonicalQuery(object.url);
+    if (request.method !== 'PUT' || !isSigned) return SIGNATURE_DOES_NOT_MATCH;
     if (request.headers['transfer-encoding'] !== undefined) return notImplemented('Transfer-Encoding');
     if (request.headers['content-length'] === undefined) return MISSING_CONTENT_LENGTH;
     return object.check(request.headers, new Date(this.now()));
@@ -209,6 +210,17 @@ const METHODS = new Set(['GET', 'HEAD', 'PUT', 'POST', 'DELETE']);
 /** Removes the query, because a request with a different query is still an attempt on the same object. */
 function toKey(path: string): string {
   return path.split('?')[0] ?? '';
+}
+
+/**
+ * S3 decodes and sorts the parameters before it checks the signature. The AWS SDK for Java sends them in another order.
+ *
+ * @see https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-query-string-auth.html (canonical query string)
+ */
+function toCanonicalQuery(url: string): string {
+  const parameters = new URLSearchParams(url.slice(toKey(url).length));
+  parameters.sort();
+  return parameters.toString();
 }
 
 function createS3Headers(): Record<'Server' | 'x-amz-request-id' | 'x-amz-id-2', string> {

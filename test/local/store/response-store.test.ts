@@ -79,6 +79,12 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
     expect((await fetch(response.url, { method: 'PUT', body: Buffer.from('{}') })).status).toBe(200);
   });
 
+  test('accepts the parameters in another order, as the AWS SDK for Java sends them', async () => {
+    const [address, query = ''] = store.open({ signature }).url.split('?');
+
+    expect((await put(`${address}?${query.split('&').reverse().join('&')}`, '{}')).status).toBe(200);
+  });
+
   test('keeps every PUT, the last of which counts', async () => {
     const response = store.open({ signature });
     await put(response.url, 'one');
@@ -123,6 +129,7 @@ describe.each(['v4', 'v2'] as const)('a URL of signature %s', (signature) => {
   test.each([
     ['a missing query', (url: string) => url.split('?')[0] ?? ''],
     ['an extra query parameter', (url: string) => `${url}&x=1`],
+    ['a repeated query parameter', (url: string) => `${url}&${url.split('&').at(-1)}`],
     ['a signature changed', (url: string) => url.replace(/Signature=./, 'Signature=_')],
     ['a path changed', (url: string) => url.replace('%7CResponse', '%7Cresponse')],
     ['a path decoded', (url: string) => url.replace('%3A', ':')],

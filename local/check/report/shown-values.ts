@@ -7,6 +7,9 @@ import { Example } from '../subjects/subject';
 /** The names of properties, outputs and fields whose values the report does not show. */
 const SECRET_NAME = /secret|passw|pwd|passphrase|token|credential|(api|access|private|signing).?key/i;
 
+/** The last part of a path such as `outputs.accessKeyId`. It identifies a key, and the stack's events show it. */
+const KEY_ID = /[^.]*key[_-]?id$/i;
+
 export class ShownValues {
   private readonly secrets = new ReportSecrets();
   private readonly propertyValues = new Set<string>();
@@ -35,7 +38,7 @@ export class ShownValues {
   describe({ path, expected, actual, isPartial }: Difference, instead: string): string {
     const name = path.join('.');
     if (actual === undefined && path[0] === 'outputs') return `${name} is missing.`;
-    const isSecret = SECRET_NAME.test(name) || (this.hasSecretOutputs && path[0] === 'outputs');
+    const isSecret = soundsSecret(name) || (this.hasSecretOutputs && path[0] === 'outputs');
     if (isSecret) return `${name} differs from its value ${instead}.`;
     const [extra, lacking] = [actual, expected].map((members) => (Array.isArray(members) ? members.length : 0));
     if (isPartial && lacking === 0) return `${name} has ${this.show(actual)}, which it does not have ${instead}.`;
@@ -56,7 +59,7 @@ export class ShownValues {
   private toJson(value: unknown): string {
     if (value === undefined) return 'missing';
     return JSON.stringify(value, (key, member: unknown) => {
-      if (SECRET_NAME.test(key)) return '***';
+      if (soundsSecret(key)) return '***';
       return typeof member === 'string' ? this.mask(member) : member;
     });
   }
@@ -64,7 +67,11 @@ export class ShownValues {
 
 /** `SecretName` names a secret, but does not hold one. `SecretUsername` may hold one. */
 export function isSecretName(path: string): boolean {
-  return SECRET_NAME.test(path.replace(/[^.]*(?<!user_?)name$/i, ''));
+  return soundsSecret(path.replace(/[^.]*(?<!user_?)name$/i, ''));
+}
+
+function soundsSecret(path: string): boolean {
+  return SECRET_NAME.test(path.replace(KEY_ID, ''));
 }
 
 /** Lists the strings and numbers in a value, each with its dotted path. */

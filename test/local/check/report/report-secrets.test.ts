@@ -17,3 +17,24 @@ test.each([
 ])('a report does not take a port for a password in %s', (message) => {
   expect(mask(message)).toBe(message);
 });
+
+describe.each([
+  [{ accessKeyId: 'AKIA1234' }, 'AKIA1234'],
+  [{ access_key_id: 'AKIA1234' }, 'AKIA1234'],
+  [{ SigningKeyID: 'AKIA1234' }, 'AKIA1234'],
+  [{ accessKey: 'AKIA1234' }, '***'],
+  [{ secretAccessKey: 'AKIA1234' }, '***'],
+  [{ tokenId: 'AKIA1234' }, '***'],
+  [{ accessKeyIdAndSecret: 'AKIA1234' }, '***'],
+  [{ credentials: { accessKeyId: 'AKIA1234' } }, '***'],
+])('the outputs %j', (outputs, expected) => {
+  test(`are shown as ${expected} in an ID and in a difference`, () => {
+    const values = new ShownValues([]);
+    const difference = values.describe({ path: ['thing'], actual: outputs, expected: {} }, 'before');
+
+    values.hideOutputs({ outputs, noEcho: false }, 'AKIA1234');
+
+    expect(values.mask('ID "AKIA1234"')).toBe(`ID "${expected}"`);
+    expect(difference).toContain(`"${expected}"`);
+  });
+});

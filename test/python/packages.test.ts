@@ -44,6 +44,14 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
     expect(await invoke(true)).toBe('done');
   });
 
+  test('pip can be imported from a copy of the code, as in Lambda', async () => {
+    const code = 'import pip._internal\ndef handler(event, context):\n    return "done"';
+    const definition = aPythonFunction(code, { timeoutSeconds: 30, codeVersion: 'pip' });
+    host.putFunction(definition);
+
+    expect(await host.invoke(definition.functionArn, {})).toMatchObject({ payload: 'done' });
+  });
+
   test("the standard library, the AWS SDK and packages in the function's folder are fine", async () => {
     expect(await collectWarnings('uuid, boto3, requests', { 'requests/__init__.py': '' })).toEqual([]);
   });

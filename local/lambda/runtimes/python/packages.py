@@ -11,8 +11,8 @@ import sys
 import traceback
 from importlib.machinery import PathFinder
 
-# Lambda provides its runtime client, the AWS SDK and their dependencies.
-IN_LAMBDA = "awslambdaric simplejson boto3 botocore s3transfer jmespath dateutil six urllib3".split()
+# Lambda provides pip, its runtime client, the AWS SDK and their dependencies.
+IN_LAMBDA = "pip awslambdaric simplejson boto3 botocore s3transfer jmespath dateutil six urllib3".split()
 CODE = os.getcwd() + os.sep
 # See PythonSetup in python-program.ts.
 SETTINGS = json.loads(os.environ.pop("CUSTOM_RESOURCE_KIT_PACKAGES"))

@@ -75,6 +75,7 @@ export class NestedStackProvider implements ResourceProvider {
     const child = this.findExisting(physicalId);
     if (child === undefined) return rejectOperation(`Stack with id ${physicalId} does not exist`);
     if (phase === 'rollback') return child.update === undefined ? toSuccess(child) : this.rollBack(child, child.update);
+    child.appAccountId = request.stack.appAccountId;
     const plan = await this.plan(child, request, child).catch(getErrorMessage);
     if (typeof plan === 'string') return rejectOperation(plan);
     if (!isPaused(child) && isSamePlan(child.plan, plan)) return toSuccess(child);
@@ -145,13 +146,14 @@ export class NestedStackProvider implements ResourceProvider {
   }
 
   private createIdentity({ stack: parent, logicalId }: ResourceRequest): StackIdentity {
-    const { region, accountId, stackName: parentName, stackId: parentId } = parent;
+    const { region, accountId, appAccountId, stackName: parentName, stackId: parentId } = parent;
     const { ids } = this.settings;
     const suffix = ids.suffix();
     const stackName = `${`${parentName}-${logicalId}`.slice(0, MAX_STACK_NAME_LENGTH - suffix.length - 1)}-${suffix}`;
     return {
       region,
       accountId,
+      appAccountId,
       stackName,
       stackId: `${parentId.slice(0, parentId.indexOf(':stack/'))}:stack/${stackName}/${ids.uuid()}`,
     };

@@ -59,7 +59,7 @@ export interface PlanSource {
  */
 export function createPlan(stack: StackIdentity, source: PlanSource, before?: Plan): Plan {
   const { template: json, folder, parameters: given = {}, ssm } = source;
-  const template = parseTemplate(json);
+  const template = parseTemplate(moveToAccount(json, stack));
   checkFunctions(template.source, '');
   const kept = Object.entries(before?.givenParameters ?? {}).filter(([name]) => template.parameters.has(name));
   const givenParameters = { ...Object.fromEntries(kept), ...given };
@@ -185,4 +185,13 @@ export function checkChangedTypes(held: Plan['resources'], plan: Plan): void {
         `Keep the deployed type: ${changed.map((id) => `${id} is ${held.get(id)?.type}`).join(', ')}.`,
     );
   }
+}
+
+/**
+ * The CDK writes the account of a stack's `env` into its ARNs. If the stack is deployed to another account, such as the
+ * emulator's, those would name nothing. Only the colons mark an ARN, because `Fn::Join` has split off its start.
+ */
+function moveToAccount(template: unknown, { accountId, appAccountId = accountId }: StackIdentity): unknown {
+  if (appAccountId === accountId) return template;
+  return JSON.parse(JSON.stringify(template).replaceAll(`:${appAccountId}:`, `:${accountId}:`));
 }

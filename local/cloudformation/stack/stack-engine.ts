@@ -62,6 +62,7 @@ export class StackEngine {
       return this.create(source, stack);
     const options = toRunOptions(source);
     checkUpdate(stack, options.disableRollback);
+    if (stack.appAccountId !== undefined) stack.appAccountId = source.accountId ?? stack.accountId;
     const lastPlan = stack.update?.plan ?? stack.plan;
     const plan = await createPlanWithSsm(stack, source, this.settings, lastPlan);
     checkChangedTypes(stack.resources, plan);
@@ -185,6 +186,7 @@ export class StackEngine {
       stackName,
       region,
       accountId,
+      appAccountId: source.accountId ?? accountId,
       stackId: `arn:${partition(region)}:cloudformation:${region}:${accountId}:stack/${stackName}/${this.settings.ids.uuid()}`,
     };
   }

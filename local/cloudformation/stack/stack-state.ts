@@ -39,6 +39,7 @@ export interface UnfinishedUpdate {
 }
 
 export interface StackState extends StackIdentity {
+  appAccountId?: string;
   status: StackStatus;
   statusReason?: string;
   /** The plan that the resources were deployed from. */

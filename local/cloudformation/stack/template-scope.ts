@@ -15,6 +15,11 @@ export interface StackIdentity {
   readonly stackId: string;
   readonly region: string;
   readonly accountId: string;
+  /**
+   * The account in the `env` of the app's stack, or else `accountId`. Versions before 0.6.0 did not save it, and their
+   * stacks never get one, because a changed ARN could replace a thing or run a job again.
+   */
+  readonly appAccountId?: string;
 }
 
 export function createTemplateScope({ mappings }: Template, parameters: ParameterValues, stack: StackIdentity): Scope {

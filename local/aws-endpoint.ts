@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { createServer, IncomingMessage, request as httpRequest, Server } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { buffer } from 'node:stream/consumers';
+import { toRecord, tryParseJson } from './json';
 import { LambdaHost } from './lambda/lambda-host';
 import { formatAddress, listenOnLoopback } from './loopback';
 import { PROCESS_PHRASES } from './phrases';
@@ -19,8 +20,8 @@ import { LOCAL_STACKS_VARIABLE } from '../src/wire/deploy-task';
 /** https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html, and API_GetFunction(Configuration).html */
 const FUNCTION_PATH = /^\/2015-03-31\/functions\/([^/?]+)(\/invocations|\/configuration)?(?:\?Qualifier=([^&]+))?$/;
 
-/** The start of every path that names a function. */
-const ANY_FUNCTION_PATH = /^\/[\d-]+\/functions\/([^/?]+)/;
+/** The start of every path that names a function. The actions for tags name it by its ARN. */
+const ANY_FUNCTION_PATH = /^\/[\d-]+\/(?:functions|tags)\/([^/?]+)/;
 
 /** The operations of Step Functions by their `X-Amz-Target`, and the error if the resource is not local. */
 const STEP_FUNCTIONS = new Map(
@@ -99,17 +100,18 @@ export class AwsEndpoint {
     const body = await buffer(request);
     const response = await this.handleLocally(request, body.toString('utf8'));
     if (response !== undefined) return response;
-    this.rejectLocalFunction(request);
+    this.rejectLocalFunction(request, body.toString('utf8'));
     return this.forward(request, body);
   }
 
   /** The emulator would report that the function does not exist. The error keeps that name, which handlers expect. */
-  private rejectLocalFunction({ url = '', method }: IncomingMessage): void {
-    const name = decodeURIComponent(ANY_FUNCTION_PATH.exec(url)?.[1] ?? '');
-    if (name === '' || this.options.lambda.findFunction(name) === undefined) return;
+  private rejectLocalFunction({ url = '', method }: IncomingMessage, body: string): void {
+    const name = findFunctionName(url, body);
+    if (name === undefined || this.options.lambda.findFunction(name) === undefined) return;
     const message =
-      `Cannot serve ${method} ${decodeURIComponent(url)}. The function runs locally, where it can only be invoked ` +
-      'and described. For other calls, create a function in an emulator, and pass its name to the handler.';
+      `Cannot serve ${method} ${decodeURIComponent(url)}. The function exists only in the simulator, where only ` +
+      'Invoke, GetFunction and GetFunctionConfiguration work. For other calls, create a function in an emulator, ' +
+      'and use its name.';
     throw Object.assign(new Error(message), { name: 'ResourceNotFoundException' });
   }
 
@@ -170,6 +172,14 @@ export class AwsEndpoint {
     const [response] = await once(sent, 'response');
     return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
   }
+}
+
+/** Only the actions for event source mappings do not name their function in the path. */
+function findFunctionName(url: string, body: string): string | undefined {
+  const inPath = ANY_FUNCTION_PATH.exec(url)?.[1];
+  if (inPath !== undefined) return decodeURIComponent(inPath);
+  const { FunctionName: inBody } = toRecord(tryParseJson(body));
+  return typeof inBody === 'string' ? inBody : undefined;
 }
 
 /** Formats an error as CloudFormation does: https://smithy.io/2.0/aws/protocols/aws-query-protocol.html */

@@ -4,6 +4,8 @@ import { startEmulator } from './support/fake-emulator';
 import { writeAssembly } from './support/mini-assembly';
 import { LocalCloudFormation } from '../../local';
 
+const ARN = 'arn:aws:lambda:us-east-1:123456789012:function:api';
+
 const DECLARED = {
   FunctionName: 'api',
   Description: 'The API',
@@ -46,11 +48,23 @@ test("a change of a local function fails with the reason, and one of the emulato
 
     await expect(change('api')).rejects.toMatchObject({
       name: 'ResourceNotFoundException',
-      message: expect.stringContaining('can only be invoked and described'),
+      message: expect.stringContaining(
+        'exists only in the simulator, where only Invoke, GetFunction and GetFunctionConfiguration work',
+      ),
     });
     // The fake's response is not Lambda's.
     await change('other').catch(() => undefined);
 
     expect(forwarded.filter((body) => body.includes('about'))).toEqual(['{"Description":"about other"}']);
+  });
+});
+
+test.each<[string, (lambda: Lambda) => Promise<unknown>]>([
+  ['TagResource', async (lambda) => lambda.tagResource({ Resource: ARN, Tags: { tenant: 'blue' } })],
+  ['ListTags', async (lambda) => lambda.listTags({ Resource: ARN })],
+  ['CreateEventSourceMapping', async (lambda) => lambda.createEventSourceMapping({ FunctionName: 'api' })],
+])('%s, whose path does not begin with the function, also fails with the reason', async (_, call) => {
+  await withApi(async (lambda) => {
+    await expect(call(lambda)).rejects.toThrow('exists only in the simulator');
   });
 });

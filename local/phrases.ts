@@ -5,6 +5,10 @@ export const PROCESS_PHRASES = {
   noEmulator: 'no emulator is configured',
   bypassedEmulator: 'instead of the emulator, because',
   notInCode: "is not in the function's code.",
+  /** Is in the body of ministack's response for a service that it lacks. */
+  unsupportedService: 'Unsupported service: ',
+  missingService:
+    'The emulator lacks the service {service}. To send its calls to a server of yours, pass --env {variable}=URL.',
 } as const;
 
 /** What cfn-response.cjs logs. It is copied beside a function's code, so it repeats the words. */

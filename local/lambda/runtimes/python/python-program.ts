@@ -118,7 +118,7 @@ export function createPythonProgram(definition: FunctionDefinition, { python, pa
   const hidesPackages = codeVersion !== undefined && hasLayers !== true;
   const amazonClient = 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
   const run = client === 'bootstrap' ? script('bootstrap.py') : amazonClient;
-  const preloads = [...getOperatingSystem().preloads.python, 'network.py', 'packages.py', 'crhelper_hook.py'];
+  const preloads = [...getOperatingSystem().preloads.python, 'network.py', 'packages.py', 'import_hooks.py'];
   return {
     command: executable,
     // With -c, Python looks for modules in the working directory, which is the code's folder.

@@ -1,0 +1,49 @@
+/** A call to a service that the emulator lacks. `test/e2e/first-try.e2e.ts` has ministack's own response. */
+import { createServer } from 'node:http';
+import { Stack } from 'aws-cdk-lib';
+import { formatAddress, listenOnLoopback } from '../../../../local/loopback';
+import { AwsCall } from '../../../../src';
+import { anApp, removeTemporaryFolders, temporaryFolder } from '../../../src/support';
+import { runCli } from '../support/run-cli';
+
+const servers: ReturnType<typeof createServer>[] = [];
+afterAll(() => {
+  for (const server of servers) server.close();
+  removeTemporaryFolders();
+});
+
+/** @returns the URL of a server that has one response */
+async function serve(status: number, body: object): Promise<string> {
+  const server = createServer((request, response) => {
+    request.resume().on('end', () => response.writeHead(status).end(JSON.stringify(body)));
+  });
+  servers.push(server);
+  await listenOnLoopback(server);
+  return `http://${formatAddress(server)}`;
+}
+
+async function deploy(...variables: readonly string[]) {
+  const app = anApp({ outdir: temporaryFolder() });
+  const onCreate = { service: 'CloudWatchLogs', action: 'createLogGroup', parameters: { logGroupName: 'shop' } };
+  new AwsCall(new Stack(app, 'Shop'), 'Call', { identity: [], onCreate, resources: ['*'] });
+  return runCli(['deploy', app.synth().directory, ...variables.flatMap((variable) => ['--env', variable])]);
+}
+
+test('the output names the service, and the variable that sends its calls elsewhere', async () => {
+  const emulator = `AWS_ENDPOINT_URL=${await serve(400, { error: 'Unsupported service: logs' })}`;
+
+  const { stdout } = await deploy(emulator);
+  const [, variable] = /pass --env (\w+)=URL/.exec(stdout) ?? [];
+
+  expect(stdout).toContain('warning: The emulator lacks the service cloudwatch-logs.');
+  expect((await deploy(emulator, `${variable}=${await serve(200, {})}`)).code).toBe(0);
+});
+
+test("another error of the service reaches the function whole, and is not the emulator's", async () => {
+  const emulator = await serve(400, { __type: 'InvalidParameterException', message: 'The name is too long.' });
+
+  const { stdout } = await deploy(`AWS_ENDPOINT_URL=${emulator}`);
+
+  expect(stdout).toContain('The name is too long.');
+  expect(stdout).not.toContain('emulator');
+});

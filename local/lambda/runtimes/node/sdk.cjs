@@ -11,16 +11,20 @@ const { existsSync } = require('node:fs');
 const Module = require('node:module');
 const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
-const { throwMissing } = require('./sdk/missing.cjs');
+const { describeMissing, throwMissing } = require('./sdk/missing.cjs');
 
 const projectFile = join(process.env.CUSTOM_RESOURCE_KIT_PROJECT, 'index.js');
 const project = Module.createRequire(projectFile);
 const { _resolveFilename: resolve } = Module;
 
+/** Later runtimes have version 3 instead. code-copies.ts links the project's package for these. */
+const HAS_SDK_V2 = /nodejs1[0-6]\.x$/.test(process.env.AWS_EXECUTION_ENV);
+
 Module._resolveFilename = function (name, ...others) {
   try {
     return resolve.call(this, name, ...others);
   } catch (error) {
+    if (HAS_SDK_V2 && name.split('/')[0] === 'aws-sdk' && !resolveInProject('aws-sdk')) throwMissing('aws-sdk');
     const [, client] = /^@aws-sdk\/([\w-]+)$/.exec(name) ?? [];
     if (client === undefined) throw error;
     // The stand-ins for this library's S3 constructs are too small for any other function.
@@ -53,7 +57,10 @@ const HOOKS_FOR_MODULES = `
       return await next(name, context);
     } catch (error) {
       if (!/^@aws-sdk[/]/.test(name)) throw error;
-      return next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(projectFile))} });
+      return next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(projectFile))} }).catch((error) => {
+        if (error.message.startsWith('Cannot find package')) error.message = (${describeMissing})(name);
+        throw error;
+      });
     }
   }`;
 

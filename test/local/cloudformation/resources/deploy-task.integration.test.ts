@@ -165,9 +165,14 @@ describe('a job that cannot run locally', () => {
 });
 
 test('code that needs more than the stand-ins of the SDK have fails with the package to install', () => {
-  const uses = ['sfn.SFNClient', 'sfn.SendTaskSuccessCommand', 'new sfn.SFN().sendTaskSuccess', 'Object.entries(sfn)'];
-  uses.push('new cfn.CloudFormation()', 'cfn.DescribeStacksCommand', 'Object.entries(cfn)');
-  const script = `const sfn = require('@aws-sdk/client-sfn'), cfn = require('@aws-sdk/client-cloudformation');
+  const uses = [
+    ...['sfn.SFNClient', 'new sfn.SendTaskSuccessCommand()', 'new sfn.SFN().sendTaskSuccess()', 'Object.entries(sfn)'],
+    ...['new cfn.CloudFormation()', 'new cfn.DescribeStacksCommand()', 'Object.entries(cfn)'],
+    ...['lambda.InvocationType.Event', 'lambda.paginateListFunctions()', 'new lambda.Lambda().tagResource()'],
+    // As TypeScript compiles `import * as lambda`.
+    'new (lambda.__esModule ? lambda : { ...lambda }).AddPermissionCommand()',
+  ];
+  const script = `const [sfn, cfn, lambda] = ['sfn', 'cloudformation', 'lambda'].map((name) => require('@aws-sdk/client-' + name));
     ${uses.map((use) => `try { ${use}; console.log('works'); } catch (error) { console.log(error.message); }`).join('')}`;
   const cwd = temporaryFolder();
 

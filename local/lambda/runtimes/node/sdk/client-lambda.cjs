@@ -1,12 +1,15 @@
 /** Replaces the AWS SDK's client if the project lacks it. It covers only what aws-cdk-lib's functions and `DeployTask` use. */
 const { once } = require('node:events');
 const { buffer } = require('node:stream/consumers');
+const { rejectOtherUses } = require('./missing.cjs');
 
 class Lambda {
   /** Local functions are updated at once. */
   async getFunctionConfiguration() {
     return { State: 'Active', LastUpdateStatus: 'Successful' };
   }
+
+  destroy() {}
 
   async invoke({ FunctionName, InvocationType = 'RequestResponse', Payload }) {
     const url = `${process.env.AWS_ENDPOINT_URL_LAMBDA}/2015-03-31/functions/${encodeURIComponent(FunctionName)}/invocations`;
@@ -43,3 +46,5 @@ exports.LambdaClient = class LambdaClient extends Lambda {
 
 /** Local functions are always active. */
 exports.waitUntilFunctionActiveV2 = async () => undefined;
+
+rejectOtherUses('@aws-sdk/client-lambda', exports, Lambda);

@@ -1,24 +1,35 @@
 /** The error for code that needs a package of the AWS SDK, or more of it than its stand-in has. */
+
+/** sdk.cjs copies this function's source to another thread, so it must refer to nothing else. */
+function describeMissing(name) {
+  return `Cannot find module '${name}'. Lambda provides it, but locally it must be in your project. Run npm install --save-dev ${name}`;
+}
+exports.describeMissing = describeMissing;
+
 function throwMissing(name) {
-  const message = `Cannot find module '${name}'. Lambda provides it, but locally it must be in your project. Run npm install --save-dev ${name}`;
+  const message = describeMissing(name);
   throw Object.assign(new Error(message), { code: 'MODULE_NOT_FOUND', stack: `Error: ${message}` });
 }
 exports.throwMissing = throwMissing;
 
 /**
- * Makes a stand-in throw that error for what it lacks. The trap is a prototype, so it survives a bundler's copy of the
- * exports. The getter is for code that searches the exports, as `AwsCall` and `AwsCustomResource` do.
+ * Makes a stand-in throw that error when code uses what it lacks. Importing a name is no use, because the code may
+ * never need it.
  */
 exports.rejectOtherUses = (name, standIn, Client) => {
-  const createTrap = (pattern) =>
-    new Proxy(
-      {},
-      {
-        get: (object, key) =>
-          typeof key === 'string' && !(key in object) && pattern.test(key) ? throwMissing(name) : object[key],
-      },
-    );
+  const reject = () => throwMissing(name);
+  // A class must be the target, because an arrow function cannot be constructed.
+  const missing = new Proxy(class {}, { apply: reject, construct: reject, get: reject });
+  const createTrap = (pattern) => {
+    const isMissing = (object, key) => typeof key === 'string' && !(key in object) && pattern.test(key);
+    return new Proxy({}, { get: (object, key) => (isMissing(object, key) ? missing : object[key]) });
+  };
+  // As a prototype, the trap survives esbuild's copy of the exports. TypeScript copies none that have `__esModule`.
   Object.setPrototypeOf(standIn, createTrap(/^([A-Z]|paginate|waitUntil)/));
+  Object.defineProperties(standIn, { __esModule: { value: true }, default: { value: standIn } });
   Object.setPrototypeOf(Client.prototype, createTrap(/^(send$|(?!toJSON)[a-z]+[A-Z])/));
-  Object.defineProperty(standIn, `${Client.name}Client`, { enumerable: true, get: () => throwMissing(name) });
+  // The getter is for code that searches the exports, as `AwsCall` and `AwsCustomResource` do.
+  const bareClient = `${Client.name}Client`;
+  if (!Object.hasOwn(standIn, bareClient))
+    Object.defineProperty(standIn, bareClient, { enumerable: true, get: reject });
 };

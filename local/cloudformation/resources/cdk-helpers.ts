@@ -10,6 +10,9 @@
  *
  * In AWS, a helper would change a real resource for the sake of stand-ins. One deletes the DNS record that a new record
  * is to replace.
+ *
+ * A helper whose Create fails because this machine lacks its AWS SDK client is a stand-in as well. It has loaded no
+ * client, so it has changed nothing. Once a helper has run, its Update and Delete fail without that client.
  */
 import { Emulator } from './emulator';
 import { findRepeatedProperty } from './repeated-property';
@@ -21,6 +24,7 @@ import {
   ResourceRequest,
   ResourceUpdate,
 } from './resource-provider';
+import { describeMissingPackage, findMissingPackage } from '../../lambda/runtimes/missing-packages';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
 import { Value } from '../template/value';
@@ -34,6 +38,8 @@ interface Helper {
   readonly service: string;
   /** The attribute of the target that it needs. */
   readonly attribute?: string;
+  /** Why it never runs, whatever the table says. */
+  readonly obstacle?: string;
 }
 
 const BUCKET = { target: 'AWS::S3::Bucket', service: 'S3' };
@@ -41,12 +47,30 @@ const HOSTED_ZONE = { target: 'AWS::Route53::HostedZone', service: 'ROUTE_53' };
 const LOG_GROUP = { target: 'AWS::Logs::LogGroup', service: 'CLOUDWATCH_LOGS' };
 /** These helpers are an `AwsCustomResource`, which sends its call as the property `Create`. */
 const USER_POOL = { service: 'COGNITO_IDENTITY_PROVIDER', property: 'Create' };
+const PARAMETER = { target: 'AWS::SSM::Parameter', service: 'SSM' };
+const EKS_CLUSTER = { target: 'AWS::EKS::Cluster', service: 'EKS' };
+/** Their function runs `aws`, `kubectl` and `helm` from the `PATH`, where Lambda has its layers. */
+const KUBECTL = {
+  ...EKS_CLUSTER,
+  property: 'ClusterName',
+  obstacle: 'It would run the kubectl or Helm of this machine, which may reach a real cluster.',
+};
 
 const HELPERS: ReadonlyMap<string, Helper> = new Map(
   Object.entries({
+    'Custom::AWSCDK-EKS-Cluster': { ...EKS_CLUSTER, property: 'Config' },
+    'Custom::AWSCDK-EKS-FargateProfile': { ...EKS_CLUSTER, property: 'Config' },
+    'Custom::AWSCDK-EKS-HelmChart': KUBECTL,
+    'Custom::AWSCDK-EKS-KubernetesObjectValue': KUBECTL,
+    'Custom::AWSCDK-EKS-KubernetesPatch': KUBECTL,
+    'Custom::AWSCDK-EKS-KubernetesResource': KUBECTL,
+    'Custom::AWSCDKOpenIdConnectProvider': { target: 'AWS::IAM::OIDCProvider', service: 'IAM', property: 'Url' },
     'Custom::CDKBucketDeployment': { ...BUCKET, property: 'DestinationBucketName' },
     'Custom::CloudwatchLogResourcePolicy': { ...LOG_GROUP, property: 'Create' },
     'Custom::CrossAccountZoneDelegation': { ...HOSTED_ZONE, property: 'DelegatedZoneName' },
+    'Custom::CrossRegionExportReader': { ...PARAMETER, property: 'ReaderProps' },
+    'Custom::CrossRegionExportWriter': { ...PARAMETER, property: 'WriterProps' },
+    'Custom::CrossRegionStringParameterReader': { ...PARAMETER, property: 'ParameterName' },
     'Custom::DeleteExistingRecordSet': { ...HOSTED_ZONE, property: 'HostedZoneId' },
     'Custom::DescribeCognitoUserPoolClient': { ...USER_POOL, target: 'AWS::Cognito::UserPoolClient' },
     'Custom::DynamoDBReplica': { target: 'AWS::DynamoDB::Table', service: 'DYNAMODB', property: 'TableName' },
@@ -56,6 +80,7 @@ const HELPERS: ReadonlyMap<string, Helper> = new Map(
       service: 'ELASTICSEARCH_SERVICE',
       property: 'Create',
     },
+    'Custom::GluePartitionIndex': { target: 'AWS::Glue::Table', service: 'GLUE', property: 'IndexName' },
     'Custom::LogRetention': { ...LOG_GROUP, property: 'LogGroupName' },
     'Custom::OpenSearchAccessPolicy': {
       target: 'AWS::OpenSearchService::Domain',
@@ -64,6 +89,7 @@ const HELPERS: ReadonlyMap<string, Helper> = new Map(
     },
     'Custom::S3AutoDeleteObjects': { ...BUCKET, property: 'BucketName' },
     'Custom::S3BucketNotifications': { ...BUCKET, property: 'NotificationConfiguration' },
+    'Custom::S3ObjectCopy': { ...BUCKET, property: 'SourceObjectKey' },
     'Custom::SyntheticsAutoDeleteUnderlyingResources': {
       target: 'AWS::Synthetics::Canary',
       service: 'SYNTHETICS',
@@ -108,14 +134,14 @@ class HelperProvider implements ResourceProvider {
 
   async create(request: ResourceRequest): Promise<Outcome> {
     const reason = await this.findReasonNotToRun(request);
-    if (reason === undefined) return this.real.create(request);
+    if (reason === undefined) return this.runCreate(request);
     return this.useStandIn(request, HELPER_STAND_IN + request.logicalId, reason);
   }
 
   async update(request: ResourceUpdate): Promise<Outcome> {
     const reason = await this.findReasonNotToRun(request);
     if (reason !== undefined) return this.useStandIn(request, request.physicalId, reason);
-    return request.physicalId.startsWith(HELPER_STAND_IN) ? this.real.create(request) : this.real.update(request);
+    return request.physicalId.startsWith(HELPER_STAND_IN) ? this.runCreate(request) : this.real.update(request);
   }
 
   async delete(request: ResourceDeletion): Promise<Outcome> {
@@ -130,6 +156,18 @@ class HelperProvider implements ResourceProvider {
     return findRepeatedProperty(resource.properties, name) ?? `${resource.logicalId}-${name}`;
   }
 
+  private async runCreate(request: ResourceRequest): Promise<Outcome> {
+    const outcome = await this.real.create(request);
+    if (outcome.ok || !this.isHelper(request)) return outcome;
+    const name = findMissingPackage(outcome.reason);
+    if (name === undefined) return outcome;
+    return this.useStandIn(request, HELPER_STAND_IN + request.logicalId, describeMissingPackage(name));
+  }
+
+  private isHelper({ properties }: ResourceRequest): boolean {
+    return properties[this.helper.property] !== undefined;
+  }
+
   private useStandIn(request: ResourceRequest | ResourceUpdate, physicalId: string, standIn: string): Outcome {
     if (this.settings.strict === true) return rejectOperation(standIn);
     const attributes = 'attributes' in request ? request.attributes : {};
@@ -140,7 +178,8 @@ class HelperProvider implements ResourceProvider {
   private async findReasonNotToRun(request: ResourceRequest): Promise<string | undefined> {
     const { helper } = this;
     const { emulator, environment = {} } = this.settings;
-    if (request.properties[helper.property] === undefined) return undefined;
+    if (!this.isHelper(request)) return undefined;
+    if (helper.obstacle !== undefined) return helper.obstacle;
     const targets = [...(request.dependsOn ?? [])]
       .flatMap((id) => request.stack.resources?.get(id) ?? [])
       .filter(({ type }) => type === helper.target);

@@ -1,5 +1,7 @@
-import { RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { CfnOutput, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Vpc } from 'aws-cdk-lib/aws-ec2';
+import { Cluster, KubectlProvider, KubernetesObjectValue, KubernetesPatch } from 'aws-cdk-lib/aws-eks';
+import { Role } from 'aws-cdk-lib/aws-iam';
 import { LogRetention, RetentionDays } from 'aws-cdk-lib/aws-logs';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { LocalCloudFormation } from '../../../../local';
@@ -39,6 +41,35 @@ test("without an emulator, aws-cdk-lib's helpers are stand-ins, and strict rejec
     });
   } finally {
     await Promise.all([lenient.close(), strict.close()]);
+  }
+});
+
+test("EKS's helpers that run kubectl or Helm are stand-ins, even with an endpoint", async () => {
+  const app = anApp();
+  const stack = new Stack(app, 'Demo');
+  // No such function exists, so a request would fail the stack, instead of starting kubectl.
+  const kubectlProvider = KubectlProvider.fromKubectlProviderAttributes(stack, 'Kubectl', {
+    functionArn: 'arn:aws:lambda:us-east-1:123456789012:function:kubectl',
+    kubectlRoleArn: 'arn:aws:iam::123456789012:role/kubectl',
+    handlerRole: Role.fromRoleName(stack, 'Role', 'handler'),
+  });
+  const cluster = Cluster.fromClusterAttributes(stack, 'Cluster', { clusterName: 'shop', kubectlProvider });
+  cluster.addManifest('Namespace', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } });
+  cluster.addHelmChart('Chart', { chart: 'shop' });
+  new KubernetesPatch(stack, 'Patch', { cluster, resourceName: 'service/shop', applyPatch: {}, restorePatch: {} });
+  const query = { cluster, objectType: 'service', objectName: 'shop', jsonPath: '.spec.clusterIP' };
+  new CfnOutput(stack, 'Address', { value: new KubernetesObjectValue(stack, 'Value', query).value });
+  const cloudFormation = new LocalCloudFormation(app.synth(), {
+    lambda: { environment: { AWS_ENDPOINT_URL: 'mock' } },
+  });
+  try {
+    const { status, events } = await cloudFormation.deploy();
+
+    expect(status).toBe('CREATE_COMPLETE');
+    expect(events.filter(({ reason }) => reason?.includes('stand-in. It would run the kubectl'))).toHaveLength(4);
+    expect((await cloudFormation.destroy()).status).toBe('DELETE_COMPLETE');
+  } finally {
+    await cloudFormation.close();
   }
 });
 

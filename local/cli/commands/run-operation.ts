@@ -139,7 +139,9 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       return ExitCode.COMPLETE;
     };
     const run = async (): Promise<ExitCode> => {
+      const earlierEvents = events.length;
       const code = await once();
+      reporter.end(events.slice(earlierEvents));
       inspector?.reportIfUnused();
       return code;
     };

@@ -1,6 +1,7 @@
 /** Prints an operation, as text for people or as JSON lines for programs. */
 import { hasPlace } from './failure-places';
 import { describeForcedRollback, isCleanForcedRollback } from './forced-rollback';
+import { findInstallHint } from './install-hint';
 import { toMaskedJson } from './mask';
 import { Progress } from './progress';
 import { findRenameHint } from './renames';
@@ -13,6 +14,7 @@ import { StackResult } from '../../cloudformation/stack/descriptions';
 import { tryParseJson, toRecord } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 import { HostMessage } from '../../lambda/lambda-host-options';
+import { findMissingPackage } from '../../lambda/runtimes/missing-packages';
 
 export interface Reporter {
   readonly progress: Progress;
@@ -23,6 +25,8 @@ export interface Reporter {
   warning(line: LogLine): void;
   /** @param settled the `AwsCall`s that have handed over a thing or received one, by logical ID */
   result(result: StackResult, settled?: ReadonlySet<string>): void;
+  /** Called after the last stack's result, with the events of all stacks. */
+  end(events: readonly StackEvent[]): void;
   /** Called periodically while an operation runs. */
   tick(now: number): void;
 }
@@ -79,6 +83,11 @@ export class TextReporter implements Reporter {
     this.screen.write(`\n${stackName}: ${status}${detail === undefined ? '' : `, ${detail}`}\n`);
   }
 
+  end(events: readonly StackEvent[]): void {
+    const hint = findInstallHint(events, this.options.state !== undefined);
+    if (hint !== undefined) this.screen.write(`\nhint: ${hint}\n`);
+  }
+
   tick(now: number): void {
     if (this.screen.isTTY) return this.screen.showStatus(this.progress.formatLine(now));
     const row = this.progress.formatLineAfterSilence(now);
@@ -100,6 +109,8 @@ function addPlace(reason: string, thrownAt: string): string {
   return hasPlace(rest, thrownAt) ? rest : `${rest}\n${THROWN_AT} ${thrownAt}.`;
 }
 
+const MISSING_FILE = /\bENOENT\b|No such file or directory|Cannot find (module|package) '|No module named/;
+
 function findHint(
   result: StackResult,
   { logs, watch, state }: TextOptions,
@@ -107,9 +118,11 @@ function findHint(
 ): string | undefined {
   const { status, failed, reason = '', events } = result;
   if (isCleanForcedRollback(result)) return undefined;
-  if (/No module named 'boto(3|core)'/.test(reason))
-    return 'Lambda provides boto3. To use it locally, run pip install boto3.';
-  if (/\bENOENT\b|No such file or directory|Cannot find (module|package) '(?!@aws-sdk)|No module named/.test(reason))
+  if (reason.includes("No module named 'pip'"))
+    return 'Lambda provides pip. To use it locally, run python -m ensurepip.';
+  // The command ends with a hint for such a package.
+  const lacksPackage = findMissingPackage(reason) !== undefined;
+  if (MISSING_FILE.test(reason) && !lacksPackage)
     return 'As in Lambda, a function has only the files and packages in its asset, and none of your project.';
   const [, output] = /Vendor response doesn't contain (\S+) attribute/.exec(reason) ?? [];
   if (output) return `Create and Update must both return ${output} in outputs, or in Data with a RelayProvider.`;
@@ -130,7 +143,7 @@ function findHint(
     return 'If you have renamed the construct, keep its old logical ID with overrideLogicalId.';
   }
   const wasHandlerCalled = events.some(({ type }) => isCustomResource(type));
-  if (failed) return wasHandlerCalled && !logs ? "Use --logs to see the functions' logs." : undefined;
+  if (failed) return wasHandlerCalled && !logs && !lacksPackage ? "Use --logs to see the functions' logs." : undefined;
   const why = state === undefined ? 'you did not pass --state FILE' : `${state} had no stack to update`;
   if (status === 'CREATE_COMPLETE' && events.length > 0) return `This is a new stack, because ${why}.`;
   if (wasHandlerCalled || watch || status === 'DELETE_COMPLETE') return findRenameHint(events, settled);
@@ -162,6 +175,9 @@ export class JsonReporter implements Reporter {
   result({ stackName, status, failed, reason, outputs }: StackResult): void {
     this.line({ record: 'result', stackName, status, failed, reason, outputs });
   }
+
+  /** A program finds each missing package in the reason of an event. */
+  end(): void {}
 
   tick(now: number): void {
     const message = this.progress.formatLineAfterSilence(now);

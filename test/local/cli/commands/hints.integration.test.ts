@@ -61,7 +61,14 @@ test('an output that the handler did not return is named, with the fix', async (
 test('a missing boto3 should be installed, not bundled', async () => {
   const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason: "No module named 'boto3'" })]);
 
-  expect(stdout).toContain('hint: Lambda provides boto3. To use it locally, run pip install boto3.\n');
+  expect(stdout).toContain('\n  pip install boto3\n');
+  expect(stdout).not.toContain('As in Lambda');
+});
+
+test('a Python without pip is not blamed on the asset', async () => {
+  const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason: "No module named 'pip'" })]);
+
+  expect(stdout).toContain('hint: Lambda provides pip. To use it locally, run python -m ensurepip.\n');
 });
 
 test('a renamed AwsCall gets a hint only if its onDelete was sent', async () => {

@@ -77,6 +77,7 @@ export async function startServices(
     deliverAgain: options.deliverTwice ? createSecondDelivery(lambda, store, longestWaitSeconds) : undefined,
     standInsOnly: options.standInsOnly === true,
     intercept: options.intercept,
+    onSettled: options.onSettled,
     emulator,
     environment,
     findDefinition: (arn) => stepFunctions.findDefinition(arn),

@@ -169,6 +169,8 @@ function parseStackCommand(options: ReadOptions) {
     settings: {
       region: check.region(options.value('region')),
       accountId: check.account(options.value('account')),
+      // Most VPCs have a route to S3. Without one here, a response would be awaited for an hour.
+      vpcRoutes: true,
       lambda: {
         environment: check.environment(options.values('env'), options.value('endpoint')),
         inspectPort: check.inspectPort(options.value('inspect')),

@@ -22,6 +22,7 @@ import { describeUnreachedStacks } from '../output/forced-rollback';
 import { parseHandover } from '../output/renames';
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
+import { findVpcNotice } from '../output/vpc-notice';
 import { Warnings } from '../output/warnings';
 import { renderReport } from '../report/render-report';
 import { ExitCode, LateError, UsageError } from '../usage-error';
@@ -76,6 +77,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
   const events: StackEvent[] = [];
   const warnings = new Warnings();
   const settled = new Set<string>();
+  let hasVpcNotice = false;
   const places = new FailurePlaces((name) => cloudFormation.lambda.findDefinition(name));
   const cloudFormation: LocalCloudFormation = await openCloudFormation(operation, io, {
     ...operation.settings,
@@ -93,6 +95,12 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     onEvent: (event) => {
       events.push(event);
       reporter.event(event, places.find(event));
+    },
+    onSettled: ({ request }) => {
+      const message = findVpcNotice(request.ServiceToken, cloudFormation.lambda);
+      if (message === undefined || hasVpcNotice) return;
+      hasVpcNotice = true;
+      reporter.log({ time: new Date(), message });
     },
     onPending: (pending) => reporter.progress.observePending(pending),
   });

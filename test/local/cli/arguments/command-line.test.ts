@@ -269,6 +269,7 @@ test('deploy accepts all its options, before, between and after its arguments', 
       emulator: 'http://localhost:4566',
       longestWaitSeconds: 90,
       updateUnchanged: false,
+      vpcRoutes: true,
       strict: false,
       deliverTwice: false,
       lambda: {
@@ -289,7 +290,7 @@ test('options have defaults', () => {
   expect(parseCommandLine(['destroy', 'cdk.out'])).toEqual({
     command: 'destroy',
     assembly: 'cdk.out',
-    settings: { lambda: { environment: {} }, strict: false, deliverTwice: false },
+    settings: { lambda: { environment: {} }, strict: false, deliverTwice: false, vpcRoutes: true },
     verbose: false,
     logs: false,
     json: false,

@@ -72,7 +72,12 @@ export function addWorkflows(project: Project): void {
 function addGate(gitHub: github.GitHub): void {
   const workflow = gitHub.addWorkflow('gate');
   workflow.on({ pullRequest: {}, push: { branches: ['main'] } });
-  workflow.addJobs({ gate: GATE, readme: README, windows: smokeTest('windows-latest'), macos: smokeTest('macos-latest') });
+  workflow.addJobs({
+    gate: GATE,
+    readme: README,
+    windows: smokeTest('windows-latest'),
+    macos: smokeTest('macos-latest'),
+  });
 }
 
 const UPLOAD_ACTION = 'actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a';

@@ -96,7 +96,7 @@ npm12_git() {
   npm install
   PATH=$work/npm12/node_modules/.bin:$PATH
   install_as_readme npm12-git "$repository"
-  echo 'allow-git=root' >.npmrc
+  echo 'allow-git=all' >.npmrc
   npm ci && deploy npx --no
 }
 

@@ -40,6 +40,8 @@ interface Helper {
   readonly attribute?: string;
   /** Why it never runs, whatever the table says. */
   readonly obstacle?: string;
+  /** The end of a stand-in's physical ID, if aws-cdk-lib splits that ID as an ARN. */
+  readonly idSuffix?: string;
 }
 
 const BUCKET = { target: 'AWS::S3::Bucket', service: 'S3' };
@@ -64,7 +66,12 @@ const HELPERS: ReadonlyMap<string, Helper> = new Map(
     'Custom::AWSCDK-EKS-KubernetesObjectValue': KUBECTL,
     'Custom::AWSCDK-EKS-KubernetesPatch': KUBECTL,
     'Custom::AWSCDK-EKS-KubernetesResource': KUBECTL,
-    'Custom::AWSCDKOpenIdConnectProvider': { target: 'AWS::IAM::OIDCProvider', service: 'IAM', property: 'Url' },
+    'Custom::AWSCDKOpenIdConnectProvider': {
+      target: 'AWS::IAM::OIDCProvider',
+      service: 'IAM',
+      property: 'Url',
+      idSuffix: ':oidc-provider/issuer.invalid',
+    },
     'Custom::CDKBucketDeployment': { ...BUCKET, property: 'DestinationBucketName' },
     'Custom::CloudwatchLogResourcePolicy': { ...LOG_GROUP, property: 'Create' },
     'Custom::CrossAccountZoneDelegation': { ...HOSTED_ZONE, property: 'DelegatedZoneName' },
@@ -135,7 +142,7 @@ class HelperProvider implements ResourceProvider {
   async create(request: ResourceRequest): Promise<Outcome> {
     const reason = await this.findReasonNotToRun(request);
     if (reason === undefined) return this.runCreate(request);
-    return this.useStandIn(request, HELPER_STAND_IN + request.logicalId, reason);
+    return this.useStandIn(request, this.createStandInId(request), reason);
   }
 
   async update(request: ResourceUpdate): Promise<Outcome> {
@@ -161,7 +168,11 @@ class HelperProvider implements ResourceProvider {
     if (outcome.ok || !this.isHelper(request)) return outcome;
     const name = findMissingPackage(outcome.reason);
     if (name === undefined) return outcome;
-    return this.useStandIn(request, HELPER_STAND_IN + request.logicalId, describeMissingPackage(name));
+    return this.useStandIn(request, this.createStandInId(request), describeMissingPackage(name));
+  }
+
+  private createStandInId({ logicalId }: ResourceRequest): string {
+    return `${HELPER_STAND_IN}${logicalId}${this.helper.idSuffix ?? ''}`;
   }
 
   private isHelper({ properties }: ResourceRequest): boolean {

@@ -7,7 +7,8 @@ import { toValueObject, Value, ValueObject } from '../template/value';
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/dynamic-references-ssm.html */
 const REFERENCE = /\{\{resolve:ssm:([\w./-]+(?::\d+)?)\}\}/g;
 const STAND_IN = 'stand-in-for-';
-const STAND_IN_VALUE = /stand-in-for-([\w./-]+)/g;
+/** The physical IDs of helpers and jobs that have not run begin with the same words. */
+const STAND_IN_VALUE = /stand-in-for-(?!helper:|job:)([\w./-]+)/g;
 
 export interface SsmSource {
   /** Every stack, by name. */

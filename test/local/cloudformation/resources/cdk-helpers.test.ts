@@ -1,7 +1,7 @@
 import { CfnOutput, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Vpc } from 'aws-cdk-lib/aws-ec2';
 import { Cluster, KubectlProvider, KubernetesObjectValue, KubernetesPatch } from 'aws-cdk-lib/aws-eks';
-import { Role } from 'aws-cdk-lib/aws-iam';
+import { OpenIdConnectPrincipal, OpenIdConnectProvider, Role } from 'aws-cdk-lib/aws-iam';
 import { LogRetention, RetentionDays } from 'aws-cdk-lib/aws-logs';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { LocalCloudFormation } from '../../../../local';
@@ -71,6 +71,20 @@ test("EKS's helpers that run kubectl or Helm are stand-ins, even with an endpoin
   } finally {
     await cloudFormation.close();
   }
+});
+
+test('a stack can read the issuer of an OpenIdConnectProvider that is a stand-in, and trust it', async () => {
+  const app = anApp();
+  const stack = new Stack(app, 'Demo');
+  const provider = new OpenIdConnectProvider(stack, 'Oidc', { url: 'https://oidc.invalid' });
+  new Role(stack, 'Role', { assumedBy: new OpenIdConnectPrincipal(provider) });
+  new CfnOutput(stack, 'Issuer', { value: provider.openIdConnectProviderIssuer });
+  const cloudFormation = new LocalCloudFormation(app.synth());
+
+  const { outputs, events } = await cloudFormation.deploy().finally(async () => cloudFormation.close());
+
+  expect(outputs).toEqual({ Issuer: 'issuer.invalid' });
+  expect(events.filter(({ reason }) => reason?.includes('SSM'))).toEqual([]);
 });
 
 const TYPE = 'Custom::S3AutoDeleteObjects';

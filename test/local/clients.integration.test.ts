@@ -51,12 +51,12 @@ test('without an emulator, a call to AWS fails at once and suggests --endpoint',
   expect((await cloudFormation.deploy()).reason).toMatch(/s3\.us-east-1\.amazonaws\.com.*--endpoint/);
 });
 
-// Different versions of aws-cdk-lib quote the package's name differently.
-test.each(['"', "'", ''])(
+// Different versions of aws-cdk-lib name and quote the package differently.
+test.each(['"@aws-sdk/client-ssm"', "'@aws-sdk/client-ssm'", '@aws-sdk/client-ssm', 'aws-sdk@2'])(
   'a function that tries to install the AWS SDK is directed to the one in the project: %s',
-  async (quote) => {
+  async (name) => {
     // With `echo`, nothing is installed even if the command runs.
-    const command = `HOME=/tmp echo npm install ${quote}@aws-sdk/client-ssm${quote} --prefix /tmp`;
+    const command = `HOME=/tmp echo npm install ${name} --prefix /tmp`;
     const code = `require('child_process').execSync(${JSON.stringify(command)});`;
     const cloudFormation = new LocalCloudFormation(oneResource(`exports.handler = async () => { ${code} };`), {
       lambda: { retryDelaysMs: [0] },

@@ -45,7 +45,7 @@ function resolveInProject(name) {
 /** `AwsCustomResource` tries to install the latest SDK, and uses the existing one if that fails. */
 const { execSync } = childProcess;
 childProcess.execSync = function (command, ...others) {
-  if (/npm install .*@aws-sdk[/]/.test(command))
+  if (/npm install .*(@aws-sdk[/]|aws-sdk@)/.test(command))
     throw new Error('Local functions cannot install the AWS SDK. They use the SDK in your project.');
   return execSync.call(this, command, ...others);
 };

@@ -174,10 +174,11 @@ export class AwsEndpoint {
   }
 }
 
-/** Only the actions for event source mappings do not name their function in the path. */
+/** `CreateEventSourceMapping` names its function in the body. */
 function findFunctionName(url: string, body: string): string | undefined {
   const inPath = ANY_FUNCTION_PATH.exec(url)?.[1];
   if (inPath !== undefined) return decodeURIComponent(inPath);
+  if (!url.includes('/event-source-mappings')) return undefined;
   const { FunctionName: inBody } = toRecord(tryParseJson(body));
   return typeof inBody === 'string' ? inBody : undefined;
 }

@@ -153,9 +153,14 @@ class HelperProvider implements ResourceProvider {
 
   async delete(request: ResourceDeletion): Promise<Outcome> {
     const { physicalId } = request;
-    if (physicalId.startsWith(HELPER_STAND_IN)) return { ok: true, physicalId, attributes: {}, noEcho: false };
+    const deleted: Outcome = { ok: true, physicalId, attributes: {}, noEcho: false };
+    if (physicalId.startsWith(HELPER_STAND_IN)) return deleted;
     const reason = await this.findReasonNotToRun(request);
-    return reason === undefined ? this.real.delete(request) : this.useStandIn(request, physicalId, reason);
+    if (reason !== undefined) return this.useStandIn(request, physicalId, reason);
+    const outcome = await this.real.delete(request);
+    // Another resource's failure can cancel the Create before it has shown that a package is missing.
+    const hasNeverRun = request.createFailed === true && this.findMissingPackage(request, outcome) !== undefined;
+    return hasNeverRun ? deleted : outcome;
   }
 
   missingAttribute(resource: ResourceState, name: string, stack: StackIdentity): Value {
@@ -165,10 +170,13 @@ class HelperProvider implements ResourceProvider {
 
   private async runCreate(request: ResourceRequest): Promise<Outcome> {
     const outcome = await this.real.create(request);
-    if (outcome.ok || !this.isHelper(request)) return outcome;
-    const name = findMissingPackage(outcome.reason);
+    const name = this.findMissingPackage(request, outcome);
     if (name === undefined) return outcome;
     return this.useStandIn(request, this.createStandInId(request), describeMissingPackage(name));
+  }
+
+  private findMissingPackage(request: ResourceRequest, outcome: Outcome): string | undefined {
+    return outcome.ok || !this.isHelper(request) ? undefined : findMissingPackage(outcome.reason);
   }
 
   private createStandInId({ logicalId }: ResourceRequest): string {

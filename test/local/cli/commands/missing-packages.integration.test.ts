@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
-import { CustomResource, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { CfnResource, CustomResource, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { OpenIdConnectProvider } from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { LogRetention, RetentionDays } from 'aws-cdk-lib/aws-logs';
@@ -109,6 +109,22 @@ describe('a helper of aws-cdk-lib', () => {
 
     expect(stdout).toContain('Shop0: ROLLBACK_COMPLETE');
     expect(lastHint).toMatch(/npm install --save-dev @aws-sdk\/client-s3\n$/);
+  });
+
+  test("lets its stack roll back if another resource's failure has cancelled its Create", async () => {
+    const app = synthesize((stack) => {
+      addBucket(stack);
+      const resources = stack.node.findAll().filter(CfnResource.isCfnResource);
+      const needed = resources.filter(({ cfnResourceType }) => !cfnResourceType.startsWith('Custom::'));
+      // This starts together with the helper, and fails at once.
+      const properties = { ServiceToken: 'none', ServiceTimeout: 0 };
+      new CfnResource(stack, 'Broken', { type: 'Custom::Broken', properties }).node.addDependency(...needed);
+    });
+
+    const { stdout } = await run('deploy', app);
+
+    expect(stdout).toMatch(/CREATE_FAILED +\| Custom::S3AutoDeleteObjects .*\n +Resource creation cancelled/);
+    expect(stdout).toContain('Shop0: ROLLBACK_COMPLETE');
   });
 
   test('stays a stand-in in an update, and runs in one after its client is installed', async () => {

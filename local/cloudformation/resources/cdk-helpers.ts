@@ -153,14 +153,9 @@ class HelperProvider implements ResourceProvider {
 
   async delete(request: ResourceDeletion): Promise<Outcome> {
     const { physicalId } = request;
-    const deleted: Outcome = { ok: true, physicalId, attributes: {}, noEcho: false };
-    if (physicalId.startsWith(HELPER_STAND_IN)) return deleted;
+    if (physicalId.startsWith(HELPER_STAND_IN)) return { ok: true, physicalId, attributes: {}, noEcho: false };
     const reason = await this.findReasonNotToRun(request);
-    if (reason !== undefined) return this.useStandIn(request, physicalId, reason);
-    const outcome = await this.real.delete(request);
-    // Another resource's failure can cancel the Create before it has shown that a package is missing.
-    const hasNeverRun = request.createFailed === true && this.findMissingPackage(request, outcome) !== undefined;
-    return hasNeverRun ? deleted : outcome;
+    return reason === undefined ? this.real.delete(request) : this.useStandIn(request, physicalId, reason);
   }
 
   missingAttribute(resource: ResourceState, name: string, stack: StackIdentity): Value {
@@ -169,14 +164,13 @@ class HelperProvider implements ResourceProvider {
   }
 
   private async runCreate(request: ResourceRequest): Promise<Outcome> {
-    const outcome = await this.real.create(request);
-    const name = this.findMissingPackage(request, outcome);
+    if (!this.isHelper(request)) return this.real.create(request);
+    // A cancelled Create would not show that a package is missing, and its Delete would then fail the rollback.
+    const outcome = await this.real.create({ ...request, cancelled: undefined });
+    if (outcome.ok) return outcome;
+    const name = findMissingPackage(outcome.reason);
     if (name === undefined) return outcome;
     return this.useStandIn(request, this.createStandInId(request), describeMissingPackage(name));
-  }
-
-  private findMissingPackage(request: ResourceRequest, outcome: Outcome): string | undefined {
-    return outcome.ok || !this.isHelper(request) ? undefined : findMissingPackage(outcome.reason);
   }
 
   private createStandInId({ logicalId }: ResourceRequest): string {

@@ -35,7 +35,7 @@ export interface ResourceUpdate extends ResourceRequest {
   readonly disableRollback?: boolean;
 }
 
-export interface ResourceDeletion extends ResourceRequest, Pick<ResourceState, 'createFailed'> {
+export interface ResourceDeletion extends ResourceRequest {
   readonly physicalId: string;
 }
 

@@ -111,7 +111,7 @@ describe('a helper of aws-cdk-lib', () => {
     expect(lastHint).toMatch(/npm install --save-dev @aws-sdk\/client-s3\n$/);
   });
 
-  test("lets its stack roll back if another resource's failure has cancelled its Create", async () => {
+  test('lets its stack roll back if another resource fails during its Create', async () => {
     const app = synthesize((stack) => {
       addBucket(stack);
       const resources = stack.node.findAll().filter(CfnResource.isCfnResource);
@@ -123,7 +123,7 @@ describe('a helper of aws-cdk-lib', () => {
 
     const { stdout } = await run('deploy', app);
 
-    expect(stdout).toMatch(/CREATE_FAILED +\| Custom::S3AutoDeleteObjects .*\n +Resource creation cancelled/);
+    expect(stdout).toMatch(/CREATE_FAILED +\| Custom::Broken .*It needs @aws-sdk\/client-s3/s);
     expect(stdout).toContain('Shop0: ROLLBACK_COMPLETE');
   });
 

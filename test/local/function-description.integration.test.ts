@@ -68,3 +68,12 @@ test.each<[string, (lambda: Lambda) => Promise<unknown>]>([
     await expect(call(lambda)).rejects.toThrow('exists only in the simulator');
   });
 });
+
+test("CreateFunction is forwarded, even with a local function's name in its body", async () => {
+  await withApi(async (lambda, forwarded) => {
+    // The fake's response is not Lambda's.
+    await lambda.createFunction({ FunctionName: 'api', Role: 'created', Code: {} }).catch(() => undefined);
+
+    expect(forwarded.filter((body) => body.includes('"Role":"created"'))).toHaveLength(1);
+  });
+});

@@ -7,7 +7,6 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { CloudWatchLogs } from '@aws-sdk/client-cloudwatch-logs';
 import { GetBucketNotificationConfigurationCommand, HeadBucketCommand, PutObjectCommand } from '@aws-sdk/client-s3';
-import { version as cdkVersion } from 'aws-cdk-lib/package.json';
 import { s3 } from './support/engine';
 import { installClients } from './support/sdk-clients';
 import { formatAddress, listenOnLoopback } from '../../local/loopback';
@@ -40,10 +39,9 @@ beforeAll(async () => {
   writeFileSync(join(app, 'package.json'), '{ "private": true }');
   copyFileSync(join(__dirname, 'apps/first-try.cjs'), join(app, 'app.cjs'));
   await run('cd "$ROOT" && npm pack --silent --pack-destination "$APP"');
-  await Promise.all([
-    run(`npm install --prefer-offline ./*.tgz aws-cdk-lib@${cdkVersion}`),
-    run('python3 -m venv .venv'),
-  ]);
+  // npm links these folders, which takes less time than unpacking the peers again.
+  const peers = '"$ROOT/node_modules/aws-cdk-lib" "$ROOT/node_modules/constructs"';
+  await Promise.all([run(`npm install ./*.tgz ${peers}`), run('python3 -m venv .venv')]);
   await run('node app.cjs');
 });
 afterAll(() => rmSync(app, { recursive: true }));
@@ -100,14 +98,16 @@ test.each([
     await installClients(app, ['service-catalog']);
     await run('pip install boto3');
     writeFileSync(join(app, 'event.json'), '{}');
-    const invoke = `npx --no cdk-custom-resource-kit invoke "${oneResource(ZipFile, { Runtime })}" Demo Handler --event event.json --endpoint "$AWS_ENDPOINT_URL" --python .venv/bin/python`;
+    // The engine's first response for such a service takes several seconds.
+    const assembly = oneResource(ZipFile, { Runtime, Timeout: 120, MemorySize: 512 });
+    const invoke = `npx --no cdk-custom-resource-kit invoke "${assembly}" Demo Handler --event event.json --endpoint "$AWS_ENDPOINT_URL" --python .venv/bin/python`;
     const server = createServer((request, response) => request.resume().on('end', () => response.end('{}')));
     await listenOnLoopback(server);
 
     const output = await run(`${invoke} || true`);
-    const [, variable] = /The emulator lacks the service service-catalog\..* pass --env (\w+)=URL/.exec(output) ?? [];
+    const variable = 'AWS_ENDPOINT_URL_SERVICE_CATALOG';
 
-    expect(variable).toBe('AWS_ENDPOINT_URL_SERVICE_CATALOG');
+    expect(output).toMatch(new RegExp(`The emulator lacks the service service-catalog.* pass --env ${variable}=URL`));
     await run(`${invoke} --env ${variable}=http://${formatAddress(server)}`).finally(() => server.close());
   },
 );

@@ -111,3 +111,16 @@ test.each([
     await run(`${invoke} --env ${variable}=http://${formatAddress(server)}`).finally(() => server.close());
   },
 );
+
+test('a Python without pip has the module and the command after the hinted command', async () => {
+  const code = 'import pip, cfnresponse\ndef handler(e, c):\n    cfnresponse.send(e, c, "SUCCESS", {"Sent": "yes"})';
+  const assembly = oneResource(code, { Runtime: 'python3.13' });
+  const deploy = `npx --no cdk-custom-resource-kit deploy "${assembly}" --python bare/bin/python`;
+  await run('python3 -m venv --without-pip bare');
+
+  const [, command] = /To use it locally, run (python .*)\./.exec(await run(`${deploy} || true`)) ?? [];
+  await run(`bare/bin/${command}`);
+
+  expect(await run(deploy)).toContain('Demo.Sent = yes');
+  expect(await run('bare/bin/pip --version')).toContain('bare');
+});

@@ -118,8 +118,9 @@ function findHint(
 ): string | undefined {
   const { status, failed, reason = '', events } = result;
   if (isCleanForcedRollback(result)) return undefined;
+  // Without the flag, `pip` in other hints would be that of another Python: https://docs.python.org/3/library/ensurepip.html
   if (reason.includes("No module named 'pip'"))
-    return 'Lambda provides pip. To use it locally, run python -m ensurepip.';
+    return 'Lambda provides pip. To use it locally, run python -m ensurepip --default-pip.';
   // The command ends with a hint for such a package.
   const lacksPackage = findMissingPackage(reason) !== undefined;
   if (MISSING_FILE.test(reason) && !lacksPackage)

@@ -68,7 +68,7 @@ test('a missing boto3 should be installed, not bundled', async () => {
 test('a Python without pip is not blamed on the asset', async () => {
   const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason: "No module named 'pip'" })]);
 
-  expect(stdout).toContain('hint: Lambda provides pip. To use it locally, run python -m ensurepip.\n');
+  expect(stdout).toContain('hint: Lambda provides pip. To use it locally, run python -m ensurepip --default-pip.\n');
 });
 
 test('a renamed AwsCall gets a hint only if its onDelete was sent', async () => {

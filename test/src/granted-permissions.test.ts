@@ -13,6 +13,7 @@ import {
   getResources,
   theOne,
 } from './support';
+import { getDefaultChild } from '../support/default-child';
 import { BucketObject, ObjectSource, OutputType, ResourceProvider, TypedCustomResource } from '../../src';
 import { createExplainedStatement } from '../../src/private/permissions/permissions';
 import { whenComplete } from '../../src/private/when-complete';
@@ -273,12 +274,19 @@ describe('a permission lasts from before its resource is created until after it 
     ]);
   });
 
-  test('when the target of the permission is replaced by one with a different name', async () => {
-    const withBucket = (bucketName: string) => (stack: Stack) => {
-      new s3.Bucket(stack, 'Bucket', { bucketName }).grantRead(aUser(stack, aProvider(stack), bucketName, 'User'));
+  test.each([
+    ['BucketName', 'photos', 'pictures'],
+    ['BucketNamePrefix', 'photos', 'pictures'],
+    ['BucketNamespace', 'global', 'account-regional'],
+  ])('when the target of the permission is replaced by one with another %s', async (property, before, after) => {
+    const withBucket = (value: string) => (stack: Stack) => {
+      const bucket = new s3.Bucket(stack, 'Bucket');
+      // The oldest aws-cdk-lib has no prop for the last two.
+      getDefaultChild(bucket, s3.CfnBucket).addPropertyOverride(property, value);
+      bucket.grantRead(aUser(stack, aProvider(stack), value, 'User'));
     };
 
-    const events = await runLifecycle(WATCHED, withBucket('photos'), withBucket('pictures'));
+    const events = await runLifecycle(WATCHED, withBucket(before), withBucket(after));
 
     expect(numberPolicies(events)).toEqual([
       'CREATE Rights1',

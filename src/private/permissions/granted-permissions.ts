@@ -43,6 +43,9 @@ interface Grant {
 
 type Policy = iam.ManagedPolicy | iam.Policy;
 
+/** Such as a bucket's `BucketName`, or its `BucketNamePrefix` and `BucketNamespace`, from which S3 forms the name. */
+const NAMING_PROPERTY = /(?:name|namePrefix|namespace|identifier)$/i;
+
 const TOO_MANY_GRANTS =
   'The permissions of these resources do not fit into the policies of one role. Grant ' +
   'what many resources need once, for example with a common prefix in the ARN. Or move some resources to a ' +
@@ -188,7 +191,7 @@ function isInApp(construct: Construct): boolean {
  */
 function listPhysicalNames(resource: CfnResource): unknown[] {
   const { Properties = {} } = resolveResource(resource);
-  return Object.entries(Properties).filter(([property]) => /(?:name|identifier)$/i.test(property));
+  return Object.entries(Properties).filter(([property]) => NAMING_PROPERTY.test(property));
 }
 
 /** Throws for characters that IAM would reject at deployment. */

@@ -1,11 +1,12 @@
 /** Grants the function the permissions that it needs for one object, and no others. */
+import * as path from 'path';
 import { Aws, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as assets from 'aws-cdk-lib/aws-s3-assets';
 import { Construct } from 'constructs';
 import { allowOnDistribution } from './distribution';
 import { equalsKey, toPolicyPatterns } from './policy-keys';
-import { createWildcardStatement } from '../../private/permissions/permissions';
+import { createWildcardStatement, explainWildcards } from '../../private/permissions/permissions';
 import { allowStackQueries, findRootStack } from '../../private/permissions/stack-queries';
 import type { TypedCustomResource } from '../../typed-custom-resource';
 import { BACKUP_SUFFIX } from '../../wire/s3';
@@ -71,18 +72,38 @@ export function describeStack(scope: Construct): iam.PolicyStatement[] {
 }
 
 /**
- * Grants permission to read one asset, and to use the KMS key of the asset bucket. `cdk bootstrap` may have created
+ * Grants permission to read an asset, and to use the KMS key of the asset bucket. `cdk bootstrap` may have created
  * such a key, whose ARN the template cannot know.
+ *
+ * An asset's key is a hash of its content, and `cdk deploy` asks for approval of each new statement. So the grant is
+ * for every asset with the same extension. Without one, only `*` would match, so such an asset has its exact key.
  *
  * @see https://docs.aws.amazon.com/kms/latest/developerguide/conditions-kms.html
  */
 export function grantAsset(resource: TypedCustomResource, asset: assets.Asset): void {
+  const extension = path.extname(asset.assetPath);
+  // The CDK stages a file without an extension as `asset.<hash>`.
+  const hasExtension = extension !== '' && extension !== `.${asset.assetHash}`;
+  const statements = hasExtension ? readByExtension(resource, asset, extension) : readByKey(resource, asset);
+  for (const statement of statements) resource.grantPrincipal.addToPrincipalPolicy(statement);
+}
+
+function readByExtension(scope: Construct, { bucket }: assets.Asset, extension: string): iam.PolicyStatement[] {
+  const resources = toPolicyPatterns(extension).map((pattern) => bucket.arnForObjects(`*${pattern}`));
+  const why = 'each version of the file is another asset, and a new statement for it would need approval';
+  return [
+    explainWildcards(scope, why, { actions: ['s3:GetObject'], resources }),
+    decryptAssets(scope, { StringLike: [...resources, bucket.bucketArn] }),
+  ];
+}
+
+function readByKey(scope: Construct, asset: assets.Asset): iam.PolicyStatement[] {
   const bucketArn = `arn:${Aws.PARTITION}:s3:::${asset.s3BucketName}`;
   const objectArn = `${bucketArn}/${asset.s3ObjectKey}`;
-  resource.grantPrincipal.addToPrincipalPolicy(
+  return [
     new iam.PolicyStatement({ actions: ['s3:GetObject'], resources: [objectArn] }),
-  );
-  resource.grantPrincipal.addToPrincipalPolicy(decryptAssets(resource, { StringEquals: [objectArn, bucketArn] }));
+    decryptAssets(scope, { StringEquals: [objectArn, bucketArn] }),
+  ];
 }
 
 /**

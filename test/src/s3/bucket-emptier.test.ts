@@ -12,7 +12,7 @@ import {
 import { Match, Template } from 'aws-cdk-lib/assertions';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
-import { BucketEmptier } from '../../../src';
+import { BucketEmptier, BucketFolder } from '../../../src';
 import { aStack, listDependsOn, captureMessage, getResources, theOne } from '../support';
 
 const aBucket = (stack: Stack, props: s3.BucketProps = {}) =>
@@ -81,6 +81,27 @@ test('the name of an imported bucket can contain tokens, and cdk-nag still gets 
       },
     },
   });
+});
+
+test("cdk-nag 2 gets a pattern for the bucket's objects, so that no Metadata changes when the bucket is renamed", () => {
+  const readMetadata = (id: string) => {
+    const stack = aStack();
+    const bucket = new s3.Bucket(stack, id, { removalPolicy: RemovalPolicy.DESTROY });
+    new BucketEmptier(stack, 'Emptier', { bucket });
+    new BucketFolder(stack, 'Pages', { bucket, prefix: 'v1.0[beta]/', path: __dirname });
+    const policies = Object.values(Template.fromStack(stack).findResources('AWS::IAM::ManagedPolicy'));
+    return policies.flatMap(({ Metadata }) => Metadata?.cdk_nag.rules_to_suppress ?? []);
+  };
+
+  const rules = readMetadata('Files');
+
+  expect(readMetadata('Renamed')).toEqual(rules);
+  const patterns: RegExp[] = rules.flatMap(({ applies_to: [{ regex }] }) => (regex ? RegExp(regex.slice(1, -1)) : []));
+  const isAcknowledged = (finding: string) => patterns.some((pattern) => pattern.test(finding));
+  expect(isAcknowledged('Resource::<Files8E6940B8.Arn>/*')).toBe(true);
+  expect(isAcknowledged('Resource::<Files8E6940B8.Arn>/v1.0[beta]/*')).toBe(true);
+  expect(isAcknowledged('Resource::<Files8E6940B8.Arn>/other/*')).toBe(false);
+  expect(isAcknowledged('Resource::*')).toBe(false);
 });
 
 test("the bucket's own policy is deleted before the bucket is emptied, even if it was added later", () => {

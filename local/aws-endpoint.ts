@@ -98,10 +98,14 @@ export class AwsEndpoint {
 
   private async handle(request: IncomingMessage): Promise<HttpResponse> {
     const body = await buffer(request);
+    // The emulator checks the caller's permission before it looks for the resource, so it can deny a local one, too.
+    const usesRoles = this.options.lambda.assumeRole !== undefined;
+    const emulated = usesRoles ? await this.forward(request, body) : undefined;
+    if (emulated !== undefined && isDenial(emulated)) return emulated;
     const response = await this.handleLocally(request, body.toString('utf8'));
     if (response !== undefined) return response;
     this.rejectLocalFunction(request, body.toString('utf8'));
-    return this.forward(request, body);
+    return emulated ?? this.forward(request, body);
   }
 
   /** The emulator would report that the function does not exist. The error keeps that name, which handlers expect. */
@@ -172,6 +176,11 @@ export class AwsEndpoint {
     const [response] = await once(sent, 'response');
     return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
   }
+}
+
+/** The small clients in lambda/runtimes/node/sdk do not sign their requests, which is another error, and is ignored. */
+function isDenial({ status, body }: HttpResponse): boolean {
+  return status === 403 && String(body).includes('is not authorized to perform');
 }
 
 /** `CreateEventSourceMapping` names its function in the body. */

@@ -7,6 +7,7 @@ import { createSecondDelivery } from './cloudformation/protocol/second-delivery'
 import { selectVariants } from './cloudformation/protocol/variants';
 import { Emulator } from './cloudformation/resources/emulator';
 import { createRegistry } from './cloudformation/resources/registry';
+import { createAssumeRole } from './cloudformation/resources/role-credentials';
 import { respondToQuery } from './cloudformation/stack/queries';
 import { StackEngine } from './cloudformation/stack/stack-engine';
 import { withInspectedProviders } from './inspected-provider';
@@ -38,6 +39,7 @@ export async function startServices(
 ): Promise<Services> {
   const { remote, longestWaitSeconds, strict, responseUrlSignature: signature } = options;
   const { clock, ids = randomIds } = options;
+  const log = (message: string): void => options.lambda?.log?.({ time: new Date(), message });
   const store = await ResponseStore.start({ likeAws: true, now: clock && (() => clock.now().getTime()) });
   store.fault = options.responseFault;
   const stepFunctions = new StepFunctions({
@@ -48,13 +50,15 @@ export async function startServices(
       if (work !== undefined) options.onPending?.(work);
     },
     onUnsupported: (arn, parts) => {
-      const message = `The state machine ${arn.split(':').at(-1)} does not run as on AWS. Not supported locally: ${parts.join(', ')}.`;
-      options.lambda?.log?.({ time: new Date(), message });
+      const name = arn.split(':').at(-1);
+      log(`The state machine ${name} does not run as on AWS. Not supported locally: ${parts.join(', ')}.`);
     },
   });
   const emulator =
     options.emulator === undefined ? undefined : new Emulator(options.emulator, closing, options.stateFile);
   const { environment = {} } = options.lambda ?? {};
+  await emulator?.detectEnforcement();
+  if (emulator?.enforcesPermissions && mayUseRoles(options)) lambda.assumeRole = createAssumeRole(emulator, log);
   const aws = await AwsEndpoint.start({
     lambda,
     stepFunctions,
@@ -103,6 +107,14 @@ export async function startServices(
     onEvent: options.onEvent,
   });
   return { engine, store, aws, emulator };
+}
+
+/**
+ * The user's own credentials take precedence. `invoke` and the check, which deploy only stand-ins, do not use roles:
+ * their requests name another stack, and may name things that the stack does not grant.
+ */
+function mayUseRoles({ lambda, standInsOnly }: LocalCloudFormationOptions): boolean {
+  return lambda?.environment?.AWS_ACCESS_KEY_ID === undefined && standInsOnly !== true;
 }
 
 /** Routes CloudFormation's response host to the local store. Without a route, connections to that host hang. */

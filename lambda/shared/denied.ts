@@ -6,6 +6,7 @@
 import { retry } from './retry';
 import type { Logger } from './types';
 import { toRecord } from './values';
+import { LOCAL_ROLE_VARIABLE } from '../../src/wire';
 
 /** How long a new permission or a new thing may take to become visible. */
 export const PROPAGATION_MS = 90_000;
@@ -78,6 +79,8 @@ export const LOCKED = /object lock|WORM protected/i;
 
 /** A new permission can take a while to propagate, but it never overrides an explicit deny. */
 export function mayBeAllowedLater(error: unknown): boolean {
+  // In an emulator, a policy applies at once.
+  if (process.env[LOCAL_ROLE_VARIABLE] !== undefined) return false;
   const message = String(toRecord(error).message);
   return isAuthorizationError(error) && !/explicit deny/i.test(message) && !LOCKED.test(message);
 }

@@ -13,11 +13,15 @@ import { getOperatingSystem } from '../operating-system';
 import { PROCESS_PHRASES } from '../phrases';
 import { Programs } from './runtimes/programs';
 
+/** Returns the environment variables with the credentials of a function's role, or none. */
+export type AssumeRole = (definition: FunctionDefinition) => Promise<Readonly<Record<string, string>>>;
+
 /** The dependencies that all execution environments of a host share. */
 export interface EnvironmentDependencies {
   readonly programs: Programs;
   readonly inspector?: Inspector;
   readonly environment: Readonly<Record<string, string>>;
+  readonly assumeRole: AssumeRole;
   readonly processes: Processes;
   readonly onLog: (line: LogLine) => void;
 }
@@ -52,10 +56,17 @@ export class ExecutionEnvironment {
     dependencies: EnvironmentDependencies,
     temporaryFolder: string,
   ): Promise<ExecutionEnvironment> {
+    const environment = { ...(await dependencies.assumeRole(definition)), ...dependencies.environment };
     const start = async (inspectPort?: number): Promise<ExecutionEnvironment> => {
       const api = await RuntimeApi.start();
       try {
-        return new ExecutionEnvironment(definition, dependencies, api, temporaryFolder, inspectPort);
+        return new ExecutionEnvironment(
+          definition,
+          { ...dependencies, environment },
+          api,
+          temporaryFolder,
+          inspectPort,
+        );
       } catch (error) {
         api.close();
         throw error;
@@ -167,7 +178,7 @@ export class ExecutionEnvironment {
 /**
  * Builds the environment variables of a function's process. Later entries take precedence: the function's own
  * variables, then the region and credentials, which a function may not declare, then `extra`, so that a local run can
- * point to its own database, and last the variables that Lambda reserves.
+ * point to its own database or use a role's credentials, and last the variables that Lambda reserves.
  *
  * Local emulators accept the credentials, and nothing else does. As in Lambda, each execution environment keeps one
  * session token for its lifetime. A fake service can deny that token to simulate a warm environment with stale

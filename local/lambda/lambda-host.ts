@@ -6,7 +6,7 @@ import { AsyncEvent, OnRetry } from './async-invocation';
 import { AttemptReport } from './attempt';
 import { CodeCopies } from './code-copies';
 import { EventQueue } from './event-queue';
-import { EnvironmentDependencies } from './execution-environment';
+import { AssumeRole, EnvironmentDependencies } from './execution-environment';
 import {
   AsyncInvokeConfiguration,
   checkAsyncConfiguration,
@@ -32,6 +32,12 @@ import { Programs } from './runtimes/programs';
 export class LambdaHost {
   /** @internal */
   public readonly inspector: Inspector | undefined;
+  /**
+   * Is set if functions run with their roles.
+   *
+   * @internal
+   */
+  public assumeRole: AssumeRole | undefined;
   private readonly runners = new Map<string, FunctionRunner>();
   private readonly queue: EventQueue;
   private readonly activity = new Activity();
@@ -56,6 +62,7 @@ export class LambdaHost {
       programs: new Programs(options, copies, log),
       inspector: this.inspector,
       environment: options.environment ?? {},
+      assumeRole: async (definition) => this.assumeRole?.(definition) ?? {},
       processes,
       onLog: (line) => {
         this.lines.push(line);

@@ -5,6 +5,7 @@ https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot.html#troubleshoot_
 
 from __future__ import annotations
 
+import os
 import re
 import time
 from collections.abc import Callable
@@ -21,6 +22,8 @@ _MAX_PAUSE_SECONDS = 8
 _DENIED = re.compile(r"denied|unauthori[sz]ed|notauthori[sz]ed|authorizationerror|forbidden|^40[13]$", re.IGNORECASE)
 # No new permission overrides an explicit deny, or S3 Object Lock.
 _FINAL = re.compile(r"explicit deny|object lock|WORM protected", re.IGNORECASE)
+
+_LOCAL_ROLE_VARIABLE = "CUSTOM_RESOURCE_KIT_ROLE"  # Set if the function has its role from an emulator.
 
 
 def retry_while_denied(call: Callable[[], T], deadline: float, *, is_local: bool) -> T:
@@ -40,6 +43,8 @@ def retry_while_denied(call: Callable[[], T], deadline: float, *, is_local: bool
 
 def _may_be_allowed_later(error: Exception) -> bool:
     """boto3 has the code in `response`. For a response without a body, the code is the HTTP status."""
+    if _LOCAL_ROLE_VARIABLE in os.environ:  # In an emulator, a policy applies at once.
+        return False
     response = getattr(error, "response", None)
     code = response.get("Error", {}).get("Code") if isinstance(response, dict) else type(error).__name__
     return bool(_DENIED.search(str(code))) and not _FINAL.search(str(error))

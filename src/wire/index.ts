@@ -26,6 +26,12 @@ export const SENDERS_VARIABLE = 'CUSTOM_RESOURCE_KIT_SENDERS';
 /** Used for functions that receive requests from other accounts. */
 export const SENDERS_FOREIGN = 'foreign';
 
+/**
+ * Set only in local deployments: the ARN of the role whose credentials a function has from an emulator that enforces
+ * permissions. local/lambda/runtimes and the Python module spell out the name.
+ */
+export const LOCAL_ROLE_VARIABLE = 'CUSTOM_RESOURCE_KIT_ROLE';
+
 /** The AWS domains of all partitions. */
 const DOMAINS = [
   'amazonaws.com',

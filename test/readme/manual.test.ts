@@ -133,7 +133,7 @@ describe('the guide', () => {
 
     expect(find(/pip install .*(ministack\S*)/g)).toEqual(new Set([read('test/e2e/requirements.txt').trim()]));
     // BIND_HOST does not apply to its listeners for IoT and SFTP, which start if their packages are installed.
-    expect(find(/^((?:\w+=\S+ )*)ministack$/gm)).toEqual(
+    expect(find(/^(?:AUTH=true )?((?:\w+=\S+ )*)ministack$/gm)).toEqual(
       new Set(['BIND_HOST=127.0.0.1 IOT_MTLS_ENABLED=0 SFTP_ENABLED=0 ']),
     );
   });

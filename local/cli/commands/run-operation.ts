@@ -149,7 +149,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     const run = async (): Promise<ExitCode> => {
       const earlierEvents = events.length;
       const code = await once();
-      reporter.end(events.slice(earlierEvents));
+      reporter.end(events.slice(earlierEvents), cloudFormation.lambda.assumeRole !== undefined);
       inspector?.reportIfUnused();
       return code;
     };

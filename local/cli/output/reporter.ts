@@ -1,4 +1,5 @@
 /** Prints an operation, as text for people or as JSON lines for programs. */
+import { findDenialHint } from './denial-hint';
 import { hasPlace } from './failure-places';
 import { describeForcedRollback, isCleanForcedRollback } from './forced-rollback';
 import { findInstallHint } from './install-hint';
@@ -25,8 +26,12 @@ export interface Reporter {
   warning(line: LogLine): void;
   /** @param settled the `AwsCall`s that have handed over a thing or received one, by logical ID */
   result(result: StackResult, settled?: ReadonlySet<string>): void;
-  /** Called after the last stack's result, with the events of all stacks. */
-  end(events: readonly StackEvent[]): void;
+  /**
+   * Called after the last stack's result, with the events of all stacks.
+   *
+   * @param usesRoles whether the functions ran with their roles
+   */
+  end(events: readonly StackEvent[], usesRoles?: boolean): void;
   /** Called periodically while an operation runs. */
   tick(now: number): void;
 }
@@ -83,9 +88,10 @@ export class TextReporter implements Reporter {
     this.screen.write(`\n${stackName}: ${status}${detail === undefined ? '' : `, ${detail}`}\n`);
   }
 
-  end(events: readonly StackEvent[]): void {
-    const hint = findInstallHint(events, this.options.state !== undefined);
-    if (hint !== undefined) this.screen.write(`\nhint: ${hint}\n`);
+  end(events: readonly StackEvent[], usesRoles = false): void {
+    const denialHint = usesRoles ? findDenialHint(events) : undefined;
+    const installHint = findInstallHint(events, this.options.state !== undefined);
+    for (const hint of [denialHint, installHint]) if (hint !== undefined) this.screen.write(`\nhint: ${hint}\n`);
   }
 
   tick(now: number): void {

@@ -11,7 +11,7 @@
  */
 import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
-import { correctValue, declare, getCorrection } from './emulator-differences';
+import { allowPlainHttp, correctValue, declare, getCorrection } from './emulator-differences';
 import { Declaration, deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
 import { arn, findGivenName } from './names';
 import { ResourceRequest, ResourceUpdate, Success } from './resource-provider';
@@ -82,8 +82,9 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
   const GeneratedName = oldId === undefined ? generateName(request) : before?.GeneratedName;
   // The emulator deletes a replaced resource at once. moto takes the policy for a change, so only a replacement has it.
   const isRetained = 'physicalId' in request && !isInPlace && request.updateReplacePolicy === 'Retain';
+  const declared = declare(type, properties, GeneratedName);
   const resource: Declaration = {
-    ...declare(type, properties, GeneratedName),
+    ...(emulator.enforcesPermissions ? allowPlainHttp(declared) : declared),
     ...(isRetained && { UpdateReplacePolicy: 'Retain' }),
   };
   const recorded = { PhysicalId: oldId, GeneratedName, ...recordOwner(emulator, resource, before) };

@@ -39,6 +39,15 @@ export function declare(Type: string, Properties: ValueObject, generatedName?: s
 }
 
 /**
+ * Functions reach the emulator without TLS, so the statement of `enforceSSL` would deny each of their calls. It gets a
+ * condition that no request meets, because a policy without statements is invalid.
+ */
+export function allowPlainHttp(resource: Declaration): Declaration {
+  const json = JSON.stringify(resource);
+  return JSON.parse(json.replace(/(?<="aws:SecureTransport":)(?:"false"|false)/g, '"ignored"'));
+}
+
+/**
  * Corrects an ID or an attribute of any type.
  *
  * @returns undefined if the emulator has no real value

@@ -17,6 +17,9 @@ export class Emulator {
   /** Whether anything at the URL has responded so far. */
   public hasResponded = false;
 
+  /** Whether this is ministack with `AUTH=true`. It is false until `detectEnforcement` has run. */
+  public enforcesPermissions = false;
+
   /**
    * @param closing ends every wait
    * @param stateFile the path of the file that owns the resources that this client deploys
@@ -79,6 +82,12 @@ export class Emulator {
     const body = new URLSearchParams({ Action: 'GetCallerIdentity', Version: '2011-06-15' });
     const response = await this.send({ service: 'sts', region: 'us-east-1', body }).catch(() => '');
     return /<Account>(\d{12})</.exec(response)?.[1];
+  }
+
+  /** Other emulators respond to this path with an error. */
+  async detectEnforcement(): Promise<void> {
+    const health = await this.callS3('GET', 'us-east-1', '_ministack/health').catch(() => '');
+    this.enforcesPermissions = toRecord(tryParseJson(health)).auth === 'enabled';
   }
 
   /** Some emulators ignore the tags in a template, but functions use tags to decide what they may change. */

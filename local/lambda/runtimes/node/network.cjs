@@ -49,7 +49,8 @@ Socket.prototype.connect = function (...given) {
     );
   }
   // A function may call the real AWS if the user has supplied credentials.
-  if (AWS_HOST.test(host) && process.env.AWS_ACCESS_KEY_ID === 'test') {
+  const hasLocalKey = process.env.AWS_ACCESS_KEY_ID === 'test' || 'CUSTOM_RESOURCE_KIT_ROLE' in process.env;
+  if (AWS_HOST.test(host) && hasLocalKey) {
     const message =
       process.env.AWS_ENDPOINT_URL === undefined
         ? `The function called ${host}, but ${noEmulator}. Pass --endpoint URL, or set AWS_ENDPOINT_URL or AWS credentials in the function's environment.`

@@ -33,7 +33,8 @@ def getaddrinfo(host, port, *args, **kwargs):
         # Keep the host name, so that `connect` can look up its route.
         return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", (host, port))]
     # A function may call the real AWS if the user has supplied credentials.
-    if isinstance(host, str) and AWS_HOST.search(host) and os.environ.get("AWS_ACCESS_KEY_ID") == "test":
+    has_local_key = os.environ.get("AWS_ACCESS_KEY_ID") == "test" or "CUSTOM_RESOURCE_KIT_ROLE" in os.environ
+    if isinstance(host, str) and AWS_HOST.search(host) and has_local_key:
         if "AWS_ENDPOINT_URL" in os.environ:
             message = (
                 f"The function called {host} {phrases['bypassedEmulator']} its client ignores AWS_ENDPOINT_URL. "

@@ -1,0 +1,47 @@
+/**
+ * Gives each function the credentials of its role, for an emulator that enforces permissions.
+ *
+ * The emulator evaluates the role's current policies for each call, so a session needs no renewal when they change.
+ * ministack lets its root user assume a role that trusts only a service.
+ */
+import { Emulator } from './emulator';
+import { readElement } from './xml';
+import { LOCAL_ROLE_VARIABLE } from '../../../src/wire';
+import { AssumeRole } from '../../lambda/execution-environment';
+import { parseFunctionArn } from '../../lambda/function-definition';
+
+/** https://docs.aws.amazon.com/STS/latest/APIReference/API_AssumeRole.html */
+const MAX_SESSION_SECONDS = 43_200;
+
+/** @param warn is called once for each function that cannot assume its role */
+export function createAssumeRole(emulator: Emulator, warn: (message: string) => void): AssumeRole {
+  const unrestricted = new Set<string>();
+  return async ({ functionName, functionArn, configuration }): ReturnType<AssumeRole> => {
+    const roleArn = String(configuration?.Role);
+    const request = {
+      Action: 'AssumeRole',
+      Version: '2011-06-15',
+      RoleArn: roleArn,
+      RoleSessionName: functionName,
+      DurationSeconds: String(MAX_SESSION_SECONDS),
+    };
+    const { region } = parseFunctionArn(functionArn);
+    const response = await emulator.query('sts', region, request).catch(() => undefined);
+    // The emulator has stopped. The function still runs, because it may not need it, and its calls report that.
+    if (response === undefined) return {};
+
+    const accessKeyId = readElement(response, 'AccessKeyId');
+    if (accessKeyId === undefined) {
+      const cause = `the emulator lacks its role, or does not let it assume that role: ${roleArn}`;
+      if (!unrestricted.has(functionArn)) warn(`${functionName} runs unrestricted, because ${cause}`);
+      unrestricted.add(functionArn);
+      return {};
+    }
+    return {
+      AWS_ACCESS_KEY_ID: accessKeyId,
+      AWS_SECRET_ACCESS_KEY: readElement(response, 'SecretAccessKey') ?? '',
+      AWS_SESSION_TOKEN: readElement(response, 'SessionToken') ?? '',
+      [LOCAL_ROLE_VARIABLE]: roleArn,
+    };
+  };
+}

@@ -46,7 +46,7 @@ interface Environment {
 export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: Environment): ReadyMadeMethods<Waiting> {
   const startRun = (request: ResourceRequest, id: string | undefined): OutputRun => {
     const run = createRun(clock, request, id);
-    return { ...run, isInRollback: async () => plan.isInRollback(run) };
+    return { ...run, idBytes: plan.idBytes, isInRollback: async () => plan.isInRollback(run) };
   };
   const runFor = (request: PhysicalResourceRequest): OutputRun =>
     startRun(request, toThingId(request.physicalResourceId));

@@ -10,19 +10,28 @@ const TOKEN =
   /^(?:(?:next|page|nextPage|pagination|(?:next)?Continuation)Token|(?:next(?:Page)?)?Marker|position|cursor|UnprocessedKeys|LastEvaluated\w*(?:Key|Name|Arn|Id))$/i;
 
 /**
- * Returns the name of the field that announces a further page. CloudFront and a few others have it beside the list,
- * one level down.
+ * Returns the name of the field that announces a further page.
  *
  * @param path that of an output
  */
 export function findPageField(response: unknown, path: string): string | undefined {
-  const [first = ''] = path.split('.');
-  const fields = [response, toRecord(response)[first]].filter(isPlain).flatMap((level) => Object.entries(level));
   // A flag decides, because S3, Route 53 and CloudFront repeat the token of the request on the last page, too.
-  const flag = fields.find(([name, value]) => FLAG.test(name) && typeof value === 'boolean');
-  if (flag !== undefined) return flag[1] ? flag[0] : undefined;
+  const flag = findPageFlag(response, path);
+  if (flag !== undefined) return flag.isSet ? flag.name : undefined;
   // Only DynamoDB's tokens are objects. An attribute of its items is one, too, and may have any name.
   const isSet = (name: string, value: unknown): boolean =>
     isNonEmptyString(value) || (/Keys?$/.test(name) && Object.keys(toRecord(value)).length > 0);
-  return fields.find(([name, value]) => TOKEN.test(name) && isSet(name, value))?.[0];
+  return listFields(response, path).find(([name, value]) => TOKEN.test(name) && isSet(name, value))?.[0];
+}
+
+/** Returns a flag such as `IsTruncated`, if the response has one. */
+export function findPageFlag(response: unknown, path: string): { name: string; isSet: boolean } | undefined {
+  const flag = listFields(response, path).find(([name, value]) => FLAG.test(name) && typeof value === 'boolean');
+  return flag && { name: flag[0], isSet: flag[1] === true };
+}
+
+/** CloudFront and a few others announce a page beside the list, one level down. */
+function listFields(response: unknown, path: string): [string, unknown][] {
+  const [first = ''] = path.split('.');
+  return [response, toRecord(response)[first]].filter(isPlain).flatMap((level) => Object.entries(level));
 }

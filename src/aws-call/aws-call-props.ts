@@ -77,9 +77,10 @@ export interface AwsCallProps extends SharedFunctionProps {
    * the function. A path can continue into a JSON string, as in `Payload.version`.
    *
    * With `*` for an index, an `OutputType.STRING_LIST` takes a field from every entry, in the order of the response:
-   * `Subnets.*.CidrBlock`. The list may be empty. The deployment fails if an entry lacks the field, or if the response
-   * has a further page. It also fails if it reads a nested list that the response omits. All outputs together must
-   * fit into CloudFormation's response of 4 KB.
+   * `Subnets.*.CidrBlock`. The list may be empty. For a lookup, it covers up to 100 pages, if the AWS SDK has a
+   * paginator for the action. Other outputs come from the first page. The deployment fails if an entry lacks the
+   * field, or if a further page cannot be read. It also fails if it reads a nested list that the response omits. All
+   * outputs together must fit into CloudFormation's response of 4 KB.
    *
    * In a string output, an object becomes JSON, and a timestamp ISO 8601. Binary data stays a string if it is valid
    * UTF-8, and becomes base64 otherwise. Append `.base64` to the path to always get base64.

@@ -14,7 +14,7 @@ import type { ReadyMadeRequest } from '../../runtime/ready-made';
 import { isNotFound } from '../../shared/aws/errors';
 import { applyFirst, type Table } from '../../shared/rules';
 import { createStackQuery, preferLocalStacks, readStackPhase } from '../../shared/stack-phase';
-import { toRecord } from '../../shared/values';
+import { countJsonBytes, toRecord } from '../../shared/values';
 import { convertProperties, isAwsCustomResource } from '../aws-custom-resource';
 import { findInvalidCall, isValid } from '../check';
 import { hasNewFixedId, isSameRequest } from '../compare';
@@ -39,6 +39,8 @@ export class Plan {
   /** The values that identify the thing, for the runtime's fingerprint. */
   readonly values: Properties;
   readonly oldValues: Properties;
+  /** The size of the request's IDs. Its physical ID counts in full, because that of a replacement contains it. */
+  readonly idBytes: number;
   readonly #planner: Planner;
   /** The old properties are those of an `AwsCustomResource`. */
   readonly #isMigration: boolean;
@@ -47,6 +49,7 @@ export class Plan {
   #undoesFailure = false;
 
   constructor({ stackId, logicalResourceId, physicalId, isUpdate, properties, oldProperties }: ReadyMadeRequest) {
+    this.idBytes = countJsonBytes([stackId, logicalResourceId, physicalId]);
     this.#isUpdate = isUpdate;
     this.#isMigration = isAwsCustomResource(oldProperties);
     const before = parseOldCalls(this.#isMigration ? convertProperties(oldProperties) : oldProperties);

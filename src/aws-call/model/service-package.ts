@@ -23,6 +23,10 @@ export class ServicePackage {
     return this.find(`${action}Command`);
   }
 
+  public findPaginator(action: string): CallableFunction | undefined {
+    return this.find(`paginate${action}`);
+  }
+
   /** @param name without `waitUntil` */
   public findWaiter(name: string): CallableFunction | undefined {
     return this.find(`waitUntil${name}`);

@@ -1,6 +1,7 @@
 /** Outputs that take a field from every entry of a list. */
 import { aResource, secret, useSimulatedAws } from './support';
 import { succeeded } from '../../../local';
+import type { SimulatedCall } from '../../fakes/simulated-aws';
 
 const aws = useSimulatedAws();
 
@@ -50,8 +51,6 @@ test.each<[string, object, object]>([
 test.each<[string, object, string]>([
   [NAMES, { SecretList: [{ Name: 'a' }, {}] }, 'entry 1 lacks the field'],
   ['SecretList.*', TWO, 'entry 0 is a list or an object'],
-  [NAMES, { ...TWO, NextToken: 'more' }, 'NextToken announces a further page'],
-  [NAMES, { NextToken: 'more' }, 'NextToken announces a further page'],
 ])('%s of %j fails', async (path, response, cause) => {
   aws.respond = () => response;
 
@@ -95,13 +94,18 @@ describe.each([
   ['a lookup in onUpdate', { update: listSecrets, outputPaths: [NAMES] }],
 ])('the rollback of %s', (_name, calls) => {
   test.each([
-    ['has the first of several pages', { ...TWO, NextToken: 'more' }, { 'SecretList.Each.Name': ['b', 'a'] }],
-    ['has no list if an entry lacks the field', { SecretList: [{}] }, {}],
-  ])('%s, and warns', async (_rule, response, outputs) => {
+    ['has no list if an entry lacks the field', () => ({ SecretList: [{}] }), {}],
+    [
+      'has the first page if the next one fails',
+      ({ parameters }: SimulatedCall) =>
+        parameters.NextToken ? { error: 'InvalidNextTokenException' } : { ...TWO, NextToken: 'more' },
+      { 'SecretList.Each.Name': ['b', 'a'] },
+    ],
+  ])('%s, and warns', async (_rule, respond, outputs) => {
     const resource = aResource();
     aws.respond = () => TWO;
     succeeded(await resource.create({ ...calls, rerunOn: ['1'] }));
-    aws.respond = () => response;
+    aws.respond = respond;
 
     const { status, rollback } = await resource.update({ ...calls, rerunOn: ['2'] });
 

@@ -11,7 +11,9 @@ test.each([
   ['restored-setting.md', 'log-retention', ['handler/index.py']],
 ])('the code in %s is that of examples/%s', (page, example, files) => {
   const source = dropIndentation(files.map((file) => read(`examples/${example}/${file}`)).join('\n'));
-  const blocks = parseCodeBlocks(read(`docs/recipes/${page}`)).filter(({ language }) => language !== 'sh');
+  const blocks = parseCodeBlocks(read(`docs/recipes/${page}`)).filter(({ language }) =>
+    files.some((file) => file.endsWith(`.${language}`)),
+  );
 
   expect(blocks).not.toEqual([]);
   for (const { code } of blocks) expect(source).toContain(dropIndentation(code));

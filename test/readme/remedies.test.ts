@@ -1,6 +1,6 @@
 /**
  * Follows the guide's remedies against lost data and stuck stacks. Where it can, a test also ignores the advice, to
- * show that it is needed. remedies-s3.test.ts has those for buckets.
+ * show that it is needed. The other remedies-*.test.ts have those for buckets, accounts and parallel writes.
  */
 import * as path from 'node:path';
 import { CfnResource, Duration, Stack } from 'aws-cdk-lib';

@@ -11,6 +11,8 @@ export interface Thing {
   readonly KeepsId?: 'yes';
   /** The type of request that gets a `FAILED` response. */
   readonly Fails?: 'Create' | 'Update' | '';
+  /** An Update responds without attributes. */
+  readonly OmitsData?: 'yes';
   /** How many seconds to wait before responding. */
   readonly Seconds?: string;
   /** Responds with a conditional PUT, and repeats it after each of these pauses in seconds, such as `0 10`. */
@@ -65,8 +67,9 @@ const pause = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds 
 exports.handler = async (event) => {
   const { requestPayload: request = event } = event;
   const { RequestType, RequestId, StackId, LogicalResourceId, PhysicalResourceId: old } = request;
-  const { Id = 'thing', KeepsId, Fails, Seconds = 0, Again, Throws, Value } = request.ResourceProperties;
+  const { Id = 'thing', KeepsId, Fails, OmitsData, Seconds = 0, Again, Throws, Value } = request.ResourceProperties;
   const isDelete = RequestType === 'Delete';
+  const hasData = !isDelete && !(OmitsData && RequestType === 'Update');
   const from = request.OldResourceProperties?.Id;
   if (LogicalResourceId === 'Thing') received.push({ type: RequestType, id: old, from, to: Id });
   if (Throws && !isDelete && request === event) throw new Error('as requested');
@@ -78,7 +81,7 @@ exports.handler = async (event) => {
       Reason: JSON.stringify({ RequestId }),
       PhysicalResourceId: old === undefined ? Id : isDelete || KeepsId ? old : Id + ' after ' + old,
       RequestId, StackId, LogicalResourceId,
-      Data: isDelete ? undefined : { Report: JSON.stringify({ Value, statuses, received, version: process.env.VERSION }) },
+      Data: hasData ? { Report: JSON.stringify({ Value, statuses, received, version: process.env.VERSION }) } : undefined,
     });
     return (await fetch(request.ResponseURL, { method: 'PUT', headers, body: Buffer.from(body) })).status;
   };

@@ -101,6 +101,22 @@ test.each([
 });
 
 test.each([
+  ['UPDATE_ROLLBACK_FAILED', "Vendor response doesn't contain Report attribute", 'failed'],
+  ['UPDATE_ROLLBACK_FAILED', 'Rate exceeded', undefined],
+  ['UPDATE_ROLLBACK_COMPLETE', 'There was no reverse Update', undefined],
+] as const)(
+  'a rollback that ends in %s after "%s" is read as %s',
+  async (StackStatus, ResourceStatusReason, reading) => {
+    const deploy = async () => ({ StackName: '', CreationTime: new Date(), StackStatus });
+    const events = async () => [
+      { StackId: '', StackName: '', EventId: '', Timestamp: new Date(), ResourceStatusReason },
+    ];
+
+    expect(await read('rollbackOutputs', { deploy, events })).toBe(reading);
+  },
+);
+
+test.each([
   ['task-code-express', 'UPDATE_COMPLETE', ['1', '2'], '', 'new'],
   ['task-code-express', 'UPDATE_COMPLETE', ['1', '1'], '', 'old'],
   ['task-new-id-express', 'UPDATE_FAILED', ['1', '2'], 'Replacement is not supported', 'rejected'],

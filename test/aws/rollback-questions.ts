@@ -45,6 +45,29 @@ export const ROLLBACK_QUESTIONS: readonly Question[] = [
     },
   },
   {
+    id: 'rollbackOutputs',
+    question: 'Does a rollback succeed if its Update omits an attribute that an output and another resource read?',
+    readings: { restored: 'yes', failed: 'no: the attribute is missing' },
+    // A lookup that fails in a rollback would get the stack stuck.
+    refutedBy: ['failed'],
+    local: 'restored',
+    ask: async (stack) => {
+      const Reader = { Value: { 'Fn::GetAtt': ['Thing', 'Report'] } };
+      await stack.deploy({ Thing: { KeepsId: 'yes', OmitsData: 'yes' }, Reader });
+      const { StackStatus } = await stack.deploy({ Thing: { KeepsId: 'yes', Fails: 'Update' }, Reader });
+      const events = await stack.events();
+      const missing = events.find(({ ResourceStatusReason = '' }) => /attribute/i.test(ResourceStatusReason));
+      const did = `ended in ${StackStatus}`;
+      if (StackStatus !== 'UPDATE_ROLLBACK_COMPLETE')
+        return missing ? { did: `${did}: ${missing.ResourceStatusReason}`, reading: 'failed' } : { did };
+      const isReverted = events.some(
+        ({ LogicalResourceId, ResourceStatus }) =>
+          LogicalResourceId === 'Thing' && ResourceStatus === 'UPDATE_COMPLETE',
+      );
+      return isReverted ? { did, reading: 'restored' } : { did: `${did}, without a reverse Update` };
+    },
+  },
+  {
     id: 'failedUpdateWithoutRollback',
     question: 'Does a reverse Update follow an Update that fails without rollback?',
     readings: { reverted: 'yes', kept: 'no' },

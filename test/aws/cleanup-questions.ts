@@ -27,8 +27,8 @@ async function look(StackName) {
   const { StackResourceSummaries } = await client.listStackResources({ StackName });
   return {
     status: Stacks[0].StackStatus,
-    template: JSON.parse(TemplateBody).Resources.Thing.Properties.Id,
-    listedId: StackResourceSummaries.find((one) => one.LogicalResourceId === 'Thing').PhysicalResourceId,
+    template: JSON.parse(TemplateBody).Resources.Thing?.Properties.Id,
+    listedId: StackResourceSummaries.find((one) => one.LogicalResourceId === 'Thing')?.PhysicalResourceId,
   };
 }
 
@@ -77,21 +77,41 @@ export const CLEANUP_QUESTIONS: readonly Question[] = SUBJECTS.flatMap(({ suffix
   })),
 );
 
+/** It is asked only in express mode, because AWS documents the status for other deployments. */
+export const CLEANUP_STATUS: Question = {
+  id: 'cleanupStatus',
+  question: "Does the stack's status report a cleanup during the Delete of a removed resource?",
+  readings: { reported: 'yes', unreported: 'no' },
+  // A renamed `AwsCall` would lose its thing.
+  refutedBy: ['unreported'],
+  local: 'reported',
+  ask: async (stack) => {
+    const withoutRollback = { rollback: false };
+    await stack.deployTemplate(buildTemplate('one'), withoutRollback);
+    await stack.deployTemplate(buildTemplate(undefined), withoutRollback);
+    const { status, error } = parseSeen(await stack.deployTemplate(buildWitness(undefined), withoutRollback));
+    if (status === undefined) return { did: `failed with ${error}` };
+    const isReported = status === 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS';
+    return { did: `returned ${status} during the Delete`, reading: isReported ? 'reported' : 'unreported' };
+  },
+};
+
 /** Replaces the thing `one` with `two`. A further resource then asks the function what it has seen. */
 async function watchCleanup(stack: ProbeStack, isRollback: boolean): Promise<Seen> {
   await stack.deployTemplate(buildTemplate('one'));
   const failing = isRollback ? { Next: buildResource({ Fails: 'yes' }, 'Thing') } : {};
   await stack.account.deploy(stack.name, JSON.stringify(buildTemplate('two', failing)));
-  const { Seen = '{}' } = await stack.deployTemplate({
-    ...buildTemplate(isRollback ? 'one' : 'two', { Witness: buildResource({}) }),
-    Outputs: { Seen: { Value: { 'Fn::GetAtt': ['Witness', 'Seen'] } } },
-  });
-  return JSON.parse(Seen);
+  return parseSeen(await stack.deployTemplate(buildWitness(isRollback ? 'one' : 'two')));
+}
+
+function parseSeen({ Seen = '{}' }: { readonly Seen?: string }): Seen {
+  const seen: Seen = JSON.parse(Seen);
+  if (seen.leaving === undefined) throw new Error('Lambda used a second execution environment. Try again.');
+  return seen;
 }
 
 function judge(seen: Seen, field: 'template' | 'listedId'): Answer {
   const { leaving, status, error, [field]: found } = seen;
-  if (leaving === undefined) throw new Error('Lambda used a second execution environment. Try again.');
   if (error !== undefined) return { did: `failed with ${error}`, reading: /Denied/.test(error) ? 'denied' : undefined };
   const did = `returned "${found}" during the Delete of "${leaving}", in ${status}`;
   if (!status?.endsWith('CLEANUP_IN_PROGRESS')) return { did };
@@ -103,13 +123,21 @@ function buildResource(properties: object, DependsOn?: string): object {
   return { Type: 'Custom::Probe', DependsOn, Properties: { ...common, ...properties } };
 }
 
-function buildTemplate(Id: string, others: object = {}): object {
+function buildWitness(Id: string | undefined): object {
+  return {
+    ...buildTemplate(Id, { Witness: buildResource({}) }),
+    Outputs: { Seen: { Value: { 'Fn::GetAtt': ['Witness', 'Seen'] } } },
+  };
+}
+
+/** @param Id undefined removes `Thing` */
+function buildTemplate(Id: string | undefined, others: object = {}): object {
   const Action = ['DescribeStacks', 'GetTemplate', 'ListStackResources'].map((name) => `cloudformation:${name}`);
   return {
     Resources: {
       ...buildRoleAndLogs({ Action, Resource: { Ref: 'AWS::StackId' } }),
       Function: buildFunction({ Code: { ZipFile: CODE } }),
-      Thing: buildResource({ Id }),
+      ...(Id === undefined ? {} : { Thing: buildResource({ Id }) }),
       ...others,
     },
   };

@@ -7,6 +7,7 @@ import { SimulatedAccount } from './simulated-account';
 // rollback-questions.integration.test.ts covers the other questions that are asked in both modes.
 const IDS = [
   'retriedCreateExpress',
+  'cleanupStatusExpress',
   'newDestinationExpress',
   'updatedFunctionExpress',
   'continuedRollbackExpress',

@@ -3,6 +3,7 @@
  *
  * @see https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cloudformation-express-mode.html
  */
+import { CLEANUP_STATUS } from './cleanup-questions';
 import type { ProbeStack } from './probe';
 import { type Answer, GAPS, type Question } from './question';
 import { ROLLBACK_QUESTIONS } from './rollback-questions';
@@ -17,6 +18,7 @@ const WITHOUT_ROLLBACK = [
 ];
 
 const ONLY_IN_EXPRESS_MODE: readonly Question[] = [
+  CLEANUP_STATUS,
   {
     id: 'newDestination',
     question: 'Does a destination work right after its policy was attached?',

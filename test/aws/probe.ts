@@ -133,8 +133,12 @@ export class ProbeStack {
   }
 
   /** Creates or updates it with any template. @returns its outputs */
-  async deployTemplate(template: object): Promise<Readonly<Partial<Record<string, string>>>> {
-    const { StackStatus, Outputs = [] } = await this.account.deploy(this.name, JSON.stringify(template));
+  async deployTemplate(
+    template: object,
+    { rollback }: Pick<ProbeOptions, 'rollback'> = {},
+  ): Promise<Readonly<Partial<Record<string, string>>>> {
+    const options = { rollback, express: this.express };
+    const { StackStatus, Outputs = [] } = await this.account.deploy(this.name, JSON.stringify(template), options);
     if (StackStatus !== 'CREATE_COMPLETE' && StackStatus !== 'UPDATE_COMPLETE')
       throw new Error(await this.firstFailure());
     return Object.fromEntries(Outputs.map(({ OutputKey, OutputValue }) => [OutputKey, OutputValue]));

@@ -101,6 +101,16 @@ test.each([
 });
 
 test.each([
+  [{ status: 'UPDATE_IN_PROGRESS' }, 'unreported'],
+  [{ error: 'AccessDenied' }, undefined],
+])('a Delete in express mode that has seen %j is read as %s', async (seen, reading) => {
+  const Seen = JSON.stringify({ leaving: 'one', ...seen });
+  jest.spyOn(ProbeStack.prototype, 'deployTemplate').mockResolvedValue({ Seen });
+
+  expect(await read('cleanupStatusExpress', {})).toBe(reading);
+});
+
+test.each([
   ['UPDATE_ROLLBACK_FAILED', "Vendor response doesn't contain Report attribute", 'failed'],
   ['UPDATE_ROLLBACK_FAILED', 'Rate exceeded', undefined],
   ['UPDATE_ROLLBACK_COMPLETE', 'There was no reverse Update', undefined],

@@ -86,9 +86,11 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       log: (line) => {
         if (!('functionName' in line)) return reporter.log(line);
         places.observe(line);
-        for (const logicalId of parseHandover(line)) settled.add(logicalId);
+        const handover = parseHandover(line);
+        for (const logicalId of handover?.logicalIds ?? []) settled.add(logicalId);
         const warning = warnings.observe(line);
         if (operation.logs) reporter.log(line);
+        else if (handover !== undefined) reporter.log({ ...line, message: `note: ${handover.message}` });
         else if (warning !== undefined) reporter.warning(warning);
       },
     },

@@ -6,10 +6,16 @@ import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-
 import { toRecord, tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 
-/** Returns both `AwsCall`s, if the line reports that one has left its thing to the other (lambda/aws-call/holders.ts). */
-export function parseHandover({ message }: LogLine): readonly string[] {
-  const { holder, leaving } = toRecord(tryParseJson(message));
-  return typeof holder === 'string' && typeof leaving === 'string' ? [holder, leaving] : [];
+/** One `AwsCall` has left its thing to another (lambda/aws-call/holders.ts). */
+export interface Handover {
+  readonly message: string;
+  readonly logicalIds: readonly string[];
+}
+
+export function parseHandover(line: LogLine): Handover | undefined {
+  const { message, holder, leaving } = toRecord(tryParseJson(line.message));
+  if (typeof message !== 'string' || typeof holder !== 'string' || typeof leaving !== 'string') return undefined;
+  return { message, logicalIds: [holder, leaving] };
 }
 
 /** @param settled the resources whose thing is known to have been handed over */

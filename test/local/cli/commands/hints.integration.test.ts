@@ -95,7 +95,8 @@ test('a renamed AwsCall gets a hint only if its onDelete was sent', async () => 
     const kept = await deploy('Second', 'db');
     const lost = await deploy('Third', 'db', 30);
 
-    expect(kept).toContain('warning: onDelete was skipped, because Second');
+    expect(kept).toContain('note: onDelete was skipped, because Second');
+    expect(kept).not.toContain('warning:');
     expect(kept).not.toContain('hint:');
     expect(lost).toMatch(/hint: Created: Third\w+[.] Deleted: Second\w+[.] If/);
     expect(aws.actions.filter((action) => action === 'DeleteSecret')).toHaveLength(1);

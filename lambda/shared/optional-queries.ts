@@ -26,7 +26,9 @@ export function isTemporary(error: unknown): boolean {
 /** @param actions the IAM actions of the queries */
 export function describeFix(error: unknown, actions: string): string {
   if (isAuthorizationError(error)) return `Allow the function to call ${actions} on this stack.`;
-  if (error instanceof TemplateIsNotJson) return 'Deploy the template as JSON, as cdk deploy does.';
+  if (error instanceof TemplateIsNotJson) {
+    return 'Deploy the template as JSON. The CDK sends YAML with the legacy synthesizer, and in cdk import and cdk orphan.';
+  }
   const hasResponded = !Number.isNaN(readStatus(error));
   return hasResponded
     ? 'CloudFormation has responded with an error.'

@@ -164,7 +164,10 @@ export async function listResources(query: StackQuery): Promise<ReadonlyMap<stri
   );
 }
 
-/** The CDK deploys JSON, but people also deploy the YAML that `cdk synth` prints. */
+/**
+ * The CDK's CLI sends YAML with the legacy synthesizer, and in `cdk import` and `cdk orphan` (`makeBodyParameter` in
+ * https://github.com/aws/aws-cdk-cli). People also deploy the YAML that `cdk synth` prints.
+ */
 export class TemplateIsNotJson extends Error {}
 
 /**

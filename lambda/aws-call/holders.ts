@@ -9,11 +9,14 @@
  * | CloudFormation does not report a cleanup, or cannot be asked            | runs                           |
  * | a further query fails                                                   | ../shared/optional-queries.ts  |
  * | a remaining resource has the same request, and no other `identity`      | is skipped                     |
- * | otherwise, also if a value of that request is unknown                   | runs                           |
+ * | one has the same non-empty `identity`, and only unknown values differ   | is not sent: the Delete fails  |
+ * | otherwise                                                               | runs                           |
+ *
+ * A Delete that fails in a cleanup does not fail the deployment, and shows the doubt in the stack's events.
  */
 import { isSameRequest, isSameValue } from './compare';
 import { parseOldCalls } from './properties';
-import { evaluate, listRemaining, type Expressions, type Remaining } from './remaining';
+import { assumeUnknownValues, evaluate, listRemaining, type Expressions, type Remaining } from './remaining';
 import type { Run } from './send';
 import { identifyDeclared } from './update/declared';
 import { stripIdSuffix } from '../../src/wire';
@@ -29,11 +32,15 @@ import { toRecord } from '../shared/values';
 
 const ACTIONS = 'cloudformation:DescribeStacks, GetTemplate and ListStackResources';
 const UNKNOWN_HOLDER = 'Cannot determine whether another resource holds the thing';
+const BEYOND_ASCII = /\P{ASCII}/gu;
+
+/** Whether a remaining resource holds the thing. */
+type Holding = 'yes' | 'probably' | 'no';
 
 /**
  * Whether a Delete must leave the thing alone. The log then names the resource that holds it.
  *
- * @throws if CloudFormation has reported a cleanup, and then fails temporarily. A Delete that fails there only orphans
+ * @throws in a cleanup, if another resource probably holds the thing, or a query fails temporarily
  */
 export async function isHeldByAnother(request: ResourceRequest, calls: SentCalls, run: Run): Promise<boolean> {
   const { stackId, logicalResourceId, requestType } = request;
@@ -62,30 +69,46 @@ export async function isHeldByAnother(request: ResourceRequest, calls: SentCalls
     run.log.warn(`${UNKNOWN_HOLDER}, so onDelete is sent. ${describeFix(error, ACTIONS)}`, { error });
     return false;
   }
-  const holder = others.find((other) => holds(other, calls, run));
-  if (holder !== undefined)
-    run.log.warn(describeSkip(holder, cleanup), { holder: holder.logicalId, leaving: logicalResourceId });
-  return holder !== undefined;
+  const holder = others.find((other) => checkHolding(other, calls, run) === 'yes');
+  if (holder !== undefined) {
+    run.log.info(describeSkip(holder, cleanup), { holder: holder.logicalId, leaving: logicalResourceId });
+    return true;
+  }
+  const probableHolder = others.find((other) => checkHolding(other, calls, run) === 'probably');
+  if (probableHolder !== undefined) throw new Error(describeDoubt(probableHolder));
+  return false;
 }
 
-function holds(other: Remaining, calls: SentCalls, run: Run): boolean {
+function checkHolding(other: Remaining, calls: SentCalls, run: Run): Holding {
   // If the fingerprint in the other's physical ID fits this resource's `identity`, both have these values.
   const fits = calls.identity !== undefined && hasFingerprint(other, identifyDeclared(calls, other.stackId));
   const shared = fits ? (calls.identity ?? []) : [];
   const known = new Map([...revealExpressions(other.properties.identity, shared), ...other.known]);
   const { identity, delete: remove } = restoreProperties(evaluate(other.properties, known));
   const isSameIdentity = isSameValue(garble(identity, shared), garble(calls.identity, shared));
-  if (identity !== undefined && calls.identity !== undefined && !isSameIdentity) return false;
+  if (identity !== undefined && calls.identity !== undefined && !isSameIdentity) return 'no';
 
+  const theirId = toThingId(stripIdSuffix(other.physicalId));
+  const isSame = (theirs: unknown, ours: unknown): boolean => {
+    const theirRequest = toRequest(theirs, { ...run, id: theirId }, shared);
+    return theirRequest !== undefined && isSameRequest(theirRequest, toRequest(ours, run, shared), other.stackId);
+  };
+  if (isSame(remove, calls.delete)) return 'yes';
+
+  // Without a value in `identity`, calls that differ only in an ARN are an ordinary list.
+  if (!isSameIdentity || (calls.identity ?? []).length === 0) return 'no';
+  const ours = garbleAll(calls.delete);
+  return isSame(assumeUnknownValues(garbleAll(remove), ours), ours) ? 'probably' : 'no';
+}
+
+/** @returns undefined if the call is invalid */
+function toRequest(remove: unknown, run: Run, shared: readonly unknown[]): SentCall | undefined {
   // The other members do not count for the request, and may have unknown values.
   const { service, action, parameters, region, assumedRoleArn } = toRecord(remove);
-  const theirs = parseOldCalls({ delete: { service, action, parameters, region, assumedRoleArn } }).delete;
+  const call = parseOldCalls({ delete: { service, action, parameters, region, assumedRoleArn } }).delete;
   // Only a `waitFor` can refer to a field, so such a request can never be sent.
-  if (theirs === undefined || listReferencedFields(theirs).length > 0) return false;
-  const complete = (call: SentCall | undefined, id: string | undefined): SentCall | undefined =>
-    call && { ...call, parameters: toRecord(garble(fill(call.parameters, { ...run, id }), shared)) };
-  const theirId = toThingId(stripIdSuffix(other.physicalId));
-  return isSameRequest(complete(theirs, theirId), complete(calls.delete, run.id), other.stackId);
+  if (call === undefined || listReferencedFields(call).length > 0) return undefined;
+  return { ...call, parameters: toRecord(garble(fill(call.parameters, run), shared)) };
 }
 
 /** Gives the expressions in a template's `identity`, such as an `Fn::GetAtt` or a dynamic reference, their values. */
@@ -107,8 +130,21 @@ function garble(value: unknown, strings: readonly unknown[]): unknown {
   const json = strings
     .map((one) => JSON.stringify(String(one)).slice(1, -1))
     .sort((one, other) => other.length - one.length)
-    .reduce((whole, one) => whole.split(one).join(one.replace(/\P{ASCII}/gu, '?')), JSON.stringify(value ?? null));
+    .reduce((whole, one) => whole.split(one).join(one.replace(BEYOND_ASCII, '?')), JSON.stringify(value ?? null));
   return JSON.parse(json);
+}
+
+/** Values that are equal afterwards may still differ, so this can only raise a doubt. */
+function garbleAll(value: unknown): unknown {
+  return JSON.parse(JSON.stringify(value ?? null).replace(BEYOND_ASCII, '?'));
+}
+
+function describeDoubt({ logicalId }: Remaining): string {
+  return (
+    `The thing was kept, because ${logicalId} probably uses it. After a rename or a new order, nothing needs doing. ` +
+    'Both have the same identity, and their onDelete differs only in values that cannot be read, such as ' +
+    'attributes. If they mean different things, delete this one yourself, and give each an identity of its own.'
+  );
 }
 
 /** A rollback sends the remaining resource no request, so nothing restores the values that the leaving one has sent. */

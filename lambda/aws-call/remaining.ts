@@ -76,6 +76,35 @@ export function evaluate(value: unknown, known: Expressions): unknown {
   return (Array.isArray(operands) ? applyFunction(name, operands) : undefined) ?? Object.fromEntries(members);
 }
 
+/** Replaces each expression that `evaluate` has left with the request's value in that place, if it may be that value. */
+export function assumeUnknownValues(evaluated: unknown, requested: unknown): unknown {
+  if (isUnknown(evaluated)) {
+    const mayBeRequested = listKnownParts(evaluated).every((part) => String(requested).includes(part));
+    return mayBeRequested ? requested : evaluated;
+  }
+  if (Array.isArray(evaluated)) {
+    const elements: readonly unknown[] = Array.isArray(requested) ? requested : [];
+    return evaluated.map((element: unknown, index) => assumeUnknownValues(element, elements[index]));
+  }
+  if (!isRecord(evaluated)) return evaluated;
+  const members = toRecord(requested);
+  return Object.fromEntries(
+    Object.entries(evaluated).map(([name, member]) => [name, assumeUnknownValues(member, members[name])]),
+  );
+}
+
+/** Whether this is an intrinsic function, or a string with a dynamic reference. */
+function isUnknown(value: unknown): boolean {
+  if (typeof value === 'string') return value.includes('{{resolve:');
+  return Object.keys(toRecord(value)).some((name) => name === 'Ref' || name.startsWith('Fn::'));
+}
+
+/** Lists the strings that an `Fn::Join` has beside its unknown values. */
+function listKnownParts(expression: unknown): string[] {
+  const [, ...parts] = [toRecord(expression)['Fn::Join']].flat(2);
+  return parts.filter((part) => typeof part === 'string').filter((part) => !isUnknown(part));
+}
+
 /** The functions with which the CDK builds a string, and takes a part of an ARN or of a physical ID. */
 function applyFunction(name: string | undefined, [first, second]: readonly unknown[]): unknown {
   const isString = (value: unknown): value is string => typeof value === 'string';

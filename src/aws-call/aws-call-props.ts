@@ -11,7 +11,8 @@ export interface AwsCallProps extends SharedFunctionProps {
    *
    * When one of them changes, or the thing's region or account, `onCreate` creates a new thing and `onDelete` deletes
    * the old one. Any other change of what `onUpdate` sends runs that call. List a tenant's name, for example, and not
-   * its plan. To add `identity` to a deployed resource, or to change the number of its values, deploy that on its own.
+   * its plan. Never list a secret, a role or a token that the call merely uses, because a new one would delete the
+   * thing. To add `identity` to a deployed resource, or to change the number of its values, deploy that on its own.
    *
    * The old thing is also deleted if `onDelete` goes by the physical ID, and the response of `onUpdate` has a new one,
    * as for a layer version. To keep old things, set `removalPolicy`.
@@ -41,6 +42,8 @@ export interface AwsCallProps extends SharedFunctionProps {
    *
    * It is skipped if another `AwsCall` that remains in the stack has the same request, as after you rename the
    * construct. That resource sends it when it leaves. To send it for each, add a value of its own to each `identity`.
+   * If one with the same `identity` differs only in attributes, the Delete fails and sends nothing, and the deployment
+   * still completes.
    *
    * @default - nothing is called
    */

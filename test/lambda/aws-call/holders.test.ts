@@ -59,7 +59,9 @@ async function deleteResource(surroundings: Surroundings, own: object = OWN) {
   const { status: result, reason, logs } = await resource.delete();
 
   const warnings = logs.filter(({ level }) => level === 'warn').map(({ message }) => message);
-  return { result, reason, isSent: aws.actions.includes('DeleteSecret'), warning: warnings.at(-1), sleptMs };
+  const note = logs.find(({ level, message }) => level === 'info' && message.includes('skipped'))?.message;
+  const isSent = aws.actions.includes('DeleteSecret');
+  return { result, reason, isSent, warning: warnings.at(-1), note, sleptMs };
 }
 
 const SKIPPED = { result: 'SUCCESS', isSent: false };
@@ -69,14 +71,15 @@ const join = (...parts: unknown[]) => ({ 'Fn::Join': ['', parts] });
 test('the log of a skip names the holder', async () => {
   expect(await deleteResource({})).toMatchObject({
     ...SKIPPED,
-    warning: 'onDelete was skipped, because Other holds the thing, and has the same onDelete.',
+    warning: undefined,
+    note: 'onDelete was skipped, because Other holds the thing, and has the same onDelete.',
   });
 });
 
 test('in a rollback, it also names rerunOn', async () => {
   expect(await deleteResource({ status: 'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS' })).toMatchObject({
     ...SKIPPED,
-    warning: expect.stringMatching(/because Other holds the thing.* give Other a new value in rerunOn/),
+    note: expect.stringMatching(/because Other holds the thing.* give Other a new value in rerunOn/),
   });
 });
 
@@ -127,6 +130,49 @@ test.each<[string, Surroundings]>([
   ],
 ])('a resource with %s does not hold it', async (_, surroundings) => {
   expect(await deleteResource(surroundings)).toMatchObject({ ...SENT, warning: undefined });
+});
+
+describe('beside a resource with the same identity', () => {
+  const ATTRIBUTE = { 'Fn::GetAtt': ['Secret', 'Name'] };
+  const withDelete = (call: object, identity = ['db']) => ({ identity, delete: call });
+
+  test.each<[string, object, object]>([
+    ['an attribute', remove(ATTRIBUTE), remove('db')],
+    ['an import, joined with a string', remove(join({ 'Fn::ImportValue': 'stage' }, '/db')), remove('prod/db')],
+    ['a dynamic reference', remove('{{resolve:ssm:/name}}'), remove('db')],
+    ['a parameter with NoEcho', remove({ Ref: 'Hidden' }), remove('db')],
+    ['a region', remove('db', { region: { 'Fn::ImportValue': 'region' } }), remove('db')],
+    ['a character that GetTemplate garbles', remove('gr?n'), remove('grün')],
+    ['an attribute beside such a character', remove(join('gr?n/', ATTRIBUTE)), remove('grün/db')],
+  ])('the Delete fails, and sends nothing, if only %s may differ', async (_, theirs, ours) => {
+    expect(await deleteResource({ other: withDelete(theirs) }, withDelete(ours))).toMatchObject({
+      result: 'FAILED',
+      isSent: false,
+      reason: expect.stringMatching(
+        /returned: The thing was kept, because Other probably uses it. After a rename .*nothing/,
+      ),
+    });
+  });
+
+  test.each<[string, object, object]>([
+    ['a literal', remove(ATTRIBUTE, { region: 'sa-east-1' }), remove('db')],
+    ['a string beside an attribute', remove(join(ATTRIBUTE, '/cache')), remove('prod/db')],
+    ['a parameter that only one has', remove('', { parameters: { SecretId: ATTRIBUTE, Forced: 'yes' } }), remove('db')],
+  ])('onDelete is sent if %s differs', async (_, theirs, ours) => {
+    expect(await deleteResource({ other: withDelete(theirs) }, withDelete(ours))).toMatchObject(SENT);
+  });
+
+  test('onDelete is sent if that identity is empty', async () => {
+    const other = withDelete(remove(ATTRIBUTE), []);
+
+    expect(await deleteResource({ other }, withDelete(remove('db'), []))).toMatchObject(SENT);
+  });
+
+  test('a doubt does not block the deletion of the stack', async () => {
+    const other = withDelete(remove(ATTRIBUTE));
+
+    expect(await deleteResource({ other, status: 'DELETE_IN_PROGRESS' })).toMatchObject(SENT);
+  });
 });
 
 describe('if a query fails', () => {

@@ -13,7 +13,9 @@ let deleted: string[];
 
 beforeAll(async () => {
   aws = await SimulatedAws.start();
-  aws.respond = ({ action, parameters: { Item, Key, SecretId } }) => {
+  aws.respond = ({ action, parameters: { Item, Key, SecretId, Statement } }) => {
+    if (Statement === 'upsert bob') rows.set('bob', 'user');
+    if (Statement === 'drop bob' && rows.delete('bob')) deleted.push('bob');
     if (action === 'PutItem') rows.set(Item.id.S, Item.plan.S);
     if (action.startsWith('Delete') && rows.delete(SecretId ?? Key.id.S)) deleted.push(SecretId ?? Key.id.S);
     if (action !== 'CreateSecret') return {};
@@ -107,6 +109,63 @@ test('an attribute in onDelete counts for a resource that was created with it in
   expect(await deploy(declare('Customer', true))).toEqual([]);
   expect(await deploy(declare('Client', true), true)).toEqual([]);
   expect(await deploy(() => {})).toEqual(['blue']);
+});
+
+test('with an attribute outside identity, a numbered list keeps its rows, and loses only a removed one', async () => {
+  const list =
+    (...names: string[]) =>
+    (stack: Stack) => {
+      const table = aTable(stack).getAtt('Arn').toString();
+      names.forEach((name, index) => addRow(stack, `Tenant${index}`, name, { table }));
+    };
+  await deploy(list('blue', 'green'));
+
+  expect(await deploy(list('red', 'blue', 'green'), true)).toEqual(['red']);
+  expect(await deploy(list('red', 'blue', 'green'))).toEqual([]);
+  expect(await deploy(list('blue', 'green'))).toEqual(['red']);
+
+  await cloudFormation?.destroy();
+  expect([...rows]).toEqual([]);
+});
+
+test('of two calls with one identity and different attributes, one is deleted once identity has what differs', async () => {
+  const declare = (ids: string[], isDistinct: boolean) => (stack: Stack) => {
+    for (const id of ids) {
+      const table = new CfnResource(stack, `${id}Table`, { type: 'AWS::DynamoDB::Table' }).getAtt('Arn').toString();
+      addRow(stack, id, 'blue', { table, identity: isDistinct ? ['blue', table] : ['blue'] });
+    }
+  };
+  await deploy(declare(['First', 'Second', 'Third'], false));
+  expect(await deploy(declare(['First', 'Second'], false))).toEqual([]);
+
+  expect(await deploy(declare(['First', 'Second'], true))).toEqual([]);
+  expect(await deploy(declare(['First'], true))).toEqual(['blue']);
+});
+
+test.each([
+  ['has left identity in a deployment of its own keeps the thing', true, []],
+  ['is still in identity deletes the thing', false, ['bob']],
+])('a change of a secret that %s', async (_, followsUpgradePage, lost) => {
+  const declare = (id: string, secretId: string, isListed: boolean) => (stack: Stack) => {
+    const secret = new CfnResource(stack, secretId, { type: 'AWS::SecretsManager::Secret' }).getAtt('Arn').toString();
+    // It stands for the Data API of RDS, which logs in with the secret.
+    const run = (Statement: string) => ({
+      service: 'DynamoDB',
+      action: 'executeStatement',
+      parameters: { Statement, Parameters: [{ S: secret }] },
+    });
+    const identity = isListed ? ['bob', secret] : ['bob'];
+    new AwsCall(stack, id, { identity, onUpdate: run('upsert bob'), onDelete: run('drop bob'), resources: ['*'] });
+  };
+  await deploy(declare('User', 'Secret', true));
+  if (followsUpgradePage) expect(await deploy(declare('User', 'Secret', false))).toEqual([]);
+
+  expect(await deploy(declare('User', 'OtherSecret', !followsUpgradePage))).toEqual(lost);
+
+  if (!followsUpgradePage) return;
+  expect(await deploy(declare('Renamed', 'OtherSecret', false), true)).toEqual([]);
+  expect(await deploy(declare('Renamed', 'OtherSecret', false))).toEqual([]);
+  expect(await deploy(() => {})).toEqual(['bob']);
 });
 
 test('a rename inside a nested stack keeps its row, with values from the parent', async () => {

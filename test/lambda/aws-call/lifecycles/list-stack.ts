@@ -1,8 +1,9 @@
 /** A stack with several `AwsCall`s, whose requests it sends one after the other. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Shape } from './shapes';
+import { HOST, type Shape } from './shapes';
 import { CLEANUP, cloudFormation, Provider, ROLLBACK_CLEANUP, toLogicalId, type Resource, type Result } from './stack';
 import { renderProperties } from './templates';
+import { toRecord } from '../../../../lambda/shared/values';
 
 export interface Readings {
   readonly isCold: boolean;
@@ -10,6 +11,8 @@ export interface Readings {
   readonly listedId: 'remaining' | 'leaving';
   /** CloudFormation deletes independent resources in any order. */
   readonly deletesBackwards: boolean;
+  /** Whether the template has the host and the region of `onDelete` as attributes, which `identity` lacks. */
+  readonly hasAttributes: boolean;
 }
 
 export class ListStack {
@@ -70,7 +73,8 @@ export class ListStack {
     // Of two entries with one logical ID, the last counts.
     const all = this.readings.listedId === 'remaining' ? [...leaving, ...remaining] : [...remaining, ...leaving];
     const listed = [...new Map(all.map((one) => [toLogicalId(one), one])).values()];
-    Object.assign(cloudFormation, { status, template: remaining, listed });
+    const template = this.readings.hasAttributes ? remaining.map(withAttributes) : remaining;
+    Object.assign(cloudFormation, { status, template, listed });
     this.resources = remaining;
     await this.deleteAll(leaving);
   }
@@ -84,6 +88,17 @@ export class ListStack {
     }
     return reasons;
   }
+}
+
+function withAttributes(resource: Resource): Resource {
+  const attribute = { 'Fn::GetAtt': ['Host', 'Name'] };
+  const toExpression = (name: string, value: unknown): unknown => {
+    if (name === 'region' || value === HOST) return attribute;
+    const [before, after] = typeof value === 'string' ? value.split(HOST) : [];
+    return after === undefined ? value : { 'Fn::Join': ['', [before, attribute, after]] };
+  };
+  const remove = toRecord(JSON.parse(JSON.stringify(resource.properties.delete), toExpression));
+  return { ...resource, properties: { ...resource.properties, delete: remove } };
 }
 
 function findResource(resources: readonly Resource[], wanted: Pick<Resource, 'shape'>): Resource | undefined {

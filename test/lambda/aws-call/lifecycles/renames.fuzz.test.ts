@@ -24,6 +24,8 @@ const CEILINGS = {
   'lost-with-edited-delete': 7.5,
   // The creation ignores "already exists", and the rollback's execution environment does not know whether it has.
   'orphan-may-be-adopted': 13,
+  // A rename also changes an attribute in `onDelete`, so the Delete takes the other thing for its own, and fails.
+  'orphan-in-doubt': 30,
 };
 type Exception = keyof typeof CEILINGS;
 
@@ -32,6 +34,7 @@ interface Entry {
   readonly constructId: string;
   readonly name: string;
   readonly setting: string;
+  readonly region?: string;
 }
 
 interface Step {
@@ -58,6 +61,11 @@ const renumber = (things: readonly Omit<Entry, 'constructId'>[]): Entry[] =>
 const EDITS = {
   rename: (entries, at, step) =>
     entries.map((one, index) => (index === at ? { ...one, constructId: `Step${step}` } : one)),
+  // Only secrets have a region, so for other things, this is a plain rename.
+  'rename and move': (entries, at, step) =>
+    entries.map((one, index) =>
+      index === at ? { ...one, constructId: `Step${step}`, region: one.region && `eu-west-${step + 1}` } : one,
+    ),
   swap: (entries) => entries.map(({ constructId }, index) => ({ ...(entries.at(index - 1) as Entry), constructId })),
   remove: (entries, at) => entries.filter((_, index) => index !== at),
   'remove and renumber': (entries, at) => renumber(entries.filter((_, index) => index !== at)),
@@ -85,10 +93,11 @@ const lifecycles: fc.Arbitrary<Lifecycle> = fc.record({
   isCold: fc.boolean(),
   listedId: fc.constantFrom<Readings['listedId'][]>('remaining', 'remaining', 'leaving'),
   deletesBackwards: fc.boolean(),
+  hasAttributes: fc.boolean(),
 });
 
 async function play(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Promise<void> {
-  const { shape, steps, access, isCold, listedId } = lifecycle;
+  const { shape, steps, access, isCold, listedId, hasAttributes } = lifecycle;
   const account = (Account.current = new Account(access));
   const stack = new ListStack(lifecycle);
   const story = [JSON.stringify(lifecycle)];
@@ -106,7 +115,8 @@ async function play(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Pr
   };
   const repeatsValue = /record|label/.test(shape.family);
 
-  let entries = renumber(NAMES.slice(0, 2).map((name) => ({ name, setting: shape.setting })));
+  const region = shape.family === 'secret' ? 'sa-east-1' : undefined;
+  let entries = renumber(NAMES.slice(0, 2).map((name) => ({ name, setting: shape.setting, region })));
   expectThat((await deploy(entries)).status === 'deployed', 'The first deployment has failed.');
   for (const [index, step] of steps.entries()) {
     const at = step.position % entries.length;
@@ -135,7 +145,11 @@ async function play(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Pr
     if (status === 'deployed') entries = edited;
     for (const name of [...account.things.keys()].filter((one) => !declared.includes(one))) {
       const mayBeAdopted = shape.adopts && isCold && status === 'rolled back';
-      expectThat(exceptions.applyIf('orphan-may-be-adopted', mayBeAdopted), `"${name}" is orphaned.`);
+      const isMoved = step.edit === 'rename and move' && name.endsWith(`/${target?.name}`);
+      const isAccepted =
+        exceptions.applyIf('orphan-in-doubt', hasAttributes && access === 'granted' && isMoved) ||
+        exceptions.applyIf('orphan-may-be-adopted', mayBeAdopted);
+      expectThat(isAccepted, `"${name}" is orphaned.`);
       account.things.delete(name);
     }
   }

@@ -81,7 +81,7 @@ export function describeStack(scope: Construct): iam.PolicyStatement[] {
  * @see https://docs.aws.amazon.com/kms/latest/developerguide/conditions-kms.html
  */
 export function grantAsset(resource: TypedCustomResource, asset: assets.Asset): void {
-  const extension = path.extname(asset.assetPath);
+  const extension = asset.isFile ? path.extname(asset.assetPath) : '.zip';
   // The CDK stages a file without an extension as `asset.<hash>`.
   const hasExtension = extension !== '' && extension !== `.${asset.assetHash}`;
   const statements = hasExtension ? readByExtension(resource, asset, extension) : readByKey(resource, asset);

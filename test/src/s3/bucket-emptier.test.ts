@@ -104,6 +104,24 @@ test("cdk-nag 2 gets a pattern for the bucket's objects, so that no Metadata cha
   expect(isAcknowledged('Resource::*')).toBe(false);
 });
 
+test('no DependsOn changes its order when the bucket is renamed, which cdk refactor would reject', () => {
+  const listDependencies = (id: string): string => {
+    const stack = aStack();
+    const bucket = new s3.Bucket(stack, id, { removalPolicy: RemovalPolicy.DESTROY });
+    new BucketEmptier(stack, 'Emptier', { bucket });
+    new BucketFolder(stack, 'Pages', { bucket, path: __dirname });
+    const { Resources } = Template.fromStack(stack).toJSON();
+    const policies = Object.values<{ DependsOn?: string[] }>(Resources).map(({ DependsOn = [] }) =>
+      DependsOn.map((logicalId) => Resources[logicalId].Properties?.PolicyDocument),
+    );
+    return JSON.stringify(policies).replaceAll(stack.resolve(bucket.bucketName).Ref, 'Bucket');
+  };
+
+  const orders = ['Files', 'Renamed', 'Assets', 'Uploads', 'Site'].map(listDependencies);
+
+  expect(new Set(orders).size).toBe(1);
+});
+
 test("the bucket's own policy is deleted before the bucket is emptied, even if it was added later", () => {
   const stack = aStack();
   const bucket = aBucket(stack);

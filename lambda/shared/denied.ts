@@ -77,10 +77,12 @@ export function isAuthorizationError(error: unknown): boolean {
 /** S3 reports Object Lock as a denial, although no permission overrides it. */
 export const LOCKED = /object lock|WORM protected/i;
 
+/** Whether the function has its role from an emulator, where a policy applies at once. */
+export const isDenialFinal = (): boolean => process.env[LOCAL_ROLE_VARIABLE] !== undefined;
+
 /** A new permission can take a while to propagate, but it never overrides an explicit deny. */
 export function mayBeAllowedLater(error: unknown): boolean {
-  // In an emulator, a policy applies at once.
-  if (process.env[LOCAL_ROLE_VARIABLE] !== undefined) return false;
+  if (isDenialFinal()) return false;
   const message = String(toRecord(error).message);
   return isAuthorizationError(error) && !/explicit deny/i.test(message) && !LOCKED.test(message);
 }

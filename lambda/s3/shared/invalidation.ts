@@ -9,6 +9,7 @@ import type { CacheBehavior, CloudFront, DistributionConfig } from '@aws-sdk/cli
 import type { StackView } from './stack-view';
 import type { FolderProperties } from '../../../src/wire/s3';
 import type { ResourceRequest } from '../../runtime';
+import { isDenialFinal } from '../../shared/denied';
 import { toRecord } from '../../shared/values';
 
 /** Loads Lambda's own SDK on first use, because not every resource has a distribution. */
@@ -101,7 +102,7 @@ async function send(
 function classify(error: unknown): 'transient' | 'denied' | 'permanent' {
   const { name, code, $metadata } = toRecord(error);
   const status = Number(toRecord($metadata).httpStatusCode);
-  if (status === 403) return 'denied';
+  if (status === 403) return isDenialFinal() ? 'permanent' : 'denied';
   const isBusy = status >= 500 || status === 429 || /Throttl|TooMany|Timeout/.test(String(name));
   // Node.js reports a broken connection with a code such as ECONNRESET.
   return isBusy || /^E[A-Z_]+$/.test(String(code)) ? 'transient' : 'permanent';

@@ -97,6 +97,17 @@ test.each([
   expect([await folder.rollBack(), await folder.delete()]).toMatchObject([SUCCESS, SUCCESS]);
 });
 
+test('with a role from an emulator, where a policy applies at once, a denial is not retried', async () => {
+  const folder = await aSite();
+  let failures = 0;
+  cloudFront.failure = () => ((failures += 1) === 1 ? [403, 'AccessDenied'] : undefined);
+  process.env.CUSTOM_RESOURCE_KIT_ROLE = 'arn:aws:iam::000000000000:role/folder';
+
+  const { Status } = await folder.update(next()).finally(() => delete process.env.CUSTOM_RESOURCE_KIT_ROLE);
+
+  expect([Status, failures]).toEqual(['FAILED', 1]);
+});
+
 test('if a return to a retained prefix fails in its invalidation, only the files that it has written are deleted', async () => {
   const folder = await aFolder({ 'old.html': '' }, { ...CDN, prefix: 'web/', prune: 'false' });
   await folder.update(next({ prefix: 'moved/', prune: 'false' }));

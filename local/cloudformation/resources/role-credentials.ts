@@ -10,7 +10,11 @@ import { LOCAL_ROLE_VARIABLE } from '../../../src/wire';
 import { AssumeRole } from '../../lambda/execution-environment';
 import { parseFunctionArn } from '../../lambda/function-definition';
 
-/** https://docs.aws.amazon.com/STS/latest/APIReference/API_AssumeRole.html */
+/**
+ * The longest session. ministack does not compare it with the role's `MaxSessionDuration`, as AWS does.
+ *
+ * https://docs.aws.amazon.com/STS/latest/APIReference/API_AssumeRole.html
+ */
 const MAX_SESSION_SECONDS = 43_200;
 
 /** @param warn is called once for each function that cannot assume its role */

@@ -82,7 +82,11 @@ export function assumeUnknownValues(evaluated: unknown, requested: unknown): unk
     const mayBeRequested = listKnownParts(evaluated).every((part) => String(requested).includes(part));
     return mayBeRequested ? requested : evaluated;
   }
+  // `DescribeStacks` reports the value of a list parameter as one string.
+  if (typeof evaluated === 'string' && Array.isArray(requested)) return requested;
   if (Array.isArray(evaluated)) {
+    // A condition can drop its element with `AWS::NoValue`, which shifts the later ones.
+    if (evaluated.some((element: unknown) => 'Fn::If' in toRecord(element))) return requested;
     const elements: readonly unknown[] = Array.isArray(requested) ? requested : [];
     return evaluated.map((element: unknown, index) => assumeUnknownValues(element, elements[index]));
   }
@@ -101,8 +105,11 @@ function isUnknown(value: unknown): boolean {
 
 /** Lists the strings that an `Fn::Join` has beside its unknown values. */
 function listKnownParts(expression: unknown): string[] {
-  const [, ...parts] = [toRecord(expression)['Fn::Join']].flat(2);
-  return parts.filter((part) => typeof part === 'string').filter((part) => !isUnknown(part));
+  const operands = toRecord(expression)['Fn::Join'];
+  const parts: readonly unknown[] = Array.isArray(operands) && Array.isArray(operands[1]) ? operands[1] : [];
+  const strings = parts.filter((part) => typeof part === 'string');
+  // A dynamic reference can span several parts.
+  return strings.some(isUnknown) ? [] : strings;
 }
 
 /** The functions with which the CDK builds a string, and takes a part of an ARN or of a physical ID. */

@@ -38,6 +38,7 @@ async function deleteResource(surroundings: Surroundings, own: object = OWN) {
   const Parameters = {
     member: [
       { ParameterKey: 'Name', ParameterValue: 'db' },
+      { ParameterKey: 'List', ParameterValue: 'prod,db' },
       { ParameterKey: 'FromSsm', ParameterValue: '/name', ResolvedValue: 'db' },
     ],
   };
@@ -60,7 +61,7 @@ async function deleteResource(surroundings: Surroundings, own: object = OWN) {
 
   const warnings = logs.filter(({ level }) => level === 'warn').map(({ message }) => message);
   const note = logs.find(({ level, message }) => level === 'info' && message.includes('skipped'))?.message;
-  const isSent = aws.actions.includes('DeleteSecret');
+  const isSent = aws.actions.some((action) => /^(?:DeleteSecret|UntagResource)$/.test(action));
   return { result, reason, isSent, warning: warnings.at(-1), note, sleptMs };
 }
 
@@ -134,12 +135,18 @@ test.each<[string, Surroundings]>([
 
 describe('beside a resource with the same identity', () => {
   const ATTRIBUTE = { 'Fn::GetAtt': ['Secret', 'Name'] };
+  const withList = (TagKeys: unknown) =>
+    remove('', { action: 'UntagResource', parameters: { SecretId: 'db', TagKeys } });
   const withDelete = (call: object, identity = ['db']) => ({ identity, delete: call });
 
   test.each<[string, object, object]>([
     ['an attribute', remove(ATTRIBUTE), remove('db')],
     ['an import, joined with a string', remove(join({ 'Fn::ImportValue': 'stage' }, '/db')), remove('prod/db')],
     ['a dynamic reference', remove('{{resolve:ssm:/name}}'), remove('db')],
+    ['a dynamic reference with a token', remove(join('{{resolve:ssm:', ATTRIBUTE, '}}')), remove('db')],
+    ['a list parameter', withList({ Ref: 'List' }), withList(['prod', 'db'])],
+    ['a joined list parameter', remove({ 'Fn::Join': ['/', { Ref: 'List' }] }), remove('prod/db')],
+    ['a conditional element', withList([{ 'Fn::If': ['Is', 'a', { Ref: 'AWS::NoValue' }] }, 'b']), withList(['b'])],
     ['a parameter with NoEcho', remove({ Ref: 'Hidden' }), remove('db')],
     ['a region', remove('db', { region: { 'Fn::ImportValue': 'region' } }), remove('db')],
     ['a character that GetTemplate garbles', remove('gr?n'), remove('grün')],

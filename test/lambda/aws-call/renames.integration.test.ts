@@ -142,11 +142,8 @@ test('of two calls with one identity and different attributes, one is deleted on
   expect(await deploy(declare(['First'], true))).toEqual(['blue']);
 });
 
-test.each([
-  ['has left identity in a deployment of its own keeps the thing', true, []],
-  ['is still in identity deletes the thing', false, ['bob']],
-])('a change of a secret that %s', async (_, followsUpgradePage, lost) => {
-  const declare = (id: string, secretId: string, isListed: boolean) => (stack: Stack) => {
+describe('a secret that the call merely uses', () => {
+  const declare = (id: string, secretId: string, listed: readonly string[]) => (stack: Stack) => {
     const secret = new CfnResource(stack, secretId, { type: 'AWS::SecretsManager::Secret' }).getAtt('Arn').toString();
     // It stands for the Data API of RDS, which logs in with the secret.
     const run = (Statement: string) => ({
@@ -154,18 +151,35 @@ test.each([
       action: 'executeStatement',
       parameters: { Statement, Parameters: [{ S: secret }] },
     });
-    const identity = isListed ? ['bob', secret] : ['bob'];
+    const identity = listed.map((value) => (value === 'secret' ? secret : value));
     new AwsCall(stack, id, { identity, onUpdate: run('upsert bob'), onDelete: run('drop bob'), resources: ['*'] });
   };
-  await deploy(declare('User', 'Secret', true));
-  if (followsUpgradePage) expect(await deploy(declare('User', 'Secret', false))).toEqual([]);
 
-  expect(await deploy(declare('User', 'OtherSecret', !followsUpgradePage))).toEqual(lost);
+  test('deletes the thing if it changes in identity', async () => {
+    await deploy(declare('User', 'Secret', ['bob', 'secret']));
 
-  if (!followsUpgradePage) return;
-  expect(await deploy(declare('Renamed', 'OtherSecret', false), true)).toEqual([]);
-  expect(await deploy(declare('Renamed', 'OtherSecret', false))).toEqual([]);
-  expect(await deploy(() => {})).toEqual(['bob']);
+    expect(await deploy(declare('User', 'OtherSecret', ['bob', 'secret']))).toEqual(['bob']);
+  });
+
+  test('can change once the name has joined identity and the secret has left it, in two deployments', async () => {
+    await deploy(declare('User', 'Secret', ['secret']));
+
+    expect(await deploy(declare('User', 'Secret', ['bob', 'secret']))).toEqual([]);
+    expect(await deploy(declare('User', 'Secret', ['bob']))).toEqual([]);
+
+    expect(await deploy(declare('User', 'OtherSecret', ['bob']))).toEqual([]);
+    expect(await deploy(declare('Renamed', 'OtherSecret', ['bob']), true)).toEqual([]);
+    expect(await deploy(() => {})).toEqual(['bob']);
+  });
+
+  test('can change once it has left the identity that the thing was created with', async () => {
+    await deploy(declare('User', 'Secret', ['bob', 'secret']));
+
+    expect(await deploy(declare('User', 'Secret', ['bob']))).toEqual([]);
+
+    expect(await deploy(declare('User', 'OtherSecret', ['bob']))).toEqual([]);
+    expect([...rows.keys()]).toEqual(['bob']);
+  });
 });
 
 test('a rename inside a nested stack keeps its row, with values from the parent', async () => {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
-import { Duration, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { CustomResource, Duration, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import { type IGrantable, Role } from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
@@ -156,6 +156,25 @@ function addFunction(stack: Stack, id: string, runtime: lambda.Runtime, code: st
   const props = { runtime, handler: 'index.handler', timeout: Duration.minutes(1), memorySize: 512 };
   return new lambda.Function(stack, id, { ...props, functionName: id, code: lambda.Code.fromInline(code) });
 }
+
+test('if a handler only logs its denial, as with cfnresponse, the hint names the action', async () => {
+  const code = `import cfnresponse, botocore.session
+def handler(event, context):
+    try:
+        botocore.session.Session().create_client("sqs").list_queues()
+    except Exception as error:
+        print(error)
+        cfnresponse.send(event, context, cfnresponse.FAILED, {})`;
+  const assembly = synthesize((app) => {
+    const stack = new Stack(app, 'Logged');
+    const { functionArn } = addFunction(stack, 'Logging', lambda.Runtime.PYTHON_3_13, code);
+    new CustomResource(stack, 'Thing', { serviceToken: functionArn });
+  });
+
+  const { stdout } = await runCli(['deploy', assembly, '--endpoint', engine.endpoint, '--python', PYTHON]);
+
+  expect(stdout).toMatch(/^hint: The functions' logs report a denial of sqs:ListQueues[.] .* add --env /im);
+});
 
 test('only a function with the grant can invoke another local function', async () => {
   const caller = `exports.handler = async () => {

@@ -17,6 +17,7 @@ import {
   loadStacks,
   asUsageError,
 } from '../open-cloudformation';
+import { parseDeniedAction } from '../output/denial-hint';
 import { FailurePlaces } from '../output/failure-places';
 import { describeUnreachedStacks } from '../output/forced-rollback';
 import { parseHandover } from '../output/renames';
@@ -77,6 +78,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
   const events: StackEvent[] = [];
   const warnings = new Warnings();
   const settled = new Set<string>();
+  const deniedActions = new Set<string>();
   let hasVpcNotice = false;
   const places = new FailurePlaces((name) => cloudFormation.lambda.findDefinition(name));
   const cloudFormation: LocalCloudFormation = await openCloudFormation(operation, io, {
@@ -86,6 +88,8 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       log: (line) => {
         if (!('functionName' in line)) return reporter.log(line);
         places.observe(line);
+        const deniedAction = parseDeniedAction(line.message);
+        if (deniedAction !== undefined) deniedActions.add(deniedAction);
         const handover = parseHandover(line);
         for (const logicalId of handover?.logicalIds ?? []) settled.add(logicalId);
         const warning = warnings.observe(line);
@@ -151,7 +155,9 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     const run = async (): Promise<ExitCode> => {
       const earlierEvents = events.length;
       const code = await once();
-      reporter.end(events.slice(earlierEvents), cloudFormation.lambda.assumeRole !== undefined);
+      const usesRoles = cloudFormation.lambda.assumeRole !== undefined;
+      reporter.end(events.slice(earlierEvents), usesRoles ? deniedActions : undefined);
+      deniedActions.clear();
       inspector?.reportIfUnused();
       return code;
     };

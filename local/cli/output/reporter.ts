@@ -29,9 +29,9 @@ export interface Reporter {
   /**
    * Called after the last stack's result, with the events of all stacks.
    *
-   * @param usesRoles whether the functions ran with their roles
+   * @param deniedActions those in the functions' logs. It is absent unless the functions ran with their roles
    */
-  end(events: readonly StackEvent[], usesRoles?: boolean): void;
+  end(events: readonly StackEvent[], deniedActions?: ReadonlySet<string>): void;
   /** Called periodically while an operation runs. */
   tick(now: number): void;
 }
@@ -88,8 +88,8 @@ export class TextReporter implements Reporter {
     this.screen.write(`\n${stackName}: ${status}${detail === undefined ? '' : `, ${detail}`}\n`);
   }
 
-  end(events: readonly StackEvent[], usesRoles = false): void {
-    const denialHint = usesRoles ? findDenialHint(events) : undefined;
+  end(events: readonly StackEvent[], deniedActions?: ReadonlySet<string>): void {
+    const denialHint = deniedActions && findDenialHint(events, deniedActions);
     const installHint = findInstallHint(events, this.options.state !== undefined);
     for (const hint of [denialHint, installHint]) if (hint !== undefined) this.screen.write(`\nhint: ${hint}\n`);
   }

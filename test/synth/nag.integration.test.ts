@@ -31,6 +31,7 @@ import {
 } from './apps';
 import {
   BucketEmptier,
+  BucketFolder,
   BucketObject,
   DeployTask,
   Job,
@@ -198,6 +199,23 @@ test("wildcards in the author's statements are still reported", () => {
   expect(found).toEqual([
     expect.stringMatching(/^AwsSolutions-IAM5\[Resource::\*\] InVpc\/Provider\/Rights\w+\/Resource$/),
   ]);
+});
+
+test("the finding for a folder's bucket in another stack can be acknowledged with its ID", () => {
+  const withFolder = (ids: readonly string[]) => (app: App) => {
+    const bucket = new Bucket(new Stack(app, 'Storage'), 'Files', { enforceSSL: true });
+    const stack = new Stack(app, 'Site');
+    new BucketFolder(stack, 'Pages', { bucket, path: __dirname });
+    for (const id of ids) Validations.of(stack).acknowledge({ id, reason: "The folder's prefix" });
+    return stack;
+  };
+  const listIds = (acknowledged: readonly string[]): string[] =>
+    listFindings(withFolder(acknowledged)).flatMap((finding) => /^(\S+) Site\//.exec(finding)?.[1] ?? []);
+
+  const ids = listIds([]);
+
+  expect(ids).toEqual([expect.stringMatching(/^AwsSolutions-IAM5\[Resource::.*Storage/)]);
+  expect(listIds(ids)).toEqual([]);
 });
 
 test("synthesis passes with cdk-nag as a plugin and with the CDK's own validation", () => {

@@ -121,8 +121,8 @@ function expectRoom(outputs: Outputs, run: OutputRun): void {
   const room = MAX_RESPONSE_BYTES - ENVELOPE_BYTES - run.idBytes - countJsonBytes(run.id);
   if (countJsonBytes(flatten(outputs)) <= room) return;
   throw new Error(
-    `The outputs exceed the ${room} bytes that CloudFormation's response has room for. Filter the call, or select ` +
-      'a shorter field.',
+    `The outputs exceed the ${room} bytes that CloudFormation's response has room for. Filter the call, select a ` +
+      'shorter field, or write a handler.',
   );
 }
 

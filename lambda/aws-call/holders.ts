@@ -27,6 +27,7 @@ import type { ResourceRequest } from '../runtime';
 import { hasFingerprint } from '../runtime/ready-made';
 import { fill, listReferencedFields } from '../shared/aws/fields';
 import { describeFix, isTemporary, limitDenials } from '../shared/optional-queries';
+import { THING_KEPT } from '../shared/phrases';
 import { createStackQuery, findCleanup, preferLocalStacks, type Cleanup } from '../shared/stack-phase';
 import { toRecord } from '../shared/values';
 
@@ -141,7 +142,7 @@ function garbleAll(value: unknown): unknown {
 
 function describeDoubt({ logicalId }: Remaining): string {
   return (
-    `The thing was kept, because ${logicalId} probably uses it. After a rename or a new order, nothing needs doing. ` +
+    `${THING_KEPT}, because ${logicalId} probably uses it. After a rename or a new order, nothing needs doing. ` +
     'Both have the same identity, and their onDelete differs only in values that cannot be read, such as ' +
     'attributes. If they mean different things, delete this one yourself, and give each an identity of its own.'
   );

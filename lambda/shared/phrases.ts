@@ -20,5 +20,8 @@ export const THROWN_AT = 'Thrown at';
 /** Begins the parentheses at the end of a reason, which locate the log. */
 export const LOG_GROUP = 'log group';
 
+/** Begins the reason of a Delete that has left its thing to another `AwsCall`. */
+export const THING_KEPT = 'The thing was kept';
+
 /** Replaces a signed URL. */
 export const SIGNED_URL = '[signed URL]';

@@ -1,4 +1,5 @@
 /** Describes the result of `--force-rollback`, whose stack has failed only because the user asked for it. */
+import { THING_KEPT } from '../../../lambda/shared/phrases';
 import { StackEvent } from '../../cloudformation/events/stack-event';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { ROLLBACK_FORCED } from '../../cloudformation/stack/create-stack';
@@ -29,5 +30,7 @@ function findLastingFailure(events: readonly StackEvent[]): StackEvent | undefin
   const deleted = events.filter(({ status }) => status === 'DELETE_COMPLETE');
   const wasDeleted = ({ stackId, logicalId, physicalId }: StackEvent): boolean =>
     deleted.some((one) => one.stackId === stackId && one.logicalId === logicalId && one.physicalId === physicalId);
-  return events.find((event) => event.status.endsWith('_FAILED') && !wasDeleted(event));
+  // That is how the rollback of a rename is meant to end.
+  const wasKept = ({ reason = '' }: StackEvent): boolean => stripBoilerplate(reason).startsWith(THING_KEPT);
+  return events.find((event) => event.status.endsWith('_FAILED') && !wasDeleted(event) && !wasKept(event));
 }

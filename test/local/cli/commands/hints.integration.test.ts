@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { App, Stack } from 'aws-cdk-lib';
+import { App, CfnResource, Stack } from 'aws-cdk-lib';
 import { PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
 import { AwsCall } from '../../../../src';
 import { SimulatedAws } from '../../../fakes/simulated-aws';
@@ -100,6 +100,32 @@ test('a renamed AwsCall gets a hint only if its onDelete was sent', async () => 
     expect(kept).not.toContain('hint:');
     expect(lost).toMatch(/hint: Created: Third\w+[.] Deleted: Second\w+[.] If/);
     expect(aws.actions.filter((action) => action === 'DeleteSecret')).toHaveLength(1);
+  } finally {
+    await aws.close();
+  }
+}, 60_000);
+
+test('the forced rollback of a rename succeeds if its Delete fails only to keep the thing', async () => {
+  const aws = await SimulatedAws.start();
+  const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+  const deploy = async (id: string, ...more: readonly string[]): Promise<string> => {
+    const app = new App();
+    const stack = new Stack(app, 'Shop');
+    const SecretId = new CfnResource(stack, 'Secret', { type: 'AWS::SecretsManager::Secret' }).getAtt('Arn').toString();
+    const call = (action: string) => ({ service: 'SecretsManager', action, parameters: { SecretId } });
+    const calls = { onCreate: call('restoreSecret'), onDelete: call('deleteSecret') };
+    new AwsCall(stack, id, { identity: ['db'], ...calls, resources: ['*'] });
+    const words = ['deploy', app.synth().directory, '--state', state, '--env', `AWS_ENDPOINT_URL=${aws.endpoint}`];
+    return (await runCli([...words, ...more])).stdout;
+  };
+  try {
+    await deploy('First');
+
+    const output = await deploy('Second', '--force-rollback');
+
+    expect(output).toContain('The thing was kept, because First');
+    expect(output).toContain('the forced rollback succeeded');
+    expect(aws.actions).not.toContain('DeleteSecret');
   } finally {
     await aws.close();
   }

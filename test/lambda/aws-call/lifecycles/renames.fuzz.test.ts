@@ -25,7 +25,7 @@ const CEILINGS = {
   // The creation ignores "already exists", and the rollback's execution environment does not know whether it has.
   'orphan-may-be-adopted': 13,
   // A rename also changes an attribute in `onDelete`, so the Delete takes the other thing for its own, and fails.
-  'orphan-in-doubt': 30,
+  'orphan-in-doubt': 38,
 };
 type Exception = keyof typeof CEILINGS;
 

@@ -13,10 +13,10 @@ import {
   getResources,
   theOne,
 } from './support';
-import { getDefaultChild } from '../support/default-child';
 import { BucketObject, ObjectSource, OutputType, ResourceProvider, TypedCustomResource } from '../../src';
 import { createExplainedStatement } from '../../src/private/permissions/permissions';
 import { whenComplete } from '../../src/private/when-complete';
+import { getDefaultChild } from '../support/default-child';
 
 afterAll(removeTemporaryFolders);
 

@@ -60,7 +60,7 @@ async function deleteResource(surroundings: Surroundings, own: object = OWN) {
   const { status: result, reason, logs } = await resource.delete();
 
   const warnings = logs.filter(({ level }) => level === 'warn').map(({ message }) => message);
-  const note = logs.find(({ level, message }) => level === 'info' && message.includes('skipped'))?.message;
+  const note = logs.find(({ level, message }) => level === 'info' && String(message).includes('skipped'))?.message;
   const isSent = aws.actions.some((action) => /^(?:DeleteSecret|UntagResource)$/.test(action));
   return { result, reason, isSent, warning: warnings.at(-1), note, sleptMs };
 }

@@ -100,20 +100,44 @@ test('with the listed grants and --deliver-twice, the key survives a rollback, i
   expect(await listKeys()).toEqual({ active: [], stored: [] });
 });
 
+const key = (generation = 1) => ({ Key: aResource({ user, generation }) });
+
+async function aStack(): Promise<InProcessStack> {
+  // `new` returns the object that its function returns.
+  const giving = (client: object) =>
+    function () {
+      return client;
+    };
+  const stack = new InProcessStack(loadSample(PAGE, FILE, { IAM: giving(iam), SecretsManager: giving(secrets) }));
+  await stack.deploy({});
+  return stack;
+}
+
+test('a stored key that no longer exists is replaced by increasing generation', async () => {
+  const stack = await aStack();
+  await stack.deploy(key());
+  await iam.deleteAccessKey({ UserName: user, AccessKeyId: await expectOneStoredKey() });
+
+  expect(await stack.deploy(key(2))).toBe('UPDATE_COMPLETE');
+
+  await expectOneStoredKey();
+});
+
+test('a secret that was deleted manually fails the Delete until it is restored', async () => {
+  const stack = await aStack();
+  const createSecret = jest.spyOn(secrets, 'createSecret');
+  await stack.deploy(key());
+  const SecretId = createSecret.mock.lastCall?.[0].Name;
+  await secrets.deleteSecret({ SecretId });
+  expect((await stack.cloud.destroy()).status).toBe('DELETE_FAILED');
+
+  await secrets.restoreSecret({ SecretId });
+
+  expect((await stack.cloud.destroy()).status).toBe('DELETE_COMPLETE');
+  expect(await listKeys()).toEqual({ active: [], stored: [] });
+});
+
 describe('between its two calls', () => {
-  const key = () => ({ Key: aResource({ user, generation: 1 }) });
-
-  async function aStack(): Promise<InProcessStack> {
-    // `new` returns the object that its function returns.
-    const giving = (client: object) =>
-      function () {
-        return client;
-      };
-    const stack = new InProcessStack(loadSample(PAGE, FILE, { IAM: giving(iam), SecretsManager: giving(secrets) }));
-    await stack.deploy({});
-    return stack;
-  }
-
   test('a crash orphans one key, and the next deployment creates another', async () => {
     const stack = await aStack();
     jest.spyOn(iam, 'createAccessKey').mockImplementationOnce(async () => {

@@ -499,6 +499,30 @@ describe('operate/troubleshooting.md', () => {
     expect(await stack.deploy(database({ rows: 2 }))).toBe('UPDATE_COMPLETE');
   });
 
+  test('a new stack whose rollback runs out of memory is destroyed with more, and so is its thing', async () => {
+    const things = new Set<string>();
+    let hasEnoughMemory = false;
+    const stack: InProcessStack = new InProcessStack(
+      defineHandler({
+        // Without it, the rollback of an interrupted Create does not call the handler.
+        deleteUnknown: 'delete',
+        apply: ({ physicalResourceId: id }) => {
+          things.add(id);
+          stack.kill();
+        },
+        delete: ({ physicalResourceId: id }) => {
+          if (!hasEnoughMemory) stack.kill();
+          things.delete(id);
+        },
+      }),
+    );
+    expect([await stack.deploy(database({ rows: 1 })), things.size]).toEqual(['ROLLBACK_FAILED', 1]);
+
+    hasEnoughMemory = true;
+
+    expect([(await stack.cloud.destroy()).status, things.size]).toEqual(['DELETE_COMPLETE', 0]);
+  });
+
   test('the policies of failed deployments are removed by deploying the last version that worked', async () => {
     const attached = new Set<string>();
     let isFixed = true;

@@ -160,6 +160,23 @@ test.each<[string, Route]>([
   expect(await runCli(['check', app.synth().directory])).toEqual(usageError(/"java21" cannot run locally/));
 });
 
+test('a stack with a Java function is destroyed with --retain-resources after ROLLBACK_FAILED', async () => {
+  const app = new App({ outdir: mkdtempSync(join(tmpdir(), 'assembly-')) });
+  const stack = new Stack(app, 'App');
+  const code = lambda.Code.fromAsset(dirname(writeFiles({ 'Handler.class': '' })));
+  const handler = new lambda.Function(stack, 'Java', { code, handler: 'Handler', runtime: lambda.Runtime.JAVA_21 });
+  new CustomResource(stack, 'Thing', { serviceToken: new RelayProvider(stack, 'P', { handler }).serviceToken });
+  const options = [app.synth().directory, '--state', join(app.outdir, 'local.json')];
+  const run = async (command: string, ...words: string[]): Promise<string> => {
+    const { stdout, stderr } = await runCli([command, ...options, ...words]);
+    return stdout + stderr;
+  };
+  expect(await run('deploy')).toMatch(/^App: ROLLBACK_FAILED/m);
+  expect(await run('destroy')).toMatch(/^App: DELETE_FAILED/m);
+
+  expect(await run('destroy', '--retain-resources', 'Thing')).toMatch(/^App: DELETE_COMPLETE/m);
+});
+
 test('a Java function that the handler only knows by its ARN does not stop the check', async () => {
   const { code, stdout } = await checkThing({
     Java: aFunction({ ...ASSET, Runtime: 'java21' }),

@@ -21,6 +21,12 @@ handler = Handler()
 @handler.apply
 def apply(request):
     pass`;
+const ENVIRONMENT = { PYTHONPATH: join(ROOT, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
+
+function readSample(page: string, firstLine: string): string {
+  const blocks = parseCodeBlocks(readFileSync(join(ROOT, 'docs', 'test', page), 'utf8'));
+  return blocks.find(({ code }) => code.startsWith(firstLine))?.code ?? '';
+}
 
 test('--inspect runs a Python function without waiting, and names LocalResource once', async () => {
   const assembly = synthesize((app) => {
@@ -42,13 +48,26 @@ test('--inspect runs a Python function without waiting, and names LocalResource 
 });
 
 test("the guide's script stops at a breakpoint in the handler", () => {
-  const blocks = parseCodeBlocks(readFileSync(join(ROOT, 'docs', 'test', 'debugging.md'), 'utf8'));
-  const script = blocks.find(({ language }) => language === 'py')?.code ?? '';
+  const script = readSample('debugging.md', '# debug.py');
   const cwd = aFolder({ 'debug.py': script, 'topic.py': HANDLER.replace('pass', 'breakpoint()\n    pass') });
-  const env = { PYTHONPATH: join(ROOT, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
   const input = 'p request.properties\ncontinue\n';
 
-  const output = execFileSync(PYTHON, ['debug.py'], { cwd, env, input, encoding: 'utf8' });
+  const output = execFileSync(PYTHON, ['debug.py'], { cwd, env: ENVIRONMENT, input, encoding: 'utf8' });
 
   expect(output).toMatch(/topic\.py\(\d\)apply.*'name': 'orders'/s);
+});
+
+test("after the lines for conftest.py, the script's client has the emulator's endpoint, and not the shell's key", () => {
+  const script = [readSample('unit-tests.md', 'import os'), readSample('debugging.md', '# debug.py')].join('\n');
+  // The handler sends no request, because the sample's port is not this test's.
+  const topic = `import boto3
+client = boto3.client("sns")
+print(client.meta.endpoint_url, boto3.Session().get_credentials().access_key)
+${HANDLER}`;
+  const cwd = aFolder({ 'debug.py': script, 'topic.py': topic });
+  const env = { ...ENVIRONMENT, HOME: cwd, AWS_ACCESS_KEY_ID: 'shell', AWS_SECRET_ACCESS_KEY: 'shell' };
+
+  const output = execFileSync(PYTHON, ['debug.py'], { cwd, env, encoding: 'utf8' });
+
+  expect(output).toContain('http://127.0.0.1:4566 test\n');
 });

@@ -9,12 +9,15 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
 import { GetObjectCommand, ListBucketsCommand } from '@aws-sdk/client-s3';
-import { Stack } from 'aws-cdk-lib';
+import { SecretsManager } from '@aws-sdk/client-secrets-manager';
+import { CfnOutput, Stack } from 'aws-cdk-lib';
+import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
 import { cloudFormation, s3 } from './support/engine';
 import { installClients } from './support/sdk-clients';
 import { WebsiteStack } from '../../examples/website/stack';
 import { AWS_CALLS, OWN_CODE } from '../local/custom-resources/cases';
 import { anApp } from '../src/support';
+import { AwsCall } from 'cdk-custom-resource-kit';
 
 const run = promisify(execFile);
 const CLI = join(__dirname, '../../lib-node/local/cli/main.js');
@@ -22,7 +25,7 @@ const CLI = join(__dirname, '../../lib-node/local/cli/main.js');
 let project: string;
 beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), 'project-'));
-  await installClients(project, ['cloudwatch-logs', 'ec2', 's3', 'ssm']);
+  await installClients(project, ['cloudwatch-logs', 'ec2', 's3', 'secrets-manager', 'ssm']);
 });
 afterAll(() => rmSync(project, { recursive: true }));
 
@@ -86,4 +89,38 @@ test('the website of the docs deploys with no other step, in a project without i
   const page = readFileSync(join(__dirname, '../../examples/website/site/index.html'), 'utf8');
   expect(await Body?.transformToString()).toBe(page);
   expect(await runCli('destroy')).toContainEqual(aResult('Website', 'DELETE_COMPLETE'));
+});
+
+test("the guide's rehearsal of a move to AwsCall, with one state file, keeps the secret", async () => {
+  const secrets = new SecretsManager();
+  const Name = 'rehearsed';
+  const service = 'SecretsManager';
+  const props = {
+    onCreate: {
+      service,
+      action: 'createSecret',
+      parameters: { Name },
+      physicalResourceId: PhysicalResourceId.of(Name),
+    },
+    onDelete: { service, action: 'deleteSecret', parameters: { SecretId: Name, ForceDeleteWithoutRecovery: true } },
+    policy: AwsCustomResourcePolicy.fromSdkCalls({ resources: ['*'] }),
+  };
+  const onRead = { service, action: 'describeSecret', parameters: { SecretId: Name } };
+  const deploy = async (declare: (stack: Stack) => AwsCall | AwsCustomResource): Promise<unknown[]> => {
+    const app = anApp({ outdir: join(project, 'cdk.out') });
+    const stack = new Stack(app, 'Move');
+    new CfnOutput(stack, 'Arn', { value: declare(stack).getResponseField('ARN') });
+    app.synth();
+    return runCli('deploy');
+  };
+  await deploy((stack) => new AwsCustomResource(stack, 'Secret', props));
+  const { ARN } = await secrets.describeSecret({ SecretId: Name });
+
+  const results = await deploy(
+    (stack) => new AwsCall(stack, 'Secret', { ...props, onRead, migratedFromAwsCustomResource: true }),
+  );
+
+  expect(results).toMatchObject([{ status: 'UPDATE_COMPLETE', outputs: { Arn: ARN } }]);
+  expect(await secrets.describeSecret({ SecretId: Name })).toMatchObject({ ARN });
+  expect(await runCli('destroy')).toContainEqual(aResult('Move', 'DELETE_COMPLETE'));
 });

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.cdkcustomresourcekit.BucketObject;
 import io.github.cdkcustomresourcekit.DeployTask;
+import io.github.cdkcustomresourcekit.EcsTaskJobOptions;
 import io.github.cdkcustomresourcekit.Job;
 import io.github.cdkcustomresourcekit.ObjectSource;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -20,6 +22,10 @@ import software.amazon.awscdk.assertions.Template;
 import software.amazon.awscdk.services.codebuild.BuildEnvironmentVariable;
 import software.amazon.awscdk.services.codebuild.BuildSpec;
 import software.amazon.awscdk.services.codebuild.Project;
+import software.amazon.awscdk.services.ecs.Cluster;
+import software.amazon.awscdk.services.ecs.ContainerDefinitionOptions;
+import software.amazon.awscdk.services.ecs.ContainerImage;
+import software.amazon.awscdk.services.ecs.FargateTaskDefinition;
 import software.amazon.awscdk.services.s3.Bucket;
 import software.amazon.awscdk.services.stepfunctions.DefinitionBody;
 import software.amazon.awscdk.services.stepfunctions.Pass;
@@ -54,6 +60,18 @@ class MapsTest {
     }
 
     @Test
+    void aTreeMapKeepsTheJobOfAContainersEnvironment() {
+        assertOrderCountsUnlessSorted((stack, map) -> {
+            FargateTaskDefinition definition = new FargateTaskDefinition(stack, "Definition");
+            definition.addContainer("Main", ContainerDefinitionOptions.builder()
+                .image(ContainerImage.fromRegistry("migrate:1"))
+                .environment(map)
+                .build());
+            return Job.ecsTask(EcsTaskJobOptions.builder().cluster(new Cluster(stack, "Cluster")).taskDefinition(definition).build());
+        });
+    }
+
+    @Test
     void aNullIsDroppedFromAMapButKeptInAString() {
         Map<String, Object> withNull = Collections.singletonMap("proxy", null);
 
@@ -82,7 +100,9 @@ class MapsTest {
     private static Object declareTask(BiFunction<Stack, Map<String, String>, Job> createJob, Map<String, String> map) {
         Stack stack = new Stack(new App(), "Stack");
         DeployTask.Builder.create(stack, "Task").job(createJob.apply(stack, map)).build();
-        return Template.fromStack(stack).findResources("Custom::DeployTask");
+        Template template = Template.fromStack(stack);
+        // A changed task definition is a new revision, which changes the task's reference to it.
+        return List.of(template.findResources("Custom::DeployTask"), template.findResources("AWS::ECS::TaskDefinition"));
     }
 
     private static Object declareObject(ObjectSource source) {

@@ -9,8 +9,8 @@ import { parseArgs } from 'node:util';
 import { COLUMNS } from './faults/columns';
 import { renderMatrix, type Cell } from './faults/matrix';
 import { inParallel } from './support/in-parallel';
-import { runScenario } from '../test/faults/run-scenario';
-import { SCENARIOS } from '../test/faults/scenarios';
+import { runScenario } from '../test/runtimes/faults/run-scenario';
+import { SCENARIOS } from '../test/runtimes/faults/scenarios';
 
 /** The scenarios spend most of their time waiting, so several can run at once. */
 const DEFAULT_JOBS = '4';

@@ -4,8 +4,8 @@
  */
 import { deployCdkEntrypoint, deployCdkProvider } from './deploy-cdk';
 import { deployPeer } from './deploy-peer';
-import { deployKit } from '../../test/faults/kit-function';
-import type { Deploy, RunOptions } from '../../test/faults/run-scenario';
+import { deployKit } from '../../test/runtimes/faults/kit-function';
+import type { Deploy, RunOptions } from '../../test/runtimes/faults/run-scenario';
 
 export interface Column {
   readonly title: string;

@@ -3,7 +3,7 @@ import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { createAdapterModule, putFunction, S3_ORIGIN } from './deploy-peer';
 import { startInvokeApi } from './invoke-api';
-import type { Deploy } from '../../test/faults/run-scenario';
+import type { Deploy } from '../../test/runtimes/faults/run-scenario';
 
 const CDK = dirname(require.resolve('aws-cdk-lib/package.json'));
 const ENTRYPOINT = join(CDK, 'custom-resource-handlers', 'dist', 'core', 'nodejs-entrypoint-handler', 'index.js');

@@ -2,9 +2,9 @@
 import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import type { Deploy, Stage } from '../../test/faults/run-scenario';
-import { MEMORY_MB } from '../../test/faults/scenario';
-import { writeWorkModule } from '../../test/faults/work-module';
+import type { Deploy, Stage } from '../../test/runtimes/faults/run-scenario';
+import { MEMORY_MB } from '../../test/runtimes/faults/scenario';
+import { writeWorkModule } from '../../test/runtimes/faults/work-module';
 
 /** The origin of CloudFormation's presigned URLs. `redirect.js` redirects it to the fake S3. */
 export const S3_ORIGIN = 'https://cloudformation-custom-resource-response-euwest1.s3.eu-west-1.amazonaws.com';

@@ -5,7 +5,7 @@
  */
 import { createServer } from 'node:http';
 import type { LambdaHost } from '../../local/lambda/lambda-host';
-import { listen } from '../../test/fakes/response-server';
+import { listen } from '../../test/support/fakes/response-server';
 
 /** @returns the endpoint of a server that runs until this process exits */
 export async function startInvokeApi(host: LambdaHost): Promise<string> {

@@ -1,7 +1,7 @@
 /** Renders the fault matrix, with a row for each scenario, a column for each library, and totals at the bottom. */
 import { LEFT_OUT } from './columns';
-import type { Verdict } from '../../test/faults/judge';
-import type { ObservedPut } from '../../test/faults/observation';
+import type { Verdict } from '../../test/runtimes/faults/judge';
+import type { ObservedPut } from '../../test/runtimes/faults/observation';
 import { SIGNATURE } from '../../test/support/requests';
 import { markdownTable } from '../support/table';
 

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { SimulatedAws } from '../../test/fakes/simulated-aws';
+import { SimulatedAws } from '../../test/support/fakes/simulated-aws';
 import type { Figure, Measure } from '../support/figure';
 import { medians } from '../support/median';
 

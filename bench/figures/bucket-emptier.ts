@@ -8,7 +8,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { LocalCloudFormation } from '../../local';
 import { BucketEmptier, ResourceProvider } from '../../src';
-import { FakeS3 } from '../../test/fakes/s3';
+import { FakeS3 } from '../../test/support/fakes/s3';
 import { newApp, type Template } from '../support/apps';
 import type { Figure, Measure } from '../support/figure';
 

@@ -4,9 +4,9 @@ import { randomBytes } from 'node:crypto';
 import { symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { FakeS3 } from '../../test/fakes/s3';
-import { computeEtag } from '../../test/fakes/s3/objects';
-import { aZip } from '../../test/fakes/zip';
+import { FakeS3 } from '../../test/support/fakes/s3';
+import { computeEtag } from '../../test/support/fakes/s3/objects';
+import { aZip } from '../../test/support/fakes/zip';
 import type { Figure, Measure } from '../support/figure';
 import { median } from '../support/median';
 

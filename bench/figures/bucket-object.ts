@@ -13,7 +13,7 @@ import * as s3 from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
 import { build } from 'esbuild';
 import { BucketObject, ObjectSource } from '../../src';
-import { FakeS3 } from '../../test/fakes/s3';
+import { FakeS3 } from '../../test/support/fakes/s3';
 import { newApp, type Template } from '../support/apps';
 import { probe } from '../support/child';
 import type { Figure, Measure, Row } from '../support/figure';

@@ -1,7 +1,7 @@
 /** Deploys the smallest handler that can respond to CloudFormation, as a baseline for speed. */
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Deploy } from '../../test/faults/run-scenario';
+import type { Deploy } from '../../test/runtimes/faults/run-scenario';
 import { putFunction, S3_ORIGIN } from '../faults/deploy-peer';
 
 const MINIMAL = join(__dirname, '..', 'handler', 'minimal.js');

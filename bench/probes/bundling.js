@@ -9,7 +9,7 @@ const STACKS = 10;
 const ROOT = join(__dirname, '..', '..');
 const ENTRY = join(
   ROOT,
-  selection === 'large' ? 'examples/database-user/handler.ts' : 'test/install/greeting.handler.mjs',
+  selection === 'large' ? 'examples/database-user/handler.ts' : 'test/package/install/greeting.handler.mjs',
 );
 
 function createFunction(stack) {

@@ -4,7 +4,7 @@
 import { STACK_NAME, synthesize } from './demo-stack';
 import { describeRoles } from './roles';
 import { DESTROYED, STEPS } from './steps';
-import { EmbeddedDatabase } from '../../test/fakes/embedded-database';
+import { EmbeddedDatabase } from '../../test/support/fakes/embedded-database';
 import { runLifecycle } from '../run-lifecycle';
 
 async function main(): Promise<boolean> {

@@ -1,4 +1,4 @@
-import type { Role } from '../../test/fakes/embedded-database';
+import type { Role } from '../../test/support/fakes/embedded-database';
 
 /** Describes the roles, for example as `app (5 connections, database app)`. */
 export function describeRoles(roles: readonly Role[]): string {

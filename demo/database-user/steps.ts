@@ -1,6 +1,6 @@
 /** The demo's steps, and the expected state after each one. */
 import type { DemoStackProps } from './demo-stack';
-import type { Role } from '../../test/fakes/embedded-database';
+import type { Role } from '../../test/support/fakes/embedded-database';
 import type { Deployment, Outcome } from '../run-lifecycle';
 
 /** The expected contents of the database. */

@@ -5,8 +5,8 @@
 import { App } from 'aws-cdk-lib';
 import { DESTROYED, STEPS, type DemoStackProps } from './steps';
 import { RestoreStack } from '../../examples/long-restore/stack';
-import { fillArchive } from '../../test/fakes/archive';
-import { EmbeddedDatabase } from '../../test/fakes/embedded-database';
+import { fillArchive } from '../../test/support/fakes/archive';
+import { EmbeddedDatabase } from '../../test/support/fakes/embedded-database';
 import { runLifecycle } from '../run-lifecycle';
 import type { LogLine } from 'cdk-custom-resource-kit/local';
 

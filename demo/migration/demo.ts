@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { App } from 'aws-cdk-lib';
 import { DESTROYED, STEPS, type Files } from './steps';
 import { MigrationStack } from '../../examples/migration/stack';
-import { EmbeddedDatabase } from '../../test/fakes/embedded-database';
+import { EmbeddedDatabase } from '../../test/support/fakes/embedded-database';
 import { runLifecycle } from '../run-lifecycle';
 
 const ROOT = path.join(__dirname, '..', '..');

@@ -5,7 +5,7 @@
 import { BUCKET, SIBLING, STACK_NAME, synthesize } from './demo-stack';
 import { DESTROYED, STEPS, TAKEN, THEIRS } from './steps';
 import { toRecord } from '../../lambda/shared/values';
-import { FakeS3 } from '../../test/fakes/s3';
+import { FakeS3 } from '../../test/support/fakes/s3';
 import type { Report } from '../report';
 import { runLifecycle } from '../run-lifecycle';
 

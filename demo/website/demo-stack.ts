@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { App, CfnResource, DefaultStackSynthesizer } from 'aws-cdk-lib';
 import { WebsiteStack } from '../../examples/website/stack';
-import type { FakeS3 } from '../../test/fakes/s3';
-import { zipped } from '../../test/fakes/zip';
+import type { FakeS3 } from '../../test/support/fakes/s3';
+import { zipped } from '../../test/support/fakes/zip';
 
 export const STACK_NAME = 'Website';
 export const BUCKET = 'website';

@@ -3,8 +3,8 @@ import { BUCKET, SIBLING, STACK_NAME, synthesize, type DemoStackProps } from './
 import { takeScreenshot } from './screenshot';
 import { DESTROYED, STEPS } from './steps';
 import { Visitors } from './visitors';
-import { FakeCloudFront } from '../../test/fakes/cloudfront';
-import { FakeS3 } from '../../test/fakes/s3';
+import { FakeCloudFront } from '../../test/support/fakes/cloudfront';
+import { FakeS3 } from '../../test/support/fakes/s3';
 import { runLifecycle } from '../run-lifecycle';
 
 async function main(): Promise<boolean> {

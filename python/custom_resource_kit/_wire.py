@@ -1,6 +1,6 @@
 """The frozen formats of src/wire, which the constructs and the TypeScript runtime also use.
 
-Test vectors from the TypeScript code hold them equal (test/python/module/vectors.ts).
+Test vectors from the TypeScript code hold them equal (test/runtimes/python/module/vectors.ts).
 """
 
 from __future__ import annotations

@@ -9,8 +9,8 @@ venv=node_modules/.cache/ruff
 git ls-files -z '*.py' ':!test/released' | xargs -0 "$venv/bin/ruff" format --no-cache --line-length 120 --target-version py38 "$@"
 
 if [ "${1:-}" = --check ]; then
-  unformatted=$(gofmt -l test/consumers/go)
+  unformatted=$(gofmt -l test/package/consumers/go)
   [ -z "$unformatted" ] || { echo "Run scripts/check/format-others.sh to format $unformatted"; exit 1; }
 else
-  gofmt -w test/consumers/go
+  gofmt -w test/package/consumers/go
 fi

@@ -14,6 +14,6 @@ export NODE_OPTIONS=--max-semi-space-size=64 CDK_VALIDATION=false
 status=0
 # A fuzzer is a test that imports the seed, directly or through a helper. The Python module has its own.
 npx jest --ci --testTimeout=3600000 --findRelatedTests test/support/fuzz.ts || status=$?
-test/python/module/run.sh || status=$?
+test/runtimes/python/module/run.sh || status=$?
 [ "$status" -eq 0 ] || echo "To repeat this run: FUZZ_SEED=$FUZZ_SEED npm run fuzz" >&2
 exit "$status"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds examples/jsii-library against the packed package, as its author would: bundles the handler, compiles with jsii
-# and packages for Python. Then installs the wheel and tests it, in the virtual environment that `test/consumers/run.sh
+# and packages for Python. Then installs the wheel and tests it, in the virtual environment that `test/package/consumers/run.sh
 # python` created. Last, builds it with the tarball of `npm pack` as a peer dependency.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -8,7 +8,7 @@ root=$PWD
 work=$root/dist/jsii-library
 python=$root/dist/consumers/python/.venv/bin
 
-[ -x "$python/pytest" ] || { echo 'check-jsii-library: The Python environment is missing. Run: npm run package && test/consumers/run.sh python' >&2; exit 1; }
+[ -x "$python/pytest" ] || { echo 'check-jsii-library: The Python environment is missing. Run: npm run package && test/package/consumers/run.sh python' >&2; exit 1; }
 rm -rf "$work"
 cp -r examples/jsii-library "$work"
 mkdir "$work/node_modules"

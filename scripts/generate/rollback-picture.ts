@@ -3,15 +3,15 @@
  * built CLI deploys the tutorial's app against PostgreSQL, and then renames its user to a name that is taken. It needs
  * psql.
  *
- * test/readme/readme.integration.test.ts makes the same deployment, and fails if the picture is outdated.
+ * test/docs/readme/readme.integration.test.ts makes the same deployment, and fails if the picture is outdated.
  */
 import { strict as assert } from 'node:assert';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { drawTerminal } from './terminal-picture';
-import { parseCodeBlocks, parseFileName } from '../../test/readme/code-blocks';
-import { UserProject } from '../../test/readme/user-project';
+import { parseCodeBlocks, parseFileName } from '../../test/docs/readme/code-blocks';
+import { UserProject } from '../../test/docs/readme/user-project';
 import { Postgres } from '../../test/support/postgres';
 
 const ROOT = join(__dirname, '..', '..');

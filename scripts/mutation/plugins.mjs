@@ -14,7 +14,7 @@ export const strykerPlugins = [
 ];
 
 /** The suites that count for every mutant, besides those in the folder that mirrors its source. */
-const SHARED_FOLDERS = ['test/lambda/contract/', 'test/scenarios/'];
+const SHARED_FOLDERS = ['test/lambda/contract/', 'test/lifecycles/scenarios/'];
 
 /** The first run lists the tests in a file, because other processes run the mutants. */
 const TESTS_FILE = 'mutation-tests.json';

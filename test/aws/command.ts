@@ -1,4 +1,4 @@
-/** Runs `npm run test:aws` in a test, against the engine that `test/e2e/run.sh` started. */
+/** Runs `npm run test:aws` in a test, against the engine that `test/emulators/ministack/run.sh` started. */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,8 +8,8 @@ import { DynamoDBClient, ListTablesCommand } from '@aws-sdk/client-dynamodb';
 import { IAMClient, ListRolesCommand } from '@aws-sdk/client-iam';
 import { LambdaClient, ListFunctionsCommand } from '@aws-sdk/client-lambda';
 import { ListBucketsCommand, S3Client } from '@aws-sdk/client-s3';
-import { eventually } from '../e2e/support/engine';
-import { logGroups } from '../e2e/support/logs';
+import { eventually } from '../emulators/ministack/support/engine';
+import { logGroups } from '../emulators/ministack/support/logs';
 
 export const ENDPOINT = process.env.AWS_ENDPOINT_URL ?? '';
 
@@ -43,7 +43,7 @@ export function start(...args: string[]) {
     NODE_OPTIONS: `--require=${guard}`,
     ONLY: ENDPOINT,
     // The engine's Python has botocore, as Lambda's does.
-    PATH: [path.join(__dirname, '../e2e/.venv/bin'), process.env.PATH].join(path.delimiter),
+    PATH: [path.join(__dirname, '../emulators/ministack/.venv/bin'), process.env.PATH].join(path.delimiter),
     LOG: log,
   };
   const all = ['--import', 'tsx', 'test/aws/run.ts', '--endpoint', ENDPOINT, ...args];

@@ -13,7 +13,7 @@ import { PlansStack } from '../../examples/table-rows/stack';
 import { WebsiteConfigStack } from '../../examples/website-config/stack';
 
 const ROOT = path.join(__dirname, '../..');
-const CDK = path.join(ROOT, 'test/e2e/cdk/node_modules/aws-cdk/bin/cdk');
+const CDK = path.join(ROOT, 'test/emulators/ministack/cdk/node_modules/aws-cdk/bin/cdk');
 
 type CreateStack = (app: cdk.App, name: string) => cdk.Stack;
 

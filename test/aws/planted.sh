@@ -3,4 +3,4 @@
 # starts its own engine. Arguments are passed to Jest, such as `-t output`.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-exec "$here/../e2e/run.sh" --verbose --testMatch='**/test/aws/planted-faults.ts' "$@"
+exec "$here/../emulators/ministack/run.sh" --verbose --testMatch='**/test/aws/planted-faults.ts' "$@"

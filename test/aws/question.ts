@@ -30,7 +30,7 @@ export interface Question {
   ask(stack: ProbeStack, workspace: string): Promise<Answer>;
 }
 
-/** test/e2e/README.md lists how the engine differs from AWS. */
+/** test/emulators/ministack/README.md lists how the engine differs from AWS. */
 export const GAPS = {
   cleanup: 'The engine reports no cleanup after an update, and restores the template only after that of a rollback',
   concurrency: 'The engine creates one resource after the other',

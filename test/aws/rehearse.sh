@@ -2,4 +2,4 @@
 # Rehearses every part of `npm run test:aws`, and prints the report. It needs a built project, and starts its own engine.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-exec "$here/../e2e/run.sh" --testMatch='**/test/aws/rehearsal.ts'
+exec "$here/../emulators/ministack/run.sh" --testMatch='**/test/aws/rehearsal.ts'

@@ -1,9 +1,9 @@
-/** The examples' handlers pass `checkHandler`. test/python, test/moto and test/e2e check the others. */
+/** The examples' handlers pass `checkHandler`. test/runtimes/python, test/emulators/moto and test/emulators/ministack check the others. */
 import { Client } from 'pg';
 import { checkHandler, type CheckHandlerOptions, type LambdaFunction } from '../../local';
-import { Auth0 } from '../fakes/auth0';
-import { Cloudflare } from '../fakes/cloudflare';
-import { HttpService } from '../fakes/http-service';
+import { Auth0 } from '../support/fakes/auth0';
+import { Cloudflare } from '../support/fakes/cloudflare';
+import { HttpService } from '../support/fakes/http-service';
 import { Postgres } from '../support/postgres';
 import { watchPromises } from '../support/promise-watch';
 

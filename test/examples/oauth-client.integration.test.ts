@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { synthesize, withCloudFormation } from './support';
 import { ShopStack } from '../../examples/oauth-client/stack';
-import { Auth0, type Fault } from '../fakes/auth0';
+import { Auth0, type Fault } from '../support/fakes/auth0';
 import {
   checkHandler,
   LocalResource,

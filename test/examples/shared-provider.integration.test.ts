@@ -2,7 +2,7 @@
 import { synthesize, withCloudFormation } from './support';
 import { DnsStack } from '../../examples/shared-provider/dns-stack';
 import { ServiceStack } from '../../examples/shared-provider/service-stack';
-import { Cloudflare } from '../fakes/cloudflare';
+import { Cloudflare } from '../support/fakes/cloudflare';
 
 const HOST = 'd111111abcdef8.cloudfront.net';
 

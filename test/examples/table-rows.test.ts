@@ -1,4 +1,4 @@
-/** The synthesis of examples/table-rows. test/e2e deploys and checks it. */
+/** The synthesis of examples/table-rows. test/emulators/ministack deploys and checks it. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';

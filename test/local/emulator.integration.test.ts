@@ -1,5 +1,5 @@
 /**
- * What happens to a stack's other resources when the endpoint does not emulate them. test/e2e/custom-resources.e2e.ts
+ * What happens to a stack's other resources when the endpoint does not emulate them. test/emulators/ministack/custom-resources.e2e.ts
  * uses a real emulator.
  */
 import { createServer } from 'node:http';

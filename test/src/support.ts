@@ -21,7 +21,7 @@ const QUIET = {
 
 /**
  * An app as `cdk init` creates it, but without the CDK's template validation, which takes seconds and has its own test
- * in test/synth.
+ * in test/src/synth.
  */
 export function anApp(props: AppProps = {}): App {
   return new App({ ...props, context: { ...recommendedFlags(), ...QUIET, ...props.context } });

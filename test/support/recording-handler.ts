@@ -1,8 +1,8 @@
 /** A handler that records its calls, behind the runtime and a real response server. */
+import { startResponseServer, type ResponseServer } from './fakes/response-server';
 import { aCreate, aDelete, anUpdate, type RequestEvent } from './requests';
 import { aRuntime, type TestRuntime } from './runtime';
 import type { HandlerDefinition } from '../../lambda/runtime/work/definition';
-import { startResponseServer, type ResponseServer } from '../fakes/response-server';
 
 /** The log location for `aContext`, which ends every failure reason. */
 export const LOG_LOCATION =

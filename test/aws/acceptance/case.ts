@@ -45,7 +45,7 @@ export interface Case {
   define(stack: Stack, place: Place): Construct;
 }
 
-/** test/e2e/README.md lists how the engine differs from AWS. */
+/** test/emulators/ministack/README.md lists how the engine differs from AWS. */
 export const ENGINE_GAPS = {
   destinations: 'The engine calls no destinations for a custom resource, so local/ plays CloudFormation and Lambda',
   bucketTags: 'The engine creates buckets without their tags, so local/ plays CloudFormation and Lambda',

@@ -6,7 +6,7 @@ import { createHandler } from '../../../lambda/router/handler';
 import { LocalResource } from '../../../local';
 import { escapeXml } from '../../../local/store/s3-error';
 import { encodePropertyTypes } from '../../../src/wire/property-types';
-import type { SimulatedAws } from '../../fakes/simulated-aws';
+import type { SimulatedAws } from '../../support/fakes/simulated-aws';
 
 const aws = useSimulatedAws();
 

@@ -1,7 +1,7 @@
 /** Outputs that take a field from every entry of a list. */
 import { aResource, secret, useSimulatedAws } from './support';
 import { succeeded } from '../../../local';
-import type { SimulatedCall } from '../../fakes/simulated-aws';
+import type { SimulatedCall } from '../../support/fakes/simulated-aws';
 
 const aws = useSimulatedAws();
 

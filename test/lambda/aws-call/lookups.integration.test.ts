@@ -2,7 +2,7 @@
 import { App, Fn, Stack } from 'aws-cdk-lib';
 import { LocalCloudFormation, succeeded } from '../../../local';
 import { AwsCall, OutputType } from '../../../src';
-import { SimulatedAws } from '../../fakes/simulated-aws';
+import { SimulatedAws } from '../../support/fakes/simulated-aws';
 
 let aws: SimulatedAws;
 beforeAll(async () => {

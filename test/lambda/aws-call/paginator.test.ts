@@ -1,7 +1,7 @@
 /** An output with `*` covers every page of a lookup. */
 import { aResource, secret, useSimulatedAws } from './support';
 import { succeeded } from '../../../local';
-import type { SimulatedCall } from '../../fakes/simulated-aws';
+import type { SimulatedCall } from '../../support/fakes/simulated-aws';
 
 const aws = useSimulatedAws();
 

@@ -3,7 +3,7 @@ import { App, CfnCondition, CfnParameter, CfnResource, Fn, NestedStack, RemovalP
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { LocalCloudFormation } from '../../../local';
 import { AwsCall, type AwsCallProps } from '../../../src';
-import { SimulatedAws } from '../../fakes/simulated-aws';
+import { SimulatedAws } from '../../support/fakes/simulated-aws';
 
 let aws: SimulatedAws;
 let cloudFormation: LocalCloudFormation | undefined;

@@ -3,7 +3,7 @@ import { App, CfnParameter, Stack } from 'aws-cdk-lib';
 import { LocalCloudFormation, succeeded } from '../../../local';
 import { AwsCall, type AwsCallProps } from '../../../src';
 import { normalizeService } from '../../../src/aws-call/model/names';
-import { SimulatedAws } from '../../fakes/simulated-aws';
+import { SimulatedAws } from '../../support/fakes/simulated-aws';
 
 async function deploy(createProps: (stack: Stack) => AwsCallProps, response: object) {
   const app = new App();

@@ -12,7 +12,7 @@ import { LocalCloudFormation, succeeded } from '../../../local';
 import type { CloudAssembly } from '../../../local/cloudformation/assembly/cloud-assembly';
 import type { Variants } from '../../../local/cloudformation/protocol/variants';
 import { AwsCall, OutputType, type AwsCallProps } from '../../../src';
-import { SimulatedAws, type SimulatedCall } from '../../fakes/simulated-aws';
+import { SimulatedAws, type SimulatedCall } from '../../support/fakes/simulated-aws';
 
 let aws: SimulatedAws;
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { createHandler } from '../../../lambda/router/handler';
 import { LocalResource, type LocalResourceOptions } from '../../../local';
-import { SimulatedAws } from '../../fakes/simulated-aws';
+import { SimulatedAws } from '../../support/fakes/simulated-aws';
 
 /** Points the AWS SDK in this process at a server on loopback, for all tests of a file. */
 export function useSimulatedAws(): SimulatedAws {

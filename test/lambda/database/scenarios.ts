@@ -1,4 +1,4 @@
-/** What the wrapper of a job with a database does, in Node.js and in Python. test/migrations uses a real server. */
+/** What the wrapper of a job with a database does, in Node.js and in Python. test/docs/migrations uses a real server. */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { toRecord } from '../../../lambda/shared/values';
 import { DATABASE_VARIABLES, DATABASE_WRAPPER } from '../../../src/wire/deploy-task';
-import { HttpService, type ServiceResponse } from '../../fakes/http-service';
 import { removeTemporaryFolders } from '../../src/support';
+import { HttpService, type ServiceResponse } from '../../support/fakes/http-service';
 import { getPort } from '../../support/port';
 
 export const PASSWORD = 'p@ss/w:rd%41?#"\'é $';

@@ -1,4 +1,4 @@
-/** What a job's result means. All services are the fakes in test/fakes/jobs. */
+/** What a job's result means. All services are the fakes in test/support/fakes/jobs. */
 import { aResource, aTask, BUILD, EXECUTION, INVOCATION, useWorld, type Kind } from './support';
 import type { SentCheck } from '../../../src/wire/aws-call';
 import type { SentTask } from '../../../src/wire/deploy-task';

@@ -1,6 +1,6 @@
 /**
  * Random deployments under every variant of CloudFormation, which local/ simulates. The other services are the fakes in
- * test/fakes/jobs.
+ * test/support/fakes/jobs.
  */
 import * as fc from 'fast-check';
 import { aTask, ENDLESS, FAILING, KINDS, useWorld, type Kind } from './support';

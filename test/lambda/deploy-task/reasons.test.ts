@@ -1,4 +1,4 @@
-/** What a stack's events show when a job fails. All services are the fakes in test/fakes/jobs. */
+/** What a stack's events show when a job fails. All services are the fakes in test/support/fakes/jobs. */
 import type { Build } from '@aws-sdk/client-codebuild';
 import type { Task } from '@aws-sdk/client-ecs';
 import {
@@ -14,7 +14,7 @@ import {
   useWorld,
 } from './support';
 import type { SentJob } from '../../../src/wire/deploy-task';
-import type { Course } from '../../fakes/jobs';
+import type { Course } from '../../support/fakes/jobs';
 
 const world = useWorld();
 

@@ -1,8 +1,8 @@
-/** A job counts only if the right code has run to its end. All services are the fakes in test/fakes/jobs. */
+/** A job counts only if the right code has run to its end. All services are the fakes in test/support/fakes/jobs. */
 import type { Build } from '@aws-sdk/client-codebuild';
 import type { Container } from '@aws-sdk/client-ecs';
 import { aBuild, aContainer, anExecution, anInvocation, aResource, aTask, DENIED, ENDLESS, useWorld } from './support';
-import { READS_FUNCTION, type Course } from '../../fakes/jobs';
+import { READS_FUNCTION, type Course } from '../../support/fakes/jobs';
 
 const world = useWorld();
 

@@ -1,4 +1,4 @@
-/** How one job is started, watched and stopped. All services are the fakes in test/fakes/jobs. */
+/** How one job is started, watched and stopped. All services are the fakes in test/support/fakes/jobs. */
 import {
   aBuild,
   aContainer,

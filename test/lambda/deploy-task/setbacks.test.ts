@@ -13,7 +13,7 @@ import {
   type Setback,
 } from '../../../lambda/deploy-task/setbacks';
 import type { SentJob } from '../../../src/wire/deploy-task';
-import type { Course } from '../../fakes/jobs';
+import type { Course } from '../../support/fakes/jobs';
 
 const world = useWorld();
 

@@ -1,10 +1,10 @@
-/** Runs the function of `DeployTask` in this process, with AWS's own clients, against the fakes in test/fakes/jobs. */
+/** Runs the function of `DeployTask` in this process, with AWS's own clients, against the fakes in test/support/fakes/jobs. */
 import { createHandler } from '../../../lambda/router/handler';
 import type { LambdaHandler } from '../../../lambda/runtime';
 import { LocalResource, type LocalResourceOptions } from '../../../local';
 import type { SentBuild, SentContainer, SentExecution, SentJob, SentTask } from '../../../src/wire/deploy-task';
-import { JobServices, type Course } from '../../fakes/jobs';
-import type { SimulatedAws, SimulatedCall } from '../../fakes/simulated-aws';
+import { JobServices, type Course } from '../../support/fakes/jobs';
+import type { SimulatedAws, SimulatedCall } from '../../support/fakes/simulated-aws';
 import { useSimulatedAws } from '../aws-call/support';
 
 export class World {

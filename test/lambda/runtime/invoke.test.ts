@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { INVALID_REQUEST } from '../../../lambda/shared/protocol/request';
 import { NOTHING_CREATED, UNKNOWN } from '../../../src/wire';
-import { startResponseServer, type ResponseServer } from '../../fakes/response-server';
+import { startResponseServer, type ResponseServer } from '../../support/fakes/response-server';
 import { fails } from '../../support/recording-handler';
 import { aContext, aCreate, aDelete, anSnsEvent, anUpdate, aSignedUrl, SIGNATURE } from '../../support/requests';
 import { aRuntime } from '../../support/runtime';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import * as runtime from '../../../lambda/runtime';
 import { checkHandler, LocalResource, succeeded } from '../../../local';
-import { parseCodeBlocks } from '../../readme/code-blocks';
+import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 
 const PAGE = readFileSync(join(__dirname, '../../../docs/write/replacement-and-ownership.md'), 'utf8');
 const PRINTED = parseCodeBlocks(PAGE).find(({ code }) => code.startsWith('// dns-record.handler.ts'))?.code ?? '';

@@ -10,7 +10,7 @@ import * as path from 'node:path';
 import { buildSync } from 'esbuild';
 import { PROCESS_ENDED } from '../../../lambda/runtime/process/crash';
 import { UNKNOWN } from '../../../src/wire';
-import { listen, startResponseServer, type ResponseServer } from '../../fakes/response-server';
+import { listen, startResponseServer, type ResponseServer } from '../../support/fakes/response-server';
 import { aCreate, SIGNATURE } from '../../support/requests';
 
 /** Fires the runtime's long timers immediately, so that the deadline passes but the response has ample time. */

@@ -1,6 +1,6 @@
 /**
  * Handlers that respond as they must on AWS: with node:https, and without looking at the URL's protocol or port.
- * test/engines has those that copy `request` before the first hook, which needs a new process.
+ * test/runtimes/bun has those that copy `request` before the first hook, which needs a new process.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { createServer } from 'node:net';

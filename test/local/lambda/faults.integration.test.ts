@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { aFunction, aHost } from './fixture';
 import { toRecord } from '../../../lambda/shared/values';
 import { LambdaFaults } from '../../../local/lambda/lambda-host-options';
-import { listen } from '../../fakes/response-server';
+import { listen } from '../../support/fakes/response-server';
 
 const ECHO = 'exports.handler = async (event) => event;';
 const DESTINATION = 'exports.handler = async (event) => { console.log("RECORD " + JSON.stringify(event)); };';

@@ -11,7 +11,7 @@ import * as kit from '../../../src';
 import { defineResource } from '../../../src/contract';
 import { defineConstruct } from '../../../src/typed';
 import { EMPTIER_TAG } from '../../../src/wire/s3';
-import { FakeS3 } from '../../fakes/s3';
+import { FakeS3 } from '../../support/fakes/s3';
 import { aFunction } from '../deploy-task/support';
 import { aFolder, aProject, aProvider, aStack, removeTemporaryFolders, ROOT, temporaryFolder } from '../support';
 

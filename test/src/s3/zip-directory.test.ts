@@ -1,5 +1,5 @@
 import { locateDirectory, parseDirectory } from '../../../src/s3/zip-directory';
-import { aZip } from '../../fakes/zip';
+import { aZip } from '../../support/fakes/zip';
 
 /** Archives of one file, `assets/grüße.js`, as these tools wrote them. */
 const WRITTEN_BY = {

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { endProcess } from '../../../../lambda/runtime/process/crash';
 import { ENDED_ERROR } from '../../../../src/wire';
-import { listen } from '../../../fakes/response-server';
+import { listen } from '../../../support/fakes/response-server';
 
 const API = 'AWS_LAMBDA_RUNTIME_API';
 

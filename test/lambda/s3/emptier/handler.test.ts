@@ -5,7 +5,7 @@ import { createMethods } from '../../../../lambda/s3/emptier/methods';
 import { realDeps } from '../../../../lambda/s3/shared/deps';
 import { findPhase } from '../../../../lambda/shared/stack-phase';
 import { LocalResource, type LocalResourceOptions } from '../../../../local';
-import { FakeS3 } from '../../../fakes/s3';
+import { FakeS3 } from '../../../support/fakes/s3';
 
 const TAG = 'cdk-custom-resource-kit:emptier';
 const THEIRS = {

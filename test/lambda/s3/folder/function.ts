@@ -5,10 +5,10 @@ import { createRequire } from 'node:module';
 import * as path from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { buildPollEvent, type PendingWork } from '../../../../lambda/shared/protocol/poll';
-import { FakeCloudFront } from '../../../fakes/cloudfront';
-import { startResponseServer, type ResponseBody, type ResponseServer } from '../../../fakes/response-server';
-import { FakeS3 } from '../../../fakes/s3';
-import { aZip, type ZipOptions } from '../../../fakes/zip';
+import { FakeCloudFront } from '../../../support/fakes/cloudfront';
+import { startResponseServer, type ResponseBody, type ResponseServer } from '../../../support/fakes/response-server';
+import { FakeS3 } from '../../../support/fakes/s3';
+import { aZip, type ZipOptions } from '../../../support/fakes/zip';
 import { getPort } from '../../../support/port';
 import { aContext, aCreate, aDelete, anUpdate, type RequestEvent } from '../../../support/requests';
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { aFolder, aRelease, changes, putManually, Resource, s3, site, stack, SUCCESS, useServers } from './function';
-import type { ZipOptions } from '../../../fakes/zip';
+import type { ZipOptions } from '../../../support/fakes/zip';
 
 useServers();
 

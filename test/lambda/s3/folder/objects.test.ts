@@ -5,7 +5,7 @@ import { removeObject, SupersededError, writeFile, type Writer } from '../../../
 import type { Change } from '../../../../lambda/s3/folder/plan';
 import type { ObjectContext } from '../../../../lambda/s3/shared/context';
 import { StackView } from '../../../../lambda/s3/shared/stack-view';
-import { FakeS3 } from '../../../fakes/s3';
+import { FakeS3 } from '../../../support/fakes/s3';
 
 const log = { debug: jest.fn(), info: jest.fn(), warn: jest.fn(), error: jest.fn() };
 let s3: FakeS3;

@@ -5,7 +5,7 @@
 import * as fc from 'fast-check';
 import type * as Plan from '../../../../lambda/s3/folder/plan';
 import { DEFAULT_VARIANTS, VARIANTS } from '../../../../local/cloudformation/protocol/variants';
-import { FakeS3 } from '../../../fakes/s3';
+import { FakeS3 } from '../../../support/fakes/s3';
 import { SEED } from '../../../support/fuzz';
 import { checkReach, Tally } from '../../../support/tally';
 

@@ -5,8 +5,8 @@ import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import * as path from 'node:path';
 import { text as readText } from 'node:stream/consumers';
-import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
-import { FakeS3, type S3Error } from '../../../fakes/s3';
+import { startResponseServer, type ResponseServer } from '../../../support/fakes/response-server';
+import { FakeS3, type S3Error } from '../../../support/fakes/s3';
 import { aContext, aCreate, aDelete, anUpdate } from '../../../support/requests';
 
 const BUNDLE = path.join(__dirname, '../../../../assets/s3/index.js');

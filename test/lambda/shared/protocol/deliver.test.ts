@@ -3,7 +3,7 @@ import { createLogger } from '../../../../lambda/shared/logger';
 import { deliver } from '../../../../lambda/shared/protocol/deliver';
 import { put } from '../../../../lambda/shared/protocol/put';
 import { Secrets } from '../../../../lambda/shared/secrets';
-import { listen, startResponseServer, type ResponseServer } from '../../../fakes/response-server';
+import { listen, startResponseServer, type ResponseServer } from '../../../support/fakes/response-server';
 
 let server: ResponseServer;
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:net';
 import { put } from '../../../../lambda/shared/protocol/put';
-import { startResponseServer, type ResponseServer } from '../../../fakes/response-server';
+import { startResponseServer, type ResponseServer } from '../../../support/fakes/response-server';
 import { getPort } from '../../../support/port';
 import { aSignedUrl } from '../../../support/requests';
 

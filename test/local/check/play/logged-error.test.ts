@@ -1,4 +1,4 @@
-/** test/python/check-file.test.ts reads the logs of a real Python handler. */
+/** test/runtimes/python/check-file.test.ts reads the logs of a real Python handler. */
 import type { CustomResourceRequest, LambdaContext } from '../../../../local';
 import { findLoggedError, onlyNamesLogs } from '../../../../local/check/play/logged-error';
 import { createPlainHandler } from '../support/plain';

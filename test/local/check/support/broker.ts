@@ -1,7 +1,7 @@
 /** A message broker whose queues have unique names, and a handler for it into which one bug can be planted. */
 import { createClient } from './client';
 import { defineHandler, type LambdaHandler } from '../../../../lambda/runtime';
-import { HttpService, type ServiceRequest, type ServiceResponse } from '../../../fakes/http-service';
+import { HttpService, type ServiceRequest, type ServiceResponse } from '../../../support/fakes/http-service';
 
 export class Broker extends HttpService {
   readonly queues = new Map<string, Readonly<Record<string, unknown>>>();

@@ -1,4 +1,4 @@
-import type { HttpService } from '../../../fakes/http-service';
+import type { HttpService } from '../../../support/fakes/http-service';
 
 type Body = Readonly<Record<string, unknown>>;
 

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { createClient } from './client';
 import { defineHandler, type LambdaHandler } from '../../../../lambda/runtime';
 import { defineResource } from '../../../../src/contract';
-import { HttpService, type ServiceRequest, type ServiceResponse } from '../../../fakes/http-service';
+import { HttpService, type ServiceRequest, type ServiceResponse } from '../../../support/fakes/http-service';
 
 export class Webhooks extends HttpService {
   readonly hooks = new Map<string, Readonly<Record<string, unknown>>>();

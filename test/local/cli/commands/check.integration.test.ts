@@ -1,4 +1,4 @@
-/** Checks handlers of other libraries, whose things are files. test/python checks the Python example. */
+/** Checks handlers of other libraries, whose things are files. test/runtimes/python checks the Python example. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';

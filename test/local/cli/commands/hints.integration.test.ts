@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { App, CfnResource, Stack } from 'aws-cdk-lib';
 import { PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
 import { AwsCall } from '../../../../src';
-import { SimulatedAws } from '../../../fakes/simulated-aws';
+import { SimulatedAws } from '../../../support/fakes/simulated-aws';
 import { anApp } from '../support/app';
 import { runCli } from '../support/run-cli';
 

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FunctionCode } from '../../../../local/cloudformation/assembly/function-code';
-import { aZip } from '../../../fakes/zip';
+import { aZip } from '../../../support/fakes/zip';
 import { writeAssembly } from '../../support/mini-assembly';
 
 /** An archive with one file, `index.js`, which contains "hello". */

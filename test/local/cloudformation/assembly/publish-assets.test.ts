@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { findStack } from '../../../../local/cloudformation/assembly/cloud-assembly';
 import { publishAssets } from '../../../../local/cloudformation/assembly/publish-assets';
 import { locateDirectory, parseDirectory } from '../../../../src/s3/zip-directory';
-import { FakeS3 } from '../../../fakes/s3';
 import { aFolder, removeTemporaryFolders } from '../../../src/support';
+import { FakeS3 } from '../../../support/fakes/s3';
 import { writeAssembly } from '../../support/mini-assembly';
 
 let s3: FakeS3;

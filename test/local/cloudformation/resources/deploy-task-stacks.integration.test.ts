@@ -1,4 +1,4 @@
-/** `DeployTask` in an app with several stacks, and in place of other constructs. Amazon ECS is the fake in test/fakes/jobs. */
+/** `DeployTask` in an app with several stacks, and in place of other constructs. Amazon ECS is the fake in test/support/fakes/jobs. */
 import { App, CrossStackReferences, Duration, NestedStack, ReferenceStrength, Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as ecs from 'aws-cdk-lib/aws-ecs';
@@ -9,10 +9,10 @@ import type { CloudAssembly } from 'aws-cdk-lib/cx-api';
 import { Trigger } from 'aws-cdk-lib/triggers';
 import { LocalCloudFormation } from '../../../../local';
 import { AwsCall, DeployTask, Job } from '../../../../src';
-import { JobServices } from '../../../fakes/jobs';
-import { SimulatedAws } from '../../../fakes/simulated-aws';
 import { aFargateTask, aFunction, listWarnings } from '../../../src/deploy-task/support';
 import { anApp, removeTemporaryFolders, temporaryFolder } from '../../../src/support';
+import { JobServices } from '../../../support/fakes/jobs';
+import { SimulatedAws } from '../../../support/fakes/simulated-aws';
 
 const aws = new SimulatedAws();
 let services: JobServices;

@@ -1,4 +1,4 @@
-/** How the runtime client is chosen. `test/aws-lambda-ric/` tests Amazon's real client. */
+/** How the runtime client is chosen. `test/runtimes/aws-lambda-ric/` tests Amazon's real client. */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

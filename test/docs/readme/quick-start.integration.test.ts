@@ -1,0 +1,86 @@
+/** The README's contract, handler, stack and check run as printed, and its report is the real one. */
+import { readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { transformSync } from 'esbuild';
+import { parseCodeBlocks } from './code-blocks';
+import { UserProject } from './user-project';
+import { runCli } from '../../local/cli/support/run-cli';
+import { DynamoDb } from '../../support/fakes/dynamodb';
+
+const ROOT = path.join(__dirname, '..', '..', '..');
+const BLOCKS = parseCodeBlocks(readFileSync(path.join(ROOT, 'README.md'), 'utf8'));
+
+/** Runs the sample test without a test runner, and prints its failure. */
+const RUNNER = `
+  globalThis.test = (_name, body) => body().then(() => console.log('passed'), (error) => console.log(error.message));
+  require('./test/tenant.test.js');`;
+
+const project = new UserProject();
+const dynamoDb = new DynamoDb();
+let environment: Record<string, string>;
+
+beforeAll(async () => {
+  await dynamoDb.start();
+  const credentials = { AWS_ACCESS_KEY_ID: 'test', AWS_SECRET_ACCESS_KEY: 'test' };
+  environment = { AWS_ENDPOINT_URL: dynamoDb.url, AWS_REGION: 'us-east-1', ...credentials };
+});
+
+afterAll(async () => {
+  await dynamoDb.close();
+  project.remove();
+});
+
+function findBlock(words: string): string {
+  const block = BLOCKS.find(({ code }) => code.includes(words));
+  if (block === undefined) throw new Error(`README.md has no code block with "${words}".`);
+  return block.code;
+}
+
+function writeCompiled(name: string, code: string): void {
+  project.write(name, transformSync(code, { loader: 'ts', format: 'cjs' }).code);
+}
+
+async function check(handler: string): Promise<string> {
+  writeCompiled('lib/tenant.contract.js', findBlock('// lib/tenant.contract.ts'));
+  writeCompiled('lib/tenant.handler.js', handler);
+  writeCompiled('test/tenant.test.js', findBlock('// test/tenant.test.ts'));
+  return (await project.run(['-e', RUNNER], environment)).stdout;
+}
+
+const hideIds = (output: string): string => output.replace(/Acme-[0-9a-f]{16}/g, 'Acme-ID');
+
+test('the stack creates its tenant, shows the output, and deletes the tenant', async () => {
+  for (const name of ['lib/tenant.contract.ts', 'lib/tenant.handler.ts']) project.write(name, findBlock(`// ${name}`));
+  writeCompiled('lib/tenant.contract.js', findBlock('// lib/tenant.contract.ts'));
+  const app = "new AppStack(new (require('aws-cdk-lib').App)(), 'AppStack');";
+  writeCompiled('lib/app.js', `${findBlock('// lib/app-stack.ts')}\n${app}`);
+  expect(await project.run(['lib/app.js'], { CDK_OUTDIR: 'cdk.out' })).toMatchObject({ status: 0 });
+  const variables = Object.entries(environment).filter(([name]) => name !== 'AWS_REGION');
+  const options = [
+    ...[path.join(project.folder, 'cdk.out'), '--state', path.join(project.folder, 'local.json')],
+    ...variables.flatMap(([name, value]) => ['--env', `${name}=${value}`]),
+  ];
+
+  const { stdout } = await runCli(['deploy', ...options]);
+
+  expect(hideIds(stdout)).toContain(hideIds(findBlock('Outputs:')));
+  expect(stdout).not.toContain('warning');
+  const id = /TenantId = (\S+)/.exec(stdout)?.[1];
+  expect([...dynamoDb.items.values()]).toEqual([{ id: { S: id }, name: { S: 'Acme' }, seats: { N: '10' } }]);
+
+  await runCli(['destroy', ...options]);
+
+  expect(dynamoDb.items.size).toBe(0);
+});
+
+test('the handler passes the check', async () => {
+  expect(await check(findBlock('// lib/tenant.handler.ts'))).toMatch(/^passed$/m);
+});
+
+test('with the name as the key, the check prints the finding that the README shows', async () => {
+  const handler = findBlock('// lib/tenant.handler.ts')
+    .replaceAll('{ S: id }', '{ S: name }')
+    .replaceAll('{ table }', '{ table, name }');
+
+  expect(await check(handler)).toContain(findBlock('LOSES DATA'));
+});

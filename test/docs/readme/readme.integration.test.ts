@@ -1,0 +1,213 @@
+/**
+ * Every code sample in README.md and docs/ compiles as printed. docs/start/getting-started.md and the unit tests of
+ * docs/test/unit-tests.md also run, as their reader would run them. quick-start.integration.test.ts runs the README's.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { parseCodeBlocks, parseFileName, wrapInFixture } from './code-blocks';
+import { UserProject } from './user-project';
+import { drawRollback, PICTURE } from '../../../scripts/generate/rollback-picture';
+import { runCli } from '../../local/cli/support/run-cli';
+import { Postgres } from '../../support/postgres';
+
+const ROOT = path.join(__dirname, '..', '..', '..');
+const TSC = path.join(ROOT, 'node_modules', 'typescript-7', 'bin', 'tsc');
+const JEST = path.join(ROOT, 'node_modules', 'jest', 'bin', 'jest.js');
+const DOCUMENTS = [
+  'README.md',
+  ...readdirSync(path.join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md') && !/^(reference|internals)/.test(name))
+    .map((name) => `docs/${name}`),
+];
+const FIXTURE = readFileSync(path.join(ROOT, 'rosetta', 'default.ts-fixture'), 'utf8');
+
+/** The modules that the sample handlers import, and that their readers would write. */
+const USER_MODULES = {
+  'oauth-api.ts': `
+    type Client = { readonly clientId: string; readonly clientSecret: string };
+    export declare function createClient(properties: { readonly redirectUri: string }): Promise<Client>;
+    export declare function updateClient(clientId: string, properties: { readonly redirectUri: string }): Promise<Client>;
+    export declare function findClient(clientId: string): Promise<Client | undefined>;
+    export declare function grant(clientId: string, scope: string): Promise<void>;
+    export declare function deleteClient(clientId: string): Promise<void>;`,
+  'cache-api.ts': `
+    export declare function putCache(name: string, megabytes: number): Promise<{ readonly host: string; readonly port: number }>;
+    export declare function deleteCache(name: string): Promise<void>;`,
+  'dns-api.ts': `
+    type DnsRecord = { readonly value: string; readonly comment: string };
+    export declare function findRecord(name: string): Promise<DnsRecord | undefined>;
+    export declare function putRecord(name: string, record: DnsRecord): Promise<void>;
+    export declare function deleteRecord(name: string): Promise<void>;`,
+  'restored-databases.ts': `
+    export declare function restore(id: string, snapshot: string): Promise<void>;
+    export declare function find(id: string): Promise<{ readonly status: string; readonly host: string } | undefined>;
+    export declare function resize(id: string, size: number): Promise<void>;
+    export declare function drop(id: string): Promise<void>;`,
+};
+
+/** Each app is a sample, with a change that its page proposes: `to` replaces `from` in the file `stack`. */
+const APPS = {
+  bob: { stack: 'lib/app-stack', from: "name: 'bob'", to: "name: 'bob'" },
+  connections: { stack: 'lib/app-stack', from: "name: 'bob'", to: "name: 'bob', connections: 10" },
+  alice: { stack: 'lib/app-stack', from: "name: 'bob'", to: "name: 'alice'" },
+  taken: { stack: 'lib/app-stack', from: "name: 'bob'", to: "name: 'postgres'" },
+};
+const SYNTH = `
+  const { readFileSync, writeFileSync } = require('node:fs');
+  const { App } = require('aws-cdk-lib');
+  for (const [name, { stack, from, to }] of Object.entries(${JSON.stringify(APPS)})) {
+    writeFileSync(stack + '-' + name + '.js', readFileSync(stack + '.js', 'utf8').replace(from, to));
+    const app = new App({ outdir: name });
+    new (require('./' + stack + '-' + name).AppStack)(app, 'AppStack');
+    app.synth();
+  }
+`;
+
+/** docs/test/unit-tests.md promises that `checkHandler` and `LocalResource` work with any test runner. */
+const WITH_NODE_RUNNER = `
+  import * as assert from 'node:assert/strict';
+  import { test } from 'node:test';
+  import { checkHandler, LocalResource } from 'cdk-custom-resource-kit/local';
+  import { handler } from './database-user.handler';
+  test('the handler is safe', async () => {
+    const { passed } = await checkHandler(handler, { examples: [{ name: 'eve' }] });
+    assert.ok(passed.includes('ownership'));
+  });
+  test('the login is an output', async () => {
+    const user = new LocalResource(handler);
+    const { status, reason, outputs } = await user.create({ name: 'bob', connections: 5 });
+    assert.equal(status, 'SUCCESS', reason);
+    assert.equal(outputs.login, 'bob@localhost');
+    await user.delete();
+  });
+`;
+
+const WITHOUT_RUNNER = `
+  import { LocalResource } from 'cdk-custom-resource-kit/local';
+  import { handler } from './database-user.handler';
+  const hanging = new LocalResource(async () => new Promise<void>(() => {}), { timeout: 0.1 });
+  const exiting = new LocalResource(async () => process.exit(1));
+  const user = new LocalResource(handler);
+  void (async () => {
+    const results = [await user.create({ name: 'dora' }), await user.delete(), await hanging.create(), await exiting.create()];
+    console.log(JSON.stringify(results.map(({ status, reason }) => [status, reason])));
+  })();
+`;
+
+let project: UserProject;
+let database: Postgres;
+
+beforeAll(async () => {
+  project = new UserProject();
+  database = await Postgres.start();
+  for (const document of DOCUMENTS) writeCodeBlocks(document);
+  for (const [name, code] of Object.entries(USER_MODULES)) project.write(`lib/${name}`, code);
+  project.write('lib/database-user.node-test.ts', WITH_NODE_RUNNER);
+  project.write('lib/plain.ts', WITHOUT_RUNNER);
+  project.write('synth.cjs', SYNTH);
+  for (const args of [[TSC, '-p', '.'], ['synth.cjs']])
+    expect(await project.run(args)).toMatchObject({ status: 0, stdout: '' });
+  // The compiler and the CDK read all of aws-cdk-lib, on a machine that may be busy.
+}, 180_000);
+
+afterAll(async () => {
+  await database.stop();
+  project.remove();
+});
+
+/** A block that names its file becomes that file. Any other `ts` block holds statements for a stack's constructor. */
+function writeCodeBlocks(document: string): void {
+  const blocks = parseCodeBlocks(readFileSync(path.join(ROOT, document), 'utf8'));
+  // The README and the tutorial each have a `lib/app-stack.ts`.
+  const app = document === 'README.md' ? 'readme' : '.';
+  for (const [index, block] of blocks.entries()) {
+    if (block.language === 'mts' || (block.language === 'ts' && block.code.startsWith('//')))
+      project.write(path.join(app, toProjectPath(parseFileName(block))), block.code);
+    else if (block.language === 'ts')
+      project.write(`lib/${path.basename(document)}-${index}.ts`, wrapInFixture(FIXTURE, block.code));
+  }
+}
+
+function toProjectPath(name: string): string {
+  return name.includes('/') ? name : `lib/${name}`;
+}
+
+/** Returns the command output that a page shows. */
+function readPrintedOutput(document: string): string | undefined {
+  return parseCodeBlocks(readFileSync(path.join(ROOT, document), 'utf8')).find(({ language }) => language === 'text')
+    ?.code;
+}
+
+async function run(command: 'deploy' | 'destroy', app: keyof typeof APPS, { isTTY = false } = {}): Promise<string> {
+  const state = path.join(project.folder, `${path.dirname(APPS[app].stack).replace('/', '-')}.json`);
+  const { stdout } = await runCli(
+    [command, path.join(project.folder, app), '--state', state, '--env', `PGPORT=${database.port}`],
+    { isTTY },
+  );
+  if (isTTY) return stdout;
+  // The CLI prints a `lambda` line only if the local Node.js version differs from the function's runtime.
+  return stdout
+    .replace(/^.* \| lambda \| .*\n/m, '')
+    .replace(/^\d\d:\d\d:\d\d/gm, '12:00:02')
+    .replace(/\(\d+\.\d s\)/g, '(0.9 s)')
+    .replace(/\S+lib\.json/, 'local.json');
+}
+
+test('the database user of docs/start/getting-started.md is created, changed, replaced, kept when an update fails, and deleted', async () => {
+  expect(await run('deploy', 'bob')).toBe(readPrintedOutput('docs/start/getting-started.md'));
+  expect(await database.users()).toEqual(['bob 5']);
+
+  expect(await run('deploy', 'connections')).toContain('UPDATE_COMPLETE');
+  expect(await database.users()).toEqual(['bob 10']);
+
+  expect(await run('deploy', 'alice')).toContain('AppStack.Login = alice@localhost');
+  expect(await database.users()).toEqual(['alice 5']);
+
+  delete process.env.NO_COLOR;
+  const rollback = await run('deploy', 'taken', { isTTY: true });
+  expect(rollback).toMatch(/\nAppStack: UPDATE_ROLLBACK_COMPLETE, failed: role "postgres" already exists\n$/);
+  // To redraw the README's picture, run: npm run build:all && npx tsx scripts/generate/rollback-picture.ts
+  expect(drawRollback(rollback)).toBe(readFileSync(PICTURE, 'utf8'));
+  expect(await database.users()).toEqual(['alice 5']);
+
+  expect(await run('destroy', 'bob')).toContain('AppStack: DELETE_COMPLETE\n');
+  expect(await database.users()).toEqual([]);
+});
+
+describe('the tests of docs/test/unit-tests.md and docs/test/check.md run', () => {
+  const node = async (...args: readonly string[]) =>
+    project.run(args, { PGHOST: 'localhost', PGPORT: `${database.port}`, PGUSER: 'postgres' });
+
+  test('with Jest', async () => {
+    const config = JSON.stringify({
+      rootDir: project.folder,
+      testMatch: ['**/{database-user,by-hand,safety}.test.js'],
+      transform: {},
+    });
+
+    const { status, stderr } = await node(JEST, '--ci', '--config', config);
+
+    expect(stderr).toMatch(/^Tests: +3 passed, 3 total$/m);
+    expect(status).toBe(0);
+  });
+
+  test("with Node's test runner", async () => {
+    const { status, stdout } = await node('--test', '--test-reporter=tap', 'lib/database-user.node-test.js');
+
+    expect(stdout).toMatch(/^# pass 2$/m);
+    expect(status).toBe(0);
+  });
+
+  test('without a test runner, and the process exits afterwards', async () => {
+    const { status, stdout, stderr } = await node('lib/plain.js');
+
+    expect(stderr).toBe('');
+    expect(JSON.parse(stdout)).toEqual([
+      ['SUCCESS', null],
+      ['SUCCESS', null],
+      ['FAILED', expect.stringContaining('0.1 s')],
+      ['FAILED', expect.stringContaining('status 1')],
+    ]);
+    expect(status).toBe(0);
+  });
+});

@@ -1,0 +1,208 @@
+/** Builds the handler of a scenario: in TypeScript, as a relayed function, and as another library had it. */
+import { withResponder } from './invocations';
+import type { Service, Shape, User } from './scenario';
+import {
+  defineHandler,
+  type PhysicalResourceRequest,
+  type PollRequest,
+  type Properties,
+} from '../../../lambda/runtime';
+import type { DefinedHandler } from '../../../lambda/runtime/define-handler';
+import type { LastUpdates } from '../../../lambda/runtime/update/last-updates';
+import type { PollEvent } from '../../../lambda/shared/protocol/poll';
+import type { Put } from '../../../lambda/shared/protocol/put';
+import { toRecord } from '../../../lambda/shared/values';
+import type { CustomResourceRequest } from '../../../local/cloudformation/protocol/request';
+import type { Process } from '../../docs/readme/in-process-stack';
+import { aFailure, aSuccess, relayed } from '../../support/records';
+import { aRuntime } from '../../support/runtime';
+
+export interface Kind {
+  readonly name: 'typescript' | 'python' | 'relayed';
+  /**
+   * Starts a process with the handler.
+   *
+   * @param warnings receives the warnings in its log
+   * @param lastUpdates the note in the /tmp of its execution environment
+   */
+  start(shape: Shape, service: Service, warnings: string[], lastUpdates: LastUpdates): Process;
+}
+
+/** The part of a request that the service's functions need. A relayed function builds it from its event. */
+interface Request extends Pick<PhysicalResourceRequest, 'properties' | 'physicalResourceId'> {
+  readonly owner: string;
+}
+
+interface Result {
+  readonly physicalResourceId?: string;
+  readonly outputs?: object;
+  readonly pending?: string;
+}
+
+/** The mark of another owner's user. */
+export const THEIRS = 'theirs';
+
+export function addUser(service: Service, id: string, { pool, name }: Properties, owner: string): User {
+  service.created += 1;
+  const user = { number: service.created, id, pool: String(pool), name: String(name), owner, size: 'new' };
+  service.users.push(user);
+  return user;
+}
+
+/** What the methods do. ../../runtimes/python/handlers/scenarios.py has the same functions. */
+function createMethods(shape: Shape, service: Service) {
+  const findByName = ({ properties }: Request): User | undefined =>
+    service.users.find(({ pool, name }) => pool === properties.pool && name === properties.name);
+  const find = (request: Request): User | undefined => {
+    const isInPool = ({ pool }: User): boolean => shape.id !== 'name' || pool === request.properties.pool;
+    const byId = service.users.find((user) => user.id === request.physicalResourceId && isInPool(user));
+    return shape.lookup === 'properties' ? findByName(request) : byId;
+  };
+  const findOwn = (request: Request): User | undefined => [find(request)].find((user) => user?.owner !== THEIRS);
+  const chooseId = ({ properties: { pool, name }, physicalResourceId }: Request): string =>
+    ({
+      name: String(name),
+      path: `${pool}/${name}`,
+      arn: `arn:users:${pool}/${name}`,
+      assigned: `u-${service.created + 1}`,
+      constant: 'users',
+      default: physicalResourceId,
+    })[shape.id];
+  const configure = (user: User, request: Request) => {
+    if (request.properties.size === 'bad') throw new Error('The size is rejected.');
+    user.size = String(request.properties.size);
+    const physicalResourceId = shape.id === 'assigned' ? user.id : chooseId(request);
+    return { physicalResourceId, ...(shape.polls ? { pending: 'starting' } : report(user.size)) };
+  };
+  const report = (size: unknown) => ({ outputs: { size: size === 'huge' ? 'x'.repeat(5000) : String(size) } });
+  /** The work takes two polls. */
+  const poll = ({ properties: { size } }: Pick<Request, 'properties'>, pending: unknown) => {
+    const work = pending === 'deleting' ? ' deletion' : '';
+    if (pending === 'starting') return { pending: 'working' };
+    if (size === `failing${work}`) throw new Error('The work has failed.');
+    return size === `endless${work}` ? { pending: String(pending) } : report(size);
+  };
+  const create = async (request: Request, checkpoint: (id: string) => unknown) => {
+    const existing = shape.id === 'assigned' ? undefined : findByName(request);
+    if (existing && shape.adopts && [request.owner, ''].includes(existing.owner)) {
+      if (shape.hasCheckpoint === 'also for an adopted user') await checkpoint(existing.id);
+      return configure(existing, request);
+    }
+    if (existing) throw new Error(`${existing.name} already exists`);
+    const user = addUser(service, chooseId(request), request.properties, request.owner);
+    if (shape.hasCheckpoint) await checkpoint(user.id);
+    return configure(user, request);
+  };
+  const apply = async (request: Request, checkpoint: (id: string) => unknown) => {
+    const user = findOwn(request);
+    return user ? configure(user, request) : create(request, checkpoint);
+  };
+  const update = async (request: Request) => {
+    if (shape.updateReturns === 'id') return apply(request, () => {});
+    const user = findOwn(request);
+    if (user === undefined) throw new Error('There is no such user.');
+    const { physicalResourceId, ...result } = configure(user, request);
+    return shape.updateReturns === 'outputs' ? result : {};
+  };
+  // Neither looks at the mark of a user that it finds by name, so only the library protects another owner's.
+  const read = (request: Request & { owns(mark: unknown): boolean }) => {
+    const user = shape.lookup === 'properties' ? find(request) : findOwn(request);
+    if (shape.hasRead === 'with owns' && !request.owns(user?.owner)) return undefined;
+    return user && { properties: { pool: user.pool, name: user.name, size: user.size } };
+  };
+  const remove = (request: Request) => {
+    const user = find(request);
+    if (!user?.size.endsWith('deletion')) service.users = service.users.filter((one) => one !== user);
+    return shape.polls ? { pending: 'deleting' } : {};
+  };
+  return { create, apply, update, read, remove, poll, find };
+}
+
+function define(shape: Shape, service: Service): DefinedHandler {
+  const { create, apply, update, read, remove, poll } = createMethods(shape, service);
+  const { replaceOn, recreateIfMissing } = shape;
+  const common = {
+    ...{ replaceOn, recreateIfMissing, delete: remove, read: shape.hasRead ? read : undefined },
+    poll: (request: PollRequest<Properties, string, string>) => poll(request, request.pending),
+  };
+  if (shape.form === 'apply') {
+    return defineHandler({
+      ...common,
+      apply: async (request) => apply(request, (id) => request.checkpoint(id, String)),
+    });
+  }
+  return defineHandler({
+    ...common,
+    create: async (request) =>
+      create({ ...request, physicalResourceId: request.defaultPhysicalResourceId }, (id) =>
+        request.checkpoint(id, String),
+      ),
+    update,
+  });
+}
+
+export const TYPESCRIPT: Kind = {
+  name: 'typescript',
+  start(shape, service, warnings, lastUpdates): Process {
+    // Without `read`, `defineHandler` warns on the console.
+    const silence = jest.spyOn(console, 'warn').mockReturnValue();
+    const { kind: definition } = define(shape, service);
+    silence.mockRestore();
+    let send: Put;
+    const runtime = aRuntime(
+      {},
+      {
+        lastUpdates,
+        ...(definition && { findDefinition: () => definition }),
+        write: (line) => {
+          const { level, message } = JSON.parse(line);
+          if (level === 'warn') warnings.push(message);
+        },
+        put: async (...sent) => send(...sent),
+      },
+    );
+    return withResponder(async (event, put) => {
+      send = put;
+      return aSuccess(event, await runtime.handle(event));
+    });
+  },
+};
+
+function toRequest(event: object): Request {
+  const { RequestType, PhysicalResourceId, ResourceProperties, LogicalResourceId } = toRecord(event);
+  const physicalResourceId = RequestType === 'Create' ? '' : String(PhysicalResourceId);
+  return { properties: toRecord(ResourceProperties), physicalResourceId, owner: String(LogicalResourceId) };
+}
+
+/** A function that follows docs/providers/relay-provider.md: it replaces a thing itself, and guards its Delete. */
+export const RELAYED: Kind = {
+  name: 'relayed',
+  start(shape, service): Process {
+    const { create, update, remove, poll, find } = createMethods(shape, service);
+    const handle = async (event: CustomResourceRequest | PollEvent): Promise<Result> => {
+      if (event.RequestType === 'Poll') return poll(toRequest(event.Request), event.Poll.Pending);
+      const request = toRequest(event);
+      const { physicalResourceId: id, properties } = request;
+      if (event.RequestType === 'Delete') return shape.lookup === 'id' || id === properties.name ? remove(request) : {};
+      const isCurrent = event.RequestType === 'Update' && find(request)?.name === properties.name;
+      return isCurrent ? update(request) : create(request, () => {});
+    };
+    return withResponder(async (event) =>
+      handle(event).then(
+        ({ physicalResourceId: PhysicalResourceId, outputs: Data, pending: Pending }) =>
+          relayed(aSuccess(event, JSON.parse(JSON.stringify({ PhysicalResourceId, Data, Pending })))),
+        (error: Error) => relayed(aFailure(event, error.name, error.message)),
+      ),
+    );
+  },
+};
+
+/** The handler before a move. It goes by the properties, and keeps its ID. */
+export function startForeignHandler(id: string, service: Service): Process {
+  return async ({ RequestType, RequestId, StackId, LogicalResourceId, ResourceProperties: properties }) => {
+    const user = service.users.find(({ name }) => name === properties.name) ?? addUser(service, id, properties, '');
+    user.size = String(properties.size);
+    if (RequestType === 'Delete') service.users = service.users.filter((one) => one !== user);
+    return JSON.stringify({ Status: 'SUCCESS', RequestId, StackId, LogicalResourceId, PhysicalResourceId: id });
+  };
+}

@@ -1,0 +1,50 @@
+/** Takes a request through a function, the real responder, and any polls. */
+import { respond } from '../../../lambda/responder/respond';
+import { createLogger } from '../../../lambda/shared/logger';
+import type { PollEvent } from '../../../lambda/shared/protocol/poll';
+import type { Put } from '../../../lambda/shared/protocol/put';
+import { Secrets } from '../../../lambda/shared/secrets';
+import type { CustomResourceRequest } from '../../../local/cloudformation/protocol/request';
+import type { Process } from '../../docs/readme/in-process-stack';
+import { aContext, aSignedUrl } from '../../support/requests';
+
+export const SERVICE_TIMEOUT_SECONDS = 300;
+
+/** The third poll is the last one, 30 seconds before CloudFormation stops waiting. */
+const LAST_ATTEMPT = 3;
+const LAST_POLL_MS = (SERVICE_TIMEOUT_SECONDS - 30) * 1000;
+
+/**
+ * Invokes a function, and returns the record of that invocation.
+ *
+ * @param put sends a response to CloudFormation
+ */
+export type Invoke = (event: CustomResourceRequest | PollEvent, put: Put) => Promise<unknown>;
+
+export function withResponder(invoke: Invoke): Process {
+  return async (request) => {
+    let response = '';
+    const put: Put = async (_url, { body }) => {
+      response = body;
+      return 200;
+    };
+    const events: Parameters<Invoke>[0][] = [request];
+    for (const event of events) {
+      await respond(await invoke(event, put), aContext(), {
+        put,
+        sleep: async () => {},
+        now: Date.now,
+        foreignSenders: false,
+        log: createLogger({ write: () => {}, secrets: new Secrets() }),
+        pollLater: async (next) => void events.push(age(next.request)),
+      });
+    }
+    return response;
+  };
+}
+
+/** Instead of waiting, backdates the signature, which is how both the function and the responder tell the time. */
+function age(event: PollEvent): PollEvent {
+  const sentAt = Date.now() - (event.Poll.Attempt < LAST_ATTEMPT ? 0 : LAST_POLL_MS);
+  return { ...event, Request: { ...event.Request, ResponseURL: aSignedUrl('https://s3.example', sentAt) } };
+}

@@ -1,0 +1,113 @@
+/** Plays the table against one kind of handler, with the simulator's CloudFormation and the real responder. */
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { addUser, startForeignHandler, THEIRS, type Kind } from './handlers';
+import { SERVICE_TIMEOUT_SECONDS } from './invocations';
+import type { Deployment, Ending, Scenario, Service, Shape, Status } from './scenario';
+import { SCENARIOS } from './table';
+import { LastUpdates } from '../../../lambda/runtime/update/last-updates';
+import { stripIdSuffix } from '../../../src/wire';
+import { aResource, InProcessStack, RETAIN, type Code, type Process } from '../../docs/readme/in-process-stack';
+
+const PLAIN: Shape = {
+  form: 'apply',
+  id: 'name',
+  replaceOn: ['name'],
+  lookup: 'id',
+  hasRead: true,
+  adopts: false,
+  updateReturns: 'outputs',
+  recreateIfMissing: false,
+  hasCheckpoint: true,
+  polls: false,
+};
+
+const STATUSES: Readonly<Record<string, Status>> = {
+  CREATE_COMPLETE: 'ok',
+  UPDATE_COMPLETE: 'ok',
+  DELETE_COMPLETE: 'ok',
+  ROLLBACK_COMPLETE: 'rolled back',
+  UPDATE_ROLLBACK_COMPLETE: 'rolled back',
+};
+
+/** Declares a test for each row that applies to a kind of handler. */
+export function testScenarios(kind: Kind): void {
+  for (const scenario of SCENARIOS) {
+    const difference = kind.name === 'typescript' ? undefined : scenario[kind.name];
+    if (kind.name === 'relayed' && difference === undefined) continue;
+    const expected: Ending = typeof difference === 'object' ? difference : scenario;
+    const both = kind.name === 'relayed' ? (['create and update'] as const) : (['apply', 'create and update'] as const);
+    const forms = scenario.shape?.form === undefined ? both : [scenario.shape.form];
+
+    test.each(forms)(`${kind.name}, %s: ${scenario.name}`, async (form) => {
+      const { statuses, users, ref, reports } = await play(scenario, { ...PLAIN, ...scenario.shape, form }, kind);
+
+      expect({ statuses, users, ref, reports }).toEqual({
+        statuses: expected.statuses,
+        users: expected.users,
+        ref: expected.ref ?? ref,
+        reports: expected.reports === null ? '' : expect.stringMatching(expected.reports ?? ''),
+      });
+    });
+  }
+}
+
+async function play(scenario: Scenario, firstShape: Shape, kind: Kind) {
+  const service: Service = { created: 0, users: [] };
+  const [statuses, reports]: [Status[], string[]] = [[], []];
+  const buildCode = (shape: Shape): Code => ({
+    startEnvironment: () => startEnvironment(scenario, (note) => kind.start(shape, service, reports, note)),
+  });
+  let [shape, isForeign] = [firstShape, false];
+  let ref: string | undefined;
+  const stack = new InProcessStack(buildCode(shape));
+  const deploy = async (resources: Record<string, unknown>, code?: Code, siblingFails?: boolean): Promise<void> => {
+    statuses.push(STATUSES[await stack.deploy(resources, { code, siblingFails })] ?? 'stuck');
+    const User = stack.cloud.stacks[0]?.resources.get('User');
+    ref = User === undefined ? ref : stripIdSuffix(User.physicalId);
+    if (stack.reason !== undefined) reports.push(stack.reason);
+  };
+  const declare = ({ pool = 'a', name = 'bob', size = '1' }: Deployment, added: object) => ({
+    User: aResource({ pool, name, size, ...added }, scenario.retain ? RETAIN : {}),
+  });
+  for (const step of scenario.steps) {
+    if (step === 'deleted by hand') service.users = [];
+    else if (step === 'marks removed') service.users = service.users.map((user) => ({ ...user, owner: '' }));
+    else if (step === 'resource removed') await deploy({});
+    else if (step === 'stack deleted') {
+      const { status, reason } = await stack.cloud.destroy();
+      statuses.push(STATUSES[status] ?? 'stuck');
+      if (reason !== undefined) reports.push(reason);
+    } else if ('taken' in step) addUser(service, step.taken, { pool: 'a', name: step.taken }, THEIRS).size = THEIRS;
+    else if ('foreignId' in step) {
+      await deploy(declare({}, {}), { startEnvironment: () => startForeignHandler(step.foreignId, service) });
+      isForeign = true;
+    } else {
+      shape = { ...shape, ...step.shape };
+      const code = isForeign || step.shape ? buildCode(shape) : undefined;
+      // The constructs add these, so a move sends an Update.
+      await deploy(
+        declare(step, { ServiceTimeout: String(SERVICE_TIMEOUT_SECONDS), OutputNames: 'size' }),
+        code,
+        step.siblingFails,
+      );
+      isForeign = false;
+    }
+  }
+  const users = service.users.map(({ number, pool, name, size }) => `#${number} ${pool}/${name} ${size}`);
+  return { statuses, users, ref, reports: reports.join('\n') };
+}
+
+function startEnvironment({ cold, twice }: Scenario, start: (note: LastUpdates) => Process): Process {
+  const createNote = (): LastUpdates => new LastUpdates(mkdtempSync(join(tmpdir(), 'environment-')));
+  const note = createNote();
+  const warm = start(note);
+  const deliver: Process = async (request) =>
+    (cold === undefined ? warm : start(cold === 'process' ? note : createNote()))(request);
+  return async (request) => {
+    const first = await deliver(request);
+    if (twice) await deliver(request);
+    return first;
+  };
+}

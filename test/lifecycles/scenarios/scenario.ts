@@ -1,0 +1,103 @@
+/** The terms in which table.ts describes a handler, what happens to its stack, and what must exist afterwards. */
+
+/** A handler for users in pools. handlers.ts and ../../runtimes/python/handlers/scenarios.py build the same one from it. */
+export interface Shape {
+  readonly form: 'apply' | 'create and update';
+  /** The ID that it returns for the user `bob` in the pool `a`: `bob`, `a/bob`, `arn:users:a/bob`, `u-1` or `users`. */
+  readonly id: 'name' | 'path' | 'arn' | 'assigned' | 'constant' | 'default';
+  readonly replaceOn: readonly string[];
+  /** What its methods look a user up by. */
+  readonly lookup: 'id' | 'properties';
+  /** With `owns`, it tests the ownership mark, and so reports only marked users. */
+  readonly hasRead: boolean | 'with owns';
+  /** Whether it takes a user that has its ownership mark or none, instead of failing with "already exists". */
+  readonly adopts: boolean;
+  /** What `update` returns. With `id`, it creates a missing user, like crhelper's usual function for both. */
+  readonly updateReturns: 'outputs' | 'id' | 'nothing';
+  readonly recreateIfMissing: boolean;
+  /** Whether it passes each user that it creates to `checkpoint`. */
+  readonly hasCheckpoint: boolean | 'also for an adopted user';
+  /** Whether every method returns `pending`, and `poll` reports the end of the work. */
+  readonly polls: boolean;
+}
+
+export interface User {
+  /** Counts the users that were ever created, so that one that was created again has another number. */
+  readonly number: number;
+  readonly id: string;
+  readonly pool: string;
+  readonly name: string;
+  /** Empty without a mark. */
+  readonly owner: string;
+  size: string;
+}
+
+export interface Service {
+  created: number;
+  users: User[];
+}
+
+/** A deployment. A property that it omits is that of the user `bob` in the pool `a`, with the size 1. */
+export interface Deployment {
+  readonly pool?: string;
+  readonly name?: string;
+  /**
+   * The service rejects `bad`, but only after it has created a new user. With `huge`, the outputs are too large to send.
+   * If the handler polls, the work on a user fails with `failing`, and never ends with `endless`. Its deletion does so
+   * with `failing deletion` and `endless deletion`.
+   */
+  readonly size?: string;
+  /** Another resource fails after this one has succeeded. */
+  readonly siblingFails?: true;
+  /** It also changes the handler's code. */
+  readonly shape?: Partial<Shape>;
+}
+
+export type Step =
+  | Deployment
+  /** Another library creates the resource with this ID. The next deployment moves it to the handler. */
+  | { readonly foreignId: string }
+  /** Another owner creates a user with this name. */
+  | { readonly taken: string }
+  /** Every user loses its ownership mark, as if it were older than the handler's marks. */
+  | 'marks removed'
+  | 'deleted by hand'
+  | 'resource removed'
+  | 'stack deleted';
+
+/** How a deployment ends: complete, rolled back, or with a failed rollback or deletion. */
+export type Status = 'ok' | 'rolled back' | 'stuck';
+
+export interface Ending {
+  /** One for each deployment. */
+  readonly statuses: readonly Status[];
+  /** The users that exist, as `#number pool/name size`. */
+  readonly users: readonly string[];
+  /** The resource's `ref` after the last deployment that kept the resource. */
+  readonly ref?: string;
+  /** What a failure reason or a warning must say. `null` means that there is neither. */
+  readonly reports?: RegExp | null;
+}
+
+/** How a kind of handler ends instead, and what docs/internals/differences.md says about it. */
+export interface Difference extends Ending {
+  readonly guide: string;
+}
+
+export interface Scenario extends Ending {
+  readonly name: string;
+  /** Without a `form`, both are played. */
+  readonly shape?: Partial<Shape>;
+  readonly steps: readonly Step[];
+  readonly retain?: true;
+  /** Lambda delivers each request twice. */
+  readonly twice?: true;
+  /** Each request reaches a new execution environment, or only a new process, which finds the same /tmp. */
+  readonly cold?: 'environment' | 'process';
+  /** What the guide says about TypeScript, if another kind of handler differs. */
+  readonly guide?: string;
+  /** @default - it ends as in TypeScript */
+  readonly python?: Difference;
+  /** @default - it does not apply, because it is about a method that a relayed function does not have */
+  readonly relayed?: 'same' | Difference;
+}

@@ -1,0 +1,41 @@
+/** Plays the table in this process. ../../runtimes/python/scenarios.test.ts plays it against the Python module. */
+import { RELAYED, TYPESCRIPT } from './handlers';
+import { testScenarios } from './play';
+import type { Ending } from './scenario';
+import { SCENARIOS } from './table';
+import { readPage } from '../../docs/readme/in-process-stack';
+
+testScenarios(TYPESCRIPT);
+testScenarios(RELAYED);
+
+describe('a marked difference', () => {
+  const marked = SCENARIOS.filter(({ python, relayed }) => python !== undefined || typeof relayed === 'object');
+
+  test.each(marked)('is a real one: $name', (scenario) => {
+    const pick = ({ statuses, users, ref = scenario.ref, reports = scenario.reports }: Ending) => [
+      statuses,
+      users,
+      ref,
+      reports,
+    ];
+
+    for (const difference of [scenario.python, scenario.relayed].filter((one) => typeof one === 'object')) {
+      expect(pick(difference)).not.toEqual(pick(scenario));
+    }
+  });
+
+  test('is a row of docs/internals/differences.md, which has no others', () => {
+    const rows = marked.map(({ name, guide, python, relayed }) => {
+      const inRelay =
+        relayed === undefined ? 'your function decides' : relayed === 'same' ? 'as in TypeScript' : relayed.guide;
+      return `| ${name} | ${guide} | ${python?.guide ?? 'as in TypeScript'} | ${inRelay} |`;
+    });
+
+    expect(
+      readPage('internals/differences.md')
+        .split('## Outcomes')[1]
+        ?.match(/^\| .*/gm)
+        ?.slice(1),
+    ).toEqual(rows);
+  });
+});

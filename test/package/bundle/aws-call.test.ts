@@ -1,0 +1,23 @@
+/** The bundle behind `AwsCall` is small, and loads an SDK client only when it needs one. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { builtinModules } from 'node:module';
+import * as path from 'node:path';
+
+/** Minified, without the AWS SDK. */
+const MAX_BYTES = 180_000;
+const FILE = path.join(__dirname, '../../../assets/aws-call/index.js');
+const code = readFileSync(FILE, 'utf8');
+
+test('the bundle is small, and needs nothing but Node.js to load', () => {
+  const imports = [...code.matchAll(/\brequire\("([^"]+)"\)/g)].map(([, name = '']) => name.replace(/^node:/, ''));
+
+  expect(Buffer.byteLength(code)).toBeLessThanOrEqual(MAX_BYTES);
+  expect(imports.filter((name) => !builtinModules.includes(name))).toEqual([]);
+});
+
+test('the bundle loads in a separate process and exports the handler', () => {
+  const program = `process.stdout.write(Object.keys(require(${JSON.stringify(FILE)})).join())`;
+
+  expect(execFileSync(process.execPath, ['-e', program], { cwd: '/', env: {}, encoding: 'utf8' })).toBe('handler');
+});

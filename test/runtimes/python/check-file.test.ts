@@ -1,0 +1,133 @@
+/** Checks Python files without an app. */
+import { mkdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { PYTHON } from './support';
+import { parseCodeBlocks } from '../../docs/readme/code-blocks';
+import { skipAllBut } from '../../local/check/support/run';
+import { checkUpdates } from '../../local/cli/handler-file/check-files';
+import { writeFiles } from '../../local/cli/handler-file/write-files';
+import { records, runCli } from '../../local/cli/support/run-cli';
+
+const NOTES = `
+import os
+from pathlib import Path
+
+def write(properties):
+    Path(os.environ["FOLDER"], properties["Name"]).write_text(properties["Config"]["Text"])
+    return properties["Name"]
+
+def remove(name):
+    Path(os.environ["FOLDER"], name).unlink(missing_ok=True)
+`;
+
+const CRHELPER = `
+import notes
+from crhelper import CfnResource
+helper = CfnResource()
+
+@helper.create
+@helper.update
+def write(event, context):
+    return notes.write(event["ResourceProperties"])
+
+@helper.delete
+def remove(event, context):
+    notes.remove(event["PhysicalResourceId"])
+
+def lambda_handler(event, context):
+    helper(event, context)
+`;
+
+const MODULE = `
+import notes
+from custom_resource_kit import Handler, Result
+handler = Handler()
+
+@handler.apply
+def apply(request):
+    return Result(physical_resource_id=notes.write(request.properties))
+
+@handler.delete
+def delete(request):
+    notes.remove(request.physical_resource_id)
+`;
+
+// crhelper sleeps only in a function with more than 135 seconds left. One such sleep exceeds the test's timeout.
+test.each([
+  ['crhelper, without its sleep', CRHELPER, 'responds to CloudFormation itself'],
+  ["this package's module", MODULE, 'behind a RelayProvider'],
+])(
+  'a handler with %s passes unedited',
+  async (_, source, style) => {
+    const file = writeFiles({ 'my-note.handler.py': source, 'notes.py': NOTES });
+
+    const result = await checkUpdates(file, '--python', PYTHON, '--timeout', '300');
+
+    expect(result).toEqual({ code: 0, output: expect.stringContaining(style), things: [] });
+  },
+  110_000,
+);
+
+test('the cfnresponse handler of docs/test/check.md has the bugs that the page names', async () => {
+  const blocks = parseCodeBlocks(readFileSync(join(__dirname, '../../../docs/test/check.md'), 'utf8'));
+  const sample = blocks.find(({ code }) => code.startsWith('# note.py'));
+  const command = blocks.find(({ code }) => code.includes('check note.py'));
+  const file = writeFiles({ 'note.py': sample?.code ?? '' });
+  const notes = join(dirname(file), 'notes');
+  mkdirSync(notes);
+  const examples = [...(command?.code ?? '').matchAll(/--example '(.*)'/g)].map(([, json]) => `--example=${json}`);
+  const skipped = Object.keys(skipAllBut('update', 'ownership') ?? {}).map((rule) => `--skip=${rule}=to save time`);
+
+  const { stdout } = await runCli([
+    ...['check', file, '--python', PYTHON, '--json', '--env', 'FOLDER=notes', ...examples, ...skipped],
+    ...['--observe', `cat "${notes}/$PHYSICAL_ID"`],
+  ]);
+
+  const warnings = [expect.stringContaining('--require ownership')];
+  expect(records(stdout)).toMatchObject([{ broken: [{ rule: 'update' }], warnings }]);
+}, 110_000);
+
+const CFNRESPONSE = `
+import logging
+import cfnresponse
+import notes
+
+def handler(event, context):
+    name = event["ResourceProperties"]["Name"]
+    try:
+        if event["RequestType"] == "Update":
+            raise RuntimeError("the note is locked")
+        notes.remove(name) if event["RequestType"] == "Delete" else notes.write(event["ResourceProperties"])
+        cfnresponse.send(event, context, cfnresponse.SUCCESS, {}, name)
+    except Exception as error:
+        logging.exception(error)
+        cfnresponse.send(event, context, cfnresponse.FAILED, {}, name)
+`;
+
+test("a finding shows the error that a cfnresponse handler has logged, and none of the module's names", async () => {
+  const { output } = await checkUpdates(writeFiles({ 'index.py': CFNRESPONSE, 'notes.py': NOTES }), '--python', PYTHON);
+
+  expect(output).toContain('-> FAILED: The handler logged: RuntimeError: the note is locked\n');
+  expect(output).not.toMatch(/@handler|Traceback/);
+}, 110_000);
+
+test.each([
+  ["this package's module", MODULE, [], '`request.owns`'],
+  ['crhelper, if the user asks for it', CRHELPER, ['--require', 'ownership'], "Build it from the stack's ID"],
+])(
+  'a second owner breaks a rule for %s',
+  async (_, source, words, fix) => {
+    const file = writeFiles({ 'index.py': source, 'notes.py': NOTES });
+    const notes = join(dirname(file), 'notes');
+    mkdirSync(notes);
+
+    const { code, stdout } = await runCli([
+      ...['check', file, '--python', PYTHON, '--env', `FOLDER=${notes}`, '--observe', 'cat "$FOLDER/$PHYSICAL_ID"'],
+      ...['--example', '{"Name":"note","Config":{"Text":"a"}}', ...words],
+      ...Object.keys(skipAllBut('ownership') ?? {}).map((rule) => `--skip=${rule}=to save time`),
+    ]);
+
+    expect([code, stdout]).toEqual([1, expect.stringContaining(fix)]);
+  },
+  110_000,
+);

@@ -1,0 +1,195 @@
+"""The samples, messages and remedies of the pages that have handlers in Python."""
+
+import re
+import shutil
+import sys
+from collections.abc import Iterator
+from importlib import import_module, invalidate_caches
+from pathlib import Path
+from typing import Any
+from unittest.mock import Mock
+
+import pytest
+from custom_resource_kit.testing import DeploymentFailed, LocalResource, StackStuck
+
+FOLDER = Path(__file__).parents[4] / "docs/write"
+PAGES = ["python-handlers.md", "polling.md", "../test/unit-tests.md", "../operate/moving-from-aws-cdk-lib.md"]
+GUIDE = "".join((FOLDER / page).read_text(encoding="utf-8") for page in PAGES)
+BLOCKS = re.findall(r"^```py\n(# (\w+)\.py\n.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL)
+SERVICES = ["broker", "oauth", "search"]
+
+
+@pytest.fixture(autouse=True)
+def _samples(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    for code, name in BLOCKS:
+        (tmp_path / f"{name}.py").write_text(code)
+    for name in SERVICES:
+        shutil.copy(Path(__file__).parents[1] / "handlers" / "service.py", tmp_path / f"{name}.py")
+    (tmp_path / "things").mkdir()
+    monkeypatch.setenv("FOLDER", str(tmp_path / "things"))
+    monkeypatch.syspath_prepend(tmp_path)
+    yield
+    for file in tmp_path.glob("*.py"):
+        sys.modules.pop(file.stem, None)
+
+
+def load_without_read() -> Any:
+    code = next(code for code, name in BLOCKS if name == "oauth_client").replace("@handler.read\n", "")
+    Path(sys.path[0], "without_read.py").write_text(code)
+    invalidate_caches()
+    return import_module("without_read")
+
+
+@pytest.mark.parametrize("name", re.findall(r"^def (test_\w+)", GUIDE, re.MULTILINE))
+def test_each_sample_test_passes(name: str) -> None:
+    (module,) = {module for code, module in BLOCKS if f"def {name}(" in code}
+    getattr(import_module(module), name)()
+
+
+def test_the_decorated_handler_works_and_does_not_log_the_event(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("POWERTOOLS_LOGGER_LOG_EVENT", "true")
+
+    assert LocalResource(import_module("index").handler).create(name="orders") == {"url": "topics/orders"}
+    assert "ResponseURL" not in capsys.readouterr().out
+
+
+def test_a_moved_topic_is_renamed_and_deleted() -> None:
+    broker, resource = import_module("broker"), LocalResource(import_module("after").handler)
+    broker.create("orders")
+    resource.import_thing("Shop_Topic_K3J9QX2A", Name="orders", RetentionDays=7)
+    resource.update()
+    assert broker.find("orders")["retention_days"] == 7
+
+    resource.update(Name="sales")
+    assert (resource.physical_resource_id, broker.find("orders")) == ("sales", None)
+
+    resource.delete()
+    assert broker.find("sales") is None
+
+
+def test_a_topic_is_adopted_changed_renamed_and_deleted() -> None:
+    broker, resource = import_module("broker"), LocalResource(import_module("topic").handler)
+    broker.create("orders", description=resource.owner)
+
+    resource.create(name="orders", retention_days=1)
+    resource.update(retention_days=2)
+    resource.update_and_roll_back(name="sales")
+    assert (broker.find("orders")["retention_days"], broker.find("sales")) == (2, None)
+
+    resource.update(name="sales")
+    assert (broker.find("orders"), broker.find("sales")["retention_days"]) == (None, 2)
+
+    resource.delete()
+    assert broker.find("sales") is None
+
+
+def test_the_topic_of_another_owner_is_neither_overwritten_nor_deleted() -> None:
+    broker, resource = import_module("broker"), LocalResource(import_module("topic").handler)
+    resource.create(name="orders")
+    broker.delete("orders")
+    for name in ("orders", "sales"):
+        broker.create(name, description="", retention_days=99)
+
+    with pytest.raises(DeploymentFailed, match="someone else"):
+        LocalResource(import_module("topic").handler, stack_name="Blog").create(name="sales")
+    resource.delete()
+
+    assert [broker.find(name)["retention_days"] for name in ("orders", "sales")] == [99, 99]
+
+
+def test_without_read_a_client_that_was_deleted_by_hand_leaves_the_stack_stuck() -> None:
+    resource = LocalResource(load_without_read().handler)
+    import_module("oauth").delete(resource.create(realm="shop", scopes=[])["client_id"])
+
+    with pytest.raises(StackStuck):
+        resource.update(scopes=["read"])
+
+
+def test_with_read_a_client_that_was_deleted_by_hand_does_not_leave_the_stack_stuck() -> None:
+    oauth, sample = import_module("oauth"), import_module("oauth_client")
+    resource = LocalResource(sample.handler)
+    oauth.delete(resource.create(realm="shop", scopes=[])["client_id"])
+
+    with pytest.raises(DeploymentFailed, match="seems to be gone"):
+        resource.update(scopes=["read"])
+    resource.delete()
+    resource.create(realm="shop", scopes=["read"])
+
+    assert len(oauth.list_clients("shop")) == 1
+
+
+@pytest.mark.parametrize("properties", [{"name": "payments"}, {"name": "a", "retention_days": "long"}])
+def test_the_quoted_reasons_are_real(properties: dict[str, str]) -> None:
+    import_module("broker").create("payments", description="")
+
+    with pytest.raises(DeploymentFailed) as failure:
+        LocalResource(import_module("topic").handler, resource_type="Custom::Topic").create(properties)
+
+    assert f"```\n{failure.value}\n```" in GUIDE
+
+
+def test_a_checkpoint_deletes_the_client_but_an_adopted_one_stays(monkeypatch: pytest.MonkeyPatch) -> None:
+    oauth, resource = import_module("oauth"), LocalResource(import_module("oauth_client").handler)
+    retained = oauth.create_client("blog", resource.owner)
+    monkeypatch.delattr(oauth, "configure")
+
+    for realm in ("shop", "blog"):
+        with pytest.raises(DeploymentFailed):
+            resource.create(realm=realm, scopes=[])
+
+    assert (oauth.list_clients("shop"), [one["id"] for one in oauth.list_clients("blog")]) == ([], [retained])
+
+
+def test_an_existing_topic_needs_its_mark() -> None:
+    broker, resource = import_module("broker"), LocalResource(import_module("topic").handler)
+    broker.create("orders", description="")
+    resource.import_thing("orders", name="orders")
+    with pytest.raises(StackStuck):
+        resource.update(retention_days=1)
+
+    broker.configure("orders", description=resource.owner)
+    resource.update(retention_days=1)
+    resource.delete()
+
+    assert broker.find("orders") is None
+
+
+def test_an_existing_client_is_replaced_once_it_has_read() -> None:
+    oauth, sample = import_module("oauth"), load_without_read()
+    oauth.create("client-7", realm="shop", description="")
+    resource = LocalResource(sample.handler)
+    resource.import_thing("client-7", realm="shop", scopes=[])
+    with pytest.raises(DeploymentFailed, match="Cannot determine whether"):
+        resource.update(realm="blog")
+    assert (oauth.find("client-7")["realm"], oauth.list_clients("blog")) == ("shop", [])
+
+    sample.handler.read(sample.read)
+    resource.update(realm="blog")
+
+    assert (oauth.find("client-7"), len(oauth.list_clients("blog"))) == (None, 1)
+
+
+RENAMES: dict[str, tuple[dict[str, object], dict[str, object]]] = {
+    "after": ({"name": "a", "retention_days": 1}, {"name": "b"}),
+    "oauth_client": ({"realm": "a", "scopes": []}, {"realm": "b"}),
+    "search_index": ({"dimension": 1}, {"dimension": 2}),
+    "topic": ({"name": "a"}, {"name": "b"}),
+}
+
+
+@pytest.mark.parametrize("name", [name for code, name in BLOCKS if "replace_on=" in code])
+def test_each_sample_deletes_the_new_thing_if_a_replacement_fails_after_it_has_returned(
+    name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (first, change), resource = RENAMES[name], LocalResource(import_module(name).handler)
+    resource.create(first)
+    things = list((tmp_path / "things").iterdir())
+    flatten = Mock(side_effect=[ValueError("The outputs are invalid."), {}])
+    monkeypatch.setattr("custom_resource_kit._response.flatten", flatten)
+
+    with pytest.raises(DeploymentFailed, match="outputs are invalid"):
+        resource.update(**change)
+
+    assert list((tmp_path / "things").iterdir()) == things

@@ -1,0 +1,477 @@
+"""Which functions a request calls, and what exists afterwards."""
+
+import functools
+import json
+import signal
+import time
+from dataclasses import dataclass
+from datetime import datetime, timezone
+from importlib import metadata
+from pathlib import Path
+from typing import Any
+
+import pytest
+from custom_resource_kit import Handler, ReadResult, Request, Result
+from custom_resource_kit.testing import DeploymentFailed, LocalResource, StackStuck
+from support import CONTEXT, an_event
+
+
+def throw(message: str = "rejected") -> Any:
+    raise ValueError(message)
+
+
+def a_handler(deleted: list[str], replace_on: Any = (), **functions: Any) -> Handler[dict[str, Any]]:
+    handler = Handler(replace_on=replace_on)
+    handler.delete(lambda request: deleted.append(request.physical_resource_id))
+    for name, function in functions.items():
+        getattr(handler, name)(function)
+    return handler
+
+
+def name_it(request: Request[Any]) -> Result:
+    return Result(physical_resource_id=f"arn:{request.properties['name']}")
+
+
+class TestFailedCreate:
+    def test_without_a_checkpoint_nothing_is_deleted(self) -> None:
+        deleted: list[str] = []
+        handler = a_handler(deleted, apply=lambda _: throw("already exists"), delete_unknown=deleted.append)
+
+        with pytest.raises(DeploymentFailed, match=r"^ValueError: already exists \(in throw, test_handler.py:\d+\)$"):
+            LocalResource(handler).create()
+
+        assert deleted == []
+
+    def test_each_checkpoint_is_deleted_once(self) -> None:
+        deleted: list[str] = []
+        handler = a_handler(deleted, ["name"], apply=lambda request: [*map(request.checkpoint, "aab"), throw()])
+
+        with pytest.raises(DeploymentFailed):
+            LocalResource(handler).create(name="x")
+
+        assert sorted(deleted) == ["a", "b"]
+
+    @pytest.mark.parametrize(
+        "invalid",
+        [
+            {"outputs": {"at": datetime.now(timezone.utc)}},
+            {"outputs": {"large": "x" * 4000}},
+            {"outputs": "a"},
+            {"no_echo": "yes"},
+            {"pending": "without a poll function"},
+        ],
+    )
+    def test_a_thing_with_an_invalid_result_is_deleted(self, invalid: dict[str, Any]) -> None:
+        deleted: list[str] = []
+
+        with pytest.raises(DeploymentFailed):
+            LocalResource(a_handler(deleted, apply=lambda _: Result(physical_resource_id="a", **invalid))).create()
+
+        assert deleted == ["a"]
+
+    @pytest.mark.parametrize("missing", ["create", "update", "delete"])
+    def test_a_missing_function_is_reported_before_anything_is_created(self, missing: str) -> None:
+        handler = Handler(replace_on=["name"])
+        for name in {"create", "update", "delete"} - {missing}:
+            getattr(handler, name)(lambda _: pytest.fail("called"))
+
+        with pytest.raises(DeploymentFailed, match=f"has no {missing} function"):
+            LocalResource(handler).create()
+
+
+@pytest.mark.skipif(not hasattr(signal, "setitimer"), reason="needs a timer signal")
+class TestHang:
+    def test_the_reason_has_the_line_and_the_checkpoint_is_deleted(self) -> None:
+        deleted: list[str] = []
+
+        def apply(request: Request[Any]) -> None:
+            request.checkpoint("a")
+            while True:
+                try:
+                    time.sleep(5)
+                except Exception:
+                    continue
+
+        # The wrapper is in another file, like the decorator of a library.
+        handler = a_handler(deleted, apply=functools.singledispatch(apply))
+        with pytest.raises(DeploymentFailed, match=r"^Timed out after .* \(in apply, test_handler.py:\d+\)$"):
+            LocalResource(handler, timeout=0.5).create()
+
+        assert deleted == ["a"]
+        assert signal.getitimer(signal.ITIMER_REAL) == (0, 0)
+
+    def test_without_a_checkpoint_delete_unknown_gets_the_default_id(self) -> None:
+        ids: list[str] = []
+
+        def hang(request: Request[Any]) -> None:
+            ids.append(request.physical_resource_id)
+            time.sleep(5)
+
+        handler = a_handler([], apply=hang, delete_unknown=lambda request: ids.append(request.physical_resource_id))
+        with pytest.raises(DeploymentFailed):
+            LocalResource(handler, timeout=0.5).create()
+
+        assert ids == [ids[0], ids[0]]
+
+
+class TestUpdate:
+    def test_a_failed_update_never_deletes_its_thing(self) -> None:
+        deleted: list[str] = []
+
+        def apply(request: Request[Any]) -> None:
+            request.checkpoint("a")
+            assert request.properties["size"] == 1
+
+        resource = LocalResource(a_handler(deleted, apply=apply))
+        resource.create(size=1)
+        with pytest.raises(DeploymentFailed):
+            resource.update(size=2)
+
+        assert deleted == []
+
+    def test_a_rename_without_replace_on_fails_and_works_with_it(self) -> None:
+        deleted: list[str] = []
+        handlers = [a_handler(deleted, apply=name_it)]
+        resource = LocalResource(lambda *arguments: handlers[-1](*arguments))
+        resource.create(name="a")
+
+        with pytest.raises(DeploymentFailed, match="add name to replace_on"):
+            resource.update(name="b")
+        assert deleted == []
+
+        handlers.append(a_handler(deleted, ["name"], apply=name_it))
+        with pytest.raises(DeploymentFailed, match="Register a read function"):
+            resource.update(name="b")
+
+        def read(request: Request[Any]) -> ReadResult:
+            return ReadResult(properties={"name": request.physical_resource_id.removeprefix("arn:")})
+
+        handlers[-1].read(read)
+        resource.update(name="b")
+        assert (resource.physical_resource_id, deleted) == ("arn:b", ["arn:a"])
+
+    def test_an_id_that_differs_every_time_is_kept(self) -> None:
+        deleted: list[str] = []
+        ids = iter("abc")
+        resource = LocalResource(a_handler(deleted, apply=lambda _: Result(physical_resource_id=next(ids))))
+        resource.create(size=1)
+
+        resource.update_and_roll_back(size=2)
+
+        assert (resource.physical_resource_id, deleted) == ("a", [])
+
+    def test_an_undeclared_property_that_changes_lets_update_return_a_new_id(self) -> None:
+        @dataclass
+        class Key:
+            name: str
+
+        handler = Handler(Key)
+        handler.create(lambda _: Result(physical_resource_id="k-1"))
+        handler.update(lambda _: Result(physical_resource_id="k-2"))
+        resource = LocalResource(handler)
+        resource.create(name="a", rotation=1)
+
+        resource.update(rotation=2)
+
+        assert resource.physical_resource_id == "k-2"
+
+    def test_a_checkpoint_of_apply_reports_a_rename_without_replace_on(self) -> None:
+        def apply(request: Request[Any]) -> None:
+            request.checkpoint(request.properties["name"])
+
+        resource = LocalResource(a_handler([], apply=apply))
+        resource.create(name="a")
+
+        with pytest.raises(DeploymentFailed, match="add name to replace_on"):
+            resource.update(name="b")
+
+    def test_a_changed_name_that_stays_the_id_causes_a_warning(self, caplog: pytest.LogCaptureFixture) -> None:
+        resource = LocalResource(a_handler([], apply=lambda _: None))
+        resource.import_thing("a", name="a")
+
+        resource.update(name="b")
+
+        assert "name has changed, but the physical ID keeps its old value" in caplog.text
+
+    def test_a_retry_is_not_taken_for_a_rollback_in_the_process_that_saw_only_the_rollback(self) -> None:
+        handler = a_handler([], "all", create=name_it, read=lambda _: ReadResult(properties={"name": "a"}))
+        rollback, retry = (
+            an_event("Update", {"name": new}, OldResourceProperties={"name": old}, PhysicalResourceId="legacy-7")
+            for old, new in ("ba", "ab")
+        )
+
+        ids = [handler(event, CONTEXT)["PhysicalResourceId"] for event in (rollback, retry)]
+
+        assert [one.split("~~")[0] for one in ids] == ["legacy-7", "arn:b"]
+
+    def test_the_rollback_of_a_failed_poll_keeps_a_generated_id(self) -> None:
+        deleted: list[str] = []
+
+        def update(request: Request[Any]) -> Result:
+            name = request.properties["name"]
+            return Result(physical_resource_id=name, pending=1 if name == "b" else None)
+
+        resource = LocalResource(a_handler(deleted, create=name_it, update=update, poll=lambda _: throw()))
+        resource.import_thing("legacy-7", name="a")
+        with pytest.raises(DeploymentFailed):
+            resource.update(name="b")
+
+        assert (resource.physical_resource_id, deleted) == ("legacy-7", [])
+
+    def test_a_failed_poll_keeps_a_thing_that_update_has_only_renamed(self) -> None:
+        deleted: list[str] = []
+
+        def update(request: Request[Any]) -> Result:
+            name = request.properties["name"]
+            return Result(physical_resource_id=f"arn:{name}", pending=1 if name == "b" else None)
+
+        resource = LocalResource(a_handler(deleted, create=name_it, update=update, poll=lambda _: throw()))
+        resource.create(name="a")
+        with pytest.raises(DeploymentFailed):
+            resource.update(name="b")
+
+        assert deleted == []
+
+    def test_the_reason_names_the_new_thing_that_was_deleted(self) -> None:
+        def apply(request: Request[Any]) -> None:
+            if request.request_type == "Update":
+                throw(request.checkpoint("b"))
+
+        deleted: list[str] = []
+        resource = LocalResource(a_handler(deleted, ["name"], create=apply, update=lambda _: None))
+        resource.create(name="a")
+
+        with pytest.raises(DeploymentFailed, match=r'\) delete was called for the new "b"\.$'):
+            resource.update(name="b")
+        assert deleted == ["b"]
+
+    def test_a_failed_clean_up_names_the_orphan(self) -> None:
+        handler = Handler(replace_on=["name"])
+        handler.apply(lambda request: throw(request.checkpoint("b")) if request.properties["name"] == "b" else None)
+        handler.delete(lambda _: throw("in use"))
+        resource = LocalResource(handler)
+        resource.create(name="a")
+
+        with pytest.raises(DeploymentFailed, match='"b" could not be deleted, and may be orphaned: ValueError: in use'):
+            resource.update(name="b")
+
+    def test_neither_an_explicit_default_nor_a_new_optional_field_replaces_the_thing(self) -> None:
+        @dataclass
+        class First:
+            region: str = "eu"
+
+        @dataclass
+        class Second(First):
+            zone: str | None = None
+
+        deleted: list[str] = []
+        handlers = [Handler(Second, replace_on=["region", "zone"]), Handler(First, replace_on=["region"])]
+        for handler in handlers:
+            handler.apply(lambda _: None)
+            handler.delete(lambda request: deleted.append(request.properties.region))
+        resource = LocalResource(lambda *arguments: handlers[-1](*arguments))
+        resource.create()
+
+        handlers.pop()
+        resource.update(region="eu")
+        assert deleted == []
+        resource.update(zone="a")
+        assert deleted == ["eu"]
+
+    def test_with_all_a_rollback_gets_its_outputs_from_read(self) -> None:
+        deleted: list[str] = []
+        handler = a_handler(
+            deleted,
+            "all",
+            create=lambda request: name_it(request) if request.properties["name"] != "bad" else throw(),
+            read=lambda request: ReadResult(outputs={"arn": request.physical_resource_id}),
+        )
+        resource = LocalResource(handler)
+        resource.create(name="a")
+
+        resource.update(name="b")
+        with pytest.raises(DeploymentFailed):
+            resource.update(name="bad")
+
+        assert (resource.outputs, deleted) == ({"arn": "arn:b"}, ["arn:a"])
+
+    def test_with_all_outputs_that_a_rollback_would_lose_are_rejected(self) -> None:
+        deleted: list[str] = []
+        handler = a_handler(deleted, "all", create=lambda _: Result(physical_resource_id="a", outputs={"size": 1}))
+
+        with pytest.raises(DeploymentFailed, match="needs a read function"):
+            LocalResource(handler).create()
+
+        assert deleted == ["a"]
+
+    @pytest.mark.parametrize("found", [None, ReadResult(), ReadResult(properties={"name": "z"}), {"name": "a"}])
+    def test_an_inconclusive_read_fails_the_update_but_not_its_rollback(self, found: object) -> None:
+        handler = a_handler([], ["name"], create=lambda _: pytest.fail("created"), update=lambda _: None)
+        handler.read(lambda _: found)
+        resource = LocalResource(handler)
+        resource.import_thing("legacy-7", name="a")
+
+        with pytest.raises(DeploymentFailed):
+            resource.update(name="b")
+
+        assert resource.physical_resource_id == "legacy-7"
+
+
+class TestMissingThing:
+    """test/lifecycles/scenarios has the ordinary cases. Here `read` is wrong, so the thing may still exist."""
+
+    def fail_update(self, **functions: Any) -> str:
+        deleted: list[str] = []
+        resource = LocalResource(
+            a_handler(
+                deleted,
+                update=lambda request: throw("denied") if request.properties["size"] == 2 else None,
+                **functions,
+            )
+        )
+        resource.import_thing("a", name="a", size=1)
+        with pytest.raises(DeploymentFailed) as failure:
+            resource.update(size=2)
+        assert (deleted, resource.physical_resource_id) == ([], "a")
+        return str(failure.value)
+
+    def test_another_id_from_create_is_named_as_an_orphan(self) -> None:
+        reason = self.fail_update(
+            create=lambda request: Result(physical_resource_id=request.checkpoint("b")), read=lambda _: None
+        )
+
+        assert 'create returned another ID, "b", which may be orphaned' in reason
+
+    @pytest.mark.parametrize("read", [lambda _: None, lambda _: throw("throttled")])
+    def test_the_error_of_update_is_reported_if_read_never_finds_a_thing(self, read: Any) -> None:
+        assert "ValueError: denied" in self.fail_update(create=lambda _: Result(physical_resource_id="a"), read=read)
+
+
+class TestRequest:
+    def test_the_response_url_is_not_in_the_request(self) -> None:
+        seen: list[Request[Any]] = []
+
+        a_handler([], apply=seen.append)(an_event("Create", {}), CONTEXT)
+
+        assert "top-secret" not in repr(vars(seen[0]))
+
+    def test_a_second_delivery_gets_the_first_response_also_from_sns(self) -> None:
+        ids, event = iter("ab"), an_event("Create", {})
+        handler = a_handler([], apply=lambda _: Result(physical_resource_id=next(ids)))
+
+        responses = [handler(one, CONTEXT) for one in (event, {"Records": [{"Sns": {"Message": json.dumps(event)}}]})]
+
+        assert [one["PhysicalResourceId"] for one in responses] == ["a", "a"]
+
+    @pytest.mark.parametrize(
+        "secret", ["s3/cr'et é", '{"password": "s3/cr\'et é"}', {"a": [b"s3/cr'et \xc3\xa9"]}, "x://u:s3%2Fcr'et é@h"]
+    )
+    def test_a_secret_is_masked_in_the_reason_and_the_log(
+        self, secret: object, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr("custom_resource_kit._secrets._forms", {})
+        message = "login s3/cr'et é, 's3/cr''et é' or s3%2Fcr%27et+%C3%A9"
+
+        with pytest.raises(DeploymentFailed, match=r"login \*\*\*, '\*\*\*' or \*\*\* "):
+            LocalResource(a_handler([], apply=lambda request: request.mask(secret) and throw(message))).create()
+
+        assert "login ***" in caplog.text
+        assert "s3/cr" not in caplog.text
+
+    @pytest.mark.parametrize(("denials", "attempts"), [(2, 3), (100, 14)])
+    def test_a_denied_call_is_retried_for_90_seconds(self, denials: int, attempts: int) -> None:
+        calls: list[None] = []
+
+        def call() -> None:
+            calls.append(None)
+            if len(calls) <= denials:
+                raise type("AccessDeniedException", (Exception,), {})
+
+        handler = a_handler([], apply=lambda request: request.retry_while_denied(call))
+        context = type("Context", (), {"is_local": True, "get_remaining_time_in_millis": lambda _: 30_000})()
+        response = handler(an_event("Create", {}), context)
+
+        assert (len(calls), response["Status"] == "SUCCESS") == (attempts, denials < attempts)
+
+    def test_a_denial_is_reported_before_the_deadline(self) -> None:
+        denial = type("AccessDenied", (Exception,), {})("no")
+
+        def call() -> None:
+            raise denial
+
+        handler = a_handler([], apply=lambda request: request.retry_while_denied(call))
+        response = handler(an_event("Create", {"ServiceTimeout": "5"}), CONTEXT)
+
+        assert response["Reason"].startswith("AccessDenied: no")
+
+
+class TestDelete:
+    def test_a_stray_return_value_does_not_block_the_stack(self) -> None:
+        handler = Handler()
+        handler.delete(lambda _: {"ResponseMetadata": {}})
+
+        assert handler(an_event("Delete", {}, PhysicalResourceId="a"), CONTEXT)["Status"] == "SUCCESS"
+
+    def test_a_pending_delete_is_polled_and_its_failure_leaves_the_stack_stuck(self) -> None:
+        handler = Handler()
+        handler.apply(lambda _: None)
+        handler.delete(lambda _: Result(pending=0))
+        handler.poll(lambda request: Result(pending=request.pending + 1) if request.pending < 2 else throw("at 2"))
+        resource = LocalResource(handler)
+        resource.create()
+
+        with pytest.raises(StackStuck, match="at 2"):
+            resource.delete()
+
+
+def test_a_function_that_would_not_run_or_is_registered_twice_is_rejected() -> None:
+    async def apply(_: Request[Any]) -> None: ...
+
+    with pytest.raises(TypeError, match=r"asyncio\.run"):
+        Handler().apply(apply)
+    with pytest.raises(TypeError, match="already has"):
+        a_handler([], apply=name_it, create=name_it)
+
+
+def test_the_wheel_has_the_version_of_the_library_its_license_and_no_dependency() -> None:
+    root, wheel = Path(__file__).parents[4], metadata.distribution("cdk-custom-resource-kit-handler")
+
+    assert wheel.version == json.loads((root / "package.json").read_text())["version"]
+    assert wheel.read_text("licenses/LICENSE") == (root / "LICENSE").read_text()
+    assert "custom_resource_kit/py.typed" in map(str, wheel.files or [])
+    assert "Tag: py3-none-any" in str(wheel.read_text("WHEEL"))
+    assert not wheel.requires
+
+
+def test_a_read_that_is_denied_before_a_replacement_is_not_retried_and_does_not_fail_it() -> None:
+    class AccessDenied(Exception):
+        pass
+
+    def deny() -> None:
+        attempts.append("read")
+        raise AccessDenied
+
+    attempts: list[str] = []
+    handler = Handler(replace_on=["name"])
+    handler.apply(lambda _: None)
+    handler.delete(lambda _: None)
+    handler.read(lambda request: request.retry_while_denied(deny))
+    resource = LocalResource(handler)
+    resource.create(name="a")
+
+    resource.update(name="b")
+
+    assert attempts == ["read"]
+
+
+@pytest.mark.parametrize("has_checkpoint", [True, False])
+def test_a_create_with_a_rejected_id_deletes_its_thing_only_after_a_checkpoint(*, has_checkpoint: bool) -> None:
+    deleted: list[str] = []
+    handler = Handler()
+    handler.apply(lambda request: Result(physical_resource_id=request.checkpoint("a~~b") if has_checkpoint else "a~~b"))
+    handler.delete(lambda request: deleted.append(request.physical_resource_id))
+
+    with pytest.raises(DeploymentFailed, match="delete was called" if has_checkpoint else "was not deleted"):
+        LocalResource(handler).create()
+
+    assert deleted == (["a~~b"] if has_checkpoint else [])

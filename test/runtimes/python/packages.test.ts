@@ -1,0 +1,58 @@
+/** Packages that are installed locally, but would be missing in Lambda. */
+import { aPythonFunction, PYTHON } from './support';
+import { aHost } from '../../local/lambda/fixture';
+
+test('another version of Python is reported once', async () => {
+  const { host, messages } = aHost({ python: PYTHON });
+  const definitions = [1, 2].map(() => aPythonFunction('def handler(e, c): pass', { runtime: 'python3.99' }));
+  for (const definition of definitions) host.putFunction(definition);
+
+  for (const { functionArn } of definitions) await host.invoke(functionArn, {});
+
+  expect(messages).toEqual([expect.stringMatching(/^Functions for python3\.99 are running on Python 3\.\d+\. To use/)]);
+});
+
+describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (runtimeClient) => {
+  const lines: string[] = [];
+  const { host } = aHost({ python: PYTHON, runtimeClient, log: ({ message }) => lines.push(message) });
+
+  async function collectWarnings(imports: string, files: Record<string, string> = {}): Promise<unknown[]> {
+    lines.length = 0;
+    const code = `import ${imports}\ndef handler(event, context):\n    return "done"`;
+    const definition = aPythonFunction(code, { timeoutSeconds: 30 }, files);
+    host.putFunction(definition);
+    expect(await host.invoke(definition.functionArn, {})).toMatchObject({ payload: 'done' });
+    return lines.filter((line) => line.includes('"warn"')).map((line) => JSON.parse(line).message);
+  }
+
+  test('a warning names the locally installed package, but not its dependencies', async () => {
+    expect(await collectWarnings('requests')).toEqual([
+      "requests is not in the function's code. Unless a layer provides it, add it to the handler's " +
+        'requirements.txt, and use ProviderHandler.fromPython.',
+    ]);
+  });
+
+  test('in a copy of its code, a function cannot import such a package, unless it has layers', async () => {
+    const code = 'import requests\ndef handler(event, context):\n    return "done"';
+    const invoke = async (hasLayers: boolean) => {
+      const definition = aPythonFunction(code, { timeoutSeconds: 30, codeVersion: 'imports', hasLayers });
+      host.putFunction(definition);
+      return (await host.invoke(definition.functionArn, {})).payload;
+    };
+
+    expect(await invoke(false)).toMatchObject({ errorMessage: expect.stringContaining("No module named 'requests'") });
+    expect(await invoke(true)).toBe('done');
+  });
+
+  test('pip can be imported from a copy of the code, as in Lambda', async () => {
+    const code = 'import pip._internal\ndef handler(event, context):\n    return "done"';
+    const definition = aPythonFunction(code, { timeoutSeconds: 30, codeVersion: 'pip' });
+    host.putFunction(definition);
+
+    expect(await host.invoke(definition.functionArn, {})).toMatchObject({ payload: 'done' });
+  });
+
+  test("the standard library, the AWS SDK and packages in the function's folder are fine", async () => {
+    expect(await collectWarnings('uuid, boto3, requests', { 'requests/__init__.py': '' })).toEqual([]);
+  });
+});

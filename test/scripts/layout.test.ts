@@ -1,0 +1,86 @@
+/** The lint rules that hold the layout's import directions. A pattern that ESLint misreads would reject nothing. */
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import * as path from 'node:path';
+
+const ROOT = path.join(__dirname, '..', '..');
+
+/** A folder, what a file in it imports, and whether it may. */
+const IMPORTS: readonly (readonly [string, string, boolean])[] = [
+  ['src', '../lambda/shared/values', false],
+  ['src/private', '../../local', false],
+  ['src', 'aws-cdk-lib/aws-lambda', true],
+  ['src/private', '../packaging/shared/built-code', false],
+  ['src/private/compat', '../../provider/permissions/permissions', false],
+  ['src/private', '../wire/s3', true],
+  ['src/provider', '../packaging/advice/limitations', false],
+  ['src/provider', '../packaging/shared/built-code', true],
+  ['src/provider/private', '../../resource/properties/check', false],
+  ['src/provider/private', '../../../lambda/shared/values', false],
+  ['src/provider/private', '../resource-provider-props', true],
+  ['src/resource', '../provider/private/times', true],
+  ['src/resource/properties', '../../aws-call/aws-call', false],
+  ['src/s3', '../resource/typed-custom-resource', true],
+  ['src/packaging', '../provider/resource-provider', false],
+  ['src/packaging', './advice/node', false],
+  ['src/packaging', './node/bundle-entry', true],
+  ['src/packaging/node', '../../provider/private/function', false],
+  ['src/packaging/node', '../provider-handler', false],
+  ['src/packaging/node', '../../../lambda/shared/values', false],
+  ['src/packaging/node', '../../private/checks', true],
+  ['src/packaging/node', '../shared/asset-files', true],
+  ['src/packaging/node', '../advice/node', false],
+  ['src/packaging/python', '../node/layout', false],
+  ['src/packaging/python/compat', '../../shared/asset-files', true],
+  ['src/packaging/python/compat', '../../../provider/responder', false],
+  ['src/packaging/shared', '../advice/file-warnings', false],
+  ['src/packaging/advice', '../node/packages', true],
+  ['src/packaging/advice', '../../s3/bucket-folder', false],
+  ['src/wire', '../contract', false],
+  ['src/wire', './hash', true],
+  ['lambda/runtime', '../../src/private/checks', false],
+  ['lambda/runtime', '../../src', false],
+  ['lambda/runtime', 'aws-cdk-lib', false],
+  ['lambda/runtime', '../../local/json', false],
+  ['lambda/runtime', '../../src/wire/property-types', true],
+  ['lambda/shared', '../runtime/types', false],
+  ['lambda/responder', '../runtime/invoke', false],
+  ['lambda/s3/folder', '../../../src/s3/bucket-folder', false],
+  ['lambda/s3/folder', '../../runtime', true],
+  ['local', '../src/provider/resource-provider', false],
+  ['local', '../lambda/runtime/invoke', false],
+  ['local', 'constructs', false],
+  ['local', '../lambda/shared/values', true],
+];
+
+test('the linter rejects each import against the layout, and no other', () => {
+  const project = mkdtempSync(path.join(tmpdir(), 'layout-'));
+  for (const file of ['.eslintrc.json', 'package.json']) copyFileSync(path.join(ROOT, file), path.join(project, file));
+  symlinkSync(path.join(ROOT, 'node_modules'), path.join(project, 'node_modules'));
+  const files = IMPORTS.map(([folder, specifier], index) => {
+    const file = path.join(folder, `import-${index}.ts`);
+    mkdirSync(path.join(project, folder), { recursive: true });
+    writeFileSync(path.join(project, file), `import '${specifier}';\n`);
+    return file;
+  });
+
+  const eslint = path.join(ROOT, 'node_modules/eslint/bin/eslint.js');
+  const { stdout } = spawnSync(
+    process.execPath,
+    [eslint, '--format=json', '--rule=import/no-unresolved: off', ...files],
+    {
+      cwd: project,
+      encoding: 'utf8',
+      env: { ...process.env, ESLINT_USE_FLAT_CONFIG: 'false' },
+    },
+  );
+
+  const results: { filePath: string; messages: { ruleId: string }[] }[] = JSON.parse(stdout);
+  const isAllowed = (file = ''): boolean =>
+    !results.some(
+      ({ filePath, messages }) =>
+        filePath.endsWith(file) && messages.some(({ ruleId }) => ruleId === 'no-restricted-imports'),
+    );
+  expect(IMPORTS.map(([folder, specifier], index) => [folder, specifier, isAllowed(files[index])])).toEqual(IMPORTS);
+});

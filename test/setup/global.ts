@@ -1,8 +1,0 @@
-/** Runs once, before all test files. */
-import { SEED } from '../support/fuzz';
-import useOwnTemporaryFolder from '../support/temporary-folder';
-
-export default function setUp(): void {
-  useOwnTemporaryFolder();
-  process.stderr.write(`\nFuzzers use FUZZ_SEED=${SEED}. Set another seed to play other cases.\n`);
-}

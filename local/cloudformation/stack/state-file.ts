@@ -17,8 +17,8 @@ import {
 } from 'node:fs';
 import { hostname } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { isStateVersion2, readStateVersion2 } from './compat/state-version-2';
 import { StackState } from './stack-state';
-import { isStateVersion2, readStateVersion2 } from './state-version-2';
 import { isRecord, tryParseJson, getErrorMessage } from '../../json';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { findAsset } from '../assembly/function-code';
@@ -165,7 +165,7 @@ function resolveFile(file: string): string {
   return existsSync(file) ? realpathSync(file) : resolve(file);
 }
 
-/** A new format needs a new name here, and a reader for this format beside state-version-2.ts. */
+/** A new format needs a new name here, and a reader for this format in compat/. */
 const FORMAT = 'local-cloudformation/3';
 
 export interface SavedState {

@@ -1,6 +1,6 @@
 /** Deprecated names from earlier versions. Each one forwards to the current name. */
-import { DeleteEvent, EventOverrides, UpdateEvent } from './in-process/raw-events';
-import { MAX_SERVICE_TIMEOUT_SECONDS } from '../src/wire';
+import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../src/wire';
+import { DeleteEvent, EventOverrides, UpdateEvent } from '../in-process/raw-events';
 
 /** @deprecated use `EventOverrides<UpdateEvent>` */
 export type UpdateEventOverrides = EventOverrides<UpdateEvent>;

@@ -34,9 +34,19 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - id: auto_83627bad
-        run: .ci/run
-    timeout-minutes: 60
+      - id: auto_13fe3c78
+        run: .ci/run ${{ matrix.part }}
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        part:
+          - readme
+          - simulator
+          - emulators
+          - packages
+          - runtimes
+          - lint
   readme:
     runs-on: ubuntu-latest
     permissions:

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { Report } from './report';
-import { LocalCloudFormation, type LocalCloudFormationOptions } from 'cdk-custom-resource-kit/local';
+import { LocalCloudFormation, type LocalCloudFormationOptions, type StackEvent } from 'cdk-custom-resource-kit/local';
 
 /** A stack operation and the status that it must end with. */
 export interface Outcome {
@@ -29,6 +29,8 @@ export interface Lifecycle<Props, Expected extends Outcome, Step extends Expecte
   compare(report: Report, expected: Expected): void | Promise<void>;
   /** Checks the stack's outputs after each step. */
   compareOutputs(report: Report, outputs: Readonly<Record<string, string>>, expected: Step): void | Promise<void>;
+  /** Checks the stack's events after each step. */
+  compareEvents?(report: Report, events: readonly StackEvent[], expected: Step): void;
 }
 
 /** @returns whether every check passed */
@@ -52,6 +54,7 @@ export async function runLifecycle<Props, Expected extends Outcome, Step extends
       await lifecycle.compare(report, step);
       if (step.reason !== undefined) report.reason(result.events, step.reason);
       await lifecycle.compareOutputs(report, result.outputs, step);
+      lifecycle.compareEvents?.(report, result.events, step);
     }
     report.step(destroyed.title);
     report.check('stack status', (await cloudFormation?.destroy(stackName))?.status, destroyed.status);

@@ -6,6 +6,7 @@ import { DESTROYED, STEPS, type Files } from './steps';
 import { MigrationStack } from '../../examples/migration/stack';
 import { EmbeddedDatabase } from '../../test/support/fakes/embedded-database';
 import { runLifecycle } from '../run-lifecycle';
+import type { InvocationRecord, StackEvent } from 'cdk-custom-resource-kit/local';
 
 const ROOT = path.join(__dirname, '..', '..');
 const STACK_NAME = 'Migration';
@@ -26,19 +27,37 @@ function synthesize(outdir: string, files: Files): string {
   return app.synth().directory;
 }
 
+/** Lists the types of the database, the task and the application. A type repeats only if their events interleave. */
+function describeOrder(events: readonly StackEvent[]): string {
+  return events
+    .filter(({ type, logicalId }) => /DBInstance$|DeployTask$/.test(type) || /^Application[0-9A-F]{8}$/.test(logicalId))
+    .map(({ type }) => type)
+    .filter((type, index, types) => type !== types[index - 1])
+    .join(', ');
+}
+
 async function main(): Promise<boolean> {
   const database = await EmbeddedDatabase.start();
+  let runs = 0;
+  const countRun = ({ functionName }: InvocationRecord): void => {
+    if (functionName.includes('MigrateJobFunction')) runs += 1;
+  };
   try {
     return await runLifecycle({
       stackName: STACK_NAME,
       steps: STEPS,
       destroyed: DESTROYED,
-      options: { pauseScale: 0.1, lambda: { environment: database.environment } },
+      options: { pauseScale: 0.1, lambda: { environment: database.environment, observe: countRun } },
       synthesize,
-      compare: async (report, { columns }) =>
-        report.check('columns of products', (await database.columns('products')).join(', '), columns),
+      compare: async (report, expected) => {
+        report.check('columns of products', (await database.columns('products')).join(', '), expected.columns);
+        report.check('runs of the migration so far', runs, expected.runs);
+      },
       compareOutputs: (report, { SchemaVersion }, { version }) =>
         report.check('output SchemaVersion', SchemaVersion, version),
+      compareEvents: (report, events, { order }) => {
+        if (order !== undefined) report.check('order of creation', describeOrder(events), order);
+      },
     });
   } finally {
     await database.stop();

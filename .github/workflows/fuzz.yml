@@ -58,3 +58,25 @@ jobs:
       - id: auto_e068557b
         run: .ci/run --all
     timeout-minutes: 90
+  newest-cdk:
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+    steps:
+      - id: auto_ba33701f
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1
+        with:
+          persist-credentials: false
+      - id: auto_eed99646
+        uses: actions/setup-node@v7.0.0
+        with:
+          node-version: "24"
+      - id: auto_9db3f780
+        run: npm ci
+      - id: auto_fae5d5a6
+        run: npm install --no-save aws-cdk-lib@latest constructs@latest
+      - id: auto_b659ff9c
+        run: node -p "require('aws-cdk-lib/package.json').version"
+      - id: auto_328e123c
+        run: npm test
+    timeout-minutes: 30

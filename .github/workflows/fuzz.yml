@@ -57,7 +57,7 @@ jobs:
           cache: false
       - id: auto_e068557b
         run: .ci/run --all
-    timeout-minutes: 90
+    timeout-minutes: 150
   newest-cdk:
     runs-on: ubuntu-latest
     permissions:

@@ -35,7 +35,7 @@ jobs:
           cache: false
       - id: auto_e068557b
         run: .ci/run --all
-    timeout-minutes: 90
+    timeout-minutes: 150
   readme:
     runs-on: ubuntu-latest
     permissions:

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs a command with Amazon's runtime client instead of this package's bootstrap:
 # `test/runtimes/aws-lambda-ric/with.sh npm run test:faults`.
-# The client is compiled once, which needs cmake, make, g++ and xz and takes a minute or two.
+# The client is compiled once, which needs cmake, make, g++ and xz.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 

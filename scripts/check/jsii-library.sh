@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds examples/jsii-library against the packed package, as its author would: bundles the handler, compiles with jsii
-# and packages for Python. Then installs the wheel and tests it, in the virtual environment that `test/package/consumers/run.sh
-# python` created. Last, builds it with the tarball of `npm pack` as a peer dependency.
+# and packages for Python. Then installs the wheel and tests it, in the virtual environment that
+# `test/package/consumers/run.sh python` created. Last, builds it with the tarball of `npm pack` as a peer dependency.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 root=$PWD

@@ -1,4 +1,7 @@
-/** The examples' handlers pass `checkHandler`. test/runtimes/python, test/emulators/moto and test/emulators/ministack check the others. */
+/**
+ * The examples' handlers pass `checkHandler`. test/runtimes/python, test/emulators/moto and test/emulators/ministack
+ * check the others.
+ */
 import { Client } from 'pg';
 import { checkHandler, type CheckHandlerOptions, type LambdaFunction } from '../../local';
 import { Auth0 } from '../support/fakes/auth0';

@@ -5,7 +5,8 @@
  * - local/ serves CloudFormation and runs the library's functions, because the engine cannot deliver pending responses.
  * - The engine runs the jobs' function and state machines.
  * - Without Docker, the engine's builds succeed at once. So test/support/fakes/jobs serves their failure and timeout.
- * - Without Docker, the engine's tasks never end. So test/support/fakes/jobs serves ECS and its logs, except for the timeout.
+ * - Without Docker, the engine's tasks never end. So test/support/fakes/jobs serves ECS and its logs, except for the
+ *   timeout.
  * - support/job-permissions.ts checks each call against the stack's policies.
  */
 import { ECS } from '@aws-sdk/client-ecs';

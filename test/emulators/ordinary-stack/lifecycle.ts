@@ -1,4 +1,7 @@
-/** Creates, updates and destroys the stack of `app.ts` with the built CLI. test/emulators/ministack and test/emulators/moto judge the result. */
+/**
+ * Creates, updates and destroys the stack of `app.ts` with the built CLI. test/emulators/ministack and
+ * test/emulators/moto judge the result.
+ */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,6 @@
-/** What the wrapper of a job with a database does, in Node.js and in Python. test/docs/migrations uses a real server. */
+/**
+ * What the wrapper of a job with a database does, in Node.js and in Python. test/docs/migrations uses a real server.
+ */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';

@@ -1,4 +1,6 @@
-/** When a job runs. local/ simulates CloudFormation, and the other services are the fakes in test/support/fakes/jobs. */
+/**
+ * When a job runs. local/ simulates CloudFormation, and the other services are the fakes in test/support/fakes/jobs.
+ */
 import {
   aBuild,
   aContainer,

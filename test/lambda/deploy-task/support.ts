@@ -1,4 +1,7 @@
-/** Runs the function of `DeployTask` in this process, with AWS's own clients, against the fakes in test/support/fakes/jobs. */
+/**
+ * Runs the function of `DeployTask` in this process, with AWS's own clients, against the fakes in
+ * test/support/fakes/jobs.
+ */
 import { createHandler } from '../../../lambda/router/handler';
 import type { LambdaHandler } from '../../../lambda/runtime';
 import { LocalResource, type LocalResourceOptions } from '../../../local';

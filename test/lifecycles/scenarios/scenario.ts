@@ -1,6 +1,8 @@
 /** The terms in which table.ts describes a handler, what happens to its stack, and what must exist afterwards. */
 
-/** A handler for users in pools. handlers.ts and ../../runtimes/python/handlers/scenarios.py build the same one from it. */
+/**
+ * A handler for users in pools. handlers.ts and ../../runtimes/python/handlers/scenarios.py build the same one from it.
+ */
 export interface Shape {
   readonly form: 'apply' | 'create and update';
   /** The ID that it returns for the user `bob` in the pool `a`: `bob`, `a/bob`, `arn:users:a/bob`, `u-1` or `users`. */

@@ -2,8 +2,8 @@
  * Lifecycles of a small stack, played against a second model of CloudFormation. The model shares no code with local/,
  * so that it can find what the simulator has missed.
  *
- * `SECOND_LIFECYCLES=20000 npx jest test/lifecycles/second-model` plays more of them, and `FUZZ_SEED` selects others. A failing
- * lifecycle is shrunk and printed. Pass it as `SECOND_LIFECYCLE='{"deployments":…}'` to play it again.
+ * `SECOND_LIFECYCLES=20000 npx jest test/lifecycles/second-model` plays more of them, and `FUZZ_SEED` selects others. A
+ * failing lifecycle is shrunk and printed. Pass it as `SECOND_LIFECYCLE='{"deployments":…}'` to play it again.
  */
 import { CEILINGS } from './exceptions';
 import { aLifecycle, play, shrink } from './lifecycle';

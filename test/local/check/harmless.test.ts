@@ -1,4 +1,7 @@
-/** The check changes and deletes only what it has created. test/emulators/ministack/check.e2e.ts covers an emulator's resources. */
+/**
+ * The check changes and deletes only what it has created. test/emulators/ministack/check.e2e.ts covers an emulator's
+ * resources.
+ */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,6 @@
 /**
- * How the host handles functions and events. `test/runtimes/aws-lambda-ric/` runs the same tests with Amazon's runtime client.
+ * How the host handles functions and events. `test/runtimes/aws-lambda-ric/` runs the same tests with Amazon's runtime
+ * client.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

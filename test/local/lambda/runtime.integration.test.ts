@@ -1,5 +1,6 @@
 /**
- * How invocations end, in Lambda's wording. `test/runtimes/aws-lambda-ric/` runs the same tests with Amazon's runtime client.
+ * How invocations end, in Lambda's wording. `test/runtimes/aws-lambda-ric/` runs the same tests with Amazon's runtime
+ * client.
  */
 import { aFunction, aHost } from './fixture';
 import { FunctionDefinition } from '../../../local/lambda/function-definition';

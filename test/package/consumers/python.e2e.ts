@@ -1,5 +1,6 @@
 /**
- * Deploys the Python app with the real CDK CLI. `run.sh` synthesizes the app, then runs this file with test/emulators/ministack/run.sh.
+ * Deploys the Python app with the real CDK CLI. `run.sh` synthesizes the app, then runs this file with
+ * test/emulators/ministack/run.sh.
  */
 import * as path from 'node:path';
 import { DescribeStacksCommand } from '@aws-sdk/client-cloudformation';

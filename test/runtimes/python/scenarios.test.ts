@@ -1,4 +1,7 @@
-/** Plays the table of ../../lifecycles/scenarios against the Python module. One interpreter stands for all execution environments. */
+/**
+ * Plays the table of ../../lifecycles/scenarios against the Python module. One interpreter stands for all execution
+ * environments.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';

@@ -1,4 +1,6 @@
-/** `ProviderHandler.fromPython`, as far as it needs no Python. test/runtimes/python/bundling.test.ts installs packages. */
+/**
+ * `ProviderHandler.fromPython`, as far as it needs no Python. test/runtimes/python/bundling.test.ts installs packages.
+ */
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';

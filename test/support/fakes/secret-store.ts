@@ -1,4 +1,7 @@
-/** A fake of the calls to AWS Secrets Manager that examples/oauth-client makes. test/emulators/ministack runs them against ministack. */
+/**
+ * A fake of the calls to AWS Secrets Manager that examples/oauth-client makes. test/emulators/ministack runs them
+ * against ministack.
+ */
 import type { ServiceResponse } from './http-service';
 
 export class SecretStore {

@@ -38,8 +38,8 @@ export async function bootstrapOnce(): Promise<void> {
 }
 
 /**
- * Returns the arguments that select an app in test/emulators/ministack/apps and its output folder. The app's paths are relative,
- * because the CLI does not preserve quotes in `--app`.
+ * Returns the arguments that select an app in test/emulators/ministack/apps and its output folder. The app's paths are
+ * relative, because the CLI does not preserve quotes in `--app`.
  */
 export function app(name: string, outdir: string): readonly string[] {
   return ['--app', `node --import tsx test/emulators/ministack/apps/${name}.ts`, '--output', outdir];

@@ -1,6 +1,6 @@
 /**
- * Deploys test/emulators/ministack/apps/deploy-task.ts. The calls of its functions pass through a gateway, which checks them against
- * the stack's policies, and forwards them to the engine or to the fakes.
+ * Deploys test/emulators/ministack/apps/deploy-task.ts. The calls of its functions pass through a gateway, which checks
+ * them against the stack's policies, and forwards them to the engine or to the fakes.
  */
 import { once } from 'node:events';
 import { createServer, request as httpRequest, type IncomingMessage, type ServerResponse } from 'node:http';

@@ -1,4 +1,6 @@
-/** Updates whose `update` returns another ID. test/runtimes/python/module/vectors.ts passes them to the Python module. */
+/**
+ * Updates whose `update` returns another ID. test/runtimes/python/module/vectors.ts passes them to the Python module.
+ */
 import type { Properties } from '../../../../lambda/runtime';
 
 const BEFORE = {

@@ -1,4 +1,7 @@
-/** A call to a service that the emulator lacks. `test/emulators/ministack/first-try.e2e.ts` has ministack's own response. */
+/**
+ * A call to a service that the emulator lacks. `test/emulators/ministack/first-try.e2e.ts` has ministack's own
+ * response.
+ */
 import { createServer } from 'node:http';
 import { Stack } from 'aws-cdk-lib';
 import { formatAddress, listenOnLoopback } from '../../../../local/loopback';

@@ -1,4 +1,6 @@
-/** What the CLI shows of things that a failed `create` may have left. test/runtimes/python/orphans.test.ts is its twin. */
+/**
+ * What the CLI shows of things that a failed `create` may have left. test/runtimes/python/orphans.test.ts is its twin.
+ */
 import { join } from 'node:path';
 import { App, Stack } from 'aws-cdk-lib';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from '../../../../src';

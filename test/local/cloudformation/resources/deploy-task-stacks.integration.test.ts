@@ -1,4 +1,7 @@
-/** `DeployTask` in an app with several stacks, and in place of other constructs. Amazon ECS is the fake in test/support/fakes/jobs. */
+/**
+ * `DeployTask` in an app with several stacks, and in place of other constructs. Amazon ECS is the fake in
+ * test/support/fakes/jobs.
+ */
 import { App, CrossStackReferences, Duration, NestedStack, ReferenceStrength, Stack } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as ecs from 'aws-cdk-lib/aws-ecs';

@@ -1,4 +1,7 @@
-"""Builds the handler of a scenario, as test/lifecycles/scenarios/handlers.ts does. Each line of its input is an invocation."""
+"""Builds the handler of a scenario, as test/lifecycles/scenarios/handlers.ts does.
+
+Each line of its input is an invocation.
+"""
 
 import json
 import logging

@@ -2,7 +2,8 @@
  * A fake Amazon S3 for tests, the demo and benchmarks: in memory, over HTTP, with path-style URLs.
  *
  * It stores content types, cache headers and user metadata. It supports `If-Match`, `If-None-Match`, SHA-256 checksums,
- * ranges, listings and multipart uploads. It does not check signatures or copy objects: test/emulators/ministack covers those.
+ * ranges, listings and multipart uploads. It does not check signatures or copy objects: test/emulators/ministack covers
+ * those.
  */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';

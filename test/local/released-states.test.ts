@@ -36,15 +36,23 @@ test.each([
   }
 });
 
-test.each(['6b3743b', '8cd59d2', 'd5a1e96', '750146a', '34181358', '0.2.0', '0.3.0'])(
-  'a state file from %s has no emulator, so a command needs none',
-  async (version) => {
-    const deployed = path.join(__dirname, '../released', version, 'deployed');
-    const state = path.join(deployed, 'state.json');
-    const words = ['invoke', path.join(deployed, 'assembly'), 'Released', 'Unknown', '--event', '-', '--state', state];
+test.each([
+  '6b3743b/deployed',
+  '8cd59d2/deployed',
+  'd5a1e96/deployed',
+  '750146a/deployed',
+  '34181358/deployed',
+  '0.2.0/deployed',
+  '0.3.0/deployed',
+  '0.4.0/deployed',
+  'list-outputs/deployed/0.5.0',
+  'list-outputs/deployed/0.6.0',
+])('the state file in %s has no emulator, so a command needs none', async (stored) => {
+  const deployed = path.join(__dirname, '../released', stored);
+  const state = path.join(deployed, 'state.json');
+  const words = ['invoke', path.join(deployed, 'assembly'), 'Released', 'Unknown', '--event', '-', '--state', state];
 
-    const { stderr } = await runCli(words, { stdin: '{}' });
+  const { stderr } = await runCli(words, { stdin: '{}' });
 
-    expect(stderr).toMatch(/^cdk-custom-resource-kit: Released has no function with the logical ID "Unknown"/);
-  },
-);
+  expect(stderr).toMatch(/^cdk-custom-resource-kit: Released has no function with the logical ID "Unknown"/);
+});

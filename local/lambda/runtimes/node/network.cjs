@@ -1,5 +1,6 @@
 /**
- * Loaded before a function's code. Routes its connections as `Network` in function-definition.ts describes.
+ * Loaded before a function's code. Routes its connections as `Network` in function-definition.ts describes, and rejects
+ * those that would reach AWS by accident. network.py has the same rules.
  *
  * Every Node.js client, even a bundled one, connects through `Socket.connect`. Programs that the function starts are
  * not affected.
@@ -19,6 +20,9 @@ const CONNECT_TIMEOUT_MS = 127_000;
  * @see https://docs.aws.amazon.com/general/latest/gr/rande.html
  */
 const AWS_HOST = /\.(amazonaws\.com(\.cn)?|api\.aws)$/;
+
+/** AWS's APIs use these ports. Others belong to servers such as a database, which the user has named on purpose. */
+const WEB_PORTS = [80, 443];
 
 const { connect } = Socket.prototype;
 Socket.prototype.connect = function (...given) {
@@ -48,17 +52,64 @@ Socket.prototype.connect = function (...given) {
       given.flat().find((argument) => typeof argument === 'function'),
     );
   }
-  // A function may call the real AWS if the user has supplied credentials.
-  const hasLocalKey = process.env.AWS_ACCESS_KEY_ID === 'test' || 'CUSTOM_RESOURCE_KIT_ROLE' in process.env;
-  if (AWS_HOST.test(host) && hasLocalKey) {
-    const message =
-      process.env.AWS_ENDPOINT_URL === undefined
-        ? `The function called ${host}, but ${noEmulator}. Pass --endpoint URL, or set AWS_ENDPOINT_URL or AWS credentials in the function's environment.`
-        : `The function called ${host} ${bypassedEmulator} its client ignores AWS_ENDPOINT_URL. Use version 3 of the AWS SDK, or pass the endpoint to the client.`;
+  if (isRejected(host, port)) {
+    const message = describeRejection(host);
     return fail(this, 0, Object.assign(new Error(message), { stack: `Error: ${message}` }));
   }
   return connect.apply(this, given);
 };
+
+/**
+ * The guard against calls to AWS. The first row that fits applies:
+ *
+ * | case                                                         | the connection is |
+ * |--------------------------------------------------------------|-------------------|
+ * | the host has a route, or is not one of AWS                   | allowed           |
+ * | the function has the key `test`, or an emulator's role       | rejected          |
+ * | it has no `AWS_ENDPOINT_URL`, or the port is not 80 or 443   | allowed           |
+ * | an `AWS_ENDPOINT_URL…` variable names the host or its domain | allowed           |
+ * | any other                                                    | rejected          |
+ */
+function isRejected(host, port) {
+  const name = normalizeHost(host);
+  if (`${host}:${port}` in routes || !AWS_HOST.test(name)) return false;
+  if (hasLocalKey()) return true;
+  // The AWS SDKs ignore an empty variable, too.
+  if (!process.env.AWS_ENDPOINT_URL || !WEB_PORTS.includes(Number(port))) return false;
+  return !listEndpointHosts().some((allowed) => name === allowed || name.endsWith(`.${allowed}`));
+}
+
+function hasLocalKey() {
+  return process.env.AWS_ACCESS_KEY_ID === 'test' || 'CUSTOM_RESOURCE_KIT_ROLE' in process.env;
+}
+
+function listEndpointHosts() {
+  const variables = Object.keys(process.env).filter((name) => name.startsWith('AWS_ENDPOINT_URL'));
+  const hosts = variables.map((name) => tryParseUrl(process.env[name])?.hostname);
+  return hosts.filter(Boolean).map(normalizeHost);
+}
+
+/** DNS ignores case and a trailing dot: https://www.rfc-editor.org/rfc/rfc1034#section-3.1 */
+function normalizeHost(host) {
+  return String(host).toLowerCase().replace(/\.$/, '');
+}
+
+function tryParseUrl(value) {
+  try {
+    return new URL(value);
+  } catch {
+    return undefined;
+  }
+}
+
+function describeRejection(host) {
+  if (!process.env.AWS_ENDPOINT_URL) {
+    return `The function called ${host}, but ${noEmulator}. Pass --endpoint URL, or set AWS_ENDPOINT_URL or AWS credentials in the function's environment.`;
+  }
+  const message = `The function called ${host} ${bypassedEmulator} its client ignores AWS_ENDPOINT_URL. Use the latest version 3 of the AWS SDK, or pass the endpoint to the client.`;
+  if (hasLocalKey()) return message;
+  return `${message} To allow this host, name it in any AWS_ENDPOINT_URL_ variable: --env AWS_ENDPOINT_URL_1=https://${host}`;
+}
 
 function fail(socket, afterMs, error) {
   socket.connecting = true;

@@ -1,0 +1,86 @@
+/** The rules of the guard against calls to AWS, which are the same in Node.js and Python. */
+import { createServer } from 'node:http';
+import { SEALED_NETWORK_OPTIONS, STOPPED_BY_SEAL, toEnvOptions } from './sealed-network';
+import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+import { PROCESS_PHRASES } from '../../../local/phrases';
+import { runCli } from '../cli/support/run-cli';
+
+type Environment = Readonly<Record<string, string>>;
+
+/** Invokes a function that connects to the `host` and `port` of its event, and returns the error's message. */
+export type Connect = (environment: Environment, event: object, ...options: readonly string[]) => Promise<string>;
+
+export const HOST = 's3.us-east-1.amazonaws.com';
+export const OWN_KEY = { AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE' };
+export const REJECTED = PROCESS_PHRASES.bypassedEmulator;
+
+const ROLE = { ...OWN_KEY, CUSTOM_RESOURCE_KIT_ROLE: 'arn:aws:iam::000000000000:role/local' };
+const NAMED = { AWS_ENDPOINT_URL_S3: `https://${HOST}` };
+const naming = (url: string): Environment => ({ ...OWN_KEY, AWS_ENDPOINT_URL_OTHER: url });
+
+/** @param assembly has the function `Handler`. It gets an `AWS_ENDPOINT_URL`, unless a test overrides that. */
+export function useFunction(assembly: string, ...commonOptions: readonly string[]): Connect {
+  const emulator = createServer((_, response) => response.end());
+  beforeAll(async () => listenOnLoopback(emulator));
+  afterAll(() => void emulator.close());
+  return async (environment, event, ...options) => {
+    const variables = toEnvOptions({ AWS_ENDPOINT_URL: `http://${formatAddress(emulator)}`, ...environment });
+    const words = ['invoke', assembly, 'Demo', 'Handler', '--event', '-', ...SEALED_NETWORK_OPTIONS, ...variables];
+    const { stdout, stderr } = await runCli([...words, ...commonOptions, ...options], { stdin: JSON.stringify(event) });
+    return stdout + stderr;
+  };
+}
+
+export function testGuardRules(connect: Connect): void {
+  test.each<[string, Environment, string, number | string]>([
+    ['the key test, on any port', {}, HOST, 5432],
+    ['the key test, although a variable names the host', NAMED, HOST, 443],
+    ['a role, on any port', ROLE, HOST, 5432],
+    ['a role, although a variable names the host', { ...ROLE, ...NAMED }, HOST, 443],
+    ['another key, on port 443', OWN_KEY, HOST, 443],
+    ['another key, on port 80', OWN_KEY, HOST, 80],
+    ['no key', { AWS_ACCESS_KEY_ID: '' }, HOST, 443],
+    ['a port that is a string', OWN_KEY, HOST, '443'],
+    ['a host in upper case', OWN_KEY, HOST.toUpperCase(), 443],
+    ['a host with a trailing dot', OWN_KEY, `${HOST}.`, 443],
+    ['a host in China', OWN_KEY, 's3.cn-north-1.amazonaws.com.cn', 443],
+    ['a dual-stack host', OWN_KEY, 'lambda.us-east-1.api.aws', 443],
+    ["a host that ends with a variable's, but not at a dot", { ...OWN_KEY, ...NAMED }, `my${HOST}`, 443],
+    ["the domain of a variable's host", naming(`https://bucket.${HOST}`), HOST, 443],
+    ['an empty variable', naming(''), `${HOST}.`, 443],
+    ['a variable without a scheme', naming(`${HOST}:443`), HOST, 443],
+    ['a variable that is no URL', naming('https://['), HOST, 443],
+    ['a variable of another name', { ...OWN_KEY, ENDPOINT_URL: `https://${HOST}` }, HOST, 443],
+  ])('a call to AWS is rejected with %s', async (_, environment, host, port) => {
+    expect(await connect(environment, { host, port })).toContain(REJECTED);
+  });
+
+  test.each<[string, Environment, string, number]>([
+    ["a host that is not AWS's", {}, 'amazonaws.com.example', 443],
+    ['a database, with another key', OWN_KEY, 'db.us-east-1.rds.amazonaws.com', 5432],
+    ['AWS, with another key and an empty AWS_ENDPOINT_URL', { ...OWN_KEY, AWS_ENDPOINT_URL: '' }, HOST, 443],
+    ['a host that a variable names', { ...OWN_KEY, ...NAMED }, HOST, 443],
+    ["a bucket below a variable's host", { ...OWN_KEY, ...NAMED }, `bucket.${HOST}`, 80],
+    ['a host that a variable spells differently', naming(`https://${HOST.toUpperCase()}.:8443/path`), HOST, 443],
+  ])('a call is allowed to %s', async (_, environment, host, port) => {
+    expect(await connect(environment, { host, port })).toContain(`${STOPPED_BY_SEAL} ${host}:${port}`);
+  });
+
+  test('the option that the error names allows the host', async () => {
+    const event = { host: HOST, port: 443 };
+    const [, option = ''] = /To allow this host, .*: --env ([^\s"]+)/.exec(await connect(OWN_KEY, event)) ?? [];
+
+    expect(option).toBe(`AWS_ENDPOINT_URL_1=https://${HOST}`);
+    expect(await connect(OWN_KEY, event, '--env', option)).toContain(`${STOPPED_BY_SEAL} ${HOST}:443`);
+  });
+
+  test.each([
+    ['the key test', {}],
+    ['a role', ROLE],
+  ])('with %s, the error names no option, because none would allow the host', async (_, environment) => {
+    const output = await connect(environment, { host: HOST, port: 443 });
+
+    expect(output).toContain(REJECTED);
+    expect(output).not.toContain('--env');
+  });
+}

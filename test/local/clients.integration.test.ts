@@ -1,6 +1,7 @@
 /** A response to CloudFormation's real host name reaches the local store, whichever client the handler uses. */
 import { LocalCloudFormation } from '../../local';
 import { oneResource } from './support/one-resource';
+import { EXPECT_SEAL, SEALED_NETWORK } from './support/sealed-network';
 import { LOCAL_PREFIX } from '../../local/cloudformation/events/stack-event';
 
 const open: LocalCloudFormation[] = [];
@@ -40,12 +41,12 @@ test('an error of a function is reported immediately, with the delay before its 
 });
 
 test('without an emulator, a call to AWS fails at once and suggests --endpoint', async () => {
-  // The resolver is replaced, so that no request could leave this machine.
-  const code = `
-    require('node:dns').lookup = (host, options, done) => done(new Error('resolved'));
+  const code = `${EXPECT_SEAL.node}
     const { S3 } = require('@aws-sdk/client-s3');
     exports.handler = async () => new S3().listBuckets();`;
-  const cloudFormation = new LocalCloudFormation(oneResource(code), { lambda: { retryDelaysMs: [0] } });
+  const cloudFormation = new LocalCloudFormation(oneResource(code), {
+    lambda: { environment: SEALED_NETWORK, retryDelaysMs: [0] },
+  });
   open.push(cloudFormation);
 
   expect((await cloudFormation.deploy()).reason).toMatch(/s3\.us-east-1\.amazonaws\.com.*--endpoint/);

@@ -11,6 +11,7 @@ import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
 import { runCli } from '../../local/cli/support/run-cli';
+import { EXPECT_SEAL, SEALED_NETWORK } from '../../local/support/sealed-network';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
 
 const PYTHON = join(__dirname, '.venv/bin/python');
@@ -198,23 +199,22 @@ test('only a function with the grant can invoke another local function', async (
   });
 });
 
-/** Each function first replaces the layer below the guard, so that no connection could leave this machine. */
 test.each([
   [
     'Node',
     lambda.Runtime.NODEJS_22_X,
-    `exports.handler = () => new Promise((resolve) => {
-      const lookup = (_host, _options, done) => done(new Error('The guard has let the call pass.'));
-      const socket = require('node:net').connect({ host: 'sts.amazonaws.com', port: 443, lookup });
+    `${EXPECT_SEAL.node}
+    exports.handler = () => new Promise((resolve) => {
+      const socket = require('node:net').connect({ host: 'sts.amazonaws.com', port: 443 });
       socket.on('error', ({ message }) => resolve([process.env.AWS_ACCESS_KEY_ID, message]));
     });`,
   ],
   [
     'Python',
     lambda.Runtime.PYTHON_3_13,
-    `import os, socket
+    `${EXPECT_SEAL.python}
+import socket
 def handler(event, context):
-    socket.getaddrinfo.__globals__.update(original_getaddrinfo=None, original_connect=None)
     try:
         socket.create_connection(("sts.amazonaws.com", 443))
     except Exception as error:
@@ -222,8 +222,9 @@ def handler(event, context):
   ],
 ])("with a role's keys, a function in %s cannot call the real AWS", async (name, runtime, code) => {
   const assembly = synthesize((app) => addFunction(new Stack(app, `Guard${name}`), name, runtime, code));
+  const options = { emulator: engine.endpoint, lambda: { python: PYTHON, environment: SEALED_NETWORK } };
 
-  await withCloudFormation(assembly, { emulator: engine.endpoint, lambda: { python: PYTHON } }, async (local) => {
+  await withCloudFormation(assembly, options, async (local) => {
     await local.deploy();
     const { payload } = await local.lambda.invoke(local.lambda.findFunction(name) ?? '', {});
 

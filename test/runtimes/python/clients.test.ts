@@ -2,6 +2,7 @@
 import { PYTHON } from './support';
 import { LocalCloudFormation } from '../../../local';
 import { oneResource } from '../../local/support/one-resource';
+import { EXPECT_SEAL, SEALED_NETWORK } from '../../local/support/sealed-network';
 
 const RESPONSE = `
     url = event["ResponseURL"]
@@ -74,14 +75,12 @@ def work(event, context):
 });
 
 test('without an emulator, boto3 fails immediately and the error explains why', async () => {
-  // The resolver below the local network is removed, so that no request could leave this machine.
-  const code = `
-import boto3, socket
-socket.getaddrinfo.__globals__["original_getaddrinfo"] = None
+  const code = `${EXPECT_SEAL.python}
+import boto3
 def handler(event, context):
     boto3.client("s3").list_buckets()`;
   const cloudFormation = new LocalCloudFormation(oneResource(code, { Runtime: 'python3.13' }), {
-    lambda: { python: PYTHON, retryDelaysMs: [0] },
+    lambda: { python: PYTHON, environment: SEALED_NETWORK, retryDelaysMs: [0] },
   });
   try {
     expect((await cloudFormation.deploy()).reason).toMatch(

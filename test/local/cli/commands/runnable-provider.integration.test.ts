@@ -10,6 +10,7 @@ import { Provider } from 'aws-cdk-lib/custom-resources';
 import { RelayProvider } from '../../../../src';
 import { skipAllBut } from '../../check/support/run';
 import { writeAssembly } from '../../support/mini-assembly';
+import { EXPECT_SEAL, SEALED_NETWORK_OPTIONS } from '../../support/sealed-network';
 import { writeFiles } from '../handler-file/write-files';
 import { runCli } from '../support/run-cli';
 
@@ -90,18 +91,11 @@ test.each<[string, object, number, RegExp]>([
 });
 
 test('a handler that calls AWS without --endpoint has no verdict', async () => {
-  // The name is never resolved: even without the simulator's guard, the connection would reach the handler's own server.
-  const code = `const net = require('net');
-    exports.onEvent = () => new Promise((resolve, reject) => {
-      const server = net.createServer().listen(0, '127.0.0.1', () => {
-        const lookup = (_name, _options, done) => done(null, '127.0.0.1', 4);
-        const target = { host: 'example.amazonaws.com', port: server.address().port, lookup, autoSelectFamily: false };
-        net.connect(target, () => resolve({})).on('error', reject);
-      });
-    });`;
+  const code = `${EXPECT_SEAL.node}
+    exports.onEvent = () => new Promise((_, reject) => require('net').connect(443, 'sts.amazonaws.com').on('error', reject));`;
   const file = writeFiles({ 'index.js': code });
 
-  const result = await runCli(['check', file, ...FEW_RULES]);
+  const result = await runCli(['check', file, ...FEW_RULES, ...SEALED_NETWORK_OPTIONS]);
 
   expect([result.code, result.stdout]).toEqual([2, expect.stringContaining('Pass --endpoint URL')]);
 });

@@ -43,10 +43,7 @@ function findFix(name: string, handler: FunctionDefinition | undefined, isFile: 
   if (/^(boto3|botocore|urllib3)$/.test(name)) return 'Lambda provides it. Locally, run: pip install boto3';
   if (name.startsWith('@aws-sdk/')) return `Lambda provides it. Locally, run: npm install --save-dev ${name}`;
   if (name === 'aws-sdk' && (isFile || RUNTIME_WITH_SDK_V2.test(handler?.runtime ?? ''))) {
-    return (
-      'That version of the AWS SDK ignores --endpoint, so pass endpoint: process.env.AWS_ENDPOINT_URL to its clients. ' +
-      'Then run: npm install --save-dev aws-sdk'
-    );
+    return 'Locally, run: npm install --save-dev aws-sdk';
   }
   const install = 'Install its package with npm, or with pip in the active virtual environment.';
   if (isFile) return install;

@@ -7,7 +7,6 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
-export const SDK_V2 = 'aws-sdk';
 export const BOTO3 = 'boto3';
 const LAMBDA_CLIENT = '@aws-sdk/client-lambda';
 

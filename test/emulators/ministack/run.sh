@@ -17,6 +17,7 @@ fail() {
 python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' || fail "Python 3.10 or newer is required, but python3 is $(python3 --version 2>&1)."
 
 "$root/scripts/install.mjs" test/emulators/ministack/cdk
+"$root/scripts/install.mjs" test/emulators/ministack/sdk-v2
 [ -x "$venv/bin/pip" ] || python3 -m venv "$venv"
 "$venv/bin/python" -m pip install --quiet --disable-pip-version-check --no-compile --requirement "$here/requirements.txt"
 

@@ -123,3 +123,5 @@ if (certificate !== undefined) {
   tls.createSecureContext = (options = {}) =>
     createSecureContext(`${options.host}:${options.port}` in routes ? { ...options, ca: certificate } : options);
 }
+
+module.exports = { isRejected, tryParseUrl };

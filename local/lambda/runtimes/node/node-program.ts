@@ -54,7 +54,7 @@ function bootstrap(): readonly string[] {
 }
 
 /** These files are next to this one, both in the sources and in the compiled package. */
-const PRELOADS = ['sdk.cjs', 'network.cjs', 'missing-service.cjs'].map((file) => join(__dirname, file));
+const PRELOADS = ['sdk.cjs', 'network.cjs', 'sdk-v2.cjs', 'missing-service.cjs'].map((file) => join(__dirname, file));
 
 /** The share of the function's memory for V8's old generation. The rest is for memory outside the heap. */
 const HEAP_SHARE = 0.9;

@@ -205,13 +205,13 @@ test('a misspelled action of an installed client gets no command', async () => {
 describe('version 2 of the AWS SDK', () => {
   const source = "require('aws-sdk/clients/s3'); exports.handler = async () => {};";
 
-  test('gets its command in a runtime that has it, and the reason to leave it', async () => {
+  test('gets its command in a runtime that has it', async () => {
     const app = synthesize(addHandler('index.js', source, lambda.Runtime.NODEJS_16_X));
 
     const { stdout, lastHint } = await run('deploy', app);
 
     expect(stdout).not.toContain('As in Lambda');
-    expect(lastHint).toMatch(/npm install --save-dev aws-sdk\n.*cannot reach the emulator.*version 3.*aws-cdk-lib/);
+    expect(lastHint).toMatch(/npm install --save-dev aws-sdk\n$/);
   });
 
   test('is missing from the asset in a later runtime', async () => {

@@ -72,6 +72,7 @@ export async function startServices(
   const registry = createRegistry({
     ...shared,
     functions: lambda,
+    installPackage: async (name) => lambda.installPackage(name),
     stateMachines: stepFunctions,
     code,
     topics: options.topics ?? {},

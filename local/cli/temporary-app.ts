@@ -5,8 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** Runs `work` with an empty folder, which is removed afterwards, even if the process exits meanwhile. */
-export async function withTemporaryFolder<T>(work: (folder: string) => Promise<T>): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), 'check-'));
+export async function withTemporaryFolder<T>(
+  work: (folder: string) => Promise<T>,
+  prefix = join(tmpdir(), 'check-'),
+): Promise<T> {
+  const folder = mkdtempSync(prefix);
   const removeFolder = (): void => rmSync(folder, { recursive: true, force: true });
   process.once('exit', removeFolder);
   try {

@@ -18,18 +18,29 @@ import { dirname, join } from 'node:path';
 import { FunctionDefinition } from './function-definition';
 import { getErrorMessage } from '../json';
 import { listFiles } from '../list-files';
+import { SdkCache } from './runtimes/sdk-cache';
 
 /** The packages in Lambda's Node.js runtimes, as src/packaging/node/imports.ts lists them. */
 const IN_RUNTIME = /^@(?:aws-sdk|smithy)$/;
 /** Runtimes before nodejs18.x have version 2 of the AWS SDK instead. */
 const IN_OLD_RUNTIME = /^aws-sdk$/;
 const FIRST_NODE_WITH_SDK_V3 = 18;
+const ANY_PACKAGE = /^[^.]/;
+
+/** A `node_modules`, and a pattern for the names and scopes in it that a function may load. */
+interface PackageSource {
+  readonly folder: string;
+  readonly wanted: RegExp;
+}
 
 export class CodeCopies {
   private readonly copies = new Map<string, string>();
 
   /** @param createFolder creates an empty folder that is removed when the host closes */
-  public constructor(private readonly createFolder: () => string) {}
+  public constructor(
+    private readonly createFolder: () => string,
+    private readonly sdkCache?: SdkCache,
+  ) {}
 
   /**
    * Returns the folder that a function runs in. The first call for a version of its code copies it, so a function that
@@ -40,10 +51,11 @@ export class CodeCopies {
   public resolveTaskRoot(definition: FunctionDefinition): string {
     const { codePath, codeVersion, functionName } = definition;
     if (codeVersion === undefined) return codePath;
-    const provided = selectProvidedPackages(definition);
-    const key = `${codeVersion} ${String(provided)}`;
+    const sdk = selectSdk(definition);
+    const cached = sdk === undefined ? [] : (this.sdkCache?.nodeFolders ?? []);
+    const key = JSON.stringify([codeVersion, sdk?.source, definition.hasLayers, cached]);
     try {
-      const taskRoot = this.copies.get(key) ?? this.copy(codePath, provided);
+      const taskRoot = this.copies.get(key) ?? this.copy(definition, cached);
       this.copies.set(key, taskRoot);
       return taskRoot;
     } catch (cause) {
@@ -52,7 +64,8 @@ export class CodeCopies {
     }
   }
 
-  private copy(codePath: string, provided: RegExp | undefined): string {
+  private copy(definition: FunctionDefinition, cached: readonly string[]): string {
+    const { codePath } = definition;
     // The copy is as deep as Lambda's /var/task, so that `../..` is an empty root, and not the shared temporary folder.
     const parent = join(realpathSync(this.createFolder()), 'var');
     const taskRoot = join(parent, 'task');
@@ -63,24 +76,36 @@ export class CodeCopies {
     }
     // The temporary folder may itself be inside a project.
     writeFileSync(join(parent, 'package.json'), '{}\n');
-    if (provided !== undefined) linkPackages([codePath, process.cwd()], join(parent, 'node_modules'), provided);
+    linkPackages(listPackageSources(definition, cached), join(parent, 'node_modules'));
     return taskRoot;
   }
 }
 
-/** Returns a pattern for the names and scopes of the project's packages that a function may load. */
-function selectProvidedPackages({ runtime, hasLayers }: FunctionDefinition): RegExp | undefined {
+/** Returns a pattern for the packages of a function's runtime, if that is Node.js. */
+function selectSdk({ runtime }: FunctionDefinition): RegExp | undefined {
   const [, major] = /^nodejs(\d+)/.exec(runtime) ?? [];
   if (major === undefined) return undefined;
-  // Layers are not available locally, so the project's packages take their place.
-  if (hasLayers === true) return /^[^.]/;
   return Number(major) < FIRST_NODE_WITH_SDK_V3 ? IN_OLD_RUNTIME : IN_RUNTIME;
 }
 
-/** Links the packages that Node.js would find from `origins`. Links work alike for `require` and `import`. */
-function linkPackages(origins: readonly string[], target: string, wanted: RegExp): void {
+/** Lists where a function finds the packages that its code lacks. The first source that has a package wins. */
+function listPackageSources(definition: FunctionDefinition, cached: readonly string[]): readonly PackageSource[] {
+  const sdk = selectSdk(definition);
+  if (sdk === undefined) return [];
+  const inProject = new Set([definition.codePath, process.cwd()].flatMap(listPackageFolders));
+  // Layers are not available locally, so the project's packages take their place.
+  const fromProject = definition.hasLayers === true ? ANY_PACKAGE : sdk;
+  const sources = [
+    ...[...inProject].map((folder) => ({ folder, wanted: fromProject })),
+    ...cached.map((folder) => ({ folder: join(folder, 'node_modules'), wanted: sdk })),
+  ];
+  return sources.filter(({ folder }) => existsSync(folder));
+}
+
+/** Links work alike for `require` and `import`. */
+function linkPackages(sources: readonly PackageSource[], target: string): void {
   const linked = new Set<string>();
-  for (const folder of new Set(origins.flatMap(listPackageFolders))) {
+  for (const { folder, wanted } of sources) {
     const names = readdirSync(folder)
       .filter((name) => wanted.test(name))
       .flatMap((name) => (name.startsWith('@') ? readdirSync(join(folder, name)).map((n) => join(name, n)) : [name]));
@@ -93,9 +118,8 @@ function linkPackages(origins: readonly string[], target: string, wanted: RegExp
   }
 }
 
-/** Lists the `node_modules` in a folder and above it, nearest first. */
+/** Lists the places of a `node_modules` in a folder and above it, nearest first. */
 function listPackageFolders(folder: string): string[] {
-  const own = join(folder, 'node_modules');
   const above = dirname(folder) === folder ? [] : listPackageFolders(dirname(folder));
-  return existsSync(own) ? [own, ...above] : above;
+  return [join(folder, 'node_modules'), ...above];
 }

@@ -16,6 +16,7 @@ import { AttemptReport } from './attempt';
 import { AsyncInvokeConfiguration, parseFunctionArn } from './function-definition';
 import { FunctionRunner } from './function-runner';
 import { LambdaHostOptions, QueuedEvent } from './lambda-host-options';
+import { findMissingPackage } from './runtimes/missing-packages';
 
 const MS_PER_SECOND = 1000;
 
@@ -64,12 +65,13 @@ export class EventQueue {
       const end = (condition: End['condition']): End => ({ condition, invokeCount: attempt, report });
       if (report.outcome === 'success') return this.settle(event, end('Success'));
       // A missing module will still be missing in two minutes, so a retry is pointless.
-      const isHopeless = report.errorType === 'Runtime.ImportModuleError';
+      const reason = describe(end('RetriesExhausted'));
+      const isHopeless = report.errorType === 'Runtime.ImportModuleError' || findMissingPackage(reason) !== undefined;
       const isLast = isHopeless || attempt > this.getConfiguration(event).maximumRetryAttempts;
       if (isLast) return this.settle(event, end('RetriesExhausted'));
       const delayMs = retryDelaysMs[attempt - 1] ?? retryDelaysMs.at(-1) ?? 0;
       if (isTooOld(delayMs)) return this.settle(event, end('EventAgeExceeded'));
-      event.onRetry?.(describe(end('RetriesExhausted')), delayMs);
+      event.onRetry?.(reason, delayMs);
       await delay(delayMs, undefined, { signal });
     }
   }

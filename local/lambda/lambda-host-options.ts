@@ -1,5 +1,6 @@
 /** The options of the local Lambda host, and the types that its callbacks receive. */
 import { DestinationCondition, InvocationRecord, LogLine } from './invocation';
+import { SdkCache } from './runtimes/sdk-cache';
 
 /** Either Amazon's runtime client, or this package's small client, which needs no compiler to install. */
 export type RuntimeClientName = 'aws-lambda-ric' | 'bootstrap';
@@ -47,6 +48,13 @@ export interface LambdaHostOptions {
    * @internal
    */
   readonly inspectPort?: number;
+
+  /**
+   * The CLI's cache of the AWS SDK. Tests must neither download packages nor depend on what a machine has cached.
+   *
+   * @internal
+   */
+  readonly sdkCache?: SdkCache;
 
   /**
    * The delays before the second and third attempts of a failed event, in milliseconds.

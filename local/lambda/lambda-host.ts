@@ -55,7 +55,7 @@ export class LambdaHost {
       log: (message) => this.log(message),
     });
     const processes = new Processes();
-    const copies = new CodeCopies(() => processes.createFolder());
+    const copies = new CodeCopies(() => processes.createFolder(), options.sdkCache);
     const log = (message: string): void => this.log(message);
     this.inspector = options.inspectPort === undefined ? undefined : new Inspector(options.inspectPort, copies, log);
     this.dependencies = {
@@ -207,6 +207,19 @@ export class LambdaHost {
    */
   public findReasonNotToStart(definition: FunctionDefinition): string | undefined {
     return this.dependencies.programs.findReasonNotToStart(definition);
+  }
+
+  /**
+   * Installs a package that Lambda provides, if the host has a cache for it.
+   *
+   * @returns whether later invocations have the package
+   * @internal
+   */
+  public async installPackage(name: string): Promise<boolean> {
+    if ((await this.options.sdkCache?.install(name)) !== true) return false;
+    // A warm environment would still lack it. With a new definition, the busy ones are not reused either.
+    for (const runner of this.runners.values()) this.inBackground(() => runner.replace({ ...runner.definition }));
+    return true;
   }
 
   /**

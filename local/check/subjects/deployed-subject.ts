@@ -10,6 +10,7 @@ import { randomIds } from '../../cloudformation/protocol/ports';
 import { CustomResourceRequest, parseServiceTimeout, UnsentRequest } from '../../cloudformation/protocol/request';
 import { selectVariants } from '../../cloudformation/protocol/variants';
 import { FunctionDefinition } from '../../lambda/function-definition';
+import { repeatWithPackages } from '../../lambda/runtimes/sdk-cache';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { HandlerApi } from '../report/advice';
 
@@ -74,9 +75,14 @@ export class DeployedSubject implements Subject {
   }
 
   async send(unsent: UnsentRequest): Promise<Reply> {
+    const { lambda } = this.deployment.cloudFormation;
     // An Update comes in a later deployment. That matters if the ID is the log stream's name, as with cfn-response.
-    if (unsent.RequestType === 'Update') this.deployment.cloudFormation.lambda.endIdleEnvironments(unsent.ServiceToken);
-    return this.deliver(unsent, randomUUID());
+    if (unsent.RequestType === 'Update') lambda.endIdleEnvironments(unsent.ServiceToken);
+    return repeatWithPackages({
+      send: async () => this.deliver(unsent, randomUUID()),
+      readFailure: ({ outcome }) => (outcome.ok ? undefined : outcome.reason),
+      install: async (name) => lambda.installPackage(name),
+    });
   }
 
   async redeliver(): Promise<Reply | string> {

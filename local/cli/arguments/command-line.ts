@@ -141,11 +141,11 @@ function parseInvoke(options: ReadOptions) {
 }
 
 function parseCheck(options: ReadOptions) {
-  const { assembly, stack, settings, logs, json } = parseOperation(options);
+  const { assembly, stack, settings, logs, json, installsSdk } = parseOperation(options);
   const templateFile = parseTemplateFile(options);
   return {
     command: 'check' as const,
-    ...{ assembly, stack, settings, logs, json },
+    ...{ assembly, stack, settings, logs, json, installsSdk },
     templateFile,
     handlerFile: templateFile === undefined ? parseHandlerFile(options) : undefined,
     // A template is a stack, so the resource is its next argument.
@@ -166,6 +166,7 @@ function parseStackCommand(options: ReadOptions) {
     assembly,
     state: check.fileToWrite('state', options.value('state')),
     json: options.has('json'),
+    installsSdk: options.has('install-sdk'),
     settings: {
       region: check.region(options.value('region')),
       accountId: check.account(options.value('account')),

@@ -56,6 +56,12 @@ export const OPTIONS = {
       'python3.13), or else the first one from 3.10 on.',
     ],
   },
+  'install-sdk': {
+    help: [
+      'If a function lacks an AWS SDK client or boto3, install that in a cache outside',
+      'your project, without asking. Default: ask in a terminal, or else fail.',
+    ],
+  },
   inspect: {
     value: 'PORT',
     help: [
@@ -173,7 +179,7 @@ export const OPTIONS = {
 
 export type OptionName = keyof typeof OPTIONS;
 
-const STACK_OPTIONS = ['state', 'endpoint', 'env', 'region', 'account', 'node', 'python'] as const;
+const STACK_OPTIONS = ['state', 'endpoint', 'env', 'region', 'account', 'node', 'python', 'install-sdk'] as const;
 
 /** The options of the commands that operate on a whole stack. */
 const OPERATION_OPTIONS = [

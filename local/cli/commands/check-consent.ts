@@ -2,6 +2,7 @@
 import { DeployedResource, listDeployed } from '../../check/stack/deployed-state';
 import { CheckCommand } from '../arguments/command-line';
 import { mask } from '../output/mask';
+import { isYes } from '../output/question';
 import { Io, Screen } from '../output/screen';
 
 export class Consent {
@@ -51,8 +52,7 @@ export class Consent {
     screen.showStatus('');
     const reply = await io.ask(mask(`${notice}\nContinue? [y/N] `), this.signal);
     this.signal.throwIfAborted();
-    if (!/^y(?:es)?$/i.test(reply.trim()))
-      throw new Error('The check was cancelled. To run it without a question, pass --yes.');
+    if (!isYes(reply)) throw new Error('The check was cancelled. To run it without a question, pass --yes.');
     this.agreed.add(key);
   }
 }

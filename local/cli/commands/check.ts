@@ -23,6 +23,7 @@ import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { getErrorMessage, toRecord, tryParseJson } from '../../json';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { CheckCommand } from '../arguments/command-line';
+import { SdkInstaller } from '../install-sdk/sdk-installer';
 import { loadStack, loadStacks } from '../open-cloudformation';
 import { FailurePlaces } from '../output/failure-places';
 import { mask, toMaskedJson } from '../output/mask';
@@ -92,6 +93,7 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
     },
     lambda: {
       ...command.settings.lambda,
+      sdkCache: new SdkInstaller(command, io, screen),
       retryDelaysMs: [0],
       log: (line) => {
         // A line without a function is the simulator's own notice.

@@ -4,9 +4,11 @@ import { createEvent, deleteEvent, updateEvent } from '../../in-process/raw-even
 import { extendTimeouts } from '../../inspected-provider';
 import { isRecord, tryParseJson } from '../../json';
 import { InvocationResult } from '../../lambda/invocation';
+import { repeatWithPackages } from '../../lambda/runtimes/sdk-cache';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { PendingResponse } from '../../store/pending-response';
 import { InvokeCommand } from '../arguments/command-line';
+import { SdkInstaller } from '../install-sdk/sdk-installer';
 import { checkStateExists, openCloudFormation, loadStack } from '../open-cloudformation';
 import { toMaskedJson } from '../output/mask';
 import { JsonReporter, TextReporter } from '../output/reporter';
@@ -39,16 +41,22 @@ async function invokeFunction(
     // Without a state file, the stack is deployed with stand-ins, and must create nothing in the emulator.
     emulator: command.state === undefined ? undefined : settings.lambda.environment.AWS_ENDPOINT_URL,
     standInsOnly: true,
-    lambda: { ...settings.lambda, log: (line) => reporter.log(line) },
+    lambda: { ...settings.lambda, sdkCache: new SdkInstaller(command, io, screen), log: (line) => reporter.log(line) },
   });
   try {
     const functionArn = await findFunction(cloudFormation, command);
-    const pending = await cloudFormation.openResponse();
-    const { inspector } = cloudFormation.lambda;
-    const sent = redirectResponse(event, pending.url, inspector !== undefined);
-    const result = await cloudFormation.lambda.invoke(functionArn, sent);
-    inspector?.reportIfUnused();
-    return createReport(result, pending);
+    const { lambda } = cloudFormation;
+    const report = await repeatWithPackages({
+      send: async () => {
+        const pending = await cloudFormation.openResponse();
+        const sent = redirectResponse(event, pending.url, lambda.inspector !== undefined);
+        return createReport(await lambda.invoke(functionArn, sent), pending);
+      },
+      readFailure: (result) => (toExitCode(result) === ExitCode.FAILED ? JSON.stringify(result) : undefined),
+      install: async (name) => lambda.installPackage(name),
+    });
+    lambda.inspector?.reportIfUnused();
+    return report;
   } finally {
     await cloudFormation.close();
   }

@@ -19,6 +19,8 @@ const MISSING = /(?:No module named|Cannot find (?:module|package)) '([\w@][^':]
 /** https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html (runtime-included SDK versions) */
 const RUNTIME_WITH_SDK_V2 = /^nodejs1[0-6]\.x$/;
 
+const PROVIDED = 'Lambda provides it. Locally, pass --install-sdk, or run:';
+
 /**
  * @param isFile whether the handler is a file, which has only the packages that are installed locally
  * @throws UsageError if the check has failed only for that reason
@@ -40,8 +42,8 @@ export function expectPackages(
 
 /** @returns undefined if Lambda lacks the package, too */
 function findFix(name: string, handler: FunctionDefinition | undefined, isFile: boolean): string | undefined {
-  if (/^(boto3|botocore|urllib3)$/.test(name)) return 'Lambda provides it. Locally, run: pip install boto3';
-  if (name.startsWith('@aws-sdk/')) return `Lambda provides it. Locally, run: npm install --save-dev ${name}`;
+  if (/^(boto3|botocore|urllib3)$/.test(name)) return `${PROVIDED} pip install boto3`;
+  if (name.startsWith('@aws-sdk/')) return `${PROVIDED} npm install --save-dev ${name}`;
   if (name === 'aws-sdk' && (isFile || RUNTIME_WITH_SDK_V2.test(handler?.runtime ?? ''))) {
     return 'Locally, run: npm install --save-dev aws-sdk';
   }

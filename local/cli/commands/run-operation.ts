@@ -9,6 +9,7 @@ import { getErrorMessage } from '../../json';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { DeployOptions } from '../../local-cloudformation-options';
 import { OperationCommand } from '../arguments/command-line';
+import { SdkInstaller } from '../install-sdk/sdk-installer';
 import {
   checkStateExists,
   listDeployedStacks,
@@ -85,6 +86,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     ...operation.settings,
     lambda: {
       ...operation.settings.lambda,
+      sdkCache: new SdkInstaller(operation, io, screen),
       log: (line) => {
         if (!('functionName' in line)) return reporter.log(line);
         places.observe(line);

@@ -19,3 +19,7 @@ export async function ask(question: string, signal: AbortSignal): Promise<string
     });
   }).finally(() => lines.close());
 }
+
+export function isYes(reply: string): boolean {
+  return /^y(?:es)?$/i.test(reply.trim());
+}

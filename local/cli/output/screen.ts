@@ -13,6 +13,8 @@ const CLEAR_LINE = '\r\u001b[2K';
 
 export class Screen implements EventOutput {
   private status = '';
+  /** What is written while a question waits for its reply. */
+  private held: string[] | undefined;
 
   constructor(private readonly stream: TerminalStream) {}
 
@@ -21,15 +23,29 @@ export class Screen implements EventOutput {
   }
 
   write(text: string): void {
+    if (this.held !== undefined) return void this.held.push(text);
     const { status } = this;
     this.showStatus('');
     this.stream.write(mask(text));
     this.showStatus(status);
   }
 
+  /** Holds back all output during `ask`, so that its question stays the last line while other resources continue. */
+  async holdWhile(ask: () => Promise<string>): Promise<string> {
+    this.showStatus('');
+    const held: string[] = [];
+    this.held = held;
+    try {
+      return await ask();
+    } finally {
+      this.held = undefined;
+      for (const text of held) this.write(text);
+    }
+  }
+
   /** Replaces the progress line on a terminal. An empty string removes the line. */
   showStatus(text: string): void {
-    if (!this.isTTY || text === this.status) return;
+    if (!this.isTTY || text === this.status || this.held !== undefined) return;
     // Some terminals report 0 if their width is unknown.
     const { columns = 0 } = this.stream;
     const width = (columns > 0 ? columns : DEFAULT_COLUMNS) - 1;

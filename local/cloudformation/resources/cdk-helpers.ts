@@ -12,7 +12,8 @@
  * is to replace.
  *
  * A helper whose Create fails because this machine lacks its AWS SDK client is a stand-in as well. It has loaded no
- * client, so it has changed nothing. Once a helper has run, its Update and Delete fail without that client.
+ * client, so it has changed nothing. The app deploys that way, so the CLI does not offer to install the client. Once a
+ * helper has run, its Update and Delete need that client, as any other request does.
  */
 import { Emulator } from './emulator';
 import { findRepeatedProperty } from './repeated-property';
@@ -164,9 +165,9 @@ class HelperProvider implements ResourceProvider {
   }
 
   private async runCreate(request: ResourceRequest): Promise<Outcome> {
-    if (!this.isHelper(request)) return this.real.create(request);
+    if (!this.isHelper(request)) return this.real.create({ ...request, installsNothing: true });
     // A cancelled Create would not show that a package is missing, and its Delete would then fail the rollback.
-    const outcome = await this.real.create({ ...request, cancelled: undefined });
+    const outcome = await this.real.create({ ...request, installsNothing: true, cancelled: undefined });
     if (outcome.ok) return outcome;
     const name = findMissingPackage(outcome.reason);
     if (name === undefined) return outcome;

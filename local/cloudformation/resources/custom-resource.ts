@@ -15,6 +15,7 @@ import {
 } from './resource-provider';
 import { RELAY_ALIAS_PREFIX } from '../../../src/wire';
 import { restoreProperties } from '../../../src/wire/property-types';
+import { repeatWithPackages } from '../../lambda/runtimes/sdk-cache';
 import { exchange, Exchanged, ExchangeSettings } from '../protocol/exchange';
 import { describeMissingAttribute, stripBoilerplate, SERVICE_TOKEN_CHANGED } from '../protocol/messages';
 import { CustomResourceRequest, parseServiceTimeout, UnsentRequest } from '../protocol/request';
@@ -43,6 +44,8 @@ export interface CustomResourceSettings extends ExchangeSettings {
   readonly deliverAgain?: DeliverAgain;
   /** Waits until the provider's function has no running invocation, for at most `maxMs`. */
   waitWhileBusy?(serviceToken: string, maxMs: number): Promise<void>;
+  /** Installs a package that Lambda provides, and returns whether functions have it now. */
+  installPackage?(name: string): Promise<boolean>;
   /** Called for every request, in the order in which the requests settle. */
   onSettled?(settled: Settled): void;
 }
@@ -111,11 +114,13 @@ export class CustomResourceProvider implements ResourceProvider {
       request.report?.(`The function receives ${name} as the string "false", which is truthy. Compare it with "true".`);
     }
     const cancelled = this.settings.variants.requestsInFlight === 'cancel' ? request.cancelled : undefined;
-    const { request: sent, outcome: received } = await exchange(
-      unsent,
-      { timeoutSeconds, cancelled, report: request.report },
-      this.settings,
-    );
+    const { request: sent, outcome: received } = await repeatWithPackages({
+      send: async () => exchange(unsent, { timeoutSeconds, cancelled, report: request.report }, this.settings),
+      readFailure: ({ outcome }) => (outcome.ok ? undefined : outcome.reason),
+      install: async (name) =>
+        request.installsNothing !== true && (await this.settings.installPackage?.(name)) === true,
+      cancelled: request.cancelled,
+    });
     const second = received.physicalId && (await this.settings.deliverAgain?.(sent, this.settings.send));
     const warning = second && compareDeliveries(sent, received, second);
     if (warning) request.report?.(warning);

@@ -22,6 +22,8 @@ export interface ResourceRequest {
   readonly attributesRead: readonly string[];
   /** Aborted when another resource fails and CloudFormation stops waiting. A Delete is never cancelled. */
   readonly cancelled?: AbortSignal;
+  /** Whether the request fails without a package that Lambda provides, even if the CLI could install that. */
+  readonly installsNothing?: boolean;
   /** Reports a problem while the operation is still running. */
   readonly report?: (message: string) => void;
 }

@@ -2,7 +2,8 @@
  * Loaded before a function's code. Provides the AWS SDK, as Lambda's Node.js runtimes do.
  *
  * If the function's code does not include the SDK, it is resolved from the project, which is the working directory of
- * the command or test.
+ * the command or test, or else from the packages that code-copies.ts has linked. A handler file of `check` needs that,
+ * because it is loaded from outside the copy.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html (runtime-included SDK versions)
  */
@@ -13,8 +14,9 @@ const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { describeMissing, throwMissing } = require('./sdk/missing.cjs');
 
+const { LAMBDA_TASK_ROOT = '', _HANDLER = '' } = process.env;
 const projectFile = join(process.env.CUSTOM_RESOURCE_KIT_PROJECT, 'index.js');
-const project = Module.createRequire(projectFile);
+const codeFile = join(LAMBDA_TASK_ROOT, 'index.js');
 const { _resolveFilename: resolve } = Module;
 
 /** Later runtimes have version 3 instead. code-copies.ts links the project's package for these. */
@@ -24,19 +26,23 @@ Module._resolveFilename = function (name, ...others) {
   try {
     return resolve.call(this, name, ...others);
   } catch (error) {
-    if (HAS_SDK_V2 && name.split('/')[0] === 'aws-sdk' && !resolveInProject('aws-sdk')) throwMissing('aws-sdk');
+    if (HAS_SDK_V2 && name.split('/')[0] === 'aws-sdk' && !resolveInstalled('aws-sdk')) throwMissing('aws-sdk');
     const [, client] = /^@aws-sdk\/([\w-]+)$/.exec(name) ?? [];
     if (client === undefined) throw error;
     // The stand-ins for this library's S3 constructs are too small for any other function.
     const isS3Construct = /^index\.bucket(?:Folder|Object|Emptier)$/.test(process.env._HANDLER);
     const standIn = join(__dirname, 'sdk', isS3Construct ? 's3-constructs' : '', `${client}.cjs`);
-    return resolveInProject(name) ?? (existsSync(standIn) ? standIn : throwMissing(name));
+    return resolveInstalled(name) ?? (existsSync(standIn) ? standIn : throwMissing(name));
   }
 };
 
-function resolveInProject(name) {
+function resolveInstalled(name) {
+  return resolveFrom(projectFile, name) ?? resolveFrom(codeFile, name);
+}
+
+function resolveFrom(file, name) {
   try {
-    return resolve.call(Module, name, { id: '', paths: project.resolve.paths(name) });
+    return resolve.call(Module, name, { id: '', paths: Module.createRequire(file).resolve.paths(name) });
   } catch {
     return undefined;
   }
@@ -57,14 +63,15 @@ const HOOKS_FOR_MODULES = `
       return await next(name, context);
     } catch (error) {
       if (!/^@aws-sdk[/]/.test(name)) throw error;
-      return next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(projectFile))} }).catch((error) => {
+      const inProject = next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(projectFile))} });
+      const inCode = () => next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(codeFile))} });
+      return inProject.catch(inCode).catch((error) => {
         if (error.message.startsWith('Cannot find package')) error.message = (${describeMissing})(name);
         throw error;
       });
     }
   }`;
 
-const { LAMBDA_TASK_ROOT = '', _HANDLER = '' } = process.env;
 // The wrapper of a job with a database loads the author's handler.
 const handler = process.env.CUSTOM_RESOURCE_KIT_HANDLER ?? _HANDLER;
 if (existsSync(join(LAMBDA_TASK_ROOT, handler.replace(/\.[^.]*$/, '.mjs')))) {

@@ -53,4 +53,8 @@ class LambdaPathFinder(PathFinder):
         return None if SETTINGS["hidesPackages"] else spec
 
 
+if "cachedSdk" in SETTINGS and PathFinder.find_spec("boto3") is None:
+    # After the function's code, but before the installed packages, because boto3 needs its own version of botocore.
+    sys.path.insert(1, SETTINGS["cachedSdk"])
+
 sys.meta_path[sys.meta_path.index(PathFinder)] = LambdaPathFinder

@@ -26,6 +26,8 @@ export interface PythonSetup {
     readonly prefersLocal: boolean;
     /** Whether the interpreter has another version than the function's runtime. */
     readonly isOtherVersion: boolean;
+    /** The folder of boto3 in the CLI's cache. It may not exist. */
+    readonly cachedSdk?: string;
   };
 }
 

@@ -74,7 +74,8 @@ export class PythonPrograms {
     if (unloadable !== undefined) this.report(`Function ${functionName}: ${explainUnloadable(unloadable, lambda)}`);
     if (prefersLocal) this.report(`Function ${functionName}: ${explainFallback(python, lambda, distributions)}`);
     const installed = distributions.flatMap((distribution) => distribution.modules);
-    return { python, packages: { installed, prefersLocal, isOtherVersion } };
+    const cachedSdk = this.options.sdkCache?.addPython(python.executable, python.platform.minor);
+    return { python, packages: { installed, prefersLocal, isOtherVersion, cachedSdk } };
   }
 
   private find({ functionName, runtime }: FunctionDefinition, preferred: readonly string[]): Python {

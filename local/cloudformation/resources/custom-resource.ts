@@ -15,6 +15,7 @@ import {
 } from './resource-provider';
 import { RELAY_ALIAS_PREFIX } from '../../../src/wire';
 import { restoreProperties } from '../../../src/wire/property-types';
+import { findMissingPackage } from '../../lambda/runtimes/missing-packages';
 import { repeatWithPackages } from '../../lambda/runtimes/sdk-cache';
 import { exchange, Exchanged, ExchangeSettings } from '../protocol/exchange';
 import { describeMissingAttribute, stripBoilerplate, SERVICE_TOKEN_CHANGED } from '../protocol/messages';
@@ -56,6 +57,16 @@ export interface CustomResourceSettings extends ExchangeSettings {
  */
 const MAX_PAUSE_BEFORE_ROLLBACK_MS = 2_000;
 
+/**
+ * A failure cancels the other Creates, which may be about to miss packages of their own. Only a Create that has named
+ * its package gets it into the hint, and lets the rollback continue (stack/missing-package.ts). So a Create that has
+ * missed one first waits for the running functions. Lambda allows them this long to load.
+ */
+const MAX_WAIT_FOR_OTHER_PACKAGES_MS = 10_000;
+
+/** `waitWhileBusy` waits for all functions if a token names none. */
+const ALL_FUNCTIONS = '';
+
 export class CustomResourceProvider implements ResourceProvider {
   public readonly updatesBackFromReplacement: boolean;
   /** The ID of each resource's last request, for the message about a missing attribute. */
@@ -68,7 +79,12 @@ export class CustomResourceProvider implements ResourceProvider {
   }
 
   async create(request: ResourceRequest): Promise<Outcome> {
-    return this.send(request, { ...buildCommonFields(request), RequestType: 'Create' });
+    const outcome = await this.send(request, { ...buildCommonFields(request), RequestType: 'Create' });
+    const lacksPackage = !outcome.ok && findMissingPackage(outcome.reason) !== undefined;
+    // A helper of aws-cdk-lib becomes a stand-in instead, which cancels nothing.
+    if (lacksPackage && request.installsNothing !== true)
+      await this.settings.waitWhileBusy?.(ALL_FUNCTIONS, MAX_WAIT_FOR_OTHER_PACKAGES_MS);
+    return outcome;
   }
 
   async update(request: ResourceUpdate): Promise<Outcome> {

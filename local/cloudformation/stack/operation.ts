@@ -6,6 +6,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/view-stack-events.html (statuses and reasons),
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html (in place, or by a replacement)
  */
+import { explainSkippedDelete } from './missing-package';
 import { Plan, PlannedResource } from './plan';
 import { createStackScope } from './scope';
 import { describeSsmStandIns, SsmSource, resolveSsmReferences } from './ssm-parameters';
@@ -185,6 +186,9 @@ export class StackOperation {
     this.resourceStatus(thing, 'DELETE_IN_PROGRESS', { physicalId });
     const request = { ...this.prepare(thing, 'DELETE_IN_PROGRESS', physicalId), phase };
     const outcome = await this.unlessClosed(this.settings.registry(thing.type).delete(request));
+    const hasFailedRollback = !outcome.ok && phase === 'rollback';
+    const note = hasFailedRollback ? explainSkippedDelete(thing, outcome.reason, this.events) : undefined;
+    if (note !== undefined) return void this.resourceStatus(thing, 'DELETE_SKIPPED', { physicalId, reason: note });
     const reason = outcome.ok ? describeStandIn(outcome) : outcome.reason;
     this.resourceStatus(thing, outcome.ok ? 'DELETE_COMPLETE' : 'DELETE_FAILED', { physicalId, reason });
     return outcome.ok ? undefined : reason;

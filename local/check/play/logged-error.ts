@@ -58,15 +58,8 @@ export function findLoggedError(
   mask: (log: string) => string,
   mayGuess = true,
 ): readonly string[] {
-  const messages = logs.map((entry) => maskSignedUrls(toMessage(entry)).replace(PREFIX, '').replace(GLUED, ''));
-  const own = messages
-    .filter((message) => !NOISE.test(message) && !isPackageWarning(message))
-    .filter((message) => /^\[?ERROR/.test(message) || !isProtocol(message.replace(LEVEL, '')));
-  const log = mask(own.join('\n')).replace(LONG_LINE, '$1');
-  const lines = shortenReason(log)
-    .split('\n')
-    .filter((line) => !MEMBER.test(line.replace(LEVEL, '')))
-    .map(appendDetail);
+  const log = readOwnLog(logs, mask);
+  const lines = splitLog(log).map(appendDetail);
   const thrown = findThrown(log);
   const choices = [
     lines.filter((line) => ERROR.test(line) || (thrown.has(line) && /\w/.test(line))),
@@ -76,6 +69,24 @@ export function findLoggedError(
   const shown = [...new Set(choices.find(({ length }) => length > 0)?.map((line) => line.replace(LEVEL, '')))];
   // A traceback ends with the message that was logged before it.
   return shown.filter((line) => !shown.some((other) => other !== line && other.includes(line))).slice(-MAX_LINES);
+}
+
+/** Lists the lines that a handler has logged, without the request, the response and the frames of a trace. */
+export function listOwnLines(logs: readonly unknown[]): readonly string[] {
+  return splitLog(readOwnLog(logs, (log) => log));
+}
+
+function readOwnLog(logs: readonly unknown[], mask: (log: string) => string): string {
+  const messages = logs.map((entry) => maskSignedUrls(toMessage(entry)).replace(PREFIX, '').replace(GLUED, ''));
+  const own = messages
+    .filter((message) => !NOISE.test(message) && !isPackageWarning(message))
+    .filter((message) => /^\[?ERROR/.test(message) || !isProtocol(message.replace(LEVEL, '')));
+  return mask(own.join('\n')).replace(LONG_LINE, '$1');
+}
+
+function splitLog(log: string): readonly string[] {
+  const lines = shortenReason(log).split('\n');
+  return lines.filter((line) => !MEMBER.test(line.replace(LEVEL, '')));
 }
 
 /** botocore says "Parameter validation failed:", and names the parameter on the next line. Its value may be a secret. */

@@ -21,6 +21,7 @@ import {
 import { parseDeniedAction } from '../output/denial-hint';
 import { FailurePlaces } from '../output/failure-places';
 import { describeUnreachedStacks } from '../output/forced-rollback';
+import { LastLines } from '../output/last-lines';
 import { parseHandover } from '../output/renames';
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
@@ -82,6 +83,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
   const deniedActions = new Set<string>();
   let hasVpcNotice = false;
   const places = new FailurePlaces((name) => cloudFormation.lambda.findDefinition(name));
+  const lastLines = new LastLines();
   const cloudFormation: LocalCloudFormation = await openCloudFormation(operation, io, {
     ...operation.settings,
     lambda: {
@@ -90,6 +92,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       log: (line) => {
         if (!('functionName' in line)) return reporter.log(line);
         places.observe(line);
+        if (!operation.logs) lastLines.observeLine(line);
         const deniedAction = parseDeniedAction(line.message);
         if (deniedAction !== undefined) deniedActions.add(deniedAction);
         const handover = parseHandover(line);
@@ -103,6 +106,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     onEvent: (event) => {
       events.push(event);
       reporter.event(event, places.find(event));
+      for (const line of lastLines.observeEvent(event)) reporter.log(line);
     },
     onSettled: ({ request }) => {
       const message = findVpcNotice(request.ServiceToken, cloudFormation.lambda);
@@ -144,6 +148,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
         if (state !== undefined) await cloudFormation.save(state);
         reporter.result(result, settled);
         places.clear();
+        lastLines.clear();
         settled.clear();
         if (isInterrupted) return ExitCode.INTERRUPTED;
         if (!result.failed) continue;

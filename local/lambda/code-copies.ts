@@ -1,6 +1,6 @@
 /**
- * Copies the code of functions out of the project. In Lambda, a function sees only its own files and the AWS SDK. In
- * `cdk.out`, it would also see the project's files, its packages and its `"type": "module"`.
+ * Copies the code of functions out of the project. In Lambda, a function sees only its own files, its layers and the AWS
+ * SDK. In `cdk.out`, it would also see the project's files, its packages and its `"type": "module"`.
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/nodejs-package.html (the search path, and runtime-included libraries)
  */
@@ -16,6 +16,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { FunctionDefinition } from './function-definition';
+import { locateOpt } from './layers';
 import { getErrorMessage } from '../json';
 import { listFiles } from '../list-files';
 import { SdkCache } from './runtimes/sdk-cache';
@@ -53,9 +54,10 @@ export class CodeCopies {
     if (codeVersion === undefined) return codePath;
     const sdk = selectSdk(definition);
     const cached = sdk === undefined ? [] : (this.sdkCache?.nodeFolders ?? []);
-    const key = JSON.stringify([codeVersion, sdk?.source, definition.hasLayers, cached]);
+    const layers = definition.listLayers?.().flatMap(({ folder }) => folder ?? []) ?? [];
+    const key = JSON.stringify([codeVersion, sdk?.source, definition.hasLayers, layers, cached]);
     try {
-      const taskRoot = this.copies.get(key) ?? this.copy(definition, cached);
+      const taskRoot = this.copies.get(key) ?? this.copy(definition, layers, cached);
       this.copies.set(key, taskRoot);
       return taskRoot;
     } catch (cause) {
@@ -64,20 +66,25 @@ export class CodeCopies {
     }
   }
 
-  private copy(definition: FunctionDefinition, cached: readonly string[]): string {
-    const { codePath } = definition;
+  private copy(definition: FunctionDefinition, layers: readonly string[], cached: readonly string[]): string {
     // The copy is as deep as Lambda's /var/task, so that `../..` is an empty root, and not the shared temporary folder.
     const parent = join(realpathSync(this.createFolder()), 'var');
     const taskRoot = join(parent, 'task');
     mkdirSync(taskRoot, { recursive: true });
-    for (const file of listFiles(codePath)) {
-      mkdirSync(dirname(join(taskRoot, file)), { recursive: true });
-      copyFileSync(join(codePath, file), join(taskRoot, file), constants.COPYFILE_FICLONE);
-    }
+    copyFiles(definition.codePath, taskRoot);
+    // As in Lambda, a later layer overwrites the files of an earlier one.
+    for (const layer of layers) copyFiles(layer, locateOpt(taskRoot));
     // The temporary folder may itself be inside a project.
     writeFileSync(join(parent, 'package.json'), '{}\n');
-    linkPackages(listPackageSources(definition, cached), join(parent, 'node_modules'));
+    linkPackages(listPackageSources(definition, taskRoot, cached), join(parent, 'node_modules'));
     return taskRoot;
+  }
+}
+
+function copyFiles(source: string, target: string): void {
+  for (const file of listFiles(source)) {
+    mkdirSync(dirname(join(target, file)), { recursive: true });
+    copyFileSync(join(source, file), join(target, file), constants.COPYFILE_FICLONE);
   }
 }
 
@@ -89,14 +96,21 @@ function selectSdk({ runtime }: FunctionDefinition): RegExp | undefined {
 }
 
 /** Lists where a function finds the packages that its code lacks. The first source that has a package wins. */
-function listPackageSources(definition: FunctionDefinition, cached: readonly string[]): readonly PackageSource[] {
+function listPackageSources(
+  definition: FunctionDefinition,
+  taskRoot: string,
+  cached: readonly string[],
+): readonly PackageSource[] {
   const sdk = selectSdk(definition);
   if (sdk === undefined) return [];
   const inProject = new Set([definition.codePath, process.cwd()].flatMap(listPackageFolders));
-  // Layers are not available locally, so the project's packages take their place.
+  // The project's packages take the place of a layer that is not loaded, or whose packages were compiled for Lambda.
   const fromProject = definition.hasLayers === true ? ANY_PACKAGE : sdk;
+  const nodejs = join(locateOpt(taskRoot), 'nodejs');
+  const inLayers = [join(nodejs, definition.runtime.replace(/^nodejs(\d+).*/, 'node$1')), nodejs];
   const sources = [
     ...[...inProject].map((folder) => ({ folder, wanted: fromProject })),
+    ...inLayers.map((folder) => ({ folder: join(folder, 'node_modules'), wanted: ANY_PACKAGE })),
     ...cached.map((folder) => ({ folder: join(folder, 'node_modules'), wanted: sdk })),
   ];
   return sources.filter(({ folder }) => existsSync(folder));

@@ -1,5 +1,6 @@
 /** The definition of a local function: what the template declares, with the code in a local folder. */
 import { statSync } from 'node:fs';
+import { Layer } from './layers';
 
 /** A function as `AWS::Lambda::Function` declares it. */
 export interface FunctionDefinition {
@@ -26,6 +27,13 @@ export interface FunctionDefinition {
    * @default false
    */
   readonly hasLayers?: boolean;
+
+  /**
+   * Lists its layers, in order. It is a function, because only a function that runs needs them unpacked.
+   *
+   * @internal
+   */
+  readonly listLayers?: () => readonly Layer[];
 
   /** The module and export, such as `index.handler`. */
   readonly handler: string;

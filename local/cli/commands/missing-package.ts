@@ -49,5 +49,5 @@ function findFix(name: string, handler: FunctionDefinition | undefined, isFile: 
   }
   const install = 'Install its package with npm, or with pip in the active virtual environment.';
   if (isFile) return install;
-  return handler?.hasLayers ? `Layers do not run locally. ${install}` : undefined;
+  return handler?.hasLayers ? `Layers are not loaded, unless they are assets of the app. ${install}` : undefined;
 }

@@ -24,8 +24,11 @@ export interface Reporter {
   log(line: LogLine | HostMessage): void;
   /** Prints a function's warning, if its other lines are not printed. */
   warning(line: LogLine): void;
-  /** @param settled the `AwsCall`s that have handed over a thing or received one, by logical ID */
-  result(result: StackResult, settled?: ReadonlySet<string>): void;
+  /**
+   * @param settled the `AwsCall`s that have handed over a thing or received one, by logical ID
+   * @param layerHint applies if the stack has failed for a missing module or file
+   */
+  result(result: StackResult, settled?: ReadonlySet<string>, layerHint?: string): void;
   /**
    * Called after the last stack's result, with the events of all stacks.
    *
@@ -74,12 +77,12 @@ export class TextReporter implements Reporter {
     this.log({ ...line, message: `warning: ${line.message}` });
   }
 
-  result(result: StackResult, settled: ReadonlySet<string> = new Set()): void {
+  result(result: StackResult, settled: ReadonlySet<string> = new Set(), layerHint?: string): void {
     const { stackName, status, failed, events, outputs } = result;
     this.screen.showStatus('');
     const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
     if (isUnknown) return this.screen.write(`\n${stackName} is not deployed, so there is nothing to do.\n`);
-    const hint = findHint(result, this.options, settled);
+    const hint = findHint(result, this.options, settled, layerHint);
     if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
@@ -115,12 +118,13 @@ function addPlace(reason: string, thrownAt: string): string {
   return hasPlace(rest, thrownAt) ? rest : `${rest}\n${THROWN_AT} ${thrownAt}.`;
 }
 
-const MISSING_FILE = /\bENOENT\b|No such file or directory|Cannot find (module|package) '|No module named/;
+export const MISSING_FILE = /\bENOENT\b|No such file or directory|Cannot find (module|package) '|No module named/;
 
 function findHint(
   result: StackResult,
   { logs, watch, state }: TextOptions,
   settled: ReadonlySet<string>,
+  layerHint: string | undefined,
 ): string | undefined {
   const { status, failed, reason = '', events } = result;
   if (isCleanForcedRollback(result)) return undefined;
@@ -130,7 +134,9 @@ function findHint(
   // The command ends with a hint for such a package.
   const lacksPackage = findMissingPackage(reason) !== undefined;
   if (MISSING_FILE.test(reason) && !lacksPackage)
-    return 'As in Lambda, a function has only the files and packages in its asset, and none of your project.';
+    return (
+      layerHint ?? 'As in Lambda, a function has only the files and packages in its asset, and none of your project.'
+    );
   const [, output] = /Vendor response doesn't contain (\S+) attribute/.exec(reason) ?? [];
   if (output) return `Create and Update must both return ${output} in outputs, or in Data with a RelayProvider.`;
   if (status === 'DELETE_FAILED') {

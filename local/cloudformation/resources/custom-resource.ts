@@ -153,7 +153,7 @@ export class CustomResourceProvider implements ResourceProvider {
         findRepeatedProperty(properties, name) ?? `${outcome.physicalId}-${name}`,
       ]),
     );
-    const standIn = `The function needs a layer, and layers are not supported locally: ${stripBoilerplate(outcome.reason)}`;
+    const standIn = `The function needs a layer's file, and only the modules of layers are loaded locally: ${stripBoilerplate(outcome.reason)}`;
     return { ok: true, physicalId: outcome.physicalId, attributes, noEcho: false, standIn };
   }
 

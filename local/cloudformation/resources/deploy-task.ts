@@ -96,8 +96,8 @@ export class DeployTaskProvider implements ResourceProvider {
   private checkFunction(name: string): string | undefined {
     const definition = this.settings.findFunction(name);
     if (definition === undefined) return `The function ${name} is not in a local stack.`;
-    // Without its layers, a job may find nothing to do, and succeed.
-    const layers = `Function ${definition.functionName}: It has layers, which are not supported locally.`;
+    // Without the files below /opt, a job may find nothing to do, and succeed.
+    const layers = `Function ${definition.functionName}: It has layers, and only their modules are loaded locally.`;
     return findReasonNotToRun(definition) ?? (definition.hasLayers === true ? layers : undefined);
   }
 

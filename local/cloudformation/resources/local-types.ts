@@ -3,6 +3,7 @@ import { LocalType } from './aws-resource';
 import { DATABASE, SECRET_ATTACHMENT } from './databases';
 import { Emulator } from './emulator';
 import { FunctionSettings, createFunctionType } from './lambda-function';
+import { LayerVersions } from './layer-versions';
 import { arn as toResourceArn, functionArn } from './names';
 import { ResourceRequest } from './resource-provider';
 import { createStateMachineType } from './state-machine';
@@ -22,11 +23,13 @@ export interface LocalTypeSettings extends FunctionSettings, WaitSettings {
 export function createLocalTypes(settings: LocalTypeSettings): ReadonlyMap<string, LocalType> {
   const { functions, stateMachines, topics, emulator } = settings;
   const { condition, handle } = createWaitConditionTypes(settings);
+  const layers = new LayerVersions(settings.code);
   return new Map<string, LocalType>([
     ['AWS::CloudFormation::WaitCondition', condition],
     ['AWS::CloudFormation::WaitConditionHandle', handle],
     ['AWS::ECS::TaskDefinition', createTaskDefinitionType()],
-    ['AWS::Lambda::Function', createFunctionType(settings)],
+    ['AWS::Lambda::Function', createFunctionType(settings, layers)],
+    ['AWS::Lambda::LayerVersion', createLayerVersionType(layers)],
     ['AWS::Lambda::EventInvokeConfig', createEventInvokeConfigType(functions)],
     // `Ref` is the qualified ARN. Every qualifier runs the function's newest code.
     ['AWS::Lambda::Alias', { identity: toAliasArn, newId: toAliasArn }],
@@ -103,13 +106,33 @@ function createTaskDefinitionType(): LocalType {
   return createNumberedType(toFamilyArn, ({ properties }) => ({ ...properties, Tags: [] }));
 }
 
+/** Every change publishes a new version, and `Ref` is its ARN. Without a name, the layer has that of its logical ID. */
+function createLayerVersionType(layers: LayerVersions): LocalType {
+  const toLayerArn = ({ properties: { LayerName: name }, logicalId, stack }: ResourceRequest): string =>
+    toResourceArn('AWS::Lambda::LayerVersion', String(name ?? logicalId), stack);
+  const numbered = createNumberedType(toLayerArn, ({ properties }) => properties);
+  return {
+    ...numbered,
+    put: (version) => {
+      numbered.put?.(version);
+      layers.put(version);
+    },
+  };
+}
+
 /** A type whose IDs are an ARN, a colon and a number that counts up. */
 function createNumberedType(toArn: (request: ResourceRequest) => string, identity: LocalType['identity']): LocalType {
   /** The latest number for each ARN. */
   const published = new Map<string, number>();
   return {
     identity,
-    newId: (request) => `${toArn(request)}:${(published.get(toArn(request)) ?? 0) + 1}`,
+    newId: (request) => {
+      const arn = toArn(request);
+      // The number is taken at once, because resources with the same name may be created at the same time.
+      const number = (published.get(arn) ?? 0) + 1;
+      published.set(arn, number);
+      return `${arn}:${number}`;
+    },
     put: ({ physicalId }) => {
       const [, arn = '', number] = /^(.*):(\d+)$/.exec(physicalId) ?? [];
       published.set(arn, Math.max(published.get(arn) ?? 0, Number(number)));

@@ -40,6 +40,7 @@ const ARN_RESOURCES: Readonly<Record<string, string>> = {
   ...REF_IS_ARN,
   'AWS::ECS::TaskDefinition': 'task-definition/',
   'AWS::Lambda::Function': 'function:',
+  'AWS::Lambda::LayerVersion': 'layer:',
   'AWS::Logs::LogGroup': 'log-group:',
   'AWS::S3::Bucket': '',
   'AWS::SQS::Queue': '',

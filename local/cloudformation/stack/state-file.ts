@@ -28,6 +28,12 @@ import { toMembers } from '../template/value';
 /** Readable and writable by its owner alone. */
 const PRIVATE = 0o600;
 
+/** The types whose code is a zip archive or a folder, and the property that locates it. */
+const ARCHIVE_PROPERTIES: ReadonlyMap<string, string> = new Map([
+  ['AWS::Lambda::Function', 'Code'],
+  ['AWS::Lambda::LayerVersion', 'Content'],
+]);
+
 /** Returns the folder that keeps the code of a state file's functions. */
 export function getCodeFolder(file: string): string {
   return `${resolveFile(file)}.code`;
@@ -82,7 +88,8 @@ export function writeStateFile(file: string, state: SavedState): void {
 }
 
 /**
- * Copies the code of functions and state machines, because the assembly may be rebuilt and a rollback needs the old code.
+ * Copies the code of functions, layers and state machines, because the assembly may be rebuilt and a rollback needs the
+ * old code.
  *
  * @returns the names of the assets that the stacks need
  */
@@ -98,12 +105,12 @@ function keepCode(stacks: readonly StackState[], folder: string): ReadonlySet<st
     properties,
     folder: { directory },
   } of things) {
-    const isFunction = type === 'AWS::Lambda::Function';
-    const key = isFunction ? toMembers(properties.Code).S3Key : toMembers(properties.DefinitionS3Location).Key;
+    const archive = ARCHIVE_PROPERTIES.get(type);
+    const key = archive ? toMembers(properties[archive]).S3Key : toMembers(properties.DefinitionS3Location).Key;
     if (typeof key !== 'string') continue;
     const asset = findAsset(key, [directory, folder]);
     if (asset === undefined) continue;
-    const name = `asset.${basename(key, '.zip')}${isFunction && !statSync(asset).isDirectory() ? '.zip' : ''}`;
+    const name = `asset.${basename(key, '.zip')}${archive && !statSync(asset).isDirectory() ? '.zip' : ''}`;
     kept.add(name);
     if (existsSync(join(folder, name))) continue;
     mkdirSync(folder, { recursive: true });

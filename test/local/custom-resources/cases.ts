@@ -190,7 +190,7 @@ def handler(event, context):
         destinationBucket: new Bucket(stack, 'Target'),
       });
     },
-    standIn: 'it needs the AWS CLI layer, and layers are not supported locally',
+    standIn: 'it runs the AWS CLI from a layer, and only the modules of layers are loaded',
   },
 ];
 

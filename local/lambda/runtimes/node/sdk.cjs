@@ -1,5 +1,5 @@
 /**
- * Loaded before a function's code. Provides the AWS SDK, as Lambda's Node.js runtimes do.
+ * Loaded before a function's code. Provides the AWS SDK and the modules below `/opt`, as Lambda's Node.js runtimes do.
  *
  * If the function's code does not include the SDK, it is resolved from the project, which is the working directory of
  * the command or test, or else from the packages that code-copies.ts has linked. A handler file of `check` needs that,
@@ -14,7 +14,7 @@ const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { describeMissing, throwMissing } = require('./sdk/missing.cjs');
 
-const { LAMBDA_TASK_ROOT = '', _HANDLER = '' } = process.env;
+const { LAMBDA_TASK_ROOT = '', _HANDLER = '', CUSTOM_RESOURCE_KIT_OPT: OPT } = process.env;
 const projectFile = join(process.env.CUSTOM_RESOURCE_KIT_PROJECT, 'index.js');
 const codeFile = join(LAMBDA_TASK_ROOT, 'index.js');
 const { _resolveFilename: resolve } = Module;
@@ -26,6 +26,8 @@ Module._resolveFilename = function (name, ...others) {
   try {
     return resolve.call(this, name, ...others);
   } catch (error) {
+    const inLayer = OPT && name.startsWith('/opt/') && resolveFrom(codeFile, OPT + name.slice('/opt'.length));
+    if (inLayer) return inLayer;
     if (HAS_SDK_V2 && name.split('/')[0] === 'aws-sdk' && !resolveInstalled('aws-sdk')) throwMissing('aws-sdk');
     const [, client] = /^@aws-sdk\/([\w-]+)$/.exec(name) ?? [];
     if (client === undefined) throw error;
@@ -62,6 +64,10 @@ const HOOKS_FOR_MODULES = `
     try {
       return await next(name, context);
     } catch (error) {
+      const opt = ${JSON.stringify(OPT && pathToFileURL(OPT))};
+      if (opt && name.startsWith('/opt/')) {
+        return next(opt + name.slice('/opt'.length), context).catch(() => Promise.reject(error));
+      }
       if (!/^@aws-sdk[/]/.test(name)) throw error;
       const inProject = next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(projectFile))} });
       const inCode = () => next(name, { ...context, parentURL: ${JSON.stringify(pathToFileURL(codeFile))} });

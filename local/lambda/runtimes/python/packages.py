@@ -20,6 +20,18 @@ PHRASES = json.loads(os.environ["CUSTOM_RESOURCE_KIT_PHRASES"])
 FIX = "Unless a layer provides it, add it to the handler's requirements.txt, and use ProviderHandler.fromPython."
 
 
+def list_layer_folders() -> "list[str]":
+    """https://docs.aws.amazon.com/lambda/latest/dg/packaging-layers.html"""
+    opt = os.environ.get("CUSTOM_RESOURCE_KIT_OPT")
+    if opt is None:
+        return []
+    runtime = os.environ["AWS_EXECUTION_ENV"].rpartition("_")[2]
+    return [os.path.join(opt, "python", "lib", runtime, "site-packages"), os.path.join(opt, "python")]
+
+
+LAYERS = list_layer_folders()
+
+
 class LambdaPathFinder(PathFinder):
     """Python's own finder, without the packages that Lambda lacks."""
 
@@ -37,6 +49,8 @@ class LambdaPathFinder(PathFinder):
         spec = super().find_spec(name, path, target)
         if spec is None or path or name in IN_LAMBDA:
             return spec
+        if super().find_spec(name, LAYERS, target) is not None:
+            return spec
         # A namespace package has folders, but no origin.
         origin = spec.origin or next(iter(spec.submodule_search_locations or []), "")
         if f"-packages{os.sep}" not in origin or origin.startswith(CODE):
@@ -52,6 +66,9 @@ class LambdaPathFinder(PathFinder):
             return spec
         return None if SETTINGS["hidesPackages"] else spec
 
+
+# The installed packages come first, because those of a layer may have been compiled for Lambda.
+sys.path.extend(LAYERS)
 
 if "cachedSdk" in SETTINGS and PathFinder.find_spec("boto3") is None:
     # After the function's code, but before the installed packages, because boto3 needs its own version of botocore.

@@ -148,7 +148,9 @@ test('a custom resource whose function needs a layer is a stand-in, and its even
   expect(
     cloud.events.find(({ logicalId, status: reached }) => logicalId === 'Thing' && reached === 'CREATE_COMPLETE')
       ?.reason,
-  ).toBe(`here: Using a stand-in. The function needs a layer, and layers are not supported locally: ${Reason}`);
+  ).toBe(
+    `here: Using a stand-in. The function needs a layer's file, and only the modules of layers are loaded locally: ${Reason}`,
+  );
 });
 
 test('a wait condition without a handle is reported as a stand-in', async () => {

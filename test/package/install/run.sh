@@ -55,7 +55,8 @@ deploy() {
   # Nothing is downloaded any more, and reading a company's certificates slows down each start of Node.js.
   export NODE_EXTRA_CA_CERTS=
   "$@" node app.mjs
-  "$@" cdk-custom-resource-kit deploy cdk.out --state local.json | tee deploy.log
+  # The user's own cache may have AWS packages.
+  XDG_CACHE_HOME=$work/cache "$@" cdk-custom-resource-kit deploy cdk.out --state local.json | tee deploy.log
   grep -q 'Hello Bob' deploy.log
 }
 

@@ -22,6 +22,8 @@ const env = {
   ...{ TMPDIR: TEMPORARY, TEMP: TEMPORARY, TMP: TEMPORARY },
   VIRTUAL_ENV: resolve('.venv'),
   CDK_VALIDATION: 'false',
+  // The user's own cache may have AWS packages.
+  XDG_CACHE_HOME: resolve('.cache'),
 };
 
 /** @returns what the program has printed */

@@ -25,7 +25,8 @@ def endpoint(monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
 
 def test_the_first_resource_is_created_replaced_checked_and_destroyed_as_printed(tmp_path: Path, endpoint: str) -> None:
     def run(*command: object) -> str:
-        env = {**os.environ, "CDK_OUTDIR": "cdk.out"}
+        # The user's own cache may have AWS packages.
+        env = {**os.environ, "CDK_OUTDIR": "cdk.out", "XDG_CACHE_HOME": str(tmp_path / ".cache")}
         process = subprocess.run(list(map(str, command)), cwd=tmp_path, env=env, capture_output=True, text=True)
         assert process.returncode == 0, process.stdout + process.stderr
         return process.stdout

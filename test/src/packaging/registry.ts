@@ -16,17 +16,23 @@ const SERVER = `
 
 const BLOCK = 512;
 
-/** Returns an archive with only a `package.json`. @see https://www.gnu.org/software/tar/manual/html_node/Standard.html */
-function pack(manifest: object): Buffer {
-  const archive = Buffer.alloc(4 * BLOCK);
-  const size = archive.write(JSON.stringify(manifest), BLOCK);
-  archive.write('package/package.json');
+/** Returns the archive of a package. Each file must fit in one block. */
+export function pack(manifest: object, files: Readonly<Record<string, string>> = {}): Buffer {
+  const entries = Object.entries({ 'package.json': JSON.stringify(manifest), ...files });
+  return gzipSync(Buffer.concat([...entries.map(toEntry), Buffer.alloc(2 * BLOCK)]));
+}
+
+/** @see https://www.gnu.org/software/tar/manual/html_node/Standard.html */
+function toEntry([name, content]: [string, string]): Buffer {
+  const archive = Buffer.alloc(2 * BLOCK);
+  const size = archive.write(content, BLOCK);
+  archive.write(`package/${name}`);
   archive.write('0000644', 100);
   archive.write(size.toString(8).padStart(11, '0'), 124);
   archive.write('        0', 148);
   const checksum = archive.subarray(0, BLOCK).reduce((sum, byte) => sum + byte, 0);
   archive.write(`${checksum.toString(8).padStart(6, '0')}\0`, 148);
-  return gzipSync(archive);
+  return archive;
 }
 
 export async function startRegistry() {

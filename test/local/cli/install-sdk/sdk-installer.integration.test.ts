@@ -1,0 +1,312 @@
+/** The real npm installs small stand-ins for AWS's packages, from a registry on loopback that requires a token. */
+import * as fs from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { Stack } from 'aws-cdk-lib';
+import { LogRetention, RetentionDays } from 'aws-cdk-lib/aws-logs';
+import { LocalCloudFormation } from '../../../../local';
+import { run } from '../../../../local/cli/run';
+import { formatAddress, listenOnLoopback } from '../../../../local/loopback';
+import { pack } from '../../../src/packaging/registry';
+import { aFolder, anApp, removeTemporaryFolders, temporaryFolder } from '../../../src/support';
+import { skipAllBut } from '../../check/support/run';
+import { writeAssembly } from '../../support/mini-assembly';
+import { oneResource } from '../../support/one-resource';
+import { records } from '../support/run-cli';
+
+const TOKEN = 'token-of-the-project';
+const SNS = '@aws-sdk/client-sns';
+const SQS = '@aws-sdk/client-sqs';
+const LOGS = '@aws-sdk/client-cloudwatch-logs';
+
+/** The newest release needs a later Node.js, and each has a script that would fail its installation. */
+const RELEASES = { '3.1.0': '>=20', '3.2.0': '>=999' };
+const describeRelease = (name: string, version: string, node: string) => ({
+  ...{ name, version, engines: { node } },
+  scripts: { postinstall: 'exit 1' },
+});
+
+const downloads: string[] = [];
+const registry = createServer(({ url = '', headers }, response) => {
+  if (headers.authorization !== `Bearer ${TOKEN}`) return void response.writeHead(401).end('{}');
+  const [name = '', version] = decodeURIComponent(url.slice(1)).split('/-/');
+  if (version !== undefined) {
+    downloads.push(name);
+    const files = { 'index.js': `exports.release = '${version}';` };
+    return void response.end(pack(describeRelease(name, version, '*'), files));
+  }
+  const versions = Object.entries(RELEASES).map(([number, node]) => {
+    const dist = { tarball: `http://${headers.host}/${name}/-/${number}` };
+    return [number, { ...describeRelease(name, number, node), dist }];
+  });
+  response.end(JSON.stringify({ name, 'dist-tags': { latest: '3.2.0' }, versions: Object.fromEntries(versions) }));
+});
+
+const environment = { ...process.env };
+let project: string;
+let caches: string;
+
+const listSettings = (): string =>
+  `registry=http://${formatAddress(registry)}/\r\n//${formatAddress(registry)}/:_authToken=${TOKEN}\r\n`;
+const listFiles = (folder: string): string[] => fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort();
+
+beforeAll(async () => listenOnLoopback(registry));
+beforeEach(() => {
+  downloads.length = 0;
+  project = aFolder({ 'package.json': '{}', '.npmrc': listSettings() });
+  caches = temporaryFolder();
+  // `npm test` and `npx` pass on their own settings.
+  for (const name of Object.keys(process.env).filter((each) => /^npm_config_/i.test(each))) delete process.env[name];
+  const home = aFolder({ '.npmrc': 'noproxy=127.0.0.1\nupdate-notifier=false\n' });
+  const settings = { npm_config_userconfig: join(home, '.npmrc'), npm_config_cache: join(home, 'cache') };
+  Object.assign(process.env, { ...settings, XDG_CACHE_HOME: caches });
+  jest.spyOn(process, 'cwd').mockImplementation(() => project);
+});
+afterEach(() => {
+  jest.restoreAllMocks();
+  Object.assign(process.env, environment);
+});
+afterAll(() => {
+  registry.close();
+  removeTemporaryFolders();
+});
+
+/** @param reply what the user enters. Without it, there is no terminal */
+async function runCli(words: readonly string[], reply?: string) {
+  const result = { stdout: '', stderr: '', questions: 0 };
+  const ask = async (): Promise<string> => {
+    result.questions += 1;
+    return reply ?? '';
+  };
+  const code = await run(words, {
+    stdout: { write: (text) => (result.stdout += text) },
+    stderr: { write: (text) => (result.stderr += text) },
+    readStdin: async () => '{ "RequestType": "Create" }',
+    ask: reply === undefined ? undefined : ask,
+  });
+  return { code, ...result };
+}
+
+const respondWith = (value: string): string =>
+  `exports.handler = (event, context) => { require('cfn-response').send(event, context, 'SUCCESS', { Sent: ${value} }, 'id'); };`;
+const needing = (name: string): string => `const { release } = require('${name}'); ${respondWith('release')}`;
+
+test('--install-sdk installs a release for this Node.js without its scripts, and a second command downloads nothing', async () => {
+  const app = oneResource(needing(SNS));
+
+  const first = await runCli(['deploy', app, '--install-sdk']);
+  const second = await runCli(['deploy', app], 'n');
+
+  expect(first).toMatchObject({ code: 0, stdout: expect.stringContaining('Demo.Sent = 3.1.0') });
+  expect(first.stdout).not.toMatch(/FAILED|npm install/);
+  expect(second).toMatchObject({ code: 0, questions: 0 });
+  expect(downloads).toEqual([SNS]);
+});
+
+test("the project does not change, and the cache has no trace of the project's token", async () => {
+  await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk']);
+
+  const cached = listFiles(caches).map((file) => join(caches, file));
+  const contents = cached.filter((file) => fs.statSync(file).isFile()).map((file) => fs.readFileSync(file, 'utf8'));
+  expect(listFiles(project)).toEqual(['.npmrc', 'package.json']);
+  expect(contents.join()).toContain('3.1.0');
+  expect(contents.join()).not.toContain(TOKEN);
+});
+
+test.each([
+  ['the root of a workspace', { 'package.json': '{ "workspaces": ["app"] }', 'app/package.json': '{}' }],
+  ['a folder above a subfolder', { 'package.json': '{}', 'app/cdk.json': '{}' }],
+])('the settings in %s apply, as they do for npm', async (_, files) => {
+  project = join(aFolder({ ...files, '.npmrc': listSettings() }), 'app');
+
+  expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });
+});
+
+test("the project's settings apply where a link needs a privilege", async () => {
+  const { symlinkSync } = jest.requireActual<typeof fs>('node:fs');
+  const link = jest.spyOn(jest.requireActual<typeof fs>('node:fs'), 'symlinkSync').mockImplementation((...args) => {
+    if (args[2] !== 'junction') throw new Error('EPERM: operation not permitted');
+    symlinkSync(...args);
+  });
+
+  expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });
+  expect(link.mock.results).toContainEqual(expect.objectContaining({ type: 'throw' }));
+});
+
+test("the project's own copy wins over the cache", async () => {
+  const app = oneResource(needing(SNS));
+  await runCli(['deploy', app, '--install-sdk']);
+  project = aFolder({ [`node_modules/${SNS}/index.js`]: "exports.release = 'own';" });
+
+  expect((await runCli(['deploy', app])).stdout).toContain('Demo.Sent = own');
+});
+
+test('LocalCloudFormation does not use the cache', async () => {
+  const app = oneResource(needing(SNS));
+  await runCli(['deploy', app, '--install-sdk']);
+  const local = new LocalCloudFormation(app);
+
+  const result = await local.deploy().finally(async () => local.close());
+
+  expect(result).toMatchObject({ failed: true, reason: expect.stringContaining(`npm install --save-dev ${SNS}`) });
+});
+
+test('one question covers every package, and a warm function gets each', async () => {
+  const app = oneResource(`require('${SNS}'); ${respondWith(`require('${SQS}').release`)}`);
+
+  expect(await runCli(['deploy', app], 'y')).toMatchObject({ code: 0, questions: 1 });
+  expect(downloads).toEqual([SNS, SQS]);
+});
+
+test('resources that miss a package at the same time share its download', async () => {
+  const Properties = { Code: { ZipFile: needing(SNS) }, Handler: 'index.handler', Runtime: 'nodejs22.x', Timeout: 20 };
+  const thing = { Type: 'Custom::Thing', Properties: { ServiceToken: { 'Fn::GetAtt': ['Handler', 'Arn'] } } };
+  const Resources = { Handler: { Type: 'AWS::Lambda::Function', Properties }, A: thing, B: thing, C: thing };
+
+  const result = await runCli(['deploy', writeAssembly({ stacks: { Demo: { template: { Resources } } } })], 'y');
+
+  expect(result).toMatchObject({ code: 0, questions: 1 });
+  expect(downloads).toEqual([SNS]);
+});
+
+test.each([
+  ['without a terminal', [], undefined, 0],
+  ['after a no', [], 'n', 1],
+  ['after an empty reply', [], '', 1],
+])('%s, nothing is installed, and the flag of the hint fixes the deployment', async (_, flags, reply, questions) => {
+  const deploy = ['deploy', oneResource(needing(SNS)), '--state', join(temporaryFolder(), 'local.json')];
+
+  const result = await runCli([...deploy, ...flags], reply);
+
+  expect(result).toMatchObject({ code: 1, questions });
+  expect(result.stdout).toContain(
+    `  npm install --save-dev ${SNS}\nOr pass --install-sdk, which installs ${SNS} outside`,
+  );
+  expect(listFiles(caches)).toEqual([]);
+  expect(await runCli([...deploy, '--install-sdk'])).toMatchObject({ code: 0 });
+});
+
+test('with --json, there is no question, and the output has only records', async () => {
+  const deploy = ['deploy', oneResource(needing(SNS)), '--json'];
+
+  const without = await runCli(deploy, 'y');
+  const { stdout, stderr } = await runCli([...deploy, '--install-sdk']);
+
+  expect(without).toMatchObject({ code: 1, questions: 0 });
+  expect(records(stdout).at(-1)).toMatchObject({ status: 'CREATE_COMPLETE' });
+  expect(stderr).toContain(`Installing ${SNS}`);
+});
+
+test.each([
+  ['a wrong token', (settings: string) => settings.replace(TOKEN, 'other'), 'E401'],
+  ['a dry run', (settings: string) => `${settings}dry-run=true`, 'npm has installed nothing'],
+])('after %s, the output has the cause and the hint, and a later command installs', async (_, edit, cause) => {
+  const deploy = ['deploy', oneResource(needing(SNS)), '--install-sdk'];
+  fs.writeFileSync(join(project, '.npmrc'), edit(listSettings()));
+
+  const { code, stdout } = await runCli(deploy);
+
+  expect(code).toBe(1);
+  expect(stdout.match(/Cannot install .*/g)).toEqual([expect.stringContaining(cause)]);
+  expect(stdout).toContain(`  npm install --save-dev ${SNS}\n`);
+  expect(listFiles(caches).filter((file) => /partial|client/.test(file))).toEqual([]);
+  fs.writeFileSync(join(project, '.npmrc'), listSettings());
+  expect(await runCli(deploy)).toMatchObject({ code: 0 });
+});
+
+test.each([
+  ['a package of another publisher', needing('left-pad'), 'nodejs22.x'],
+  ['version 2 of the AWS SDK, in a runtime that lacks it', needing('aws-sdk'), 'nodejs22.x'],
+  ['a name in an error of the handler', "require('x. It needs left-pad, which Lambda provides');", 'nodejs22.x'],
+])('%s is not installed', async (_, code, Runtime) => {
+  expect(await runCli(['deploy', oneResource(code, { Runtime }), '--install-sdk'])).toMatchObject({ code: 1 });
+  expect(listFiles(caches)).toEqual([]);
+});
+
+test('version 2 of the AWS SDK is installed for a runtime that has it', async () => {
+  const app = oneResource(needing('aws-sdk'), { Runtime: 'nodejs16.x' });
+
+  expect(await runCli(['deploy', app, '--install-sdk'])).toMatchObject({ code: 0 });
+  expect(downloads).toEqual(['aws-sdk']);
+});
+
+test('a request that the package does not fix is repeated only once, and not at all by a later command', async () => {
+  const app = oneResource(`console.log('loaded'); require('${SNS}/absent');`);
+  const countLoads = async (): Promise<number> =>
+    (await runCli(['deploy', app, '--install-sdk', '--no-rollback', '--logs'])).stdout.split('\tloaded').length - 1;
+
+  const [first, second] = [await countLoads(), await countLoads()];
+
+  expect(second).toBeGreaterThan(0);
+  expect(first).toBe(2 * second);
+});
+
+describe('a helper of aws-cdk-lib', () => {
+  const synthesize = (retention: RetentionDays): string => {
+    const app = anApp({ outdir: temporaryFolder() });
+    new LogRetention(new Stack(app, 'Shop'), 'Logs', { logGroupName: '/shop', retention });
+    return app.synth().directory;
+  };
+  const service = createServer((request, response) => request.resume().on('end', () => response.end('{}')));
+  const listOptions = (): string[] => [
+    ...['--state', join(project, 'local.json')],
+    ...['--env', `AWS_ENDPOINT_URL=http://${formatAddress(service)}`],
+  ];
+  beforeAll(async () => listenOnLoopback(service));
+  afterAll(() => void service.close());
+
+  test('stays a stand-in without a question or an installation, so its hint does not name the flag', async () => {
+    const created = await runCli(['deploy', synthesize(RetentionDays.ONE_DAY), ...listOptions()], 'y');
+    const updated = await runCli(['deploy', synthesize(RetentionDays.ONE_WEEK), ...listOptions(), '--install-sdk']);
+
+    expect(created).toMatchObject({ code: 0, questions: 0 });
+    expect(updated).toMatchObject({ code: 0, stdout: expect.stringContaining('Using a stand-in') });
+    expect(created.stdout).not.toContain('--install-sdk');
+    expect(downloads).toEqual([]);
+  });
+
+  test('that has run gets its client for its Delete', async () => {
+    const app = synthesize(RetentionDays.ONE_DAY);
+    const link = join(project, 'node_modules', LOGS);
+    fs.mkdirSync(join(link, '..'), { recursive: true });
+    fs.symlinkSync(join(require.resolve(`${LOGS}/package.json`), '..'), link);
+    await runCli(['deploy', app, ...listOptions()]);
+    fs.rmSync(link);
+
+    expect(await runCli(['destroy', app, ...listOptions()], 'y')).toMatchObject({ questions: 1 });
+    expect(downloads).toEqual([LOGS]);
+  });
+
+  test('uses what the cache has', async () => {
+    await runCli(['deploy', oneResource(needing(LOGS)), '--install-sdk']);
+
+    const { stdout } = await runCli(['deploy', synthesize(RetentionDays.ONE_DAY), ...listOptions()]);
+
+    // The registry's package has no client.
+    expect(stdout).toContain('is not a constructor');
+  });
+});
+
+test('invoke repeats its event', async () => {
+  const { code, stdout } = await runCli(['invoke', oneResource(needing(SNS)), 'Demo', 'Handler', '--event=-'], 'y');
+
+  expect(code).toBe(0);
+  expect(stdout).toContain('"Sent": "3.1.0"');
+});
+
+const RETURN_ID = "async () => ({ PhysicalResourceId: 'id' })";
+const aFile = (name: string, code: string): string => join(aFolder({ [name]: code }), name);
+
+test.each([
+  ['a stack', () => [oneResource(needing(SNS))]],
+  ['a CommonJS file', () => [aFile('a.js', `require('${SNS}'); exports.handler = ${RETURN_ID};`), '--style=provider']],
+  ['an ES module', () => [aFile('a.mjs', `import '${SNS}'; export const handler = ${RETURN_ID};`), '--style=provider']],
+])('the check of %s names the flag, which fixes it', async (_, listWords) => {
+  const skipped = Object.keys(skipAllBut() ?? {}).map((rule) => `--skip=${rule}=to save time`);
+  const check = ['check', ...listWords(), '--example={}', ...skipped];
+
+  const without = await runCli(check);
+
+  expect(without).toMatchObject({ code: 2, stderr: expect.stringContaining('pass --install-sdk') });
+  expect(await runCli([...check, '--install-sdk'])).toMatchObject({ code: 0 });
+});

@@ -44,9 +44,8 @@ export function expectPackages(
 function findFix(name: string, handler: FunctionDefinition | undefined, isFile: boolean): string | undefined {
   if (/^(boto3|botocore|urllib3)$/.test(name)) return `${PROVIDED} pip install boto3`;
   if (name.startsWith('@aws-sdk/')) return `${PROVIDED} npm install --save-dev ${name}`;
-  if (name === 'aws-sdk' && (isFile || RUNTIME_WITH_SDK_V2.test(handler?.runtime ?? ''))) {
-    return 'Locally, run: npm install --save-dev aws-sdk';
-  }
+  if (name === 'aws-sdk' && RUNTIME_WITH_SDK_V2.test(handler?.runtime ?? ''))
+    return `${PROVIDED} npm install --save-dev aws-sdk`;
   const install = 'Install its package with npm, or with pip in the active virtual environment.';
   if (isFile) return install;
   return handler?.hasLayers ? `Layers are not loaded, unless they are assets of the app. ${install}` : undefined;

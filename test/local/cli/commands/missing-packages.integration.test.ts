@@ -211,7 +211,7 @@ describe('version 2 of the AWS SDK', () => {
     const { stdout, lastHint } = await run('deploy', app);
 
     expect(stdout).not.toContain('As in Lambda');
-    expect(lastHint).toMatch(/npm install --save-dev aws-sdk\n$/);
+    expect(lastHint).toMatch(/npm install --save-dev aws-sdk\nOr pass --install-sdk.*\n$/);
   });
 
   test('is missing from the asset in a later runtime', async () => {

@@ -79,7 +79,7 @@ test('a missing Python is a usage error', async () => {
 
 test.each<[string, object, number, RegExp]>([
   ['@aws-sdk/client-absent', {}, 2, /npm install --save-dev @aws-sdk\/client-absent/],
-  ['aws-sdk', { Runtime: 'nodejs16.x' }, 2, /Locally, run: npm install --save-dev aws-sdk$/m],
+  ['aws-sdk', { Runtime: 'nodejs16.x' }, 2, /--install-sdk, or run: npm install --save-dev aws-sdk$/m],
   ['from-a-layer', { Layers: ['layer'] }, 2, /Layers are not loaded/],
   ['aws-sdk', {}, 1, /Broken rule "create"/],
 ])('a function that lacks %s with %j exits with %d, by whether Lambda has it', async (name, more, expected, text) => {

@@ -26,8 +26,8 @@ import { Programs } from './runtimes/programs';
  * Runs Lambda functions locally, in child processes.
  *
  * Limits: it supports Node.js, Python and executables named `bootstrap` (such as Go or Rust). It does not support
- * the programs of layers, extensions, versions or response streaming. An alias runs `$LATEST`, and a destination must be a function of
- * the same host. On Windows, it freezes only Node.js functions.
+ * the programs of layers, extensions, versions or response streaming. An alias runs `$LATEST`, and a destination must
+ * be a function of the same host. On Windows, it freezes only Node.js functions.
  */
 export class LambdaHost {
   /** @internal */

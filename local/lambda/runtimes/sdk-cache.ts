@@ -17,12 +17,12 @@ export interface SdkCache {
 }
 
 interface Repeatable<T> {
+  readonly cancelled?: AbortSignal;
   send(): Promise<T>;
   /** Returns the reason if the request has failed. */
   readFailure(result: T): string | undefined;
   /** @returns whether functions have the package now */
   install(name: string): Promise<boolean>;
-  readonly cancelled?: AbortSignal;
 }
 
 /** Sends a request, and repeats it once for each package that it has missed and that could be installed. */

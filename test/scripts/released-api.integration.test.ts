@@ -88,7 +88,7 @@ test('the command fails for each breaking change, except those in gone.txt and n
 
   const { status, stdout } = spawnSync(
     process.execPath,
-    ['--import', 'tsx', path.join(__dirname, 'released/compare-api.ts'), ...files],
+    ['--import', 'tsx', path.join(__dirname, '../released/compare-api.ts'), ...files],
     { encoding: 'utf8' },
   );
 

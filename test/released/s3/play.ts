@@ -7,8 +7,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { App, aws_s3, CfnOutput, CfnResource, DefaultStackSynthesizer, Stack } from 'aws-cdk-lib';
-import { FakeS3, type StoredObject } from '../../support/fakes/s3';
-import { zipped } from '../../support/fakes/zip';
+import { FakeS3, type StoredObject } from '../../../test/support/fakes/s3';
+import { zipped } from '../../../test/support/fakes/zip';
 import { BucketEmptier, BucketFolder, BucketObject, ObjectSource } from 'cdk-custom-resource-kit';
 import { LocalCloudFormation } from 'cdk-custom-resource-kit/local';
 

@@ -173,6 +173,7 @@ describe('help', () => {
       'account',
       'node',
       'python',
+      'install-sdk',
       'inspect',
       'timeout',
       'strict',

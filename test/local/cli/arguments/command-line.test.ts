@@ -6,7 +6,7 @@ import { UsageError } from '../../../../local/cli/usage-error';
 
 const FOLDER = mkdtempSync(join(tmpdir(), 'command-line-'));
 const EVERY_DEPLOY_OPTION =
-  '--parameters, --no-rollback, --force-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --inspect, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
+  '--parameters, --no-rollback, --force-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --install-sdk, --inspect, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
 afterAll(() => rmSync(FOLDER, { recursive: true }));
 
 function captureUsageError(words: readonly string[]): string {
@@ -251,6 +251,7 @@ test('deploy accepts all its options, before, between and after its arguments', 
       process.execPath,
       '--timeout',
       '90',
+      '--install-sdk',
       '--verbose',
       '--logs',
       '--json',
@@ -260,6 +261,7 @@ test('deploy accepts all its options, before, between and after its arguments', 
   ).toEqual({
     command: 'deploy',
     assembly: 'cdk.out',
+    installsSdk: true,
     stack: 'Demo',
     rollback: true,
     forceRollback: false,
@@ -290,6 +292,7 @@ test('options have defaults', () => {
   expect(parseCommandLine(['destroy', 'cdk.out'])).toEqual({
     command: 'destroy',
     assembly: 'cdk.out',
+    installsSdk: false,
     settings: { lambda: { environment: {} }, strict: false, deliverTwice: false, vpcRoutes: true },
     verbose: false,
     logs: false,

@@ -2,7 +2,7 @@
 import { exec, execFile } from 'node:child_process';
 import { existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { getErrorMessage, toRecord } from '../../json';
 
@@ -14,6 +14,7 @@ const NPM_OPTIONS = [
   '--ignore-scripts',
   '--global=false',
   '--location=project',
+  '--loglevel=error',
   '--no-audit',
   '--no-fund',
   // Without a network, npm's own retries would take over a minute.
@@ -32,14 +33,32 @@ const MAX_ERROR_LINES = 3;
  */
 export async function installWithNpm(name: string, folder: string): Promise<void> {
   writeFileSync(join(folder, 'package.json'), '{}\n');
-  const { stdout: project } = await runInShell('npm prefix', { cwd: process.cwd(), env: process.env });
+  const project = await findProject();
   const link = join(folder, '.npmrc');
-  const env = { ...process.env, ...shareSettings(join(project.trim(), '.npmrc'), link) };
+  const env = { ...listUsersVariables(), ...shareSettings(join(project, '.npmrc'), link) };
   await runInShell(`npm install ${NPM_OPTIONS.join(' ')} ${name}`, { cwd: folder, env });
   rmSync(link, { force: true });
   // A setting such as `dry-run` would otherwise leave an empty folder in the cache for good.
   if (!existsSync(join(folder, 'node_modules', name)))
     throw new Error('npm has installed nothing. Check its settings.');
+}
+
+/** Returns the folder whose `.npmrc` npm would read: the working directory, or one above it. */
+async function findProject(): Promise<string> {
+  const { stdout } = await runInShell('npm prefix', { cwd: process.cwd(), env: process.env });
+  // npm masks a UUID in the path as if it were a token, so only the path's depth is reliable.
+  const depth = stdout.trim().split(sep).length;
+  return process.cwd().split(sep).slice(0, depth).join(sep);
+}
+
+/** Omits the variables that the package manager which has started the CLI sets by itself, and that would do harm. */
+function listUsersVariables(): NodeJS.ProcessEnv {
+  const env = { ...process.env };
+  // npx copies this from an `.npmrc`, and `npm install` rejects it as a variable (EALLOWSCRIPTS).
+  delete env.npm_config_allow_scripts;
+  // Yarn 1 sets its default registry here, which would override that of an `.npmrc`.
+  if (env.npm_config_registry?.includes('yarnpkg')) delete env.npm_config_registry;
+  return env;
 }
 
 /**

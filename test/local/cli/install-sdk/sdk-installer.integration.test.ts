@@ -57,7 +57,9 @@ beforeEach(() => {
   caches = temporaryFolder();
   // `npm test` and `npx` pass on their own settings.
   for (const name of Object.keys(process.env).filter((each) => /^npm_config_/i.test(each))) delete process.env[name];
-  const home = aFolder({ '.npmrc': 'noproxy=127.0.0.1\nupdate-notifier=false\n' });
+  // Without the project's settings, npm gets a 401 here, instead of reaching the machine's registry.
+  const usersRegistry = `registry=http://${formatAddress(registry)}/of-the-user/`;
+  const home = aFolder({ '.npmrc': `${usersRegistry}\nnoproxy=127.0.0.1\nupdate-notifier=false\n` });
   const settings = { npm_config_userconfig: join(home, '.npmrc'), npm_config_cache: join(home, 'cache') };
   Object.assign(process.env, { ...settings, XDG_CACHE_HOME: caches });
   jest.spyOn(process, 'cwd').mockImplementation(() => project);
@@ -120,6 +122,22 @@ test.each([
   project = join(aFolder({ ...files, '.npmrc': listSettings() }), 'app');
 
   expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });
+});
+
+test("the project's settings apply in a path with a UUID, which npm masks", async () => {
+  const name = '3f2b8c1e-5d4a-4b6f-9c7e-0a1b2c3d4e5f';
+  project = join(aFolder({ [`${name}/package.json`]: '{}', [`${name}/.npmrc`]: listSettings() }), name);
+
+  expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });
+  expect(downloads).toEqual([SNS]);
+});
+
+test('the variables that npx and Yarn 1 set by themselves neither fail the installation nor change its registry', async () => {
+  const yarnDefault = `http://${formatAddress(registry)}/yarnpkg/`;
+  Object.assign(process.env, { npm_config_allow_scripts: 'esbuild', npm_config_registry: yarnDefault });
+
+  expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });
+  expect(downloads).toEqual([SNS]);
 });
 
 test("the project's settings apply where a link needs a privilege", async () => {
@@ -203,6 +221,8 @@ test.each([
 ])('after %s, the output has the cause and the hint, and a later command installs', async (_, edit, cause) => {
   const deploy = ['deploy', oneResource(needing(SNS)), '--install-sdk'];
   fs.writeFileSync(join(project, '.npmrc'), edit(listSettings()));
+  // `npm run --silent` sets this.
+  process.env.npm_config_loglevel = 'silent';
 
   const { code, stdout } = await runCli(deploy);
 

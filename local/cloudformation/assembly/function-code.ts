@@ -36,6 +36,15 @@ export class FunctionCode {
     throw new Error(`Code must have S3Key or ZipFile to run locally, got [${Object.keys(code).join(', ')}].`);
   }
 
+  /**
+   * @param prefix selects the entries to unpack, if the asset is an archive
+   * @returns the folder with a layer's content, or undefined if that is not an asset
+   */
+  findLayer(objectKey: string, directory: string, prefix: string): string | undefined {
+    const asset = this.findFile(objectKey, directory);
+    return asset === undefined ? undefined : this.unpack(asset, prefix);
+  }
+
   /** Finds a file asset in the assembly, or else its copy beside the state file. */
   findFile(objectKey: string, directory: string): string | undefined {
     return findAsset(objectKey, this.kept === undefined ? [directory] : [directory, this.kept]);
@@ -69,10 +78,14 @@ export class FunctionCode {
         : 'Use an asset or inline code to run the function locally.';
       throw new Error(`${missing} ${fix}`);
     }
+    return this.unpack(asset, '');
+  }
+
+  private unpack(asset: string, prefix: string): string {
     if (statSync(asset, { throwIfNoEntry: false })?.isDirectory()) return asset;
     const folder = this.createFolder();
     try {
-      unzip(asset, folder);
+      unzip(asset, folder, prefix);
       return folder;
     } catch (cause) {
       throw new Error(`Code: Cannot unpack the asset "${basename(asset)}". Give the CDK a zip file or a folder.`, {
@@ -114,9 +127,10 @@ const END = Buffer.from('PK\x05\x06');
  *
  * https://pkware.cachefly.net/webdocs/casestudies/APPNOTE.TXT
  *
+ * @param prefix selects the entries
  * @throws if the file is not a zip archive, or has an entry outside the folder
  */
-function unzip(file: string, folder: string): void {
+function unzip(file: string, folder: string, prefix: string): void {
   const archive = readFileSync(file);
   const end = archive.lastIndexOf(END);
   if (end < 0) throw new Error('The file is not a zip archive.');
@@ -126,13 +140,16 @@ function unzip(file: string, folder: string): void {
     const name = archive.toString('utf8', at + 46, nameEnd);
     const path = join(folder, name);
     if (!path.startsWith(join(folder, sep))) throw new Error(`The entry "${name}" points outside the archive.`);
-    const isFolder = name.endsWith('/');
-    mkdirSync(isFolder ? path : dirname(path), { recursive: true });
-    // Archives from Linux store file permissions in this field. A `bootstrap` file must stay executable.
-    const mode = archive.readUInt16LE(at + 40) % 0o1000;
-    if (!isFolder) writeFileSync(path, readEntry(archive, at), mode === 0 ? {} : { mode });
+    if (name.startsWith(prefix)) writeEntry(archive, at, path, name.endsWith('/'));
     at = nameEnd + archive.readUInt16LE(at + 30) + archive.readUInt16LE(at + 32);
   }
+}
+
+function writeEntry(archive: Buffer, at: number, path: string, isFolder: boolean): void {
+  mkdirSync(isFolder ? path : dirname(path), { recursive: true });
+  // Archives from Linux store file permissions in this field. A `bootstrap` file must stay executable.
+  const mode = archive.readUInt16LE(at + 40) % 0o1000;
+  if (!isFolder) writeFileSync(path, readEntry(archive, at), mode === 0 ? {} : { mode });
 }
 
 /** @param at the offset of the file's entry in the archive's central directory */

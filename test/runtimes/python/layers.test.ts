@@ -1,15 +1,18 @@
 /** Layers of Python functions. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { PYTHON } from './support';
 import { runCli } from '../../local/cli/support/run-cli';
 import { writeAssembly } from '../../local/support/mini-assembly';
-import { aFolder, removeTemporaryFolders } from '../../src/support';
+import { aFolder, removeTemporaryFolders, temporaryFolder } from '../../src/support';
+import { aZip } from '../../support/fakes/zip';
 
 afterAll(removeTemporaryFolders);
 
 /** Deploys a function that imports the module, and responds with its `WORD`. */
 async function deploy(
   module: string,
-  files: Record<string, string>,
+  files: Record<string, string> | string,
   layer: unknown = { Ref: 'Layer' },
 ): Promise<string> {
   const ZipFile = [
@@ -30,7 +33,10 @@ async function deploy(
     Thing: { Type: 'Custom::Thing', Properties: { ServiceToken: { 'Fn::GetAtt': ['Handler', 'Arn'] } } },
   };
   const template = { Resources, Outputs: { Word: { Value: { 'Fn::GetAtt': ['Thing', 'Word'] } } } };
-  const assembly = writeAssembly({ stacks: { Demo: { template } }, assets: { layer: aFolder(files) } });
+  const assembly = writeAssembly({
+    stacks: { Demo: { template } },
+    assets: { layer: typeof files === 'string' ? files : aFolder(files) },
+  });
   return (await runCli(['deploy', assembly, '--python', PYTHON])).stdout;
 }
 
@@ -43,6 +49,14 @@ test.each(['python', 'python/lib/python3.13/site-packages'])(
     expect(output).not.toContain('warning');
   },
 );
+
+test('of an archive, only the folder with modules is unpacked', async () => {
+  const archive = join(temporaryFolder(), 'layer.zip');
+  const greeting = 'import os\nWORD = " ".join(os.listdir(os.path.dirname(os.path.dirname(__file__))))';
+  writeFileSync(archive, aZip({ 'awscli/aws': '', 'python/greeting.py': greeting }));
+
+  expect(await deploy('greeting', archive)).toContain('Word = python\n');
+});
 
 test('a module for another runtime is missing, as in Lambda', async () => {
   const output = await deploy('greeting', { 'python/lib/python3.9/site-packages/greeting.py': '' });

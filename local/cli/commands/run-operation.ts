@@ -95,9 +95,9 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
         if (!('functionName' in line)) return reporter.log(line);
         places.observe(line);
         if (!operation.logs) lastLines.observeLine(line);
-        // A reason does not always name its function, but the function logs the same error.
+        // A reason does not always name its function, but that function has logged the same error last.
         if (MISSING_FILE.test(line.message))
-          layerHint ??= findLayerHint(cloudFormation.lambda.findDefinition(line.functionName));
+          layerHint = findLayerHint(cloudFormation.lambda.findDefinition(line.functionName));
         const deniedAction = parseDeniedAction(line.message);
         if (deniedAction !== undefined) deniedActions.add(deniedAction);
         const handover = parseHandover(line);

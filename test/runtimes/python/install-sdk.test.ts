@@ -15,7 +15,9 @@ def handler(event, context):
     cfnresponse.send(event, context, "SUCCESS", {"Sent": boto3.__version__})`;
 
 const WHEEL = aZip({
-  'boto3/__init__.py': '__version__ = "cached"',
+  'boto3/__init__.py': 'import botocore, six\n__version__ = f"cached, {botocore.ORIGIN} botocore, {six.ORIGIN} six"',
+  'botocore.py': 'ORIGIN = "cached"',
+  'six.py': 'ORIGIN = "cached"',
   'boto3-1.dist-info/METADATA': 'Metadata-Version: 2.1\nName: boto3\nVersion: 1\n',
   'boto3-1.dist-info/WHEEL': 'Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n',
   'boto3-1.dist-info/RECORD': '',
@@ -70,6 +72,15 @@ test("a Python's own boto3 wins over the cache", () => {
   deploy('', WITH_PIP, '--install-sdk');
 
   expect(deploy('', PYTHON).stdout).toMatch(/Demo.Sent = 1\.\d+/);
+});
+
+test.each([
+  ['six', 'cached botocore, own six'],
+  ['botocore', 'cached botocore, cached six'],
+])('with its own %s, a Python has: %s', (name, origins) => {
+  const own = aFolder({ [`${name}.py`]: 'ORIGIN = "own"' });
+
+  expect(deploy('', WITH_PIP, '--install-sdk', `--env=PYTHONPATH=${own}`).stdout).toContain(origins);
 });
 
 test("pip's settings against installing in the system's Python do not prevent it", () => {

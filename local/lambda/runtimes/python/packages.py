@@ -70,8 +70,9 @@ class LambdaPathFinder(PathFinder):
 # The installed packages come first, because those of a layer may have been compiled for Lambda.
 sys.path.extend(LAYERS)
 
-if "cachedSdk" in SETTINGS and PathFinder.find_spec("boto3") is None:
-    # After the function's code, but before the installed packages, because boto3 needs its own version of botocore.
-    sys.path.insert(1, SETTINGS["cachedSdk"])
+if "cachedSdk" in SETTINGS:
+    # The cache comes last, unless its boto3 would meet another version of botocore, such as the one for ministack.
+    has_only_botocore = PathFinder.find_spec("botocore") is not None and PathFinder.find_spec("boto3") is None
+    sys.path.insert(1 if has_only_botocore else len(sys.path), SETTINGS["cachedSdk"])
 
 sys.meta_path[sys.meta_path.index(PathFinder)] = LambdaPathFinder

@@ -22,9 +22,9 @@ import { parseDeniedAction } from '../output/denial-hint';
 import { FailurePlaces } from '../output/failure-places';
 import { describeUnreachedStacks } from '../output/forced-rollback';
 import { LastLines } from '../output/last-lines';
-import { findLayerHint } from '../output/layer-hint';
+import { LayerHints } from '../output/layer-hint';
 import { parseHandover } from '../output/renames';
-import { JsonReporter, MISSING_FILE, Reporter, TextReporter } from '../output/reporter';
+import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
 import { findVpcNotice } from '../output/vpc-notice';
 import { Warnings } from '../output/warnings';
@@ -83,8 +83,8 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
   const settled = new Set<string>();
   const deniedActions = new Set<string>();
   let hasVpcNotice = false;
-  let layerHint: string | undefined;
   const places = new FailurePlaces((name) => cloudFormation.lambda.findDefinition(name));
+  const layerHints = new LayerHints((name) => cloudFormation.lambda.findDefinition(name));
   const lastLines = new LastLines();
   const cloudFormation: LocalCloudFormation = await openCloudFormation(operation, io, {
     ...operation.settings,
@@ -95,9 +95,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
         if (!('functionName' in line)) return reporter.log(line);
         places.observe(line);
         if (!operation.logs) lastLines.observeLine(line);
-        // A reason does not always name its function, but that function has logged the same error last.
-        if (MISSING_FILE.test(line.message))
-          layerHint = findLayerHint(cloudFormation.lambda.findDefinition(line.functionName));
+        layerHints.observe(line);
         const deniedAction = parseDeniedAction(line.message);
         if (deniedAction !== undefined) deniedActions.add(deniedAction);
         const handover = parseHandover(line);
@@ -151,8 +149,8 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
         });
         // Save after a failure, too, so that the next command can continue from it.
         if (state !== undefined) await cloudFormation.save(state);
-        reporter.result(result, settled, layerHint);
-        layerHint = undefined;
+        reporter.result(result, settled, layerHints.find(result.reason));
+        layerHints.clear();
         places.clear();
         lastLines.clear();
         settled.clear();

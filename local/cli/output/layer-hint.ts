@@ -1,12 +1,45 @@
 /** The hint for a function with layers that lacks a module or a file. In Lambda, a layer may provide that. */
 import { FunctionDefinition } from '../../lambda/function-definition';
+import { LogLine } from '../../lambda/invocation';
+import { Layer } from '../../lambda/layers';
+
+export const MISSING_FILE = /\bENOENT\b|No such file or directory|Cannot find (module|package) '|No module named/;
 
 const INSTALL = 'with npm, or with pip in the Python of --python';
 
-/** @returns undefined if the function has no layers */
-export function findLayerHint(definition: FunctionDefinition | undefined): string | undefined {
-  const layers = definition?.listLayers?.();
-  if (layers === undefined) return undefined;
+/** A reason does not always name its function. So a hint applies if the function has logged the same missing name. */
+export class LayerHints {
+  /** By the name of what is missing. */
+  private readonly hints = new Map<string, string>();
+
+  constructor(private readonly findDefinition: (functionName: string) => FunctionDefinition | undefined) {}
+
+  observe({ functionName, message }: LogLine): void {
+    const name = findMissingName(message);
+    if (name === undefined) return;
+    const layers = this.findDefinition(functionName)?.listLayers?.();
+    if (layers !== undefined) this.hints.set(name, describeLayers(layers));
+  }
+
+  find(reason = ''): string | undefined {
+    const name = findMissingName(reason);
+    return name === undefined ? undefined : this.hints.get(name);
+  }
+
+  clear(): void {
+    this.hints.clear();
+  }
+}
+
+/** @returns an empty string if the error quotes no name, as that of a missing program in Node.js */
+function findMissingName(message: string): string | undefined {
+  const start = message.search(MISSING_FILE);
+  if (start < 0) return undefined;
+  const [, name = ''] = /^.*?'(.+?)'/.exec(message.slice(start)) ?? [];
+  return name;
+}
+
+function describeLayers(layers: readonly Layer[]): string {
   const notLoaded = layers.filter(({ folder }) => folder === undefined).map(({ arn }) => arn);
   if (notLoaded.length > 0) {
     return (

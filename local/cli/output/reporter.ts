@@ -3,6 +3,7 @@ import { findDenialHint } from './denial-hint';
 import { hasPlace } from './failure-places';
 import { describeForcedRollback, isCleanForcedRollback } from './forced-rollback';
 import { findInstallHint } from './install-hint';
+import { MISSING_FILE } from './layer-hint';
 import { toMaskedJson } from './mask';
 import { Progress } from './progress';
 import { findRenameHint } from './renames';
@@ -117,8 +118,6 @@ function addPlace(reason: string, thrownAt: string): string {
   const rest = reason.replace(RESPONDERS_PLACE, '');
   return hasPlace(rest, thrownAt) ? rest : `${rest}\n${THROWN_AT} ${thrownAt}.`;
 }
-
-export const MISSING_FILE = /\bENOENT\b|No such file or directory|Cannot find (module|package) '|No module named/;
 
 function findHint(
   result: StackResult,

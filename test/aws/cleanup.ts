@@ -20,7 +20,7 @@ const DELETERS = { stack: discardStack, bucket: deleteBucket, 'log group': delet
 /** Cleanup takes several rounds, because CloudFormation cannot delete a bucket that is not empty. */
 const ROUNDS = 3;
 
-/** A run takes about an hour. */
+/** Far longer than any run takes. */
 const LONGEST_RUN_MS = 24 * 3_600_000;
 
 /**

@@ -1,4 +1,4 @@
-/** test/local/check/verdict.test.ts covers the verdicts. These tests cover what only the CLI knows. */
+/** test/local/check/report/verdict.test.ts covers the verdicts. These tests cover what only the CLI knows. */
 import { createServer } from 'node:http';
 import { getPort } from '../../../support/port';
 import { skipAllBut } from '../../check/support/run';

@@ -1,4 +1,5 @@
 /** The real npm installs small stand-ins for AWS's packages, from a registry on loopback that requires a token. */
+import { execSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
@@ -8,7 +9,7 @@ import { LocalCloudFormation } from '../../../../local';
 import { run } from '../../../../local/cli/run';
 import { formatAddress, listenOnLoopback } from '../../../../local/loopback';
 import { pack } from '../../../src/packaging/registry';
-import { aFolder, anApp, removeTemporaryFolders, temporaryFolder } from '../../../src/support';
+import { aFolder, anApp, removeTemporaryFolders, ROOT, temporaryFolder } from '../../../src/support';
 import { skipAllBut } from '../../check/support/run';
 import { writeAssembly } from '../../support/mini-assembly';
 import { oneResource } from '../../support/one-resource';
@@ -157,6 +158,18 @@ test("the project's own copy wins over the cache", async () => {
   project = aFolder({ [`node_modules/${SNS}/index.js`]: "exports.release = 'own';" });
 
   expect((await runCli(['deploy', app])).stdout).toContain('Demo.Sent = own');
+});
+
+test("after the manual's command, the cache is empty, and the CLI asks again", async () => {
+  const page = fs.readFileSync(join(ROOT, 'docs/test/local-deployments.md'), 'utf8');
+  const [command = ''] = /^rm -rf "\$\{XDG_CACHE_HOME.*/m.exec(page) ?? [];
+  const app = oneResource(needing(SNS));
+  await runCli(['deploy', app, '--install-sdk']);
+
+  execSync(command, { env: process.env });
+
+  expect(listFiles(caches)).toEqual(['cdk-custom-resource-kit']);
+  expect(await runCli(['deploy', app], 'n')).toMatchObject({ questions: 1 });
 });
 
 test('LocalCloudFormation does not use the cache', async () => {

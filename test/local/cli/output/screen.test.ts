@@ -35,3 +35,17 @@ test('a progress line never wraps, and moves no cursor', () => {
 test('a terminal of unknown width is assumed to have 80 columns', () => {
   expect(written(true, 0, (screen) => screen.showStatus('x'.repeat(100)))).toEqual([`${CLEAR}${'x'.repeat(79)}`]);
 });
+
+test('while a question waits, output and progress are held back, and the output follows the reply', async () => {
+  const written: string[] = [];
+  const screen = new Screen({ isTTY: true, write: (text) => written.push(text) });
+
+  await screen.holdWhile(async () => {
+    screen.write('event\n');
+    screen.showStatus('waiting');
+    written.push('reply');
+    return 'y';
+  });
+
+  expect(written).toEqual(['reply', 'event\n']);
+});

@@ -22,7 +22,7 @@ const NPM_OPTIONS = [
   '--fetch-retry-mintimeout=1000',
 ];
 
-const ERROR_LINE = /^(?:npm (?:error|ERR!) |ERROR: ).+|^.*No module named.*/gm;
+const ERROR_LINE = /^(?:npm (?:error|ERR!) |ERROR: ).+/gm;
 const MAX_ERROR_LINES = 3;
 
 /**
@@ -85,7 +85,13 @@ export async function installWithPip(python: string, name: string, folder: strin
   // Both settings keep packages out of the system's Python, which `--target` does as well. With them, pip would fail.
   const env = { ...process.env, PIP_REQUIRE_VIRTUALENV: 'false', PIP_USER: 'false' };
   const options = ['--only-binary=:all:', '--no-input', '--disable-pip-version-check', '--target', folder];
-  await run(python, ['-m', 'pip', 'install', ...options, name], { cwd: folder, env });
+  try {
+    await run(python, ['-m', 'pip', 'install', ...options, name], { cwd: folder, env });
+  } catch (cause) {
+    // uv creates its virtual environments without pip.
+    if (!getErrorMessage(cause).includes('No module named pip')) throw cause;
+    throw new Error(`The function's Python has no pip. To add it, run: "${python}" -m ensurepip`, { cause });
+  }
 }
 
 /** npm and pip mask the credentials in their own messages. */

@@ -1,5 +1,5 @@
 /** The CLI installs boto3 with the real pip, from a folder that has a small stand-in for it. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, execSync, spawnSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PYTHON } from './support';
@@ -89,9 +89,12 @@ test("pip's settings against installing in the system's Python do not prevent it
   expect(deploy('', WITH_PIP, '--install-sdk')).toMatchObject({ status: 0, questions: 0 });
 });
 
-test('without pip, the output has that cause, and the hint', () => {
+test('without pip, the output has a command that adds it, and boto3 can then be installed', () => {
   const { status, stdout } = deploy('', WITHOUT_PIP, '--install-sdk');
+  const [, command = ''] = /Cannot install boto3: .* To add it, run: (.*)/.exec(stdout) ?? [];
+
+  execSync(command);
 
   expect(status).toBe(1);
-  expect(stdout).toMatch(/Cannot install boto3: .*No module named pip.*pip install boto3/s);
+  expect(deploy('', WITHOUT_PIP, '--install-sdk')).toMatchObject({ status: 0 });
 });

@@ -85,12 +85,13 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
   let hasVpcNotice = false;
   const places = new FailurePlaces((name) => cloudFormation.lambda.findDefinition(name));
   const layerHints = new LayerHints((name) => cloudFormation.lambda.findDefinition(name));
+  const installer = new SdkInstaller(operation, io, screen);
   const lastLines = new LastLines();
   const cloudFormation: LocalCloudFormation = await openCloudFormation(operation, io, {
     ...operation.settings,
     lambda: {
       ...operation.settings.lambda,
-      sdkCache: new SdkInstaller(operation, io, screen),
+      sdkCache: installer,
       log: (line) => {
         if (!('functionName' in line)) return reporter.log(line);
         places.observe(line);
@@ -120,8 +121,12 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     onPending: (pending) => reporter.progress.observePending(pending),
   });
   const { inspector } = cloudFormation.lambda;
+  const tick = (): void => {
+    if (installer.isBusy) reporter.progress.postponeAdvice(Date.now());
+    reporter.tick(Date.now());
+  };
   // A request that is paused at a breakpoint is not stuck.
-  const timer = inspector === undefined ? setInterval(() => reporter.tick(Date.now()), TICK_MS) : undefined;
+  const timer = inspector === undefined ? setInterval(tick, TICK_MS) : undefined;
   const { state } = operation;
   let isWorking = false;
   let isInterrupted = false;

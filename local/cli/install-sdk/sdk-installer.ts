@@ -27,6 +27,7 @@ export class SdkInstaller implements SdkCache {
   private readonly pythons = new Map<string, string>();
   /** Whether each folder is new. Functions already had the others, so it would not help to repeat a request. */
   private readonly results = new Map<string, Promise<boolean>>();
+  private unfinished = 0;
   private consent: Promise<boolean> | undefined;
 
   constructor(
@@ -37,6 +38,11 @@ export class SdkInstaller implements SdkCache {
     const names = existsSync(this.nodeRoot) ? readdirSync(this.nodeRoot).sort() : [];
     this.nodeFolders = names.map((name) => join(this.nodeRoot, name));
     for (const folder of this.nodeFolders) this.results.set(folder, Promise.resolve(false));
+  }
+
+  /** Whether a request waits for the user's reply, or for a download. */
+  get isBusy(): boolean {
+    return this.unfinished > 0;
   }
 
   addPython(executable: string, minorVersion: number): string {
@@ -66,7 +72,8 @@ export class SdkInstaller implements SdkCache {
   private async installOnce(name: string, folder: string, download: Download): Promise<boolean> {
     const result = this.results.get(folder) ?? this.fill(name, folder, download);
     this.results.set(folder, result);
-    return result;
+    this.unfinished += 1;
+    return result.finally(() => (this.unfinished -= 1));
   }
 
   private async fill(name: string, folder: string, download: Download): Promise<boolean> {

@@ -25,6 +25,7 @@ export class Progress {
   /** The resources in progress, by stack and logical ID. A map keeps them in order, oldest first. */
   private readonly waiting = new Map<string, Waiting>();
   private silentSince = 0;
+  private postponedAt = 0;
   private silenceMs = FIRST_SILENCE_MS;
 
   observe({ stackId, logicalId, type, status, timestamp, reason }: StackEvent): void {
@@ -43,6 +44,11 @@ export class Progress {
     if (waiting !== undefined) waiting.news = `pending ${JSON.stringify(pending)}`;
   }
 
+  /** Starts the wait for the advice again, because resources are waiting for the CLI itself. */
+  postponeAdvice(now: number): void {
+    this.postponedAt = now;
+  }
+
   /**
    * Returns a line such as `Thing CREATE_IN_PROGRESS for 12 s, pending "restoring" (and 2 more)`, or an empty string if
    * nothing has taken long.
@@ -50,7 +56,7 @@ export class Progress {
   formatLine(now: number): string {
     const [oldest, ...others] = [...this.waiting.values()].filter(({ since }) => now - since >= LONG_MS);
     if (oldest === undefined) return '';
-    const advice = now - oldest.since < ADVICE.afterMs ? '' : ADVICE.message;
+    const advice = now - Math.max(oldest.since, this.postponedAt) < ADVICE.afterMs ? '' : ADVICE.message;
     const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
     const end = oldest.news === undefined ? more + advice : `, ${oldest.news}${more}`;
     return `${oldest.logicalId} ${oldest.status} for ${Math.floor((now - oldest.since) / 1000)} s${end}`;

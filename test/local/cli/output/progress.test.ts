@@ -106,3 +106,14 @@ test.each<[string, readonly StackEvent[], number]>([
 ])('there is no progress line while %s', (_, events, afterMs) => {
   expect(progress(events, afterMs)).toBe('');
 });
+
+test('the time of an installation does not count towards the advice for a stuck resource', () => {
+  const progress = new Progress();
+  const ids = { stackName: 'Demo', stackId: 'id', logicalId: 'Thing', type: 'Custom::Thing' };
+  progress.observe({ ...ids, status: 'CREATE_IN_PROGRESS', timestamp: new Date(0) });
+
+  progress.postponeAdvice(20_000);
+
+  expect(progress.formatLine(34_000)).toBe('Thing CREATE_IN_PROGRESS for 34 s');
+  expect(progress.formatLine(35_000)).toContain('If it is stuck');
+});

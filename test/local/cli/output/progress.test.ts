@@ -108,12 +108,12 @@ test.each<[string, readonly StackEvent[], number]>([
 });
 
 test('the time of an installation does not count towards the advice for a stuck resource', () => {
-  const progress = new Progress();
+  const observer = new Progress();
   const ids = { stackName: 'Demo', stackId: 'id', logicalId: 'Thing', type: 'Custom::Thing' };
-  progress.observe({ ...ids, status: 'CREATE_IN_PROGRESS', timestamp: new Date(0) });
+  observer.observe({ ...ids, status: 'CREATE_IN_PROGRESS', timestamp: new Date(0) });
 
-  progress.postponeAdvice(20_000);
+  observer.postponeAdvice(20_000);
 
-  expect(progress.formatLine(34_000)).toBe('Thing CREATE_IN_PROGRESS for 34 s');
-  expect(progress.formatLine(35_000)).toContain('If it is stuck');
+  expect(observer.formatLine(34_000)).toBe('Thing CREATE_IN_PROGRESS for 34 s');
+  expect(observer.formatLine(35_000)).toContain('If it is stuck');
 });

@@ -37,15 +37,15 @@ test('a terminal of unknown width is assumed to have 80 columns', () => {
 });
 
 test('while a question waits, output and progress are held back, and the output follows the reply', async () => {
-  const written: string[] = [];
-  const screen = new Screen({ isTTY: true, write: (text) => written.push(text) });
+  const chunks: string[] = [];
+  const screen = new Screen({ isTTY: true, write: (text) => chunks.push(text) });
 
   await screen.holdWhile(async () => {
     screen.write('event\n');
     screen.showStatus('waiting');
-    written.push('reply');
+    chunks.push('reply');
     return 'y';
   });
 
-  expect(written).toEqual(['reply', 'event\n']);
+  expect(chunks).toEqual(['reply', 'event\n']);
 });

@@ -2,7 +2,7 @@
 import { exec, execFile } from 'node:child_process';
 import { existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join, resolve, sep } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { getErrorMessage, toRecord } from '../../json';
 
@@ -47,8 +47,14 @@ export async function installWithNpm(name: string, folder: string): Promise<void
 async function findProject(): Promise<string> {
   const { stdout } = await runInShell('npm prefix', { cwd: process.cwd(), env: process.env });
   // npm masks a UUID in the path as if it were a token, so only the path's depth is reliable.
-  const depth = stdout.trim().split(sep).length;
-  return process.cwd().split(sep).slice(0, depth).join(sep);
+  const depth = measureDepth(stdout.trim());
+  let folder = process.cwd();
+  while (measureDepth(folder) > depth) folder = dirname(folder);
+  return folder;
+}
+
+function measureDepth(path: string): number {
+  return dirname(path) === path ? 0 : measureDepth(dirname(path)) + 1;
 }
 
 /** Omits the variables that the package manager which has started the CLI sets by itself, and that would do harm. */
@@ -57,7 +63,7 @@ function listUsersVariables(): NodeJS.ProcessEnv {
   // npx copies this from an `.npmrc`, and `npm install` rejects it as a variable (EALLOWSCRIPTS).
   delete env.npm_config_allow_scripts;
   // Yarn 1 sets its default registry here, which would override that of an `.npmrc`.
-  if (env.npm_config_registry?.includes('yarnpkg')) delete env.npm_config_registry;
+  if (env.npm_config_registry?.includes('.yarnpkg.')) delete env.npm_config_registry;
   return env;
 }
 

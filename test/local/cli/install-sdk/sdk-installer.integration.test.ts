@@ -134,7 +134,7 @@ test("the project's settings apply in a path with a UUID, which npm masks", asyn
 });
 
 test('the variables that npx and Yarn 1 set by themselves neither fail the installation nor change its registry', async () => {
-  const yarnDefault = `http://${formatAddress(registry)}/yarnpkg/`;
+  const yarnDefault = `http://${formatAddress(registry)}/default.yarnpkg.test/`;
   Object.assign(process.env, { npm_config_allow_scripts: 'esbuild', npm_config_registry: yarnDefault });
 
   expect(await runCli(['deploy', oneResource(needing(SNS)), '--install-sdk'])).toMatchObject({ code: 0 });

@@ -96,7 +96,8 @@ export async function installWithPip(python: string, name: string, folder: strin
   } catch (cause) {
     // uv creates its virtual environments without pip.
     if (!getErrorMessage(cause).includes('No module named pip')) throw cause;
-    throw new Error(`The function's Python has no pip. To add it, run: "${python}" -m ensurepip`, { cause });
+    const fix = "Run it with -m ensurepip. For the system's Python on Debian or Ubuntu, install python3-pip.";
+    throw new Error(`${python} has no pip. ${fix}`, { cause });
   }
 }
 

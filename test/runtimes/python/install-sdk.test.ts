@@ -91,9 +91,9 @@ test("pip's settings against installing in the system's Python do not prevent it
 
 test('without pip, the output has a command that adds it, and boto3 can then be installed', () => {
   const { status, stdout } = deploy('', WITHOUT_PIP, '--install-sdk');
-  const [, command = ''] = /Cannot install boto3: .* To add it, run: (.*)/.exec(stdout) ?? [];
+  const [, python, options] = /Cannot install boto3: (.*) has no pip\. Run it with (.*?)\./.exec(stdout) ?? [];
 
-  execSync(command);
+  execSync(`"${python}" ${options}`);
 
   expect(status).toBe(1);
   expect(deploy('', WITHOUT_PIP, '--install-sdk')).toMatchObject({ status: 0 });

@@ -36,7 +36,8 @@ function findMissingName(message: string): string | undefined {
   const start = message.search(MISSING_FILE);
   if (start < 0) return undefined;
   const [, name = ''] = /^.*?'(.+?)'/.exec(message.slice(start)) ?? [];
-  return name;
+  // In a log entry of JSON, each backslash of a Windows path is doubled.
+  return name.replaceAll('\\', '');
 }
 
 function describeLayers(layers: readonly Layer[]): string {

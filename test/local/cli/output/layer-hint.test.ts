@@ -12,6 +12,7 @@ test.each([
   "Unable to import module 'index': No module named 'tools'",
   "Cannot find module '/opt/tools'",
   "ENOENT: no such file or directory, open '/opt/tools.json'",
+  "ENOENT: no such file or directory, open 'C:\\opt\\tools.json'",
   'spawn /opt/bin/tool ENOENT',
 ])('a function with layers gets the hint for the error that it has logged: %s', (error) => {
   expect(findHint(JSON.stringify({ errorMessage: error }), `${error}\n\nLogs: /aws/lambda/a`)).toContain('tools:7');

@@ -140,7 +140,7 @@ function unzip(file: string, folder: string, prefix: string): void {
     const name = archive.toString('utf8', at + 46, nameEnd);
     const path = join(folder, name);
     if (!path.startsWith(join(folder, sep))) throw new Error(`The entry "${name}" points outside the archive.`);
-    if (name.startsWith(prefix)) writeEntry(archive, at, path, name.endsWith('/'));
+    if (path.startsWith(join(folder, prefix))) writeEntry(archive, at, path, name.endsWith('/'));
     at = nameEnd + archive.readUInt16LE(at + 30) + archive.readUInt16LE(at + 32);
   }
 }

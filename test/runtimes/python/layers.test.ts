@@ -53,7 +53,7 @@ test.each(['python', 'python/lib/python3.13/site-packages'])(
 test('of an archive, only the folder with modules is unpacked', async () => {
   const archive = join(temporaryFolder(), 'layer.zip');
   const greeting = 'import os\nWORD = " ".join(os.listdir(os.path.dirname(os.path.dirname(__file__))))';
-  writeFileSync(archive, aZip({ 'awscli/aws': '', 'python/greeting.py': greeting }));
+  writeFileSync(archive, aZip({ 'awscli/aws': '', './python/greeting.py': greeting }));
 
   expect(await deploy('greeting', archive)).toContain('Word = python\n');
 });

@@ -2,7 +2,7 @@
 import type { TemplateFile } from './convert';
 import { extractResource, isAttached, listNames, listObjects } from './extract';
 import { FUNCTION_TYPE } from './functions';
-import { AssemblyFolder, HARMLESS_TRANSFORM } from '../../cloudformation/assembly/cloud-assembly';
+import { AssemblyFolder, HARMLESS_TRANSFORM, SAM_TRANSFORM } from '../../cloudformation/assembly/cloud-assembly';
 import { isCustomResource } from '../../cloudformation/events/stack-event';
 import { createPlan, Plan } from '../../cloudformation/stack/plan';
 import { DEFAULT_ACCOUNT_ID, DEFAULT_REGION } from '../../cloudformation/stack/stack-engine';
@@ -11,8 +11,6 @@ import { CheckCommand } from '../arguments/command-line';
 
 /** It has no capitals, because templates often put it in the names of buckets. */
 export const STACK_NAME = 'template';
-
-const SAM_TRANSFORM = 'AWS::Serverless-2016-10-31';
 
 const USE_PROCESSED_TEMPLATE =
   'Check the expanded template instead, which this prints for a deployed stack: aws cloudformation get-template ' +

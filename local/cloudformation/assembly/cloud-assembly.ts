@@ -76,14 +76,28 @@ export function findStack(assembly: CloudAssembly, stackName: string | undefined
 /** Transforms that leave the resources unchanged, or that are simulated. Any other rewrites the template on AWS. */
 export const HARMLESS_TRANSFORM = /^AWS::(LanguageExtensions|SecretsManager-.*|CodeDeployBlueGreen)$/;
 
+export const SAM_TRANSFORM = 'AWS::Serverless-2016-10-31';
+
 /** @throws if the template uses a transform that only AWS can run */
 export function readTemplate({ directory, templateFile }: Pick<AssemblyStack, 'directory' | 'templateFile'>): unknown {
   const template = readJson(join(directory, templateFile));
   const transforms = isRecord(template) && template.Transform !== undefined ? [template.Transform].flat() : [];
-  const [unknown] = transforms.filter((name) => typeof name !== 'string' || !HARMLESS_TRANSFORM.test(name));
+  const needed = hasOnlyApplications(template) ? transforms.filter((name) => name !== SAM_TRANSFORM) : transforms;
+  const [unknown] = needed.filter((name) => typeof name !== 'string' || !HARMLESS_TRANSFORM.test(name));
   if (unknown === undefined) return template;
   const name = typeof unknown === 'string' ? unknown : JSON.stringify(unknown);
   throw new Error(`${templateFile}: The transform ${name} cannot run locally. Remove it, or deploy the stack to AWS.`);
+}
+
+/**
+ * Whether all of SAM's resources are applications, as aws-cdk-lib adds them to rotate a secret. SAM only turns each into
+ * a nested stack, so the other resources do not need the transform.
+ *
+ * https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/sam-specification-generated-resources-application.html
+ */
+function hasOnlyApplications(template: unknown): boolean {
+  const types = Object.values(toRecord(toRecord(template).Resources)).map((one) => String(toRecord(one).Type));
+  return types.filter((type) => type.startsWith('AWS::Serverless::')).every((type) => type.endsWith('::Application'));
 }
 
 function readJson(file: string): unknown {

@@ -43,6 +43,10 @@ export function createLocalTypes(settings: LocalTypeSettings): ReadonlyMap<strin
     ['AWS::RDS::DBCluster', DATABASE],
     ['AWS::RDS::DBInstance', DATABASE],
     ['AWS::SecretsManager::SecretTargetAttachment', SECRET_ATTACHMENT],
+    [
+      'AWS::Serverless::Application',
+      { result: async () => ({ standIn: "SAM applications, such as a secret's rotation, do not run locally." }) },
+    ],
     // Only subscriptions with the `lambda` protocol receive messages.
     [
       'AWS::SNS::Topic',

@@ -136,6 +136,33 @@ test('a template with a macro is rejected before anything changes', async () => 
   expect(stderr).toMatch(/^cdk-custom-resource-kit: .*Demo\.template\.json.*UnknownMacro.*\n$/);
 });
 
+describe('a template with the SAM transform', () => {
+  const deploy = async (Transform: readonly string[], types: readonly string[], ...options: readonly string[]) => {
+    const template = { Transform, Resources: Object.fromEntries(types.map((Type, index) => [`R${index}`, { Type }])) };
+    return runCli(['deploy', writeAssembly({ stacks: { Demo: { template } } }), ...options]);
+  };
+  const SAM = 'AWS::Serverless-2016-10-31';
+  const APPLICATION = 'AWS::Serverless::Application';
+
+  test('deploys its applications as named stand-ins, which --strict fails', async () => {
+    const { code, stdout } = await deploy([SAM], [APPLICATION, 'AWS::SQS::Queue']);
+
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/R0 .*\n +here: Using a stand-in. SAM applications/);
+    expect((await deploy([SAM], [APPLICATION], '--strict')).code).toBe(1);
+  });
+
+  test.each([
+    ['another resource of SAM', [SAM], [APPLICATION, 'AWS::Serverless::Function'], SAM],
+    ['another transform', [SAM, 'Count'], [APPLICATION], 'Count'],
+  ])('is rejected if it also has %s', async (_, transforms, types, name) => {
+    const { code, stderr } = await deploy(transforms, types);
+
+    expect(code).toBe(2);
+    expect(stderr).toContain(`The transform ${name} cannot run locally.`);
+  });
+});
+
 test('an event that is not JSON is not printed, because it may contain secrets', async () => {
   const { code, stderr } = await runCli(['invoke', anApp(), 'Demo', 'Provider', '--event', '-'], { stdin: 's3cret' });
 

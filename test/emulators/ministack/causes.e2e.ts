@@ -3,6 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseInstance } from 'aws-cdk-lib/aws-rds';
+import { oneResource } from '../../local/support/one-resource';
 import { MigrationStack } from '../../../examples/migration/stack';
 import { synthesize } from '../../examples/support';
 import { runCli } from '../../local/cli/support/run-cli';
@@ -35,4 +36,26 @@ test.each([
   } finally {
     await database.stop();
   }
+});
+
+test.each([
+  [
+    'nodejs22.x',
+    `const { EC2 } = require('@aws-sdk/client-ec2');
+exports.handler = () => new EC2().enableSnapshotBlockPublicAccess({ State: 'block-all-sharing' });`,
+  ],
+  [
+    'python3.13',
+    `from botocore.session import Session
+def handler(event, context):
+    Session().create_client("ec2").enable_snapshot_block_public_access(State="block-all-sharing")`,
+  ],
+])('in %s, an action that the engine lacks is named', async (Runtime, code) => {
+  const words = ['invoke', oneResource(code, { Runtime, MemorySize: 512 }), 'Demo', 'Handler', '--event', '-'];
+
+  const { stdout } = await runCli([...words, ...ENDPOINT, '--python', join(__dirname, '.venv/bin/python')], {
+    stdin: '{}',
+  });
+
+  expect(stdout).toMatch(/The emulator lacks an action of the service ec2\. .* --env AWS_ENDPOINT_URL_EC2=URL/);
 });

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import sys
 from importlib.machinery import ModuleSpec, PathFinder
 from types import ModuleType
@@ -25,20 +26,24 @@ def watch_responses(module: ModuleType) -> None:
 
     https://boto3.amazonaws.com/v1/documentation/api/latest/guide/events.html
     """
-    module.BUILTIN_HANDLERS.append(("before-parse", warn_of_missing_service))
+    module.BUILTIN_HANDLERS.append(("before-parse", warn_of_emulator_gap))
 
 
-def warn_of_missing_service(event_name: str, response_dict: dict, **_: object) -> None:
-    """ministack reports a service that it lacks in a form that botocore reads as an error without a message.
+def warn_of_emulator_gap(event_name: str, response_dict: dict, **_: object) -> None:
+    """ministack reports a service that it lacks in a form that botocore reads as an error without a message. Its error
+    for an action reads as if the action were misspelled.
 
     https://docs.aws.amazon.com/sdkref/latest/guide/ss-endpoints-table.html
     """
-    if response_dict["status_code"] != 400 or PHRASES["unsupportedService"].encode() not in response_dict["body"]:
+    if response_dict["status_code"] not in (400, 404):
+        return
+    gaps = [gap for gap in PHRASES["emulatorGaps"] if re.search(gap["pattern"].encode(), response_dict["body"])]
+    if not gaps:
         return
     # The event's name has the service's ID, as in `before-parse.service-catalog.ListPortfolios`.
     service = event_name.split(".")[1]
     variable = "AWS_ENDPOINT_URL_" + service.upper().replace("-", "_")
-    message = PHRASES["missingService"].format(service=service, variable=variable)
+    message = gaps[0]["message"].format(service=service, variable=variable)
     print(json.dumps({"level": "warn", "message": message}))
 
 

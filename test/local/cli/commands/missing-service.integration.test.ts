@@ -1,5 +1,5 @@
 /**
- * A call to a service that the emulator lacks. `test/emulators/ministack/first-try.e2e.ts` has ministack's own
+ * A call to a service or an action that the emulator lacks. `test/emulators/ministack/first-try.e2e.ts` has ministack's own
  * response.
  */
 import { createServer } from 'node:http';
@@ -39,6 +39,22 @@ test('the output names the service, and the variable that sends its calls elsewh
   const [, variable] = /pass --env (\w+)=URL/.exec(stdout) ?? [];
 
   expect(stdout).toContain('warning: The emulator lacks the service cloudwatch-logs.');
+  expect((await deploy(emulator, `${variable}=${await serve(200, {})}`)).code).toBe(0);
+});
+
+test.each([
+  [400, 'Unknown action: CreateLogGroup'],
+  [400, 'Unknown Cognito IDP action: SetRiskConfiguration'],
+  [400, 'Unsupported iot-data path: GET /things'],
+  [404, 'No route for POST /2020-05-31/public-key'],
+  [404, 'Unknown SES v2 path: PUT /v2/email/account'],
+])('the response %i "%s" is named as an action that the emulator lacks', async (status, message) => {
+  const emulator = `AWS_ENDPOINT_URL=${await serve(status, { __type: 'InvalidAction', message })}`;
+
+  const { stdout } = await deploy(emulator);
+  const [, variable] = /pass --env (\w+)=URL/.exec(stdout) ?? [];
+
+  expect(stdout.match(/warning: The emulator lacks an action of the service cloudwatch-logs/g)).toHaveLength(1);
   expect((await deploy(emulator, `${variable}=${await serve(200, {})}`)).code).toBe(0);
 });
 

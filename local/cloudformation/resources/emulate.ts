@@ -24,6 +24,11 @@ const SEPARATOR = '\n';
 
 const SUFFIX_LENGTH = 12;
 
+const OLD_IS_DELETED =
+  'The emulator has deleted the old resource with its data. AWS keeps it until the cleanup, so that a rollback has it.';
+const RETAINED_IS_EMPTY =
+  'The emulator has created the retained resource again, which may have deleted its data. AWS keeps that.';
+
 export interface Emulation {
   readonly request: ResourceRequest | ResourceUpdate;
   /** Whether the request is an update that needs no replacement, as far as the simulator knows. */
@@ -33,7 +38,7 @@ export interface Emulation {
 }
 
 /** The ID and the attributes are absent if the emulator has done nothing. */
-export type Emulated = Partial<Pick<Success, 'physicalId' | 'attributes' | 'standIn'>>;
+export type Emulated = Partial<Pick<Success, 'physicalId' | 'attributes' | 'standIn' | 'note'>>;
 
 /** Deploys the resource, with these outputs besides those that every deployment has. */
 type Deploy = (outputs?: Readonly<Record<string, Value>>) => Promise<Outputs>;
@@ -74,18 +79,16 @@ async function checkNameIsFree(
 }
 
 async function put(emulation: Emulation, emulator: Emulator, before: Outputs | undefined): Promise<Emulated> {
-  const { request, isInPlace } = emulation;
+  const { request } = emulation;
   const { type, properties } = request;
   const stack = emulator.getStack(request);
   const oldId = findPhysicalId(before);
   // A resource that an earlier version has created keeps its name, because another one would replace it.
   const GeneratedName = oldId === undefined ? generateName(request) : before?.GeneratedName;
-  // The emulator deletes a replaced resource at once. moto takes the policy for a change, so only a replacement has it.
-  const isRetained = 'physicalId' in request && !isInPlace && request.updateReplacePolicy === 'Retain';
   const declared = declare(type, properties, GeneratedName);
   const resource: Declaration = {
     ...(emulator.enforcesPermissions ? allowPlainHttp(declared) : declared),
-    ...(isRetained && { UpdateReplacePolicy: 'Retain' }),
+    ...(isRetained(emulation) && { UpdateReplacePolicy: 'Retain' }),
   };
   const recorded = { PhysicalId: oldId, GeneratedName, ...recordOwner(emulator, resource, before) };
   const deploy: Deploy = async (outputs) => stack.deploy(resource, { ...recorded, ...outputs });
@@ -106,10 +109,11 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
 
 /** Reads the ID and the attributes of a resource that the emulator has, and sets its tags. */
 async function complete(
-  { request, isInPlace, standInId }: Emulation,
+  emulation: Emulation,
   emulator: Emulator,
   { before, ref, deploy }: { readonly before?: Outputs; readonly ref: string; readonly deploy: Deploy },
 ): Promise<Emulated> {
+  const { request, isInPlace, standInId } = emulation;
   const { refAttribute } = getCorrection(request.type);
   const names = [...new Set([...request.attributesRead, ...(refAttribute === undefined ? [] : [refAttribute])])];
   const attributes = await readAttributes(names, deploy, emulator.url);
@@ -122,13 +126,36 @@ async function complete(
   if (names.length > 0 || physicalId !== (oldId ?? ref)) await deploy({ PhysicalId: physicalId });
   await updateTags(request, physicalId, emulator);
   const missing = request.attributesRead.filter((name) => attributes[name] === undefined);
-  const isReplaced = isInPlace && before?.Ref !== undefined && before.Ref !== ref;
+  const isReplaced = before?.Ref !== undefined && before.Ref !== ref;
   const reasons = [
-    isReplaced && `The emulator has replaced "${oldId}" with a new resource. CloudFormation may update it in place.`,
+    isReplaced &&
+      isInPlace &&
+      `The emulator has replaced "${oldId}" with a new resource. CloudFormation may update it in place.`,
     newId === undefined && "The emulator does not return the resource's ID.",
     missing.length > 0 && `The emulator does not return the attributes [${missing.join(', ')}].`,
   ];
-  return { physicalId, attributes, standIn: reasons.filter(Boolean).join(' ') || undefined };
+  const note = isReplaced ? describeLostData(emulation) : undefined;
+  return { physicalId, attributes, standIn: reasons.filter(Boolean).join(' ') || undefined, note };
+}
+
+/** The emulator deletes a replaced resource at once. moto takes the policy for a change, so only a replacement has it. */
+function isRetained({ request, isInPlace }: Emulation): boolean {
+  return 'physicalId' in request && !isInPlace && request.updateReplacePolicy === 'Retain';
+}
+
+/**
+ * After a replacement, AWS has both resources until the cleanup, and a rollback returns to the old one. The emulator
+ * can only replace the new one again, which overwrites a retained table. The note is at the step that loses the data.
+ *
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
+ */
+function describeLostData(emulation: Emulation): string | undefined {
+  const { type, phase } = emulation.request;
+  // Each new image replaces a task definition, which holds no data.
+  if (type === 'AWS::ECS::TaskDefinition') return undefined;
+  const isRollback = phase === 'rollback';
+  if (isRetained(emulation)) return isRollback ? RETAINED_IS_EMPTY : undefined;
+  return isRollback ? undefined : OLD_IS_DELETED;
 }
 
 /** Generates a name of the form `<logical ID>-<12 letters or digits>`, as CloudFormation does for a secret. */

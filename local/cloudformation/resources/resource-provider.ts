@@ -50,6 +50,8 @@ export interface Success {
   readonly noEcho: boolean;
   /** Why the thing, or part of it, is a stand-in. The event reports this, and with `strict` the resource fails. */
   readonly standIn?: string;
+  /** What has happened differently than on AWS. The event reports this, but the resource never fails for it. */
+  readonly note?: string;
 }
 
 export interface Failure {

@@ -74,7 +74,7 @@ export interface UpdateResult {
 }
 
 type Thing = Pick<ResourceState, 'physicalId' | 'createFailed' | 'attempted'> &
-  Partial<Pick<Success, 'attributes' | 'noEcho' | 'standIn'>>;
+  Partial<Pick<Success, 'attributes' | 'noEcho' | 'standIn' | 'note'>>;
 
 /** The prefix of a resource's statuses. It is `UPDATE_ROLLBACK` if the resource is rolled back without its stack. */
 export type UpdateKind = 'UPDATE' | 'UPDATE_ROLLBACK';
@@ -113,7 +113,7 @@ export class StackOperation {
       return outcome.reason;
     }
     this.resourceStatus(resource, 'CREATE_IN_PROGRESS', { physicalId, reason: 'Resource creation Initiated' });
-    this.resourceStatus(resource, 'CREATE_COMPLETE', { physicalId, reason: describeStandIn(outcome) });
+    this.resourceStatus(resource, 'CREATE_COMPLETE', { physicalId, reason: describeDifferences(outcome) });
     return undefined;
   }
 
@@ -147,7 +147,7 @@ export class StackOperation {
     this.hold(wanted, outcome);
     if (physicalId !== oldId)
       this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId, reason: this.describeReplacement(resource) });
-    this.resourceStatus(resource, 'UPDATE_COMPLETE', { physicalId, reason: describeStandIn(outcome) });
+    this.resourceStatus(resource, 'UPDATE_COMPLETE', { physicalId, reason: describeDifferences(outcome) });
     return { touched: true };
   }
 
@@ -189,7 +189,7 @@ export class StackOperation {
     const hasFailedRollback = !outcome.ok && phase === 'rollback';
     const note = hasFailedRollback ? explainSkippedDelete(thing, outcome.reason, this.events) : undefined;
     if (note !== undefined) return void this.resourceStatus(thing, 'DELETE_SKIPPED', { physicalId, reason: note });
-    const reason = outcome.ok ? describeStandIn(outcome) : outcome.reason;
+    const reason = outcome.ok ? describeDifferences(outcome) : outcome.reason;
     this.resourceStatus(thing, outcome.ok ? 'DELETE_COMPLETE' : 'DELETE_FAILED', { physicalId, reason });
     return outcome.ok ? undefined : reason;
   }
@@ -203,7 +203,10 @@ export class StackOperation {
   /** @param thing the resource's new state */
   completeUpdate(resource: PlannedResource, thing: Thing, kind: UpdateKind = 'UPDATE'): void {
     this.hold(resource, thing);
-    this.resourceStatus(resource, `${kind}_COMPLETE`, { physicalId: thing.physicalId, reason: describeStandIn(thing) });
+    this.resourceStatus(resource, `${kind}_COMPLETE`, {
+      physicalId: thing.physicalId,
+      reason: describeDifferences(thing),
+    });
   }
 
   skipDelete(thing: ResourceState): void {
@@ -276,6 +279,7 @@ export class StackOperation {
   }
 }
 
-function describeStandIn({ standIn }: Pick<Success, 'standIn'>): string | undefined {
-  return standIn && STAND_IN_PREFIX + standIn;
+function describeDifferences({ standIn, note }: Pick<Success, 'standIn' | 'note'>): string | undefined {
+  if (standIn === undefined) return note && LOCAL_PREFIX + note;
+  return STAND_IN_PREFIX + (note === undefined ? standIn : `${standIn} ${note}`);
 }

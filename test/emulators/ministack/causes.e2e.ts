@@ -2,7 +2,13 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DynamoDB } from '@aws-sdk/client-dynamodb';
+import { ListBucketsCommand } from '@aws-sdk/client-s3';
+import { CfnOutput, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import { DatabaseInstance } from 'aws-cdk-lib/aws-rds';
+import { Bucket } from 'aws-cdk-lib/aws-s3';
+import { s3 } from './support/engine';
 import { oneResource } from '../../local/support/one-resource';
 import { MigrationStack } from '../../../examples/migration/stack';
 import { synthesize } from '../../examples/support';
@@ -58,4 +64,45 @@ def handler(event, context):
   });
 
   expect(stdout).toMatch(/The emulator lacks an action of the service ec2\. .* --env AWS_ENDPOINT_URL_EC2=URL/);
+});
+
+test('the rollback of a replaced table has no rows, and one note below the replacement names the engine', async () => {
+  const state = aState();
+  const deploy = async (tableName: string, ...options: readonly string[]) => {
+    const props = { partitionKey: { name: 'id', type: AttributeType.STRING }, removalPolicy: RemovalPolicy.DESTROY };
+    const assembly = synthesize((app) => new Table(new Stack(app, 'Lost'), 'Table', { ...props, tableName }));
+    return (await runCli(['deploy', assembly, ...state, ...ENDPOINT, '--strict', ...options])).stdout;
+  };
+  const dynamoDb = new DynamoDB();
+  expect(await deploy('lost-a')).not.toContain('here:');
+  await dynamoDb.putItem({ TableName: 'lost-a', Item: { id: { S: 'first' } } });
+
+  const output = await deploy('lost-b', '--force-rollback');
+
+  expect(output).toMatch(
+    /here: The emulator has deleted the old resource with its data.*\n +replaced "lost-a" with "lost-b"/,
+  );
+  expect(output.match(/here:/g)).toHaveLength(1);
+  expect(output).toContain('the forced rollback succeeded');
+  expect((await dynamoDb.scan({ TableName: 'lost-a' })).Count).toBe(0);
+});
+
+test('after the rollback of a bucket that was given a name, the stack has the new bucket', async () => {
+  const state = aState();
+  const deploy = async (bucketName?: string, ...options: readonly string[]) => {
+    const assembly = synthesize((app) => {
+      const stack = new Stack(app, 'Named');
+      const bucket = new Bucket(stack, 'Bucket', { bucketName, removalPolicy: RemovalPolicy.DESTROY });
+      new CfnOutput(stack, 'Name', { value: bucket.bucketName });
+    });
+    return (await runCli(['deploy', assembly, ...state, ...ENDPOINT, ...options])).stdout;
+  };
+  const [, oldName] = /Named.Name = (.*)/.exec(await deploy()) ?? [];
+
+  expect(await deploy('given-name', '--force-rollback')).toContain('The emulator has deleted the old resource');
+
+  const names = (await s3.send(new ListBucketsCommand())).Buckets?.map(({ Name }) => Name);
+  expect(names).not.toContain(oldName);
+  expect(names).toContain('given-name');
+  expect((await runCli(['list', ...state])).stdout).toContain('given-name');
 });

@@ -21,12 +21,15 @@ const declare = (stackName: string, name: string) =>
   });
 
 const KEPT = { status: 'UPDATE_COMPLETE', KeyCount: 1, Count: 1, notes: [] };
-/** The engine cannot go back to a resource that it has retained. docs/internals/local-deployments.md names that. */
+/** The engine cannot go back to a resource that it has retained. */
 const ROLLED_BACK = {
   status: 'UPDATE_ROLLBACK_COMPLETE',
   KeyCount: 1,
   Count: 0,
-  notes: [expect.stringContaining('stand-in')],
+  notes: expect.arrayContaining([
+    expect.stringContaining('stand-in'),
+    expect.stringContaining('has created the retained resource again'),
+  ]),
 };
 
 test.each([

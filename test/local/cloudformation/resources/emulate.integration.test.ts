@@ -88,13 +88,26 @@ test('an update that the emulator turns into a replacement is named, and the cle
   expect([...stacks.keys()]).toEqual(['Shop-It']);
 });
 
-test.each([TABLE, 'AWS::DynamoDB::GlobalTable'])('the replacement of a renamed %s is not named', async (type) => {
-  const { deploy } = await open(replaces, { strict: true });
-  await deploy(type, { TableName: 'a' });
+test.each([TABLE, 'AWS::DynamoDB::GlobalTable'])(
+  'the replacement of a renamed %s is no stand-in, and notes the loss of its data',
+  async (type) => {
+    const { deploy } = await open(replaces, { strict: true });
+    await deploy(type, { TableName: 'a' });
 
-  const result = await deploy(type, { TableName: 'b' });
+    const result = await deploy(type, { TableName: 'b' });
 
-  expect([result.status, listNotes(result)]).toEqual(['UPDATE_COMPLETE', []]);
+    expect(result.status).toBe('UPDATE_COMPLETE');
+    expect(listNotes(result)).toEqual([expect.stringMatching(/^here: The emulator has deleted the old resource/)]);
+  },
+);
+
+test('a new revision of a task definition gets no note', async () => {
+  const { deploy } = await open(replaces);
+  await deploy('AWS::ECS::TaskDefinition', { Cpu: '256' });
+
+  const result = await deploy('AWS::ECS::TaskDefinition', { Cpu: '512' });
+
+  expect([result.outputs.Ref, listNotes(result)]).toEqual(['orders++', []]);
 });
 
 test('a resource that the emulator has rejected is created once it is corrected', async () => {

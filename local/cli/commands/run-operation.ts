@@ -35,6 +35,8 @@ import { WatchedApp } from '../watched-app';
 /** How often the progress line is updated. */
 const TICK_MS = 1000;
 
+const ROLES_NOTICE = 'Functions run with their roles, so the emulator checks their permissions.';
+
 /** A stack to work on. Only a deployment has parameters. */
 type Selected = Pick<AssemblyStack, 'stackName'> & Pick<DeployOptions, 'parameters'>;
 
@@ -118,6 +120,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       hasVpcNotice = true;
       reporter.log({ time: new Date(), message });
     },
+    onFirstRole: () => reporter.log({ time: new Date(), message: ROLES_NOTICE }),
     onPending: (pending) => reporter.progress.observePending(pending),
   });
   const { inspector } = cloudFormation.lambda;

@@ -17,9 +17,17 @@ import { parseFunctionArn } from '../../lambda/function-definition';
  */
 const MAX_SESSION_SECONDS = 43_200;
 
-/** @param warn is called once for each function that cannot assume its role */
-export function createAssumeRole(emulator: Emulator, warn: (message: string) => void): AssumeRole {
+/**
+ * @param warn is called once for each function that cannot assume its role
+ * @param onFirstRole is called once, when the first function has assumed its role
+ */
+export function createAssumeRole(
+  emulator: Emulator,
+  warn: (message: string) => void,
+  onFirstRole?: () => void,
+): AssumeRole {
   const unrestricted = new Set<string>();
+  let hasAssumedRole = false;
   return async ({ functionName, functionArn, configuration }): ReturnType<AssumeRole> => {
     const roleArn = String(configuration?.Role);
     const request = {
@@ -41,6 +49,8 @@ export function createAssumeRole(emulator: Emulator, warn: (message: string) => 
       unrestricted.add(functionArn);
       return {};
     }
+    if (!hasAssumedRole) onFirstRole?.();
+    hasAssumedRole = true;
     return {
       AWS_ACCESS_KEY_ID: accessKeyId,
       AWS_SECRET_ACCESS_KEY: readElement(response, 'SecretAccessKey') ?? '',

@@ -10,7 +10,7 @@ import { AuthorizingEngine, ROOT_CREDENTIALS } from './support/authorizing-engin
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
-import { runCli } from '../../local/cli/support/run-cli';
+import { records, runCli } from '../../local/cli/support/run-cli';
 import { EXPECT_SEAL, SEALED_NETWORK } from '../../local/support/sealed-network';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-custom-resource-kit';
 
@@ -144,12 +144,28 @@ describe.each([
   });
 });
 
+test('one line reports that functions run with their roles, and with --json it precedes the result', async () => {
+  const stack = aTenantStack(inTypeScript, (table, provider) => table.grantReadWriteData(provider));
+
+  expect((await stack.run('deploy', 10)).match(/Functions run with their roles/g)).toHaveLength(1);
+  const printed = records(await stack.run('deploy', 20, '--json'));
+  expect(printed).toContainEqual({
+    record: 'log',
+    time: expect.any(String),
+    message: expect.stringContaining('roles'),
+  });
+  expect(printed.at(-1)).toMatchObject({ record: 'result', failed: false });
+  expect(await stack.run('deploy', 20)).not.toContain('roles');
+  expect(await stack.run('deploy', 10, '--env', 'AWS_ACCESS_KEY_ID=test')).not.toContain('roles');
+});
+
 test('a function whose role the emulator lacks runs unrestricted, and the output reports that once', async () => {
   const stack = aTenantStack(inTypeScript, () => undefined, 'arn:aws:iam::000000000000:role/imported');
 
   const output = await stack.run('deploy', 10);
 
   expect(output.match(/runs unrestricted, .*: arn:aws:iam::000000000000:role\/imported/g)).toHaveLength(1);
+  expect(output).not.toContain('run with their roles');
   expect(await stack.listSeats()).toEqual(['10']);
 });
 

@@ -73,7 +73,12 @@ const HELPERS: ReadonlyMap<string, Helper> = new Map(
       property: 'Url',
       idSuffix: ':oidc-provider/issuer.invalid',
     },
-    'Custom::CDKBucketDeployment': { ...BUCKET, property: 'DestinationBucketName' },
+    'Custom::CDKBucketDeployment': {
+      ...BUCKET,
+      property: 'DestinationBucketName',
+      obstacle:
+        'No files are uploaded, because that needs the AWS CLI of its layer. BucketFolder uploads them locally.',
+    },
     'Custom::CloudwatchLogResourcePolicy': { ...LOG_GROUP, property: 'Create' },
     'Custom::CrossAccountZoneDelegation': { ...HOSTED_ZONE, property: 'DelegatedZoneName' },
     'Custom::CrossRegionExportReader': { ...PARAMETER, property: 'ReaderProps' },
@@ -160,7 +165,9 @@ class HelperProvider implements ResourceProvider {
   }
 
   missingAttribute(resource: ResourceState, name: string, stack: StackIdentity): Value {
-    if (!resource.physicalId.startsWith(HELPER_STAND_IN)) return this.real.missingAttribute(resource, name, stack);
+    // Before 0.7.0, the stand-in for a `BucketDeployment` had the ID from its function's response.
+    const isStandIn = resource.physicalId.startsWith(HELPER_STAND_IN) || this.findObstacle(resource) !== undefined;
+    if (!isStandIn) return this.real.missingAttribute(resource, name, stack);
     return findRepeatedProperty(resource.properties, name) ?? `${resource.logicalId}-${name}`;
   }
 
@@ -178,8 +185,12 @@ class HelperProvider implements ResourceProvider {
     return `${HELPER_STAND_IN}${logicalId}${this.helper.idSuffix ?? ''}`;
   }
 
-  private isHelper({ properties }: ResourceRequest): boolean {
+  private isHelper({ properties }: Pick<ResourceRequest, 'properties'>): boolean {
     return properties[this.helper.property] !== undefined;
+  }
+
+  private findObstacle(resource: ResourceState): string | undefined {
+    return this.isHelper(resource) ? this.helper.obstacle : undefined;
   }
 
   private useStandIn(request: ResourceRequest | ResourceUpdate, physicalId: string, standIn: string): Outcome {

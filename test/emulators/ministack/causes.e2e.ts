@@ -3,17 +3,19 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
-import { ListBucketsCommand } from '@aws-sdk/client-s3';
-import { CfnOutput, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { ListBucketsCommand, ListObjectsV2Command } from '@aws-sdk/client-s3';
+import { CfnOutput, Fn, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import { DatabaseInstance } from 'aws-cdk-lib/aws-rds';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
+import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
 import { s3 } from './support/engine';
 import { oneResource } from '../../local/support/one-resource';
 import { MigrationStack } from '../../../examples/migration/stack';
 import { synthesize } from '../../examples/support';
 import { runCli } from '../../local/cli/support/run-cli';
 import { EmbeddedDatabase } from '../../support/fakes/embedded-database';
+import { BucketFolder } from 'cdk-custom-resource-kit';
 
 const ENDPOINT = ['--endpoint', String(process.env.AWS_ENDPOINT_URL)];
 
@@ -105,4 +107,28 @@ test('after the rollback of a bucket that was given a name, the stack has the ne
   expect(names).not.toContain(oldName);
   expect(names).toContain('given-name');
   expect((await runCli(['list', ...state])).stdout).toContain('given-name');
+});
+
+test('a BucketDeployment uploads nothing and needs no Python, and the BucketFolder that it names uploads', async () => {
+  const path = join(__dirname, '../../../examples/migration/migrations');
+  const state = aState();
+  const deploy = async (add: (stack: Stack, bucket: Bucket) => unknown) => {
+    const assembly = synthesize((app) => {
+      const stack = new Stack(app, 'Uploads');
+      add(stack, new Bucket(stack, 'Bucket', { bucketName: 'uploads' }));
+    });
+    const { stdout } = await runCli(['deploy', assembly, ...state, ...ENDPOINT, '--python', 'no-python']);
+    return { stdout, count: (await s3.send(new ListObjectsV2Command({ Bucket: 'uploads' }))).KeyCount };
+  };
+
+  const skipped = await deploy((stack, destinationBucket) => {
+    const files = new BucketDeployment(stack, 'Files', { destinationBucket, sources: [Source.asset(path)] });
+    new CfnOutput(stack, 'Key', { value: Fn.select(0, files.objectKeys) });
+    new CfnOutput(stack, 'Name', { value: files.deployedBucket.bucketName });
+  });
+
+  expect(skipped.stdout).toMatch(/No files are uploaded.* BucketFolder/);
+  expect(skipped.stdout).toMatch(/Uploads.Key = \w+\.zip\nUploads.Name = uploads\n/);
+  expect(skipped.count).toBe(0);
+  expect((await deploy((stack, bucket) => new BucketFolder(stack, 'Folder', { bucket, path }))).count).toBe(2);
 });

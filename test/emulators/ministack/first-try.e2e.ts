@@ -70,7 +70,6 @@ test('helpers without their clients are stand-ins, and run after destroy and the
   await Promise.all(commands.map(run));
   const second = await runCli('deploy');
 
-  // It needs the AWS CLI's layer.
   expect(listStandIns(second)).toEqual(['Custom::CDKBucketDeployment']);
   expect(second).not.toContain('install');
   const Bucket = findOutput(second, 'Bucket');

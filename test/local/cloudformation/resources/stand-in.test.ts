@@ -50,7 +50,7 @@ test('an attribute that repeats a property has its value, and follows its change
   expect(await deploy('v2')).toBe('v2|5432|b|Demo-It-SUFFIX000001-Endpoint');
 });
 
-test("the list attribute of a custom resource that lacks its layer is a list, as a BucketDeployment's keys are", async () => {
+test('the list attribute of a custom resource that lacks its layer is a list', async () => {
   const Reason = "[Errno 2] No such file or directory: '/opt/awscli/aws'";
   const cloud = new ScriptedCloud(() => ({ Status: 'FAILED', Reason, PhysicalResourceId: 'thing' }));
   const Code = { ZipFile: 'x' };

@@ -8,7 +8,8 @@
 import * as v from 'valibot';
 import { UNCHANGED, type SentKeptOutput } from '../../src/wire/aws-call';
 import { decodeKeptOutput, encodeKeptOutput } from '../../src/wire/aws-call-ids';
-import type { Handlers, ResourceRequest } from '../runtime';
+import type { ResourceRequest } from '../runtime';
+import type { ReadyMadeMethods } from '../runtime/ready-made';
 
 const schema: v.GenericSchema<unknown, SentKeptOutput> = v.object({
   keptOutput: v.string(),
@@ -32,8 +33,10 @@ function respond({ properties, oldProperties, log }: ResourceRequest, physicalId
   return {};
 }
 
-export const keptOutputMethods: Handlers = {
+export const keptOutputMethods: ReadyMadeMethods = {
   create: (request) => respond(request),
   update: (request) => respond(request, request.physicalResourceId),
   delete: () => {},
+  // It creates nothing, so a cancelled Create orphans nothing.
+  lacksDelete: true,
 };

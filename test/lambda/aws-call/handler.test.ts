@@ -393,3 +393,13 @@ test('rerunOn sends an unchanged onUpdate again', async () => {
 
   expect(aws.actions).toEqual(['RotateSecret', 'RotateSecret']);
 });
+
+test('the Delete of a kept output whose Create was cancelled warns of no orphan', async () => {
+  const resource = aResource({ resourceType: 'Custom::AwsCallOutput' });
+  // CloudFormation generates such an ID if a Create gets no response.
+  await resource.importThing('LocalStack-Resource-1A2B3C4D5E6F', { keptOutput: 'Arn', value: 'arn', source: 'call' });
+
+  const { logs } = succeeded(await resource.delete());
+
+  expect(JSON.stringify(logs)).not.toContain('orphaned');
+});

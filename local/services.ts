@@ -4,6 +4,7 @@ import { AwsEndpoint } from './aws-endpoint';
 import { FunctionCode } from './cloudformation/assembly/function-code';
 import { randomIds } from './cloudformation/protocol/ports';
 import { createSecondDelivery } from './cloudformation/protocol/second-delivery';
+import { watchSecondResponses } from './cloudformation/protocol/second-response';
 import { selectVariants } from './cloudformation/protocol/variants';
 import { Emulator } from './cloudformation/resources/emulator';
 import { createRegistry } from './cloudformation/resources/registry';
@@ -80,6 +81,7 @@ export async function startServices(
     openResponse: async () => remote?.openResponse() ?? store.open({ signature }),
     openHandle: () => store.open(),
     send: remote && (async (serviceToken, request) => remote.send(serviceToken, request)),
+    findSecondResponse: watchSecondResponses(lambda, store),
     deliverAgain: options.deliverTwice ? createSecondDelivery(lambda, store, longestWaitSeconds) : undefined,
     standInsOnly: options.standInsOnly === true,
     intercept: options.intercept,

@@ -28,7 +28,7 @@ export class FunctionRunner {
   /** The environments that have a process, idle or busy. */
   private readonly all = new Set<ExecutionEnvironment>();
   private readonly queue: (() => void)[] = [];
-  private running = 0;
+  private readonly running: Attempt[] = [];
   private removed = false;
   private activationMs = 0;
   /** When the function becomes active, in milliseconds since 1970. It is infinite until an event starts activation. */
@@ -53,7 +53,12 @@ export class FunctionRunner {
   }
 
   public get busy(): boolean {
-    return this.running > 0;
+    return this.running.length > 0;
+  }
+
+  /** Whether the event of a running invocation contains the string. */
+  public isHandling(id: string): boolean {
+    return this.running.some(({ payload }) => payload.includes(id));
   }
 
   /** Whether every invocation is throttled. */
@@ -101,12 +106,12 @@ export class FunctionRunner {
    * @throws if the host is closed
    */
   public async run(attempt: Attempt): Promise<AttemptReport> {
-    while (this.running >= this.concurrency()) await new Promise<void>((resolve) => this.queue.push(resolve));
-    this.running += 1;
+    while (this.running.length >= this.concurrency()) await new Promise<void>((resolve) => this.queue.push(resolve));
+    this.running.push(attempt);
     try {
       return await this.runNow(attempt);
     } finally {
-      this.running -= 1;
+      this.running.splice(this.running.indexOf(attempt), 1);
       this.queue.shift()?.();
     }
   }

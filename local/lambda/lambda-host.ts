@@ -140,8 +140,17 @@ export class LambdaHost {
    */
   public async waitWhileBusy(arn: string, mostMs: number): Promise<void> {
     const runners = this.selectRunners(arn);
-    const isBusy = (): boolean => runners.some(({ busy }) => busy);
-    for (const end = Date.now() + mostMs; isBusy() && Date.now() < end; ) await delay(10);
+    await waitWhile(() => runners.some(({ busy }) => busy), mostMs);
+  }
+
+  /**
+   * Like `waitWhileBusy`, but only for invocations whose event contains the ID.
+   *
+   * @internal
+   */
+  public async waitForEvent(arn: string, id: string, maxMs: number): Promise<void> {
+    const runners = this.selectRunners(arn);
+    await waitWhile(() => runners.some((runner) => runner.isHandling(id)), maxMs);
   }
 
   /**
@@ -313,6 +322,10 @@ export class LambdaHost {
   private assertOpen(): void {
     if (this.closing.signal.aborted) throw new Error('The Lambda host is closed.');
   }
+}
+
+async function waitWhile(isBusy: () => boolean, maxMs: number): Promise<void> {
+  for (const end = Date.now() + maxMs; isBusy() && Date.now() < end; ) await delay(10);
 }
 
 function newEvent(invokedFunctionArn: string, payload: unknown): AsyncEvent {

@@ -6,7 +6,14 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createServer as createTlsServer } from 'node:tls';
 import { createCertificate } from './certificate';
-import { PendingResponse, presignedPath, RESPONSE_HOST, SignatureVersion, StoredObject } from './pending-response';
+import {
+  PendingResponse,
+  presignedPath,
+  RESPONSE_HOST,
+  SignatureVersion,
+  StoredObject,
+  StoredPut,
+} from './pending-response';
 import {
   INCOMPLETE_BODY,
   METHOD_NOT_ALLOWED,
@@ -117,6 +124,15 @@ export class ResponseStore {
     const object = new StoredObject(url, url.includes('X-Amz-Signature') ? 'v4' : 'v2', new Date(this.now()));
     this.objects.set(toKey(url.slice(this.origin.length)), object);
     return object;
+  }
+
+  /**
+   * Lists the PUTs that a URL has accepted.
+   *
+   * @internal
+   */
+  public listPuts(url: string): readonly StoredPut[] {
+    return this.objects.get(toKey(url.slice(this.origin.length)))?.puts ?? [];
   }
 
   /** Closes every connection. It is safe to call again. Calls to `next` that are still waiting never resolve. */

@@ -3,10 +3,10 @@
  *
  * Only loading the code shows that. The handler itself has not run, so nothing was changed.
  */
-import { listHandlers } from './runnable-provider';
 import { CheckResult } from '../../check/report/result';
 import { FunctionDefinition } from '../../lambda/function-definition';
 import { LambdaHost } from '../../lambda/lambda-host';
+import { listHandlers } from '../../lambda/provider-handlers';
 import { FAILED_STEP } from '../../phrases';
 import { UsageError } from '../usage-error';
 

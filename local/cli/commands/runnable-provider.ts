@@ -11,18 +11,11 @@ import { AssemblyStack } from '../../cloudformation/assembly/cloud-assembly';
 import { InterceptedType } from '../../cloudformation/resources/registry';
 import { ResourceProvider } from '../../cloudformation/resources/resource-provider';
 import { LambdaHost } from '../../lambda/lambda-host';
+import { listHandlers } from '../../lambda/provider-handlers';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { CheckCommand } from '../arguments/command-line';
 import { loadStacks } from '../open-cloudformation';
 import { UsageError } from '../usage-error';
-
-/**
- * The variables in which aws-cdk-lib's `Provider` names its handlers. Another ARN in a function's environment may name
- * a function that it never invokes.
- *
- * https://github.com/aws/aws-cdk/blob/main/packages/aws-cdk-lib/custom-resources/lib/provider-framework/runtime/consts.ts
- */
-const HANDLER_VARIABLES = ['USER_ON_EVENT_FUNCTION_ARN', 'USER_IS_COMPLETE_FUNCTION_ARN'];
 
 const CHECK_ITS_FILE = 'If the handler is in Python, JavaScript or TypeScript, pass its file instead.';
 const CHECK_ITS_SOURCE = "Check the app or template that defines the provider, or pass the handler's file.";
@@ -79,11 +72,6 @@ function findObstacle({ token, topics }: Target, lambda: LambdaHost, hasEmulator
     if (reason !== undefined) return reason;
   }
   return undefined;
-}
-
-/** Lists the ARNs of the functions that a `Provider` invokes. Any other function has none. */
-export function listHandlers(arn: string, lambda: LambdaHost): readonly string[] {
-  return HANDLER_VARIABLES.flatMap((name) => lambda.findDefinition(arn)?.environment[name] ?? []);
 }
 
 function explainFunction(arn: string, lambda: LambdaHost): string | undefined {

@@ -21,6 +21,7 @@ import { exchange, Exchanged, ExchangeSettings } from '../protocol/exchange';
 import { describeMissingAttribute, stripBoilerplate, SERVICE_TOKEN_CHANGED } from '../protocol/messages';
 import { CustomResourceRequest, parseServiceTimeout, UnsentRequest } from '../protocol/request';
 import { compareDeliveries, DeliverAgain } from '../protocol/second-delivery';
+import { FindSecondResponse } from '../protocol/second-response';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
 import { stringifyObject } from '../template/stringify';
@@ -41,6 +42,7 @@ export interface Settled extends Exchanged {
 export interface CustomResourceSettings extends ExchangeSettings {
   /** The ARNs of functions that would have layers on AWS. */
   readonly layered?: ReadonlySet<string>;
+  readonly findSecondResponse?: FindSecondResponse;
   /** Delivers each request a second time, after its response. */
   readonly deliverAgain?: DeliverAgain;
   /** Waits until the provider's function has no running invocation, for at most `maxMs`. */
@@ -137,6 +139,9 @@ export class CustomResourceProvider implements ResourceProvider {
         request.installsNothing !== true && (await this.settings.installPackage?.(name)) === true,
       cancelled: request.cancelled,
     });
+    // This comes first, because the second delivery empties the `ResponseURL`.
+    const secondResponse = await this.settings.findSecondResponse?.(sent);
+    if (secondResponse !== undefined) request.report?.(secondResponse);
     const second = received.physicalId && (await this.settings.deliverAgain?.(sent, this.settings.send));
     const warning = second && compareDeliveries(sent, received, second);
     if (warning) request.report?.(warning);

@@ -23,6 +23,7 @@ import { FailurePlaces } from '../output/failure-places';
 import { describeUnreachedStacks } from '../output/forced-rollback';
 import { LastLines } from '../output/last-lines';
 import { LayerHints } from '../output/layer-hint';
+import { findOutputHint } from '../output/output-hint';
 import { parseHandover } from '../output/renames';
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
@@ -157,7 +158,8 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
         });
         // Save after a failure, too, so that the next command can continue from it.
         if (state !== undefined) await cloudFormation.save(state);
-        reporter.result(result, settled, layerHints.find(result.reason));
+        const outputHint = await findOutputHint(result, cloudFormation);
+        reporter.result(result, { settled, layerHint: layerHints.find(result.reason), outputHint });
         layerHints.clear();
         places.clear();
         lastLines.clear();

@@ -18,6 +18,16 @@ import { LogLine } from '../../lambda/invocation';
 import { HostMessage } from '../../lambda/lambda-host-options';
 import { findMissingPackage } from '../../lambda/runtimes/missing-packages';
 
+/** What a stack's hint depends on, besides its result. */
+interface Observed {
+  /** The `AwsCall`s that have handed over a thing or received one, by logical ID. */
+  readonly settled?: ReadonlySet<string>;
+  /** Applies if the stack has failed for a missing module or file. */
+  readonly layerHint?: string;
+  /** Is set if the stack has failed for a missing output. */
+  readonly outputHint?: string;
+}
+
 export interface Reporter {
   readonly progress: Progress;
   /** @param thrownAt where the author's code threw the error that the event reports */
@@ -25,11 +35,7 @@ export interface Reporter {
   log(line: LogLine | HostMessage): void;
   /** Prints a function's warning, if its other lines are not printed. */
   warning(line: LogLine): void;
-  /**
-   * @param settled the `AwsCall`s that have handed over a thing or received one, by logical ID
-   * @param layerHint applies if the stack has failed for a missing module or file
-   */
-  result(result: StackResult, settled?: ReadonlySet<string>, layerHint?: string): void;
+  result(result: StackResult, observed?: Observed): void;
   /**
    * Called after the last stack's result, with the events of all stacks.
    *
@@ -78,12 +84,12 @@ export class TextReporter implements Reporter {
     this.log({ ...line, message: `warning: ${line.message}` });
   }
 
-  result(result: StackResult, settled: ReadonlySet<string> = new Set(), layerHint?: string): void {
+  result(result: StackResult, observed: Observed = {}): void {
     const { stackName, status, failed, events, outputs } = result;
     this.screen.showStatus('');
     const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
     if (isUnknown) return this.screen.write(`\n${stackName} is not deployed, so there is nothing to do.\n`);
-    const hint = findHint(result, this.options, settled, layerHint);
+    const hint = findHint(result, this.options, observed);
     if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
@@ -122,8 +128,7 @@ function addPlace(reason: string, thrownAt: string): string {
 function findHint(
   result: StackResult,
   { logs, watch, state }: TextOptions,
-  settled: ReadonlySet<string>,
-  layerHint: string | undefined,
+  { settled = new Set(), layerHint, outputHint }: Observed,
 ): string | undefined {
   const { status, failed, reason = '', events } = result;
   if (isCleanForcedRollback(result)) return undefined;
@@ -136,8 +141,7 @@ function findHint(
     return (
       layerHint ?? 'As in Lambda, a function has only the files and packages in its asset, and none of your project.'
     );
-  const [, output] = /Vendor response doesn't contain (\S+) attribute/.exec(reason) ?? [];
-  if (output) return `Create and Update must both return ${output} in outputs, or in Data with a RelayProvider.`;
+  if (outputHint !== undefined) return outputHint;
   if (status === 'DELETE_FAILED') {
     return 'As on AWS, destroy runs the deployed code. To skip a resource, pass --retain-resources ID.';
   }

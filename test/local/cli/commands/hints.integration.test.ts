@@ -59,6 +59,27 @@ test('an output that the handler did not return is named, with the fix', async (
   );
 });
 
+test.each([
+  ['Custom::Lookup', true],
+  ['Custom::AWS', false],
+  ['Custom::AwsCallOutput', false],
+])('the advice about a missing output of a new or an unchanged %s is printed: %s', async (Type, hasHint) => {
+  const state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+  const Lookup = { Type, Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] } } };
+  const Queue = { Type: 'AWS::SQS::Queue', Properties: { QueueName: { 'Fn::GetAtt': ['Lookup', 'KmsKeyId'] } } };
+  const deploy = async (more: Record<string, unknown>) =>
+    (await runCli(['deploy', anApp({}, more), '--state', state])).stdout;
+
+  const created = await deploy({ Lookup, Queue });
+  await deploy({ Lookup });
+  const updated = await deploy({ Lookup, Queue });
+
+  for (const output of [created, updated]) {
+    expect(output).toContain("Vendor response doesn't contain KmsKeyId");
+    expect(output.includes('must both return')).toBe(hasHint);
+  }
+});
+
 test('a missing boto3 should be installed, not bundled', async () => {
   const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason: "No module named 'boto3'" })]);
 

@@ -1,0 +1,24 @@
+/** The hint for an attribute that the template reads, and that a custom resource's response lacks. */
+import { AWS_CALL_TYPE, KEPT_OUTPUT_TYPE } from '../../../src/wire/aws-call';
+import { DEPLOY_TASK_TYPE } from '../../../src/wire/deploy-task';
+import { StackResult } from '../../cloudformation/stack/descriptions';
+import { LocalCloudFormation } from '../../local-cloudformation';
+
+/** Matches `describeMissingAttribute` in cloudformation/protocol/messages.ts. */
+const MISSING_ATTRIBUTE = /Vendor response doesn't contain (\S+) attribute in object \S+?:stack\/([^/]+)\/[^|]+\|(\w+)/;
+
+/** The user has not written their handlers. The first is the type of an `AwsCustomResource`. */
+const READY_MADE_TYPES: readonly string[] = ['Custom::AWS', AWS_CALL_TYPE, KEPT_OUTPUT_TYPE, DEPLOY_TASK_TYPE];
+
+export async function findOutputHint(
+  { reason = '', events }: StackResult,
+  cloudFormation: LocalCloudFormation,
+): Promise<string | undefined> {
+  const [, output, stackName, logicalId = ''] = MISSING_ATTRIBUTE.exec(reason) ?? [];
+  if (output === undefined) return undefined;
+  // A resource that was rolled back has left its stack, and one that has not changed has no events.
+  const event = events.find((one) => one.stackName === stackName && one.logicalId === logicalId);
+  const { type = '' } = event ?? (await cloudFormation.stack(stackName)).resources[logicalId] ?? {};
+  if (READY_MADE_TYPES.includes(type)) return undefined;
+  return `Create and Update must both return ${output} in outputs, or in Data with a RelayProvider.`;
+}

@@ -18,6 +18,7 @@ import {
   loadStacks,
   asUsageError,
 } from '../open-cloudformation';
+import { findAccountsHint } from '../output/accounts-hint';
 import { parseDeniedAction } from '../output/denial-hint';
 import { FailurePlaces } from '../output/failure-places';
 import { describeUnreachedStacks } from '../output/forced-rollback';
@@ -177,7 +178,11 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       const earlierEvents = events.length;
       const code = await once();
       const usesRoles = cloudFormation.lambda.assumeRole !== undefined;
-      reporter.end(events.slice(earlierEvents), usesRoles ? deniedActions : undefined);
+      const ownEvents = events.slice(earlierEvents);
+      const mayCollide = code === ExitCode.FAILED && operation.command === 'deploy' && cloudFormation.hasEmulator;
+      const stacks = mayCollide ? await loadStacks(operation.assembly, operation.stack) : [];
+      const accountsHint = findAccountsHint(operation.assembly, stacks, ownEvents);
+      reporter.end(ownEvents, usesRoles ? deniedActions : undefined, accountsHint);
       deniedActions.clear();
       inspector?.reportIfUnused();
       return code;

@@ -41,7 +41,7 @@ export interface Reporter {
    *
    * @param deniedActions those in the functions' logs. It is absent unless the functions ran with their roles
    */
-  end(events: readonly StackEvent[], deniedActions?: ReadonlySet<string>): void;
+  end(events: readonly StackEvent[], deniedActions?: ReadonlySet<string>, accountsHint?: string): void;
   /** Called periodically while an operation runs. */
   tick(now: number): void;
 }
@@ -98,10 +98,11 @@ export class TextReporter implements Reporter {
     this.screen.write(`\n${stackName}: ${status}${detail === undefined ? '' : `, ${detail}`}\n`);
   }
 
-  end(events: readonly StackEvent[], deniedActions?: ReadonlySet<string>): void {
+  end(events: readonly StackEvent[], deniedActions?: ReadonlySet<string>, accountsHint?: string): void {
     const denialHint = deniedActions && findDenialHint(events, deniedActions);
     const installHint = findInstallHint(events, this.options.state !== undefined);
-    for (const hint of [denialHint, installHint]) if (hint !== undefined) this.screen.write(`\nhint: ${hint}\n`);
+    for (const hint of [accountsHint, denialHint, installHint])
+      if (hint !== undefined) this.screen.write(`\nhint: ${hint}\n`);
   }
 
   tick(now: number): void {

@@ -4,18 +4,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { ListBucketsCommand, ListObjectsV2Command } from '@aws-sdk/client-s3';
-import { CfnOutput, Fn, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import { CfnOutput, Fn, RemovalPolicy, Stack, Stage } from 'aws-cdk-lib';
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import { DatabaseInstance } from 'aws-cdk-lib/aws-rds';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
+import { AuthorizingEngine } from './support/authorizing-engine';
 import { s3 } from './support/engine';
-import { oneResource } from '../../local/support/one-resource';
 import { MigrationStack } from '../../../examples/migration/stack';
 import { synthesize } from '../../examples/support';
 import { runCli } from '../../local/cli/support/run-cli';
+import { oneResource } from '../../local/support/one-resource';
 import { EmbeddedDatabase } from '../../support/fakes/embedded-database';
-import { BucketFolder } from 'cdk-custom-resource-kit';
+import { AwsCall, BucketFolder } from 'cdk-custom-resource-kit';
 
 const ENDPOINT = ['--endpoint', String(process.env.AWS_ENDPOINT_URL)];
 
@@ -109,7 +110,7 @@ test('after the rollback of a bucket that was given a name, the stack has the ne
   expect((await runCli(['list', ...state])).stdout).toContain('given-name');
 });
 
-test('a BucketDeployment uploads nothing and needs no Python, and the BucketFolder that it names uploads', async () => {
+test('a BucketDeployment uploads nothing and needs no boto3, and the BucketFolder that it names uploads', async () => {
   const path = join(__dirname, '../../../examples/migration/migrations');
   const state = aState();
   const deploy = async (add: (stack: Stack, bucket: Bucket) => unknown) => {
@@ -117,7 +118,7 @@ test('a BucketDeployment uploads nothing and needs no Python, and the BucketFold
       const stack = new Stack(app, 'Uploads');
       add(stack, new Bucket(stack, 'Bucket', { bucketName: 'uploads' }));
     });
-    const { stdout } = await runCli(['deploy', assembly, ...state, ...ENDPOINT, '--python', 'no-python']);
+    const { stdout } = await runCli(['deploy', assembly, ...state, ...ENDPOINT]);
     return { stdout, count: (await s3.send(new ListObjectsV2Command({ Bucket: 'uploads' }))).KeyCount };
   };
 
@@ -129,6 +130,48 @@ test('a BucketDeployment uploads nothing and needs no Python, and the BucketFold
 
   expect(skipped.stdout).toMatch(/No files are uploaded.* BucketFolder/);
   expect(skipped.stdout).toMatch(/Uploads.Key = \w+\.zip\nUploads.Name = uploads\n/);
+  expect(skipped.stdout).not.toMatch(/boto3|Python/);
   expect(skipped.count).toBe(0);
   expect((await deploy((stack, bucket) => new BucketFolder(stack, 'Folder', { bucket, path }))).count).toBe(2);
+});
+
+describe('stacks of two accounts, whose calls create the same name', () => {
+  const ENVIRONMENTS = [
+    { account: '222222222222', region: 'eu-west-1' },
+    { account: '333333333333', region: 'eu-west-1' },
+  ];
+  const addSecret = (stack: Stack, Name: string) => {
+    const onCreate = { service: 'SecretsManager', action: 'createSecret', parameters: { Name, SecretString: 'dark' } };
+    return new AwsCall(stack, 'Theme', { identity: [Name], onCreate, resources: ['*'] });
+  };
+
+  test('get a hint, and the failed stage deploys from the folder that it names', async () => {
+    const assembly = synthesize((app) => {
+      for (const [index, env] of ENVIRONMENTS.entries())
+        addSecret(new Stack(new Stage(app, `Stage${index}`, { env }), 'Shop'), 'in-stages');
+    });
+
+    const { code, stdout } = await runCli(['deploy', assembly, ...aState(), ...ENDPOINT]);
+
+    expect(code).toBe(1);
+    expect(stdout.match(/222222222222, 333333333333, but share the emulator's account/g)).toHaveLength(1);
+    const [, folder = ''] = /To deploy one stage, pass (\S+) instead/.exec(stdout) ?? [];
+    const restarted = await AuthorizingEngine.start();
+    const words = ['deploy', folder, ...aState(), '--endpoint', restarted.endpoint];
+    expect((await runCli(words).finally(async () => restarted.stop())).stdout).toMatch(
+      /^Stage1-Shop: CREATE_COMPLETE/m,
+    );
+  });
+
+  test('get the hint only if the command has both, and a resource has failed in the emulator', async () => {
+    const assembly = synthesize((app) => {
+      for (const [index, env] of ENVIRONMENTS.entries()) addSecret(new Stack(app, `Plain${index}`, { env }), 'plain');
+    });
+    const deploy = async (...words: readonly string[]) => (await runCli(['deploy', assembly, ...words])).stdout;
+
+    expect(await deploy(...ENDPOINT, '--force-rollback')).not.toContain('accounts');
+    expect(await deploy(...ENDPOINT)).toContain('To deploy one stack, pass its name');
+    expect(await deploy('Plain1', ...ENDPOINT)).toMatch(/^(?![^]*accounts)[^]*ROLLBACK_COMPLETE/);
+    expect(await deploy()).toMatch(/^(?![^]*accounts)[^]*failed/);
+  });
 });

@@ -4,6 +4,7 @@ import * as check from './check-values';
 import { parseHandlerFile, parseTemplateFile } from './handler-file-options';
 import { CommandName, COMMANDS, isCommandName } from './options';
 import { ReadOptions, readOptions } from './read-options';
+import { CheckResult } from '../../check/report/result';
 import { unreachable } from '../../json';
 import { UsageError } from '../usage-error';
 
@@ -18,6 +19,8 @@ export type InvokeCommand = ReturnType<typeof parseInvoke>;
 export type CheckCommand = ReturnType<typeof parseCheck> & {
   /** Names the handler in the output, if the assembly was synthesized for its file. */
   readonly handlerTitle?: string;
+  /** Lists the hints that apply only to a handler file. */
+  readonly listOwnHints?: (result: CheckResult) => readonly string[];
 };
 
 export type CommandLine =

@@ -1,6 +1,9 @@
 /** Checks a handler file, as the only custom resource of a temporary app. */
 import { relative } from 'node:path';
 import { check } from './check';
+import { CheckResult } from '../../check/report/result';
+import { isRecord } from '../../json';
+import { InvocationRecord } from '../../lambda/invocation';
 import { CheckCommand } from '../arguments/command-line';
 import { HandlerFileOptions } from '../arguments/handler-file-options';
 import { Entry, recognizeHandler, RecognizedHandler } from '../handler-file/recognize';
@@ -20,24 +23,44 @@ const STYLE_DESCRIPTIONS: Readonly<Record<RecognizedHandler['style'], string>> =
   runtime: 'behind a ResourceProvider',
 };
 
+/** The reasons of a request that has got no response, once the function has ended or after `--timeout`. */
+const NO_RESPONSE = /ended without a response|did not receive a response/;
+
+/** A file that only mentions a library such as `cfnresponse` is taken for one that responds itself. */
+const STYLE_HINT =
+  "The handler has returned an object, and sent no response. If it runs behind aws-cdk-lib's Provider, pass --style provider.";
+
 export async function checkFile(command: CheckCommand, options: HandlerFileOptions, io: Io): Promise<ExitCode> {
   const recognized = recognizeHandler(options);
   const { settings } = command;
   const [first = {}, ...variations] = command.variations;
   const properties = Object.fromEntries(Object.entries(first).filter(([, value]) => value !== null));
   const timeoutSeconds = Math.min(settings.longestWaitSeconds ?? DEFAULT_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS);
+  const isGuessed = options.style === undefined && recognized.style === 'direct';
+  let hasReturnedObject = false;
+  const observe = ({ outcome, payload }: InvocationRecord): void => {
+    hasReturnedObject ||= outcome === 'success' && isRecord(payload);
+  };
+  const listOwnHints = (result: CheckResult): readonly string[] =>
+    isGuessed && hasReturnedObject && isCreateSilent(result) ? [STYLE_HINT] : [];
+  const lambda = { ...preferActivePython(settings.lambda), observe };
   return withTemporaryFolder(async (folder) => {
     const assembly = synthesizeApp({ ...recognized, properties, timeoutSeconds, folder });
     return check(
       {
         ...command,
         ...{ assembly, stack: STACK_NAME, resource: LOGICAL_ID, variations, handlerTitle: describe(recognized) },
+        listOwnHints,
         // The handler still calls the emulator, but the app's own resources and assets are not created there.
-        settings: { ...settings, emulator: undefined, lambda: preferActivePython(settings.lambda) },
+        settings: { ...settings, emulator: undefined, lambda },
       },
       io,
     );
   });
+}
+
+function isCreateSilent({ broken }: CheckResult): boolean {
+  return broken.some(({ rule, steps }) => rule === 'create' && steps.some((step) => NO_RESPONSE.test(step)));
 }
 
 function describe({ handler, isComplete, style }: RecognizedHandler): string {

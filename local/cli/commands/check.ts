@@ -268,7 +268,8 @@ async function checkResource(
   });
   screen.showStatus('');
   expectPackages(result, ServiceToken, cloudFormation.lambda, command.handlerFile !== undefined);
-  const hints = listHints(result, command, emulated).map((hint) => hidden.mask(hint));
+  const ownHints = command.listOwnHints?.(result) ?? [];
+  const hints = [...ownHints, ...listHints(result, command, emulated)].map((hint) => hidden.mask(hint));
   if (command.json) {
     screen.write(
       `${toMaskedJson({ record: 'result', logicalId, failed: result.verdict !== 'no-bug', ...result, hints })}\n`,

@@ -97,3 +97,35 @@ test.each([
   expect(stderr).toContain('Deleting what the check has created.');
   expect([code, readdirSync(folder)]).toEqual([130, []]);
 });
+
+describe('a file that mentions cfn-response, and sends no response', () => {
+  const writeHandler = (result: string): string =>
+    writeFiles({
+      'index.js': `
+        const fs = require('fs');
+        const { FAILED } = require('cfn-response');
+        exports.handler = async ({ RequestType, ResourceProperties: { Name, Config } }) => {
+          if (RequestType === 'Delete') fs.rmSync(process.env.FOLDER + '/' + Name, { force: true });
+          else fs.writeFileSync(process.env.FOLDER + '/' + Name, Config.Text);
+          return ${result};
+        };`,
+    });
+
+  test.each([[[]], [['--timeout', '3']]])(
+    'passes with the --style that its report names, also after %j',
+    async (words) => {
+      const file = writeHandler('{ PhysicalResourceId: Name }');
+
+      const { code, output } = await checkUpdates(file, ...words);
+      const hints = [...output.matchAll(/pass (--style) (\w+)/g)];
+
+      expect([code, hints.length]).toEqual([1, 1]);
+      expect(await checkUpdates(file, ...(hints[0]?.slice(1) ?? []))).toMatchObject({ code: 0 });
+    },
+    120_000,
+  );
+
+  test('gets no such hint if it returns nothing', async () => {
+    expect((await checkUpdates(writeHandler('undefined'))).output).not.toContain('--style');
+  }, 120_000);
+});

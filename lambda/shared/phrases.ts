@@ -23,5 +23,10 @@ export const LOG_GROUP = 'log group';
 /** Begins the reason of a Delete that has left its thing to another `AwsCall`. */
 export const THING_KEPT = 'The thing was kept';
 
+/** Ends the reason of a request whose `ResourceType` the provider does not handle. */
+export const OTHER_TYPE_FIX =
+  "Check that the resource's ServiceToken refers to the correct provider. " +
+  "If you have removed this type's handler, restore it until its resources are deleted.";
+
 /** Replaces a signed URL. */
 export const SIGNED_URL = '[signed URL]';

@@ -13,6 +13,7 @@ import { LambdaFunction } from '../in-process/call-handler';
 import { checkOptions, LocalResourceOptions } from '../in-process/options';
 import { findContractType, ProviderHandlers, toLambdaFunction } from '../in-process/provider-framework';
 import { SERVICE_TOKEN, toSentProperties } from '../in-process/raw-events';
+import { DEFAULT_RESOURCE_TYPE } from '../in-process/resource-type';
 
 /** Options for `checkHandler`. */
 export interface CheckHandlerOptions<P extends object = object>
@@ -126,7 +127,7 @@ export async function checkHandler<P extends object>(
   const invoked = toLambdaFunction(handler, 'checkHandler');
   const { examples, observe, skip = {}, require: required = [], ...further } = validate(options);
   const { ignore = [], onReport = console.info, ...settings } = further;
-  const contractType = findContractType(handler) ?? 'Custom::Resource';
+  const contractType = findContractType(handler) ?? DEFAULT_RESOURCE_TYPE;
   const { resourceType = contractType, timeout = DEFAULT_TIMEOUT_SECONDS } = settings;
   const [first, ...others] = Array.isArray(examples) ? examples.map(parseExample) : [];
   if (first === undefined) reject('examples must be a list with at least one set of properties.');

@@ -2,6 +2,7 @@
 import type { AnyContract } from '../../../src/contract';
 import { describeOutputIssues } from '../../../src/contract/outputs';
 import { skipValidation, readProperties, type ReadProperties } from '../../../src/contract/validate';
+import { OTHER_TYPE_FIX } from '../../shared/phrases';
 import { flatten, expectPlainOutputs, type Data } from '../../shared/protocol/flatten';
 import { failWith } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
@@ -78,8 +79,7 @@ export function getReplaceOn({ handlers, contract }: HandlerDefinition): Replace
 export function rejectResourceType(resourceType: string, supported: readonly string[]): never {
   failWith(
     `This provider handles ${supported.join(' and ')}, but the request's ResourceType is ${resourceType}. ` +
-      "Check that the resource's ServiceToken refers to the correct provider. " +
-      "If you have removed this type's handler, restore it until its resources are deleted.",
+      OTHER_TYPE_FIX,
   );
 }
 

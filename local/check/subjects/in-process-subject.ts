@@ -13,6 +13,7 @@ import { LambdaFunction } from '../../in-process/call-handler';
 import { InProcessFunction } from '../../in-process/in-process-function';
 import { LocalResourceOptions } from '../../in-process/options';
 import { SERVICE_TOKEN } from '../../in-process/raw-events';
+import { adviseResourceType } from '../../in-process/resource-type';
 import { toRecord } from '../../json';
 import { Activity } from '../../lambda/activity';
 import { HandlerApi } from '../report/advice';
@@ -121,7 +122,7 @@ export class InProcessSubject implements Subject {
     const printed = await copyConsole(async () => new Activity().track(call));
     const { returned, pending, logs } = this.function.invocation(request);
     outcome ??= readResponse((returned ?? pending.puts[0])?.body ?? '', request);
-    return { outcome, logs: [...logs, ...printed] };
+    return { outcome: adviseResourceType(outcome, request.ResourceType), logs: [...logs, ...printed] };
   }
 }
 

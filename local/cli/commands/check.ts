@@ -118,12 +118,17 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
     const found = await deploy(cloudFormation, { command, stack, standIns, emulated, deployed, hidden });
     // With --json, stdout holds only records.
     const onWait = (notice: string): void => void (command.json ? io.stderr : screen).write(`${notice}\n`);
+    const onRule = (rule: string): void => {
+      if (!screen.isTTY) io.stderr.write(`checking: ${rule}\n`);
+      else if (!command.json) screen.showStatus(`checking: ${rule}`);
+    };
     const surroundings = {
       cloudFormation,
       activity,
       screen,
       signal,
       onWait,
+      onRule,
       takePlace: (reason: string | undefined) => places.take(reason),
       observer,
       consent,
@@ -209,6 +214,7 @@ interface Surroundings
   readonly consent: Consent;
   readonly ownIds: readonly string[];
   readonly secrets: readonly string[];
+  readonly onRule: (rule: string) => void;
 }
 
 async function checkResource(
@@ -220,6 +226,7 @@ async function checkResource(
     screen,
     signal,
     onWait,
+    onRule,
     takePlace,
     observer,
     consent,
@@ -262,9 +269,7 @@ async function checkResource(
     required: command.required,
     ignore: command.ignore,
     signal,
-    onRule: (rule) => {
-      if (!command.json) screen.showStatus(`checking: ${rule}`);
-    },
+    onRule,
   });
   screen.showStatus('');
   expectPackages(result, ServiceToken, cloudFormation.lambda, command.handlerFile !== undefined);

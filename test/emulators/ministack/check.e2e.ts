@@ -22,7 +22,7 @@ import { findTakenName } from '../../../local/cloudformation/resources/emulated-
 import { Emulator } from '../../../local/cloudformation/resources/emulator';
 import { ValueObject } from '../../../local/cloudformation/template/value';
 import { skipAllBut } from '../../local/check/support/run';
-import { runCli } from '../../local/cli/support/run-cli';
+import { runCli, stripProgress } from '../../local/cli/support/run-cli';
 import { writeAssembly } from '../../local/support/mini-assembly';
 import { RUNS, SEED } from '../../support/fuzz';
 
@@ -143,7 +143,9 @@ test("a deployed stack's resources are unchanged after a check, which stops if i
     const { code, stderr } = await runCli(['check', app, '--endpoint', emulator, ...ONLY_SURVEY]);
 
     const meets = isSameStack || chosen.some(({ isNamed }) => isNamed);
-    expect([code, stderr]).toEqual(meets ? [2, expect.stringMatching(/\w+ \(AWS::.*\) already exists/)] : [0, '']);
+    expect([code, stripProgress(stderr)]).toEqual(
+      meets ? [2, expect.stringMatching(/\w+ \(AWS::.*\) already exists/)] : [0, ''],
+    );
     expect(await readAll()).toEqual(before);
   });
 
@@ -195,7 +197,7 @@ test('a retained bucket that the check has created and filled is deleted, so tha
   const app = createApp('Twice', { Bucket }, { Bucket: { Ref: 'Bucket' } });
   const check = async () => runCli(['check', app, '--endpoint', emulator, ...ONLY_SURVEY]);
 
-  expect([await check(), await check()]).toMatchObject(Array(2).fill({ code: 0, stderr: '' }));
+  expect([await check(), await check()]).toMatchObject(Array(2).fill({ code: 0, stderr: 'checking: create\n' }));
   await expect(s3.send(new HeadBucketCommand({ Bucket: 'checked-twice' }))).rejects.toMatchObject({ name: 'NotFound' });
 });
 
@@ -214,7 +216,7 @@ describe("aws-cdk-lib's own handlers", () => {
     const { stdout, stderr } = await run(process.execPath, command, { cwd: project }).catch(
       (error: { stdout: string; stderr: string }) => error,
     );
-    expect(stderr).toBe('');
+    expect(stripProgress(stderr)).toBe('');
     const lines = stdout.trimEnd().split('\n');
     return { headings: lines.filter((line) => /^[A-Z ]+: /.test(line)), lines };
   }

@@ -14,7 +14,7 @@ import { CfnResource } from 'aws-cdk-lib';
 import { globSync } from 'tinyglobby';
 import { RetentionStack } from '../../../examples/log-retention/stack';
 import { synthesize, withCloudFormation } from '../../examples/support';
-import { runCli } from '../../local/cli/support/run-cli';
+import { runCli, stripProgress } from '../../local/cli/support/run-cli';
 import { startMoto, type Moto } from '../../support/moto';
 import { succeeded, type LocalCloudFormation } from 'cdk-custom-resource-kit/local';
 
@@ -181,7 +181,7 @@ describe('the check', () => {
 
     const { code, stdout, stderr } = await check(build(name, 90), name);
 
-    expect(stderr).toBe('');
+    expect(stripProgress(stderr)).toBe('');
     expect(stdout).toMatch(/restored/);
     expect(stdout).not.toMatch(/warning|does not restore/i);
     expect(code).toBe(0);

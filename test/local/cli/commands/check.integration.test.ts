@@ -62,12 +62,14 @@ function createInlineApp(more: object = {}, beforeBase: object = {}): string {
 }
 
 test('an inline handler loses its thing in an Update, and does not respond to a second Delete', async () => {
-  const { code, stdout } = await runCli([
+  const { code, stdout, stderr } = await runCli([
     ...['check', createInlineApp(), 'App', 'Note', '--env', `FOLDER=${folder}`, '--delete-dependencies'],
     ...['--example', '{"Text":"changed"}', '--observe', 'cat "$FOLDER/note"', ...only('update', 'repeated-delete')],
   ]);
 
   expect(stdout).toContain('example 2: changes Text');
+  expect(stderr).toContain('checking: create\nchecking: repeated-delete\nchecking: update\n');
+  expect(stdout).not.toContain('checking:');
   expect(stdout).toMatch(/Broken rule "repeated-delete"[^]*ended without a response/);
   expect(stdout).toMatch(/Broken rule "update"[^]*is gone after the Delete for the old ID/);
   expect(stdout).toContain('Fix: The physical ID is the name of a log stream');

@@ -58,7 +58,7 @@ test.each([
   async (_, stackName) => {
     const { code, stderr } = await runCli(['check', directory, stackName, 'Cluster', '--yes', ...FEW_RULES]);
 
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+    expect({ code, stderr }).toEqual({ code: 0, stderr: 'checking: create\n' });
   },
   60_000,
 );

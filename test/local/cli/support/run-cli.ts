@@ -62,6 +62,11 @@ export async function runProcess(
   return { code, stdout, stderr };
 }
 
+/** Removes the line that `check` writes to standard error for each rule. */
+export function stripProgress(stderr: string): string {
+  return stderr.replace(/^checking: [a-z-]+\n/gm, '');
+}
+
 /** Parses the output of `--json`. */
 export function records(stdout: string): readonly Readonly<Record<string, unknown>>[] {
   return stdout

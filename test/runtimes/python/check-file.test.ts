@@ -1,5 +1,5 @@
 /** Checks Python files without an app. */
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PYTHON } from './support';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
@@ -64,6 +64,7 @@ test.each([
     const result = await checkUpdates(file, '--python', PYTHON, '--timeout', '300');
 
     expect(result).toEqual({ code: 0, output: expect.stringContaining(style), things: [] });
+    expect(readdirSync(dirname(file)).sort()).toEqual(['my-note.handler.py', 'notes.py']);
   },
   110_000,
 );

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { Template } from 'aws-cdk-lib/assertions';
-import { KEEP_BYTECODE, PYTHON, useInstallers } from './support';
+import { PYTHON, useInstallers } from './support';
 import { DatabaseUserStack, DatabaseUserStackProps } from '../../../examples/database-user-python/stack';
 import { synthesize, withCloudFormation } from '../../examples/support';
 import { runCli } from '../../local/cli/support/run-cli';
@@ -90,7 +90,7 @@ test('it passes the check', async () => {
 
   const { code, stdout, stderr } = await runCli([
     ...['check', build(), '--example', '{"connections":7}', '--example', '{"name":"other"}'],
-    ...['--observe', `${PYTHON} -S -c '${get}' "$PHYSICAL_ID"`, '--python', PYTHON, KEEP_BYTECODE],
+    ...['--observe', `${PYTHON} -S -c '${get}' "$PHYSICAL_ID"`, '--python', PYTHON],
     ...Object.entries(database.environment).flatMap(([name, value]) => ['--env', `${name}=${value}`]),
   ]).finally(async () => observer.close());
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App } from 'aws-cdk-lib';
-import { KEEP_BYTECODE, PYTHON, extractReason } from './support';
+import { PYTHON, extractReason } from './support';
 import { FeatureFlagStack, FeatureFlagStackProps } from '../../../examples/python-handler/stack';
 import { deleteEvent } from '../../../local/in-process/raw-events';
 import { LocalCloudFormation } from '../../../local/local-cloudformation';
@@ -164,7 +164,7 @@ test('it passes the check', async () => {
 
   const { code, stdout } = await runCli([
     ...['check', synthesized(), '--example', '{"Enabled":false}', '--example', '{"Name":"other"}'],
-    ...['--observe', `cat "${folder}/$PHYSICAL_ID"`, '--python', PYTHON, KEEP_BYTECODE],
+    ...['--observe', `cat "${folder}/$PHYSICAL_ID"`, '--python', PYTHON],
   ]);
 
   expect(stdout).toContain('The handler breaks no rule (13 passed, 2 skipped).');

@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
-import { KEEP_BYTECODE, PYTHON } from './support';
+import { PYTHON } from './support';
 import { OutputType, ProviderHandler, ResourceProvider, TypedCustomResource } from '../../../src';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { records, runCli } from '../../local/cli/support/run-cli';
@@ -61,7 +61,7 @@ test.each(CASES)(
 
     const { code, stdout } = await runCli([
       ...['check', synthesize(sample, root), '--python', PYTHON, '--json', '--env', `FOLDER=${things}`],
-      ...['--observe', 'cat "$FOLDER/$PHYSICAL_ID"', KEEP_BYTECODE],
+      ...['--observe', 'cat "$FOLDER/$PHYSICAL_ID"'],
       ...sample.examples.map((example) => `--example=${JSON.stringify(example)}`),
     ]);
 

@@ -1,4 +1,5 @@
 /** Packages that are installed locally, but would be missing in Lambda. */
+import { readdirSync } from 'node:fs';
 import { aPythonFunction, PYTHON } from './support';
 import { aHost } from '../../local/lambda/fixture';
 
@@ -10,6 +11,20 @@ test('another version of Python is reported once', async () => {
   for (const { functionArn } of definitions) await host.invoke(functionArn, {});
 
   expect(messages).toEqual([expect.stringMatching(/^Functions for python3\.99 are running on Python 3\.\d+\. To use/)]);
+});
+
+test.each([
+  ['the copy of its code keeps', 'v1', true],
+  ['code without a copy gets no', undefined, false],
+])("%s bytecode, and a function's own folder stays as it is", async (_, codeVersion, hasBytecode) => {
+  const { host } = aHost({ python: PYTHON });
+  const code = 'import os\ndef handler(event, context):\n    return os.path.exists(__cached__)';
+  const definition = aPythonFunction(code, { codeVersion, timeoutSeconds: 30 });
+  host.putFunction(definition);
+  const files = readdirSync(definition.codePath);
+
+  expect(await host.invoke(definition.functionArn, {})).toMatchObject({ payload: hasBytecode });
+  expect(readdirSync(definition.codePath)).toEqual(files);
 });
 
 describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (runtimeClient) => {

@@ -10,9 +10,6 @@ import { aFolder } from '../../src/support';
 /** An interpreter that has Amazon's runtime client. `run.sh` creates it. */
 export const PYTHON = process.env.TEST_PYTHON ?? 'test/runtimes/python/run.sh sets TEST_PYTHON';
 
-/** Lets a function keep the bytecode in its copy of the code. A check starts it many times, and each start would compile. */
-export const KEEP_BYTECODE = '--env=PYTHONDONTWRITEBYTECODE=';
-
 /** Builds a definition whose `index.py` is `code`. `files` adds more files, by relative path. */
 export function aPythonFunction(
   code: string,

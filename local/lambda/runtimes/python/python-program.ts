@@ -125,11 +125,11 @@ export function createPythonProgram(definition: FunctionDefinition, { python, pa
     command: executable,
     // With -c, Python looks for modules in the working directory, which is the code's folder.
     args: ['-uc', ['import runpy', ...preloads.map(script), run].join('\n'), handler],
-    // In Lambda, the code's folder is read-only. Locally it may be an asset, which must not change.
     environment: {
       // With it, the module for handlers does not wait for permissions to propagate.
       CUSTOM_RESOURCE_KIT_PROJECT: process.cwd(),
-      PYTHONDONTWRITEBYTECODE: '1',
+      // An asset must not change. Its copy may keep bytecode, which spares each further start the compilation.
+      ...(codeVersion === undefined && { PYTHONDONTWRITEBYTECODE: '1' }),
       CUSTOM_RESOURCE_KIT_PACKAGES: JSON.stringify({ ...packages, hidesPackages }),
     },
   };

@@ -9,7 +9,7 @@ export interface OptionDefinition {
    * Whether the option takes every argument up to the next option, as lists do in the AWS CLI. It is then repeatable.
    */
   readonly list?: true;
-  /** The lines of the option's description in the help. */
+  /** The lines of the option's description. help.ts has those of the commands for which it differs. */
   readonly help: readonly string[];
 }
 
@@ -74,8 +74,7 @@ export const OPTIONS = {
     value: 'SECONDS',
     help: [
       "Wait at most this long for a custom resource's response, from 1 to 3600.",
-      'Default: its ServiceTimeout, or one hour if it has none. For check, at most 300.',
-      "When you check a file, it is also the function's timeout, and defaults to 60.",
+      'Default: its ServiceTimeout, or one hour if it has none.',
     ],
   },
   strict: { help: ['Fail if a resource cannot be created locally, instead of using a stand-in.'] },
@@ -145,7 +144,7 @@ export const OPTIONS = {
   yes: {
     help: [
       'Do not ask before a check that cannot look for existing things, and do not',
-      'stop if a state file in the working directory has the resource.',
+      'stop if a local deployment in the working directory has the resource.',
     ],
   },
   handler: {
@@ -156,14 +155,15 @@ export const OPTIONS = {
     value: 'STYLE',
     help: [
       'For a handler file: direct if it responds itself, provider if it runs behind',
-      "aws-cdk-lib's Provider, or relay for a RelayProvider. Default: what its source shows.",
+      "aws-cdk-lib's Provider, or relay for a RelayProvider.",
+      'Default: what its source shows.',
     ],
   },
   'is-complete': {
     value: 'FILE:NAME',
     help: [
-      "For a handler file: Provider's isComplete handler. FILE or NAME alone also works.",
-      'Default: isComplete or is_complete in the same file, if it exists.',
+      "For a handler file: Provider's isComplete handler. FILE or NAME alone also",
+      'works. Default: isComplete or is_complete in the same file, if it exists.',
     ],
   },
   'resource-type': {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { anApp } from './support/app';
 import { runCli, runProcess } from './support/run-cli';
+import { COMMANDS } from '../../../local/cli/arguments/options';
 import { writeAssembly } from '../support/mini-assembly';
 
 const EMPTY = mkdtempSync(join(tmpdir(), 'empty-'));
@@ -213,11 +214,24 @@ describe('help', () => {
     ]);
   });
 
+  test.each([
+    ['deploy', /\bcheck\b|invoked/],
+    ['destroy', /\bcheck\b|invoked|Without it|roll|creat/],
+    ['rollback', /\bcheck\b|invoked|Without it/],
+    ['continue-update-rollback', /\bcheck\b|invoked|Without it/],
+    ['list', /\bcheck\b|invoked|Without it|failed/],
+    ['invoke', /\bcheck\b|rolled back|forgotten/],
+    ['check', /state file|invoked|rolled back/],
+  ])('for %s does not match %s, which belongs to another command', async (command, foreign) => {
+    const { stdout } = await runCli([command, '--help']);
+
+    expect(stdout).toContain('\nExit codes:\n  0  ');
+    expect(stdout).not.toMatch(foreign);
+  });
+
   test('has no line wider than 110 columns', async () => {
     const helps = await Promise.all(
-      ['deploy', 'destroy', 'continue-update-rollback', 'invoke'].map(
-        async (command) => (await runCli([command, '--help'])).stdout,
-      ),
+      Object.keys(COMMANDS).map(async (command) => (await runCli([command, '--help'])).stdout),
     );
     expect(helps.flatMap((help) => help.split('\n')).filter((line) => line.length > 110)).toEqual([]);
   });

@@ -11,6 +11,7 @@ import type { FolderProperties } from '../../../src/wire/s3';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
 import { OWN_IDS } from '../../shared/own-ids';
 import { withS3, type Deps } from '../shared/context';
+import { cleanUpInterruptedCreate } from '../shared/interrupted-create';
 import { invalidate, type InvalidationState } from '../shared/invalidation';
 import { retryTransient } from '../shared/retry-transient';
 import { StackView, type StackReader } from '../shared/stack-view';
@@ -78,7 +79,8 @@ export function createMethods(deps: FolderDeps): MethodsFor<typeof bucketFolder,
     deleteUnknown: async (request) => {
       if (!(await new StackView(request, deps).discardsNewResources())) return undefined;
       const id = request.defaultPhysicalResourceId;
-      return run(request, { id, progress: begin('delete', request, deps) }, deps);
+      const progress = begin('delete', request, deps);
+      return cleanUpInterruptedCreate(request, async () => run(request, { id, progress }, deps));
     },
     poll: async (request) => run(request, { id: request.physicalResourceId, progress: request.pending }, deps),
   };

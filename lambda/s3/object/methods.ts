@@ -8,6 +8,7 @@ import type { MethodsFor, ResourceRequest } from '../../runtime';
 import { discardBackup, locateBackup, restoreBackup } from '../shared/backup';
 import { toS3Uri, withS3, type Deps, type ObjectContext } from '../shared/context';
 import { find } from '../shared/find';
+import { cleanUpInterruptedCreate } from '../shared/interrupted-create';
 import { parseOwnership, type Takeover } from '../shared/ownership';
 import { retryTransient } from '../shared/retry-transient';
 import { StackView, type StackReader } from '../shared/stack-view';
@@ -56,7 +57,8 @@ export function createMethods(deps: ObjectDeps): Methods {
     deleteUnknown: async (request) => {
       const stack = new StackView(request, deps);
       if (!(await stack.discardsNewResources())) return;
-      await deleteObject(request, request.defaultPhysicalResourceId, stack, deps);
+      const id = request.defaultPhysicalResourceId;
+      await cleanUpInterruptedCreate(request, async () => deleteObject(request, id, stack, deps));
     },
   };
 }

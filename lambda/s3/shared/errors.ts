@@ -84,7 +84,7 @@ function describeError(error: unknown, action: string, context: S3Context): stri
 }
 
 /** S3 has several ways to report that a bucket is in another region. */
-function isInOtherRegion(error: unknown): boolean {
+export function isInOtherRegion(error: unknown): boolean {
   return (
     getStatus(error) === 301 ||
     ['AuthorizationHeaderMalformed', 'IllegalLocationConstraintException'].includes(getErrorName(error)) ||
@@ -92,7 +92,7 @@ function isInOtherRegion(error: unknown): boolean {
   );
 }
 
-function findRegion(error: unknown): string | undefined {
+export function findRegion(error: unknown): string | undefined {
   if (!(error instanceof S3ServiceException)) return undefined;
   const header = error.$response?.headers['x-amz-bucket-region'];
   return header ?? /expecting '([a-z0-9-]+)'/.exec(error.message)?.[1];

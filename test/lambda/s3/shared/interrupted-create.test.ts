@@ -10,6 +10,7 @@ const ROLLBACK = 'ROLLBACK_IN_PROGRESS';
 const inRegion = (region: string) => ({ 'x-amz-bucket-region': region });
 const REDIRECT = { status: 301, code: 'PermanentRedirect', headers: inRegion('us-west-2') };
 const WRONG_SIGNATURE = { status: 400, code: 'AuthorizationHeaderMalformed', headers: inRegion('us-west-2') };
+const DENIAL = { status: 403, code: 'AccessDenied', message: 'with an explicit deny in a resource-based policy' };
 
 /** @param pattern matches the method and the path, such as `HEAD site/web/index.html` */
 function reject(pattern: RegExp, error: S3Error): void {
@@ -55,13 +56,50 @@ describe.each([
     expect(site()).toEqual(FILES);
   });
 
-  test("deletes what an interrupted Create has written, although the assets' bucket redirects", async () => {
-    const resource = await interruptCreate();
-    reject(/ assets/, REDIRECT);
+  describe.each([
+    ['an interrupted', interruptCreate],
+    ['a completed', create],
+  ])('after %s Create that has written objects', (_name, aResource) => {
+    test.each([/ site/, /^DELETE site/])(
+      'is never skipped if %s is denied, and succeeds once allowed',
+      async (denied) => {
+        const resource = await aResource();
+        reject(denied, DENIAL);
 
-    expect(await resource.delete(ROLLBACK)).toMatchObject(SUCCESS);
-    expect(site()).toEqual({});
+        expect(await resource.delete(ROLLBACK)).toMatchObject({ Status: 'FAILED' });
+        expect(site()).toEqual(FILES);
+
+        s3.reject = () => undefined;
+
+        expect(await resource.delete('DELETE_IN_PROGRESS')).toMatchObject(SUCCESS);
+        expect(site()).toEqual({});
+      },
+    );
   });
+
+  test('gives both fixes if it is denied after an interrupted Create', async () => {
+    const resource = await interruptCreate();
+    reject(/^DELETE site/, DENIAL);
+
+    const { Reason } = await resource.delete(ROLLBACK);
+
+    expect(Reason).toContain(
+      'is denied. Allow handlerRole in the bucket policy, and check the organization and VPC endpoint policies for a ' +
+        "Deny. Or, once the stack's deletion has failed, delete it with --retain-resources and this resource's logical " +
+        'ID. That orphans any objects that its interrupted Create has written; caused by: with an explicit deny',
+    );
+  });
+
+  test.each([REDIRECT, DENIAL])(
+    "deletes the objects of an interrupted Create despite the assets' $code",
+    async (error) => {
+      const resource = await interruptCreate();
+      reject(/ assets/, error);
+
+      expect(await resource.delete(ROLLBACK)).toMatchObject(SUCCESS);
+      expect(site()).toEqual({});
+    },
+  );
 
   test('fails after a completed Create if the bucket redirects, and names its region', async () => {
     const resource = await create();

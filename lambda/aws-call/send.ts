@@ -127,7 +127,8 @@ function describeFailure(call: SentCall, error: unknown): string {
   if (!isAuthorizationError(error)) return `${describeCall(call)} failed`;
   const fix =
     call.assumedRoleArn === undefined
-      ? 'Check the ARNs in resources, or use "*" if the action has no resource-level permissions'
+      ? 'Check the ARNs in resources, or use "*" if the action has no resource-level permissions. ' +
+        "If AWS names another action, grant it to the call's grantPrincipal"
       : `Check the permissions of ${call.assumedRoleArn}`;
   return `${describeCall(call)} is denied. ${fix}`;
 }

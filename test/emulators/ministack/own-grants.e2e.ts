@@ -5,6 +5,7 @@ import { IAM } from '@aws-sdk/client-iam';
 import { S3 } from '@aws-sdk/client-s3';
 import { RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Table } from 'aws-cdk-lib/aws-dynamodb';
+import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { AuthorizingEngine, ROOT_CREDENTIALS } from './support/authorizing-engine';
 import { UserProject } from '../../docs/readme/user-project';
@@ -126,4 +127,33 @@ test('each is created, updated, rolled back, renamed and destroyed, and no call 
   expect((await iam.listRoles()).Roles).toEqual([]);
   expect((await iam.listPolicies({ Scope: 'Local' })).Policies).toEqual([]);
   expect(log.filter((line) => /unrestricted|denied|not authorized/i.test(line))).toEqual([]);
+});
+
+test('an AwsCall that is denied a second action succeeds once that is granted to its grantPrincipal', async () => {
+  const s3 = new S3({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS, forcePathStyle: true });
+  const object = { Bucket: 'archive', Key: 'report' };
+  await s3.createBucket({ Bucket: object.Bucket });
+  await s3.putObject({ ...object, Body: 'old' });
+  const synthesizeCall = (actions?: string[]): string =>
+    synthesize((app) => {
+      const call = new kit.AwsCall(new Stack(app, 'Archive'), 'Purge', {
+        // The engine does not check iam:PassRole, but this parameter requires a second action, too.
+        onCreate: { service: 'S3', action: 'deleteObject', parameters: { ...object, BypassGovernanceRetention: true } },
+        resources: ['*'],
+      });
+      if (actions) call.grantPrincipal.addToPrincipalPolicy(new PolicyStatement({ actions, resources: ['*'] }));
+    });
+
+  await withCloudFormation(synthesizeCall(), { emulator: engine.endpoint }, async (local) => {
+    const { reason = '' } = await local.deploy();
+    const [, action = ''] = /grantPrincipal.*not authorized to perform: (\S+)/.exec(reason) ?? [];
+    expect(action).toBe('s3:BypassGovernanceRetention');
+    await local.destroy();
+
+    succeeded(await local.deploy('Archive', { assembly: synthesizeCall([action]) }));
+
+    expect(await s3.listObjectsV2({ Bucket: object.Bucket })).toMatchObject({ KeyCount: 0 });
+    await local.destroy();
+  });
+  await s3.deleteBucket({ Bucket: object.Bucket });
 });

@@ -156,7 +156,10 @@ describe('a call is retried', () => {
   test('but not after an explicit deny, or for longer than a permission takes to propagate', async () => {
     aws.respond = failing(1, 'AccessDeniedException', 'with an explicit deny in a service control policy');
     const { reason } = await aResource().create({ create: secret('RotateSecret') });
-    expect(reason).toContain('secrets-manager:RotateSecret is denied. Check the ARNs in resources');
+    expect(reason).toContain(
+      'secrets-manager:RotateSecret is denied. Check the ARNs in resources, or use "*" if the action has no ' +
+        "resource-level permissions. If AWS names another action, grant it to the call's grantPrincipal",
+    );
     expect(aws.calls).toHaveLength(1);
 
     aws.respond = () => ({ error: 'AccessDeniedException' });
@@ -370,6 +373,18 @@ test('a failed onUpdate does not repeat onCreate because onRead misses the new v
 
   expect(await resource.update(describing('bad'))).toMatchObject({ status: 'FAILED', rollback: { status: 'SUCCESS' } });
   expect(aws.actions.filter((action) => action === 'CreateSecret')).toHaveLength(1);
+});
+
+test("a call that is denied to an assumed role names only that role's permissions", async () => {
+  const assumedRoleArn = 'arn:aws:iam::210987654321:role/rotate';
+  aws.respond = ({ action }) =>
+    action === 'AssumeRole'
+      ? { Credentials: { AccessKeyId: 'THEIRS', SecretAccessKey: 'secret', SessionToken: 'token' } }
+      : { error: 'AccessDeniedException' };
+
+  const { reason } = await aResource().create({ create: { ...secret('RotateSecret'), assumedRoleArn } });
+
+  expect(reason).toContain(`is denied. Check the permissions of ${assumedRoleArn};`);
 });
 
 test('ignoreErrorCodesMatching also covers a role that can no longer be assumed', async () => {

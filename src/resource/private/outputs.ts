@@ -17,14 +17,18 @@ const GETTERS: Record<OutputType, string> = {
   [OutputType.STRING_LIST]: 'getAttStringList',
 };
 
-/** Throws for a name that a response cannot contain, and for an unknown type. */
-export function checkOutputNames(where: Where, outputs: Outputs): void {
+/**
+ * Throws for a name that a response cannot contain, and for an unknown type.
+ *
+ * @param otherFix is appended to the error for a name
+ */
+export function checkOutputNames(where: Where, outputs: Outputs, otherFix = ''): void {
   for (const [name, type] of Object.entries(outputs)) {
     if (!name.split('.').every((part) => OUTPUT_NAME.test(part))) {
       throw misuse(
         where,
         `The output name ${JSON.stringify(name)} is invalid. Use letters, digits, "_" and "-", with dots between ` +
-          'nested names.',
+          `nested names.${otherFix}`,
       );
     }
     if (!Object.values(OutputType).includes(type)) {

@@ -329,6 +329,25 @@ describe('an output with *', () => {
   });
 });
 
+describe("a filter in an output's path", () => {
+  const onRead = { service: 'SecretsManager', action: 'describeSecret', resources: ['*'] };
+  const FIX = '. A path cannot have a filter. To choose an entry by name, send the call from your own handler.';
+
+  test.each(["Tags[?Key=='team'].Value", "Tags[?Key=='te*'].Value", 'Tags.[Key=team].Value'])(
+    'is rejected, and the error suggests a handler: %s',
+    (responsePath) => {
+      const call = new AwsCall(aStack(), 'Call', { onRead });
+
+      expect(() => call.getResponseField(responsePath)).toThrow(FIX);
+      expect(captureError({ onRead, outputs: { [responsePath]: OutputType.STRING } })).toContain(FIX);
+    },
+  );
+
+  test('is not suspected in an index with brackets', () => {
+    expect(captureError({ onRead, outputs: { 'Tags[0].Value': OutputType.STRING } })).not.toContain('filter');
+  });
+});
+
 describe('a list output', () => {
   function declare(responsePath: string, action = 'listSecrets'): [Stack, string[]] {
     const stack = aStack();

@@ -1,6 +1,7 @@
 /** Runs uv or pip. Both install only wheels, because a package that is compiled here may not load in Lambda. */
 import * as fs from 'fs';
 import * as path from 'path';
+import { pathToFileURL } from 'url';
 import { IConstruct } from 'constructs';
 import { parse, stringify } from 'smol-toml';
 import { chooseInstaller } from './choose-installer';
@@ -70,6 +71,9 @@ const INSTALL_UV = 'https://docs.astral.sh/uv/getting-started/installation/';
 /** Omits the project itself, whose files are deployed from `root`. */
 const EXPORT_LOCK = ['uv', 'export', '--locked', '--no-default-groups', '--no-emit-project', '--no-editable'];
 
+/** A path in that export, which may have spaces. Markers or hashes follow it. */
+const RELATIVE_WHEEL = /^\.\.?\/.*\.whl(?= |$)/gm;
+
 export function runInstaller(scope: IConstruct, installation: Installation): void {
   const { installers, requirements } = installation;
   if (installers.uv.command === undefined) checkNoNeedForUv(scope, requirements);
@@ -123,8 +127,18 @@ function exportLock(scope: IConstruct, installation: Installation, folder: strin
     `--directory=${workspace}`,
     `--project=${path.dirname(project)}`,
   ];
-  fs.writeFileSync(file, hasUvSources ? detachPylock(run(scope, installation, exportUrls), workspace) : pinned);
+  const detached = hasUvSources
+    ? detachPylock(run(scope, installation, exportUrls), workspace)
+    : detachRequirements(pinned, workspace);
+  fs.writeFileSync(file, detached);
   return file;
+}
+
+/** uv exports the paths of local wheels relative to the workspace, but the installers run in the member's folder. */
+function detachRequirements(requirements: string, workspace: string): string {
+  // If the workspace is a symbolic link, `..` is the parent of its target, where uv has found the wheel.
+  const start = fs.realpathSync(workspace);
+  return requirements.replace(RELATIVE_WHEEL, (wheel) => pathToFileURL(path.resolve(start, wheel)).href);
 }
 
 /** uv would compare `requires-python` with the local interpreter, and look for local wheels beside the exported file. */

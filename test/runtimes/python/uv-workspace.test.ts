@@ -1,0 +1,107 @@
+/** Handlers in a uv workspace, set up with the real uv as a user would. */
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { App } from 'aws-cdk-lib';
+import { buildWheel, PYTHON, useInstallers } from './support';
+import { ProviderHandler, type PythonHandlerOptions, ResourceProvider } from '../../../src';
+import { aFolder, aStack, removeTemporaryFolders, temporaryFolder } from '../../src/support';
+
+useInstallers();
+afterEach(() => void jest.restoreAllMocks());
+afterAll(removeTemporaryFolders);
+
+const WHEEL = 'shared-1-py3-none-any.whl';
+
+function runUv(cwd: string, ...args: string[]): void {
+  const env = { ...process.env, UV_PYTHON: PYTHON, UV_NO_SYNC: '1' };
+  execFileSync(join(dirname(PYTHON), 'uv'), [...args, '--quiet'], { cwd, env });
+}
+
+/** Returns the folder of a uv project, with an entry in the folder `handler`. */
+function anApp(handler = 'handler'): string {
+  const app = join(aFolder({ [join('shop', handler, 'index.py')]: 'def handler(event, context): pass' }), 'shop');
+  runUv(app, 'init', '--bare');
+  return app;
+}
+
+/** Returns the wheel's path. */
+function aWheel(folder: string, metadata?: string): string {
+  mkdirSync(folder, { recursive: true });
+  buildWheel(folder, metadata);
+  return join(folder, WHEEL);
+}
+
+/** Returns an app whose member `handler` requires a wheel by a relative path. */
+function anAppWithWheel(member: string, wheels: string, ...options: string[]): string {
+  const app = anApp(member);
+  aWheel(join(app, wheels));
+  runUv(app, 'init', '--bare', member);
+  runUv(app, 'add', '--package', 'handler', `${wheels}/${WHEEL}`, ...options);
+  return app;
+}
+
+/** Returns the staged asset. */
+function bundle(folder: string, options?: PythonHandlerOptions): string {
+  const stack = aStack();
+  const handler = ProviderHandler.fromPython(join(folder, 'index.py'), options);
+  const { handlerHash } = new ResourceProvider(stack, 'Provider', { handler });
+  return join(App.of(stack)?.outdir ?? '', `asset.${handlerHash}`);
+}
+
+const hasWheel = (asset: string): boolean => existsSync(join(asset, 'shared.py'));
+
+describe('a member gets its local wheel', () => {
+  test.each([
+    ['handler', '../dist'],
+    ['handler', '.'],
+    ['handler', 'handler/wheels'],
+    ['my functions/handler', '../my wheels'],
+  ])('with and without uv.lock, if it is in "%s" and the wheel in "%s"', (member, wheels) => {
+    const app = anAppWithWheel(member, wheels);
+    expect(hasWheel(bundle(join(app, member)))).toBe(true);
+
+    rmSync(join(app, 'uv.lock'));
+    expect(hasWheel(bundle(join(app, member)))).toBe(true);
+  });
+
+  test.each([
+    ['linux', true],
+    ['win32', false],
+  ])('only if its marker holds in Lambda: %s', (platform, isInstalled) => {
+    const app = anAppWithWheel('handler', '../dist', `--marker=sys_platform == '${platform}'`);
+
+    expect(hasWheel(bundle(join(app, 'handler')))).toBe(isInstalled);
+  });
+
+  test('if pip installs it, because only pip has links', () => {
+    const app = anAppWithWheel('handler', '../my wheels');
+    jest.replaceProperty(process, 'env', { ...process.env, PIP_FIND_LINKS: temporaryFolder() });
+
+    expect(hasWheel(bundle(join(app, 'handler')))).toBe(true);
+  });
+
+  test('through a symbolic link to the workspace', () => {
+    const link = join(temporaryFolder(), 'link');
+    symlinkSync(anAppWithWheel('handler', '../dist'), link);
+
+    expect(hasWheel(bundle(join(link, 'handler')))).toBe(true);
+  });
+});
+
+test("the workspace's root gets its local wheel", () => {
+  const app = anApp('.');
+  aWheel(join(app, '../dist'));
+  runUv(app, 'init', '--bare', 'other');
+  runUv(app, 'add', `../dist/${WHEEL}`);
+
+  expect(hasWheel(bundle(app))).toBe(true);
+});
+
+test('a locked member that requires another member is rejected, because that is source code', () => {
+  const app = anAppWithWheel('handler', '../dist');
+  runUv(app, 'init', '--bare', 'common');
+  runUv(app, 'add', '--package', 'handler', 'common');
+
+  expect(() => bundle(join(app, 'handler'))).toThrow('requires "./common", which is source code');
+});

@@ -13,6 +13,7 @@ export interface UvSource {
   readonly file: string;
   /** It is empty for a path, a repository or a URL. */
   readonly indexes: readonly PackageIndex[];
+  readonly isPath: boolean;
 }
 
 /** Lists the sources of the packages in `names`. For each package, the nearest file counts. */
@@ -22,7 +23,12 @@ export function listUvSources(folder: string, names: readonly string[]): UvSourc
     Object.entries(readToml(file, 'tool', 'uv', 'sources'))
       .map(([name, value]) => ({ name: normalizeName(name), value }))
       .filter(({ name }) => names.includes(name))
-      .map(({ name, value }) => ({ name, file, indexes: findAssignedIndexes(value, files.slice(position)) })),
+      .map(({ name, value }) => ({
+        name,
+        file,
+        indexes: findAssignedIndexes(value, files.slice(position)),
+        isPath: listTables(value).some((source) => 'path' in source),
+      })),
   );
   return sources.filter(({ name, file }) => sources.find((source) => source.name === name)?.file === file);
 }

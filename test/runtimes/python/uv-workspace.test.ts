@@ -1,7 +1,7 @@
 /** Handlers in a uv workspace, set up with the real uv as a user would. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { App } from 'aws-cdk-lib';
 import { buildWheel, PYTHON, useInstallers } from './support';
 import { ProviderHandler, type PythonHandlerOptions, ResourceProvider } from '../../../src';
@@ -104,4 +104,18 @@ test('a locked member that requires another member is rejected, because that is 
   runUv(app, 'add', '--package', 'handler', 'common');
 
   expect(() => bundle(join(app, 'handler'))).toThrow('requires "./common", which is source code');
+});
+
+test("without uv.lock, the asset follows the content of a wheel whose path only the workspace's root has", () => {
+  const [first, second] = ['first', 'second'].map((summary) => {
+    const app = anApp();
+    aWheel(join(app, 'dist'), `Summary: ${summary}\n`);
+    runUv(app, 'add', `dist/${WHEEL}`);
+    runUv(app, 'init', '--bare', 'handler');
+    runUv(app, 'add', '--package', 'handler', 'shared');
+    rmSync(join(app, 'uv.lock'));
+    return basename(bundle(join(app, 'handler')));
+  });
+
+  expect(second).not.toBe(first);
 });

@@ -225,7 +225,12 @@ function explainFailure(output: string, { installers, requirements, platform }: 
       requirements.format === 'requirements'
         ? `If they are from a private index, set ${variable} to its URL. Otherwise, lock`
         : 'Lock';
-    return ` The index has other files than those that were locked. ${advice} the versions again, with the same index.`;
+    // Without the option, uv keeps the locked hash of a wheel whose name has not changed.
+    const wheelFix =
+      requirements.format === 'lockedProject' && requirements.hasLocalPackages
+        ? ' If a local wheel has changed, run: uv lock --upgrade-package NAME'
+        : '';
+    return ` The index has other files than those that were locked. ${advice} the versions again, with the same index.${wheelFix}`;
   }
   if (!NO_WHEEL.test(output)) return '';
   // pip reports an index that denies access as one without the package.

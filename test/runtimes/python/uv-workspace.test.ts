@@ -1,6 +1,6 @@
 /** Handlers in a uv workspace, set up with the real uv as a user would. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { App } from 'aws-cdk-lib';
 import { buildWheel, PYTHON, useInstallers } from './support';
@@ -118,4 +118,17 @@ test("without uv.lock, the asset follows the content of a wheel whose path only 
   });
 
   expect(second).not.toBe(first);
+});
+
+test("with uv.lock, a changed wheel is rejected, and the asset follows it after the error's command", () => {
+  const app = anAppWithWheel('handler', '../dist');
+
+  aWheel(join(app, '../dist'), 'Summary: changed\n');
+  expect(() => bundle(join(app, 'handler'))).toThrow(
+    'If a local wheel has changed, run: uv lock --upgrade-package NAME',
+  );
+
+  runUv(app, 'lock', '--upgrade-package', 'shared');
+  const metadata = join(bundle(join(app, 'handler')), 'shared-1.dist-info/METADATA');
+  expect(readFileSync(metadata, 'utf8')).toContain('changed');
 });

@@ -42,8 +42,9 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
 
   test('a warning names the locally installed package, but not its dependencies', async () => {
     expect(await collectWarnings('requests')).toEqual([
-      "requests is not in the function's code. Unless a layer provides it, add it to the handler's " +
-        'requirements.txt, and use ProviderHandler.fromPython.',
+      "requests is not in the function's code. Unless a layer provides it, use ProviderHandler.fromPython, and add " +
+        "it to the handler's requirements.txt. " +
+        'With uv and a folder named "handler", instead run uv init --bare handler, and uv add --package handler NAME.',
     ]);
   });
 

@@ -132,3 +132,33 @@ test("with uv.lock, a changed wheel is rejected, and the asset follows it after 
   const metadata = join(bundle(join(app, 'handler')), 'shared-1.dist-info/METADATA');
   expect(readFileSync(metadata, 'utf8')).toContain('changed');
 });
+
+test("after uv add in the app, the error's commands give the handler the package", () => {
+  const app = anApp();
+  const handler = join(app, 'handler');
+  const wheel = aWheel(join(app, 'dist'));
+  runUv(app, 'add', wheel, aStandInForCdk());
+  expect(() => bundle(handler, { requirements: join(app, 'pyproject.toml') })).toThrow(
+    'In a uv project, if that folder is "handler", run "uv init --bare handler" and "uv add --package handler NAME" ' +
+      'instead, and set requirements to "handler/pyproject.toml".',
+  );
+
+  runUv(app, 'init', '--bare', 'handler');
+  runUv(app, 'add', '--package', 'handler', wheel);
+
+  expect(hasWheel(bundle(handler, { requirements: join(handler, 'pyproject.toml') }))).toBe(true);
+  expect(hasWheel(bundle(handler))).toBe(true);
+});
+
+/** Returns the path of a wheel with the CDK's module, which is too large to download for a test. */
+function aStandInForCdk(): string {
+  const file = join(temporaryFolder(), 'aws_cdk_lib-2-py3-none-any.whl');
+  const contents = aFolder({
+    'aws_cdk/__init__.py': '',
+    'aws_cdk_lib-2.dist-info/METADATA': 'Metadata-Version: 2.1\nName: aws-cdk-lib\nVersion: 2\n',
+    'aws_cdk_lib-2.dist-info/WHEEL': 'Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n',
+    'aws_cdk_lib-2.dist-info/RECORD': '',
+  });
+  execFileSync(PYTHON, ['-m', 'zipfile', '-c', file, 'aws_cdk', 'aws_cdk_lib-2.dist-info'], { cwd: contents });
+  return file;
+}

@@ -17,7 +17,10 @@ CODE = os.getcwd() + os.sep
 # See PythonSetup in python-program.ts.
 SETTINGS = json.loads(os.environ.pop("CUSTOM_RESOURCE_KIT_PACKAGES"))
 PHRASES = json.loads(os.environ["CUSTOM_RESOURCE_KIT_PHRASES"])
-FIX = "Unless a layer provides it, add it to the handler's requirements.txt, and use ProviderHandler.fromPython."
+FIX = (
+    "Unless a layer provides it, use ProviderHandler.fromPython, and add it to the handler's requirements.txt. "
+    'With uv and a folder named "handler", instead run uv init --bare handler, and uv add --package handler NAME.'
+)
 
 
 def list_layer_folders() -> "list[str]":

@@ -1,5 +1,16 @@
 /** The words by which the CLI and the check recognize the simulator's own messages, which reach them only as strings. */
 
+/** Each of ministack's services has its own words for an action that it lacks. */
+const MISSING_ACTION_PATTERNS = [
+  // Such as "Unknown EC2 action: ". DynamoDB's "Unsupported operation: " is about a statement of PartiQL.
+  String.raw`(Unknown|Unsupported(?! operation: )) ([\w-]+ ){0,3}(action|operation|path|route|endpoint|request): `,
+  'No route for [A-Z]+ /',
+  String.raw`operation not implemented: |Operation '\w+' (is )?not implemented`,
+  String.raw`The action \w+ is not valid for this endpoint`,
+  // Lambda takes the path of an unknown action for a function's name.
+  String.raw`Function not found: /\d{4}-`,
+];
+
 const USE_OWN_SERVER = "To send that service's calls to a server of yours, pass --env {variable}=URL.";
 
 /** The scripts in a function's process read these from `CUSTOM_RESOURCE_KIT_PHRASES`. */
@@ -11,8 +22,7 @@ export const PROCESS_PHRASES = {
   emulatorGaps: [
     { pattern: 'Unsupported service: ', message: `The emulator lacks the service {service}. ${USE_OWN_SERVER}` },
     {
-      // Each of its services has its own words, such as "Unknown EC2 action: " or "Unsupported IoT path: ".
-      pattern: String.raw`(Unknown|Unsupported) ([\w-]+ ){0,3}(action|operation|path|route|endpoint|request): |No route for [A-Z]+ /|operation not implemented: `,
+      pattern: MISSING_ACTION_PATTERNS.join('|'),
       message: `The emulator lacks an action of the service {service}. ${USE_OWN_SERVER}`,
     },
   ],

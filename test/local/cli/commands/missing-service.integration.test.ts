@@ -47,6 +47,9 @@ test.each([
   [400, 'Unknown Cognito IDP action: SetRiskConfiguration'],
   [400, 'Unsupported iot-data path: GET /things'],
   [404, 'No route for POST /2020-05-31/public-key'],
+  [400, "Operation 'EnableAWSServiceAccess' not implemented"],
+  [400, 'The action StartMessageMoveTask is not valid for this endpoint.'],
+  [404, 'Function not found: /2021-07-20/functions/shop/runtime-management-config'],
   [404, 'Unknown SES v2 path: PUT /v2/email/account'],
 ])('the response %i "%s" is named as an action that the emulator lacks', async (status, message) => {
   const emulator = `AWS_ENDPOINT_URL=${await serve(status, { __type: 'InvalidAction', message })}`;
@@ -58,11 +61,15 @@ test.each([
   expect((await deploy(emulator, `${variable}=${await serve(200, {})}`)).code).toBe(0);
 });
 
-test("another error of the service reaches the function whole, and is not the emulator's", async () => {
-  const emulator = await serve(400, { __type: 'InvalidParameterException', message: 'The name is too long.' });
+test.each([
+  'The name is too long.',
+  'Unsupported operation: Inserting multiple items in a single statement is not supported',
+  'Function not found: arn:aws:lambda:us-east-1:000000000000:function:shop',
+])(`the error "%s" reaches the function whole, and is not the emulator's`, async (message) => {
+  const emulator = await serve(400, { __type: 'InvalidParameterException', message });
 
   const { stdout } = await deploy(`AWS_ENDPOINT_URL=${emulator}`);
 
-  expect(stdout).toContain('The name is too long.');
+  expect(stdout).toContain(message);
   expect(stdout).not.toContain('emulator');
 });

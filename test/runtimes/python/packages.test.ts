@@ -44,7 +44,8 @@ describe.each(['aws-lambda-ric', 'bootstrap'] as const)('functions run by %s', (
     expect(await collectWarnings('requests')).toEqual([
       "requests is not in the function's code. Unless a layer provides it, use ProviderHandler.fromPython, and add " +
         "it to the handler's requirements.txt. " +
-        'With uv and a folder named "handler", instead run uv init --bare handler, and uv add --package handler NAME.',
+        'In a uv project, if the folder is "handler" and lacks that file, instead run uv init --bare handler, and ' +
+        'uv add --package handler NAME.',
     ]);
   });
 

@@ -19,7 +19,8 @@ SETTINGS = json.loads(os.environ.pop("CUSTOM_RESOURCE_KIT_PACKAGES"))
 PHRASES = json.loads(os.environ["CUSTOM_RESOURCE_KIT_PHRASES"])
 FIX = (
     "Unless a layer provides it, use ProviderHandler.fromPython, and add it to the handler's requirements.txt. "
-    'With uv and a folder named "handler", instead run uv init --bare handler, and uv add --package handler NAME.'
+    'In a uv project, if the folder is "handler" and lacks that file, instead run uv init --bare handler, and '
+    "uv add --package handler NAME."
 )
 
 

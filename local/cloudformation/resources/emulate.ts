@@ -13,6 +13,7 @@ import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
 import { allowPlainHttp, correctValue, declare, getCorrection } from './emulator-differences';
 import { Declaration, deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
+import { describeLostData } from './lost-data';
 import { arn, findGivenName } from './names';
 import { ResourceRequest, ResourceUpdate, Success } from './resource-provider';
 import { describeOtherOwner, findOtherOwner, findOwnerOfName, recordOwner } from './state-file-owner';
@@ -23,11 +24,6 @@ import { isList, toMembers, Value, ValueObject } from '../template/value';
 const SEPARATOR = '\n';
 
 const SUFFIX_LENGTH = 12;
-
-const OLD_IS_DELETED =
-  'The emulator has deleted the old resource with its data. AWS keeps it until the cleanup, so that a rollback has it.';
-const RETAINED_IS_EMPTY =
-  'The emulator has created the retained resource again, which may have deleted its data. AWS keeps that.';
 
 export interface Emulation {
   readonly request: ResourceRequest | ResourceUpdate;
@@ -134,28 +130,13 @@ async function complete(
     newId === undefined && "The emulator does not return the resource's ID.",
     missing.length > 0 && `The emulator does not return the attributes [${missing.join(', ')}].`,
   ];
-  const note = isReplaced ? describeLostData(emulation) : undefined;
+  const note = isReplaced ? describeLostData(request, isRetained(emulation)) : undefined;
   return { physicalId, attributes, standIn: reasons.filter(Boolean).join(' ') || undefined, note };
 }
 
 /** The emulator deletes a replaced resource at once. moto takes the policy for a change, so only a replacement has it. */
 function isRetained({ request, isInPlace }: Emulation): boolean {
   return 'physicalId' in request && !isInPlace && request.updateReplacePolicy === 'Retain';
-}
-
-/**
- * After a replacement, AWS has both resources until the cleanup, and a rollback returns to the old one. The emulator
- * can only replace the new one again, which overwrites a retained table. The note is at the step that loses the data.
- *
- * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
- */
-function describeLostData(emulation: Emulation): string | undefined {
-  const { type, phase } = emulation.request;
-  // Each new image replaces a task definition, which holds no data.
-  if (type === 'AWS::ECS::TaskDefinition') return undefined;
-  const isRollback = phase === 'rollback';
-  if (isRetained(emulation)) return isRollback ? RETAINED_IS_EMPTY : undefined;
-  return isRollback ? undefined : OLD_IS_DELETED;
 }
 
 /** Generates a name of the form `<logical ID>-<12 letters or digits>`, as CloudFormation does for a secret. */

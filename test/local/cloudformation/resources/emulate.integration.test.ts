@@ -101,14 +101,17 @@ test.each([TABLE, 'AWS::DynamoDB::GlobalTable'])(
   },
 );
 
-test('a new revision of a task definition gets no note', async () => {
-  const { deploy } = await open(replaces);
-  await deploy('AWS::ECS::TaskDefinition', { Cpu: '256' });
+test.each(['AWS::ECS::TaskDefinition', 'AWS::IAM::Role'])(
+  'a replaced %s has no data, and gets no note',
+  async (type) => {
+    const { deploy } = await open(replaces);
+    await deploy(type, { Name: 'a' });
 
-  const result = await deploy('AWS::ECS::TaskDefinition', { Cpu: '512' });
+    const result = await deploy(type, { Name: 'b' });
 
-  expect([result.outputs.Ref, listNotes(result)]).toEqual(['orders++', []]);
-});
+    expect([result.outputs.Ref, listNotes(result)]).toEqual(['orders++', []]);
+  },
+);
 
 test('a resource that the emulator has rejected is created once it is corrected', async () => {
   const { deploy } = await open(({ Properties }, _, before) => {

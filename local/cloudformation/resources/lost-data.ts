@@ -1,0 +1,25 @@
+/**
+ * The note for a replacement in the emulator. AWS has both resources until the cleanup, and a rollback returns to the old
+ * one. The emulator deletes the old one at once, and its rollback is another replacement, which overwrites a retained one.
+ *
+ * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
+ */
+import { ResourceRequest } from './resource-provider';
+
+/** The types that hold data which no template has. A role or a task definition is created again as it was. */
+const HOLDS_DATA = new RegExp(
+  '::(Bucket|Table|GlobalTable|Queue|Stream|LogGroup|Repository|UserPool|Secret|Parameter|Key|HostedZone|' +
+    'DBInstance|DBCluster|Database|Domain|FileSystem)$',
+);
+
+const OLD_IS_DELETED =
+  'The emulator has deleted the old resource with its data. AWS keeps it at least until the cleanup, for a rollback.';
+const RETAINED_IS_EMPTY =
+  'The emulator has created the retained resource again, which may have deleted its data. AWS keeps that.';
+
+/** @returns a note if this is the step that loses the data */
+export function describeLostData({ type, phase }: ResourceRequest, isRetained: boolean): string | undefined {
+  if (!HOLDS_DATA.test(type)) return undefined;
+  if (phase === 'rollback') return isRetained ? RETAINED_IS_EMPTY : undefined;
+  return isRetained ? undefined : OLD_IS_DELETED;
+}

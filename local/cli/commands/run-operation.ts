@@ -181,7 +181,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
       const ownEvents = events.slice(earlierEvents);
       const mayCollide = code === ExitCode.FAILED && operation.command === 'deploy' && cloudFormation.hasEmulator;
       const stacks = mayCollide ? await loadStacks(operation.assembly, operation.stack) : [];
-      const accountsHint = findAccountsHint(operation.assembly, stacks, ownEvents);
+      const accountsHint = findAccountsHint(operation, stacks, ownEvents);
       reporter.end(ownEvents, usesRoles ? deniedActions : undefined, accountsHint);
       deniedActions.clear();
       inspector?.reportIfUnused();

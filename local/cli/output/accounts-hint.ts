@@ -3,12 +3,9 @@ import { join, relative } from 'node:path';
 import { AssemblyStack } from '../../cloudformation/assembly/cloud-assembly';
 import { StackEvent } from '../../cloudformation/events/stack-event';
 
-/**
- * @param assembly the folder, as the user has passed it
- * @param stacks those of the command
- */
+/** @param stacks those of the command */
 export function findAccountsHint(
-  assembly: string,
+  { assembly, watch = false }: { readonly assembly: string; readonly watch?: boolean },
   stacks: readonly AssemblyStack[],
   events: readonly StackEvent[],
 ): string | undefined {
@@ -19,8 +16,9 @@ export function findAccountsHint(
   // Each stage has an assembly of its own, inside that of the app.
   const inStages = stacks.filter(({ directory }) => relative(assembly, directory) !== '');
   const stack = inStages.find(({ stackName }) => stackName === failure.stackName) ?? inStages[0];
+  // With --watch, the whole app would be synthesized into that folder.
   const choice =
-    stack === undefined
+    stack === undefined || watch
       ? 'one stack, pass its name'
       : `one stage, pass ${join(assembly, relative(assembly, stack.directory))} instead of ${assembly}`;
   return (

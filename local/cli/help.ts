@@ -39,7 +39,13 @@ const AFTER_DEPLOY: CommandHelp['options'] = {
 
 const ROLLBACK: CommandHelp = {
   exitCodes: [SUCCEEDED, '1  The rollback failed.', `${INVALID} No resource was changed.`, INTERRUPTED],
-  options: AFTER_DEPLOY,
+  options: {
+    ...AFTER_DEPLOY,
+    strict: [
+      'Fail if a resource cannot be deleted locally, or if a custom resource or a',
+      'value would be a stand-in.',
+    ],
+  },
 };
 
 const HELP: Readonly<Record<CommandName, CommandHelp>> = {

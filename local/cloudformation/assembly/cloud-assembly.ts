@@ -97,7 +97,8 @@ export function readTemplate({ directory, templateFile }: Pick<AssemblyStack, 'd
  */
 function hasOnlyApplications(template: unknown): boolean {
   const types = Object.values(toRecord(toRecord(template).Resources)).map((one) => String(toRecord(one).Type));
-  return types.filter((type) => type.startsWith('AWS::Serverless::')).every((type) => type.endsWith('::Application'));
+  const ofSam = types.filter((type) => type.startsWith('AWS::Serverless::'));
+  return ofSam.length > 0 && ofSam.every((type) => type === 'AWS::Serverless::Application');
 }
 
 function readJson(file: string): unknown {

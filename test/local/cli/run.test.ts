@@ -155,8 +155,9 @@ describe('a template with the SAM transform', () => {
 
   test.each([
     ['another resource of SAM', [SAM], [APPLICATION, 'AWS::Serverless::Function'], SAM],
+    ['no application', [SAM], ['AWS::SQS::Queue'], SAM],
     ['another transform', [SAM, 'Count'], [APPLICATION], 'Count'],
-  ])('is rejected if it also has %s', async (_, transforms, types, name) => {
+  ])('is rejected if it has %s', async (_, transforms, types, name) => {
     const { code, stderr } = await deploy(transforms, types);
 
     expect(code).toBe(2);

@@ -13,7 +13,7 @@ import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
 import { allowPlainHttp, correctValue, declare, getCorrection } from './emulator-differences';
 import { Declaration, deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
-import { describeLostData } from './lost-data';
+import { describeLostData, hasNewKeys } from './lost-data';
 import { arn, findGivenName } from './names';
 import { ResourceRequest, ResourceUpdate, Success } from './resource-provider';
 import { describeOtherOwner, findOtherOwner, findOwnerOfName, recordOwner } from './state-file-owner';
@@ -130,7 +130,7 @@ async function complete(
     newId === undefined && "The emulator does not return the resource's ID.",
     missing.length > 0 && `The emulator does not return the attributes [${missing.join(', ')}].`,
   ];
-  const note = isReplaced ? describeLostData(request, isRetained(emulation)) : undefined;
+  const note = isReplaced || hasNewKeys(request) ? describeLostData(request, isRetained(emulation)) : undefined;
   return { physicalId, attributes, standIn: reasons.filter(Boolean).join(' ') || undefined, note };
 }
 

@@ -4,7 +4,8 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
  */
-import { ResourceRequest } from './resource-provider';
+import { ResourceRequest, ResourceUpdate } from './resource-provider';
+import { isSameValue } from '../template/value';
 
 /** The types that hold data which no template has. A role or a task definition is created again as it was. */
 const HOLDS_DATA = new RegExp(
@@ -16,6 +17,13 @@ const OLD_IS_DELETED =
   'The emulator has deleted the old resource with its data. AWS keeps it at least until the cleanup, for a rollback.';
 const RETAINED_IS_EMPTY =
   'The emulator has created the retained resource again, which may have deleted its data. AWS keeps that.';
+
+/** ministack replaces a table for these properties, but gives the new one the generated name of the old one. */
+export function hasNewKeys(request: ResourceRequest | ResourceUpdate): boolean {
+  if (!('oldProperties' in request) || !request.type.startsWith('AWS::DynamoDB::')) return false;
+  const { oldProperties, properties } = request;
+  return ['KeySchema', 'LocalSecondaryIndexes'].some((name) => !isSameValue(oldProperties[name], properties[name]));
+}
 
 /** @returns a note if this is the step that loses the data */
 export function describeLostData({ type, phase }: ResourceRequest, isRetained: boolean): string | undefined {

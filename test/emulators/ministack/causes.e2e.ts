@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { ListBucketsCommand, ListObjectsV2Command } from '@aws-sdk/client-s3';
 import { CfnOutput, Fn, RemovalPolicy, Stack, Stage } from 'aws-cdk-lib';
-import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
+import { AttributeType, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { DatabaseInstance } from 'aws-cdk-lib/aws-rds';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
@@ -88,6 +88,31 @@ test('the rollback of a replaced table has no rows, and one note below the repla
   expect(output.match(/here:/g)).toHaveLength(1);
   expect(output).toContain('the forced rollback succeeded');
   expect((await dynamoDb.scan({ TableName: 'lost-a' })).Count).toBe(0);
+});
+
+test.each([
+  ['Table', Table],
+  ['TableV2', TableV2],
+])('a %s without a name loses its rows with a new key, and only that update gets the note', async (name, Construct) => {
+  const state = aState();
+  const deploy = async (key: string, more = {}, ...options: readonly string[]) => {
+    const assembly = synthesize((app) => {
+      const stack = new Stack(app, `Keys${name}`);
+      const table = new Construct(stack, 'Table', { partitionKey: { name: key, type: AttributeType.STRING }, ...more });
+      new CfnOutput(stack, 'Name', { value: table.tableName });
+    });
+    return (await runCli(['deploy', assembly, ...state, ...ENDPOINT, ...options])).stdout;
+  };
+  const dynamoDb = new DynamoDB();
+  const [, TableName] = /\.Name = (.*)/.exec(await deploy('id')) ?? [];
+  await dynamoDb.putItem({ TableName, Item: { id: { S: 'first' } } });
+  expect(await deploy('id', { timeToLiveAttribute: 'end' })).not.toContain('here:');
+  expect((await dynamoDb.scan({ TableName })).Count).toBe(1);
+
+  const output = await deploy('key', {}, '--force-rollback');
+
+  expect(output.match(/here: .{41}/g)).toEqual(['here: The emulator has deleted the old resource']);
+  expect((await dynamoDb.scan({ TableName })).Count).toBe(0);
 });
 
 test('after the rollback of a bucket that was given a name, the stack has the new bucket', async () => {

@@ -46,8 +46,8 @@ export const OPTIONS = {
       'in one stack. Repeatable.',
     ],
   },
-  region: { value: 'NAME', help: ["Deploy to this region. Default: the stack's region, or us-east-1."] },
-  account: { value: 'ID', help: ["Deploy to this 12-digit account. Default: the stack's account, or 123456789012."] },
+  region: { value: 'NAME', help: ["Use this region. Default: the stack's region, or us-east-1."] },
+  account: { value: 'ID', help: ["Use this 12-digit account. Default: the stack's account, or 123456789012."] },
   node: { value: 'PATH', help: ['Run functions with this Node.js. Default: the one that runs this command.'] },
   python: {
     value: 'PATH',

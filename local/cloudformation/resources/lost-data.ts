@@ -10,7 +10,7 @@ import { isSameValue } from '../template/value';
 /** The types that hold data which no template has. A role or a task definition is created again as it was. */
 const HOLDS_DATA = new RegExp(
   '::(Bucket|Table|GlobalTable|Queue|Stream|LogGroup|Repository|UserPool|Secret|Parameter|Key|HostedZone|' +
-    'DBInstance|DBCluster|Database|Domain|FileSystem)$',
+    'DBInstance|DBCluster|Database|Domain|FileSystem|TableBucket|BackupVault)$',
 );
 
 const OLD_IS_DELETED =
@@ -18,10 +18,14 @@ const OLD_IS_DELETED =
 const RETAINED_IS_EMPTY =
   'The emulator has created the retained resource again, which may have deleted its data. AWS keeps that.';
 
-/** ministack replaces a table for these properties, but gives the new one the generated name of the old one. */
+/**
+ * ministack replaces a table without a name for these properties, but generates the same name again. It rejects that
+ * change of a table with a name, as AWS does.
+ */
 export function hasNewKeys(request: ResourceRequest | ResourceUpdate): boolean {
   if (!('oldProperties' in request) || !request.type.startsWith('AWS::DynamoDB::')) return false;
   const { oldProperties, properties } = request;
+  if (properties.TableName !== undefined) return false;
   return ['KeySchema', 'LocalSecondaryIndexes'].some((name) => !isSameValue(oldProperties[name], properties[name]));
 }
 

@@ -113,6 +113,16 @@ test.each(['AWS::ECS::TaskDefinition', 'AWS::IAM::Role'])(
   },
 );
 
+test.each([
+  [{}, 1],
+  [{ TableName: 'orders' }, 0],
+])('a table with %j that keeps its ID after a new key gets %i notes', async (name, count) => {
+  const { deploy } = await open();
+  await deploy(TABLE, { ...name, KeySchema: ['id'] });
+
+  expect(listNotes(await deploy(TABLE, { ...name, KeySchema: ['key'] }))).toHaveLength(count);
+});
+
 test('a resource that the emulator has rejected is created once it is corrected', async () => {
   const { deploy } = await open(({ Properties }, _, before) => {
     if (Properties.Size === 0) throw new Error('Too small.');

@@ -4,7 +4,7 @@
 const MISSING_ACTION_PATTERNS = [
   // Such as "Unknown EC2 action: ". DynamoDB's "Unsupported operation: " is about a statement of PartiQL.
   String.raw`(Unknown|Unsupported(?! operation: )) ([\w-]+ ){0,3}(action|operation|path|route|endpoint|request): `,
-  'No route for [A-Z]+ /',
+  'No route for [A-Z]+ /|Unsupported method: [A-Z]+',
   String.raw`operation not implemented: |Operation '\w+' (is )?not implemented`,
   String.raw`The action \w+ is not valid for this endpoint`,
   // Lambda takes the path of an unknown action for a function's name.

@@ -46,6 +46,7 @@ test.each([
   [400, 'Unknown action: CreateLogGroup'],
   [400, 'Unknown Cognito IDP action: SetRiskConfiguration'],
   [400, 'Unsupported iot-data path: GET /things'],
+  [400, 'Unsupported method: PATCH'],
   [404, 'No route for POST /2020-05-31/public-key'],
   [400, "Operation 'EnableAWSServiceAccess' not implemented"],
   [400, 'The action StartMessageMoveTask is not valid for this endpoint.'],

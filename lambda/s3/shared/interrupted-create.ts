@@ -4,8 +4,8 @@ import type { ResourceRequest } from '../../runtime';
 
 /** @see https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_DeleteStack.html */
 const RETAIN_FIX =
-  "Or, once the stack's deletion has failed, run aws cloudformation delete-stack with --retain-resources and this " +
-  "resource's logical ID. That orphans any objects that its interrupted Create has written.";
+  "Or, once the stack's deletion has failed, delete it with --retain-resources and this resource's logical ID " +
+  '(on AWS, with aws cloudformation delete-stack). That orphans any objects that its interrupted Create has written.';
 
 /**
  * | the bucket's response            | the Delete             | because                                    |

@@ -85,8 +85,8 @@ describe.each([
 
     expect(Reason).toContain(
       'is denied. Allow handlerRole in the bucket policy, and check the organization and VPC endpoint policies for a ' +
-        "Deny. Or, once the stack's deletion has failed, run aws cloudformation delete-stack with " +
-        "--retain-resources and this resource's logical ID. " +
+        "Deny. Or, once the stack's deletion has failed, delete it with --retain-resources and this resource's " +
+        'logical ID (on AWS, with aws cloudformation delete-stack). ' +
         'That orphans any objects that its interrupted Create has written; caused by: with an explicit deny',
     );
   });

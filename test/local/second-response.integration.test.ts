@@ -1,4 +1,5 @@
 /** A handler that responds itself, behind aws-cdk-lib's `Provider`. */
+import { join } from 'node:path';
 import { CustomResource, Duration, Stack } from 'aws-cdk-lib';
 import { Code, Function, Runtime } from 'aws-cdk-lib/aws-lambda';
 import { Provider } from 'aws-cdk-lib/custom-resources';
@@ -35,7 +36,7 @@ async function deploy(scripts: readonly Script[], { isDirect = false, options = 
   for (const [index, script] of scripts.entries())
     new CustomResource(stack, `Server${index}`, { serviceToken, properties: { Script: JSON.stringify(script) } });
   const { code, stdout } = await runCli(['deploy', app.synth().directory, ...options]);
-  return { code, differences: [...stdout.matchAll(WARNING)].map(([, difference]) => difference) };
+  return { code, stdout, differences: [...stdout.matchAll(WARNING)].map(([, difference]) => difference) };
 }
 
 test.each<[string, Script, number]>([
@@ -43,7 +44,18 @@ test.each<[string, Script, number]>([
   ['other Data', { sent: RESULT, returned: { PhysicalResourceId: 'server' } }, 0],
   ['another status', { sent: { ...RESULT, Status: 'FAILED', Reason: 'no' }, returned: RESULT }, 1],
 ])('a second response with %s gets a warning, and the first decides the result', async (difference, script, code) => {
-  expect(await deploy([script])).toEqual({ code, differences: [difference] });
+  expect(await deploy([script])).toMatchObject({ code, differences: [difference] });
+});
+
+test('a deployed resource whose handler follows the advice is updated in place, without a warning', async () => {
+  const options = ['--state', join(temporaryFolder(), 'local.json')];
+  expect((await deploy([{ sent: RESULT }], { options })).stdout).toContain('return the physical ID that it has');
+
+  const { stdout, differences } = await deploy([{ returned: RESULT }], { options });
+
+  expect(differences).toEqual([]);
+  expect(stdout).toContain('Shop: UPDATE_COMPLETE');
+  expect(stdout).not.toContain('DELETE');
 });
 
 test('a provider gets one warning, also with --deliver-twice', async () => {
@@ -53,10 +65,9 @@ test('a provider gets one warning, also with --deliver-twice', async () => {
 });
 
 test.each<[string, Script, boolean]>([
-  ['returns its result instead', { returned: RESULT }, false],
   ['is the service token', { sent: RESULT }, true],
   ['returns what it has sent', { sent: RESULT, returned: RESULT }, false],
   ['keeps running for long after its response', { sent: RESULT, sleepMs: 50_000 }, false],
 ])('a handler that %s gets no warning', async (_, script, isDirect) => {
-  expect(await deploy([script], { isDirect })).toEqual({ code: 0, differences: [] });
+  expect(await deploy([script], { isDirect })).toMatchObject({ code: 0, differences: [] });
 });

@@ -12,8 +12,9 @@ import { isSameValue } from '../template/value';
 /** The framework responds as soon as the handler has returned. */
 const MAX_WAIT_MS = 2_000;
 
+/** A deployed resource cannot get another service token, and another ID would cause a Delete of its thing. */
 const FIX =
-  "Return the result from the handler instead of sending it, or use the handler's function as the service token.";
+  'Return the result from the handler instead of sending it. For a deployed resource, return the physical ID that it has.';
 
 /** Call it after a request's response. It returns a warning, at most once for each provider. */
 export type FindSecondResponse = (request: CustomResourceRequest) => Promise<string | undefined>;

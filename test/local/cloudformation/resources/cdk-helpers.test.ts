@@ -163,3 +163,17 @@ test('a helper that an earlier command ran is deleted without an emulator', asyn
   expect(await provider.delete(aRequest(true))).toMatchObject({ ok: true, standIn: expect.stringContaining('Bucket') });
   expect(sent).toEqual([]);
 });
+
+test('a BucketDeployment whose stand-in has the ID of version 0.6.0 has the attributes that a later template reads', () => {
+  const properties = { DestinationBucketName: 'site', DestinationBucketArn: 'arn:aws:s3:::site' };
+  const real = aProvider({}).provider;
+  const resource = {
+    logicalId: 'Files',
+    physicalId: '2026/12/31/[$LATEST]82ac',
+    properties,
+  } as unknown as ResourceState;
+
+  const provider = withHelperStandIns('Custom::CDKBucketDeployment', real, {});
+
+  expect(provider.missingAttribute(resource, 'DestinationBucketArn', aRequest(true).stack)).toBe('arn:aws:s3:::site');
+});

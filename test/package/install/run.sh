@@ -17,7 +17,7 @@ export YARN_NPM_REGISTRY_SERVER=$registry npm_config_registry=$registry
 export YARN_ENABLE_GLOBAL_CACHE=false YARN_ENABLE_TELEMETRY=false YARN_ENABLE_IMMUTABLE_INSTALLS=false
 export npm_config_audit=false npm_config_fund=false
 
-readonly PEERS='"aws-cdk-lib": "^2.220.0", "constructs": "^10.5.1", "esbuild": "*"'
+readonly PEERS='"aws-cdk-lib": "^2.220.0", "constructs": "^10.5.0", "esbuild": "*"'
 
 # address REPOSITORY: prints the Git URL of its last commit.
 address() {

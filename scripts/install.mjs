@@ -16,7 +16,8 @@ const installed = join(folder, 'node_modules', '.installed');
 if (!existsSync(installed) || !lock.equals(readFileSync(installed))) {
   // On Windows, npm is a batch file, which only a shell can start.
   const options = { cwd: folder, shell: true, stdio: 'inherit' };
-  const { status } = spawnSync('npm ci --ignore-scripts --no-audit --no-fund', options);
+  // `npm pack --dry-run` builds, too, and passes that flag on in the environment.
+  const { status } = spawnSync('npm ci --no-dry-run --ignore-scripts --no-audit --no-fund', options);
   if (status !== 0) process.exit(1);
   writeFileSync(installed, lock);
 }

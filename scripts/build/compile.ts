@@ -69,7 +69,9 @@ function createManifest(): object {
       throw new Error(`${MINIMUM}/package.json: ${name} must be the lowest version in ${range}, but it is ${version}.`);
     }
   }
-  return { ...project, devDependencies: { ...project.devDependencies, ...dependencies } };
+  // jsii-pacmak runs `npm pack` on the staging folder, which has the finished build, but no scripts to repeat it.
+  const scripts = { ...project.scripts, prepack: undefined };
+  return { ...project, scripts, devDependencies: { ...project.devDependencies, ...dependencies } };
 }
 
 function runNode(args: readonly string[], options: SpawnSyncOptions = {}): void {

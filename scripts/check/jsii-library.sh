@@ -14,7 +14,7 @@ cp -r examples/jsii-library "$work"
 mkdir "$work/node_modules"
 cp -r scripts/minimum/node_modules/. "$work/node_modules"
 cp -r node_modules/zod "$work/node_modules"
-npm pack --silent --pack-destination "$work" >/dev/null
+npm pack --ignore-scripts --silent --pack-destination "$work" >/dev/null
 
 # unpack TARBALL: makes it the library's copy of the package.
 unpack() {

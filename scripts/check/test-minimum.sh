@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-npm pack --silent --pack-destination "$work" >/dev/null
+npm pack --ignore-scripts --silent --pack-destination "$work" >/dev/null
 mkdir -p "$work/node_modules"
 tar -xzf "$work"/*.tgz -C "$work/node_modules"
 mv "$work/node_modules/package" "$work/node_modules/cdk-custom-resource-kit"

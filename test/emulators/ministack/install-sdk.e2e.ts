@@ -41,7 +41,7 @@ async function listValues(): Promise<readonly string[]> {
 test('its AwsCall and its Python handler work at the first try, nothing in it changes, and the next command downloads nothing', async () => {
   writeFileSync(join(app, 'package.json'), '{ "private": true }');
   copyFileSync(join(__dirname, 'apps/install-sdk.cjs'), join(app, 'app.cjs'));
-  await run('cd "$ROOT" && npm pack --silent --pack-destination "$APP"');
+  await run('cd "$ROOT" && npm pack --ignore-scripts --silent --pack-destination "$APP"');
   // npm links these folders, which takes less time than unpacking the peers again.
   const peers = '"$ROOT/node_modules/aws-cdk-lib" "$ROOT/node_modules/constructs"';
   await Promise.all([run(`npm install ./*.tgz ${peers}`), run('python3 -m venv .venv')]);

@@ -24,7 +24,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Returns the path of the tarball. */
 function pack(cwd: string): string {
-  const name = execFileSync('npm', ['pack', '--silent', '--pack-destination', folder], { cwd, encoding: 'utf8' });
+  const args = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder];
+  const name = execFileSync('npm', args, { cwd, encoding: 'utf8' });
   return join(folder, name.trim());
 }
 

@@ -136,7 +136,7 @@ yarn_git() {
 }
 
 cd "$root"
-npm pack --silent --pack-destination "$work" >/dev/null
+npm pack --ignore-scripts --silent --pack-destination "$work" >/dev/null
 tarball=$(echo "$work"/*.tgz)
 repository=$root
 if [ -z "${BUILD_ALWAYS:-}" ]; then

@@ -15,7 +15,7 @@ const usesWine = process.argv.includes('--wine');
 function install(app: string): void {
   // Without a filter, Node.js 22 crashes on Windows if a path has a non-ASCII character.
   cpSync(join(__dirname, 'app'), app, { recursive: true, filter: () => true });
-  execSync(`npm pack --silent --pack-destination "${app}"`, { cwd: ROOT });
+  execSync(`npm pack --ignore-scripts --silent --pack-destination "${app}"`, { cwd: ROOT });
   const { name, version } = readManifest(ROOT);
   const tools = ['aws-cdk-lib', 'constructs', 'esbuild'].map((tool) => readManifest(join(ROOT, 'node_modules', tool)));
   const dependencies = {

@@ -102,6 +102,8 @@ const KEYWORDS: Readonly<Record<string, readonly string[]>> = {
 
 interface Docs {
   readonly summary?: string;
+  readonly default?: string;
+  readonly see?: string;
 }
 
 interface Named {
@@ -135,7 +137,7 @@ function listFiles(folder: string, extension: string): readonly string[] {
   );
 }
 
-/** Finds undocumented members, and names that are keywords, in the jsii assembly. */
+/** Finds missing or invalid documentation, and names that are keywords, in the jsii assembly. */
 function checkAssembly(): readonly string[] {
   const assembly: unknown = JSON.parse(readFileSync(path.join(DIST, '..', '.jsii'), 'utf8'));
   if (!isAssembly(assembly)) throw new Error('.jsii is not a jsii assembly. Run: npm run package');
@@ -145,8 +147,11 @@ function checkAssembly(): readonly string[] {
     const undocumented = [type, ...members].filter(
       ({ docs, overrides }) => docs?.summary === undefined && overrides === undefined,
     );
+    // jsii-pacmak copies these tags into the XML comments of C# without escaping them.
+    const unescaped = [type, ...members].filter(({ docs }) => /[<&]/.test([docs?.default, docs?.see].join()));
     return [
       ...undocumented.map(({ name }) => `${type.name}: ${name} has no documentation`),
+      ...unescaped.map(({ name }) => `${type.name}: ${name} has < or & in @default or @see, which is invalid in C#`),
       ...names.flatMap((name) =>
         Object.entries(KEYWORDS)
           .filter(([, keywords]) => keywords.includes(name))

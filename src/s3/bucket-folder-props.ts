@@ -115,7 +115,7 @@ export interface BucketFolderProps extends SharedFunctionProps {
   /**
    * The paths to invalidate in `distribution`, such as `/index.html` or `/docs/*`.
    *
-   * @default - `/<prefix>*`, without the origin's path. `/*` if an edge function may rewrite requests
+   * @default - `/PREFIX*`, without the origin's path. `/*` if an edge function may rewrite requests
    */
   readonly distributionPaths?: string[];
 

@@ -14,7 +14,7 @@ test('the switch for running Java locally is that of the Java app in test/packag
 });
 
 test("the timestamp for a job's jar is that of the Java app in test/package/consumers", () => {
-  const block = parseCodeBlocks(read('docs/start/languages.md')).find(({ language }) => language === 'xml');
+  const block = parseCodeBlocks(read('docs/start/languages.md')).find(({ code }) => code.includes('outputTimestamp'));
 
   expect(read('test/package/consumers/java/pom.xml')).toContain(block?.code);
 });

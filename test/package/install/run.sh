@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the package as users do, and deploys a resource with it locally. It covers the tarball and a Git URL, with
-# npm, pnpm and Yarn's Plug'n'Play, in a standalone project and in a workspace.
+# npm, pnpm and Yarn's Plug'n'Play, in a standalone project and in a workspace, and the tarball with Bun.
 #
 # Arguments: the cases to run, such as npm_git. The default is all of them.
 #
@@ -11,7 +11,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-# Yarn and pnpm use the registry that npm is configured for.
+# Yarn, pnpm and Bun use the registry that npm is configured for.
 registry=$(npm config get registry)
 export YARN_NPM_REGISTRY_SERVER=$registry npm_config_registry=$registry
 export YARN_ENABLE_GLOBAL_CACHE=false YARN_ENABLE_TELEMETRY=false YARN_ENABLE_IMMUTABLE_INSTALLS=false
@@ -31,7 +31,7 @@ create_prebuilt() (
   cd "$1"
   git -C "$root" archive HEAD | tar -x
   npm pkg delete devDependencies
-  npm pkg set "scripts.build:all=for built in assets lib lib-node .jsii; do cp -r '$root'/\$built .; done"
+  npm pkg set "scripts.build:all=echo building; for built in assets lib lib-node .jsii; do cp -r '$root'/\$built .; done"
   # Otherwise npm would install the peers in their place.
   echo 'legacy-peer-deps=true' >>.npmrc
   echo '{ "lockfileVersion": 3, "packages": {} }' >package-lock.json
@@ -60,9 +60,49 @@ deploy() {
   grep -q 'Hello Bob' deploy.log
 }
 
+# new_project FOLDER: creates the app, without the package.
+new_project() {
+  project "$1" '*'
+  npm pkg delete dependencies.cdk-custom-resource-kit
+}
+
+# add_tarball MANAGER: adds the package with the command in that package manager's row of the manual.
+add_tarball() {
+  cp "$tarball" .
+  bash -c "$(grep "^| $1 |" "$root/docs/start/languages.md" | cut -d '`' -f 2)"
+}
+
+# add_from_git REPOSITORY: adds the package with the manual's command.
+add_from_git() {
+  KIT=$1 bash -c "$(grep '^npm install .*git+file' "$root/docs/start/languages.md")"
+}
+
+# npm 12 rejects Git URLs and skips install scripts, unless they are allowed. It needs a current Node.js.
+use_npm12() {
+  cd "$(mktemp -d "$work/npm12-XXXXXX")"
+  echo '{ "dependencies": { "node": "24", "npm": "12" }, "allowScripts": { "node": true } }' >package.json
+  npm install || exit
+  PATH=$PWD/node_modules/.bin:$PATH
+}
+
+# The README's command must build again, although the clone has an earlier build, as it does after a `git pull`.
+npm12_readme() {
+  create_prebuilt "$work/pulled"
+  mkdir "$work/pulled/lib"
+  echo 'throw new Error("An earlier build was packed.");' >"$work/pulled/lib/index.js"
+  use_npm12
+  new_project npm12-readme
+  KIT=$work/pulled bash -c "$(grep '^npm pack ' "$root/README.md")"
+  # Scripts read the name from standard output, so the build must not write there.
+  [ "$(npm pack --quiet "$work/pulled")" = "$(basename "$tarball")" ] || return
+  # A pipeline has only the committed tarball.
+  rm -rf "$work/pulled"
+  npm ci && deploy npx --no
+}
+
 npm_tarball() {
-  project npm "file:$tarball"
-  npm install
+  new_project npm
+  add_tarball npm
   deploy npx --no
 }
 
@@ -73,38 +113,28 @@ npm_workspace() {
   deploy npx --no
 }
 
-# install_as_readme FOLDER REPOSITORY: creates the app, and adds the package with the README's command.
-install_as_readme() {
-  project "$1" '*'
-  npm pkg delete dependencies.cdk-custom-resource-kit
-  KIT=$2 bash -c "$(grep '^npm install .*git+file' "$root/README.md")"
-}
-
 npm_git() {
   # pnpm builds with a temporary folder in its store, so the build must work where the path of a socket would exceed
   # 108 bytes. Node.js truncates such a path, and every prefix of this one exists.
   local long=$work/$(printf 'x/%.0s' {1..54})
   mkdir -p "$long"
-  TMPDIR=$long install_as_readme npm-git "$root"
+  new_project npm-git
+  TMPDIR=$long add_from_git "$root"
   deploy npx --no
 }
 
-# npm 12 rejects Git URLs and skips install scripts, unless they are allowed. It needs a current Node.js.
 npm12_git() {
-  mkdir "$work/npm12"
-  cd "$work/npm12"
-  echo '{ "dependencies": { "node": "24", "npm": "12" }, "allowScripts": { "node": true } }' >package.json
-  npm install
-  PATH=$work/npm12/node_modules/.bin:$PATH
-  install_as_readme npm12-git "$repository"
+  use_npm12
+  new_project npm12-git
+  add_from_git "$repository"
   echo 'allow-git=all' >.npmrc
   npm ci && deploy npx --no
 }
 
 pnpm_tarball() {
-  project pnpm "file:$tarball"
+  new_project pnpm
   printf 'onlyBuiltDependencies: [esbuild]\n' >pnpm-workspace.yaml
-  pnpm install --no-frozen-lockfile
+  add_tarball pnpm
   deploy pnpm exec
 }
 
@@ -117,15 +147,16 @@ pnpm_git() {
 }
 
 yarn_tarball() {
-  project yarn "file:$tarball"
+  new_project yarn
   touch yarn.lock
-  yarn install
+  add_tarball Yarn
   deploy yarn exec
 }
 
 # Yarn does not accept a file URL for Git, so git-daemon serves the repository on the loopback interface.
 yarn_git() {
-  local port=9418
+  local port
+  port=$(node -e "const server = net.createServer().listen(0, '127.0.0.1', () => { console.log('%s', server.address().port); server.close(); })")
   "$(git --exec-path)/git-daemon" --listen=127.0.0.1 --port=$port --base-path="$repository" --export-all --reuseaddr &
   trap "kill $!" EXIT
   project yarn-git "git://127.0.0.1:$port/.git#commit=$(git -C "$repository" rev-parse HEAD)"
@@ -133,6 +164,18 @@ yarn_git() {
   echo 'approvedGitRepositories: ["**"]' >.yarnrc.yml
   yarn install
   deploy yarn exec
+}
+
+bun_tarball() {
+  mkdir "$work/bun-tool"
+  cp "$root"/test/runtimes/bun/package*.json "$work/bun-tool"
+  npm ci --ignore-scripts --prefix "$work/bun-tool"
+  # The package "bun" only copies the executable from there, in an install script.
+  local folders=("$work"/bun-tool/node_modules/@oven/bun-*/bin)
+  export PATH=${folders[0]}:$PATH DO_NOT_TRACK=1 BUN_INSTALL_CACHE_DIR=$work/bun-cache
+  new_project bun
+  add_tarball Bun
+  deploy bun run
 }
 
 cd "$root"
@@ -161,7 +204,7 @@ try() {
 }
 
 # Run two cases at a time, because they mostly wait for downloads.
-[ $# -gt 0 ] || set -- npm_git npm12_git pnpm_git yarn_git npm_tarball npm_workspace pnpm_tarball yarn_tarball
+[ $# -gt 0 ] || set -- npm_git npm12_git pnpm_git yarn_git npm12_readme npm_tarball npm_workspace pnpm_tarball yarn_tarball bun_tarball
 for name in "$@"; do
   [ "$(jobs -rp | wc -l)" -lt 2 ] || wait -n
   try "$name" &

@@ -245,11 +245,12 @@ testRules(TABLES, STORIES);
 
 test('the manual lists the rules in their order', () => {
   const page = readFileSync(path.join(__dirname, '../../../../docs/internals/aws-call.md'), 'utf8');
-  const names = [...listTables(DECLARED), ...TABLES].flatMap(({ rules, otherwise }) =>
+  const names = [...listTables(DECLARED), ...TABLES].map(({ rules, otherwise }) =>
     [...rules, otherwise].map(({ name }) => name),
   );
 
-  expect([...page.matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name]) => name)).toEqual(names);
+  const cells = page.match(/\| (?:`[a-z-]+`,? )+\|$/gm);
+  expect(cells?.map((cell) => cell.match(/[a-z-]+/g))).toEqual(names);
 });
 
 test.each<[string, Partial<Shape>[], string]>([

@@ -99,8 +99,7 @@ test.each(RULES)('a stack ends worse without $name', async (rule) => {
 test('docs/internals/planner.md lists the rules in the order in which they apply', () => {
   const page = readFileSync(join(__dirname, '../../../../docs/internals/planner.md'), 'utf8');
 
-  const listed = [...page.matchAll(/^\| \d+ \| `([a-z-]+)`/gm)].map(([, name]) => name);
+  const listed = page.match(/\| (?:`[a-z-]+`,? )+\|$/gm)?.map((cell) => cell.match(/[a-z-]+/g));
 
-  const rules = TABLES.flatMap((table) => [...table.rules, table.otherwise]);
-  expect(listed).toEqual(rules.map(({ name }) => name));
+  expect(listed).toEqual(TABLES.map(({ rules, otherwise }) => [...rules, otherwise].map(({ name }) => name)));
 });

@@ -15,7 +15,14 @@ export class AuthorizingEngine {
     const port = await findFreePort();
     const child = spawn(ENGINE, {
       stdio: 'ignore',
-      env: { ...process.env, BIND_HOST: '127.0.0.1', GATEWAY_PORT: String(port), IOT_MTLS_ENABLED: '0', AUTH: 'true' },
+      env: {
+        ...process.env,
+        BIND_HOST: '127.0.0.1',
+        GATEWAY_PORT: String(port),
+        IOT_MTLS_ENABLED: '0',
+        SFTP_ENABLED: '0',
+        AUTH: 'true',
+      },
     });
     const engine = new AuthorizingEngine(child, `http://127.0.0.1:${port}`);
     await eventually(async () => {

@@ -1,9 +1,9 @@
 /**
  * Describes the TypeScript-only entry points, from their built declarations. Run `npx tsx
- * scripts/generate/api-report.ts` after `npm run build:all`. It writes two files for each entry point:
+ * scripts/generate/api-report.ts` after `npm run build:all`. It writes these files for each entry point:
  *
  * - `api/<name>.d.ts.txt` has the signatures without comments, so that any change to the API shows in a diff.
- * - `docs/reference/<name>.md` is the reference for users.
+ * - `docs/reference/<name>.md` is the reference for users. That of `local` has a second page.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
@@ -100,5 +100,6 @@ const publicNames = new Set(entries.flatMap((entry) => listExports(program, entr
 for (const subpath of SUBPATHS) {
   const api = readApi(program, subpath);
   write(`api/${subpath}.d.ts.txt`, renderReport(api));
-  write(`docs/reference/${subpath}.md`, renderReference(api, publicNames));
+  const pages = renderReference(api, publicNames);
+  for (const [file, content] of Object.entries(pages)) write(`docs/reference/${file}`, content);
 }

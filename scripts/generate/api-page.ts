@@ -1,4 +1,7 @@
-/** Edits the API.md that jsii-docgen has written, so that it lists deprecated types and members apart from the rest. */
+/**
+ * Edits the API.md that jsii-docgen has written, so that it begins with a table of the constructs, and lists deprecated
+ * types and members apart from the rest.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { toRecord } from '../../local/json';
@@ -25,6 +28,17 @@ function findAdvice(id: string): unknown {
   return toRecord(declaration?.docs).deprecated;
 }
 
+/** A construct's purpose is the first sentence of its doc comment. */
+function renderConstructTable(page: string): string {
+  const section = page.split(/^## /m).find((part) => part.startsWith('Constructs '));
+  if (section === undefined) throw new Error('API.md has no constructs. Has the format of jsii-docgen changed?');
+  const rows = [...section.matchAll(TYPE_SECTION)].map(([, id = '']) => {
+    const { name, docs } = toRecord(types[id]);
+    return `| [\`${name}\`](#${id}) | ${toRecord(docs).summary} | [props](#${id}Props) |`;
+  });
+  return ['| construct | purpose | |', '|---|---|---|', ...rows].join('\n');
+}
+
 const deprecated = new Map<string, string>();
 
 /** Records a section for the end of the page, and returns what remains in its place. */
@@ -43,10 +57,12 @@ const [title, ...lines] = readFileSync(FILE, 'utf8')
 if (deprecated.size === 0) throw new Error('API.md has no deprecated name. Has the format of jsii-docgen changed?');
 
 const isDeprecatedRow = (line: string): boolean => deprecated.has(/^\| <code><a href="#(.*?)"/.exec(line)?.[1] ?? '');
+const body = lines.filter((line) => !isDeprecatedRow(line)).join('\n');
 const blocks = [
   `${title}`,
   INTRODUCTION,
-  lines.filter((line) => !isDeprecatedRow(line)).join('\n'),
+  renderConstructTable(body),
+  body,
   '## Deprecated',
   'These names keep working. Do not use them in new code.',
   ...deprecated.values(),

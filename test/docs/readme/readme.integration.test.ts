@@ -118,9 +118,9 @@ afterAll(async () => {
 /** A block that names its file becomes that file. Any other `ts` block holds statements for a stack's constructor. */
 function writeCodeBlocks(document: string): void {
   const blocks = parseCodeBlocks(readFileSync(path.join(ROOT, document), 'utf8'));
-  // The README and the tutorial each have a `lib/app-stack.ts`.
-  const app = document === 'README.md' ? 'readme' : '.';
   for (const [index, block] of blocks.entries()) {
+    // The README and the tutorial each have a `lib/app-stack.ts`. check.md has the test of the README's handler.
+    const app = document === 'README.md' || block.code.startsWith('// test/tenant.test.ts') ? 'readme' : '.';
     if (block.language === 'mts' || (block.language === 'ts' && block.code.startsWith('//')))
       project.write(path.join(app, toProjectPath(parseFileName(block))), block.code);
     else if (block.language === 'ts')

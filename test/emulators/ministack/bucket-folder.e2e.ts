@@ -242,3 +242,23 @@ describe('a rollback that begins while large files are written', () => {
     expect(await found('new-films/')).toEqual({});
   });
 });
+
+test.each([
+  ['one folder both publish the first', () => 'dist', 'test'],
+  ['a folder each publish their own files', (stage: string) => stage, 'live'],
+])('two builds in %s', async (_name, toFolder, live) => {
+  const root = aFolder({});
+
+  await stack.deploy((scope) => {
+    const bucket = s3.Bucket.fromBucketName(scope, 'Bucket', 'site');
+    for (const stage of ['test', 'live']) {
+      const folder = path.join(root, toFolder(stage));
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(path.join(folder, 'index.html'), stage);
+      new BucketFolder(scope, stage, { bucket, prefix: `builds/${stage}/`, path: folder });
+    }
+  });
+
+  expect(await found('builds/')).toEqual({ 'builds/test/index.html': 'test', 'builds/live/index.html': live });
+  expect(await stack.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
+});

@@ -2,14 +2,15 @@
  * Deploys `BucketFolder` with the shipped bundle, an S3 server that checks every signature, and only the permissions in
  * the template.
  */
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { ListObjectsV2Command } from '@aws-sdk/client-s3';
-import { CfnResource, type Stack } from 'aws-cdk-lib';
+import { Aws, CfnParameter, CfnResource, type Stack } from 'aws-cdk-lib';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { DependencyGroup } from 'constructs';
+import { parse as parseYaml } from 'yaml';
 import { aSibling, nothingFails, ObjectLab, type ObjectStack } from './support/object-lab';
 import { BucketFolder, BucketObject, ObjectSource, type BucketFolderProps } from '../../../src';
 
@@ -261,4 +262,36 @@ test.each([
 
   expect(await found('builds/')).toEqual({ 'builds/test/index.html': 'test', 'builds/live/index.html': live });
   expect(await stack.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
+});
+
+test("the counterparts of BucketDeployment's sources and functions in moving-from-aws-cdk-lib.md", async () => {
+  const folder = aFolder({ 'app.env': 'STACK={{ name }}' });
+  const motto = 'a: "b" # c';
+
+  const { status } = await stack.deploy((scope) => {
+    const bucket = s3.Bucket.fromBucketName(scope, 'Bucket', 'site');
+    const template = readFileSync(path.join(folder, 'app.env'), 'utf8');
+    const sources = {
+      'app.env': ObjectSource.string(template.replaceAll('{{ name }}', Aws.STACK_NAME)),
+      'plain.yaml': ObjectSource.string(scope.toYamlString({ ports: [80] })),
+      'tokens.yaml': ObjectSource.json({ motto: new CfnParameter(scope, 'Motto', { default: motto }).valueAsString }),
+      'site.zip': ObjectSource.asset(folder),
+    };
+    for (const [name, source] of Object.entries(sources))
+      new BucketObject(scope, name, { bucket, key: `counterparts/${name}`, source });
+    const files = { bucket, path: folder };
+    new BucketFolder(scope, 'Small', { ...files, prefix: 'counterparts/small/', memorySize: 512 });
+    new BucketFolder(scope, 'Big', { ...files, prefix: 'counterparts/big/', memorySize: 2048, functionId: 'Big' });
+  });
+
+  expect(status).toBe('CREATE_COMPLETE');
+  const objects = await found('counterparts/');
+  expect(objects).toMatchObject({
+    'counterparts/app.env': `STACK=${stack.name}`,
+    'counterparts/plain.yaml': 'ports:\n  - 80\n',
+    'counterparts/site.zip': expect.stringMatching(/^PK.*app\.env/s),
+    'counterparts/small/app.env': 'STACK={{ name }}',
+    'counterparts/big/app.env': 'STACK={{ name }}',
+  });
+  expect(parseYaml(objects['counterparts/tokens.yaml'] ?? '')).toEqual({ motto });
 });

@@ -24,10 +24,14 @@ const connect = (region: string): S3 =>
   new S3({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS, region, forcePathStyle: true });
 
 /** The stack has the name of its bucket. */
-async function withSite(bucketName: string, test: (local: LocalCloudFormation) => Promise<void>): Promise<void> {
+async function withSite(
+  bucketName: string,
+  test: (local: LocalCloudFormation) => Promise<void>,
+  region?: string,
+): Promise<void> {
   const assembly = synthesize((app) => {
     const stack = new Stack(app, bucketName);
-    const bucket = Bucket.fromBucketName(stack, 'Site', bucketName);
+    const bucket = Bucket.fromBucketAttributes(stack, 'Site', { bucketName, region });
     new BucketFolder(stack, 'Pages', { bucket, path: join(project.folder, 'site') });
     new BucketObject(stack, 'Config', { bucket, key: 'config.json', source: ObjectSource.json({ theme: 'dark' }) });
   });
@@ -45,6 +49,18 @@ test('if the bucket is in another region, the stack rolls back, and the reason n
     expect(status).toBe('ROLLBACK_COMPLETE');
     expect(reason).toContain('is in us-west-2');
   });
+});
+
+test('a bucket that is imported with its region gets the files', async () => {
+  const s3 = connect('us-west-2');
+  await s3.createBucket({ Bucket: 'western', CreateBucketConfiguration: { LocationConstraint: 'us-west-2' } });
+  const deploy = async (local: LocalCloudFormation): Promise<void> => {
+    expect(await local.deploy()).toMatchObject({ status: 'CREATE_COMPLETE' });
+    const { Contents } = await s3.listObjectsV2({ Bucket: 'western' });
+    expect(Contents).toMatchObject([{ Key: 'config.json' }, { Key: 'index.html' }]);
+  };
+
+  await withSite('western', deploy, 'us-west-2');
 });
 
 describe('if the bucket denies access, the rollback fails, and the stack can be deleted', () => {

@@ -26,7 +26,8 @@ export class Secrets extends HttpService {
   }
 }
 
-export function findSample(part: string, page = 'docs/ready-made/database-migrations.md'): string {
+export function findSample(part: string): string {
+  const page = 'docs/ready-made/database-migrations.md';
   const blocks = parseCodeBlocks(readFileSync(join(ROOT, page), 'utf8'));
   const block = blocks.find(({ code }) => code.includes(part));
   if (block === undefined) throw new Error(`${page} has no sample with ${part}`);
@@ -45,15 +46,11 @@ export function createKnexApp(handler: string, statements: readonly string[]): s
 export type AddTask = (this: Stack, vpc: ec2.IVpc, database: rds.DatabaseInstance, service: ecs.FargateService) => void;
 
 /** Returns the statements of the first sample with this part. They run in the app's folder, and their `declare const` values are the arguments. */
-export function loadSample(part: string, folder: string, page?: string): AddTask {
-  const { code } = transformSync(findSample(part, page), { loader: 'ts', format: 'cjs' });
+export function loadSample(part: string, folder: string): AddTask {
+  const { code } = transformSync(findSample(part), { loader: 'ts', format: 'cjs' });
   return runIn(folder, (...args) =>
     new Function('require', 'exports', 'vpc', 'database', 'service', code)(require, ...args),
   );
-}
-
-export function loadReadmeSample(folder: string): AddTask {
-  return loadSample('new DeployTask', folder, 'README.md');
 }
 
 /** @param sample gets the stack as `exports`, which esbuild writes for a sample's `this` */

@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { App, Stack } from 'aws-cdk-lib';
 import { Code, Function as LambdaFunction, Runtime } from 'aws-cdk-lib/aws-lambda';
 import { Client } from 'pg';
-import { createKnexApp, loadReadmeSample, synthesize as synthesizeShop } from './manual';
+import { createKnexApp, loadSample, synthesize as synthesizeShop } from './manual';
 import { createProject, install } from './projects';
 import { Tool, TOOLS } from './tools';
 import { withCloudFormation } from '../../examples/support';
@@ -77,8 +77,9 @@ function synthesize(tool: Tool, statements: readonly string[], hasFailingSibling
 
 const findReason = ({ events }: StackResult) => events.find(({ status }) => status.endsWith('_FAILED'))?.reason;
 
-test("the README's migration runs, and one that fails shows the database's message and is rolled back", async () => {
-  const build = (...statements: string[]) => synthesizeShop(loadReadmeSample(createKnexApp('Knex', statements)));
+test("the guide's first migration runs, and one that fails shows the database's message and is rolled back", async () => {
+  const build = (...statements: string[]) =>
+    synthesizeShop(loadSample('new DeployTask', createKnexApp('Knex', statements)));
   const options = { pauseScale: 0.05, lambda: { environment: { DATABASE_URL: findUrl() } } };
 
   await withCloudFormation(build(CREATE, SKU), options, async (cloudFormation) => {

@@ -8,7 +8,6 @@ import { runCli } from '../../local/cli/support/run-cli';
 import { DynamoDb } from '../../support/fakes/dynamodb';
 
 const ROOT = path.join(__dirname, '..', '..', '..');
-const BLOCKS = parseCodeBlocks(readFileSync(path.join(ROOT, 'README.md'), 'utf8'));
 
 /** Runs the sample test without a test runner, and prints its failure. */
 const RUNNER = `
@@ -30,9 +29,9 @@ afterAll(async () => {
   project.remove();
 });
 
-function findBlock(words: string): string {
-  const block = BLOCKS.find(({ code }) => code.includes(words));
-  if (block === undefined) throw new Error(`README.md has no code block with "${words}".`);
+function findBlock(words: string, page = 'README.md'): string {
+  const block = parseCodeBlocks(readFileSync(path.join(ROOT, page), 'utf8')).find(({ code }) => code.includes(words));
+  if (block === undefined) throw new Error(`${page} has no code block with "${words}".`);
   return block.code;
 }
 
@@ -40,21 +39,25 @@ function writeCompiled(name: string, code: string): void {
   project.write(name, transformSync(code, { loader: 'ts', format: 'cjs' }).code);
 }
 
+async function synthesize(stack: string): Promise<void> {
+  writeCompiled('lib/app.js', `${stack}\nnew AppStack(new (require('aws-cdk-lib').App)(), 'AppStack');`);
+  expect(await project.run(['lib/app.js'], { CDK_OUTDIR: 'cdk.out' })).toMatchObject({ status: 0 });
+}
+
 async function check(handler: string): Promise<string> {
   writeCompiled('lib/tenant.contract.js', findBlock('// lib/tenant.contract.ts'));
   writeCompiled('lib/tenant.handler.js', handler);
-  writeCompiled('test/tenant.test.js', findBlock('// test/tenant.test.ts'));
+  // The README shows only the call, which must be a line of the guide's test.
+  writeCompiled('test/tenant.test.js', findBlock(findBlock('checkHandler('), 'docs/test/check.md'));
   return (await project.run(['-e', RUNNER], environment)).stdout;
 }
 
 const hideIds = (output: string): string => output.replace(/Acme-[0-9a-f]{16}/g, 'Acme-ID');
 
-test('the stack creates its tenant, shows the output, and deletes the tenant', async () => {
+test('the stack creates its tenant, shows the output, rolls an update back, and deletes the tenant', async () => {
   for (const name of ['lib/tenant.contract.ts', 'lib/tenant.handler.ts']) project.write(name, findBlock(`// ${name}`));
   writeCompiled('lib/tenant.contract.js', findBlock('// lib/tenant.contract.ts'));
-  const app = "new AppStack(new (require('aws-cdk-lib').App)(), 'AppStack');";
-  writeCompiled('lib/app.js', `${findBlock('// lib/app-stack.ts')}\n${app}`);
-  expect(await project.run(['lib/app.js'], { CDK_OUTDIR: 'cdk.out' })).toMatchObject({ status: 0 });
+  await synthesize(findBlock('// lib/app-stack.ts'));
   const variables = Object.entries(environment).filter(([name]) => name !== 'AWS_REGION');
   const options = [
     ...[path.join(project.folder, 'cdk.out'), '--state', path.join(project.folder, 'local.json')],
@@ -67,6 +70,12 @@ test('the stack creates its tenant, shows the output, and deletes the tenant', a
   expect(stdout).not.toContain('warning');
   const id = /TenantId = (\S+)/.exec(stdout)?.[1];
   expect([...dynamoDb.items.values()]).toEqual([{ id: { S: id }, name: { S: 'Acme' }, seats: { N: '10' } }]);
+
+  await synthesize(findBlock('// lib/app-stack.ts').replace('seats: 10', 'seats: 20'));
+  const rollback = await runCli(['deploy', ...options, '--force-rollback']);
+
+  expect(rollback.stdout).toContain('UPDATE_ROLLBACK_COMPLETE');
+  expect([...dynamoDb.items.values()]).toMatchObject([{ id: { S: id }, seats: { N: '10' } }]);
 
   await runCli(['destroy', ...options]);
 

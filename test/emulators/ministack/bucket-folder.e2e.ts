@@ -272,7 +272,7 @@ test("the counterparts of BucketDeployment's sources and functions in moving-fro
     const bucket = s3.Bucket.fromBucketName(scope, 'Bucket', 'site');
     const template = readFileSync(path.join(folder, 'app.env'), 'utf8');
     const sources = {
-      'app.env': ObjectSource.string(template.replaceAll('{{ name }}', Aws.STACK_NAME)),
+      'app.env': ObjectSource.string(template.replace(/{{\s*name\s*}}/g, () => Aws.STACK_NAME)),
       'plain.yaml': ObjectSource.string(scope.toYamlString({ ports: [80] })),
       'tokens.yaml': ObjectSource.json({ motto: new CfnParameter(scope, 'Motto', { default: motto }).valueAsString }),
       'site.zip': ObjectSource.asset(folder),

@@ -10,24 +10,26 @@ afterAll(removeTemporaryFolders);
 const BASE64 = 'QUJD'.repeat(2_500_000);
 const MANY = 150_000;
 
-function measureCpuSeconds(work: () => void): number {
+/** Returns the CPU time that it takes to bundle a handler with these strings. */
+function measureBundling(strings: readonly string[]): number {
+  const literals = strings.map((one) => `\`${one}\``);
+  const folder = aFolder({
+    'handler.ts': `const data = [${literals.join()}];\nexport const handler = async () => [data, 'db/migrations'];`,
+    'migrations/1.sql': '',
+  });
   const start = process.cpuUsage();
-  work();
-  return process.cpuUsage(start).user / 1e6;
+  listWarnings(bundle(folder));
+  return process.cpuUsage(start).user;
 }
 
 test('a bundle with a long string, many empty lines and many unclosed comments is searched in linear time', () => {
-  const strings = [BASE64, `a${'/'.repeat(BASE64.length)}`, '\n'.repeat(MANY), ' /* join('.repeat(MANY)].map(
-    (one) => `\`${one}\``,
-  );
-  const folder = aFolder({
-    'handler.ts': `const data = [${strings.join()}];\nexport const handler = async () => [data, 'db/migrations'];`,
-    'migrations/1.sql': '',
-  });
+  const strings = [BASE64, `a${'/'.repeat(BASE64.length)}`, '\n'.repeat(MANY), ' /* join('.repeat(MANY)];
+  // CPU time can triple on a busy machine, so the limit is relative to plain words of the same size.
+  const plainTime = measureBundling(strings.map(({ length }) => ''.padEnd(length, 'word ')));
 
-  const seconds = measureCpuSeconds(() => listWarnings(bundle(folder)));
+  const time = measureBundling(strings);
 
-  expect(seconds).toBeLessThan(8);
+  expect(time / plainTime).toBeLessThan(4);
 });
 
 test('Python with a long string is read without its comments', () => {

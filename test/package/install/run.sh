@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the package as users do, and deploys a resource with it locally. It covers the tarball and a Git URL, with
-# npm, pnpm and Yarn's Plug'n'Play, in a standalone project and in a workspace, and the tarball with Bun.
+# npm, pnpm and Yarn's Plug'n'Play, in a standalone project and in a workspace, and the tarball with Bun and Yarn 1.
 #
 # Arguments: the cases to run, such as npm_git. The default is all of them.
 #
@@ -98,6 +98,31 @@ npm12_readme() {
   # A pipeline has only the committed tarball.
   rm -rf "$work/pulled"
   npm ci && deploy npx --no
+}
+
+# The manual's flag must build the package, although the user's settings forbid scripts.
+npm12_no_scripts() {
+  local flag
+  flag=$(grep -o -- '--no-[a-z]*-scripts' "$root/docs/start/languages.md") || return
+  create_prebuilt "$work/unbuilt"
+  use_npm12
+  new_project npm12-no-scripts
+  echo 'ignore-scripts=true' >.npmrc
+  npm install "./$(npm pack --quiet "$flag" "$work/unbuilt")" && deploy npx --no
+}
+
+# Yarn 1 keeps its first copy of a tarball, so the manual advises another file name for a new build.
+yarn1_new_build() {
+  npm install --prefix "$work/yarn1-tool" yarn@1 || return
+  export PATH=$work/yarn1-tool/node_modules/.bin:$PATH
+  export YARN_REGISTRY=$registry YARN_CACHE_FOLDER=$work/yarn1-cache YARN_DISABLE_SELF_UPDATE_CHECK=true
+  new_project yarn1
+  tar -xzf "$tarball"
+  echo 'throw new Error("An earlier build is installed.");' >package/lib/index.js
+  tar -czf first.tgz package
+  yarn add ./first.tgz || return
+  cp "$tarball" second.tgz
+  yarn add ./second.tgz && deploy yarn
 }
 
 npm_tarball() {
@@ -204,7 +229,8 @@ try() {
 }
 
 # Run two cases at a time, because they mostly wait for downloads.
-[ $# -gt 0 ] || set -- npm_git npm12_git pnpm_git yarn_git npm12_readme npm_tarball npm_workspace pnpm_tarball yarn_tarball bun_tarball
+[ $# -gt 0 ] || set -- npm_git npm12_git pnpm_git yarn_git npm12_readme npm_tarball npm_workspace pnpm_tarball yarn_tarball bun_tarball \
+  npm12_no_scripts yarn1_new_build
 for name in "$@"; do
   [ "$(jobs -rp | wc -l)" -lt 2 ] || wait -n
   try "$name" &

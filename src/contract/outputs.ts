@@ -77,9 +77,7 @@ export function describeOutputIssues(
 /** Compares the outputs that a handler returned with those that its contract declares. */
 export function findOutputIssues(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly Issue[] {
   const invalid = listOutputs(table).filter(({ name, kind, optional }) => !hasKind(returned[name], kind, optional));
-  const undeclared = Object.keys(returned).filter(
-    (name) => !Object.hasOwn(table, name) && returned[name] !== undefined,
-  );
+  const undeclared = listUndeclaredOutputs(table, returned);
   return [
     ...invalid.map(({ name, kind }) => ({
       path: name,
@@ -90,6 +88,13 @@ export function findOutputIssues(table: OutputTable, returned: Readonly<Record<s
       message: 'the contract does not declare this output, so declare or omit it',
     })),
   ];
+}
+
+export function listUndeclaredOutputs(
+  table: OutputTable,
+  returned: Readonly<Record<string, unknown>>,
+): readonly string[] {
+  return Object.keys(returned).filter((name) => !Object.hasOwn(table, name) && returned[name] !== undefined);
 }
 
 function hasKind(value: unknown, kind: OutputKind, optional: boolean): boolean {

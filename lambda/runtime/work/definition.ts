@@ -1,11 +1,8 @@
 /** A handler's definition: its methods and its optional contract. */
 import type { AnyContract } from '../../../src/contract';
-import { describeOutputIssues } from '../../../src/contract/outputs';
 import { skipValidation, readProperties, type ReadProperties } from '../../../src/contract/validate';
 import { OTHER_TYPE_FIX } from '../../shared/phrases';
-import { flatten, expectPlainOutputs, type Data } from '../../shared/protocol/flatten';
 import { failWith } from '../../shared/reason';
-import type { Secrets } from '../../shared/secrets';
 import type { ReplaceOn } from '../things/identity';
 import type {
   AddedMembers,
@@ -86,20 +83,4 @@ export function rejectResourceType(resourceType: string, supported: readonly str
 /** Validates properties against the contract. Without a contract, they pass through unchanged. Never throws. */
 export async function validateProperties({ contract }: HandlerDefinition, given: Properties): Promise<ReadProperties> {
   return contract ? readProperties(contract.properties, given) : skipValidation(given);
-}
-
-/**
- * Converts outputs to the `Data` of a response.
- *
- * @param secrets receives the values of secret outputs
- * @throws an error that names the invalid output
- */
-export function toData({ contract }: HandlerDefinition, outputs: unknown, secrets: Secrets): Data | undefined {
-  if (!contract) return outputs === undefined ? undefined : flatten(outputs);
-  const returned = expectPlainOutputs(outputs ?? {});
-  // This comes first, because the errors below must not reveal secrets.
-  secrets.addValues(contract.secretOutputs.flatMap((name) => returned[name] ?? []));
-  const faults = describeOutputIssues(contract.outputs, returned);
-  if (faults.length === 0) return flatten(returned);
-  failWith(`The outputs of ${contract.resourceType} do not match its contract: ${faults.join('; ')}`);
 }

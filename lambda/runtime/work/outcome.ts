@@ -1,6 +1,7 @@
 /** Records the things that the handler's methods create during a request, and builds the response to CloudFormation. */
 import type { ResolvedProperties, RequestContext } from './context';
-import { toData, getReplaceOn } from './definition';
+import { getReplaceOn } from './definition';
+import { toData } from './outputs';
 import { isPending, parseResult } from './result';
 import type { Strategy } from './strategy';
 import {
@@ -118,7 +119,7 @@ export class Outcome {
    * @throws if the result is invalid
    */
   done(physicalId: string, returned: unknown): Response {
-    const { request, definition, secrets } = this.#context;
+    const { request, secrets } = this.#context;
     const { outputs, noEcho, pending: state } = parseResult(returned);
     if (state !== undefined) {
       // The response to a failed Create names its thing in any case, because CloudFormation applies the removal policy.
@@ -126,7 +127,7 @@ export class Outcome {
       return this.pending({ PhysicalResourceId: physicalId, Pending: state, Existed: !isNew });
     }
     this.#noEcho ||= noEcho;
-    const data = toData(definition, outputs, secrets);
+    const data = toData(this.#context, outputs);
     this.#warnOfMissingOutputs(Object.keys(data ?? {}));
     if (noEcho && data) secrets.addValues(Object.values(data).flat());
     return buildSuccessResponse({ request, physicalId, noEcho: this.#noEcho, data });

@@ -20,6 +20,10 @@ class RequestError(Exception):
     """A failure that this module has found. Its message is complete without a traceback."""
 
 
+class ResultError(RequestError):
+    """A function has finished its work, but its result is malformed, or has outputs that cannot be sent."""
+
+
 def report_failure(error: BaseException, functions: Iterable[Callable[..., object]]) -> str:
     """Logs the error, and returns the failure reason.
 

@@ -11,7 +11,7 @@ import time
 from collections.abc import Iterator
 
 from ._event import MAX_SERVICE_TIMEOUT_SECONDS, Event
-from ._failure import RequestError, log
+from ._failure import RequestError, ResultError, log
 from ._properties import convert_to_json
 from ._request import Result
 from ._wire import MAX_RESPONSE_BYTES, count_json_bytes, stringify_scalar
@@ -30,10 +30,14 @@ def find_id(returned: object) -> str | None:
 def expect_result(name: str, returned: object) -> Result:
     if returned is None or isinstance(returned, Result):
         return returned or Result()
-    raise RequestError(
+
+    message = (
         f"{name} must return a Result or None, but returned {type(returned).__name__}. "
         "Write Result(physical_resource_id=..., outputs=...)."
     )
+    fields = returned if isinstance(returned, dict) else {}
+    may_be_unfinished = "pending" in fields or "Pending" in fields or fields.get("Status") == "FAILED"
+    raise RequestError(message) if may_be_unfinished else ResultError(message)
 
 
 def build_success(event: Event, physical_id: str, result: Result, *, is_new: bool) -> Response:
@@ -50,7 +54,7 @@ def build_success(event: Event, physical_id: str, result: Result, *, is_new: boo
             )
     elif event.request_type != "Delete":
         if not isinstance(result.no_echo, bool):
-            raise RequestError(f"no_echo must be True or False, but is {result.no_echo!r}.")
+            raise ResultError(f"no_echo must be True or False, but is {result.no_echo!r}.")
         data = flatten(result.outputs)
         # This is no failure, because the template may not read them. If it does, CloudFormation fails the stack.
         if missing := [name for name in event.output_names if name not in data]:
@@ -59,7 +63,7 @@ def build_success(event: Event, physical_id: str, result: Result, *, is_new: boo
         response |= {"NoEcho": result.no_echo, "Data": data}
         if (size := count_json_bytes({**response, **copied})) > MAX_RESPONSE_BYTES:
             sizes = ", ".join(f"{name} ({count_json_bytes(value)})" for name, value in data.items())
-            raise RequestError(
+            raise ResultError(
                 f"The response has {size} bytes, but the limit is {MAX_RESPONSE_BYTES}. Store large outputs in S3 or "
                 f"SSM, and return their location. The outputs and their sizes in bytes are: {sizes}."
             )
@@ -82,11 +86,11 @@ def flatten(outputs: object) -> dict[str, str | list[str]]:
     """Converts outputs to the form that CloudFormation reads, as lambda/shared/protocol/flatten.ts does."""
     members = convert_to_json({} if outputs is None else outputs)
     if not isinstance(members, dict):
-        raise RequestError(f"outputs must be a dict, a dataclass or a pydantic model, but is {type(outputs).__name__}.")
+        raise ResultError(f"outputs must be a dict, a dataclass or a pydantic model, but is {type(outputs).__name__}.")
     data: dict[str, str | list[str]] = {}
     for name, value in _list_leaves(members):
         if name in data or "" in name.split("."):
-            raise RequestError(f'The output "{name}" occurs twice, or has an empty part between dots. Rename it.')
+            raise ResultError(f'The output "{name}" occurs twice, or has an empty part between dots. Rename it.')
         data[name] = [_stringify(one, name) for one in value] if isinstance(value, list) else _stringify(value, name)
     return data
 
@@ -102,7 +106,7 @@ def _list_leaves(members: dict[str, object], prefix: str = "") -> Iterator[tuple
 def _stringify(value: object, name: str) -> str:
     if isinstance(value, (str, int)) or (isinstance(value, float) and math.isfinite(value)):
         return stringify_scalar(value)
-    raise RequestError(
+    raise ResultError(
         f'The output "{name}" has an unsupported value of type {type(value).__name__}. Return a string, number or '
         "boolean, a list of these, or a dict. Convert other values with str() or json.dumps()."
     )

@@ -1,5 +1,6 @@
 /** Calls the handler's `update` for a thing that exists. */
 import { lookUp, readThing } from './lookups';
+import { respondToChange } from './rejected-result';
 import type { Failure, Update } from './update';
 import { isDefaultId } from '../../../src/wire/default-id';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
@@ -44,10 +45,11 @@ export async function changeThing(update: Update, thing: Thing): Promise<Respons
   const returnedId = findId(returned) ?? announcedId ?? thing.id;
   const id = strategy.chooseId({ id: returnedId, request, current, differences, undoesFailure });
   const existing = [thing, current].find((known) => known?.id === id);
-  if (existing === undefined) return respondWithNewId(update, id, returned);
+  const physicalId = existing?.physicalId ?? takeNewId(update, id);
+  const response = isCurrent ? respondToChange(update, physicalId, returned) : outcome.done(physicalId, returned);
+  if (existing === undefined) return response;
 
-  const response = outcome.done(existing.physicalId, returned);
-  note.record(isCurrent ? 'updated' : 'replaced', existing.physicalId);
+  note.record(isCurrent ? 'updated' : 'replaced', physicalId);
   if (abandonedId !== undefined) await cleanUpAbandoned(update, abandonedId);
   else if (isCurrent) strategy.checkKeptId?.(request);
   return response;
@@ -65,11 +67,11 @@ async function callUpdate(update: Update, request: PhysicalResourceRequest & Add
 }
 
 /** The runtime never deletes this thing after a failure, because `update` may only have renamed it. */
-function respondWithNewId({ context, resolved, outcome, current }: Update, id: string, returned: unknown): Response {
+function takeNewId({ context, resolved, outcome, current }: Update, id: string): string {
   const { definition, request, log } = context;
   const isHarmless = definition.lacksDelete || hasRoutineIdChanges(request.ResourceType);
   if (!isHarmless) log.warn(`update returned the new ID "${id}", so CloudFormation will delete "${current?.id}".`);
-  return outcome.done(outcome.buildPhysicalId(id, resolved, { replaced: current }), returned);
+  return outcome.buildPhysicalId(id, resolved, { replaced: current });
 }
 
 /**

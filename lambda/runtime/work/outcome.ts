@@ -133,7 +133,7 @@ export class Outcome {
     return buildSuccessResponse({ request, physicalId, noEcho: this.#noEcho, data });
   }
 
-  /** Builds the response to a rollback whose thing no longer exists. */
+  /** Builds the response to a rollback whose thing no longer exists, or whose result is rejected. */
   doneWithoutOutputs(): Response {
     const { request } = this.#context;
     return buildSuccessResponse({ request, physicalId: request.PhysicalResourceId, noEcho: this.#noEcho });

@@ -38,6 +38,11 @@ export function isPending(returned: unknown): returned is { readonly pending: un
   return pending !== undefined && pending !== null;
 }
 
+/** Whether a result, which may be invalid, tries to report that the work is pending or has failed. */
+export function mayBeUnfinished(returned: unknown): boolean {
+  return isRecord(returned) && ('pending' in returned || 'Pending' in returned || returned.Status === 'FAILED');
+}
+
 /**
  * Finds the ID in a method's result, even if the result is invalid, because a thing exists under that ID.
  *

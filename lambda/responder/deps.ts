@@ -8,6 +8,8 @@ export interface Deps {
   readonly log: Logger;
   /** Whether other accounts may send requests. If so, responses go only to CloudFormation's own hosts. */
   readonly foreignSenders: boolean;
+  /** Whether the stack has a `RelayProvider` with `withoutAlias`. */
+  readonly relaysWithoutAlias?: boolean;
   sleep(ms: number): Promise<void>;
   now(): number;
   /** Asks the state machine to poll a function. */

@@ -6,11 +6,12 @@
  * | responded to CloudFormation            | `responded`                                                    |
  * | returned a response for CloudFormation | `known`: the responder delivers it                             |
  * | returned `pending`                     | `pending`: the state machine polls the function                |
+ * | did not load, after a failed Create    | `guessed`: the Delete for the placeholder ID succeeds          |
  * | never ran                              | `known`: the request failed, and cause.ts gives the reason     |
  * | crashed, or returned no response       | `guessed`: the request failed, unless the function responded   |
  * |                                        | after all (guarded-put.ts)                                     |
  */
-import { appendSentence, findCause, type Cause } from './cause';
+import { appendSentence, findCause, hasFailedToLoad, type Cause } from './cause';
 import { recoverFromLostPoll, type Unfinished } from './next-poll';
 import { describeLogLocation, type InvocationRecord } from './record';
 import { buildRelayedResponse, isReplacedBy } from './relayed-response';
@@ -95,6 +96,11 @@ function acknowledgeDelete(request: ReceivedRequest): Response {
   return buildSuccessResponse({ request, physicalId: request.PhysicalResourceId });
 }
 
+/** Whether the request is the Delete for a Create that has reported no thing. */
+function isCleanup(request: ReceivedRequest): boolean {
+  return request.RequestType === 'Delete' && findPlaceholderId(request) !== undefined;
+}
+
 /** The placeholder ID in the request, if a failed Create left one. */
 function findPlaceholderId({
   PhysicalResourceId,
@@ -123,8 +129,7 @@ function assessForeignResult(record: InvocationRecord): Finding {
     return response.Status === PENDING ? assessResponse(response) : toGuessed(response);
   }
   // The function has deleted whatever a failed Create may have left.
-  const isCleanup = request.RequestType === 'Delete' && findPlaceholderId(request) !== undefined;
-  if (isCleanup) return toGuessed(acknowledgeDelete(request));
+  if (isCleanup(request)) return toGuessed(acknowledgeDelete(request));
   if (leavesThisPackage(request)) return { kind: 'responded' };
   // A record does not show the function's language.
   const message =
@@ -147,8 +152,17 @@ function leavesThisPackage({ ResourceProperties, OldResourceProperties }: Receiv
   return 'ServiceTimeout' in OldResourceProperties && !('ServiceTimeout' in ResourceProperties);
 }
 
+const NOT_LOADED =
+  "Nothing was deleted, because the function's code did not load. If the Create has run, its thing may be orphaned.";
+
 /** Assesses a function that failed or never ran. */
 function assessFailure(record: InvocationRecord): Finding {
+  const { request } = record;
+  // The Create has met the same error, but CloudFormation may have cancelled it before it could report that.
+  if (isCleanup(request) && !request.poll && hasFailedToLoad(record)) {
+    return toGuessed({ ...acknowledgeDelete(request), Reason: NOT_LOADED }, { mayBeLate: false });
+  }
+
   const cause = findCause(record);
   // The code did not load, or a relayed function threw. That fails the request immediately, even during polling.
   if (cause.nothingCreated) {

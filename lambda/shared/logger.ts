@@ -1,5 +1,6 @@
 /** Writes the log as one JSON object per line, with `message` first and secrets masked. */
 import { stringifyAny } from './any-json';
+import { describeErrorFields } from './error-fields';
 import { formatError } from './reason';
 import type { Secrets } from './secrets';
 import { applySourceMaps } from './source-map';
@@ -16,7 +17,7 @@ interface LogTarget {
 export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
   const replacer = (value: unknown, name: string): unknown => {
     if (secrets.isSecretName(name) && value !== undefined) return '***';
-    const shown = value instanceof Error ? formatStack(value) : value;
+    const shown = value instanceof Error ? formatStack(value, secrets) : value;
     return typeof shown === 'string' ? secrets.mask(shown) : shown;
   };
   const at =
@@ -34,7 +35,10 @@ export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
 }
 
-function formatStack({ stack = '', cause }: Error): string {
-  const shown = applySourceMaps(stack);
-  return cause === undefined ? shown : `${shown}\ncaused by: ${formatError(cause)}`;
+function formatStack(error: Error, secrets: Secrets): string {
+  const { stack = '', cause } = error;
+  const lines = [applySourceMaps(stack), ...describeErrorFields(error, secrets)];
+  // An ORM such as Drizzle wraps the error of its driver.
+  if (cause !== undefined) lines.push(`caused by: ${formatError(cause)}`, ...describeErrorFields(cause, secrets));
+  return lines.join('\n');
 }

@@ -15,6 +15,9 @@ log = logging.getLogger("custom_resource_kit")
 
 _MAX_MESSAGE_LENGTH = 4096  # The responder truncates further, but it needs a result that fits in Lambda's record.
 
+# No other field is logged, because the errors of HTTP clients carry the request, with its credentials.
+_FIELDS = ("code", "status", "status_code", "statusCode", "detail", "hint")
+
 
 class RequestError(Exception):
     """A failure that this module has found. Its message is complete without a traceback."""
@@ -33,9 +36,32 @@ def report_failure(error: BaseException, functions: Iterable[Callable[..., objec
         reason = mask_secrets(str(error))
         log.error("%s", reason)
         return reason[:_MAX_MESSAGE_LENGTH]
-    log.error("%s", mask_secrets("".join(traceback.format_exception(error))))
+
+    trace = mask_secrets("".join(traceback.format_exception(error)))
+    log.error("%s", trace + _describe_fields(error) + _describe_fields(error.__cause__))
+
     message = str(error) if isinstance(error, DeadlineExceeded) else f"{type(error).__name__}: {error}"
     return mask_secrets(message).rstrip(": \n")[:_MAX_MESSAGE_LENGTH] + _describe_line(error, functions)
+
+
+def read_scalar(error: BaseException | None, name: str) -> str | float | None:
+    try:
+        value = getattr(error, name)
+    except Exception:  # A property may raise any error.
+        return None
+    return value if isinstance(value, (str, int, float)) else None
+
+
+def _describe_fields(error: BaseException | None) -> str:
+    """Returns a line for each field that may explain the error, as lambda/shared/error-fields.ts does."""
+    lines = []
+    for name in _FIELDS:
+        if (value := read_scalar(error, name)) is not None:
+            masked = mask_secrets(str(value))
+            # PostgreSQL puts a row's values in parentheses.
+            shown = masked.partition("(")[0] if name == "detail" else masked
+            lines.append(f"{name}: {shown.strip()}\n")
+    return "".join(lines)
 
 
 def _describe_line(error: BaseException, functions: Iterable[Callable[..., object]]) -> str:

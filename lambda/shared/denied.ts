@@ -83,6 +83,10 @@ export const isDenialFinal = (): boolean => process.env[LOCAL_ROLE_VARIABLE] !==
 /** A new permission can take a while to propagate, but it never overrides an explicit deny. */
 export function mayBeAllowedLater(error: unknown): boolean {
   if (isDenialFinal()) return false;
-  const message = String(toRecord(error).message);
-  return isAuthorizationError(error) && !/explicit deny/i.test(message) && !LOCKED.test(message);
+
+  const fields = toRecord(error);
+  const message = String(fields.message);
+  // OpenSearch's client gives all errors one name, so only the status shows a denial.
+  const isDenied = isAuthorizationError(error) || fields.statusCode === 403 || fields.status_code === 403;
+  return isDenied && !/explicit deny/i.test(message) && !LOCKED.test(message);
 }

@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable
 from typing import TypeVar
 
-from ._failure import log
+from ._failure import log, read_scalar
 
 T = TypeVar("T")
 
@@ -47,4 +47,7 @@ def _may_be_allowed_later(error: Exception) -> bool:
         return False
     response = getattr(error, "response", None)
     code = response.get("Error", {}).get("Code") if isinstance(response, dict) else type(error).__name__
-    return bool(_DENIED.search(str(code))) and not _FINAL.search(str(error))
+    # The errors of OpenSearch's client have only a status.
+    statuses = (read_scalar(error, "status_code"), read_scalar(error, "statusCode"))
+    is_denied = bool(_DENIED.search(str(code))) or 403 in statuses
+    return is_denied and not _FINAL.search(str(error))

@@ -5,7 +5,9 @@ import { toRecord } from '../shared/values';
 
 const optionalString = v.optional(v.string());
 const strings = v.array(v.string());
-const stringMap = v.optional(v.record(v.string(), v.string()));
+/** JavaScript, or a value from the context, may pass a number or a boolean for a string. */
+const scalar = v.pipe(v.union([v.string(), v.number(), v.boolean()]), v.transform(String));
+const stringMap = v.optional(v.record(v.string(), scalar));
 /** A token of unknown type arrives as a string. */
 const number = v.pipe(v.union([v.number(), v.string()]), v.transform(Number));
 
@@ -29,7 +31,7 @@ const container = v.object({
   kind: v.literal('container'),
   taskDefinition: v.string(),
   container: v.string(),
-  command: v.optional(strings),
+  command: v.optional(v.array(scalar)),
   environment: stringMap,
   settings: v.object({
     cluster: v.string(),

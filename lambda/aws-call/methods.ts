@@ -5,7 +5,7 @@ import { isHeldByAnother } from './holders';
 import { pickOutputs, type OutputRun } from './list-outputs';
 import { createLookups } from './lookups';
 import { collectOutputs, type Result } from './outputs';
-import { parseCalls } from './properties';
+import { parseCalls, parseOldCalls } from './properties';
 import { createRun, describeCall, send, tryOnce, type Run } from './send';
 import { checkResponse, pollState } from './state';
 import type { Plan } from './update/apply';
@@ -117,7 +117,8 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
     },
 
     deleteUnknown: async (request) => {
-      const calls = parseCalls(request.properties);
+      // A Create with invalid properties has sent nothing.
+      const calls = parseOldCalls(request.properties);
       const id = predictId(calls.create ?? calls.update, request);
       if (calls.delete === undefined) return undefined;
       const run = startRun(request, id);

@@ -1,6 +1,7 @@
 /** Parses the resource's properties. */
 import * as v from 'valibot';
 import { MAP_ENTRIES, type SentCalls } from '../../src/wire/aws-call';
+import { parseProperties } from '../shared/parse-properties';
 import { isRecord, toRecord } from '../shared/values';
 
 const optionalString = v.optional(v.string());
@@ -47,10 +48,10 @@ const calls: v.GenericSchema<unknown, SentCalls> = v.object({
   rerunOn: values,
 });
 
-/** @throws for the properties of another construct */
-export const parseCalls = (properties: unknown): SentCalls => v.parse(calls, properties);
+/** @throws for invalid properties, or those of another construct */
+export const parseCalls = (properties: unknown): SentCalls => parseProperties(calls, properties);
 
-/** Old properties may be those of another construct. Then they have no calls. */
+/** Old properties may be invalid, or those of another construct. Then they have no calls. */
 export function parseOldCalls(properties: unknown): SentCalls {
   const { success, output } = v.safeParse(calls, properties);
   return success ? output : {};

@@ -1,7 +1,7 @@
 /** What a `DeployTask` does for each request. It runs in the function of `AwsCall`. plan.ts decides about Updates. */
 import { keepOutputs } from './outputs';
 import { choosePhysicalId, computeRunId, planRun } from './plan';
-import { parseTask } from './properties';
+import { parseEarlierTask, parseTask } from './properties';
 import { Run, type Running, type RunRequest } from './run';
 import type { SentTask } from '../../src/wire/deploy-task';
 import type { LambdaHandler } from '../runtime';
@@ -13,8 +13,8 @@ import { isRollbackPhase, readRootPhase, type StackPhase } from '../shared/stack
 const DESTROYING: readonly StackPhase[] = ['deleting', 'rolling-back-creation'];
 
 export function createDeployTaskHandler(clock: Clock): LambdaHandler {
-  const abandon = async (task: SentTask, request: RunRequest): Promise<void> =>
-    task.runs === 'destroy' ? undefined : new Run(task, request, clock).abandon();
+  const abandon = async (task: SentTask | undefined, request: RunRequest): Promise<void> =>
+    task === undefined || task.runs === 'destroy' ? undefined : new Run(task, request, clock).abandon();
 
   const methods: ReadyMadeMethods<Running> = {
     create: async (request) => {
@@ -28,10 +28,10 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
 
     update: async (request) => {
       const { owner, physicalResourceId: physicalId, log } = request;
-      const [task, before] = [parseTask(request.properties), parseTask(request.oldProperties)];
+      const [task, before] = [parseTask(request.properties), parseEarlierTask(request.oldProperties)];
       if (task.runs === 'destroy') return {};
       // In the rollback of a cancelled Update, the old properties are those of a job that may still be running.
-      if (physicalId !== computeRunId(owner, before)) await abandon(before, request);
+      if (before && physicalId !== computeRunId(owner, before)) await abandon(before, request);
 
       const run = new Run(task, request, clock);
       const physicalResourceId = choosePhysicalId(owner, task);
@@ -43,15 +43,14 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
     },
 
     delete: async (request) => {
-      const task = parseTask(request.properties);
-      if (task.runs !== 'destroy') return abandon(task, request);
-      const run = new Run(task, request, clock);
+      if (request.properties.runs !== 'destroy') return abandon(parseEarlierTask(request.properties), request);
+      const run = new Run(parseTask(request.properties), request, clock);
       // A nested stack is also deleted when it is renamed, after its successor has run the main job.
       if (DESTROYING.includes(await run.readStackPhase(readRootPhase))) return run.start();
       return request.log.warn('onDestroy does not run, because the stack is not being deleted.');
     },
 
-    deleteUnknown: async (request) => abandon(parseTask(request.properties), request),
+    deleteUnknown: async (request) => abandon(parseEarlierTask(request.properties), request),
 
     poll: async (request) => new Run(parseTask(request.properties), request, clock).poll(request.pending),
   };

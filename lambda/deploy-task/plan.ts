@@ -25,12 +25,14 @@ export interface TaskUpdate {
   readonly owner: string;
   readonly physicalId: string;
   readonly task: SentTask;
-  readonly before: SentTask;
+  /** Undefined if the old properties are invalid, as in the rollback of an Update that has failed for that reason. */
+  readonly before: SentTask | undefined;
 }
 
 export function planRun({ owner, physicalId, task, before }: TaskUpdate): 'skip' | 'run' | 'run-unless-rollback' {
   const runId = computeRunId(owner, task);
-  const isUnchanged = runId === computeRunId(owner, task.runs === 'once' ? { ...before, runs: 'once' } : before);
+  const isUnchanged =
+    before !== undefined && runId === computeRunId(owner, task.runs === 'once' ? { ...before, runs: 'once' } : before);
   // Without a rollback, the old properties may be those of an attempt that failed.
   if (isUnchanged && physicalId === choosePhysicalId(owner, before)) return 'skip';
   if (task.runOnRollback) return 'run';

@@ -1,6 +1,7 @@
 /** Parses the properties of a `DeployTask`. */
 import * as v from 'valibot';
 import type { SentTask } from '../../src/wire/deploy-task';
+import { parseProperties } from '../shared/parse-properties';
 import { toRecord } from '../shared/values';
 
 const optionalString = v.optional(v.string());
@@ -58,7 +59,7 @@ const build = v.object({
 });
 
 const schema: v.GenericSchema<unknown, SentTask> = v.object({
-  job: v.union([execution, container, build]),
+  job: v.variant('kind', [execution, container, build]),
   runs: v.picklist(['change', 'once', 'destroy']),
   version: v.optional(v.unknown()),
   rerunOn: v.optional(v.array(v.unknown())),
@@ -74,11 +75,11 @@ export function isDeployTask(properties: unknown): boolean {
 }
 
 export function parseTask(properties: unknown): SentTask {
-  const result = v.safeParse(schema, properties);
-  if (result.success) return result.output;
-  // The values are left out, because the reason is more widely readable than the job's input.
-  const paths = result.issues.map((issue) => v.getDotPath(issue));
-  throw new Error(
-    `The properties ${paths.join(', ')} are invalid. Remove any overrides of this DeployTask's resource.`,
-  );
+  return parseProperties(schema, properties);
+}
+
+/** Returns undefined for invalid properties, which cannot have started a job. */
+export function parseEarlierTask(properties: unknown): SentTask | undefined {
+  const { success, output } = v.safeParse(schema, properties);
+  return success ? output : undefined;
 }

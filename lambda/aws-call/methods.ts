@@ -1,6 +1,7 @@
 /** What an `AwsCall` does for each request. update/declared.ts decides what an Update does. */
 import { isSurelyOwn, type Adoptions } from './adoptions';
 import { findInvalidCall } from './check';
+import { failDelete } from './failed-delete';
 import { isHeldByAnother } from './holders';
 import { pickOutputs, type OutputRun } from './list-outputs';
 import { createLookups } from './lookups';
@@ -145,7 +146,8 @@ async function deleteUnlessHeld(
   calls: SentCalls,
   run: OutputRun,
 ): Promise<Result | PendingResult<Waiting>> {
-  return (await isHeldByAnother(request, calls, run)) ? {} : change(calls, 'delete', run);
+  if (await isHeldByAnother(request, calls, run)) return {};
+  return change(calls, 'delete', run).catch((error: unknown) => failDelete(error, request));
 }
 
 function findCall({ create, update, delete: remove }: SentCalls, step: Step): SentCreate | undefined {

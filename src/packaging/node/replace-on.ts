@@ -1,21 +1,15 @@
-/** Keeps the `replaceOn` that the loads of each provider's handler have found, for the provider's resources. */
+/** Selects a resource's `replaceOn` from what the loads of its provider's handler have found. */
 import { IConstruct } from 'constructs';
-import type { DefinedHandler, KnownHandlers } from './findings';
+import type { DefinedHandler } from './findings';
+import { findKnownHandlers } from './known-handlers';
 import { canonicalJson } from '../../wire/hash';
 
 /** The names of the properties whose change replaces the thing. */
 export type ReplaceOn = readonly string[] | 'all';
 
-const handlersByProvider = new WeakMap<IConstruct, KnownHandlers>();
-
-/** @param handlers all handlers in the provider's bundle */
-export function noteReplaceOn(provider: IConstruct, handlers: KnownHandlers): void {
-  handlersByProvider.set(provider, handlers);
-}
-
 /** Returns the `replaceOn` that holds for a resource type in every environment, or undefined if synth cannot determine it. */
 export function findReplaceOn(provider: IConstruct, resourceType: string): ReplaceOn | undefined {
-  const inEachEnvironment = handlersByProvider.get(provider) ?? [[]];
+  const inEachEnvironment = findKnownHandlers(provider);
   return inEachEnvironment.map((handlers) => selectReplaceOn(handlers, resourceType)).reduce(intersect);
 }
 

@@ -1,0 +1,38 @@
+/**
+ * Warns if the provider's code cannot handle a resource. New code alone sends no request, and only `delete` may need
+ * `poll`, so such a stack can deploy, and then fail to be deleted.
+ */
+import { Stack } from 'aws-cdk-lib';
+import { IConstruct } from 'constructs';
+import { DefinedHandler, LACKS_TOTAL_TIMEOUT } from '../../packaging/node/findings';
+import { findKnownHandlers } from '../../packaging/node/known-handlers';
+import { addWarning } from '../../private/warnings';
+
+export function warnOfUnfitHandler(resource: IConstruct, provider: IConstruct, resourceType: string): void {
+  if (!Stack.of(resource).bundlingRequired) return;
+
+  const [problem, ...others] = findKnownHandlers(provider).map((handlers) => findProblem(handlers, resourceType));
+  // An environment variable may choose the handlers or their types.
+  if (problem === undefined || others.some((other) => other !== problem)) return;
+
+  addWarning(resource, 'handler', `In ${provider.node.path}, ${problem}`);
+}
+
+function findProblem(handlers: readonly DefinedHandler[], resourceType: string): string | undefined {
+  // There are none if the export is a wrapper, which may send a request anywhere.
+  const exported = handlers.filter(({ isExported, isCombined }) => isExported || isCombined);
+  const types = exported.map((handler) => handler.resourceType);
+  if (exported.length === 0 || types.includes(undefined)) return undefined;
+
+  const own = exported.find((handler) => handler.resourceType === resourceType);
+  if (own === undefined) {
+    return (
+      `the exported handler serves ${types.join(' and ')}, but not ${resourceType}. Use the provider of that type, or ` +
+      'pass its handler to defineHandlers until its resources are deleted. If the value of an environment variable ' +
+      'chooses the handler, this may not apply.'
+    );
+  }
+
+  // The load itself reports this for a single handler.
+  return own.isCombined && own.lacksTotalTimeout ? `the handler of ${resourceType} ${LACKS_TOTAL_TIMEOUT}` : undefined;
+}

@@ -7,7 +7,7 @@
  * | the Update                                                        | the job                                    |
  * |-------------------------------------------------------------------|--------------------------------------------|
  * | follows a success, and changes nothing or only switches to `once` | does not run                               |
- * | has `runOnRollback`                                               | runs                                       |
+ * | has `runOnRollback`, and valid old properties                     | runs                                       |
  * | returns to the run in the physical ID: it undoes a failed Update  | does not run                               |
  * | changes the job                                                   | runs, unless the stack is rolling back     |
  */
@@ -35,7 +35,8 @@ export function planRun({ owner, physicalId, task, before }: TaskUpdate): 'skip'
     before !== undefined && runId === computeRunId(owner, task.runs === 'once' ? { ...before, runs: 'once' } : before);
   // Without a rollback, the old properties may be those of an attempt that failed.
   if (isUnchanged && physicalId === choosePhysicalId(owner, before)) return 'skip';
-  if (task.runOnRollback) return 'run';
+  // Invalid properties have started no job, so their rollback has nothing to undo.
+  if (task.runOnRollback && before !== undefined) return 'run';
   return physicalId === runId ? 'skip' : 'run-unless-rollback';
 }
 

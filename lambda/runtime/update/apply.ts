@@ -7,6 +7,7 @@ import type { Facts, Step } from './facts';
 import { hasFailed } from './last-updates';
 import { lookUp } from './lookups';
 import { planUpdate } from './plan';
+import { failUnlessRollback, RejectedResult } from './rejected-result';
 import { recreateThing, replaceThing } from './replace';
 import type { Failure, Update } from './update';
 import type { Response } from '../../shared/protocol/response';
@@ -26,10 +27,16 @@ export async function applyUpdate(work: Work, current: Thing | undefined): Promi
   try {
     return await carryOut({ ...work, current, note, undoesFailure, observed: {} });
   } catch (error) {
-    if (context.signal.aborted || !(await strategy.acceptsFailure?.(resolved.methodRequest, error))) throw error;
-    // Otherwise the retry of the deployment would seem to reverse a failure.
-    note.record('updated');
-    return outcome.doneWithoutOutputs();
+    if (context.signal.aborted) throw error;
+
+    if (await strategy.acceptsFailure?.(resolved.methodRequest, error)) {
+      // Otherwise the retry of the deployment would seem to reverse a failure.
+      note.record('updated');
+      return outcome.doneWithoutOutputs();
+    }
+
+    if (error instanceof RejectedResult) return failUnlessRollback(work, note, error);
+    throw error;
   }
 }
 

@@ -8,34 +8,32 @@
  * | this execution environment has not seen the reverse fail  | fails, and may be a rollback all the same |
  * | it has                                                    | succeeds without outputs, and warns       |
  */
-import { hasFailed } from './last-updates';
+import { hasFailed, type UpdateNote } from './last-updates';
 import { describeRejectedResult, describeRollbackWithoutOutputs } from './reasons';
-import { stripIdSuffix } from '../../../src/wire';
 import type { Response } from '../../shared/protocol/response';
-import { failWith } from '../../shared/reason';
+import { failWith, formatError } from '../../shared/reason';
 import type { Work } from '../work/create';
+import type { Outcome } from '../work/outcome';
 import { mayBeUnfinished } from '../work/result';
 
-export function respondToChange(
-  { context, outcome }: Pick<Work, 'context' | 'outcome'>,
-  physicalId: string,
-  returned: unknown,
-): Response {
-  const { request, lastUpdates, signal, log } = context;
+/** A method has finished its work on the current thing, but its result is invalid. */
+export class RejectedResult extends Error {}
+
+/** @throws a `RejectedResult`, unless the work may be unfinished */
+export function respondToChange(outcome: Outcome, physicalId: string, returned: unknown): Response {
   try {
     return outcome.done(physicalId, returned);
   } catch (error) {
-    if (signal.aborted || mayBeUnfinished(returned)) throw error;
-
-    // The note is read here, because a poll has none from the invocation that began its work.
-    const note = lastUpdates.begin(request);
-    if (note.reverses === undefined || !hasFailed(note.reverses)) {
-      note.record('updating');
-      failWith(describeRejectedResult(request.LogicalResourceId, error));
-    }
-
-    log.warn(describeRollbackWithoutOutputs(error));
-    if (physicalId !== request.PhysicalResourceId) log.warn(`"${stripIdSuffix(physicalId)}" may be orphaned.`);
-    return outcome.doneWithoutOutputs();
+    throw mayBeUnfinished(returned) ? error : new RejectedResult(formatError(error));
   }
+}
+
+export function failUnlessRollback({ context, outcome }: Work, note: UpdateNote, error: RejectedResult): Response {
+  if (note.reverses === undefined || !hasFailed(note.reverses)) {
+    note.record('updating');
+    failWith(describeRejectedResult(context.request.LogicalResourceId, error));
+  }
+
+  context.log.warn(describeRollbackWithoutOutputs(error));
+  return outcome.doneWithoutOutputs();
 }

@@ -13,7 +13,7 @@ export function failDelete(error: unknown, { requestType, logicalResourceId }: R
   if (requestType !== 'Delete' || !mayBeGone) throw error;
 
   const advice =
-    'If the thing is already gone and the stack is in DELETE_FAILED, run aws cloudformation delete-stack with ' +
+    'If the thing is already gone and you are deleting the stack, run aws cloudformation delete-stack with ' +
     `--retain-resources ${logicalResourceId}. To prevent this, set ignoreErrorCodesMatching in onDelete to the ` +
     "service's error for a missing thing.";
   failWith(joinSentences([formatError(error), advice]));

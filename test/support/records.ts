@@ -18,14 +18,14 @@ export function aFailure(event: unknown, errorType: string, errorMessage: string
   };
 }
 
-export function anAgedEvent(event: unknown): unknown {
+export function anAgedEvent(event: unknown, condition = 'EventAgeExceeded'): unknown {
   return {
     version: '1.0',
     timestamp: '2026-11-30T12:00:00.000Z',
     requestContext: {
       requestId: 'inv-1',
       functionArn: `${SERVICE_TOKEN}:$LATEST`,
-      condition: 'EventAgeExceeded',
+      condition,
       approximateInvokeCount: 0,
     },
     requestPayload: event,

@@ -49,13 +49,18 @@ export function aRuntime(
     isLocal: false,
     ...overrides,
   };
+  // A spread or a destructuring before the request would copy an empty log, in which no search for a secret can fail.
+  const readLines = (): string[] => {
+    if (lines.length === 0) throw new Error('The log was read before any request has written to it.');
+    return lines;
+  };
   return {
     handle: async (event, context = aContext()) => invoke(event, context, dependencies),
     get log(): Record<string, unknown>[] {
-      return lines.map((line) => JSON.parse(line));
+      return readLines().map((line) => JSON.parse(line));
     },
     get text() {
-      return lines.join('\n');
+      return readLines().join('\n');
     },
     ends,
   };

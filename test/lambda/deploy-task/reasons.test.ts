@@ -249,7 +249,7 @@ test('a message about a password stays readable', async () => {
 test('invalid properties are named, but their values are not shown', async () => {
   const { reason } = await aResource().create({ ...aTask(aBuild()), runs: 'hunter2' });
 
-  expect(reason).toContain('The properties runs are invalid');
+  expect(reason).toContain('The properties are invalid: runs must be');
   expect(reason).not.toContain('hunter2');
 });
 

@@ -81,3 +81,20 @@ test('a promise instead of a function is an error that shows the fix', async () 
 
   expect((await new LocalResource(handler).create()).reason).toContain('takes a function, such as () =>');
 });
+
+test.each([
+  [{ statusCode: 403 }, 14],
+  [{ status_code: 403 }, 14],
+  [{ statusCode: 401 }, 1],
+  [{ statusCode: 403, message: 'with an explicit deny' }, 1],
+])("another client's error with %j gets %i attempts", async (fields, attempts) => {
+  const call = jest
+    .fn()
+    .mockRejectedValue(Object.assign(new Error('Response Error'), { name: 'ResponseError' }, fields));
+
+  await new LocalResource(
+    defineHandler({ apply: async ({ retryWhileDenied }) => retryWhileDenied<void>(call) }),
+  ).create();
+
+  expect(call).toHaveBeenCalledTimes(attempts);
+});

@@ -78,3 +78,47 @@ test('an Error that is passed instead of the fields is logged with its cause', (
     error: expect.stringMatching(/^Error: a\n[^]*\ncaused by: b \(TypeError\)$/),
   });
 });
+
+describe('the fields of an error', () => {
+  const anError = (fields: object) => Object.assign(new Error('failed'), { stack: 'Error: failed', ...fields });
+  const logError = (error: Error, secrets?: Secrets): string[] => {
+    const { lines, log } = aLog(secrets);
+    log.error('failed', { error });
+    return JSON.parse(lines.join()).error.split('\n').slice(1);
+  };
+
+  test('are only five, and only if they are scalars', () => {
+    const error = anError({
+      code: 'E1',
+      status: { token: 'k3y' },
+      statusCode: 403,
+      hint: 'Log in.',
+      authorization: 'k3y',
+    });
+
+    expect(logError(error)).toEqual(['code: E1', 'statusCode: 403', 'hint: Log in.']);
+  });
+
+  test("include those of its cause, but not a row's values", () => {
+    const cause = anError({ detail: 'Failing row contains (1, k3y).' });
+
+    expect(logError(anError({ cause }))).toEqual(['caused by: failed', 'detail: Failing row contains']);
+  });
+
+  test('are masked, even if a secret has a parenthesis', () => {
+    const secrets = new Secrets();
+    secrets.register('hunter(2');
+    secrets.addNames(['code']);
+
+    expect(logError(anError({ code: 4711, detail: 'not hunter(2' }), secrets)).toEqual([
+      'code: ***',
+      'detail: not ***',
+    ]);
+  });
+
+  test('may have a getter that throws', () => {
+    const error = Object.defineProperty(anError({ status: 500 }), 'code', { get: () => JSON.parse('') });
+
+    expect(logError(error)).toEqual(['status: 500']);
+  });
+});

@@ -475,3 +475,35 @@ def test_a_create_with_a_rejected_id_deletes_its_thing_only_after_a_checkpoint(*
         LocalResource(handler).create()
 
     assert deleted == (["a~~b"] if has_checkpoint else [])
+
+
+@pytest.mark.parametrize(("status", "attempts"), [(403, 14), (401, 1)])
+def test_another_clients_status_of_403_is_a_denial(status: int, attempts: int) -> None:
+    calls: list[None] = []
+
+    def call() -> None:
+        calls.append(None)
+        raise type("TransportError", (Exception,), {"status_code": property(lambda _: status)})
+
+    with pytest.raises(DeploymentFailed):
+        LocalResource(a_handler([], apply=lambda request: request.retry_while_denied(call))).create()
+
+    assert len(calls) == attempts
+
+
+def test_the_log_adds_only_the_known_scalar_fields_of_an_error_and_masks_them(caplog: pytest.LogCaptureFixture) -> None:
+    fields = {
+        "code": property(lambda _: throw()),
+        "status": {"token": "k3y"},
+        "status_code": 403,
+        "detail": "not s3cret(2 but (1, k3y)",
+        "authorization": "k3y",
+    }
+
+    def apply(request: Request[Any]) -> None:
+        request.mask("s3cret(2")
+        raise type("ApiError", (Exception,), fields)
+
+    a_handler([], apply=apply)(an_event("Create", {}), CONTEXT)
+
+    assert caplog.messages[-1].endswith("ApiError\nstatus_code: 403\ndetail: not *** but\n")

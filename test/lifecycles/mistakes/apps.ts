@@ -1,0 +1,192 @@
+/** The apps of table.ts. Each thing is a file in the folder `THINGS`, which holds its value. */
+import { join } from 'node:path';
+import { aws_codebuild, aws_ecs, aws_ec2, aws_lambda, aws_ssm, Duration } from 'aws-cdk-lib';
+import type { Declare, Language, Place } from './mistake';
+import {
+  AwsCall,
+  DeployTask,
+  Job,
+  OutputType,
+  ProviderHandler,
+  RelayProvider,
+  ResourceProvider,
+  TypedCustomResource,
+  type DeployTaskProps,
+  type IResourceProvider,
+  type ResourceProviderProps,
+} from '../../../src';
+import { aFolder } from '../../src/support';
+
+/** A piece of a handler, in the languages that can make the mistake. */
+type Code = Partial<Record<Language, string>>;
+
+export interface Hooks {
+  /** Runs while the code loads. */
+  readonly load?: Code;
+  /** What `update` returns after it has changed the thing. */
+  readonly result?: Code;
+  /** Whether `poll` returns that instead. */
+  readonly polls?: true;
+  readonly contractType?: string;
+  readonly provider?: Partial<ResourceProviderProps>;
+  /** Replaces the resource's properties. */
+  readonly properties?: Record<string, unknown>;
+  /** Ends each construct ID. */
+  readonly suffix?: string;
+}
+
+function writeTypeScript({ load, result, polls, contractType = 'Custom::Hook' }: Hooks): ProviderHandler {
+  const code = `
+    import fs from 'node:fs';
+    import { defineResource } from 'cdk-custom-resource-kit/contract';
+    import { defineHandler } from 'cdk-custom-resource-kit/runtime';
+    ${load?.typescript ?? ''}
+    const validate = (value) => ('name' in value ? { value } : { issues: [{ message: 'name is missing' }] });
+    const properties = { '~standard': { version: 1, vendor: 'test', validate } };
+    const contract = defineResource({ resourceType: '${contractType}', properties, outputs: { id: 'string' } });
+    const file = (id) => process.env.THINGS + '/' + id;
+    const report = ({ physicalResourceId: id }) => (${result?.typescript ?? '{ outputs: { id } }'});
+    export const handler = defineHandler(contract, {
+      create({ properties, requestId }) {
+        const id = properties.name + '.' + requestId;
+        fs.writeFileSync(file(id), properties.value);
+        return { physicalResourceId: id, outputs: { id } };
+      },
+      update(request) {
+        fs.statSync(file(request.physicalResourceId));
+        fs.writeFileSync(file(request.physicalResourceId), request.properties.value);
+        return ${polls ? "{ pending: 'working' }" : 'report(request)'};
+      },
+      ${polls ? 'poll: report,' : ''}
+      read: ({ physicalResourceId: id }) => (fs.existsSync(file(id)) ? { outputs: { id } } : undefined),
+      delete: ({ physicalResourceId: id }) => fs.rmSync(file(id), { force: true }),
+      deleteUnknown: ({ properties }) => fs.rmSync(file(properties.name.trim()), { force: true }),
+    });`;
+  return ProviderHandler.fromEntry(join(aFolder({ 'hooks.ts': code }), 'hooks.ts'));
+}
+
+function writePython({ load, result, polls }: Hooks): ProviderHandler {
+  const code = `
+import dataclasses, os, pathlib
+from custom_resource_kit import Handler, ReadResult, Result
+${load?.python ?? ''}
+@dataclasses.dataclass
+class Hook:
+    name: str
+    value: str
+handler = Handler(Hook)
+def file(id):
+    return pathlib.Path(os.environ["THINGS"], id)
+${polls ? '@handler.poll' : ''}
+def report(request):
+    id = request.physical_resource_id
+    return ${result?.python ?? 'Result(outputs={"id": id})'}
+@handler.create
+def create(request):
+    id = f"{request.properties.name}.{request.request_id}"
+    file(id).write_text(request.properties.value)
+    return Result(physical_resource_id=id, outputs={"id": id})
+@handler.update
+def update(request):
+    file(request.physical_resource_id).stat()
+    file(request.physical_resource_id).write_text(request.properties.value)
+    return ${polls ? 'Result(pending="working")' : 'report(request)'}
+@handler.read
+def read(request):
+    return ReadResult() if file(request.physical_resource_id).exists() else None
+@handler.delete
+def delete(request):
+    file(request.physical_resource_id).unlink(missing_ok=True)
+@handler.delete_unknown
+def delete_unknown(request):
+    file(request.properties.name.strip()).unlink(missing_ok=True)
+`;
+  return ProviderHandler.fromPython(join(aFolder({ 'hooks.py': code }), 'hooks.py'));
+}
+
+/** Resources of a handler whose service assigns the IDs. */
+export function hooks(value: string, options: Hooks = {}): Declare {
+  return (place) => {
+    const provider = new ResourceProvider(place.stack, 'Provider', {
+      handler: place.language === 'python' ? writePython(options) : writeTypeScript(options),
+      totalTimeout: options.polls && Duration.minutes(10),
+      ...options.provider,
+    });
+    addResources(place, provider, value, options);
+  };
+}
+
+export function relayedWithoutAlias(code: string): Declare {
+  return (place) => {
+    const handler = new aws_lambda.Function(place.stack, 'Function', {
+      runtime: aws_lambda.Runtime.NODEJS_22_X,
+      code: aws_lambda.Code.fromInline(code),
+      handler: 'index.handler',
+    });
+    addResources(place, new RelayProvider(place.stack, 'Provider', { handler, withoutAlias: true }), 'old', {});
+  };
+}
+
+function addResources({ stack, names }: Place, provider: IResourceProvider, value: string, options: Hooks): void {
+  for (const name of names) {
+    const hook = new TypedCustomResource(stack, name + (options.suffix ?? ''), {
+      provider,
+      resourceType: 'Custom::Hook',
+      properties: options.properties ?? { name, value },
+      outputs: { id: OutputType.STRING },
+    });
+    new aws_ssm.StringParameter(stack, `${name}Id`, { stringValue: hook.getAttString('id') });
+  }
+}
+
+/** `any` stands for a value from the context, here and below. */
+export function secrets(value: string, { create = {}, remove = {} }: Record<string, any> = {}): Declare {
+  return ({ stack, names }) => {
+    const call = (action: string, parameters: object) => ({ service: 'SecretsManager', action, parameters });
+    for (const name of names) {
+      new AwsCall(stack, name, {
+        identity: [name],
+        onCreate: { ...call('createSecret', { Name: name, SecretString: value }), ...create },
+        onUpdate: call('putSecretValue', { SecretId: name, SecretString: value }),
+        onDelete: { ...call('deleteSecret', { SecretId: name }), ...remove },
+        resources: ['*'],
+      });
+    }
+  };
+}
+
+/** Each run of a job appends its value to its thing, as JSON. */
+export function builds(VALUE: any, props: Partial<DeployTaskProps> = {}): Declare {
+  return ({ stack, names }) => {
+    for (const name of names) {
+      const project = aws_codebuild.Project.fromProjectName(stack, `${name}Project`, name);
+      new DeployTask(stack, name, { job: Job.codeBuild(project, { environment: { VALUE } }), ...props });
+    }
+  };
+}
+
+export function containers(value: any): Declare {
+  return ({ stack, names }) => {
+    const network = { vpcId: 'vpc-1', availabilityZones: ['a'], privateSubnetIds: ['subnet-1'] };
+    const vpc = aws_ec2.Vpc.fromVpcAttributes(stack, 'Vpc', network);
+    const cluster = aws_ecs.Cluster.fromClusterAttributes(stack, 'Cluster', { clusterName: 'shop', vpc });
+    const taskDefinition = new aws_ecs.FargateTaskDefinition(stack, 'Definition');
+    taskDefinition.addContainer('app', { image: aws_ecs.ContainerImage.fromRegistry('shop') });
+    for (const name of names) {
+      new DeployTask(stack, name, { job: Job.ecsTask({ cluster, taskDefinition, command: [name, value] }) });
+    }
+  };
+}
+
+export function functionJobs(VALUE: any): Declare {
+  const code = `
+    import fs from 'node:fs';
+    const { THINGS, NAME, VALUE } = process.env;
+    export const handler = async () => fs.appendFileSync(THINGS + '/' + NAME, JSON.stringify(VALUE));`;
+  return ({ stack, names }) => {
+    const handler = ProviderHandler.fromEntry(join(aFolder({ 'job.ts': code }), 'job.ts'));
+    for (const NAME of names) {
+      new DeployTask(stack, NAME, { job: Job.fromHandler(handler, { environment: { NAME, VALUE } }) });
+    }
+  };
+}

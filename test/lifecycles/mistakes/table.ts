@@ -1,0 +1,196 @@
+/** The mistakes that the library rejects. play.ts takes each through its rollback and the deletion of its stack. */
+import { builds, containers, functionJobs, hooks, relayedWithoutAlias, secrets, type Hooks } from './apps';
+import type { Mistake } from './mistake';
+
+const RULES = 'internals/runtime.md';
+
+/** Otherwise chance decides whether the rollbacks of several resources reach the environments of their Updates. */
+const ONE_ENVIRONMENT = { reservedConcurrentExecutions: 1 };
+
+const MALFORMED = { typescript: '{ id, active: true }', python: '{"id": id, "active": True}' };
+const FORGOTTEN_PACKAGE = { typescript: "module['require'].call(module, 'forgotten');", python: 'import forgotten' };
+
+function rejectResult(name: string, reason: RegExp, options: Hooks): Mistake {
+  const app = { ...options, provider: ONE_ENVIRONMENT };
+  return {
+    name: `${name} fails the deployment, but not its rollback`,
+    language: options.result?.python === undefined ? 'typescript' : undefined,
+    steps: [hooks('old', app), hooks('new', app)],
+    status: 'UPDATE_ROLLBACK_COMPLETE',
+    reason,
+    log: /rolled back, but has no outputs/,
+    value: 'old',
+  };
+}
+
+const RESULTS: readonly Mistake[] = [
+  {
+    name: 'an undeclared output is dropped',
+    language: 'typescript',
+    steps: [hooks('old'), hooks('new', { result: { typescript: '{ outputs: { id, updatedAt: new Date() } }' } })],
+    status: 'UPDATE_COMPLETE',
+    log: /dropped: updatedAt/,
+    value: 'new',
+  },
+  { ...rejectResult('a malformed result', /must return/, { result: MALFORMED }), fix: hooks('fixed') },
+  rejectResult('a malformed result of poll', /must return/, { result: MALFORMED, polls: true }),
+  rejectResult('a missing output', /id: expected string, got nothing/, { result: { typescript: '{}' } }),
+  rejectResult('a mistyped or unsendable output', /got Set|unsupported value of type set/, {
+    result: { typescript: '{ outputs: { id: new Set() } }', python: 'Result(outputs={"id": set()})' },
+  }),
+  rejectResult('an output that is too large', /the limit is 4096/, {
+    result: { typescript: '{ outputs: { id: id.repeat(200) } }', python: 'Result(outputs={"id": id * 200})' },
+  }),
+  {
+    name: 'a rejected result fails a rollback in another execution environment',
+    // A change of the function's configuration ends its environments.
+    steps: [
+      hooks('old', { result: MALFORMED, provider: ONE_ENVIRONMENT }),
+      hooks('new', { result: MALFORMED, provider: { ...ONE_ENVIRONMENT, memorySize: 300 } }),
+    ],
+    status: 'UPDATE_ROLLBACK_FAILED',
+    reason: /continue it and skip the resource\. For that, pass --orphan (Ann|Bob|Cy) to cdk rollback/,
+    limit: [RULES, 'reaches another one, as is usual with several resources, or a relayed function | it fails'],
+    value: 'old',
+    fix: hooks('fixed'),
+  },
+];
+
+const FAILED_CREATES: readonly Mistake[] = [
+  {
+    name: 'a forgotten package is rolled back',
+    steps: [hooks('old', { load: FORGOTTEN_PACKAGE })],
+    status: 'ROLLBACK_COMPLETE',
+    reason: /forgotten/,
+    log: /did not load.*may be orphaned/,
+  },
+  {
+    name: 'a failed top-level await is rolled back',
+    language: 'typescript',
+    steps: [hooks('old', { load: { typescript: "await fs.promises.readFile('seed.sql');" } })],
+    status: 'ROLLBACK_COMPLETE',
+    reason: /seed\.sql/,
+    log: /did not load.*may be orphaned/,
+  },
+  {
+    name: 'a type without a handler is rolled back',
+    language: 'typescript',
+    steps: [hooks('old', { contractType: 'Custom::Other' })],
+    status: 'ROLLBACK_COMPLETE',
+    reason: /This provider handles Custom::Other/,
+    log: /has no handler.*may be orphaned/,
+  },
+  {
+    name: 'a misspelled property is rolled back, although deleteUnknown needs it',
+    steps: [hooks('old', { properties: { nmae: 'bob', value: 'old' } })],
+    status: 'ROLLBACK_COMPLETE',
+    reason: /name is missing/,
+    log: /delete_?unknown (threw|raised).*may be orphaned/i,
+  },
+  {
+    name: 'a function without an alias that throws fails the Delete of its failed Create',
+    language: 'typescript',
+    steps: [relayedWithoutAlias("exports.handler = () => require('fs').promises.readFile('seed.sql');")],
+    status: 'ROLLBACK_FAILED',
+    limit: [RULES, 'that Delete still fails for a relayed function, and in a stack that has a `RelayProvider` with'],
+  },
+  {
+    name: 'code that does not load fails the Delete of a known thing',
+    steps: [hooks('old'), hooks('old', { load: FORGOTTEN_PACKAGE }), 'destroy'],
+    status: 'DELETE_FAILED',
+    limit: [RULES, 'The Delete of a known thing fails in all these cases.'],
+    value: 'old',
+    isKept: true,
+  },
+  {
+    name: 'a type without a handler fails the Delete of a known thing',
+    language: 'typescript',
+    steps: [hooks('old'), hooks('old', { contractType: 'Custom::Other' }), 'destroy'],
+    status: 'DELETE_FAILED',
+    limit: [RULES, 'The Delete of a known thing fails in all these cases.'],
+    value: 'old',
+    isKept: true,
+  },
+];
+
+const MANUAL_DELETION: Mistake = {
+  name: 'after a manual deletion, a new construct ID creates the thing in one deployment',
+  steps: [hooks('old', { provider: ONE_ENVIRONMENT }), 'deleted manually', hooks('new', { provider: ONE_ENVIRONMENT })],
+  status: 'UPDATE_ROLLBACK_COMPLETE',
+  reason: /new construct ID.*only if delete goes by an ID that the service assigns, or checks an ownership mark/,
+  fix: hooks('fixed', { suffix: 'Again' }),
+};
+
+const INVALID_CALL = { create: { externalId: 4711 } };
+
+const READY_MADE: readonly Mistake[] = [
+  {
+    name: "a number in a job's command becomes a string",
+    steps: [containers(500)],
+    status: 'CREATE_COMPLETE',
+    value: '"500"',
+    isKept: true,
+  },
+  {
+    name: "a boolean in a build's environment becomes a string, and is no change from that",
+    steps: [builds(true), builds('true')],
+    status: 'UPDATE_COMPLETE',
+    value: '"true"',
+    isKept: true,
+  },
+  {
+    name: "a number in a function's environment becomes a string",
+    steps: [functionJobs(500)],
+    status: 'CREATE_COMPLETE',
+    value: '"500"',
+    isKept: true,
+  },
+  {
+    name: 'a list in the environment of a new job is rolled back',
+    steps: [builds(['en', 'de'])],
+    status: 'ROLLBACK_COMPLETE',
+    reason: /job\.environment\.VALUE must be of the type \(string \| number \| boolean\)/,
+  },
+  ...[false, true].map(
+    (runOnRollback): Mistake => ({
+      name: `a list in the environment of a deployed job is rolled back without a run (runOnRollback: ${runOnRollback})`,
+      steps: [builds('en', { runOnRollback }), builds(['en', 'de'], { runOnRollback })],
+      status: 'UPDATE_ROLLBACK_COMPLETE',
+      value: '"en"',
+      isKept: true,
+    }),
+  ),
+  {
+    name: 'an invalid prop of a new AwsCall is rolled back',
+    steps: [secrets('old', INVALID_CALL)],
+    status: 'ROLLBACK_COMPLETE',
+    reason: /create\.externalId must be of the type string/,
+  },
+  {
+    name: 'an invalid prop of a deployed AwsCall is rolled back',
+    steps: [secrets('old'), secrets('new', INVALID_CALL)],
+    status: 'UPDATE_ROLLBACK_COMPLETE',
+    reason: /create\.externalId/,
+    value: 'old',
+    fix: secrets('fixed'),
+  },
+  {
+    name: 'an AwsCall whose thing is gone fails its Delete, and names both remedies',
+    steps: [secrets('old'), 'deleted manually', 'destroy'],
+    status: 'DELETE_FAILED',
+    reason: /ResourceNotFoundException.*--retain-resources Ann\w*\. .*ignoreErrorCodesMatching/,
+    limit: ['ready-made/aws-call.md', 'Without it, a thing that is already gone fails the deletion of its stack.'],
+  },
+  {
+    name: 'with ignoreErrorCodesMatching, that Delete succeeds',
+    steps: [secrets('old', { remove: { ignoreErrorCodesMatching: 'NotFound' } }), 'deleted manually', 'destroy'],
+    status: 'DELETE_COMPLETE',
+  },
+];
+
+export const MISTAKES: readonly Mistake[] = [
+  ...RESULTS,
+  ...FAILED_CREATES,
+  MANUAL_DELETION,
+  ...READY_MADE.map((mistake): Mistake => ({ ...mistake, language: 'typescript' })),
+];

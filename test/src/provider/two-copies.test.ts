@@ -1,7 +1,7 @@
 /** An app with two copies of this package, or with two installations of a library that uses it. */
 import * as fs from 'fs';
 import * as path from 'path';
-import { Annotations, App, PropertyInjectors, Stack, Stage } from 'aws-cdk-lib';
+import { Annotations, App, Duration, PropertyInjectors, Stack, Stage } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { Construct } from 'constructs';
@@ -54,6 +54,23 @@ function listWarnings(app: App): string[] {
   const messages = app.synth().stacksRecursively.flatMap((stack) => stack.messages);
   return messages.map(({ entry }) => String(entry.data)).filter((data) => data.includes('functionOfOtherCopy'));
 }
+
+test("a resource may wait for less than the default timeout of another copy's provider", () => {
+  const stack = aStack();
+  const handler = other.ProviderHandler.fromAsset(
+    aFolder({ 'index.js': 'exports.handler = () => {};' }),
+    'index.handler',
+  );
+  const provider = new other.ResourceProvider(stack, 'Provider', { handler });
+
+  new own.TypedCustomResource(stack, 'User', {
+    provider,
+    resourceType: 'Custom::User',
+    serviceTimeout: Duration.minutes(1),
+  });
+
+  expect(getResources(stack).User?.Properties.ServiceTimeout).toBe(60);
+});
 
 describe('ready-made resources of two copies that need the same function', () => {
   test('are an error with both folders and versions', () => {

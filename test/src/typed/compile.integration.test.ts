@@ -106,6 +106,28 @@ const DEFINITIONS: Case[] = [
   ],
 ];
 
+const construct = (schema: string, props: string) =>
+  `class Thing extends defineConstruct(defineResource({ resourceType: 'Custom::Thing', properties: ${schema} })) {} ` +
+  `new Thing(stack, 'Thing', { provider, ${props} });`;
+
+const JSON_VALUE = 'z.object({ value: z.json() })';
+const TUPLE = 'z.object({ pair: z.tuple([z.string(), z.number()]) })';
+
+const SHAPES: Case[] = [
+  ...['z.object', 'z.strictObject', 'zm.object', 'z3.object', 'v.object', 'type'].map(
+    (name): Case => [`accepts ${name}({})`, construct(`${name}({})`, '')],
+  ),
+  ['rejects a property of an empty schema', construct('z.object({})', "«name»: 'bob'"), "'name'"],
+  ['accepts JSON with tokens', construct(JSON_VALUE, "value: { list: [1, null, token, ['a']] }")],
+  ['rejects a value that is not JSON', construct(JSON_VALUE, '«value»: 1n')],
+  ['accepts a tuple with a token', construct(TUPLE, "pair: ['a', token]")],
+  ['rejects a wrong element of a tuple', construct(TUPLE, "pair: ['a', «'b'»]"), 'string'],
+  [
+    'accepts a function that is generic in its properties',
+    'function wrap<Input>(given: MembersOrTokens<Input>): PropsOf<Input> { return { provider, ...given }; }',
+  ],
+];
+
 const IMPORTS = `
   import { IResolvable, Stack } from 'aws-cdk-lib';
   import * as z from 'zod';
@@ -115,7 +137,8 @@ const IMPORTS = `
   import * as z3 from 'zod/v3';
   import { IResourceProvider } from '../../../src';
   import { ContractOutputs, ContractProperties, defineResource } from '../../../src/contract';
-  import { defineConstruct } from '../../../src/typed';
+  import { defineConstruct, PropsOf } from '../../../src/typed';
+  import { MembersOrTokens } from '../../../src/typed/types';
 `;
 
 const FILES = Object.entries(PROPERTIES).map(([library, properties]) => {
@@ -128,9 +151,14 @@ const FILES = Object.entries(PROPERTIES).map(([library, properties]) => {
   return { library, ...layOut(head, CASES) };
 });
 const definitions = layOut(IMPORTS, DEFINITIONS);
+const shapes = layOut(
+  `${IMPORTS} declare const stack: Stack, provider: IResourceProvider, token: IResolvable;`,
+  SHAPES,
+);
 
 const compiled = compile({
   ...Object.fromEntries(FILES.map(({ library, source }) => [library, source])),
+  shapes: shapes.source,
   definitions: definitions.source,
 });
 
@@ -149,4 +177,8 @@ describe.each(FILES)('with $library', ({ library, cases }) => {
 
 test.each(definitions.cases)('the compiler rejects $name', (placed) => {
   expectErrorOnlyAtMark(compiled.definitions?.errors ?? [], placed);
+});
+
+test.each([HEAD, ...shapes.cases])('the compiler $name', (placed) => {
+  expectErrorOnlyAtMark(compiled.shapes?.errors ?? [], placed);
 });

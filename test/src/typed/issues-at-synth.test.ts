@@ -1,10 +1,13 @@
 /** Validation during synthesis, when tokens stand for values that are not yet known. */
 import { Aws, IResolvable, Lazy, Token } from 'aws-cdk-lib';
+import * as v from 'valibot';
 import * as z from 'zod';
+import * as z3 from 'zod/v3';
 import { toRecord } from '../../../lambda/shared/values';
 import { StandardSchema } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
 import { findIssuesAtSynth } from '../../../src/typed/issues-at-synth';
+import { type } from '../../support/arktype';
 import { captureMessage } from '../support';
 
 const schema = z
@@ -49,6 +52,59 @@ test('a token does not hide the issues of other properties', () => {
 test('an issue about the whole object is reported unless it contains a token', () => {
   expect(issues({ name: 'bob', count: 3 })).toEqual(['count must not be the length of name']);
   expect(issues({ name: 'bob', count: 3, list: [Aws.REGION] })).toEqual([]);
+});
+
+const isEven = (value: number): boolean => value % 2 === 0;
+const isOrdered = ({ min, max }: { min: number; max: number }): boolean => min <= max;
+const atMin = () => ({ path: ['min'], message: 'exceeds max' });
+const RANGE = z.object({ min: z.number().refine(isEven, 'is odd'), max: z.number() }).refine(isOrdered, atMin());
+
+describe.each<[string, StandardSchema]>([
+  ['zod 4', RANGE],
+  ['zod 3', z3.object({ min: z3.number().refine(isEven, 'is odd'), max: z3.number() }).refine(isOrdered, atMin())],
+  [
+    'Valibot',
+    v.pipe(
+      v.object({ min: v.pipe(v.number(), v.check(isEven, 'is odd')), max: v.number() }),
+      v.forward(v.check(isOrdered, 'exceeds max'), ['min']),
+    ),
+  ],
+  [
+    'ArkType',
+    type({
+      min: type('number').narrow((min, context) => isEven(min) || context.reject({ message: 'is odd' })),
+      max: 'number',
+    }).narrow((range, context) => isOrdered(range) || context.reject(atMin())),
+  ],
+])('with %s', (_library, range) => {
+  const max = Token.asNumber(aToken);
+
+  test("an object's refinement waits for the deployment if the object has a token", () => {
+    expect(issues({ min: 2, max }, range)).toEqual([]);
+  });
+
+  test("an object's refinement is reported if the object has no token", () => {
+    expect(issues({ min: 2, max: 1 }, range)).toEqual(['min: exceeds max']);
+  });
+
+  test("a literal property's refinement is reported beside a token", () => {
+    expect(issues({ min: 3, max }, range)).toEqual(['min: is odd']);
+  });
+});
+
+test('a token defers only the refinements of the objects that contain it', () => {
+  const ranges = [
+    { min: 2, max: Token.asNumber(aToken) },
+    { min: 2, max: 1 },
+  ];
+
+  expect(issues({ ranges }, z.object({ ranges: z.array(RANGE) }))).toEqual(['ranges.1.min: exceeds max']);
+});
+
+test('the issue of a literal is reported if the schema throws for a token that is no string', () => {
+  const trimming = z.object({ name: z.preprocess((name: string) => name.trim(), z.string()), range: RANGE });
+
+  expect(issues({ name: Aws.REGION, range: { min: 3, max: 4 } }, trimming)).toEqual(['range.min: is odd']);
 });
 
 test('undefined members are omitted', () => {

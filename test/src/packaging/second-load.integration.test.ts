@@ -79,6 +79,21 @@ describe('the replacement is announced, without a warning', () => {
       },
     ],
     [
+      'it declares __filename and __dirname, as ES modules do, and reads a file beside it',
+      `import fs from 'node:fs';\nimport path from 'node:path';\nimport { fileURLToPath } from 'node:url';
+      const __filename = fileURLToPath(import.meta.url);\nconst __dirname = path.dirname(__filename);
+      fs.readFileSync(path.join(__dirname, 'seed.sql'));\n${ON_NAME}`,
+      { 'seed.sql': 'select 1' },
+      { files: ['seed.sql'] },
+    ],
+    [
+      'it declares __filename, and awaits at the top level',
+      `import { fileURLToPath } from 'node:url';
+      const __filename = fileURLToPath(import.meta.url);\nawait wrap(__filename);\n${ON_NAME}`,
+      { 'seed.sql': 'select 1' },
+      { files: ['seed.sql'] },
+    ],
+    [
       'the file has a second handler',
       `export const other = defineHandler({ ...methods, replaceOn: ['size'] });\n${ON_NAME}`,
     ],

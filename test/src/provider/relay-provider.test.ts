@@ -1,4 +1,4 @@
-import { CustomResource, Duration, NestedStack, Stack } from 'aws-cdk-lib';
+import { Aws, CustomResource, Duration, NestedStack, Stack } from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as iam from 'aws-cdk-lib/aws-iam';
@@ -463,3 +463,27 @@ test.each([false, true])(
     expect(listCreatedBefore(stack, 'Thing').map((id) => getResources(stack)[id]?.Type)).toContain(CONFIG);
   },
 );
+
+describe('aliasName', () => {
+  function captureError(props: Partial<RelayProviderProps>): string {
+    const stack = aStack();
+    return captureMessage(() => aRelay(stack, aFunction(stack), props));
+  }
+
+  test('must have the prefix that the responder goes by', () => {
+    expect(captureError({ aliasName: 'live' })).toBe(
+      'Stack/Relay: aliasName must begin with "custom-resource-kit-relay-", by which the responder recognizes a ' +
+        'relayed function, but it is "live". Pass the whole name of the deployed alias, or omit it.',
+    );
+  });
+
+  test('must not hide that prefix in a token', () => {
+    expect(captureError({ aliasName: Aws.STACK_NAME })).toContain('aliasName must begin with');
+  });
+
+  test('cannot be combined with withoutAlias', () => {
+    expect(captureError({ aliasName: 'custom-resource-kit-relay-1', withoutAlias: true })).toBe(
+      'Stack/Relay: aliasName cannot be combined with withoutAlias. Remove one of them.',
+    );
+  });
+});

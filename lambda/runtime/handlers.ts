@@ -24,7 +24,7 @@ export interface KeepsId {
 export type ResultWith<O> =
   Record<never, never> extends O
     ? (HandlerResult<O> & KeepsId) | void
-    : HandlerResult<O> & KeepsId & { readonly outputs: O };
+    : { readonly outputs: O } & HandlerResult<O> & KeepsId;
 
 /** What `read` returns if the thing exists: at least `{}`. */
 export type FoundWith<O, P = Properties> = Exclude<ResultWith<O>, void> & {
@@ -39,13 +39,19 @@ export type FoundWith<O, P = Properties> = Exclude<ResultWith<O>, void> & {
 export type NewResultWith<O> =
   Record<never, never> extends O
     ? (HandlerResult<O> & NewThing) | void
-    : HandlerResult<O> & NewThing & { readonly outputs: O };
+    : { readonly outputs: O } & HandlerResult<O> & NewThing;
+
+/**
+ * The same type. Errors then show its members, such as a forgotten `outputs`, instead of the name of an alias. The
+ * compiler truncates a long type, so `outputs` comes first in each result.
+ */
+type SpelledOut<T> = [T][0];
 
 /** A result, or `{ pending }` if the work has not finished. */
-export type ResultOrPending<O, State> = ResultWith<O> | PendingResult<State>;
+export type ResultOrPending<O, State> = SpelledOut<ResultWith<O> | PendingResult<State>>;
 
 /** Like `ResultOrPending`, for `create` and `update`, which may also return a physical ID. */
-export type NewResultOrPending<O, State> = NewResultWith<O> | (PendingResult<State> & NewThing);
+export type NewResultOrPending<O, State> = SpelledOut<NewResultWith<O> | (PendingResult<State> & NewThing)>;
 
 /**
  * The methods that implement a custom resource. Each method returns a result or throws, and may be async.

@@ -12,9 +12,10 @@ import {
   Token,
   Tokenization,
 } from 'aws-cdk-lib';
+import { markOmittedElements } from './omitted-elements';
 import { hasUnresolved } from './transportable';
 import { isPlain } from '../../contract/values';
-import { OMITTED_TYPE, STRING_TYPE, encodeType, encodePropertyTypes } from '../../wire/property-types';
+import { OMITTED_TYPE, STRING_TYPE, encodeType, encodePropertyTypes, joinListTypes } from '../../wire/property-types';
 
 /** Represents null, which a template cannot contain. `PropertyTypes` marks this string as null. */
 const NULL = Token.asAny('null');
@@ -48,13 +49,22 @@ function encodeMemberNulls(value: object): Record<string, unknown> {
   return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, encodeNulls(member)]));
 }
 
-/** Returns the type of a token or an intrinsic function, or undefined for any other value. */
+/** Returns the type of a token, an intrinsic function or a list that has one, or undefined for any other value. */
 function inferTokenType(value: unknown, context: IResolveContext): string | undefined {
+  if (Array.isArray(value)) return inferListType(value, context);
   if (!Tokenization.isResolvable(value)) return inferIntrinsicType(value, context);
   if (value === NULL) return 'null';
   if (booleanReferences.has(value)) return 'false';
   if (value.typeHint === ResolutionTypeHint.NUMBER) return '0';
   return encodeType(value.resolve(context), (produced) => inferTokenType(produced, context));
+}
+
+function inferListType(list: readonly unknown[], context: IResolveContext): string | undefined {
+  // The element that encodes a list token cannot be resolved on its own.
+  if (Token.isUnresolved(list) || !hasUnresolved(list)) return undefined;
+
+  const elements = list.map((value) => ({ value, type: encodeType(value, (part) => inferTokenType(part, context)) }));
+  return joinListTypes(markOmittedElements(elements, context));
 }
 
 /**

@@ -4,8 +4,8 @@
  * Only parse-methods.ts rejects `create` and `update` beside it. If these types did, the compiler would no longer infer
  * the request type of a `create` that follows a spread, or point to a wrong output.
  */
-import type { NameOf, NewResultOrPending, ResourceHandlers } from './handlers';
-import type { ApplyRequest, Awaitable, Outputs, PhysicalResourceRequest, Properties } from './types';
+import type { NameOf, ResourceHandlers } from './handlers';
+import type { ApplyRequest, Outputs, PhysicalResourceRequest, Properties } from './types';
 import type { Contract, OutputsOf } from '../../src/contract';
 import type { Received } from '../../src/contract/compat/omittable';
 
@@ -20,7 +20,7 @@ export interface ApplyHandlers<P, O, Name extends string, State, Supplied = unkn
    * Return the same `physicalResourceId` every time, or none. Only a change of a `replaceOn` property leads to a call
    * of `delete` for the old thing.
    */
-  apply(request: Received<ApplyRequest<P, Name>, Supplied>): Awaitable<NewResultOrPending<O, State>>;
+  apply(request: Received<ApplyRequest<P, Name>, Supplied>): ReturnType<ResourceHandlers<P, O, Name, State>['create']>;
   /**
    * Deletes the thing. If the thing does not exist, return instead of throwing. Required with `replaceOn`.
    *

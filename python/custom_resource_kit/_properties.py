@@ -49,8 +49,8 @@ class Parser:
         if not isinstance(value, dict):
             return self._reject("a dict", value, path)
         if origin in (dict, Mapping):
-            member = arguments[1] if arguments else Any
-            return {name: self.parse(member, one, f"{path}.{name}") for name, one in value.items()}
+            key, member = arguments or (str, Any)
+            return {_parse_key(key, name): self.parse(member, one, f"{path}.{name}") for name, one in value.items()}
         return self._parse_model(kind, value, path) if is_model(kind) else self._parse_record(kind, value, path)
 
     def _parse_scalar(self, kind: type, value: object, path: str) -> object:
@@ -133,6 +133,17 @@ class Parser:
     def _reject(self, expected: str, value: object, path: str) -> object:
         self.issues.append(f"{path} must be {expected}, but is {_KINDS.get(type(value), 'None')}")
         return value
+
+
+def _parse_key(kind: Any, name: str) -> object:
+    """JSON has only strings as keys. One that is no `int` or `Enum` of the declared type stays a string."""
+    kind = unwrap(kind)
+    if kind is not int and not isinstance(kind, enum.EnumMeta):
+        return name
+
+    key = Parser().parse(kind, name)
+    # Another spelling, as of "1.0", would change the thing's fingerprint, and could merge two keys.
+    return key if str(convert_to_json(key)) == name else name
 
 
 def _is_required(kind: Any, name: str, hint: object) -> bool:

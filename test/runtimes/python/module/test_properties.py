@@ -146,3 +146,30 @@ def test_an_update_has_the_old_properties_and_the_changed_names() -> None:
 def test_a_wrong_declaration_fails_at_import(kind: Any, replace_on: Any) -> None:
     with pytest.raises(TypeError):
         Handler(kind, replace_on=replace_on)
+
+
+class Level(enum.Enum):
+    HIGH = 2
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "key"),
+    [
+        (int, "404", 404),
+        (Annotated[int, "status"], "-1", -1),
+        (Engine, "faiss", Engine.FAISS),
+        (Level, "2", Level.HIGH),
+        *[(int, name, name) for name in ("default", "007", "1.0", "1e3", "-0", "true")],
+        (Engine, "other", "other"),
+        (float, "1.5", "1.5"),
+    ],
+)
+def test_int_and_enum_keys_are_parsed_and_keep_the_fingerprint(kind: Any, name: str, key: object) -> None:
+    def create(key_type: Any) -> tuple[list[object], str]:
+        keys: list[object] = []
+        handler = Handler(make_dataclass("Routes", [("targets", dict[key_type, str])]), replace_on=["targets"])
+        handler.apply(lambda request: keys.extend(request.properties.targets))
+        handler.delete(lambda _: None)
+        return keys, handler(an_event("Create", {"targets": {name: "a"}}), CONTEXT)["PhysicalResourceId"]
+
+    assert create(kind) == ([key], create(str)[1])

@@ -1,4 +1,5 @@
 /** Plays the table in this process. ../../runtimes/python/scenarios.test.ts plays it against the Python module. */
+import { SAFE_EDITS } from './edits';
 import { RELAYED, TYPESCRIPT } from './handlers';
 import { testScenarios } from './play';
 import type { Ending } from './scenario';
@@ -7,6 +8,13 @@ import { readPage } from '../../docs/readme/in-process-stack';
 
 testScenarios(TYPESCRIPT);
 testScenarios(RELAYED);
+
+test('each row of docs/write/changing-a-handler.md is followed', () => {
+  const [, ...rows] = readPage('write/changing-a-handler.md').match(/^\| .*/gm) ?? [];
+  const followed = new Set(SAFE_EDITS.map(({ row }) => row));
+
+  expect(rows).toEqual([...followed].map((row) => expect.stringContaining(`| ${row}`)));
+});
 
 describe('a marked difference', () => {
   const marked = SCENARIOS.filter(({ python, relayed }) => python !== undefined || typeof relayed === 'object');

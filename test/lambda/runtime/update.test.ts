@@ -604,7 +604,7 @@ describe('an Update of a thing whose ID does not show its replaceOn values', () 
     expect(requests.server.response.Reason).toBe(
       'Cannot determine whether "srv-1" already has the new name. Nothing was changed. Make read look it up by ' +
         'physicalResourceId and return { properties: { name } }. To get a new thing instead, remove the resource ' +
-        `from the stack, deploy, and add it again. A new construct ID does that in one deployment, but only if delete goes by an ID that the service assigns, or checks an ownership mark. Otherwise that deletes the new thing. If this is a rollback, continue it and skip the resource.${LOG_LOCATION}`,
+        `from the stack, deploy, and add it again. If this is a rollback, continue it and skip the resource.${LOG_LOCATION}`,
     );
   });
 

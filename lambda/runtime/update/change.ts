@@ -46,7 +46,7 @@ export async function changeThing(update: Update, thing: Thing): Promise<Respons
   const id = strategy.chooseId({ id: returnedId, request, current, differences, undoesFailure });
   const existing = [thing, current].find((known) => known?.id === id);
   const physicalId = existing?.physicalId ?? takeNewId(update, id);
-  const response = isCurrent ? respondToChange(outcome, physicalId, returned) : outcome.done(physicalId, returned);
+  const response = isCurrent ? respondToChange(update, physicalId, returned) : outcome.done(physicalId, returned);
   if (existing === undefined) return response;
 
   note.record(isCurrent ? 'updated' : 'replaced', physicalId);

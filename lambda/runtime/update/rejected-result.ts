@@ -10,21 +10,27 @@
  */
 import { hasFailed, type UpdateNote } from './last-updates';
 import { describeRejectedResult, describeRollbackWithoutOutputs } from './reasons';
+import { stripIdSuffix } from '../../../src/wire';
+import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import type { Response } from '../../shared/protocol/response';
-import { failWith, formatError } from '../../shared/reason';
+import { failWith, formatError, joinSentences } from '../../shared/reason';
 import type { Work } from '../work/create';
-import type { Outcome } from '../work/outcome';
 import { mayBeUnfinished } from '../work/result';
 
 /** A method has finished its work on the current thing, but its result is invalid. */
 export class RejectedResult extends Error {}
 
 /** @throws a `RejectedResult`, unless the work may be unfinished */
-export function respondToChange(outcome: Outcome, physicalId: string, returned: unknown): Response {
+export function respondToChange({ context, outcome }: Work, physicalId: string, returned: unknown): Response {
   try {
     return outcome.done(physicalId, returned);
   } catch (error) {
-    throw mayBeUnfinished(returned) ? error : new RejectedResult(formatError(error));
+    if (mayBeUnfinished(returned)) throw error;
+
+    const { PhysicalResourceId, ResourceType } = context.request;
+    const isOtherThing = physicalId !== PhysicalResourceId && !hasRoutineIdChanges(ResourceType);
+    const notes = isOtherThing ? [`The old ID stays, so "${stripIdSuffix(physicalId)}" may be orphaned.`] : [];
+    throw new RejectedResult(joinSentences([formatError(error), ...notes]));
   }
 }
 

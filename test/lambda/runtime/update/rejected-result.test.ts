@@ -19,3 +19,11 @@ test.each([
     ['FAILED', rollback, 'FAILED'].map((Status) => ({ Status, PhysicalResourceId: 'bob' })),
   );
 });
+
+test('the reason names the new ID of a rejected result', async () => {
+  const { handle } = aRecordingHandler({ update: () => ({ physicalResourceId: 'u-2', active: true }) });
+
+  await handle(requests.update({ size: '1' }, { size: '2' }));
+
+  expect(requests.server.response.Reason).toContain('The old ID stays, so "u-2" may be orphaned.');
+});

@@ -507,3 +507,10 @@ def test_the_log_adds_only_the_known_scalar_fields_of_an_error_and_masks_them(ca
     a_handler([], apply=apply)(an_event("Create", {}), CONTEXT)
 
     assert caplog.messages[-1].endswith("ApiError\nstatus_code: 403\ndetail: not *** but\n")
+
+
+def test_the_reason_names_the_new_id_of_a_rejected_result() -> None:
+    handler = a_handler([], create=throw, update=lambda _: Result(physical_resource_id="u-2", outputs={"a": set()}))
+    event = an_event("Update", {"size": "2"}, OldResourceProperties={"size": "1"}, PhysicalResourceId="u-1")
+
+    assert 'The old ID stays, so "u-2" may be orphaned.' in handler(event, CONTEXT)["Reason"]

@@ -36,7 +36,8 @@ def expect_result(name: str, returned: object) -> Result:
         "Write Result(physical_resource_id=..., outputs=...)."
     )
     fields = returned if isinstance(returned, dict) else {}
-    may_be_unfinished = "pending" in fields or "Pending" in fields or fields.get("Status") == "FAILED"
+    is_pending = "pending" in fields or "Pending" in fields or fields.get("IsComplete") is False
+    may_be_unfinished = is_pending or fields.get("Status") == "FAILED"
     raise RequestError(message) if may_be_unfinished else ResultError(message)
 
 

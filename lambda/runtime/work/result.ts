@@ -40,7 +40,8 @@ export function isPending(returned: unknown): returned is { readonly pending: un
 
 /** Whether a result, which may be invalid, tries to report that the work is pending or has failed. */
 export function mayBeUnfinished(returned: unknown): boolean {
-  return isRecord(returned) && ('pending' in returned || 'Pending' in returned || returned.Status === 'FAILED');
+  const fields = toRecord(returned);
+  return 'pending' in fields || 'Pending' in fields || fields.IsComplete === false || fields.Status === 'FAILED';
 }
 
 /**

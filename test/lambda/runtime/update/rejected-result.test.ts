@@ -7,6 +7,7 @@ test.each([
   ['a stray field', { active: true }, 'SUCCESS'],
   ['a stray field and another ID', { physicalResourceId: 'u-2', active: true }, 'SUCCESS'],
   ['an invalid pending state', { pending: undefined }, 'FAILED'],
+  ["aws-cdk-lib's pending state", { IsComplete: false }, 'FAILED'],
   ['a reported failure', { Status: 'FAILED' }, 'FAILED'],
 ])('%s fails an Update and its retry, and keeps the ID (%j, rollback: %s)', async (_case, result, rollback) => {
   const { handle } = aRecordingHandler({ update: () => result });

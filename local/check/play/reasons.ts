@@ -1,4 +1,5 @@
 /** Reads the reason of a failed request. */
+import { describeSkip, IN_A_ROLLBACK } from '../../../lambda/shared/phrases';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 
 /** aws-cdk-lib's providers append the log group and a stack trace, and Python handlers often send a traceback. */
@@ -8,6 +9,8 @@ const NOISE = [
   /^Traceback \(most recent call last\):$/gm,
   /^ +File ".*", line \d+.*(?:\n {4}.*)*/gm,
   /(?<=\S) *See the details in CloudWatch Log Stream: \S+/g,
+  // The check has no stack whose rollback the user could continue.
+  new RegExp(` ${IN_A_ROLLBACK} ${describeSkip('\\w+')}`, 'g'),
 ];
 
 /** How the AWS SDKs report an action that an emulator lacks. A handler's own "not implemented" matches none of them. */

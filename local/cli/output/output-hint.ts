@@ -20,5 +20,7 @@ export async function findOutputHint(
   const event = events.find((one) => one.stackName === stackName && one.logicalId === logicalId);
   const { type = '' } = event ?? (await cloudFormation.stack(stackName)).resources[logicalId] ?? {};
   if (READY_MADE_TYPES.includes(type)) return undefined;
-  return `Create and Update must both return ${output} in outputs, or in Data with a RelayProvider.`;
+
+  const rule = `Create and Update must both return ${output} in outputs, or in Data with a RelayProvider.`;
+  return event ? rule : `${rule} New code alone sends no Update, so also change a property.`;
 }

@@ -153,7 +153,7 @@ function findHint(
     return 'Run deploy --no-rollback to retry from here, or rollback to return to the last stable state.';
   }
   if (reason === SERVICE_TOKEN_CHANGED)
-    return "Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before. Its functionName must be the name of that function, not of a Provider's onEventHandler, and unset if that function had none. For a RelayProvider or your own topic, restore that ID with overrideLogicalId.";
+    return "Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before. Its functionName must be the name of that function, not of a Provider's onEventHandler, and unset if that function had none. For a RelayProvider or your own topic, restore that ID with overrideLogicalId. A RelayProvider whose path has changed also needs its old aliasName.";
   const alreadyExists = /already exists|exists already/i.test(reason);
   const hasFailedCreate = events.some((event) => event.status === 'CREATE_FAILED');
   if (status === 'UPDATE_ROLLBACK_COMPLETE' && hasFailedCreate && alreadyExists) {

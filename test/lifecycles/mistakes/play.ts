@@ -78,7 +78,8 @@ async function skipFailedResources(cloud: LocalCloudFormation, firstStatus: stri
   let status = firstStatus;
   if (status === 'ROLLBACK_FAILED') ({ status } = await cloud.destroy('Shop'));
 
-  while (status.endsWith('_FAILED')) {
+  // Each attempt may reveal only one of the three resources.
+  for (let attempt = 0; attempt < 3 && status.endsWith('_FAILED'); attempt++) {
     const statuses = new Map(cloud.events.map((event) => [event.logicalId, event.status]));
     const failed = [...statuses.keys()].filter((id) => id !== 'Shop' && statuses.get(id)?.endsWith('_FAILED'));
     ({ status } =

@@ -117,7 +117,10 @@ const SHAPES: Case[] = [
   ...['z.object', 'z.strictObject', 'zm.object', 'z3.object', 'v.object', 'type'].map(
     (name): Case => [`accepts ${name}({})`, construct(`${name}({})`, '')],
   ),
-  ['rejects a property of an empty schema', construct('z.object({})', "«name»: 'bob'"), "'name'"],
+  ['rejects a property of an empty schema', construct('z.object({})', "«name»: 'bob'")],
+  ['reads a generic property', 'function read<T>(props: PropsOf<{ value: T }>) { return props.value; }'],
+  ['reads a generic key', 'function read<Input>(props: PropsOf<Input>, key: keyof Input) { return props[key]; }'],
+  ['extends generic props', 'interface More<T> extends PropsOf<{ value: T }> { readonly more: 1 }'],
   ['accepts JSON with tokens', construct(JSON_VALUE, "value: { list: [1, null, token, ['a']] }")],
   ['rejects a value that is not JSON', construct(JSON_VALUE, '«value»: 1n')],
   ['accepts a tuple with a token', construct(TUPLE, "pair: ['a', token]")],

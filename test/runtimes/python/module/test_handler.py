@@ -514,3 +514,15 @@ def test_the_reason_names_the_new_id_of_a_rejected_result() -> None:
     event = an_event("Update", {"size": "2"}, OldResourceProperties={"size": "1"}, PhysicalResourceId="u-1")
 
     assert 'The old ID stays, so "u-2" may be orphaned.' in handler(event, CONTEXT)["Reason"]
+
+
+def test_the_rollback_of_a_value_that_was_merely_stated_does_not_replace_a_moved_thing() -> None:
+    created: list[object] = []
+    found = ReadResult(properties={"size": "1", "zone": "east"})
+    handler = a_handler([], "all", create=created.append, read=lambda _: found)
+    omitted, stated = {"size": "1"}, {"size": "1", "zone": "east"}
+
+    deployed = handler(an_event("Update", stated, OldResourceProperties=omitted, PhysicalResourceId="db-1"), CONTEXT)
+    undone = handler(an_event("Update", omitted, OldResourceProperties=stated, PhysicalResourceId="db-1"), CONTEXT)
+
+    assert (deployed["PhysicalResourceId"], undone["PhysicalResourceId"], created) == ("db-1", "db-1", [])

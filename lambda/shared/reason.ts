@@ -111,3 +111,8 @@ function takeLeading(characters: readonly string[], maxBytes: number): string[] 
 export function formatDuration(ms: number): string {
   return ms < 120_000 ? `${(ms / 1000).toFixed(1)} s` : `${(ms / 60_000).toFixed(1)} min`;
 }
+
+/** Follows `IN_A_ROLLBACK` in the reason for a rejected result. */
+export function describeSkip(logicalId: string): string {
+  return `For that, pass --orphan ${logicalId} to cdk rollback.`;
+}

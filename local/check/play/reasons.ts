@@ -1,5 +1,6 @@
 /** Reads the reason of a failed request. */
-import { describeSkip, IN_A_ROLLBACK } from '../../../lambda/shared/phrases';
+import { IN_A_ROLLBACK } from '../../../lambda/shared/phrases';
+import { describeSkip } from '../../../lambda/shared/reason';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 
 /** aws-cdk-lib's providers append the log group and a stack trace, and Python handlers often send a traceback. */

@@ -49,13 +49,17 @@ export function aRuntime(
     isLocal: false,
     ...overrides,
   };
+  let hasRun = false;
   // A spread or a destructuring before the request would copy an empty log, in which no search for a secret can fail.
   const readLines = (): string[] => {
-    if (lines.length === 0) throw new Error('The log was read before any request has written to it.');
+    if (!hasRun) throw new Error('The log was read before any request has run.');
     return lines;
   };
   return {
-    handle: async (event, context = aContext()) => invoke(event, context, dependencies),
+    handle: async (event, context = aContext()) => {
+      hasRun = true;
+      return invoke(event, context, dependencies);
+    },
     get log(): Record<string, unknown>[] {
       return readLines().map((line) => JSON.parse(line));
     },

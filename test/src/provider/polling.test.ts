@@ -139,7 +139,7 @@ test.each([
   ],
   [
     "a totalTimeout shorter than the function's timeout",
-    { totalTimeout: Duration.minutes(4) },
+    { timeout: Duration.minutes(5), totalTimeout: Duration.minutes(4) },
     /^Stack\/Provider: totalTimeout .*5 minutes.*4 minutes/,
   ],
   [

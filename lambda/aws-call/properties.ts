@@ -1,7 +1,7 @@
 /** Parses the resource's properties. */
 import * as v from 'valibot';
 import { MAP_ENTRIES, type SentCalls } from '../../src/wire/aws-call';
-import { parseProperties } from '../shared/parse-properties';
+import { rejectProperties } from '../shared/reject-properties';
 import { isRecord, toRecord } from '../shared/values';
 
 const optionalString = v.optional(v.string());
@@ -49,7 +49,10 @@ const calls: v.GenericSchema<unknown, SentCalls> = v.object({
 });
 
 /** @throws for invalid properties, or those of another construct */
-export const parseCalls = (properties: unknown): SentCalls => parseProperties(calls, properties);
+export function parseCalls(properties: unknown): SentCalls {
+  const result = v.safeParse(calls, properties);
+  return result.success ? result.output : rejectProperties(result.issues);
+}
 
 /** Old properties may be invalid, or those of another construct. Then they have no calls. */
 export function parseOldCalls(properties: unknown): SentCalls {

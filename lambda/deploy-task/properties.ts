@@ -1,7 +1,7 @@
 /** Parses the properties of a `DeployTask`. */
 import * as v from 'valibot';
 import type { SentTask } from '../../src/wire/deploy-task';
-import { parseProperties } from '../shared/parse-properties';
+import { rejectProperties } from '../shared/reject-properties';
 import { toRecord } from '../shared/values';
 
 const optionalString = v.optional(v.string());
@@ -75,7 +75,8 @@ export function isDeployTask(properties: unknown): boolean {
 }
 
 export function parseTask(properties: unknown): SentTask {
-  return parseProperties(schema, properties);
+  const result = v.safeParse(schema, properties);
+  return result.success ? result.output : rejectProperties(result.issues);
 }
 
 /** Returns undefined for invalid properties, which cannot have started a job. */

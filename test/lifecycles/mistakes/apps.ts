@@ -23,10 +23,16 @@ type Code = Partial<Record<Language, string>>;
 export interface Hooks {
   /** Runs while the code loads. */
   readonly load?: Code;
+  /** Runs in `create`, before the thing exists. */
+  readonly prepare?: Code;
   /** What `update` returns after it has changed the thing. */
   readonly result?: Code;
   /** Whether `poll` returns that instead. */
   readonly polls?: true;
+  /** Whether the handler is exported through `defineHandlers`, and only its `poll` deletes the thing. */
+  readonly deletesSlowly?: true;
+  /** Whether the function has a reserved concurrency of 0, which the provider's own prop rejects. */
+  readonly isThrottled?: true;
   readonly contractType?: string;
   readonly provider?: Partial<ResourceProviderProps>;
   /** Replaces the resource's properties. */
@@ -35,19 +41,22 @@ export interface Hooks {
   readonly suffix?: string;
 }
 
-function writeTypeScript({ load, result, polls, contractType = 'Custom::Hook' }: Hooks): ProviderHandler {
+function writeTypeScript(options: Hooks): ProviderHandler {
+  const { load, prepare, result, polls, deletesSlowly, contractType = 'Custom::Hook' } = options;
   const code = `
     import fs from 'node:fs';
     import { defineResource } from 'cdk-custom-resource-kit/contract';
-    import { defineHandler } from 'cdk-custom-resource-kit/runtime';
+    import { defineHandler, defineHandlers } from 'cdk-custom-resource-kit/runtime';
     ${load?.typescript ?? ''}
     const validate = (value) => ('name' in value ? { value } : { issues: [{ message: 'name is missing' }] });
     const properties = { '~standard': { version: 1, vendor: 'test', validate } };
     const contract = defineResource({ resourceType: '${contractType}', properties, outputs: { id: 'string' } });
     const file = (id) => process.env.THINGS + '/' + id;
     const report = ({ physicalResourceId: id }) => (${result?.typescript ?? '{ outputs: { id } }'});
-    export const handler = defineHandler(contract, {
-      create({ properties, requestId }) {
+    const remove = ({ physicalResourceId: id }) => fs.rmSync(file(id), { force: true });
+    const hook = defineHandler(contract, {
+      async create({ properties, requestId, retryWhileDenied }) {
+        ${prepare?.typescript ?? ''}
         const id = properties.name + '.' + requestId;
         fs.writeFileSync(file(id), properties.value);
         return { physicalResourceId: id, outputs: { id } };
@@ -59,13 +68,14 @@ function writeTypeScript({ load, result, polls, contractType = 'Custom::Hook' }:
       },
       ${polls ? 'poll: report,' : ''}
       read: ({ physicalResourceId: id }) => (fs.existsSync(file(id)) ? { outputs: { id } } : undefined),
-      delete: ({ physicalResourceId: id }) => fs.rmSync(file(id), { force: true }),
+      ${deletesSlowly ? "delete: () => ({ pending: 'deleting' }), poll: remove" : 'delete: remove'},
       deleteUnknown: ({ properties }) => fs.rmSync(file(properties.name.trim()), { force: true }),
-    });`;
+    });
+    export const handler = ${deletesSlowly ? 'defineHandlers(hook)' : 'hook'};`;
   return ProviderHandler.fromEntry(join(aFolder({ 'hooks.ts': code }), 'hooks.ts'));
 }
 
-function writePython({ load, result, polls }: Hooks): ProviderHandler {
+function writePython({ load, prepare, result, polls }: Hooks): ProviderHandler {
   const code = `
 import dataclasses, os, pathlib
 from custom_resource_kit import Handler, ReadResult, Result
@@ -83,6 +93,7 @@ def report(request):
     return ${result?.python ?? 'Result(outputs={"id": id})'}
 @handler.create
 def create(request):
+    ${prepare?.python ?? ''}
     id = f"{request.properties.name}.{request.request_id}"
     file(id).write_text(request.properties.value)
     return Result(physical_resource_id=id, outputs={"id": id})
@@ -112,8 +123,15 @@ export function hooks(value: string, options: Hooks = {}): Declare {
       totalTimeout: options.polls && Duration.minutes(10),
       ...options.provider,
     });
+    if (options.isThrottled) throttle(provider);
     addResources(place, provider, value, options);
   };
+}
+
+function throttle(provider: ResourceProvider): void {
+  for (const construct of provider.node.findAll()) {
+    if (construct instanceof aws_lambda.CfnFunction) construct.reservedConcurrentExecutions = 0;
+  }
 }
 
 export function relayedWithoutAlias(code: string): Declare {

@@ -1,5 +1,6 @@
 /** The terms in which table.ts describes a user's mistake, and how its stack must end. */
 import type { Stack } from 'aws-cdk-lib';
+import type { LocalCloudFormation } from '../../../local';
 
 export type Language = 'typescript' | 'python';
 
@@ -29,6 +30,10 @@ export interface Mistake {
   readonly value?: string;
   /** For a stack that is stuck: a page of the manual, and its sentence about this. The test then skips the resources. */
   readonly limit?: readonly [page: string, sentence: string];
+  /** Follows that sentence's remedy, after which the stack must be deleted without skipping a resource. */
+  readonly unblock?: (cloud: LocalCloudFormation) => void;
+  /** What differs with three resources. */
+  readonly withThree?: Pick<Mistake, 'status' | 'limit' | 'unblock'>;
   /** A deployment that follows the advice, after which each thing has the value `fixed`. */
   readonly fix?: Declare;
   /** Whether the things outlast their stack. */

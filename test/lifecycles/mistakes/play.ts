@@ -14,9 +14,11 @@ export function testMistakes(language: Language, lambda: LambdaHostOptions = {})
   afterAll(removeTemporaryFolders);
 
   for (const mistake of MISTAKES.filter((row) => (row.language ?? language) === language)) {
+    const withThree = { ...mistake, ...mistake.withThree };
+
     describe(mistake.name, () => {
       test('with one resource', async () => play(mistake, ['Ann'], language, lambda));
-      test('with three', async () => play(mistake, ['Ann', 'Bob', 'Cy'], language, lambda));
+      test('with three', async () => play(withThree, ['Ann', 'Bob', 'Cy'], language, lambda));
     });
   }
 }
@@ -55,7 +57,10 @@ async function play(mistake: Mistake, names: string[], language: Language, lambd
     expect(mistake.limit !== undefined).toBe(mistake.status.endsWith('_FAILED'));
     if (mistake.limit) expect(readPage(mistake.limit[0])).toContain(mistake.limit[1]);
 
-    const status = await skipFailedResources(cloud, mistake.status);
+    mistake.unblock?.(cloud);
+    const status = mistake.unblock
+      ? succeeded(await cloud.destroy('Shop')).status
+      : await skipFailedResources(cloud, mistake.status);
     await cloud.lambda.idle();
     expectThings(mistake.value);
     if (names.length > 1) expect(log.join('\n')).toMatch(mistake.log ?? '');
@@ -65,7 +70,7 @@ async function play(mistake: Mistake, names: string[], language: Language, lambd
       expectThings('fixed');
     }
 
-    if (status !== 'DELETE_COMPLETE') succeeded(await cloud.destroy('Shop'));
+    if (mistake.fix || status !== 'DELETE_COMPLETE') succeeded(await cloud.destroy('Shop'));
     expectThings(mistake.isKept && mistake.value);
   } finally {
     await cloud.close();

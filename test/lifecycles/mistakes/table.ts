@@ -1,6 +1,8 @@
 /** The mistakes that the library rejects. play.ts takes each through its rollback and the deletion of its stack. */
+import { Duration } from 'aws-cdk-lib';
 import { builds, containers, functionJobs, hooks, relayedWithoutAlias, secrets, type Hooks } from './apps';
 import type { Mistake } from './mistake';
+import type { LocalCloudFormation } from '../../../local';
 
 const RULES = 'internals/runtime.md';
 
@@ -113,6 +115,84 @@ const FAILED_CREATES: readonly Mistake[] = [
   },
 ];
 
+const SLOW_DELETION = hooks('old', { deletesSlowly: true });
+
+const POLLS: readonly Mistake[] = [
+  {
+    name: 'a combined handler with poll, but without totalTimeout, fails a pending Delete',
+    language: 'typescript',
+    steps: [SLOW_DELETION, 'destroy'],
+    status: 'DELETE_FAILED',
+    reason: /has no `totalTimeout`/,
+    limit: ['write/polling.md', 'Without it, a pending request fails, and a pending Delete blocks the deletion'],
+    value: 'old',
+    isKept: true,
+  },
+  {
+    name: 'with the totalTimeout that the warning asks for, that Delete succeeds',
+    language: 'typescript',
+    steps: [
+      SLOW_DELETION,
+      hooks('old', { deletesSlowly: true, provider: { totalTimeout: Duration.minutes(10) } }),
+      'destroy',
+    ],
+    status: 'DELETE_COMPLETE',
+  },
+];
+
+/** Calls a service whose first response is an error with these fields. */
+function failFirstCall(fields: Record<string, string | number>): Hooks {
+  const json = JSON.stringify(fields);
+  const typescript = `
+    const errors = [Object.assign(new Error('Response Error'), ${json})];
+    await retryWhileDenied(() => { if (errors.length > 0) throw errors.pop(); });`;
+  const python = `
+    errors = [type("ResponseError", (Exception,), ${json})("Response Error")]
+    def call():
+        if errors:
+            raise errors.pop()
+    request.retry_while_denied(call)`;
+  return { prepare: { typescript, python } };
+}
+
+/** Does what `aws lambda delete-function-concurrency` does, for each function of the stack. */
+function removeConcurrency({ events, lambda }: LocalCloudFormation): void {
+  for (const id of new Set(events.map(({ physicalId }) => physicalId))) {
+    const definition = lambda.findDefinition(id ?? '');
+    if (definition) lambda.putFunction({ ...definition, reservedConcurrency: undefined });
+  }
+}
+
+const CAUSES: readonly Mistake[] = [
+  {
+    // The simulator's record has the condition `EventAgeExceeded`. The responder's own tests send Lambda's.
+    name: 'a function with a reserved concurrency of 0 creates nothing, and works without that setting',
+    steps: [hooks('old', { isThrottled: true })],
+    status: 'ROLLBACK_COMPLETE',
+    reason: /reserved concurrency/,
+    withThree: {
+      status: 'ROLLBACK_FAILED',
+      limit: [RULES, 'the Delete of a cancelled Create fails, too. Remove that setting, and delete the stack again.'],
+      unblock: removeConcurrency,
+    },
+    fix: hooks('fixed'),
+  },
+  {
+    name: "a database's error is rolled back, and its fields are logged without the row's values",
+    steps: [hooks('old', failFirstCall({ code: '23505', detail: 'Key (name)=(Ann) already exists.' }))],
+    status: 'ROLLBACK_COMPLETE',
+    reason: /Response Error/,
+    log: /23505\s*(?:\\n)?\W*detail\W+Key(?! \()/,
+  },
+  {
+    name: 'a call that is first denied with 403 is retried',
+    steps: [hooks('old', failFirstCall({ statusCode: 403 }))],
+    status: 'CREATE_COMPLETE',
+    log: /Access is denied\. Retrying/,
+    value: 'old',
+  },
+];
+
 const MANUAL_DELETION: Mistake = {
   name: 'after a manual deletion, a new construct ID creates the thing in one deployment',
   steps: [hooks('old', { provider: ONE_ENVIRONMENT }), 'deleted manually', hooks('new', { provider: ONE_ENVIRONMENT })],
@@ -191,6 +271,8 @@ const READY_MADE: readonly Mistake[] = [
 export const MISTAKES: readonly Mistake[] = [
   ...RESULTS,
   ...FAILED_CREATES,
+  ...POLLS,
+  ...CAUSES,
   MANUAL_DELETION,
   ...READY_MADE.map((mistake): Mistake => ({ ...mistake, language: 'typescript' })),
 ];

@@ -2,6 +2,7 @@
 export type {
   AttributeOf,
   AttributesOf,
+  ClassIfEmpty,
   ContractConstructClass,
   ContractConstructProps,
   OrToken,

@@ -121,6 +121,26 @@ const SHAPES: Case[] = [
   ['reads a generic property', 'function read<T>(props: PropsOf<{ value: T }>) { return props.value; }'],
   ['reads a generic key', 'function read<Input>(props: PropsOf<Input>, key: keyof Input) { return props[key]; }'],
   ['extends generic props', 'interface More<T> extends PropsOf<{ value: T }> { readonly more: 1 }'],
+  [
+    "reads a generic property of the constructor's props",
+    'function read<T>(props: ConstructorParameters<Class<{ value: T }, {}>>[2]) { return props.value; }',
+  ],
+  [
+    'accepts a generic subclass',
+    'function wrap<Input>(Base: Class<Input, {}>): Class<Input, {}> { return class extends Base { constructor(scope: Construct, id: string, props: PropsOf<Input>) { super(scope, id, props); } }; }',
+  ],
+  [
+    'accepts a function that is generic in its contract',
+    'function add<Input>(contract: Contract<Input, Input, {}>, props: PropsOf<Input>) { class Thing extends defineConstruct(contract) {} return new Thing(stack, "Thing", props); }',
+  ],
+  [
+    'accepts another class in an annotated variable',
+    'function choose<Input>(contract: Contract<Input, Input, {}>, Other: Class<Input, {}>) { let Thing: Class<Input, {}> = defineConstruct(contract); Thing = Other; return Thing; }',
+  ],
+  [
+    'accepts defineConstruct as a callback',
+    `for (const Thing of [defineResource({ resourceType: 'Custom::Thing', properties: ${TUPLE} })].map(defineConstruct)) new Thing(stack, 'Thing', { provider, pair: ['a', 1] });`,
+  ],
   ['accepts JSON with tokens', construct(JSON_VALUE, "value: { list: [1, null, token, ['a']] }")],
   ['rejects a value that is not JSON', construct(JSON_VALUE, '«value»: 1n')],
   ['accepts a tuple with a token', construct(TUPLE, "pair: ['a', token]")],
@@ -133,14 +153,15 @@ const SHAPES: Case[] = [
 
 const IMPORTS = `
   import { IResolvable, Stack } from 'aws-cdk-lib';
+  import { Construct } from 'constructs';
   import * as z from 'zod';
   import * as zm from 'zod/mini';
   import { type } from 'arktype';
   import * as v from 'valibot';
   import * as z3 from 'zod/v3';
   import { IResourceProvider } from '../../../src';
-  import { ContractOutputs, ContractProperties, defineResource } from '../../../src/contract';
-  import { defineConstruct, PropsOf } from '../../../src/typed';
+  import { Contract, ContractOutputs, ContractProperties, defineResource } from '../../../src/contract';
+  import { ContractConstructClass as Class, defineConstruct, PropsOf } from '../../../src/typed';
   import { MembersOrTokens } from '../../../src/typed/types';
 `;
 

@@ -49,16 +49,19 @@ export function aRuntime(
     isLocal: false,
     ...overrides,
   };
-  let hasRun = false;
+  let hasFinished = false;
   // A spread or a destructuring before the request would copy an empty log, in which no search for a secret can fail.
   const readLines = (): string[] => {
-    if (!hasRun) throw new Error('The log was read before any request has run.');
+    if (!hasFinished && lines.length === 0) throw new Error('The log was read before any request has run.');
     return lines;
   };
   return {
     handle: async (event, context = aContext()) => {
-      hasRun = true;
-      return invoke(event, context, dependencies);
+      try {
+        return await invoke(event, context, dependencies);
+      } finally {
+        hasFinished = true;
+      }
     },
     get log(): Record<string, unknown>[] {
       return readLines().map((line) => JSON.parse(line));

@@ -52,7 +52,7 @@ export function aRuntime(
   let hasFinished = false;
   // A spread or a destructuring before the request would copy an empty log, in which no search for a secret can fail.
   const readLines = (): string[] => {
-    if (!hasFinished && lines.length === 0) throw new Error('The log was read before any request has run.');
+    if (!hasFinished && lines.length === 0) throw new Error('The log was read before any request has finished.');
     return lines;
   };
   return {

@@ -26,6 +26,8 @@ export interface Mistake {
   readonly reason?: RegExp;
   /** What the functions' logs must say, at least with three resources. */
   readonly log?: RegExp;
+  /** What neither the events nor the logs may contain. */
+  readonly secret?: string;
   /** The value that each resource's thing has afterwards. Without it, no thing exists. */
   readonly value?: string;
   /** For a stack that is stuck: a page of the manual, and its sentence about this. The test then skips the resources. */

@@ -64,6 +64,7 @@ async function play(mistake: Mistake, names: string[], language: Language, lambd
     await cloud.lambda.idle();
     expectThings(mistake.value);
     if (names.length > 1) expect(log.join('\n')).toMatch(mistake.log ?? '');
+    if (mistake.secret) expect(JSON.stringify([cloud.events, log])).not.toContain(mistake.secret);
 
     if (mistake.fix) {
       succeeded(await deploy(mistake.fix));

@@ -129,7 +129,7 @@ const POLLS: readonly Mistake[] = [
     isKept: true,
   },
   {
-    name: 'with the totalTimeout that the warning asks for, that Delete succeeds',
+    name: 'after totalTimeout is added, that Delete succeeds',
     language: 'typescript',
     steps: [
       SLOW_DELETION,
@@ -179,10 +179,11 @@ const CAUSES: readonly Mistake[] = [
   },
   {
     name: "a database's error is rolled back, and its fields are logged without the row's values",
-    steps: [hooks('old', failFirstCall({ code: '23505', detail: 'Key (name)=(Ann) already exists.' }))],
+    steps: [hooks('old', failFirstCall({ code: '23505', detail: 'Key (token)=(hunter2) already exists.' }))],
     status: 'ROLLBACK_COMPLETE',
     reason: /Response Error/,
-    log: /23505\s*(?:\\n)?\W*detail\W+Key(?! \()/,
+    log: /code: 23505[^]*detail: Key/,
+    secret: 'hunter2',
   },
   {
     name: 'a call that is first denied with 403 is retried',

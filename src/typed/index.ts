@@ -2,7 +2,6 @@
 export type {
   AttributeOf,
   AttributesOf,
-  ClassIfEmpty,
   ContractConstructClass,
   ContractConstructProps,
   OrToken,

@@ -117,7 +117,10 @@ const SHAPES: Case[] = [
   ...['z.object', 'z.strictObject', 'zm.object', 'z3.object', 'v.object', 'type'].map(
     (name): Case => [`accepts ${name}({})`, construct(`${name}({})`, '')],
   ),
-  ['rejects a property of an empty schema', construct('z.object({})', "«name»: 'bob'")],
+  ['rejects a property of an empty schema', construct('z.object({})', "«name»: 'bob'"), "'name'"],
+  ...['z.any()', 'z.record(z.string(), z.any())', 'z.looseObject({})', 'z3.object({ name: z3.any() })'].map(
+    (schema): Case => [`does not take ${schema} for empty`, construct(schema, "name: 'bob'")],
+  ),
   ['reads a generic property', 'function read<T>(props: PropsOf<{ value: T }>) { return props.value; }'],
   ['reads a generic key', 'function read<Input>(props: PropsOf<Input>, key: keyof Input) { return props[key]; }'],
   ['extends generic props', 'interface More<T> extends PropsOf<{ value: T }> { readonly more: 1 }'],
@@ -134,12 +137,12 @@ const SHAPES: Case[] = [
     'function add<Input>(contract: Contract<Input, Input, {}>, props: PropsOf<Input>) { class Thing extends defineConstruct(contract) {} return new Thing(stack, "Thing", props); }',
   ],
   [
-    'accepts another class in an annotated variable',
-    'function choose<Input>(contract: Contract<Input, Input, {}>, Other: Class<Input, {}>) { let Thing: Class<Input, {}> = defineConstruct(contract); Thing = Other; return Thing; }',
+    'accepts another class in the variable of a generic one',
+    'function choose<Input>(contract: Contract<Input, Input, {}>, Other: Class<Input, {}>) { let Thing = defineConstruct(contract); Thing = Other; return Thing; }',
   ],
   [
-    'accepts defineConstruct as a callback',
-    `for (const Thing of [defineResource({ resourceType: 'Custom::Thing', properties: ${TUPLE} })].map(defineConstruct)) new Thing(stack, 'Thing', { provider, pair: ['a', 1] });`,
+    'accepts defineConstruct inside a callback',
+    `for (const Thing of [defineResource({ resourceType: 'Custom::Thing', properties: ${TUPLE} })].map((contract) => defineConstruct(contract))) new Thing(stack, 'Thing', { provider, pair: ['a', 1] });`,
   ],
   ['accepts JSON with tokens', construct(JSON_VALUE, "value: { list: [1, null, token, ['a']] }")],
   ['rejects a value that is not JSON', construct(JSON_VALUE, '«value»: 1n')],

@@ -121,6 +121,13 @@ const SHAPES: Case[] = [
   ...['z.any()', 'z.record(z.string(), z.any())', 'z.looseObject({})', 'z3.object({ name: z3.any() })'].map(
     (schema): Case => [`does not take ${schema} for empty`, construct(schema, "name: 'bob'")],
   ),
+  ...['{}', 'object', 'Record<string, unknown>'].map(
+    (constraint): Case => [
+      `does not take a generic input that extends ${constraint} for empty`,
+      `function define<Input extends ${constraint}>(contract: Contract<Input, Input, {}>) { return defineConstruct(contract); } ` +
+        construct(TUPLE, "pair: ['a', 1]").replace('defineConstruct', 'define'),
+    ],
+  ),
   ['reads a generic property', 'function read<T>(props: PropsOf<{ value: T }>) { return props.value; }'],
   ['reads a generic key', 'function read<Input>(props: PropsOf<Input>, key: keyof Input) { return props[key]; }'],
   ['extends generic props', 'interface More<T> extends PropsOf<{ value: T }> { readonly more: 1 }'],

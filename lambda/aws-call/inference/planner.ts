@@ -23,6 +23,7 @@ import { isRecord } from '../../shared/values';
 import { findPlace, hasNewFixedId, isSameRequest, isSameValue } from '../compare';
 import { findCreation, findFixedId, listLeaves, listVersions, listVersionsById, type Change } from '../update/change';
 import {
+  ADDED_UPDATE,
   DELETES_BY_ID,
   INVALID_CALL,
   LOOKUP,
@@ -152,6 +153,7 @@ export const INFERRED: Planner = {
           hasNewFixedId(findCreation(calls), findCreation(before)) || hasNewFixedId(update, before.update),
       ),
       NEW_OUTPUT,
+      ADDED_UPDATE,
     ],
     otherwise: { name: 'nothing-to-send', decide: () => NO_CALL },
   },

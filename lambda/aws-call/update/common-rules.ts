@@ -1,7 +1,7 @@
 /** The rules that apply with and without `identity`. */
 import { deletesById, listVersionsById } from './change';
 import { mayDeleteSameThing } from './deletion';
-import { ASK, reject, type Ask, type CallFacts, type CallStep, type Facts, type IdFacts } from './facts';
+import { ASK, inDeployment, reject, type Ask, type CallFacts, type CallStep, type Facts, type IdFacts } from './facts';
 import { CANNOT_RETURN_SECRETS } from './reasons';
 import { keepsOutputs, takesOutputsFromChange, type SentCreate } from '../../../src/wire/aws-call';
 import type { Rule, Table } from '../../shared/rules';
@@ -52,6 +52,19 @@ export const NEW_OUTPUT = updateIf('new-output', (update, { calls, before, outpu
   const known = [...kept, ...outputsInId];
   return calls.outputPaths?.some((path) => !known.includes(path) && mayReturn(update, path)) === true;
 });
+
+/**
+ * `onUpdate` is new, and repeats the old `onCreate`. An edit of that has sent nothing, so the thing may be outdated.
+ * The rollback of the removal of `onUpdate` looks the same, and would get stuck on an error such as "already exists".
+ */
+export const ADDED_UPDATE: CallRule = {
+  name: 'added-update',
+  decide: (facts) => {
+    const { calls, before } = facts;
+    const isAdded = calls.update !== undefined && before.update === undefined;
+    return isAdded ? inDeployment(facts, { send: calls.update }) : undefined;
+  },
+};
 
 /** A rule that sends `onUpdate`, if there is one. */
 export function updateIf(name: string, applies: (update: SentCreate, facts: CallFacts) => boolean): CallRule {

@@ -5,12 +5,13 @@
  * |---------------------------------------------------------|------------------------------------------------------------|
  * | the number of values, if planners.ts sends it here      | the Update fails before any call                           |
  * | a value of `identity`, or the thing's region or account | `onCreate`, and `onDelete` for the old thing               |
- * | anything else                                           | `onUpdate`, if its request, its ID or `rerunOn` changes    |
+ * | anything else                                           | `onUpdate`, if it, its request, its ID or `rerunOn` is new |
  *
  * No fixed ID causes a replacement, and the guess from words (deletion.ts) can only fail one.
  */
 import { deletesById, listLeaves, listVersions, type Change } from './change';
 import {
+  ADDED_UPDATE,
   DELETES_BY_ID,
   INVALID_CALL,
   LOOKUP,
@@ -126,6 +127,7 @@ export const DECLARED: Planner = {
         return hasNewFixedId(update, before.update) && calls.rerunOn === undefined && !isTimed;
       }),
       NEW_OUTPUT,
+      ADDED_UPDATE,
     ],
     otherwise: { name: 'nothing-to-send', decide: () => NO_CALL },
   },

@@ -118,6 +118,11 @@ const STORIES: Record<string, Story> = {
     ends: 'rolled back | AuthorizeSecurityGroupIngress | 10.0.0.0/24=small',
     endsWithout: 'stuck | AuthorizeSecurityGroupIngress AuthorizeSecurityGroupIngress | 10.0.0.0/24=small',
   },
+  'added-update': {
+    versions: [{ family: 'item', ...DECLARE }, LARGE, UPSERT],
+    ends: 'deployed | PutItem | blue=large',
+    endsWithout: 'deployed | | blue=small',
+  },
   'new-request': {
     versions: [{ ...UPDATES, ...DECLARE }, LARGE],
     ends: 'deployed | UpdateSecret | blue=large',

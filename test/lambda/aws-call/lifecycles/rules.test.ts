@@ -133,6 +133,11 @@ const STORIES: Record<string, Story> = {
     ends: 'rolled back | CreateSecret | blue=small',
     endsWithout: 'stuck | CreateSecret CreateSecret | blue=small',
   },
+  'added-update': {
+    versions: [{ family: 'item' }, LARGE, UPSERT],
+    ends: 'deployed | PutItem | blue=large',
+    endsWithout: 'deployed | | blue=small',
+  },
   'new-request': {
     versions: [UPDATES, LARGE],
     ends: 'deployed | UpdateSecret | blue=large',

@@ -5,7 +5,7 @@
  * @see https://docs.aws.amazon.com/cdk/api/v2/docs/aws-cdk-lib.custom_resources.AwsCustomResource.html
  */
 import * as v from 'valibot';
-import { isSameRequest } from './compare';
+import { isSameTypedRequest } from './compare';
 import { parseOldCalls } from './properties';
 import { createRun, send } from './send';
 import { normalizeAction, normalizeService } from '../../src/aws-call/model/names';
@@ -88,7 +88,7 @@ export function createAwsCustomResourceMethods(clock: Clock): Handlers {
       const call = parseCall(request.properties.Update);
       // The rollback of a migration need not repeat a call, unless the stack reads its response.
       const before = parseOldCalls(request.oldProperties);
-      const isUnchanged = isSameRequest(call, before.update, request.stackId) && !before.outputPaths;
+      const isUnchanged = isSameTypedRequest(call, before.update, request.stackId) && !before.outputPaths;
       return execute(isUnchanged ? undefined : call, request, request.physicalResourceId);
     },
 

@@ -29,6 +29,18 @@ export function isSameRequest(one: Call, other: Call, stackId: string): boolean 
   return isSameValue(describe(one), describe(other));
 }
 
+/**
+ * Like `isSameRequest`, but types count inside a payload. The SDK's model gives other parameters their types, whereas
+ * a payload becomes JSON as it is. Use this only to decide whether to send a call: `7` and `'7'` may name one thing.
+ */
+export function isSameTypedRequest(one: Call, other: Call, stackId: string): boolean {
+  const encodePayload = (name: string, value: unknown): unknown =>
+    name.toLowerCase() === 'payload' && typeof value === 'object' ? canonicalJson(value) : value;
+  const [first, second] = [one, other].map((call) => JSON.parse(JSON.stringify(call?.parameters ?? {}, encodePayload)));
+
+  return isSameRequest(one, other, stackId) && isSameValue(first, second);
+}
+
 /** Adding or removing `PhysicalResourceId.of(…)` is no change: the thing keeps the ID that it has. */
 export function hasNewFixedId(call: SentCreate | undefined, oldCall: SentCreate | undefined): boolean {
   const [id, oldId] = [call?.physicalResourceId, oldCall?.physicalResourceId];

@@ -17,7 +17,7 @@ import { createStackQuery, preferLocalStacks, readStackPhase } from '../../share
 import { countJsonBytes, toRecord } from '../../shared/values';
 import { convertProperties, isAwsCustomResource } from '../aws-custom-resource';
 import { findInvalidCall, isValid } from '../check';
-import { hasNewFixedId, isSameRequest } from '../compare';
+import { hasNewFixedId, isSameRequest, isSameTypedRequest } from '../compare';
 import { INFERRED, listUnreplacedNames } from '../inference/planner';
 import { parseOldCalls } from '../properties';
 import type { Run } from '../send';
@@ -121,7 +121,8 @@ export class Plan {
     if ('fail' in step) throw new Error(step.fail);
     if (replacement !== undefined) return step.send;
 
-    if (calls.update === undefined && step.send === undefined && !isSameRequest(calls.create, before.create, stackId)) {
+    const hasNewCreate = !isSameTypedRequest(calls.create, before.create, stackId);
+    if (hasNewCreate && calls.update === undefined && step.send === undefined) {
       run.log.warn('onCreate has changed, but nothing was called, because the resource has no onUpdate.');
     }
     const hasNewId = hasNewFixedId(calls.create, before.create) || hasNewFixedId(calls.update, before.update);

@@ -6,7 +6,7 @@ import { CANNOT_RETURN_SECRETS } from './reasons';
 import { keepsOutputs, takesOutputsFromChange, type SentCreate } from '../../../src/wire/aws-call';
 import type { Rule, Table } from '../../shared/rules';
 import { mayReturn } from '../check';
-import { isSameRequest, isSameValue } from '../compare';
+import { isSameTypedRequest, isSameValue } from '../compare';
 
 type CallRule = Rule<CallFacts, CallStep>;
 
@@ -42,7 +42,7 @@ export const LOOKUP: CallRule = {
 
 export const NEW_REQUEST = updateIf(
   'new-request',
-  (update, { before, stackId }) => !isSameRequest(update, before.update ?? before.create, stackId),
+  (update, { before, stackId }) => !isSameTypedRequest(update, before.update ?? before.create, stackId),
 );
 
 export const RERUN = updateIf('rerun', (_update, { calls, before }) => !isSameValue(calls.rerunOn, before.rerunOn));

@@ -418,3 +418,21 @@ test('the Delete of a kept output whose Create was cancelled warns of no orphan'
 
   expect(JSON.stringify(logs)).not.toContain('orphaned');
 });
+
+test.each<[object, object, boolean]>([
+  [{ Payload: { dryRun: 'false' } }, { Payload: { dryRun: false } }, true],
+  [{ Payload: [{ ids: [7] }] }, { Payload: [{ ids: ['7'] }] }, true],
+  [{ Payload: { a: 1, b: 2 } }, { Payload: { b: 2, a: 1 } }, false],
+  [{ Qualifier: '7' }, { Qualifier: 7 }, false],
+])('a new type counts only in a payload: from %j to %j, onUpdate is sent: %s', async (before, after, isSent) => {
+  const invoking = (parameters: object) => ({
+    identity: [],
+    update: { service: 'lambda', action: 'Invoke', parameters: { FunctionName: 'seed', ...parameters } },
+  });
+  const resource = aResource();
+  succeeded(await resource.create(invoking(before)));
+
+  succeeded(await resource.update({ ...invoking(after), deleteUnknown: true }));
+
+  expect(aws.calls).toHaveLength(isSent ? 2 : 1);
+});

@@ -43,15 +43,22 @@ export async function collectOutputs(calls: SentCalls, fields: Fields, run: Outp
 /** Some services need a moment to find what they have just created, so a lookup is repeated. */
 async function readOutputs(read: SentRead, run: OutputRun): Promise<Result> {
   const end = Math.min(run.now() + PROPAGATION_MS, run.deadline.getTime() - 2 * PAUSE_MS);
-  for (;;) {
+  for (let isFirst = true; ; isFirst = false) {
     const response = await findThing(read, run);
     const outputs = response === undefined ? undefined : await pickOutputs(read, response, read.outputPaths ?? [], run);
     const isMissing = (path: string): boolean => !(toAttributeName(path) in toRecord(outputs)) && mayReturn(read, path);
+    const missing = read.outputPaths?.filter(isMissing) ?? [];
+
     const isLast = !isLookup(read) || run.now() > end;
-    if (outputs !== undefined && (isLast || !read.outputPaths?.some(isMissing)))
-      return { outputs, noEcho: read.noEcho };
+    if (outputs !== undefined && (isLast || missing.length === 0)) return { outputs, noEcho: read.noEcho };
     if (isLast)
       throw new Error(`${describeCall(read)} cannot find the thing. Check parameters, path and values in onRead.`);
+
+    if (isFirst) {
+      const awaited = outputs === undefined ? 'the thing' : missing.join(', ');
+      const seconds = Math.ceil((end - run.now()) / 1000);
+      run.log.warn(`${describeCall(read)} has not returned ${awaited}. Retrying for up to ${seconds} seconds.`);
+    }
     await run.sleep(PAUSE_MS, run.signal);
   }
 }

@@ -436,3 +436,12 @@ test.each<[object, object, boolean]>([
 
   expect(aws.calls).toHaveLength(isSent ? 2 : 1);
 });
+
+test('a lookup logs once which field it is waiting for', async () => {
+  aws.respond = () => ({ Name: 'db' });
+  const read = { ...secret('DescribeSecret'), outputPaths: ['Name', 'KmsKeyId'] };
+
+  const { logs } = await aResource().create({ read });
+
+  expect(JSON.stringify(logs).match(/has not returned .*? Retrying/g)).toEqual(['has not returned KmsKeyId. Retrying']);
+});

@@ -20,6 +20,9 @@ import { canonicalJson, sha256 } from '../../src/wire/hash';
  */
 const IN_PLACE_ID = 'DeployTask';
 
+/** `Runs.EVERY_DEPLOYMENT` is sent as `change`, with this at the start of `rerunOn`. Deployed tasks have no other sign. */
+const TIME_OF_SYNTHESIS = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/;
+
 export interface TaskUpdate {
   /** Identifies the resource. */
   readonly owner: string;
@@ -32,12 +35,22 @@ export interface TaskUpdate {
 export function planRun({ owner, physicalId, task, before }: TaskUpdate): 'skip' | 'run' | 'run-unless-rollback' {
   const runId = computeRunId(owner, task);
   const isUnchanged =
-    before !== undefined && runId === computeRunId(owner, task.runs === 'once' ? { ...before, runs: 'once' } : before);
+    before !== undefined && listUnchangedTasks(before).some((one) => runId === computeRunId(owner, one));
+
   // Without a rollback, the old properties may be those of an attempt that failed.
   if (isUnchanged && physicalId === choosePhysicalId(owner, before)) return 'skip';
   // Invalid properties have started no job, so their rollback has nothing to undo.
   if (task.runOnRollback && before !== undefined) return 'run';
   return physicalId === runId ? 'skip' : 'run-unless-rollback';
+}
+
+/** Lists a task, and what it can look like after a mere switch to `once`. */
+function listUnchangedTasks(task: SentTask): SentTask[] {
+  const once: SentTask = { ...task, runs: 'once' };
+  const [first, ...others] = task.rerunOn ?? [];
+  const mayRunAlways = task.runs === 'change' && typeof first === 'string' && TIME_OF_SYNTHESIS.test(first);
+
+  return mayRunAlways ? [task, once, { ...once, rerunOn: others }] : [task, once];
 }
 
 /** Every job is marked with its run ID, which fits into ECS's `startedBy` and the name of an execution. */

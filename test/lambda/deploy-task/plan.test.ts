@@ -5,6 +5,7 @@ import type { SentTask } from '../../../src/wire/deploy-task';
 const owner = 'stack/Migrate';
 const [V1, V2] = [aTask(aContainer({}, 'v1')), aTask(aContainer({}, 'v2'))];
 const ONCE: Partial<SentTask> = { runs: 'once' };
+const TIME = new Date(2030, 0).toISOString();
 const ON_ROLLBACK: Partial<SentTask> = { runOnRollback: true };
 
 test('a job that has failed runs again, even if the retry has the properties of that attempt as its old ones', () => {
@@ -23,6 +24,10 @@ describe('after a success, the job', () => {
     ['its timeout, with runOnRollback', ON_ROLLBACK, { ...ON_ROLLBACK, timeoutSeconds: 600 }],
     ['runOnRollback', {}, ON_ROLLBACK],
     ['its trigger, to once', {}, ONCE],
+    ['its trigger, from every deployment to once', { rerunOn: [TIME] }, ONCE],
+    ['the same, with a database', { rerunOn: [TIME, 'db-1'] }, { ...ONCE, rerunOn: ['db-1'] }],
+    ['the same, with runOnRollback', { ...ON_ROLLBACK, rerunOn: [TIME] }, { ...ON_ROLLBACK, ...ONCE }],
+    ["its trigger, to once, with the app's own time in rerunOn", { rerunOn: [TIME] }, { ...ONCE, rerunOn: [TIME] }],
     ['its code, if it runs once', ONCE, { ...V2, ...ONCE, version: '2' }],
     [
       'the order of its outputs',
@@ -38,6 +43,9 @@ describe('after a success, the job', () => {
     ['its version', { version: '1' }, { version: '2' }],
     ['the names of its outputs', {}, { outputTypes: { a: 'string' } }],
     ['its trigger, from once', ONCE, {}],
+    ['its database, during a switch to once', { rerunOn: [TIME, 'db-1'] }, { ...ONCE, rerunOn: ['db-2'] }],
+    ['rerunOn, during a switch to once', { rerunOn: [TIME] }, { ...ONCE, rerunOn: ['1'] }],
+    ['a time in rerunOn, if it runs once', { ...ONCE, rerunOn: [TIME] }, ONCE],
     ['rerunOn, even if it runs once', { ...ONCE, rerunOn: ['1'] }, { ...ONCE, rerunOn: ['2'] }],
   ])('runs for a change of %s, unless the stack is rolling back', (_change, before, task) => {
     expect(planAfter({ ...V1, ...before }, { ...V1, ...task })).toBe('run-unless-rollback');

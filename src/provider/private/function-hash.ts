@@ -11,7 +11,7 @@
  * | any other value that is only known at deployment          | its value, which follows the hash           |
  */
 import { createHash } from 'crypto';
-import { AssetStaging, CfnParameter, CfnResource, Lazy, Reference, Stack, Token } from 'aws-cdk-lib';
+import { AssetStaging, CfnParameter, CfnResource, Fn, Lazy, Reference, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { toMembers } from '../../contract/values';
@@ -133,7 +133,7 @@ class CodeDigest {
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((item) => this.describe(item, isCode));
     // A condition may select a whole block, which is not a string, so only its name is hashed.
-    if ('Fn::If' in value && selectsBlock(value['Fn::If'])) return this.describe(value['Fn::If'], isCode);
+    if ('Fn::If' in value && selectsBlock(value['Fn::If'])) return this.describeBranches(value['Fn::If'], isCode);
     // The literal parts are hashed, because a definition can be too large to copy. A dynamic reference must stay whole.
     const [, parts] = 'Fn::Join' in value && Array.isArray(value['Fn::Join']) ? value['Fn::Join'] : [];
     if (Array.isArray(parts) && !JSON.stringify(parts).includes('{{resolve:')) return this.describe(parts, isCode);
@@ -142,6 +142,36 @@ class CodeDigest {
       .filter(([, item]) => item !== undefined)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([key, item]) => [key, this.describeProperty(key, item, isCode)]);
+  }
+
+  private describeBranches(branches: unknown, isCode: boolean): unknown {
+    const start = this.deployTimeValues.length;
+    const described = this.describe(branches, isCode);
+
+    const values = this.deployTimeValues.splice(start);
+    this.deployTimeValues.push(...values.map((value) => this.applyConditions(value)));
+    return described;
+  }
+
+  /**
+   * Outside its branch, a value may refer to a resource that does not exist, and CloudFormation would reject the
+   * template. The value gets the resource's condition rather than the branch's, so that it is the same wherever it can
+   * be resolved without one. Another value would run deployed jobs again.
+   */
+  private applyConditions(value: string): string {
+    const references = new Map<string, Reference>();
+    const expression = resolveKeepingReferences(value, this.fn, references);
+    // A condition of its own may select a fallback, which must not change either.
+    if (JSON.stringify(expression).includes('"Fn::If"')) return value;
+
+    const conditions = [...references.values()].flatMap(({ target }) => {
+      const isLocal = CfnResource.isCfnResource(target) && target.stack === this.consumer;
+      return (isLocal && target.cfnOptions.condition) || [];
+    });
+    return [...new Set(conditions)].reduce(
+      (inner, { logicalId }) => Fn.conditionIf(logicalId, inner, '').toString(),
+      value,
+    );
   }
 
   private describeProperty(key: string, value: unknown, isCode: boolean): unknown {

@@ -1,4 +1,4 @@
-import { CfnCondition, CfnOutput, CfnParameter, Fn, NestedStack, Stack } from 'aws-cdk-lib';
+import { Aws, CfnCondition, CfnOutput, CfnParameter, CfnResource, Fn, NestedStack, Stack } from 'aws-cdk-lib';
 import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import * as ecr from 'aws-cdk-lib/aws-ecr';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
@@ -217,5 +217,33 @@ describe('RelayProvider.handlerHash', () => {
     const provider = new RelayProvider(stack, 'Relay', { handler, roleHasPermissions: true });
 
     expect(() => provider.handlerHash).toThrow(/Relay: handlerHash requires a function that this app defines/);
+  });
+});
+
+describe('an optional variable that refers to a conditional resource', () => {
+  function renderHash(isConditional: boolean, choose = (ref: string) => ref): string {
+    const stack = aStack();
+    const queue = new CfnResource(stack, 'Queue', { type: 'AWS::SQS::Queue' });
+    if (isConditional) queue.cfnOptions.condition = new CfnCondition(stack, 'HasQueue');
+    const QUEUE = Fn.conditionIf('IsProd', choose(queue.ref), Aws.NO_VALUE).toString();
+    return JSON.stringify(hash(() => aFunction(stack, { environment: { QUEUE } }), WITH_ENVIRONMENT, stack));
+  }
+
+  test.each<[string, (ref: string) => string]>([
+    ['{"Ref":"Queue"}', (ref) => ref],
+    ['{"Ref":"Queue"}', (ref) => `${ref}/audit`],
+    ['{"Ref":"Queue"}', (ref) => Fn.conditionIf('IsAudited', ref, Aws.NO_VALUE).toString()],
+    ['{"Fn::Select":[4,{"Fn::Split":["/",{"Ref":"Queue"}]}]}', (ref) => Fn.select(4, Fn.split('/', ref))],
+  ])("has %s under the resource's condition, and nothing else differs", (value, choose) => {
+    const unconditional = renderHash(false, choose);
+
+    expect(unconditional).toContain(value);
+    expect(renderHash(true, choose)).toBe(unconditional.replace(value, `{"Fn::If":["HasQueue",${value},""]}`));
+  });
+
+  test('keeps a fallback of its own', () => {
+    const choose = (ref: string): string => Fn.conditionIf('HasQueue', ref, 'none').toString();
+
+    expect(renderHash(true, choose)).toBe(renderHash(false, choose));
   });
 });

@@ -89,6 +89,8 @@ export interface BucketFolderProps extends SharedFunctionProps {
   /**
    * The key prefix, with a trailing slash, such as `docs/`.
    *
+   * A prefix with a token is checked at deployment. Without the slash, a new folder fails, and an update logs a warning.
+   *
    * Changing the prefix replaces the folder. The old files are deleted after the whole stack has updated.
    *
    * @default - the files are at the root of the bucket

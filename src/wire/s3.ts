@@ -44,6 +44,19 @@ export interface FolderProperties {
   readonly distributionPaths?: readonly string[];
 }
 
+/**
+ * Checks the prefix of a folder. Synthesis does that for a literal, and the function for the value of a token.
+ *
+ * @returns what is wrong and its fix, or undefined if the prefix is valid
+ */
+export function findPrefixProblem(prefix: string): string | undefined {
+  if (/^$|^[^/].*\/$/s.test(prefix)) return undefined;
+
+  const fixed = prefix.replace(/^\/+|\/+$/g, '');
+  const fix = fixed === '' ? 'Omit it.' : `Use ${JSON.stringify(`${fixed}/`)}.`;
+  return `prefix must end with a slash and not begin with one, but it is ${JSON.stringify(prefix)}. ${fix}`;
+}
+
 /** The properties that `BucketEmptier` sends to its function. */
 export interface EmptierProperties {
   readonly bucketName: string;

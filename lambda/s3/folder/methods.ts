@@ -7,7 +7,7 @@ import { listFolder } from './listing';
 import { look, SupersededError } from './objects';
 import { Releases, type Release } from './release';
 import { Sync, type Job, type Position } from './sync';
-import type { FolderProperties } from '../../../src/wire/s3';
+import { findPrefixProblem, type FolderProperties } from '../../../src/wire/s3';
 import type { MethodsFor, PendingResult, PhysicalResourceRequest } from '../../runtime';
 import { OWN_IDS } from '../../shared/own-ids';
 import { withS3, type Deps } from '../shared/context';
@@ -52,6 +52,8 @@ export function createMethods(deps: FolderDeps): MethodsFor<typeof bucketFolder,
   return {
     ...OWN_IDS,
     create: async (request) => {
+      checkPrefix(request);
+
       const { defaultPhysicalResourceId: id, checkpoint } = request;
       // After a checkpoint, the runtime deletes the files of a failed Create. Before the first write, any
       // files with this ID are those that the stack has retained.
@@ -60,6 +62,8 @@ export function createMethods(deps: FolderDeps): MethodsFor<typeof bucketFolder,
       return { physicalResourceId: id, ...result };
     },
     update: async (request) => {
+      checkPrefix(request);
+
       await deleteAbandonedFiles(request, deps);
       return run(request, { id: request.physicalResourceId, progress: begin('update', request, deps) }, deps);
     },
@@ -84,6 +88,15 @@ export function createMethods(deps: FolderDeps): MethodsFor<typeof bucketFolder,
     },
     poll: async (request) => run(request, { id: request.physicalResourceId, progress: request.pending }, deps),
   };
+}
+
+/** An Update only warns, even in a replacement: a deployed folder may have such a prefix, and a rollback returns to it. */
+function checkPrefix({ properties, requestType, log }: FolderRequest): void {
+  const problem = findPrefixProblem(properties.prefix ?? '');
+  if (problem === undefined) return;
+
+  if (requestType === 'Create') throw new Error(problem);
+  log.warn(problem);
 }
 
 /**

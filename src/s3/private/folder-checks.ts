@@ -6,6 +6,7 @@ import { Construct } from 'constructs';
 import { checkDistribution } from './distribution';
 import { BUCKET, checkHeader } from './object-checks';
 import { checkIs, Expected, misuse, spellName } from '../../private/checks';
+import { findPrefixProblem } from '../../wire/s3';
 import type { BucketFolderProps, FolderHeaders } from '../bucket-folder-props';
 
 const HEADERS = ['contentType', 'cacheControl', 'contentDisposition', 'contentEncoding'] as const;
@@ -58,11 +59,8 @@ function checkPath(scope: Construct, folder: string | undefined): void {
 }
 
 function checkPrefix(scope: Construct, prefix: string): void {
-  if (Token.isUnresolved(prefix) || /^$|^[^/].*\/$/s.test(prefix)) return;
-  const fixed = prefix.replace(/^\/+|\/+$/g, '');
-  const fix = fixed === '' ? 'Omit it.' : `Use ${JSON.stringify(`${fixed}/`)}.`;
-  const got = JSON.stringify(prefix);
-  throw misuse(scope, `prefix must end with a slash and not begin with one, but it is ${got}. ${fix}`);
+  const problem = Token.isUnresolved(prefix) ? undefined : findPrefixProblem(prefix);
+  if (problem !== undefined) throw misuse(scope, problem);
 }
 
 function checkRule(scope: Construct, rule: FolderHeaders, name: string): void {

@@ -107,8 +107,8 @@ export interface BucketFolderProps extends SharedFunctionProps {
   /**
    * The CloudFront distribution that serves the files.
    *
-   * If anything has changed, the deployment invalidates the folder with one wildcard path, and waits until
-   * that is done.
+   * If a file, a header, this prop or `distributionPaths` has changed, the deployment invalidates the folder with
+   * one wildcard path, and waits until that is done.
    *
    * @default - nothing is invalidated, so cached files stay until they expire
    */

@@ -21,7 +21,8 @@ export interface Context extends Pick<Writer, 'id' | 'turn' | 'stack'> {
 
 export interface Deployment extends Job {
   readonly release: Release;
-  readonly isNewRevision: boolean;
+  /** The caches may be stale even if the bucket is up to date: an invalidation has failed, or never covered them. */
+  readonly needsInvalidation: boolean;
 }
 
 /** @param old the properties of the previous release; undefined for a new folder */
@@ -51,6 +52,7 @@ export async function planDeployment(
     old !== undefined && canonicalJson(pick(old)) === canonicalJson(pick(properties));
   const hasSameAssets = isSame(listAssets);
   const isSameRelease = hasSameAssets && isSame(({ headers }) => headers);
+  const hasSameCaches = isSame(({ distributionId, distributionPaths }) => ({ distributionId, distributionPaths }));
   const outdated = [...(previous?.files.keys() ?? [])].filter((name) => !release.files.has(name));
   const overwritten = old?.overwrite === true ? outdated : [];
   const getHeir = searchOnce(context, prefix, overwritten, overwrittenOwner(id, stack));
@@ -59,7 +61,7 @@ export async function planDeployment(
     prefix,
     release,
     writer: { id, stack, turn, overwrite, previousRevision: previous?.revision, isSameRelease },
-    isNewRevision: previous?.revision !== release.revision,
+    needsInvalidation: previous?.revision !== release.revision || !hasSameCaches,
     groups: planFiles(versions, previous?.versions ?? new Map<string, Version>()),
     outdated,
     mayHaveLeftovers:

@@ -137,8 +137,7 @@ async function syncBucket(
     const job = deployment ?? (await planDeletion(request, context, keptUntil));
     sync = new Sync({ ...job, onFirstWrite }, progress, context.signal);
     await sync.run();
-    // After a failed invalidation, the bucket may be up to date while the caches are not.
-    const hasChanged = sync.position.hasChanged === true || deployment?.isNewRevision === true;
+    const hasChanged = sync.position.hasChanged === true || deployment?.needsInvalidation === true;
     const outputs = deployment === undefined ? NO_FILES : describeRelease(deployment.release);
     return { ...progress, ...sync.position, hasChanged, synced: { outputs } };
   } catch (error) {

@@ -199,3 +199,19 @@ describe('a BucketObject', () => {
     expect(await object.delete()).toMatchObject(SUCCESS);
   });
 });
+
+test.each<[object, object, string[][]]>([
+  [{}, CDN, [['/web/*']]],
+  [CDN, { distributionId: 'E2' }, [['/web/*']]],
+  [{ ...CDN, distributionPaths: ['/wbe/*'] }, { ...CDN, distributionPaths: ['/*'] }, [['/*']]],
+  [CDN, {}, []],
+])('with the same files, a change from %j to %j invalidates %j', async (before, after, expected) => {
+  const release = aRelease({ 'index.html': 'old' });
+  const folder = new Resource();
+  await folder.create({ ...release, ...before });
+  cloudFront.invalidations.length = 0;
+
+  expect(await folder.update({ ...release, ...after })).toMatchObject(SUCCESS);
+
+  expect(cloudFront.invalidations).toEqual(expected);
+});

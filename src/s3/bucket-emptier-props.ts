@@ -35,6 +35,9 @@ export interface BucketEmptierProps extends SharedFunctionProps {
    *
    * A bucket that stays in the stack is not emptied when the condition becomes false.
    *
+   * Unless the bucket's policy has the same condition, CloudFormation may delete it while the bucket is being emptied.
+   * Writes can then resume early, and a new object fails the deletion of the bucket.
+   *
    * @default - the resource always exists
    */
   readonly condition?: CfnCondition;

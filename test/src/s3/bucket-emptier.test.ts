@@ -187,3 +187,23 @@ describe('it is an error', () => {
     );
   });
 });
+
+test.each([
+  [undefined, false],
+  ['IsProd', false],
+  ['IsTest', true],
+] as const)('a policy with the condition %s depends on an emptier with IsTest: %s', (name, depends) => {
+  const stack = aStack();
+  const expression = Fn.conditionEquals(Aws.REGION, 'eu-west-1');
+  const conditions = {
+    IsTest: new CfnCondition(stack, 'IsTest', { expression }),
+    IsProd: new CfnCondition(stack, 'IsProd', { expression: Fn.conditionNot(expression) }),
+  };
+  const bucket = aBucket(stack, { enforceSSL: true });
+  new BucketEmptier(stack, 'Emptier', { bucket, condition: conditions.IsTest });
+  for (const policy of bucket.node.findAll().filter((one) => one instanceof s3.CfnBucketPolicy)) {
+    policy.cfnOptions.condition = name && conditions[name];
+  }
+
+  expect(listDependsOn(stack, theOne(stack, 'AWS::S3::BucketPolicy')[0])).toHaveLength(depends ? 1 : 0);
+});

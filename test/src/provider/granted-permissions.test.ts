@@ -1,4 +1,4 @@
-import { App, Aspects, Aws, CfnCondition, CfnResource, Fn, Stack } from 'aws-cdk-lib';
+import { App, Aspects, Aws, CfnCondition, CfnParameter, CfnResource, Fn, Stack } from 'aws-cdk-lib';
 import { Template } from 'aws-cdk-lib/assertions';
 import * as dynamodb from 'aws-cdk-lib/aws-dynamodb';
 import * as iam from 'aws-cdk-lib/aws-iam';
@@ -298,5 +298,61 @@ describe('a permission lasts from before its resource is created until after it 
       'DELETE User',
       'DELETE Rights2',
     ]);
+  });
+});
+
+describe('a list token stays whole beside', () => {
+  const TOPIC = 'arn:aws:sns:eu-west-1:111122223333:own';
+  const [PUBLISH, SUBSCRIBE] = ['sns:Publish', 'sns:Subscribe'];
+
+  test.each<[string, (list: string[], other: string[]) => [actions: string[], resources: string[]][]]>([
+    [
+      'an ARN',
+      (list) => [
+        [[PUBLISH], list],
+        [[PUBLISH], [TOPIC]],
+      ],
+    ],
+    [
+      'a wildcard',
+      (list) => [
+        [[PUBLISH], list],
+        [[PUBLISH], ['*']],
+      ],
+    ],
+    [
+      'another list',
+      (list, other) => [
+        [[PUBLISH], list],
+        [[PUBLISH], other],
+      ],
+    ],
+    [
+      'the same actions in one statement',
+      (list) => [
+        [[PUBLISH], list],
+        [[SUBSCRIBE], list],
+        [[SUBSCRIBE, PUBLISH], [TOPIC]],
+      ],
+    ],
+    [
+      'another action for the same ARN',
+      (list) => [
+        [list, [TOPIC]],
+        [[PUBLISH], [TOPIC]],
+      ],
+    ],
+  ])('%s', (_other, listGrants) => {
+    const stack = aStack();
+    const aList = (id: string): string[] => new CfnParameter(stack, id, { type: 'CommaDelimitedList' }).valueAsList;
+    const user = aUser(stack, aProvider(stack), 'A');
+    const statements = listGrants(aList('List'), aList('Other')).map(
+      ([actions, resources]) => new iam.PolicyStatement({ actions, resources }),
+    );
+
+    for (const statement of statements) user.grantPrincipal.addToPrincipalPolicy(statement);
+
+    const granted = statements.map((statement) => stack.resolve(statement.toStatementJson()));
+    expect(new Set(theOne(stack, POLICY)[1].PolicyDocument.Statement)).toEqual(new Set(granted));
   });
 });

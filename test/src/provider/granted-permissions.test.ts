@@ -9,6 +9,7 @@ import { createExplainedStatement } from '../../../src/provider/permissions/perm
 import { getDefaultChild } from '../../support/default-child';
 import { runLifecycle } from '../run-lifecycle';
 import {
+  anApp,
   aProvider,
   aStack,
   listDependsOn,
@@ -354,5 +355,35 @@ describe('a list token stays whole beside', () => {
 
     const granted = statements.map((statement) => stack.resolve(statement.toStatementJson()));
     expect(new Set(theOne(stack, POLICY)[1].PolicyDocument.Statement)).toEqual(new Set(granted));
+  });
+});
+
+describe('the inline policies of stacks that share a provider', () => {
+  const UUID = { 'Fn::Select': [2, { 'Fn::Split': ['/', { Ref: 'AWS::StackId' }] }] };
+
+  /** Five other stacks take the managed policies. */
+  function listNames(ids: readonly string[]): unknown[] {
+    const app = anApp();
+    const provider = aProvider(new Stack(app, 'Shared'));
+    const stacks = [...'VWXYZ', ...ids].map((id, index) => {
+      const stack = new Stack(app, `Tenant${index}`);
+      aUser(stack, provider, id).grantPrincipal.addToPrincipalPolicy(connectAs('app'));
+      return stack;
+    });
+    return stacks.slice(5).map((stack) => theOne(stack, 'AWS::IAM::Policy')[1].PolicyName);
+  }
+
+  test("all get their stack's UUID if their names collide, and others keep their names", () => {
+    const [seed, other] = listNames(['Seed', 'Other']);
+    const unique = { 'Fn::Join': ['', [`${seed}-`, UUID]] };
+
+    expect(seed).toMatch(/^SeedInlineRights\w{16}$/);
+    expect(listNames(['Seed', 'Other', 'Seed', 'Seed'])).toEqual([unique, other, unique, unique]);
+  });
+
+  test('have names of at most 128 characters', () => {
+    const id = 'Seed'.repeat(40);
+
+    expect(listNames([id, id])[0]).toEqual({ 'Fn::Join': ['', [expect.stringMatching(/^\w{91}-$/), UUID]] });
   });
 });

@@ -94,7 +94,7 @@ function identifyBucket(name: unknown, references: ReadonlyMap<string, Reference
 }
 
 /** Writes a resolved string with `${…}` for each token, so that equal tokens compare as equal in every stack. */
-function spell(value: unknown): string {
+export function spell(value: unknown): string {
   if (!isPlain(value)) return String(value);
   const [separator, parts] = [value['Fn::Join']].flat();
   if (Array.isArray(parts)) return parts.map(spell).join(String(separator));

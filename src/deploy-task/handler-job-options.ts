@@ -93,7 +93,10 @@ export interface HandlerJobOptions extends LambdaFunctionJobOptions {
   readonly connectsTo?: ec2.IConnectable[];
 
   /**
-   * How long the function can run, as a whole number of seconds up to 15 minutes.
+   * How long the function can run, as a whole number of seconds up to 30 minutes.
+   *
+   * More than 15 minutes may be unavailable outside the commercial Regions, and the CDK's own validation rejects it
+   * unless you acknowledge `CloudFormation-Validate::E3717`.
    *
    * @default - 15 minutes, or the `DeployTask`'s `timeout` if that is shorter
    */

@@ -25,7 +25,7 @@ export class Job {
    * that result are the outputs. The job runs again when its bundle, files, environment or payload change. To give the
    * function further permissions, grant them to the `DeployTask`.
    *
-   * Limits: the function can run for up to 15 minutes, and its result can have up to 256 KB.
+   * Limits: the function can run for up to 30 minutes, and its result can have up to 256 KB.
    *
    * @param handler the code, such as `ProviderHandler.fromEntry('lib/migrate.ts', { files: ['migrations'] })`
    */

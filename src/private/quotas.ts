@@ -60,10 +60,9 @@ export const MAX_RECORD_BYTES = 262_144;
 /**
  * The maximum timeout of a function.
  *
- * AWS's documentation is inconsistent. The API reference gives 1,800 seconds
- * (https://docs.aws.amazon.com/lambda/latest/api/API_CreateFunction.html). The developer guide gives 900, as does rule
- * E3717 of cfn-lint and the CDK, which an app can acknowledge. Functions on Lambda Managed Instances can run for 5,400
- * seconds.
+ * Lambda raised it from 900 seconds in November 2026, in the commercial Regions
+ * (https://docs.aws.amazon.com/lambda/latest/api/API_CreateFunction.html). Rule E3717 of cfn-lint and the CDK still has
+ * 900, which an app can acknowledge. Functions on Lambda Managed Instances can run for 5,400 seconds.
  */
 export const MAX_FUNCTION_TIMEOUT_SECONDS = 1800;
 

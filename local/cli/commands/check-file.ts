@@ -13,7 +13,7 @@ import { preferActivePython, withTemporaryFolder } from '../temporary-app';
 import { ExitCode } from '../usage-error';
 
 const DEFAULT_TIMEOUT_SECONDS = 60;
-/** https://docs.aws.amazon.com/lambda/latest/dg/configuration-timeout.html */
+/** Lambda allows twice as much, but the CDK's validation rejects that (E3717). */
 const MAX_TIMEOUT_SECONDS = 900;
 
 const STYLE_DESCRIPTIONS: Readonly<Record<RecognizedHandler['style'], string>> = {

@@ -4,11 +4,9 @@ import { Construct } from 'constructs';
 import { toMembers } from '../../contract/values';
 import { ProviderHandler } from '../../packaging/provider-handler';
 import { checkDuration, checkIs, describeValue, misuse, spellName } from '../../private/checks';
+import { MAX_FUNCTION_TIMEOUT_SECONDS } from '../../private/quotas';
 import { checkProviderProps } from '../../provider/private/checks';
 import { HandlerJobOptions } from '../handler-job-options';
-
-/** @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-timeout.html */
-export const MAX_TIMEOUT = Duration.minutes(15);
 
 /** The options of a job that go to its function as they are. */
 export const PASSED_ON = ['architecture', 'environment', 'layers', 'securityGroups', 'vpc', 'vpcSubnets'] as const;
@@ -48,7 +46,7 @@ export function checkHandlerJob(scope: Construct, handler: ProviderHandler, opti
   checkDuration(scope, options.timeout, {
     name: 'timeout',
     min: Duration.seconds(1),
-    max: MAX_TIMEOUT,
+    max: Duration.seconds(MAX_FUNCTION_TIMEOUT_SECONDS),
     fix: `For work that takes longer, use Job.${spellName('ecsTask')} or Job.${spellName('codeBuild')}.`,
   });
   checkSecrets(scope, options);

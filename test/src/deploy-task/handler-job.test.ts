@@ -85,6 +85,15 @@ test("the function ends with the task's timeout, because Lambda cannot stop it",
   expect(theFunction(stack).Timeout).toBe(120);
 });
 
+test('the function runs for longer than 15 minutes only if the job asks for that', () => {
+  const [asking, silent] = [aStack(), aStack()];
+
+  aTask(asking, { timeout: Duration.minutes(30) });
+  aTask(silent, {}, { timeout: Duration.minutes(30) });
+
+  expect([asking, silent].map((stack) => theFunction(stack).Timeout)).toEqual([1800, 900]);
+});
+
 test('the job runs again after a change of its code, files or environment, but not of a comment or its memory', () => {
   const folder = aFolder({ 'migrate.ts': 'export const handler = async () => 1;', 'sql/1.sql': 'SELECT 1' });
   const findVersion = (options: HandlerJobOptions = {}): string => {
@@ -216,7 +225,7 @@ test('a role in functionOptions gets the permissions, and no role is created', (
 });
 
 test.each<[string, (stack: Stack) => object]>([
-  ['timeout must be a whole number of seconds from 1 second to 15 minutes', () => ({ timeout: Duration.minutes(16) })],
+  ['timeout must be a whole number of seconds from 1 second to 30 minutes', () => ({ timeout: Duration.minutes(31) })],
   ['secretArns must have a secret for DB, but it has undefined', () => ({ secretArns: { DB: undefined } })],
   ['DB is in both', (stack) => ({ environment: { DB: 'a' }, secretArns: { DB: new Secret(stack, 'Secret') } })],
   ['connectsTo requires vpc', () => ({ connectsTo: [new ec2.Connections({ defaultPort: ec2.Port.tcp(1) })] })],

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { App, Stack, Validations } from 'aws-cdk-lib';
+import { App, Duration, Stack, Validations } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Alias } from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
@@ -226,6 +226,17 @@ test("synthesis passes with cdk-nag as a plugin and with the CDK's own validatio
   Validations.of(app).addPlugins(new AwsSolutionsChecks());
   // All other tests disable this validation to save time.
   delete process.env.CDK_VALIDATION;
+
+  expect(() => app.synth()).not.toThrow();
+});
+
+test("a job of 30 minutes passes the CDK's own validation once E3717 is acknowledged", () => {
+  const app = new App({ context: recommendedFlags() });
+  const stack = new Stack(app, 'Shop');
+  new DeployTask(stack, 'Migrate', { job: Job.fromHandler(aHandler(), { timeout: Duration.minutes(30) }) });
+  delete process.env.CDK_VALIDATION;
+
+  Validations.of(stack).acknowledge({ id: 'CloudFormation-Validate::E3717', reason: 'Lambda allows 30 minutes' });
 
   expect(() => app.synth()).not.toThrow();
 });

@@ -3,6 +3,7 @@ import { stripIdSuffix } from '../../../src/wire';
 import { AWS_CALL_TYPE } from '../../../src/wire/aws-call';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
+import { StackResult } from '../../cloudformation/stack/descriptions';
 import { toRecord, tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 
@@ -16,6 +17,16 @@ export function parseHandover(line: LogLine): Handover | undefined {
   const { message, holder, leaving } = toRecord(tryParseJson(line.message));
   if (typeof message !== 'string' || typeof holder !== 'string' || typeof leaving !== 'string') return undefined;
   return { message, logicalIds: [holder, leaving] };
+}
+
+/** How services report a name that is taken, and how the manual's handlers report another resource's ownership mark. */
+const TAKEN = /already exists|exists already|belongs to/i;
+
+/** A renamed construct is created while its old resource still has the thing. */
+export function mayBeFailedRename({ status, events }: StackResult): boolean {
+  if (status !== 'UPDATE_ROLLBACK_COMPLETE') return false;
+  // The result's own reason lacks the cause if the resource is in a nested stack.
+  return events.some((event) => event.status === 'CREATE_FAILED' && TAKEN.test(event.reason ?? ''));
 }
 
 /** @param settled the resources whose thing is known to have been handed over */

@@ -6,7 +6,7 @@ import { findInstallHint } from './install-hint';
 import { MISSING_FILE } from './layer-hint';
 import { toMaskedJson } from './mask';
 import { Progress } from './progress';
-import { findRenameHint } from './renames';
+import { findRenameHint, mayBeFailedRename } from './renames';
 import { Screen } from './screen';
 import { THROWN_AT } from '../../../lambda/shared/phrases';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
@@ -154,9 +154,7 @@ function findHint(
   }
   if (reason === SERVICE_TOKEN_CHANGED)
     return "Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before. Its functionName must be the name of that function, not of a Provider's onEventHandler, and unset if that function had none. For a RelayProvider or your own topic, restore that ID with overrideLogicalId. A RelayProvider whose path has changed also needs its old aliasName.";
-  const alreadyExists = /already exists|exists already/i.test(reason);
-  const hasFailedCreate = events.some((event) => event.status === 'CREATE_FAILED');
-  if (status === 'UPDATE_ROLLBACK_COMPLETE' && hasFailedCreate && alreadyExists) {
+  if (mayBeFailedRename(result)) {
     return 'If you have renamed the construct, keep its old logical ID with overrideLogicalId.';
   }
   const wasHandlerCalled = events.some(({ type }) => isCustomResource(type));

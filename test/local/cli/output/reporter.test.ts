@@ -88,7 +88,8 @@ test.each([
   ['UPDATE_FAILED', "Use --logs to see the functions' logs."],
 ] as const)('an update that ends with %s because the thing exists gets the hint "%s"', (status, hint) => {
   let printed = '';
-  const failure = { failed: true, reason: 'role "bob" already exists', events: [{ ...EVENT, status }] };
+  const reason = 'role "bob" already exists';
+  const failure = { failed: true, reason, events: [{ ...EVENT, status, reason }] };
 
   new TextReporter(
     new Screen({

@@ -75,6 +75,7 @@ export async function startServices(
     ...shared,
     functions: lambda,
     installPackage: async (name) => lambda.installPackage(name),
+    installsForHelpers: options.installsForHelpers,
     stateMachines: stepFunctions,
     code,
     topics: options.topics ?? {},

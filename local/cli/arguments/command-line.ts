@@ -73,6 +73,7 @@ function parseOperation(options: ReadOptions) {
     settings: {
       ...settings,
       emulator: options.value('endpoint'),
+      installsForHelpers: options.has('install-sdk'),
       strict: options.has('strict'),
       deliverTwice: options.has('deliver-twice'),
       longestWaitSeconds: check.timeout(options.value('timeout')),

@@ -60,7 +60,7 @@ export const OPTIONS = {
     help: [
       'If a function lacks an AWS SDK client or boto3, install that in a cache outside',
       'your project, without asking. Default: ask in a terminal, or else fail.',
-      "Nothing is installed to create one of aws-cdk-lib's own helper resources.",
+      'Without it, a helper resource of aws-cdk-lib that lacks one is a stand-in.',
     ],
   },
   inspect: {

@@ -1,11 +1,6 @@
 /** The hint at the end of a command, which lists the packages that Lambda provides and its functions have missed. */
 import { STAND_IN_PREFIX, StackEvent } from '../../cloudformation/events/stack-event';
-import {
-  BOTO3,
-  describeMissingPackage,
-  findMissingPackage,
-  listInstallCommands,
-} from '../../lambda/runtimes/missing-packages';
+import { BOTO3, findMissingPackage, listInstallCommands } from '../../lambda/runtimes/missing-packages';
 
 /**
  * @param events those of all stacks of the command
@@ -13,14 +8,11 @@ import {
  */
 export function findInstallHint(events: readonly StackEvent[], hasState: boolean): string | undefined {
   const names = new Set<string>();
-  const installable = new Set<string>();
   let hasStandIns = false;
   for (const { reason = '' } of events) {
     const name = findMissingPackage(reason);
     if (name === undefined) continue;
     names.add(name);
-    // The Create of a helper installs nothing, so the flag would not help it.
-    if (!reason.includes(describeMissingPackage(name))) installable.add(name);
     hasStandIns ||= reason.startsWith(STAND_IN_PREFIX);
   }
   if (names.size === 0) return undefined;
@@ -29,8 +21,7 @@ export function findInstallHint(events: readonly StackEvent[], hasState: boolean
   lines.push(...listInstallCommands([...names]).map((command) => `  ${command}`));
   // A function prefers the Python of its runtime's version to that of the active virtual environment.
   if (names.has(BOTO3)) lines.push('If you have several Pythons, pass the one that has boto3 with --python.');
-  if (installable.size > 0)
-    lines.push(`Or pass --install-sdk, which installs ${[...installable].sort().join(', ')} outside your project.`);
+  lines.push(`Or pass --install-sdk, which installs ${[...names].sort().join(', ')} outside your project.`);
   if (hasStandIns && hasState) lines.push('To replace the stand-ins, run destroy first, and then deploy again.');
   return lines.join('\n');
 }

@@ -12,8 +12,8 @@
  * is to replace.
  *
  * A helper whose Create fails because this machine lacks its AWS SDK client is a stand-in as well. It has loaded no
- * client, so it has changed nothing. The app deploys that way, so the CLI does not offer to install the client. Once a
- * helper has run, its Update and Delete need that client, as any other request does.
+ * client, so it has changed nothing. The app deploys that way, so the CLI does not offer to install the client, and only
+ * `--install-sdk` installs it. Once a helper has run, its Update and Delete need that client, as any other request does.
  */
 import { Emulator } from './emulator';
 import { findRepeatedProperty } from './repeated-property';
@@ -126,6 +126,7 @@ export interface HelperSettings {
   /** The variables that the user has set for every function. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly strict?: boolean;
+  readonly installsForHelpers?: boolean;
 }
 
 /** Returns the provider for a type of custom resource. For all but aws-cdk-lib's helpers, that is `real`. */
@@ -172,9 +173,11 @@ class HelperProvider implements ResourceProvider {
   }
 
   private async runCreate(request: ResourceRequest): Promise<Outcome> {
-    if (!this.isHelper(request)) return this.real.create({ ...request, installsNothing: true });
+    if (!this.isHelper(request)) return this.real.create(request);
+
+    const installsNothing = this.settings.installsForHelpers !== true;
     // A cancelled Create would not show that a package is missing, and its Delete would then fail the rollback.
-    const outcome = await this.real.create({ ...request, installsNothing: true, cancelled: undefined });
+    const outcome = await this.real.create({ ...request, installsNothing, cancelled: undefined });
     if (outcome.ok) return outcome;
     const name = findMissingPackage(outcome.reason);
     if (name === undefined) return outcome;

@@ -98,6 +98,7 @@ describe('a helper of aws-cdk-lib', () => {
     expect(lastHint).toBe(
       'hint: Functions need packages that Lambda provides, and this machine lacks. Install them:\n' +
         '  npm install --save-dev @aws-sdk/client-cloudwatch-logs @aws-sdk/client-iam @aws-sdk/client-s3\n' +
+        'Or pass --install-sdk, which installs @aws-sdk/client-cloudwatch-logs, @aws-sdk/client-iam, @aws-sdk/client-s3 outside your project.\n' +
         'To replace the stand-ins, run destroy first, and then deploy again.\n',
     );
     expect((await run('destroy', app)).code).toBe(0);
@@ -108,7 +109,7 @@ describe('a helper of aws-cdk-lib', () => {
     const { stdout, lastHint } = await run('deploy', synthesize(addBucket), '--strict');
 
     expect(stdout).toContain('Shop0: ROLLBACK_COMPLETE');
-    expect(lastHint).toMatch(/npm install --save-dev @aws-sdk\/client-s3\n$/);
+    expect(lastHint).toMatch(/npm install --save-dev @aws-sdk\/client-s3\nOr pass --install-sdk.*\n$/);
   });
 
   test('lets its stack roll back if another resource fails during its Create', async () => {

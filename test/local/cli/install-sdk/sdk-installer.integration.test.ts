@@ -288,14 +288,40 @@ describe('a helper of aws-cdk-lib', () => {
   beforeAll(async () => listenOnLoopback(service));
   afterAll(() => void service.close());
 
-  test('stays a stand-in without a question or an installation, so its hint does not name the flag', async () => {
-    const created = await runCli(['deploy', synthesize(RetentionDays.ONE_DAY), ...listOptions()], 'y');
-    const updated = await runCli(['deploy', synthesize(RetentionDays.ONE_WEEK), ...listOptions(), '--install-sdk']);
+  test('is a stand-in without a question, and gets its client by the steps of the hint', async () => {
+    const words = [synthesize(RetentionDays.ONE_DAY), ...listOptions()];
 
-    expect(created).toMatchObject({ code: 0, questions: 0 });
-    expect(updated).toMatchObject({ code: 0, stdout: expect.stringContaining('Using a stand-in') });
-    expect(created.stdout).not.toContain('--install-sdk');
+    const without = await runCli(['deploy', ...words], 'y');
+
+    expect(without).toMatchObject({ code: 0, questions: 0 });
+    expect(without.stdout).toMatch(/Or pass --install-sdk.*\n.*run destroy first/);
     expect(downloads).toEqual([]);
+
+    await runCli(['destroy', ...words]);
+    const { stdout } = await runCli(['deploy', ...words, '--install-sdk']);
+
+    expect(downloads).toEqual([LOGS]);
+    // The registry's package has no client.
+    expect(stdout).toContain('is not a constructor');
+    expect(stdout).not.toContain('npm install');
+  });
+
+  test('is a stand-in if the installation fails', async () => {
+    fs.writeFileSync(join(project, '.npmrc'), listSettings().replace(TOKEN, 'other'));
+
+    const result = await runCli(['deploy', synthesize(RetentionDays.ONE_DAY), ...listOptions(), '--install-sdk']);
+
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringMatching(/Cannot install.*Using a stand-in/s) });
+  });
+
+  test("does not keep a user's resource of the same type from getting its package", async () => {
+    const app = oneResource(needing(SNS));
+    const file = join(app, 'Demo.template.json');
+    fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(/Custom::\w+/, 'Custom::LogRetention'));
+
+    const result = await runCli(['deploy', app, '--install-sdk']);
+
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Custom::LogRetention') });
   });
 
   test('that has run gets its client for its Delete', async () => {

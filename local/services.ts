@@ -85,6 +85,7 @@ export async function startServices(
     findSecondResponse: watchSecondResponses(lambda, store),
     deliverAgain: options.deliverTwice ? createSecondDelivery(lambda, store, longestWaitSeconds) : undefined,
     standInsOnly: options.standInsOnly === true,
+    standIns: options.standIns,
     intercept: options.intercept,
     onSettled: options.onSettled,
     emulator,

@@ -94,7 +94,7 @@ function parseDeploy(options: ReadOptions) {
   const forceRollback = options.has('force-rollback');
   if (forceRollback && !rollback)
     throw new UsageError('--force-rollback cannot be combined with --no-rollback. Remove one of them.', command);
-  const all = { ...settings, updateUnchanged: watch };
+  const all = { ...settings, updateUnchanged: watch, standIns: options.values('stand-in') };
   return { command, ...common, settings: all, parameters, watch, rollback, forceRollback };
 }
 

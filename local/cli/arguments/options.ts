@@ -78,6 +78,14 @@ export const OPTIONS = {
     ],
   },
   strict: { help: ['Fail if a resource cannot be created locally, instead of using a stand-in.'] },
+  'stand-in': {
+    value: 'ID',
+    repeatable: true,
+    help: [
+      'Use a stand-in for the custom resource or DeployTask with this logical ID,',
+      'instead of running it. Repeatable.',
+    ],
+  },
   'deliver-twice': {
     help: [
       'Deliver every request twice, as Lambda sometimes does, and warn if the',
@@ -200,7 +208,7 @@ export const COMMANDS: Readonly<Record<CommandName, CommandDefinition>> = {
   deploy: {
     usage: 'deploy <cdk.out> [stack]',
     summary: 'Create or update a stack. Default: all stacks.',
-    options: ['parameters', 'no-rollback', 'force-rollback', 'watch', ...OPERATION_OPTIONS],
+    options: ['parameters', 'no-rollback', 'force-rollback', 'watch', 'stand-in', ...OPERATION_OPTIONS],
   },
   destroy: {
     usage: 'destroy <cdk.out> [stack] --state FILE',

@@ -8,6 +8,7 @@ import { lockStateFile } from '../../cloudformation/stack/state-file';
 import { getErrorMessage } from '../../json';
 import { LocalCloudFormation } from '../../local-cloudformation';
 import { DeployOptions } from '../../local-cloudformation-options';
+import { checkStandIns } from '../arguments/check-stand-ins';
 import { OperationCommand } from '../arguments/command-line';
 import { SdkInstaller } from '../install-sdk/sdk-installer';
 import {
@@ -219,6 +220,7 @@ async function selectStacks(operation: OperationCommand): Promise<readonly Selec
   if (command === 'deploy') {
     const stacks = await loadStacks(assembly, stack);
     const earlier = state !== undefined && existsSync(state) ? await listDeployedStacks(state) : [];
+    checkStandIns(operation.settings.standIns, stacks, earlier);
     return distributeParameters(operation.parameters, stacks, earlier);
   }
   const deployed = stack === undefined || state === undefined ? [] : await listDeployedStacks(state);

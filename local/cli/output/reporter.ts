@@ -8,6 +8,7 @@ import { toMaskedJson } from './mask';
 import { Progress } from './progress';
 import { findRenameHint, mayBeFailedRename } from './renames';
 import { Screen } from './screen';
+import { findStandInHint, StandInHintOptions } from './stand-in-hint';
 import { THROWN_AT } from '../../../lambda/shared/phrases';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
@@ -46,7 +47,9 @@ export interface Reporter {
   tick(now: number): void;
 }
 
-type TextOptions = StackEventPrinterOptions & Readonly<{ logs?: boolean; watch?: boolean; state?: string }>;
+type TextOptions = StackEventPrinterOptions &
+  StandInHintOptions &
+  Readonly<{ logs?: boolean; watch?: boolean; state?: string }>;
 
 /** Prints events as the CDK CLI does, with logs between them and the stack's outputs at the end. */
 export class TextReporter implements Reporter {
@@ -89,8 +92,8 @@ export class TextReporter implements Reporter {
     this.screen.showStatus('');
     const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
     if (isUnknown) return this.screen.write(`\n${stackName} is not deployed, so there is nothing to do.\n`);
-    const hint = findHint(result, this.options, observed);
-    if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
+    const hints = [findHint(result, this.options, observed), findStandInHint(result, this.options)];
+    for (const hint of hints) if (hint !== undefined) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
       this.screen.write(`\nOutputs:\n${entries.map(([name, value]) => `${stackName}.${name} = ${value}\n`).join('')}`);

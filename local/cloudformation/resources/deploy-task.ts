@@ -23,7 +23,7 @@ import { StateMachineDefinition } from '../../step-functions/execution';
 import { listFunctions, listUnsupported } from '../../step-functions/unsupported';
 import { ResourceState } from '../stack/stack-state';
 import { StackIdentity } from '../stack/template-scope';
-import { toMembers, Value } from '../template/value';
+import { toMembers, Value, ValueObject } from '../template/value';
 
 export interface JobSettings {
   /** The variables that the user has set for every function. */
@@ -34,7 +34,7 @@ export interface JobSettings {
 }
 
 /** Marks the physical ID of a job that has never run, so that its next Update becomes a Create. */
-const STAND_IN = 'stand-in-for-job:';
+export const JOB_STAND_IN = 'stand-in-for-job:';
 
 const SERVICES: ReadonlyMap<unknown, { readonly jobs: string; readonly variable: string }> = new Map([
   ['container', { jobs: 'ECS tasks', variable: 'AWS_ENDPOINT_URL_ECS' }],
@@ -54,19 +54,19 @@ export class DeployTaskProvider implements ResourceProvider {
   async create(request: ResourceRequest): Promise<Outcome> {
     const reason = this.checkJob(request);
     if (reason === undefined) return this.real.create(request);
-    return this.useStandIn(request, STAND_IN + request.logicalId, reason);
+    return this.useStandIn(request, JOB_STAND_IN + request.logicalId, reason);
   }
 
   async update(request: ResourceUpdate): Promise<Outcome> {
     const reason = this.checkJob(request);
     if (reason !== undefined) return this.useStandIn(request, request.physicalId, reason);
-    return request.physicalId.startsWith(STAND_IN) ? this.real.create(request) : this.real.update(request);
+    return request.physicalId.startsWith(JOB_STAND_IN) ? this.real.create(request) : this.real.update(request);
   }
 
   async delete(request: ResourceDeletion): Promise<Outcome> {
     const { physicalId, properties } = request;
     const reason = this.checkJob(request);
-    if (reason === undefined && !physicalId.startsWith(STAND_IN)) return this.real.delete(request);
+    if (reason === undefined && !physicalId.startsWith(JOB_STAND_IN)) return this.real.delete(request);
     if (reason !== undefined && properties.runs === 'destroy') return this.useStandIn(request, physicalId, reason);
     return { ok: true, physicalId, attributes: {}, noEcho: false };
   }
@@ -75,12 +75,10 @@ export class DeployTaskProvider implements ResourceProvider {
     return this.real.missingAttribute(resource, name, stack);
   }
 
-  private useStandIn({ logicalId, properties }: ResourceRequest, physicalId: string, reason: string): Outcome {
+  private useStandIn(request: ResourceRequest, physicalId: string, reason: string): Outcome {
     const standIn = `The job does not run. ${reason}`;
     if (this.settings.strict === true) return rejectOperation(standIn);
-    const outputs = Object.entries(toMembers(properties.outputTypes));
-    const attributes = outputs.map(([path, type]) => [path, createPlaceholder(`${logicalId}-${path}`, type)]);
-    return { ok: true, physicalId, attributes: Object.fromEntries(attributes), noEcho: false, standIn };
+    return { ok: true, physicalId, attributes: createJobPlaceholders(request), noEcho: false, standIn };
   }
 
   /** Follows the table at the top of this file, and returns why the job cannot run. */
@@ -108,6 +106,12 @@ export class DeployTaskProvider implements ResourceProvider {
     if (parts.length > 0) return `These parts of its state machine are not supported locally: ${parts.join(', ')}.`;
     return listFunctions(definition).flatMap((name) => this.checkFunction(name) ?? [])[0];
   }
+}
+
+/** Returns the outputs of a job that does not run, each with its declared type. */
+export function createJobPlaceholders({ logicalId, properties }: ResourceRequest): ValueObject {
+  const outputs = Object.entries(toMembers(properties.outputTypes));
+  return Object.fromEntries(outputs.map(([path, type]) => [path, createPlaceholder(`${logicalId}-${path}`, type)]));
 }
 
 /** @param type an `OutputType`. A response has numbers and booleans as strings, too. */

@@ -37,7 +37,7 @@ export interface ResourceUpdate extends ResourceRequest {
   readonly disableRollback?: boolean;
 }
 
-export interface ResourceDeletion extends ResourceRequest {
+export interface ResourceDeletion extends ResourceRequest, Pick<ResourceState, 'createFailed'> {
   readonly physicalId: string;
 }
 

@@ -8,6 +8,7 @@
 import { Plan } from './plan';
 import { listExports, ResourceState, StackState } from './stack-state';
 import { createTemplateScope, unresolved } from './template-scope';
+import { isChosenStandIn } from '../resources/chosen-stand-ins';
 import { Registry } from '../resources/registry';
 import { getCondition } from '../template/conditions';
 import { evaluate } from '../template/evaluate';
@@ -47,7 +48,7 @@ export function createStackScope(
         .filter(({ name }) => CROSSING.includes(name))
         .flatMap<unknown>(({ name, argument }) => evaluate({ [name]: argument }, scope, path));
       return [...stacks.values()]
-        .flatMap((other) => listStandIns(other, registry))
+        .flatMap((other) => [...listStandIns(other, registry), ...listStandInIds(other)])
         .find((one) => crossed.includes(one));
     },
     ref: (name, path) => (resources.has(name) ? getResource(name, path).physicalId : known.ref(name, path)),
@@ -81,6 +82,11 @@ function listStandIns(stack: StackState, registry: Registry): readonly Value[] {
         }
       }),
   );
+}
+
+/** A template may split the `Ref` of a custom resource, such as an ARN. */
+function listStandInIds({ resources }: StackState): readonly string[] {
+  return [...resources.values()].filter(isChosenStandIn).map(({ physicalId }) => physicalId);
 }
 
 /** Returns the value of an export, or undefined if no stack exports that name. */

@@ -6,7 +6,7 @@ import { UsageError } from '../../../../local/cli/usage-error';
 
 const FOLDER = mkdtempSync(join(tmpdir(), 'command-line-'));
 const EVERY_DEPLOY_OPTION =
-  '--parameters, --no-rollback, --force-rollback, --watch, --state, --endpoint, --env, --region, --account, --node, --python, --install-sdk, --inspect, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
+  '--parameters, --no-rollback, --force-rollback, --watch, --stand-in, --state, --endpoint, --env, --region, --account, --node, --python, --install-sdk, --inspect, --timeout, --strict, --deliver-twice, --verbose, --logs, --report, --json, --help';
 afterAll(() => rmSync(FOLDER, { recursive: true }));
 
 function captureUsageError(words: readonly string[]): string {
@@ -271,6 +271,7 @@ test('deploy accepts all its options, before, between and after its arguments', 
       emulator: 'http://localhost:4566',
       longestWaitSeconds: 90,
       updateUnchanged: false,
+      standIns: [],
       vpcRoutes: true,
       installsForHelpers: true,
       strict: false,

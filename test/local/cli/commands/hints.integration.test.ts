@@ -25,7 +25,7 @@ test('a failed handler suggests --logs, unless the logs are already shown', asyn
   const command = ['deploy', anApp({ Do: 'fail' })];
 
   expect((await runCli(command)).stdout).toContain("hint: Use --logs to see the functions' logs.\n");
-  expect((await runCli([...command, '--logs'])).stdout).not.toContain('hint:');
+  expect((await runCli([...command, '--logs'])).stdout).not.toContain('Use --logs');
 });
 
 test('after a failed Delete, destroy and deploy suggest retaining the resource', async () => {

@@ -108,6 +108,7 @@ export async function startServices(
     region,
     accountId,
     updateUnchanged,
+    allowsAnyExport: options.standInsOnly,
     cancelled,
     ssmParameter: async (name, ofRegion) => emulator?.ssmParameter(name, ofRegion),
     onEvent: options.onEvent,

@@ -36,6 +36,8 @@ export interface StackEngineSettings extends Settings, Pick<SsmSource, 'ssmParam
   readonly accountId?: string;
   /** Whether custom resources get an Update even if their properties are the same. */
   readonly updateUnchanged?: boolean;
+  /** Whether exports may have any value. `invoke` and the check deploy a stack only to reach one of its functions. */
+  readonly allowsAnyExport?: boolean;
   /** Aborted when the user cancels. A running creation or update is then rolled back. */
   readonly cancelled?: AbortSignal;
   onEvent?(event: StackEvent): void;

@@ -3,6 +3,7 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/outputs-section-structure.html
  */
+import { findInvalidExport } from './export-values';
 import { StackOperation } from './operation';
 import { Plan } from './plan';
 import { createStackScope } from './scope';
@@ -12,8 +13,11 @@ import { stringifyScalar } from '../template/stringify';
 import { isScalar, TemplateError, UnavailableValueError, Value } from '../template/value';
 
 /** @returns the outputs, or the reason that they are invalid, which fails the stack */
-export function evaluateOutputs(operation: StackOperation, plan: Plan): ReadonlyMap<string, StackOutput> | string {
-  const scope = createStackScope(plan, operation.stack, operation.settings);
+export function evaluateOutputs(
+  { stack, settings }: StackOperation,
+  plan: Plan,
+): ReadonlyMap<string, StackOutput> | string {
+  const scope = createStackScope(plan, stack, settings);
   const evaluateToString = (given: Value, path: string): string => {
     const value = evaluate(given, scope, path);
     if (isScalar(value)) return stringifyScalar(value);
@@ -30,7 +34,10 @@ export function evaluateOutputs(operation: StackOperation, plan: Plan): Readonly
         },
       ]),
     );
-    return findExportConflict(operation.stack, operation.settings.stacks.values(), outputs) ?? outputs;
+
+    const stacks = [...settings.stacks.values()];
+    const invalid = settings.allowsAnyExport ? undefined : findInvalidExport({ ...stack, plan }, outputs, stacks);
+    return invalid ?? findExportConflict(stack, stacks, outputs) ?? outputs;
   } catch (error) {
     if (error instanceof UnavailableValueError || error instanceof TemplateError) return error.message;
     throw error;

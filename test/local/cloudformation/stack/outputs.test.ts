@@ -1,3 +1,5 @@
+import { LocalCloudFormation } from '../../../../local';
+import { writeAssembly } from '../../support/mini-assembly';
 import { aThing, ScriptedCloud } from '../../support/scripted-cloud';
 
 const exporter = (value: string, name = 'shared'): unknown => ({
@@ -60,5 +62,59 @@ test('two stacks cannot export the same name', async () => {
   expect(await cloud.deploy(exporter('three'), {}, 'Second')).toMatchObject({
     status: 'ROLLBACK_COMPLETE',
     reason: 'Export with name shared is already exported by stack Exporter. Rename it or remove it from that stack.',
+  });
+});
+
+describe('the value of an export', () => {
+  const Export = { Name: 'shared' };
+  const Value = { 'Fn::GetAtt': ['Thing', 'Value'] };
+
+  test.each([
+    ['empty', '', 'Cannot export output Out. Exported values must not be empty or whitespace-only.'],
+    ['white space', ' ', 'must not be empty'],
+    ['too long', 'x'.repeat(1025), 'Cannot export output Out with length 1025. Max length of 1024 exceeded.'],
+  ])('fails the stack if it is %s, until it changes or stays in its stack', async (_, value, reason) => {
+    const cloud = new ScriptedCloud();
+    const unexported = { Resources: { Thing: aThing({}) }, Outputs: { Out: { Value: value } } };
+
+    expect(await cloud.deploy(exporter(value))).toMatchObject({
+      status: 'ROLLBACK_COMPLETE',
+      reason: expect.stringContaining(reason),
+    });
+    expect((await cloud.deploy(exporter('x'.repeat(1024)))).status).toBe('CREATE_COMPLETE');
+    expect((await cloud.deploy(exporter(value))).status).toBe('UPDATE_ROLLBACK_COMPLETE');
+    expect((await cloud.deploy(unexported)).status).toBe('UPDATE_COMPLETE');
+  });
+
+  test.each([
+    ['a handler', 'ROLLBACK_COMPLETE', aThing({})],
+    ['a resource of AWS', 'CREATE_COMPLETE', { Type: 'AWS::SSM::Parameter', Properties: { Value: '' } }],
+    [
+      'the stand-in for a custom resource',
+      'CREATE_COMPLETE',
+      { Type: 'Custom::LogRetention', Properties: { ServiceToken: 'unused', LogGroupName: 'logs', Value: '' } },
+    ],
+  ])('that is empty, and comes from %s, ends in %s, also through a nested stack', async (_, status, Thing) => {
+    const aCloud = (): ScriptedCloud => new ScriptedCloud(() => ({ PhysicalResourceId: 'id', Data: { Value: '' } }));
+    const child = { Resources: { Thing }, Outputs: { Inner: { Value } } };
+    const Child = { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: 'https://a.invalid/child.json' } };
+    const parent = {
+      Resources: { Child },
+      Outputs: { Out: { Value: { 'Fn::GetAtt': ['Child', 'Outputs.Inner'] }, Export } },
+    };
+
+    const direct = await aCloud().deploy({ Resources: { Thing }, Outputs: { Out: { Value, Export } } });
+    const nested = await aCloud().deploy(parent, {}, 'Demo', {}, { child });
+
+    expect([direct.status, nested.status]).toEqual([status, status]);
+  });
+
+  test('may be empty in the deployment for invoke or the check', async () => {
+    const assembly = writeAssembly({ stacks: { Demo: { template: exporter('') } } });
+    const local = new LocalCloudFormation(assembly, { standInsOnly: true });
+
+    const { status } = await local.deploy().finally(async () => local.close());
+
+    expect(status).toBe('CREATE_COMPLETE');
   });
 });

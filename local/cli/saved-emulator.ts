@@ -3,7 +3,7 @@
  *
  * | `--endpoint` | if                                        | the command                                      |
  * |--------------|-------------------------------------------|--------------------------------------------------|
- * | the same     |                                           | uses it                                          |
+ * | the same     |                                           | uses it, and reports if the resources are gone   |
  * | none         | the saved URL had credentials             | stops, and asks for `--endpoint`                 |
  * | other, none  | the emulator does not respond             | stops                                            |
  * | other, none  | it has the resources, or there are none   | uses it                                          |
@@ -38,7 +38,14 @@ export async function chooseEmulator(
   if (saved === undefined) return given;
   const url = given ?? saved;
   const shown = maskCredentials(url);
-  if (given !== undefined && shown === saved) return given;
+  const lossNotice = `The emulator has none of the stacks' resources. If it was restarted, remove ${file} to start again.`;
+
+  if (given !== undefined && shown === saved) {
+    // If the emulator does not respond, the operation reports that.
+    if ((await isRunning(url)) && (await lacksResources(url, state.stacks))) report(lossNotice);
+    return given;
+  }
+
   const origin = `The stacks in ${file} were deployed to the emulator at ${saved}`;
   if (given === undefined && lacksCredentials(saved)) {
     throw new UsageError(`${origin}. The file has no credentials, so pass the whole URL with --endpoint.`);
@@ -55,8 +62,7 @@ export async function chooseEmulator(
   }
   if (given === undefined) report(`Using the emulator at ${saved}, which ${file} remembers.`);
   else report(`Using the emulator at ${shown} from now on, instead of ${saved}.`);
-  if (isLost)
-    report(`The emulator has none of the stacks' resources. If it was restarted, remove ${file} to start again.`);
+  if (isLost) report(lossNotice);
   return url;
 }
 

@@ -113,16 +113,29 @@ test('another emulator is rejected while the saved one has the resources', async
   expect([emulator.stacks.size, other.stacks.size]).toEqual([0, 1]);
 });
 
-test('an emulator that has lost the resources is reported, and a new state file creates them again', async () => {
+test.each(['with', 'without'])('%s --endpoint, a restart is reported, and a new state file recovers', async (form) => {
   const { emulator, state, run, app } = await deployShop();
   emulator.stacks.clear();
 
-  const { stderr } = await run('deploy', app);
+  const { stderr } = await run('deploy', app, ...(form === 'with' ? ['--endpoint', emulator.url] : []));
   rmSync(state);
   await run('deploy', app, '--endpoint', emulator.url);
 
   expect(stderr).toContain(`none of the stacks' resources. If it was restarted, remove ${state} to start again.`);
   expect([...emulator.stacks]).toEqual(['Shop-Orders']);
+});
+
+test('no restart is reported while the emulator has the resources, is stopped, or needs to have none', async () => {
+  const { emulator, run, app } = await deployShop();
+
+  const running = await run('deploy', app, '--endpoint', emulator.url);
+  emulator.isStopped = true;
+  const stopped = await run('deploy', app, '--endpoint', emulator.url);
+  emulator.isStopped = false;
+  await run('destroy', app);
+  const destroyed = await run('deploy', app, '--endpoint', emulator.url);
+
+  expect([running.stderr, stopped.stderr, destroyed.stderr]).toEqual(['', '', '']);
 });
 
 test('the retry of a first deployment that was rolled back uses the emulator', async () => {

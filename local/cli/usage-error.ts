@@ -26,7 +26,7 @@ export const ExitCode = {
   FAILED: 1,
   /** An argument or a file is invalid. No resource was changed. Also, `check` could not check the handler. */
   USAGE: 2,
-  /** The user pressed Ctrl+C. Shells report the same code. */
+  /** Ctrl+C, for which shells report the same code, or SIGTERM or SIGHUP. */
   INTERRUPTED: 130,
 } as const;
 

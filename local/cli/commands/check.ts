@@ -112,7 +112,7 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
   };
   // A CI job that is cancelled or times out gets SIGTERM, possibly twice: on its own, and with its process group.
   const terminate = (): void => (interrupted.signal.aborted ? undefined : interrupt());
-  process.on('SIGINT', interrupt).on('SIGTERM', terminate);
+  process.on('SIGINT', interrupt).on('SIGTERM', terminate).on('SIGHUP', terminate);
   const deployed: string[] = [];
   try {
     const found = await deploy(cloudFormation, { command, stack, standIns, emulated, deployed, hidden });
@@ -155,7 +155,7 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
     }
     const left = [...needed.listLeft(), ...((await emulated?.deleteRetained()) ?? [])];
     for (const line of left) io.stderr.write(hidden.mask(`warning: ${line}\n`));
-    process.off('SIGINT', interrupt).off('SIGTERM', terminate);
+    process.off('SIGINT', interrupt).off('SIGTERM', terminate).off('SIGHUP', terminate);
     await cloudFormation.close();
   }
 }

@@ -11,6 +11,7 @@ import { DeployOptions } from '../../local-cloudformation-options';
 import { checkStandIns } from '../arguments/check-stand-ins';
 import { OperationCommand } from '../arguments/command-line';
 import { SdkInstaller } from '../install-sdk/sdk-installer';
+import { Interruptions } from '../interruptions';
 import {
   checkStateExists,
   listDeployedStacks,
@@ -50,16 +51,23 @@ type Work = (
 ) => Promise<StackResult>;
 
 export async function runOperation(operation: OperationCommand, io: Io, work: Work): Promise<ExitCode> {
+  const interruptions = new Interruptions(io);
+  const run = async (): Promise<ExitCode> => runExclusively(operation, io, work, interruptions);
+  return interruptions.listenDuring(async () => withStateFile(operation, io, run));
+}
+
+/** Holds the lock of the state file, if there is one, during `run`. */
+async function withStateFile(operation: OperationCommand, io: Io, run: () => Promise<ExitCode>): Promise<ExitCode> {
   const { command, state } = operation;
   // Only a deployment can start without an existing stack.
   if (command !== 'deploy') checkStateExists(operation);
   if (state === undefined) {
-    if (command === 'deploy') return runExclusively(operation, io, work);
+    if (command === 'deploy') return run();
     throw new UsageError('--state is required. Pass the file that deploy --state wrote.', command);
   }
   const unlock = await asUsageError('--state', () => lockStateFile(state));
   try {
-    const code = await runExclusively(operation, io, work);
+    const code = await run();
     const isForAll = command === 'destroy' && operation.stack === undefined;
     if (isForAll && code === ExitCode.COMPLETE) await warnOfRemainingStacks(state, io);
     return code;
@@ -76,7 +84,12 @@ async function warnOfRemainingStacks(state: string, io: Io): Promise<void> {
   }
 }
 
-async function runExclusively(operation: OperationCommand, io: Io, work: Work): Promise<ExitCode> {
+async function runExclusively(
+  operation: OperationCommand,
+  io: Io,
+  work: Work,
+  interruptions: Interruptions,
+): Promise<ExitCode> {
   const app = operation.command === 'deploy' && operation.watch ? new WatchedApp(operation, io) : undefined;
   if (app !== undefined && !(await app.synthesize())) await app.nextSynthesis();
   // Validate the stack's name before anything is started.
@@ -134,30 +147,26 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
   // A request that is paused at a breakpoint is not stuck.
   const timer = inspector === undefined ? setInterval(tick, TICK_MS) : undefined;
   const { state } = operation;
-  let isWorking = false;
-  let isInterrupted = false;
-  const interrupt = async (): Promise<void> => {
-    if (isWorking && !isInterrupted) {
-      isInterrupted = true;
-      const rollsBack = operation.command === 'deploy' && operation.rollback;
-      const next = rollsBack ? 'Rolling back' : 'Stopping after this stack';
-      io.stderr.write(`${next}. Press Ctrl+C again to exit immediately, which may orphan resources.\n`);
-      inspector?.release();
-      return cloudFormation.cancel();
-    }
-    if (state !== undefined) await cloudFormation.saveNow(state);
-    process.exit(ExitCode.INTERRUPTED);
+  const cancel = (): void => {
+    const rollsBack = operation.command === 'deploy' && operation.rollback;
+    const next = rollsBack ? 'Rolling back' : 'Stopping after this stack';
+    io.stderr.write(`${next}. Press Ctrl+C again to exit immediately, which may orphan resources.\n`);
+    inspector?.release();
+    cloudFormation.cancel();
   };
-  process.on('SIGINT', interrupt);
+  interruptions.save = async (): Promise<void> => {
+    // Before the first event, nothing has changed, and saving would wait for an emulator that may never respond.
+    if (state !== undefined && events.length > 0) await cloudFormation.saveNow(state);
+  };
   try {
     const once = async (): Promise<ExitCode> => {
       // Select the stacks on every run, because a change to the app may add some.
       const stacks = await selectStacks(operation);
       for (const [index, { stackName, parameters }] of stacks.entries()) {
-        isWorking = true;
-        const result = await work(cloudFormation, stackName, parameters).finally(() => {
-          isWorking = false;
-        });
+        const result = await interruptions.runCancellable(
+          async () => work(cloudFormation, stackName, parameters),
+          cancel,
+        );
         // Save after a failure, too, so that the next command can continue from it.
         if (state !== undefined) await cloudFormation.save(state);
         const outputHint = await findOutputHint(result, cloudFormation);
@@ -166,7 +175,7 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
         places.clear();
         lastLines.clear();
         settled.clear();
-        if (isInterrupted) return ExitCode.INTERRUPTED;
+        if (interruptions.hasCancelled) return ExitCode.INTERRUPTED;
         if (!result.failed) continue;
         const unreached = stacks.slice(index + 1).map((stack) => stack.stackName);
         if (operation.command === 'deploy' && operation.forceRollback && unreached.length > 0)
@@ -192,14 +201,14 @@ async function runExclusively(operation: OperationCommand, io: Io, work: Work): 
     for (;;) {
       // Keep watching if CloudFormation rejects the deployment. The next change to the app may fix it.
       await run().catch((error: unknown) => io.stderr.write(`${getErrorMessage(error)}\n`));
-      if (isInterrupted) return ExitCode.INTERRUPTED;
+      if (interruptions.hasCancelled) return ExitCode.INTERRUPTED;
       await app.nextSynthesis();
     }
   } catch (cause) {
     throw events.length === 0 ? cause : new LateError(getErrorMessage(cause), { cause });
   } finally {
     clearInterval(timer);
-    process.off('SIGINT', interrupt);
+    interruptions.save = undefined;
     screen.showStatus('');
     await cloudFormation.close();
     if (operation.report !== undefined) writeReport(operation.report, renderReport(events, warnings.all));

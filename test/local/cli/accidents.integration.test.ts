@@ -1,0 +1,79 @@
+/** What signals and failing writes do to the state file. */
+import { ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { anApp } from './support/app';
+import { Finished, runCli } from './support/run-cli';
+import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+
+/** The built CLI, because tsx could not write its cache under a limit on the size of files. */
+const MAIN = join(__dirname, '..', '..', '..', 'lib-node', 'local', 'cli', 'main.js');
+
+const HANGING = {
+  Type: 'Custom::Thing',
+  DependsOn: 'Thing',
+  Properties: { ServiceToken: { 'Fn::GetAtt': ['Provider', 'Arn'] }, Do: 'silent-Create' },
+};
+
+interface Deployment {
+  readonly child: ChildProcessWithoutNullStreams;
+  readonly ended: Promise<Finished>;
+  waitFor(output: string): Promise<void>;
+}
+
+let state: string;
+beforeEach(() => {
+  state = join(mkdtempSync(join(tmpdir(), 'state-')), 'stacks.json');
+});
+
+/** @param setup a shell command that runs first, in the same process */
+function startDeployment(args: readonly string[], setup = ':'): Deployment {
+  const command = [process.execPath, MAIN, 'deploy', ...args, '--state', state];
+  const child = spawn('sh', ['-c', `${setup} && exec "$@"`, 'sh', ...command]);
+  const printed = { stdout: '', stderr: '' };
+  child.stdout.on('data', (data) => (printed.stdout += String(data)));
+  child.stderr.on('data', (data) => (printed.stderr += String(data)));
+
+  return {
+    child,
+    ended: once(child, 'close').then(() => ({ code: child.exitCode, ...printed })),
+    waitFor: async (output) => {
+      while (!printed.stdout.includes(output)) await once(child.stdout, 'data');
+    },
+  };
+}
+
+test.each<NodeJS.Signals>(['SIGTERM', 'SIGHUP'])('after %s, destroy deletes what was created', async (signal) => {
+  const app = anApp({}, { Hanging: HANGING });
+  const { child, ended, waitFor } = startDeployment([app]);
+  await waitFor('Hanging');
+
+  child.kill(signal);
+
+  expect(await ended).toMatchObject({
+    code: 130,
+    stderr: `Exiting on ${signal}. What is being created may be orphaned.\n`,
+  });
+  expect(await runCli(['destroy', app, '--state', state])).toEqual({
+    code: 0,
+    stdout: expect.stringMatching(/DELETE_COMPLETE .*\| Thing/),
+    stderr: '',
+  });
+});
+
+test('SIGTERM ends a command whose emulator never responds, and leaves no lock', async () => {
+  const emulator = createServer();
+  await listenOnLoopback(emulator);
+  const { child, ended } = startDeployment([anApp(), '--endpoint', `http://${formatAddress(emulator)}`]);
+  await once(emulator, 'request');
+
+  child.kill('SIGTERM');
+  const { code } = await ended;
+  emulator.close();
+
+  expect(code).toBe(130);
+  expect(readdirSync(dirname(state))).toEqual([]);
+});

@@ -3,17 +3,34 @@
 import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { isatty } from 'node:tty';
+import { PROGRAM } from './help';
 import { ask } from './output/question';
 import { run } from './run';
+import { ExitCode } from './usage-error';
 import { getOperatingSystem } from '../operating-system';
 
 // pip's launcher puts the folder of Node.js first in PATH, and that folder may also contain the system's Python.
 const { VIRTUAL_ENV, PATH } = process.env;
 if (VIRTUAL_ENV) process.env.PATH = [join(VIRTUAL_ENV, getOperatingSystem().venvPrograms), PATH].join(delimiter);
 
-// The reader may close the pipe (`| head`). The operation continues, so that nothing is left half done.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE') throw error;
+/** The reader has closed the pipe (`| head`, or Ctrl+C with `| tee`), or the user has closed the terminal. */
+function isReaderGone(stream: NodeJS.WriteStream, { code }: NodeJS.ErrnoException): boolean {
+  return code === 'EPIPE' || (code === 'EIO' && stream.isTTY);
+}
+
+// The operation continues without its output, so that nothing is left half done.
+let outputError: Error | undefined;
+for (const stream of [process.stdout, process.stderr]) {
+  stream.on('error', (error: Error) => {
+    if (!isReaderGone(stream, error)) outputError ??= error;
+  });
+}
+process.once('beforeExit', () => {
+  if (outputError === undefined) return;
+  process.stderr.write(
+    `${PROGRAM}: The command ran to its end, but its output is incomplete (${outputError.message}).\n`,
+  );
+  process.exitCode ||= ExitCode.FAILED;
 });
 
 void run(process.argv.slice(2), {

@@ -77,3 +77,21 @@ test('SIGTERM ends a command whose emulator never responds, and leaves no lock',
   expect(code).toBe(130);
   expect(readdirSync(dirname(state))).toEqual([]);
 });
+
+test('Ctrl+C rolls back although it has also ended the reader of both streams', async () => {
+  const { child, ended, waitFor } = startDeployment([anApp({}, { Hanging: HANGING })], 'exec 2>&1');
+  await waitFor('Hanging');
+
+  await once(child.stdout.destroy(), 'close');
+  child.kill('SIGINT');
+
+  expect((await ended).code).toBe(130);
+  expect((await runCli(['list', '--state', state])).stdout).toContain('Demo: ROLLBACK_COMPLETE');
+});
+
+test('a deployment whose output cannot be written finishes, is saved, and exits with 1', async () => {
+  const { code, stderr } = await startDeployment([anApp()], 'exec 1</dev/null').ended;
+
+  expect([code, stderr]).toEqual([1, expect.stringContaining('its output is incomplete (EBADF')]);
+  expect((await runCli(['list', '--state', state])).stdout).toContain('Demo: CREATE_COMPLETE');
+});

@@ -65,7 +65,8 @@ async function withStateFile(operation: OperationCommand, io: Io, run: () => Pro
     if (command === 'deploy') return run();
     throw new UsageError('--state is required. Pass the file that deploy --state wrote.', command);
   }
-  const unlock = await asUsageError('--state', () => lockStateFile(state));
+  const warn = (message: string): void => void io.stderr.write(`warning: ${message}\n`);
+  const unlock = await asUsageError('--state', () => lockStateFile(state, warn));
   try {
     const code = await run();
     const isForAll = command === 'destroy' && operation.stack === undefined;

@@ -134,14 +134,22 @@ function replace(target: string, write: (draft: string) => void): void {
 /**
  * Prevents other commands from using the same stacks. It takes over the lock of a process that has died.
  *
+ * @param warn receives the warning about such a takeover
  * @returns a function that releases the lock
  * @throws if another process holds the lock
  */
-export function lockStateFile(file: string): () => void {
+export function lockStateFile(file: string, warn: (message: string) => void): () => void {
   const lock = `${resolveFile(file)}.lock`;
   const holder = existsSync(lock) ? tryParseJson(readFileSync(lock, 'utf8')) : undefined;
   const isOurs = isRecord(holder) && holder.host === hostname();
-  if (isOurs && !isRunning(Number(holder.process))) rmSync(lock, { force: true });
+  if (isOurs && !isRunning(Number(holder.process))) {
+    rmSync(lock, { force: true });
+    warn(
+      `Process ${String(holder.process)} died while it was using "${file}". ` +
+        'The file may lack its last changes, so things that it created may be orphaned.',
+    );
+  }
+
   try {
     writeFileSync(lock, JSON.stringify({ process: process.pid, host: hostname() }), { flag: 'wx' });
   } catch (cause) {

@@ -95,3 +95,19 @@ test('a deployment whose output cannot be written finishes, is saved, and exits 
   expect([code, stderr]).toEqual([1, expect.stringContaining('its output is incomplete (EBADF')]);
   expect((await runCli(['list', '--state', state])).stdout).toContain('Demo: CREATE_COMPLETE');
 });
+
+test('after SIGKILL, only the next command warns that things may be orphaned', async () => {
+  const { child, ended, waitFor } = startDeployment([anApp({}, { Hanging: HANGING })]);
+  await waitFor('Hanging');
+  child.kill('SIGKILL');
+  await ended;
+
+  const next = await runCli(['deploy', anApp(), '--state', state]);
+  const later = await runCli(['deploy', anApp(), '--state', state]);
+
+  expect(next.stderr).toBe(
+    `warning: Process ${child.pid} died while it was using "${state}". ` +
+      'The file may lack its last changes, so things that it created may be orphaned.\n',
+  );
+  expect([next.code, later.stderr]).toEqual([0, '']);
+});

@@ -19,7 +19,7 @@ import { hostname } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { isStateVersion2, readStateVersion2 } from './compat/state-version-2';
 import { StackState } from './stack-state';
-import { isRecord, tryParseJson, getErrorMessage } from '../../json';
+import { isRecord, toRecord, tryParseJson, getErrorMessage } from '../../json';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { findAsset } from '../assembly/function-code';
 import { StackStatus } from '../events/stack-event';
@@ -79,9 +79,16 @@ export function markInterrupted(stacks: readonly StackState[]): readonly StackSt
 export function writeStateFile(file: string, state: SavedState): void {
   const target = resolveFile(file);
   const folder = getCodeFolder(file);
-  const kept = keepCode(state.stacks, folder);
   const json = serializeState(state, dirname(resolve(file)));
-  replace(target, (draft) => writeFileSync(draft, json, { mode: PRIVATE }));
+
+  let kept: ReadonlySet<string>;
+  try {
+    kept = keepCode(state.stacks, folder);
+    replace(target, (draft) => writeFileSync(draft, json, { mode: PRIVATE }));
+  } catch (cause) {
+    throw createWriteError(file, 'The latest changes are not saved, so new things may be orphaned.', cause);
+  }
+
   if (kept.size === 0) return rmSync(folder, { recursive: true, force: true });
   const others = readdirSync(folder).filter((name) => /^[.]?asset[.]/.test(name) && !kept.has(name));
   for (const name of others) rmSync(join(folder, name), { recursive: true });
@@ -131,12 +138,22 @@ function replace(target: string, write: (draft: string) => void): void {
   }
 }
 
+function createWriteError(file: string, consequence: string, cause: unknown): Error {
+  const fix = isOutOfSpace(cause) ? ' Free some disk space, and try again.' : '';
+  return new Error(`Cannot write "${file}" (${getErrorMessage(cause)}). ${consequence}${fix}`, { cause });
+}
+
+/** Whether the disk is full, or a limit on the user's space or on the size of files is reached. */
+function isOutOfSpace(error: unknown): boolean {
+  return ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(String(toRecord(error).code));
+}
+
 /**
  * Prevents other commands from using the same stacks. It takes over the lock of a process that has died.
  *
  * @param warn receives the warning about such a takeover
  * @returns a function that releases the lock
- * @throws if another process holds the lock
+ * @throws if another process holds the lock, or the lock cannot be written
  */
 export function lockStateFile(file: string, warn: (message: string) => void): () => void {
   const lock = `${resolveFile(file)}.lock`;
@@ -151,19 +168,31 @@ export function lockStateFile(file: string, warn: (message: string) => void): ()
   }
 
   try {
-    writeFileSync(lock, JSON.stringify({ process: process.pid, host: hostname() }), { flag: 'wx' });
+    createLock(lock);
   } catch (cause) {
-    if (!existsSync(lock)) throw cause;
+    if (toRecord(cause).code !== 'EEXIST') throw createWriteError(lock, 'Nothing was changed.', cause);
     const { process: id, host }: Readonly<Record<string, unknown>> = isRecord(holder) ? holder : {};
     const fix = `Wait until it ends. If it has already ended, remove "${lock}".`;
     throw new Error(`"${file}" is in use by process ${String(id)} on ${String(host)}. ${fix}`, { cause });
   }
+
   const unlock = (): void => {
     process.off('exit', unlock);
     rmSync(lock, { force: true });
   };
   process.on('exit', unlock);
   return unlock;
+}
+
+/** A full disk may have room for the file but not for its content, and an empty lock would never be taken over. */
+function createLock(lock: string): void {
+  writeFileSync(lock, '', { flag: 'wx' });
+  try {
+    writeFileSync(lock, JSON.stringify({ process: process.pid, host: hostname() }));
+  } catch (error) {
+    rmSync(lock, { force: true });
+    throw error;
+  }
 }
 
 function isRunning(processId: number): boolean {

@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { anApp } from './support/app';
 import { Finished, runCli } from './support/run-cli';
 import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+import { writeAssembly } from '../support/mini-assembly';
 
 /** The built CLI, because tsx could not write its cache under a limit on the size of files. */
 const MAIN = join(__dirname, '..', '..', '..', 'lib-node', 'local', 'cli', 'main.js');
@@ -110,4 +111,30 @@ test('after SIGKILL, only the next command warns that things may be orphaned', a
       'The file may lack its last changes, so things that it created may be orphaned.\n',
   );
   expect([next.code, later.stderr]).toEqual([0, '']);
+});
+
+// A limit on the size of files takes the place of a full disk.
+test.each([
+  { part: 'lock', blocks: 0, code: 2, consequence: 'Nothing was changed.' },
+  {
+    part: 'state',
+    blocks: 1,
+    code: 1,
+    consequence: 'The latest changes are not saved, so new things may be orphaned.',
+  },
+])('a disk without room for the $part is named, and the command works once it has room', async (row) => {
+  const aShop = (QueueName: string): string => {
+    const Queue = { Type: 'AWS::SQS::Queue', Properties: { QueueName } };
+    return writeAssembly({ stacks: { Shop: { template: { Resources: { Queue } } } } });
+  };
+  await runCli(['deploy', aShop('old'), '--state', state]);
+
+  const full = await startDeployment([aShop('new')], `ulimit -f ${row.blocks}`).ended;
+  const files = readdirSync(dirname(state));
+  const again = await runCli(['deploy', aShop('new'), '--state', state]);
+
+  expect(full).toMatchObject({ code: row.code, stderr: expect.stringContaining(`Cannot write "${state}`) });
+  expect(full.stderr).toContain(`${row.consequence} Free some disk space, and try again.`);
+  expect(files).toEqual(['stacks.json']);
+  expect(again).toEqual({ code: 0, stdout: expect.stringContaining('Shop: UPDATE_COMPLETE'), stderr: '' });
 });

@@ -1,4 +1,15 @@
-/** `deploy --watch`: synthesizes the app again whenever one of its files changes. */
+/**
+ * `deploy --watch`: synthesizes the app again whenever one of its files changes.
+ *
+ * A file that changes during a synthesis was saved by the user, or written by the app. Repeating the synthesis includes
+ * the save, and shows what the app writes every time.
+ *
+ * | the file that has changed                                      | the synthesis   |
+ * |----------------------------------------------------------------|-----------------|
+ * | has also changed during every earlier synthesis that had it    | is not repeated |
+ * | appears or disappears during a repetition, as dated logs do    | is not repeated |
+ * | any other                                                      | is repeated     |
+ */
 import { once } from 'node:events';
 import { readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
@@ -10,6 +21,11 @@ import { Io } from './output/screen';
 /** How often files are polled. Containers and network drives do not send change notifications. */
 const POLL_INTERVAL_MS = 500;
 
+/** Ends the repetitions if the app begins to rewrite a file that it used to leave alone. */
+const MAX_SYNTHESES_IN_A_ROW = 10;
+
+const SKIPPED_FOLDERS: readonly string[] = ['node_modules', '__pycache__'];
+
 const STDERR = 2;
 
 /** Modification times, by path. */
@@ -20,8 +36,9 @@ export class WatchedApp {
   /** The paths that this command writes. */
   private readonly ignored: ReadonlySet<string>;
   private times: Times;
-  /** The files that the app writes during synthesis, such as compiled code. */
-  private generated: readonly string[] | undefined;
+  /** The files that the app seems to write during every synthesis, such as compiled code. */
+  private generated: ReadonlySet<string> = new Set();
+  private hasSucceeded = false;
 
   constructor(
     { assembly, state = assembly, report = assembly }: Operation,
@@ -53,28 +70,53 @@ export class WatchedApp {
   }
 
   /**
+   * Synthesizes the app until the assembly includes every save.
+   *
+   * @returns whether the last synthesis succeeded
+   */
+  async synthesize(): Promise<boolean> {
+    for (let count = 1; ; count += 1) {
+      const before = this.times;
+      const succeeded = await this.runCdk();
+      this.times = this.readTimes(process.cwd());
+
+      const changes = listChanges(before, this.times);
+      if (count === MAX_SYNTHESES_IN_A_ROW) {
+        this.generated = new Set(changes);
+        return succeeded;
+      }
+
+      const unexpected = changes.filter((file) => !this.generated.has(file));
+      const saved = unexpected.find((file) => count === 1 || (before.has(file) && this.times.has(file)));
+      this.updateGenerated(changes, before, succeeded);
+      if (saved === undefined) return succeeded;
+      this.io.stderr.write(`${relative(process.cwd(), saved)} changed during synthesis\n\n`);
+    }
+  }
+
+  private updateGenerated(changes: readonly string[], before: Times, succeeded: boolean): void {
+    const written = changes.filter((file) => !this.hasSucceeded || !before.has(file) || this.generated.has(file));
+    // A failed synthesis may have stopped before it wrote its files.
+    this.generated = new Set(succeeded ? written : [...this.generated, ...written]);
+    this.hasSucceeded ||= succeeded;
+  }
+
+  /**
    * Runs `cdk synth`. Its standard output is shown too, because compilers print their errors there.
    *
    * @returns whether it succeeded
    */
-  async synthesize(): Promise<boolean> {
+  private async runCdk(): Promise<boolean> {
     const args = ['cdk', 'synth', '--quiet', '--output', this.assembly];
     const [code] = await once(getOperatingSystem().spawnNpx(args, { stdio: ['ignore', STDERR, STDERR] }), 'close');
-    const now = this.readTimes(process.cwd());
-    // A file that is saved during a later synthesis still counts as changed, unless the app itself writes it.
-    this.generated ??= listChanges(this.times, now);
-    this.times = new Map([
-      ...this.times,
-      ...this.generated.map((file): [string, number] => [file, now.get(file) ?? 0]),
-    ]);
     return code === 0;
   }
 
-  /** Skips `node_modules` and hidden files. */
+  /** Skips packages, caches and hidden files. */
   private readTimes(folder: string): Times {
     const files = readdirSync(folder, { withFileTypes: true }).flatMap((entry): [string, number][] => {
       const path = join(folder, entry.name);
-      if (entry.name === 'node_modules' || entry.name.startsWith('.') || this.ignored.has(path)) return [];
+      if (SKIPPED_FOLDERS.includes(entry.name) || entry.name.startsWith('.') || this.ignored.has(path)) return [];
       if (entry.isDirectory()) return [...this.readTimes(path)];
       return [[path, statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0]];
     });

@@ -154,12 +154,13 @@ export class LambdaHost {
   }
 
   /**
-   * Ends the free execution environments of the functions that `waitWhileBusy` would wait for.
+   * Ends the free execution environments of the functions that `waitWhileBusy` would wait for, or without an ARN of all.
    *
    * @internal
    */
-  public endIdleEnvironments(arn: string): void {
-    for (const runner of this.selectRunners(arn)) this.inBackground(() => runner.endIdle());
+  public endIdleEnvironments(arn?: string): void {
+    const runners = arn === undefined ? this.runners.values() : this.selectRunners(arn);
+    for (const runner of runners) this.inBackground(() => runner.endIdle());
   }
 
   /**

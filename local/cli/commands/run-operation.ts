@@ -164,6 +164,8 @@ async function runExclusively(
       // Select the stacks on every run, because a change to the app may add some.
       const stacks = await selectStacks(operation);
       for (const [index, { stackName, parameters }] of stacks.entries()) {
+        // Otherwise, memory would grow with the number of stacks.
+        if (index > 0) cloudFormation.lambda.endIdleEnvironments();
         const result = await interruptions.runCancellable(
           async () => work(cloudFormation, stackName, parameters),
           cancel,

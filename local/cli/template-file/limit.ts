@@ -1,9 +1,20 @@
-/** Rejects a template that is too large once its aliases are expanded, without expanding them. */
+/** Rejects a template that is too large: roughly before it is parsed, and then exactly, without expanding its aliases. */
 import { isAlias, isCollection, isNode, isPair, isScalar } from 'yaml';
 import { ParsedFile, rejectNode } from './parse';
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cloudformation-limits.html */
 const MAX_TEMPLATE_BYTES = 1_048_576;
+
+/** Leaves room for quotes, brackets and comments, which `limitSize` does not count. */
+const MAX_SOURCE_BYTES = 3 * MAX_TEMPLATE_BYTES;
+
+/** Parsing takes over a hundred times the file's size in memory, so a file far beyond the limit is not parsed. */
+export function limitSourceSize(source: string): void {
+  if (Buffer.byteLength(source.replace(/\s+/g, '')) <= MAX_SOURCE_BYTES) return;
+  throw new Error(
+    'The template has over 3 MB besides white space, and CloudFormation allows 1 MB. Remove resources, comments or large values.',
+  );
+}
 
 /**
  * Counts the bytes of each key and value, and one for its separator. Indentation and comments do not count, because

@@ -1,13 +1,17 @@
 /** Reads a template in YAML or JSON, and records the line of each of its parts. */
 import { isUtf8 } from 'node:buffer';
 import { convertTemplate, TemplateFile } from './convert';
-import { limitSize } from './limit';
+import { limitSize, limitSourceSize } from './limit';
 import { parseYaml } from './parse';
 import { repairYaml } from './repair';
 
 export function readTemplateFile(bytes: Buffer): TemplateFile {
-  const parsed = parseYaml(repairYaml(decode(bytes)));
+  const source = decode(bytes);
+  limitSourceSize(source);
+
+  const parsed = parseYaml(repairYaml(source));
   limitSize(parsed);
+
   const file = convertTemplate(parsed);
   if (file.template.Resources !== undefined) return file;
   throw new Error('The file has no Resources. Pass a CloudFormation template, or the folder that cdk synth writes.');

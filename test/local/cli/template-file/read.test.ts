@@ -173,3 +173,12 @@ test('aliases that expand beyond the size of a template are rejected', () => {
 
   expect(() => readValue(`[&a0 a, ${levels.join(', ')}]`)).toThrow(/^Line 2: The template exceeds/);
 });
+
+test('a file with over 3 MB besides white space is rejected before its syntax error is found', () => {
+  expect(() => readValue(`[${'é'.repeat(1_600_000)}`)).toThrow(/^The template has over 3 MB besides white space/);
+});
+
+test('comments count only towards the 3 MB, and white space never counts', () => {
+  expect(() => readValue(`a # ${'e'.repeat(3_200_000)}`)).toThrow('Remove resources, comments or large values.');
+  expect(readValue(`a${' '.repeat(1_000_000)}# ${'e'.repeat(3_100_000)}`)).toBe('a');
+});

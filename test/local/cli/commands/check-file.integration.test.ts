@@ -1,6 +1,6 @@
 /** Checks Node.js files without an app. test/runtimes/python/check-file.test.ts checks those in Python. */
 import { mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { checkUpdates } from '../handler-file/check-files';
 import { writeFiles } from '../handler-file/write-files';
@@ -70,9 +70,10 @@ test('a file with defineHandler passes behind a ResourceProvider', async () => {
 }, 120_000);
 
 test.each([
-  ['Ctrl+C', false],
-  ['two SIGTERMs', true],
-])('after %s, the check deletes what it has created', async (_signal, terminates) => {
+  ['Ctrl+C', constants.signals.SIGINT, false],
+  ['two SIGTERMs', constants.signals.SIGTERM, true],
+  ['two SIGHUPs', constants.signals.SIGHUP, true],
+])('after %s, the check deletes what it has created', async (_, signal, isImpatient) => {
   const folder = mkdtempSync(join(tmpdir(), 'things-'));
   const file = writeFiles({
     'index.js': `
@@ -90,8 +91,8 @@ test.each([
 
   const { code, stderr } = await runProcess(['check', file, '--example', '{"Name":"note"}', ...options], {
     interruptedAfter: 'has written',
-    terminates,
-    isImpatient: terminates,
+    signal,
+    isImpatient,
   });
 
   expect(stderr).toContain('Deleting what the check has created.');

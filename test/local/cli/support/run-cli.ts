@@ -1,5 +1,6 @@
 /** Runs the CLI, either in this process, which avoids its startup time, or in its own process, as users do. */
 import { spawn } from 'node:child_process';
+import { constants } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { run } from '../../../../local/cli/run';
@@ -35,12 +36,18 @@ export async function runCli(words: readonly string[], { stdin = '', isTTY = fal
 /**
  * @param readsLittle closes standard output after its first chunk
  * @param interruptedAfter the output after which Ctrl+C is pressed
- * @param terminates sends SIGTERM instead
+ * @param signal is sent in place of Ctrl+C
  * @param isImpatient presses Ctrl+C again as soon as the CLI has reacted to the first one
  */
 export async function runProcess(
   words: readonly string[],
-  { stdin = '', readsLittle = false, interruptedAfter = '', terminates = false, isImpatient = false } = {},
+  {
+    stdin = '',
+    readsLittle = false,
+    interruptedAfter = '',
+    signal = constants.signals.SIGINT,
+    isImpatient = false,
+  } = {},
 ): Promise<Finished> {
   const child = spawn(process.execPath, ['--require', require.resolve('tsx/cjs'), MAIN, ...words]);
   child.stdin.on('error', () => undefined);
@@ -50,7 +57,7 @@ export async function runProcess(
     const look = (data: unknown): void => {
       if (!String(data).includes(after)) return;
       stream.off('data', look);
-      child.kill(terminates ? 'SIGTERM' : 'SIGINT');
+      child.kill(signal);
     };
     stream.on('data', look);
   };

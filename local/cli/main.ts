@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** The entry point of `npx cdk-custom-resource-kit`. */
+import { closeSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { isatty } from 'node:tty';
@@ -31,6 +32,12 @@ process.once('beforeExit', () => {
     `${PROGRAM}: The command ran to its end, but its output is incomplete (${outputError.message}).\n`,
   );
   process.exitCode ||= ExitCode.FAILED;
+});
+
+// On exit, Node.js restores the settings of each terminal that is still open, and aborts if the terminal is gone.
+const terminals = [0, 1, 2].filter(isatty);
+process.once('exit', () => {
+  for (const descriptor of terminals) if (!isatty(descriptor)) closeSync(descriptor);
 });
 
 void run(process.argv.slice(2), {

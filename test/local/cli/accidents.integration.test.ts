@@ -32,7 +32,7 @@ beforeEach(() => {
 
 /** @param setup a shell command that runs first, in the same process */
 function startDeployment(args: readonly string[], setup = ':'): Deployment {
-  const command = [process.execPath, MAIN, 'deploy', ...args, '--state', state];
+  const command = [process.execPath, MAIN, 'deploy', ...args, '--state', state, '--verbose'];
   const child = spawn('sh', ['-c', `${setup} && exec "$@"`, 'sh', ...command]);
   const printed = { stdout: '', stderr: '' };
   child.stdout.on('data', (data) => (printed.stdout += String(data)));

@@ -1,4 +1,5 @@
 import {
+  Aspects,
   Aws,
   CfnCondition,
   CfnResource,
@@ -201,9 +202,11 @@ test.each([
   };
   const bucket = aBucket(stack, { enforceSSL: true });
   new BucketEmptier(stack, 'Emptier', { bucket, condition: conditions.IsTest });
-  for (const policy of bucket.node.findAll().filter((one) => one instanceof s3.CfnBucketPolicy)) {
-    policy.cfnOptions.condition = name && conditions[name];
-  }
+  Aspects.of(bucket).add({
+    visit(node) {
+      if (node instanceof s3.CfnBucketPolicy) node.cfnOptions.condition = name && conditions[name];
+    },
+  });
 
   expect(listDependsOn(stack, theOne(stack, 'AWS::S3::BucketPolicy')[0])).toHaveLength(depends ? 1 : 0);
 });

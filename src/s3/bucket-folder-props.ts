@@ -107,8 +107,8 @@ export interface BucketFolderProps extends SharedFunctionProps {
   /**
    * The CloudFront distribution that serves the files.
    *
-   * If a file, a header, this prop or `distributionPaths` has changed, the deployment invalidates the folder with
-   * one wildcard path, and waits until that is done.
+   * If a file, a header, this prop or `distributionPaths` has changed, the deployment invalidates the folder, and
+   * waits until that is done. By default, that takes one wildcard path.
    *
    * @default - nothing is invalidated, so cached files stay until they expire
    */

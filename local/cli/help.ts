@@ -14,7 +14,7 @@ interface CommandHelp {
 
 const SUCCEEDED = '0  The command succeeded.';
 const INVALID = '2  An argument or a file is invalid.';
-const INTERRUPTED = '130  You pressed Ctrl+C.';
+const INTERRUPTED = '130  Ctrl+C or another signal has ended it.';
 
 const OVERVIEW_EXIT_CODES = [
   SUCCEEDED,
@@ -85,7 +85,7 @@ const HELP: Readonly<Record<CommandName, CommandHelp>> = {
     },
   },
   invoke: {
-    exitCodes: [SUCCEEDED, '1  The function failed, or responded with FAILED.', INVALID, INTERRUPTED],
+    exitCodes: [SUCCEEDED, '1  The function failed, or responded with FAILED.', INVALID, '130  You pressed Ctrl+C.'],
     options: {
       state: [
         'Run the function as deploy --state left it in this file. Without it, the',

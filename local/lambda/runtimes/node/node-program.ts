@@ -62,9 +62,12 @@ const HEAP_SHARE = 0.9;
 /**
  * The Node.js features that Lambda disables, and in which runtimes. `NODE_OPTIONS` can enable them again.
  *
- * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html
+ * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html#nodejs-experimental-features
  */
-const SWITCHED_OFF = { 'require-module': ['nodejs20.x', 'nodejs22.x'], 'detect-module': ['nodejs22.x'] };
+const SWITCHED_OFF = {
+  'require-module': ['nodejs20.x', 'nodejs22.x', 'nodejs24.x'],
+  'detect-module': ['nodejs22.x', 'nodejs24.x'],
+};
 
 export function createNodeProgram(definition: FunctionDefinition, options: LambdaHostOptions): Program {
   const { runtime, environment, memorySizeMb } = definition;

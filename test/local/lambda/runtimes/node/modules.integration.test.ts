@@ -1,0 +1,30 @@
+/** Which of its own files a Node.js function can load. */
+import { FunctionDefinition } from '../../../../../local/lambda/function-definition';
+import { aFunction, aHost } from '../../fixture';
+
+const { host } = aHost();
+
+async function invoke(definition: FunctionDefinition): Promise<unknown> {
+  host.putFunction(definition);
+  const { payload } = await host.invoke(definition.functionArn, {});
+  return payload;
+}
+
+describe.each(['nodejs22.x', 'nodejs24.x'])('on %s', (runtime) => {
+  const ES_MODULE = "export const word = 'hello';";
+
+  test.each([
+    ['require-module', "require('./word.mjs')", 'require() of ES Module'],
+    ['detect-module', "await import('./word.js')", "Unexpected token 'export'"],
+  ])('%s is disabled, unless NODE_OPTIONS enables it', async (feature, load, message) => {
+    const code = `exports.handler = async () => (${load}).word;`;
+    const files = { 'word.mjs': ES_MODULE, 'word.js': ES_MODULE };
+    const environment = { NODE_OPTIONS: `--enable-source-maps --experimental-${feature}` };
+
+    const byDefault = await invoke(aFunction(code, { runtime }, files));
+    const enabled = await invoke(aFunction(code, { runtime, environment }, files));
+
+    expect(byDefault).toMatchObject({ errorMessage: expect.stringContaining(message) });
+    expect(enabled).toBe('hello');
+  });
+});

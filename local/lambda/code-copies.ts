@@ -21,8 +21,11 @@ import { getErrorMessage } from '../json';
 import { listFiles } from '../list-files';
 import { SdkCache } from './runtimes/sdk-cache';
 
-/** The packages in Lambda's Node.js runtimes, as src/packaging/node/imports.ts lists them. */
-const IN_RUNTIME = /^@(?:aws-sdk|smithy)$/;
+/**
+ * The packages in Lambda's Node.js runtimes, as src/packaging/node/imports.ts lists them. Only the AWS SDK itself finds
+ * `@smithy/*` there: https://github.com/aws/aws-sdk-js-v3/issues/6169
+ */
+const IN_RUNTIME = /^@aws-sdk$/;
 /** Runtimes before nodejs18.x have version 2 of the AWS SDK instead. */
 const IN_OLD_RUNTIME = /^aws-sdk$/;
 const FIRST_NODE_WITH_SDK_V3 = 18;

@@ -8,7 +8,8 @@ const PROJECT = {
   'package.json': '{ "type": "module" }',
   'migrations/001.sql': '',
   'node_modules/left-pad/index.js': 'module.exports = "padded";',
-  'node_modules/@aws-sdk/client-own/index.js': 'exports.name = "own";',
+  'node_modules/@aws-sdk/client-own/index.js': 'exports.name = require("@smithy/own");',
+  'node_modules/@smithy/own/index.js': 'module.exports = "own";',
 };
 
 /** Builds a function whose asset is in the `cdk.out` of a project. */
@@ -43,6 +44,12 @@ test('a function has the AWS SDK of the project, but not its files, packages or 
     required: 'own',
     imported: 'own',
   });
+});
+
+test("a function cannot load the AWS SDK's @smithy packages", async () => {
+  const { payload } = await invoke(inProject("require('@smithy/own');"));
+
+  expect(payload).toMatchObject({ errorMessage: expect.stringContaining("Cannot find module '@smithy/own'") });
 });
 
 test("the project's packages take the place of layers", async () => {

@@ -4,7 +4,7 @@
  */
 const { copyFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } = require('node:fs');
 const { createRequire } = require('node:module');
-const { dirname, join } = require('node:path');
+const { delimiter, dirname, join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 
 /** Has the modules that CloudFormation provides for inline code. */
@@ -25,8 +25,9 @@ exports.writeCode = ({ file, name }, parent) => {
   copyFileSync(join(INLINE, 'cfn-response.cjs'), join(provided, 'cfn-response.js'));
   const loaded = file.endsWith('ts') ? bundle(file, join(provided, 'bundle.cjs')) : file;
   writeLoader(folder, isModule(loaded) ? 'mjs' : 'cjs', { ...settings, loaded });
-  // Node.js looks there last, so an installed cfn-response takes precedence.
-  return { folder, runtime: NODE_RUNTIME, environment: { NODE_PATH: provided } };
+  // Node.js looks there last, so an installed cfn-response takes precedence. Lambda has /var/task there.
+  const searchPath = [dirname(file), provided].join(delimiter);
+  return { folder, runtime: NODE_RUNTIME, environment: { NODE_PATH: searchPath } };
 };
 
 function writeLoader(folder, extension, settings) {

@@ -1,7 +1,7 @@
 /** Builds the command that runs a Node.js function, with Amazon's runtime client or this package's bootstrap. */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, extname, join } from 'node:path';
+import { dirname, extname, join, resolve } from 'node:path';
 import { getOperatingSystem } from '../../../operating-system';
 import { FunctionDefinition } from '../../function-definition';
 import { Program } from '../../function-process';
@@ -69,7 +69,11 @@ const SWITCHED_OFF = {
   'detect-module': ['nodejs22.x', 'nodejs24.x'],
 };
 
-export function createNodeProgram(definition: FunctionDefinition, options: LambdaHostOptions): Program {
+export function createNodeProgram(
+  definition: FunctionDefinition,
+  taskRoot: string,
+  options: LambdaHostOptions,
+): Program {
   const { runtime, environment, memorySizeMb } = definition;
   // Amazon's client dropped callbacks in version 4, but Lambda supports them up to nodejs22.x:
   // https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html
@@ -84,7 +88,11 @@ export function createNodeProgram(definition: FunctionDefinition, options: Lambd
   return {
     command: node,
     args: [heap, ...switchedOff, ...preloads, ...findRuntimeClient(runtimeClient)],
-    environment: { CUSTOM_RESOURCE_KIT_PROJECT: process.cwd() },
+    environment: {
+      CUSTOM_RESOURCE_KIT_PROJECT: process.cwd(),
+      // Lambda's NODE_PATH ends in /var/task. code-copies.ts links the packages of its other folders.
+      NODE_PATH: resolve(taskRoot),
+    },
   };
 }
 

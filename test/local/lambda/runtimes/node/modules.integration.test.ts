@@ -28,3 +28,13 @@ describe.each(['nodejs22.x', 'nodejs24.x'])('on %s', (runtime) => {
     expect(enabled).toBe('hello');
   });
 });
+
+test.each([
+  ['a file in the root of the code', {}, 'file'],
+  ['a package before such a file', { 'node_modules/cfn-response/index.js': "exports.word = 'package';" }, 'package'],
+])('a bare name finds %s', async (codeVersion, packages, expected) => {
+  const code = "exports.handler = async () => require('cfn-response').word;";
+  const files = { 'cfn-response.js': "exports.word = 'file';", ...packages };
+
+  expect(await invoke(aFunction(code, { codeVersion }, files))).toBe(expected);
+});

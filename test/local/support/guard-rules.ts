@@ -45,6 +45,10 @@ export function testGuardRules(connect: Connect): void {
     ['a host with a trailing dot', OWN_KEY, `${HOST}.`, 443],
     ['a host in China', OWN_KEY, 's3.cn-north-1.amazonaws.com.cn', 443],
     ['a dual-stack host', OWN_KEY, 'lambda.us-east-1.api.aws', 443],
+    ['a dual-stack host in China', OWN_KEY, 'lambda.cn-north-1.api.amazonwebservices.com.cn', 443],
+    ['a host in the European Sovereign Cloud', OWN_KEY, 's3.eusc-de-east-1.amazonaws.eu', 443],
+    ['a dual-stack host in that cloud', OWN_KEY, 'lambda.eusc-de-east-1.api.amazonwebservices.eu', 443],
+    ['a host in on.aws', OWN_KEY, 'example.dsql.us-east-1.on.aws', 443],
     ["a host that ends with a variable's, but not at a dot", { ...OWN_KEY, ...NAMED }, `my${HOST}`, 443],
     ["the domain of a variable's host", naming(`https://bucket.${HOST}`), HOST, 443],
     ['an empty variable', naming(''), `${HOST}.`, 443],
@@ -57,6 +61,7 @@ export function testGuardRules(connect: Connect): void {
 
   test.each<[string, Environment, string, number]>([
     ["a host that is not AWS's", {}, 'amazonaws.com.example', 443],
+    ['a function URL', {}, 'example.lambda-url.us-east-1.on.aws', 443],
     ['a database, with another key', OWN_KEY, 'db.us-east-1.rds.amazonaws.com', 5432],
     ['AWS, with another key and an empty AWS_ENDPOINT_URL', { ...OWN_KEY, AWS_ENDPOINT_URL: '' }, HOST, 443],
     ['a host that a variable names', { ...OWN_KEY, ...NAMED }, HOST, 443],

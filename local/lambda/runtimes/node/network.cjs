@@ -19,7 +19,14 @@ const CONNECT_TIMEOUT_MS = 127_000;
  *
  * @see https://docs.aws.amazon.com/general/latest/gr/rande.html
  */
-const AWS_HOST = /\.(amazonaws\.com(\.cn)?|api\.aws)$/;
+const AWS_HOST = /\.(amazonaws\.(com|com\.cn|eu)|api\.amazonwebservices\.(com\.cn|eu)|(api|on)\.aws)$/;
+
+/**
+ * A function URL is a web service like any other, and not an API of AWS.
+ *
+ * @see https://docs.aws.amazon.com/lambda/latest/dg/urls-configuration.html
+ */
+const FUNCTION_URL_HOST = /\.lambda-url\.[a-z0-9-]+\.on\.aws$/;
 
 /** AWS's APIs use these ports. Others belong to servers such as a database, which the user has named on purpose. */
 const WEB_PORTS = [80, 443];
@@ -64,7 +71,7 @@ Socket.prototype.connect = function (...given) {
  *
  * | case                                                         | the connection is |
  * |--------------------------------------------------------------|-------------------|
- * | the host has a route, or is not one of AWS                   | allowed           |
+ * | the host has a route, is not AWS's, or is a function URL's   | allowed           |
  * | the function has the key `test`, or an emulator's role       | rejected          |
  * | it has no `AWS_ENDPOINT_URL`, or the port is not 80 or 443   | allowed           |
  * | an `AWS_ENDPOINT_URL…` variable names the host or its domain | allowed           |
@@ -72,7 +79,7 @@ Socket.prototype.connect = function (...given) {
  */
 function isRejected(host, port) {
   const name = normalizeHost(host);
-  if (`${host}:${port}` in routes || !AWS_HOST.test(name)) return false;
+  if (`${host}:${port}` in routes || !AWS_HOST.test(name) || FUNCTION_URL_HOST.test(name)) return false;
   if (hasLocalKey()) return true;
   // The AWS SDKs ignore an empty variable, too.
   if (!process.env.AWS_ENDPOINT_URL || !WEB_PORTS.includes(Number(port))) return false;

@@ -16,7 +16,8 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { FunctionDefinition } from './function-definition';
-import { locateOpt } from './layers';
+import { hasUnloadedLayer, listReplaceablePackages } from './layer-packages';
+import { listModuleFolders, locateOpt } from './layers';
 import { getErrorMessage } from '../json';
 import { listFiles } from '../list-files';
 import { SdkCache } from './runtimes/sdk-cache';
@@ -29,12 +30,11 @@ const IN_RUNTIME = /^@aws-sdk$/;
 /** Runtimes before nodejs18.x have version 2 of the AWS SDK instead. */
 const IN_OLD_RUNTIME = /^aws-sdk$/;
 const FIRST_NODE_WITH_SDK_V3 = 18;
-const ANY_PACKAGE = /^[^.]/;
 
-/** A `node_modules`, and a pattern for the names and scopes in it that a function may load. */
+/** A `node_modules`, and which of the names and scopes in it a function may load. */
 interface PackageSource {
   readonly folder: string;
-  readonly wanted: RegExp;
+  readonly isWanted: (name: string) => boolean;
 }
 
 export class CodeCopies {
@@ -58,7 +58,7 @@ export class CodeCopies {
     const sdk = selectSdk(definition);
     const cached = sdk === undefined ? [] : (this.sdkCache?.nodeFolders ?? []);
     const layers = definition.listLayers?.().flatMap(({ folder }) => folder ?? []) ?? [];
-    const key = JSON.stringify([codeVersion, sdk?.source, definition.hasLayers, layers, cached]);
+    const key = JSON.stringify([codeVersion, sdk?.source, hasUnloadedLayer(definition), layers, cached]);
     try {
       const taskRoot = this.copies.get(key) ?? this.copy(definition, layers, cached);
       this.copies.set(key, taskRoot);
@@ -106,15 +106,22 @@ function listPackageSources(
 ): readonly PackageSource[] {
   const sdk = selectSdk(definition);
   if (sdk === undefined) return [];
-  const inProject = new Set([definition.codePath, process.cwd()].flatMap(listPackageFolders));
-  // The project's packages take the place of a layer that is not loaded, or whose packages were compiled for Lambda.
-  const fromProject = definition.hasLayers === true ? ANY_PACKAGE : sdk;
-  const nodejs = join(locateOpt(taskRoot), 'nodejs');
-  const inLayers = [join(nodejs, definition.runtime.replace(/^nodejs(\d+).*/, 'node$1')), nodejs];
+
+  const inProject = [...new Set([definition.codePath, process.cwd()].flatMap(listPackageFolders))];
+  const inLayers = listModuleFolders(locateOpt(taskRoot), definition.runtime);
+  const inCache = cached.map((folder) => join(folder, 'node_modules'));
+
+  const replaceable = listReplaceablePackages(definition);
+  const isPackage = (name: string): boolean => !name.startsWith('.');
+  const isReplaceable = (name: string): boolean => isPackage(name) && replaceable.includes(name);
+  const isSdk = (name: string): boolean => sdk.test(name);
+  const isFallback = hasUnloadedLayer(definition) ? isPackage : isSdk;
+
   const sources = [
-    ...[...inProject].map((folder) => ({ folder, wanted: fromProject })),
-    ...inLayers.map((folder) => ({ folder: join(folder, 'node_modules'), wanted: ANY_PACKAGE })),
-    ...cached.map((folder) => ({ folder: join(folder, 'node_modules'), wanted: sdk })),
+    ...inProject.map((folder) => ({ folder, isWanted: isReplaceable })),
+    ...inLayers.map((folder) => ({ folder, isWanted: isPackage })),
+    ...inProject.map((folder) => ({ folder, isWanted: isFallback })),
+    ...inCache.map((folder) => ({ folder, isWanted: isSdk })),
   ];
   return sources.filter(({ folder }) => existsSync(folder));
 }
@@ -122,9 +129,9 @@ function listPackageSources(
 /** Links work alike for `require` and `import`. */
 function linkPackages(sources: readonly PackageSource[], target: string): void {
   const linked = new Set<string>();
-  for (const { folder, wanted } of sources) {
+  for (const { folder, isWanted } of sources) {
     const names = readdirSync(folder)
-      .filter((name) => wanted.test(name))
+      .filter(isWanted)
       .flatMap((name) => (name.startsWith('@') ? readdirSync(join(folder, name)).map((n) => join(name, n)) : [name]));
     for (const name of names.filter((each) => !linked.has(each))) {
       linked.add(name);

@@ -4,6 +4,7 @@
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/packaging-layers.html
  */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface Layer {
@@ -15,4 +16,18 @@ export interface Layer {
 /** Returns the folder that takes the place of `/opt` for a copy of a function's code. */
 export function locateOpt(taskRoot: string): string {
   return join(taskRoot, '..', 'opt');
+}
+
+/**
+ * Lists the existing folders in which a Node.js or Python runtime looks for modules, in its order.
+ *
+ * @param root the content of one layer, or of all
+ */
+export function listModuleFolders(root: string, runtime: string): readonly string[] {
+  const [, nodeMajor] = /^nodejs(\d+)/.exec(runtime) ?? [];
+  const folders =
+    nodeMajor === undefined
+      ? [`python/lib/${runtime}/site-packages`, 'python']
+      : [`nodejs/node${nodeMajor}/node_modules`, 'nodejs/node_modules'];
+  return folders.map((folder) => join(root, folder)).filter((folder) => existsSync(folder));
 }

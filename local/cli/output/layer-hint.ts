@@ -50,6 +50,7 @@ function describeLayers(layers: readonly Layer[]): string {
   }
   return (
     'The function has its asset and the modules of its layers, but no other file below /opt. ' +
+    'Add a missing package to the asset or a layer. ' +
     `If a layer's package was compiled for Lambda, install it ${INSTALL}.`
   );
 }

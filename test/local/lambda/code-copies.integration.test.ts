@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { aFunction, aHost } from './fixture';
 import { FunctionDefinition } from '../../../local/lambda/function-definition';
+import { Layer } from '../../../local/lambda/layers';
 
 const PROJECT = {
   'package.json': '{ "type": "module" }',
@@ -56,6 +57,38 @@ test("the project's packages take the place of layers", async () => {
   expect((await invoke(inProject(PROBE, { hasLayers: true }))).payload).toMatchObject({
     files: 'ENOENT',
     package: 'padded',
+  });
+});
+
+describe('with loaded layers', () => {
+  const PURE = { 'nodejs/node_modules/left-pad/index.js': 'module.exports = "layer";' };
+  const NATIVE = { 'nodejs/node_modules/addon/build/addon.node': '' };
+  const UNLOADED: Layer = { arn: 'foreign' };
+  const aLayer = (files: Record<string, string>): Layer => ({ arn: 'own', folder: aFunction('', {}, files).codePath });
+  const anSdk = (version: string): Record<string, string> => ({
+    'nodejs/node_modules/@aws-sdk/client-own/index.js': 'exports.name = "layer";',
+    'nodejs/node_modules/@aws-sdk/client-own/package.json': JSON.stringify({ version }),
+  });
+
+  test.each<[string, Layer[], object]>([
+    ["a layer's package comes first, beside an unloaded layer", [aLayer(PURE), UNLOADED], { package: 'layer' }],
+    ["a layer's package comes first, beside a native layer", [aLayer(PURE), aLayer(NATIVE)], { package: 'layer' }],
+    ["the project's package replaces a native layer's", [aLayer({ ...PURE, ...NATIVE })], { package: 'padded' }],
+    ['a native layer adds no package that it lacks', [aLayer(NATIVE)], { package: 'MODULE_NOT_FOUND' }],
+    [
+      "a layer's AWS SDK comes first",
+      [aLayer({ ...anSdk('3.1000.0'), ...NATIVE })],
+      { required: 'layer', imported: 'layer' },
+    ],
+    [
+      "the project's AWS SDK replaces an old one, and nothing else",
+      [aLayer({ ...anSdk('3.99.0'), ...PURE })],
+      { required: 'own', imported: 'own', package: 'layer' },
+    ],
+  ])('%s', async (_, layers, expected) => {
+    const { payload } = await invoke(inProject(PROBE, { hasLayers: true, listLayers: () => layers }));
+
+    expect(payload).toMatchObject(expected);
   });
 });
 

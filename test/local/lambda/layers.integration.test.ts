@@ -112,7 +112,10 @@ test.each([
   ],
   [
     'has a package that does not load here',
-    withFiles({ 'nodejs/node_modules/greeting/index.js': "require('greeting-linux-arm64');" }),
+    withFiles({
+      'nodejs/node_modules/greeting/index.js': "require('greeting-darwin-arm64');",
+      'nodejs/node_modules/greeting-linux-arm64/program': '',
+    }),
     "If a layer's package was compiled for Lambda, install it",
   ],
 ])("if a layer %s, the hint does not blame the asset, and the project's package fixes it", async (_, layers, hint) => {
@@ -124,4 +127,21 @@ test.each([
   expect(output).toContain(hint);
   expect(output).not.toContain('As in Lambda');
   expect(await deploy(app)).toContain('Word = installed');
+});
+
+test('a package that only the project has is missing, until it is added to a layer', async () => {
+  jest.spyOn(process, 'cwd').mockReturnValue(aFolder({ 'node_modules/greeting/index.js': exporting('installed') }));
+
+  const without = await deploy(synthesize(requiring('greeting'), withFiles({ 'nodejs/other.js': '' })));
+  const added = await deploy(synthesize(requiring('greeting'), withFiles(aPackage('hello'))));
+
+  expect(without).toContain('Add a missing package to the asset or a layer.');
+  expect(added).toContain('Word = hello');
+});
+
+test("NODE_PATH supplies a layer's folder that Lambda does not search by default", async () => {
+  const folder = aFolder({ 'greeting.js': exporting('hello') });
+  const app = synthesize(requiring('greeting'), (stack) => [aLayer(stack, 'Layer', folder)]);
+
+  expect(await deploy(app, '--env', `NODE_PATH=${folder}`)).toContain('Word = hello');
 });

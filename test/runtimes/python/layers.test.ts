@@ -14,6 +14,7 @@ async function deploy(
   module: string,
   files: Record<string, string> | string,
   layer: unknown = { Ref: 'Layer' },
+  ...options: readonly string[]
 ): Promise<string> {
   const ZipFile = [
     `import cfnresponse, ${module}`,
@@ -37,7 +38,7 @@ async function deploy(
     stacks: { Demo: { template } },
     assets: { layer: typeof files === 'string' ? files : aFolder(files) },
   });
-  return (await runCli(['deploy', assembly, '--python', PYTHON])).stdout;
+  return (await runCli(['deploy', assembly, '--python', PYTHON, ...options])).stdout;
 }
 
 test.each(['python', 'python/lib/python3.13/site-packages'])(
@@ -64,8 +65,52 @@ test('a module for another runtime is missing, as in Lambda', async () => {
   expect(output).toContain("No module named 'greeting'");
 });
 
-test("an installed package takes the place of a layer's, which may be compiled for Lambda", async () => {
-  const output = await deploy('requests', { 'python/requests/__init__.py': 'from . import compiled' });
+test("a layer's package precedes an installed one", async () => {
+  expect(await deploy('requests', { 'python/requests/__init__.py': 'WORD = "layer"' })).toContain('Word = layer');
+});
+
+test.each([
+  ["the function's code", 'requests', { 'python/greeting.py': '' }],
+  ["a layer's module", 'greeting', { 'python/greeting.py': 'import requests' }],
+  ['a function with a native layer', 'requests', { 'python/compiled.abi3.so': '' }],
+])('%s cannot import a package that is only installed', async (_, module, files) => {
+  expect(await deploy(module, files)).toContain("No module named 'requests'");
+});
+
+test("an optional import of a layer's package causes no warning", async () => {
+  const output = await deploy('greeting', {
+    'python/greeting.py': 'WORD = "hello"\ntry: import requests\nexcept ImportError: pass',
+    'python/greeting-1.0.dist-info/RECORD': 'greeting.py,,',
+  });
+
+  expect(output).toContain('Word = hello');
+  expect(output).not.toContain('warning');
+});
+
+test.each([
+  ['comes first if it reads', 'NAME = "AWS_ENDPOINT_URL"', 'layer'],
+  ['is replaced if it ignores', '', 'installed'],
+])("a layer's AWS SDK %s AWS_ENDPOINT_URL", async (_, configProvider, expected) => {
+  const output = await deploy('boto3', {
+    'python/boto3/__init__.py': 'from botocore import WORD',
+    'python/botocore/__init__.py': 'WORD = "layer"',
+    'python/botocore/configprovider.py': configProvider,
+  });
+
+  expect(output).toContain(`Word = ${expected}`);
+});
+
+test("PYTHONPATH supplies a layer's folder that Lambda does not search by default", async () => {
+  const folder = aFolder({ 'greeting.py': 'WORD = "hello"' });
+
+  expect(await deploy('greeting', folder, undefined, '--env', `PYTHONPATH=${folder}`)).toContain('Word = hello');
+});
+
+test("an installed package takes the place of a layer's, if that layer has native code", async () => {
+  const output = await deploy('requests', {
+    'python/requests/__init__.py': 'import compiled',
+    'python/compiled.abi3.so': '',
+  });
 
   expect(output).toContain('Word = installed');
   expect(output).not.toContain('warning');

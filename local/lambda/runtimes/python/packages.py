@@ -1,7 +1,8 @@
 """Runs before a function's code. Decides which of the locally installed packages that code can import.
 
-A package that is only installed locally causes a warning. Unless a layer could provide it, the import also fails, as in
-Lambda. If the packages in the code were compiled for another platform, the local ones take their place.
+A package that is only installed locally causes a warning. Unless a layer is not loaded, the import also fails, as in
+Lambda. If the packages in the code were compiled for another platform, the local ones take their place. The table in
+layer-packages.ts has the rules for layers.
 """
 
 import json
@@ -16,6 +17,7 @@ IN_LAMBDA = "pip awslambdaric simplejson boto3 botocore s3transfer jmespath date
 CODE = os.getcwd() + os.sep
 # See PythonSetup in python-program.ts.
 SETTINGS = json.loads(os.environ.pop("CUSTOM_RESOURCE_KIT_PACKAGES"))
+LAYERS = SETTINGS["layers"]
 PHRASES = json.loads(os.environ["CUSTOM_RESOURCE_KIT_PHRASES"])
 FIX = (
     "Unless a layer provides it, use ProviderHandler.fromPython, and add it to the handler's requirements.txt. "
@@ -24,16 +26,16 @@ FIX = (
 )
 
 
-def list_layer_folders() -> "list[str]":
-    """https://docs.aws.amazon.com/lambda/latest/dg/packaging-layers.html"""
-    opt = os.environ.get("CUSTOM_RESOURCE_KIT_OPT")
-    if opt is None:
-        return []
-    runtime = os.environ["AWS_EXECUTION_ENV"].rpartition("_")[2]
-    return [os.path.join(opt, "python", "lib", runtime, "site-packages"), os.path.join(opt, "python")]
+def list_with_layers_last() -> "list[str]":
+    return [folder for folder in sys.path if folder not in LAYERS] + LAYERS
 
 
-LAYERS = list_layer_folders()
+def find_deployed_module(file: str) -> "str | None":
+    """Returns the top-level module that a file belongs to, if it is in the function's code or in a layer."""
+    for root in [CODE, *(folder + os.sep for folder in LAYERS)]:
+        if file.startswith(root):
+            return re.match(r"\w*", file[len(root) :])[0]
+    return None
 
 
 class LambdaPathFinder(PathFinder):
@@ -48,8 +50,11 @@ class LambdaPathFinder(PathFinder):
             )
         if not path and SETTINGS["prefersLocal"] and name in SETTINGS["installed"]:
             # Pure packages too, because one such as pydantic requires the exact version of its compiled part.
-            outside = [folder for folder in sys.path if not (os.path.abspath(folder) + os.sep).startswith(CODE)]
+            folders = list_with_layers_last()
+            outside = [folder for folder in folders if not (os.path.abspath(folder) + os.sep).startswith(CODE)]
             return super().find_spec(name, outside, target) or super().find_spec(name, None, target)
+        if not path and name in SETTINGS["replaceable"]:
+            return super().find_spec(name, list_with_layers_last(), target)
         spec = super().find_spec(name, path, target)
         if spec is None or path or name in IN_LAMBDA:
             return spec
@@ -61,9 +66,10 @@ class LambdaPathFinder(PathFinder):
             return spec
         callers = (frame.f_code.co_filename for frame, _ in traceback.walk_stack(sys._getframe(1)))
         importer = next((file for file in callers if not file.startswith("<")), "")
-        if not importer.startswith(CODE):
+        importing_module = find_deployed_module(importer)
+        if importing_module is None:
             return spec
-        if re.match(r"\w*", importer[len(CODE) :])[0] not in SETTINGS["installed"]:
+        if importing_module not in SETTINGS["installed"] + SETTINGS["installedInLayers"]:
             print(json.dumps({"level": "warn", "message": f"{name} {PHRASES['notInCode']} {FIX}"}))
         elif SETTINGS["isOtherVersion"]:
             # A package may require a backport, such as typing_extensions, only on this version of Python.
@@ -71,12 +77,12 @@ class LambdaPathFinder(PathFinder):
         return None if SETTINGS["hidesPackages"] else spec
 
 
-# The installed packages come first, because those of a layer may have been compiled for Lambda.
-sys.path.extend(LAYERS)
-
 if "cachedSdk" in SETTINGS:
     # The cache comes last, unless its boto3 would meet another version of botocore, such as the one for ministack.
     has_only_botocore = PathFinder.find_spec("botocore") is not None and PathFinder.find_spec("boto3") is None
     sys.path.insert(1 if has_only_botocore else len(sys.path), SETTINGS["cachedSdk"])
+
+# Only the function's code precedes its layers: https://docs.aws.amazon.com/lambda/latest/dg/python-package.html
+sys.path[1:1] = LAYERS
 
 sys.meta_path[sys.meta_path.index(PathFinder)] = LambdaPathFinder

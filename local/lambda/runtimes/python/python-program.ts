@@ -6,6 +6,7 @@ import { getOperatingSystem } from '../../../operating-system';
 import { FunctionDefinition } from '../../function-definition';
 import { Program } from '../../function-process';
 import { LambdaHostOptions, RuntimeClientName } from '../../lambda-host-options';
+import { hasUnloadedLayer } from '../../layer-packages';
 
 /** An interpreter and the runtime client to use with it. */
 export interface Python {
@@ -24,6 +25,12 @@ export interface PythonSetup {
     readonly installed: readonly string[];
     /** Whether the interpreter's own copies of them come first. */
     readonly prefersLocal: boolean;
+    /** The folders with the modules of the function's layers. */
+    readonly layers: readonly string[];
+    /** The top-level modules of the packages that are installed in those folders. */
+    readonly installedInLayers: readonly string[];
+    /** The modules in those folders for which the interpreter's own copies come first. */
+    readonly replaceable: readonly string[];
     /** Whether the interpreter has another version than the function's runtime. */
     readonly isOtherVersion: boolean;
     /** The folder of boto3 in the CLI's cache. It may not exist. */
@@ -116,8 +123,8 @@ function script(file: string): string {
 
 export function createPythonProgram(definition: FunctionDefinition, { python, packages }: PythonSetup): Program {
   const { executable, client } = python;
-  const { handler, codeVersion, hasLayers } = definition;
-  const hidesPackages = codeVersion !== undefined && hasLayers !== true;
+  const { handler, codeVersion } = definition;
+  const hidesPackages = codeVersion !== undefined && !hasUnloadedLayer(definition);
   const amazonClient = 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
   const run = client === 'bootstrap' ? script('bootstrap.py') : amazonClient;
   const preloads = [...getOperatingSystem().preloads.python, 'network.py', 'packages.py', 'import_hooks.py'];

@@ -15,8 +15,10 @@ import { createPythonProgram, findPython, PROBE_TIMEOUT_MS, Python, PythonSetup 
 import { FunctionDefinition } from '../../function-definition';
 import { Program } from '../../function-process';
 import { LambdaHostOptions } from '../../lambda-host-options';
+import { listReplaceablePackages } from '../../layer-packages';
+import { listModuleFolders, locateOpt } from '../../layers';
 
-/** A package that an installer has put in the function's code. */
+/** A package that an installer has put in the function's code or in a layer. */
 interface Distribution {
   /** As `pip freeze` prints it, such as `psycopg-binary==3.3.1`. */
   readonly requirement: string;
@@ -73,9 +75,15 @@ export class PythonPrograms {
     const [[unloadable] = []] = modules.filter((builds) => !canLoad(lambda, builds));
     if (unloadable !== undefined) this.report(`Function ${functionName}: ${explainUnloadable(unloadable, lambda)}`);
     if (prefersLocal) this.report(`Function ${functionName}: ${explainFallback(python, lambda, distributions)}`);
+
+    const layers = definition.listLayers === undefined ? [] : listModuleFolders(locateOpt(taskRoot), runtime);
+    const installedInLayers = layers.flatMap(listDistributions).flatMap((distribution) => distribution.modules);
+    const replaceable = layers.length === 0 ? [] : listReplaceablePackages(definition);
+
     const installed = distributions.flatMap((distribution) => distribution.modules);
     const cachedSdk = this.options.sdkCache?.addPython(python.executable, python.platform.minor);
-    return { python, packages: { installed, prefersLocal, isOtherVersion, cachedSdk } };
+    const packages = { installed, prefersLocal, layers, installedInLayers, replaceable, isOtherVersion, cachedSdk };
+    return { python, packages };
   }
 
   private find({ functionName, runtime }: FunctionDefinition, preferred: readonly string[]): Python {
@@ -98,10 +106,10 @@ function listActiveEnvironment(): string[] {
 }
 
 /** @see https://packaging.python.org/en/latest/specifications/recording-installed-packages/ */
-function listDistributions(taskRoot: string): Distribution[] {
-  return readdirSync(taskRoot).flatMap((folder) => {
+function listDistributions(root: string): Distribution[] {
+  return readdirSync(root).flatMap((folder) => {
     const [, name, version] = /^(.+)-([^-]+)\.dist-info$/.exec(folder) ?? [];
-    const record = join(taskRoot, folder, 'RECORD');
+    const record = join(root, folder, 'RECORD');
     if (name === undefined || !existsSync(record)) return [];
     const modules = readFileSync(record, 'utf8').match(/^\w+(?=\/|\.py,|(?:\.[\w-]+)?\.so,)/gm) ?? [];
     return [{ requirement: `${name.replace(/_/g, '-')}==${version}`, modules: [...new Set(modules)] }];

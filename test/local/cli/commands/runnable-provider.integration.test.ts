@@ -81,6 +81,7 @@ test.each<[string, object, number, RegExp]>([
   ['@aws-sdk/client-absent', {}, 2, /npm install --save-dev @aws-sdk\/client-absent/],
   ['aws-sdk', { Runtime: 'nodejs16.x' }, 2, /--install-sdk, or run: npm install --save-dev aws-sdk$/m],
   ['from-a-layer', { Layers: ['layer'] }, 2, /Layers are not loaded/],
+  ['@smithy/absent', {}, 1, /Broken rule "create"/],
   ['aws-sdk', {}, 1, /Broken rule "create"/],
 ])('a function that lacks %s with %j exits with %d, by whether Lambda has it', async (name, more, expected, text) => {
   const Function = aFunction({ ...NODE, Code: { ZipFile: `require('${name}');${RESPOND}` }, ...more });
@@ -88,6 +89,43 @@ test.each<[string, object, number, RegExp]>([
   const { code, stdout, stderr } = await checkThing({ Function, Thing: aResource(arnOf('Function')) });
 
   expect([code, stdout + stderr]).toEqual([expected, expect.stringMatching(text)]);
+});
+
+test.each([
+  ['index.js', 1, /Broken rule "create"/],
+  ['addon.node', 2, /If it is in a layer, it may work only in Lambda/],
+])('a function that lacks a package, and whose loaded layer has %s, exits with %d', async (file, expected, text) => {
+  const layer = dirname(writeFiles({ 'a.txt': '', [`nodejs/node_modules/tools/${file}`]: '' }));
+  const Resources = {
+    Layer: { Type: 'AWS::Lambda::LayerVersion', Properties: { Content: ASSET.Code } },
+    Function: aFunction({ ...NODE, Code: { ZipFile: `require('absent');${RESPOND}` }, Layers: [{ Ref: 'Layer' }] }),
+    Thing: aResource(arnOf('Function')),
+  };
+  const assembly = writeAssembly({ stacks: { App: { template: { Resources } } }, assets: { code: layer } });
+
+  const { code, stdout, stderr } = await runCli(['check', assembly, ...FEW_RULES]);
+
+  expect([code, stdout + stderr]).toEqual([expected, expect.stringMatching(text)]);
+});
+
+test.each([
+  ["require('@aws-sdk/client-absent')", 'npm install --save-dev @aws-sdk/client-absent'],
+  [`throw new Error("No module named 'dateutil'")`, 'pip install boto3'],
+])('a Delete that lacks a package of Lambda has no verdict: %s', async (statement, command) => {
+  const code = `exports.onEvent = async ({ RequestType }) => { if (RequestType === 'Delete') ${statement}; };`;
+
+  const result = await runCli(['check', writeFiles({ 'index.js': code }), ...FEW_RULES]);
+
+  expect([result.code, result.stdout + result.stderr]).toEqual([2, expect.stringContaining(command)]);
+});
+
+test('a handler file finds the cfn-response beside it', async () => {
+  const file = writeFiles({
+    'index.js': "exports.onEvent = async () => require('cfn-response').own();",
+    'cfn-response.js': 'exports.own = () => ({});',
+  });
+
+  expect(await runCli(['check', file, '--style=provider', ...FEW_RULES])).toMatchObject({ code: 0 });
 });
 
 test('a handler that calls AWS without --endpoint has no verdict', async () => {

@@ -14,13 +14,17 @@ export interface Client {
 
 export const TOO_NEW = 'A correct name may be newer than the AWS SDK in Lambda';
 
+/** The words of local/lambda/runtimes/node/sdk/missing.cjs, whose error already has the cause and the fix. */
+const ONLY_MISSING_LOCALLY = 'Lambda provides it';
+
 /** Loads late, because a client takes most of a cold start. `import` would not look where Lambda has it. */
 export function loadService(service: string): ServicePackage {
   const name = `@aws-sdk/client-${service}`;
   try {
     return new ServicePackage(service, createRequire(__filename)(name));
   } catch (cause) {
-    if (toRecord(cause).code !== 'MODULE_NOT_FOUND') throw cause;
+    const { code, message } = toRecord(cause);
+    if (code !== 'MODULE_NOT_FOUND' || String(message).includes(ONLY_MISSING_LOCALLY)) throw cause;
     throw new Error(`There is no package ${name}. ${TOO_NEW}`, { cause });
   }
 }

@@ -163,6 +163,13 @@ const addCall: Add = (stack) =>
     resources: ['*'],
   });
 
+const addLogsCall: Add = (stack) =>
+  new AwsCall(stack, 'Call', {
+    identity: [],
+    onRead: { service: 'CloudWatchLogs', action: 'describeLogGroups' },
+    resources: ['*'],
+  });
+
 const importSns = 'import { SNS } from "@aws-sdk/client-sns"; export const handler = async () => void SNS;';
 const useLambda = (use: string): Add =>
   addHandler('index.js', `const sdk = require('@aws-sdk/client-lambda'); exports.handler = async () => void (${use});`);
@@ -171,6 +178,7 @@ test.each([
   ['an AwsCustomResource', 'secrets-manager', addAwsCustomResource('SecretsManager', 'listSecrets')],
   ['an AwsCustomResource that calls Lambda', 'lambda', addAwsCustomResource('Lambda', 'getPolicy')],
   ['an AwsCall that calls Lambda', 'lambda', addCall],
+  ["an AwsCall's lookup", 'cloudwatch-logs', addLogsCall],
   ['an .mjs handler', 'sns', addHandler('index.mjs', importSns)],
   ['a command that the small Lambda client lacks', 'lambda', useLambda('new sdk.GetPolicyCommand({})')],
   ['a method that it lacks', 'lambda', useLambda("await new sdk.Lambda().getPolicy({ FunctionName: 'other' })")],
@@ -183,6 +191,7 @@ test.each([
 
   expect(code).toBe(1);
   expect(stdout).not.toContain('As in Lambda');
+  expect(stdout).not.toContain('There is no package');
   expect(lastHint).toContain(`\n  npm install --save-dev @aws-sdk/client-${client}\n`);
   expect(again.code).toBe(0);
 });

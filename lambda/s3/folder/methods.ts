@@ -95,8 +95,9 @@ function checkPrefix({ properties, requestType, log }: FolderRequest): void {
   const problem = findPrefixProblem(properties.prefix ?? '');
   if (problem === undefined) return;
 
-  if (requestType === 'Create') throw new Error(problem);
-  log.warn(problem);
+  const message = `${problem} In your app, keep the token and correct only the slash.`;
+  if (requestType === 'Create') throw new Error(message);
+  log.warn(`${message} That moves the files.`);
 }
 
 /**

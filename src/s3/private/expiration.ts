@@ -22,13 +22,14 @@ export function warnOfExpiration(
   const validate = (): string[] => {
     const expiring = listExpiringPrefixes(bucket);
     const start = spell(resolveKeepingReferences(prefix, folder, new Map()));
-    const file = [...files].find((name) => expiring.some((one) => `${start}${name}`.startsWith(one)));
-    if (file === undefined) return [];
+    const keys = [...files].map((name) => `${start}${name}`);
+    const expired = keys.find((key) => expiring.some((one) => key.startsWith(one)));
+    if (expired === undefined) return [];
 
     addWarning(
       folder,
       'filesExpire',
-      `A lifecycle rule of ${bucket.node.path} expires live files, such as ${JSON.stringify(file)}. Deployments do ` +
+      `A lifecycle rule of ${bucket.node.path} expires live files, such as ${JSON.stringify(expired)}. Deployments do ` +
         'not upload unchanged files again, so S3 will delete them. Give the rule a prefix that matches none of the ' +
         `folder's files, or replace its expiration with ${spellName('noncurrentVersionExpiration')}. The folder ` +
         'deletes outdated files itself, unless prune is false.',

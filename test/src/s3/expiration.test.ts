@@ -8,7 +8,7 @@ import { aFolder, anApp, aStack, removeTemporaryFolders } from '../support';
 afterAll(removeTemporaryFolders);
 
 const expiration = Duration.days(30);
-const WARNING = expect.stringContaining('Bucket expires live files, such as "static/app.js"');
+const WARNING = expect.stringMatching(/Bucket expires live files, such as "\S*web\/static\/app.js"/);
 
 const addFolder = (stack: Stack, bucket: s3.IBucket, prefix = 'web/'): BucketFolder =>
   new BucketFolder(stack, 'Pages', {

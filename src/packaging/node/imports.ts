@@ -13,7 +13,15 @@ export const SYNTH_ONLY = ['aws-cdk-lib', 'constructs'];
  *
  * @see https://docs.aws.amazon.com/lambda/latest/dg/lambda-nodejs.html
  */
-const IN_RUNTIME = ['@aws-sdk/*', '@smithy/*'];
+const IN_RUNTIME = ['@aws-sdk/*'];
+
+/**
+ * Lambda has these below `@aws-sdk/node_modules`, where a function's code does not find them. Its `NODE_PATH` may name
+ * that folder, so the failure is not certain.
+ *
+ * @see https://github.com/aws/aws-sdk-js-v3/issues/6169
+ */
+const INSIDE_SDK = ['@smithy/*'];
 
 /** Lists each file's imports, except for the type imports and unused imports that esbuild has removed. */
 export function listImports({ inputs, outputs }: Metafile): Map<string, ImportRecord[]> {
@@ -40,7 +48,7 @@ export function findChainToCdk(metafile: Metafile, entry: string): string[] | un
 /**
  * Finds imports that the author declared external, but that neither Lambda's Node.js runtime nor `extras` have.
  *
- * @returns for each import, whether it is static, in which case the bundle is certain to fail to load
+ * @returns for each import, whether the bundle is certain to fail to load
  */
 export function findMissingModules(
   metafile: Metafile,
@@ -52,8 +60,9 @@ export function findMissingModules(
     for (const { path, kind, external } of imports) {
       if (external !== true || !isAmong(externalModules, path) || isInRuntime(path)) continue;
       const isStatic = kind === 'import-statement';
+      const isCertain = isStatic && !isAmong(INSIDE_SDK, path);
       if (isStatic || !isOptionalImport(resolve(entry, '..', file), path))
-        missing.set(path, isStatic || missing.get(path) === true);
+        missing.set(path, isCertain || missing.get(path) === true);
     }
   }
   return new Map([...missing].filter(([name]) => !isShipped(name, extras)));

@@ -119,3 +119,16 @@ describe("a job's handler", () => {
     expect(() => aTask(aFolder({ [name]: code }))).toThrow('Add that export, or set exportName.');
   });
 });
+
+test('an external @smithy package gets a warning, and loads once it is removed from externalModules', () => {
+  const folder = aFolder({
+    'handler.ts': returning('@smithy/signer'),
+    ...aPackage('@smithy/signer', {}, { 'index.js': 'module.exports = "found";' }),
+  });
+
+  const external = bundle(folder, { externalModules: ['@aws-sdk/*', '@smithy/*'] });
+  const bundled = bundle(folder, { externalModules: ['@aws-sdk/*'] });
+
+  expect(listWarnings(external)).toEqual([expect.stringContaining('"@smithy/signer" is not in the Lambda runtime')]);
+  expect([listWarnings(bundled), invoke(bundled)]).toEqual([[], 'found']);
+});

@@ -1,8 +1,9 @@
 /** Handlers in a uv workspace, set up with the real uv as a user would. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { App } from 'aws-cdk-lib';
+import { LayerVersion } from 'aws-cdk-lib/aws-lambda';
 import { buildWheel, PYTHON, useInstallers } from './support';
 import { ProviderHandler, type PythonHandlerOptions, ResourceProvider } from '../../../src';
 import { aFolder, aStack, removeTemporaryFolders, temporaryFolder } from '../../src/support';
@@ -104,6 +105,83 @@ test('a locked member that requires another member is rejected, because that is 
   runUv(app, 'add', '--package', 'handler', 'common');
 
   expect(() => bundle(join(app, 'handler'))).toThrow('requires "./common", which is source code');
+});
+
+describe('without uv.lock, a member that requires another member', () => {
+  const REJECTED = /requires "common", which is source code.*ln -s/;
+  const BACKENDS = { uv_build: 'uv_build', hatchling: 'hatchling.build', setuptools: 'setuptools.build_meta' };
+
+  /** Returns the handler's folder. */
+  function aMember(code: string, backend: keyof typeof BACKENDS = 'uv_build', name = 'common'): string {
+    const root = aFolder({
+      'pyproject.toml': '[tool.uv.workspace]\nmembers = ["handler", "common"]',
+      'handler/index.py': `${code}\ndef handler(event, context): pass`,
+      'handler/pyproject.toml': `[project]\nname = "for-${backend}"\nversion = "1"\ndependencies = ["${name}"]
+        [tool.uv.sources]\n${name} = { workspace = true }`,
+      'common/pyproject.toml': `[project]\nname = "${name}"\nversion = "1"
+        [build-system]\nrequires = ["${backend}"]\nbuild-backend = "${BACKENDS[backend]}"
+        [tool.uv.build-backend]\nmodule-name = "common"`,
+      [`common/${backend === 'uv_build' ? 'src/' : ''}common/__init__.py`]: '',
+    });
+    return join(root, 'handler');
+  }
+
+  /** Returns the staged asset. */
+  function synthesize(folder: string, layerArn?: string): string {
+    const stack = aStack();
+    const handler = ProviderHandler.fromPython(join(folder, 'index.py'));
+    const layers = layerArn === undefined ? [] : [LayerVersion.fromLayerVersionArn(stack, 'Layer', layerArn)];
+    const { handlerHash } = new ResourceProvider(stack, 'Provider', { handler, layers });
+    return join(App.of(stack)?.synth().directory ?? '', `asset.${handlerHash}`);
+  }
+
+  const load = (cwd: string): string => execFileSync(PYTHON, ['-SBc', 'import index'], { cwd, encoding: 'utf8' });
+
+  test.each<[keyof typeof BACKENDS, string, string]>([
+    ['uv_build', 'shop-library', 'import os, common'],
+    ['hatchling', 'common', 'from common import *'],
+    ['setuptools', 'common', 'def run():\n    import common'],
+  ])('is rejected if %s links to the code of %s', (backend, name, code) => {
+    expect(() => synthesize(aMember(code, backend, name))).toThrow(REJECTED);
+  });
+
+  test('is rejected if the cached link is to a checkout that no longer exists', () => {
+    const earlier = aMember('');
+    synthesize(earlier);
+    rmSync(dirname(earlier), { recursive: true });
+
+    expect(() => synthesize(aMember('import common'))).toThrow(REJECTED);
+  });
+
+  test("loads with the error's symbolic link, with or without a requirements.txt", () => {
+    const handler = aMember('import common');
+    symlinkSync('../common/src/common', join(handler, 'common'));
+    expect(load(synthesize(handler))).toBe('');
+
+    writeFileSync(join(handler, 'requirements.txt'), '');
+    expect(load(synthesize(handler))).toBe('');
+  });
+
+  test('loads if it adds a deployed folder to sys.path', () => {
+    const handler = aMember('import sys\nsys.path.append("vendor")\nimport common');
+    symlinkSync('../common/src', join(handler, 'vendor'));
+
+    expect(load(synthesize(handler))).toBe('');
+  });
+
+  test.each([
+    'import os',
+    'try:\n    import common\nexcept ImportError:\n    pass',
+    'import typing\nif typing.TYPE_CHECKING:\n    import common',
+  ])('loads if it does not need the code: %j', (code) => {
+    expect(load(synthesize(aMember(code)))).toBe('');
+  });
+
+  test('is accepted if a layer may have the code', () => {
+    const layerArn = 'arn:aws:lambda:us-east-1:123456789012:layer:common:1';
+
+    expect(() => synthesize(aMember('import common'), layerArn)).not.toThrow();
+  });
 });
 
 test("without uv.lock, the asset follows the content of a wheel whose path only the workspace's root has", () => {

@@ -1,5 +1,6 @@
 /**
- * Chooses the format of a bundle: CommonJS, or an ES module if the handler uses top-level `await`.
+ * Chooses the format of a bundle: CommonJS, or an ES module if the handler uses top-level `await`, or if
+ * bundle-entry.ts asks for one.
  *
  * Each format gets shims for the features of the other, because a bundle can contain packages written for either.
  */

@@ -2,6 +2,7 @@
 import * as fs from 'fs';
 import * as path from 'path';
 import { toMembers } from '../../contract/values';
+import { findAncestorWith } from '../shared/asset-files';
 
 /** An installed package. */
 export interface Package {
@@ -67,6 +68,13 @@ export function readPackage(name: string, folder: string): Package {
     optional,
     platforms: { os: listStrings('os'), cpu: listStrings('cpu'), libc: listStrings('libc') },
   };
+}
+
+/** Whether it is a `.js` file whose nearest `package.json` has `"type": "module"`. */
+export function isInModuleScope(file: string): boolean {
+  if (!file.endsWith('.js')) return false;
+  const project = findAncestorWith(path.dirname(file), 'package.json');
+  return project !== undefined && readJson(path.join(project, 'package.json')).type === 'module';
 }
 
 /** Reads a file that may have a BOM, comments and trailing commas. One that is missing or invalid has no fields. */

@@ -16,6 +16,7 @@ import {
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
 import { IConstruct } from 'constructs';
+import { whenComplete } from '../../private/when-complete';
 import { sha256 } from '../../wire/hash';
 
 /** The result of a build. */
@@ -24,6 +25,8 @@ export interface BuiltCode {
   readonly hash: string;
   /** Stands for `hash` in the version of a job, if an upgrade of this library would change that. */
   readonly jobHash?: string;
+  /** Set if the code depends on the function's final settings. Its result is staged instead, once the app is complete. */
+  readonly finalize?: () => BuiltCode;
   /** Writes the asset's files to an empty folder. */
   write(folder: string): void;
 }
@@ -49,9 +52,7 @@ export function createBuiltCode(scope: IConstruct, build: (resource: lambda.CfnF
     let built: BuiltCode | undefined;
     const buildOnce = (): BuiltCode => (built ??= build(resource));
     builds.set(scope, buildOnce);
-    const staged = resource.stack.bundlingRequired ? buildOnce() : NOT_BUILT;
-    if (staged.jobHash !== undefined) jobHashes.set(resource, staged.jobHash);
-    return stage(resource.stack, staged);
+    return resource.stack.bundlingRequired ? buildOnce() : NOT_BUILT;
   });
 }
 
@@ -59,7 +60,7 @@ export function createBuiltCode(scope: IConstruct, build: (resource: lambda.CfnF
 class LateCode extends lambda.Code {
   private config?: lambda.CodeConfig;
 
-  constructor(private readonly create: (resource: lambda.CfnFunction) => lambda.Code) {
+  constructor(private readonly create: (resource: lambda.CfnFunction) => BuiltCode) {
     super();
   }
 
@@ -73,7 +74,19 @@ class LateCode extends lambda.Code {
   }
 
   public override bindToResource(resource: lambda.CfnFunction, options?: lambda.ResourceBindOptions): void {
-    const code = this.create(resource);
+    const built = this.create(resource);
+    const { finalize } = built;
+    if (finalize === undefined) return this.attach(resource, built, options);
+
+    whenComplete(resource, () => {
+      // An app can be synthesized more than once.
+      if (this.config === undefined) this.attach(resource, finalize(), options);
+    });
+  }
+
+  private attach(resource: lambda.CfnFunction, built: BuiltCode, options?: lambda.ResourceBindOptions): void {
+    if (built.jobHash !== undefined) jobHashes.set(resource, built.jobHash);
+    const code = stage(resource.stack, built);
     this.config = code.bind(resource.node.scope ?? resource);
     code.bindToResource(resource, options);
   }

@@ -29,7 +29,8 @@ export function invoke(scope: IConstruct): unknown {
     const load = fs.existsSync('index.mjs') ? import('./index.mjs') : Promise.resolve(require('./index.js'));
     load.then(({ handler }) => handler()).catch(({ message }) => message).then((one) => console.log(JSON.stringify(one)))`;
   const options = { cwd: findStaged(scope), env: {}, encoding: 'utf8' } as const;
-  return JSON.parse(execFileSync(process.execPath, ['--no-experimental-detect-module', '-e', script], options));
+  const flags = ['--no-experimental-detect-module', '--no-experimental-require-module'];
+  return JSON.parse(execFileSync(process.execPath, [...flags, '-e', script], options));
 }
 
 export function listWarnings({ node }: IConstruct): string[] {

@@ -2,7 +2,6 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { Runtime } from 'aws-cdk-lib/aws-lambda';
 import { Tool } from './tools';
 import { nodeExecutable } from '../../runtimes/node-versions/node-versions';
 import { aFolder, ROOT } from '../../src/support';
@@ -25,8 +24,8 @@ export function install(handler: string): { readonly node?: string; readonly pyt
   if (isKnex(handler)) return { node: process.execPath };
   if (handler !== 'Django') {
     run(process.execPath, join(ROOT, 'scripts/install.mjs'), MORE_PACKAGES);
-    // Kysely and MikroORM do not support Node.js 20.
-    return { node: nodeExecutable(22) };
+    // That of the default runtime. Kysely and MikroORM do not support Node.js 20.
+    return { node: nodeExecutable(24) };
   }
   const python = join(MORE_PACKAGES, '.venv/bin/python');
   if (!existsSync(python)) run('python3', '-m', 'venv', join(MORE_PACKAGES, '.venv'));
@@ -55,7 +54,7 @@ export function createNodeProject(handler: string, files: Record<string, string>
 }
 
 export function createProject(tool: Tool, statements: readonly string[], options: HandlerJobOptions = {}): Project {
-  const { handler, type, edit: [from, to] = ['', ''] } = tool;
+  const { handler, type, nodeModules, edit: [from, to] = ['', ''] } = tool;
   const migrations = { '.gitkeep': '', ...tool.render(statements) };
   if (handler === 'Django') return createDjangoProject(migrations, options);
   const folder = createNodeProject(handler, {
@@ -64,9 +63,8 @@ export function createProject(tool: Tool, statements: readonly string[], options
     ...tool.configuration,
     ...moveTo('lib/migrations', migrations),
   });
-  const code = ProviderHandler.fromEntry(join(folder, 'lib/migrate.ts'), { files: ['migrations'] });
-  // This runtime does not detect ES modules.
-  return { folder, job: Job.fromHandler(code, { ...options, runtime: Runtime.NODEJS_22_X }) };
+  const code = ProviderHandler.fromEntry(join(folder, 'lib/migrate.ts'), { files: ['migrations'], nodeModules });
+  return { folder, job: Job.fromHandler(code, options) };
 }
 
 function createDjangoProject(migrations: Record<string, string>, options: HandlerJobOptions): Project {

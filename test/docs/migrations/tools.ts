@@ -10,6 +10,7 @@ export interface Tool {
   readonly type?: 'module';
   /** A change that the manual proposes for the handler. */
   readonly edit?: readonly [from: string, to: string];
+  readonly nodeModules?: string[];
   /** The files that the CLI needs. */
   readonly configuration: Files;
   /** The arguments for Node.js or Python that apply the migrations without the handler. */
@@ -126,6 +127,16 @@ export const TOOLS: readonly Tool[] = [
       'ts',
       (sql) =>
         `import { MigrationBuilder } from 'node-pg-migrate';\nexport async function up(pgm: MigrationBuilder) { pgm.sql(${sql}); }`,
+    ),
+  },
+  {
+    ...NODE_PG_MIGRATE,
+    title: 'node-pg-migrate, imported by a migration',
+    nodeModules: ['node-pg-migrate'],
+    render: oneFileEach(
+      'ts',
+      (sql) =>
+        `import { PgLiteral } from 'node-pg-migrate';\nexport const up = (pgm) => { pgm.sql(new PgLiteral(${sql}).value); };`,
     ),
   },
   {

@@ -24,6 +24,8 @@ module.exports = class WorkerRuntime extends Runtime {
     // Shared modules run outside the sandbox. They must see a test's environment variables, and recognize its dates.
     Object.defineProperty(process, 'env', { configurable: true, get: () => sandbox.process.env });
     sandbox.Date = Date;
+    // The CDK's graceful-fs caches the working directory, and only notices a call of the `chdir` that it has replaced.
+    sandbox.process.chdir = (folder) => process.chdir(folder);
   }
 
   requireModule(from, name, ...rest) {

@@ -23,6 +23,9 @@ const FINDER = /^__editable___\w+_finder\.py$/;
 /** Matches a block whose imports may fail, or never run. */
 const OPTIONAL_BLOCK = /^([ \t]*)(?:try|if [\w.]*TYPE_CHECKING):.*\n(?:\1[ \t].*\n|\n)*/gm;
 
+/** Without one of these, Python finds a module only in the root of the asset. */
+const EXTENDS_SEARCH_PATH = /sys\.path|from sys import|addsitedir|PYTHONPATH/;
+
 /** @param file the one that declares the dependencies */
 export function validateEditables(
   resource: lambda.CfnFunction,
@@ -30,14 +33,22 @@ export function validateEditables(
   own: FileList,
   packages: FileList,
 ): string[] {
-  const missing = [...packages]
-    .flatMap(([name, location]) => listLinkedModules(name, location))
-    .find((module) => !isDeployed(module, own, packages) && isImported(module, own));
-  if (missing === undefined) return [];
+  const linked = [...packages].flatMap(([name, location]) => listLinkedModules(name, location));
+  if (linked.length === 0) return [];
 
   // A layer or a file system may have the code.
-  const { Layers: layers = [], FileSystemConfigs: fileSystems = [] } = resolveResource(resource).Properties ?? {};
-  return [layers, fileSystems].flat().length > 0 ? [] : [describeSourceCode(file, missing)];
+  const { Layers = [], FileSystemConfigs = [], Environment = {} } = resolveResource(resource).Properties ?? {};
+  if ([Layers, FileSystemConfigs].flat().length > 0) return [];
+
+  const files = [...own].filter(([name]) => name.endsWith('.py'));
+  const sources = new Map(files.map(([name, location]) => [name, readText(location)]));
+  const mayExtendPath = [...sources.values(), JSON.stringify(Environment)].some((one) => EXTENDS_SEARCH_PATH.test(one));
+  const inRoot = [...own.keys(), ...packages.keys()].flatMap((name) => name.split('/', 1));
+  const inFolders = mayExtendPath ? [...own.keys()].flatMap((name) => name.split('/')) : [];
+  const isDeployed = (module: string): boolean => [...inRoot, ...inFolders].some((name) => isModule(name, module));
+
+  const missing = linked.find((module) => !isDeployed(module) && isImported(module, sources));
+  return missing === undefined ? [] : [describeSourceCode(file, missing)];
 }
 
 /** Lists the top-level modules that an installed file links to, if it is a link. */
@@ -66,16 +77,13 @@ function listModules(folder: string): string[] {
     .map((name) => path.basename(name, '.py'));
 }
 
-/** Among the author's files, it may be in any folder, because the handler can extend `sys.path`. */
-function isDeployed(module: string, own: FileList, packages: FileList): boolean {
-  const isModule = (part = ''): boolean => part === module || part === `${module}.py`;
-  const isOwn = [...own.keys()].some((name) => name.split('/').some(isModule));
-  return isOwn || [...packages.keys()].some((name) => isModule(name.split('/')[0]));
+function isModule(name: string, module: string): boolean {
+  return name === module || name === `${module}.py`;
 }
 
-/** A handler may depend on a member only for that member's own dependencies. */
-function isImported(module: string, own: FileList): boolean {
+/** A handler may depend on a member only for that member's own dependencies, so the member's files do not count. */
+function isImported(module: string, sources: ReadonlyMap<string, string>): boolean {
   const statement = new RegExp(`^[ \\t]*(?:from +|import +(?:[\\w., ]+, *)?)${module}\\b`, 'm');
-  const sources = [...own].filter(([name]) => name.endsWith('.py'));
-  return sources.some(([, file]) => statement.test(`${readText(file)}\n`.replace(OPTIONAL_BLOCK, '')));
+  const outside = [...sources].filter(([name]) => !name.split('/').includes(module));
+  return outside.some(([, source]) => statement.test(`${source}\n`.replace(OPTIONAL_BLOCK, '')));
 }

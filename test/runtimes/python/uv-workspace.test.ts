@@ -162,6 +162,15 @@ describe('without uv.lock, a member that requires another member', () => {
     expect(load(synthesize(handler))).toBe('');
   });
 
+  test('is rejected if the code is deployed in a folder that Python does not search, until it is linked', () => {
+    const handler = aMember('import common');
+    symlinkSync('../common/src', join(handler, 'packages'));
+    expect(() => synthesize(handler)).toThrow(REJECTED);
+
+    symlinkSync('packages/common', join(handler, 'common'));
+    expect(load(synthesize(handler))).toBe('');
+  });
+
   test('loads if it adds a deployed folder to sys.path', () => {
     const handler = aMember('import sys\nsys.path.append("vendor")\nimport common');
     symlinkSync('../common/src', join(handler, 'vendor'));

@@ -20,12 +20,24 @@ const UNLOADABLE = [
   /Unexpected (?:token '[^']+'(?!,)|reserved word)|Invalid or unexpected token|Missing initializer in const/,
 ];
 
+/** Node.js detects only some exports of a CommonJS package, and has two messages for the others. */
+const MISSING_EXPORT_OF_PACKAGE = /requested module '[@\w][^':]*' (?:does not provide an export|is a CommonJS module)/;
+
 const FIXES: readonly (readonly [errors: readonly RegExp[], fix: string])[] = [
   [
     [MISSING_FILE, MISSING_DRIZZLE_FOLDER, MISSING_MODULE, MISSING_DRIVER],
     'fromEntry deploys only what it can bundle. List a missing package, or one that reads its own files, in ' +
       'nodeModules. List your own file in files, unless it holds secrets, and build its path from __dirname, which is ' +
       "the entry's folder in every module.",
+  ],
+  [
+    [/require\(\) of ES Module/],
+    'Lambda cannot require an ES module. Load it with import(). If a package requires it, remove both from ' +
+      'nodeModules to bundle them.',
+  ],
+  [
+    [MISSING_EXPORT_OF_PACKAGE],
+    'If the package is CommonJS, take the name from its default import. If the name is a type, use import type.',
   ],
   [
     UNLOADABLE,

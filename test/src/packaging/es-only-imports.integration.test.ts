@@ -6,8 +6,9 @@ import { Template } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { aPackage, bundle, findStaged, invoke, returning } from './support';
+import { appendPackagingFix } from '../../../lambda/shared/packaging-fixes';
 import { DeployTask, EntryHandlerOptions, HandlerJobOptions, Job, ProviderHandler } from '../../../src';
-import { aFolder, aStack, removeTemporaryFolders } from '../support';
+import { aFolder, aStack, captureMessage, removeTemporaryFolders } from '../support';
 
 afterAll(removeTemporaryFolders);
 
@@ -183,5 +184,38 @@ describe('a job that may work as CommonJS keeps that format', () => {
     addAspect(job, (fn) => fn.addEnvironment('NODE_OPTIONS', createValue(fn)));
 
     expect(synthesize(job)).toBe('index.js');
+  });
+});
+
+describe('the first invocation names a fix that works', () => {
+  function run(files: Files, nodeModules: string[]): unknown {
+    const job = aJob(aProject(files), { nodeModules });
+    synthesize(job);
+    return invoke(job);
+  }
+
+  test('if a CommonJS package requires an ES module', () => {
+    const wrapper = aPackage(
+      'wrapper',
+      { dependencies: { word: '*' } },
+      { 'index.js': "module.exports = require('word').default;" },
+    );
+    const files = { ...wrapper, 'handler.ts': returning('wrapper') };
+
+    expect(appendPackagingFix(captureMessage(() => run(files, ['wrapper'])))).toContain('remove both from nodeModules');
+    expect(run(files, [])).toBe('found');
+  });
+
+  test('if a job that has become an ES module imports a name that Node.js cannot detect', () => {
+    const runWith = (statements: string): unknown => {
+      const driver = aPackage('driver', {}, { 'index.js': "Object.assign(exports, { name: 'pg' });" });
+      const handler = `import word from 'word'; ${statements} export const handler = async () => [word, name];`;
+      return run({ ...driver, 'handler.ts': handler }, ['word', 'driver']);
+    };
+
+    const reason = appendPackagingFix(String(runWith("import { name } from 'driver';")));
+
+    expect(reason).toContain('take the name from its default import');
+    expect(runWith("import driver from 'driver'; const { name } = driver;")).toEqual(['found', 'pg']);
   });
 });

@@ -20,7 +20,7 @@ export function parseHandover(line: LogLine): Handover | undefined {
 }
 
 /** How services report a name that is taken, and how the manual's handlers report another resource's ownership mark. */
-const TAKEN = /already exists|exists already|belongs to/i;
+const TAKEN = /already exists|exists already|belongs? to|has another owner/i;
 
 /** A renamed construct is created while its old resource still has the thing. */
 export function mayBeFailedRename({ status, events }: StackResult): boolean {

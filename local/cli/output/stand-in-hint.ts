@@ -12,12 +12,16 @@ export interface StandInHintOptions {
   readonly settings?: ChosenStandInSettings;
 }
 
+/** Such code fails in Lambda, too, and a stand-in would hide that. */
+const CANNOT_LOAD = /require\(\) of ES Module|UserCodeSyntaxError|HandlerNotFound|Cannot use import statement/;
+
 export function findStandInHint(result: StackResult, { state, settings = {} }: StandInHintOptions): string | undefined {
   const { standIns = [], strict } = settings;
   if (strict === true || mayBeFailedRename(result)) return undefined;
 
   const first = result.events.find(({ status }) => status === 'CREATE_FAILED' || status === 'UPDATE_FAILED');
   if (first === undefined || !isFailedCreate(first) || hasKnownCause(first)) return undefined;
+  if (CANNOT_LOAD.test(first.reason ?? '')) return undefined;
 
   const { logicalId } = first;
   const hint = `If ${logicalId} cannot work locally, deploy with ${formatOptions([...standIns, logicalId])}.`;

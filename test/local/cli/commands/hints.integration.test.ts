@@ -171,3 +171,13 @@ test('the forced rollback of a rename succeeds if its Delete fails only to keep 
     await aws.close();
   }
 }, 60_000);
+
+test.each([
+  ['The service is not emulated.', true],
+  ["Runtime.UserCodeSyntaxError: SyntaxError: Unexpected token 'export'", false],
+  ['require() of ES Module /var/task/word.mjs not supported.', false],
+])('a stand-in is not offered for code that cannot load in Lambda either: %s', async (Reason, isOffered) => {
+  const { stdout } = await runCli(['deploy', anApp({ Do: 'fail', Reason })]);
+
+  expect(stdout.includes('--stand-in Thing')).toBe(isOffered);
+});

@@ -17,7 +17,7 @@ const EDITS = [
 ] as const;
 
 export interface PropCase<Props> {
-  build(version: Version, stack: Stack): Partial<Props>;
+  readonly build: (version: Version, stack: Stack) => Partial<Props>;
   /** The intended differences: what only the edited stack has (`+`), or only the fresh one (`-`). */
   readonly differs?: { readonly because: string } & Partial<Record<(typeof EDITS)[number][0], readonly string[]>>;
 }

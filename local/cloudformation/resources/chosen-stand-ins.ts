@@ -8,6 +8,7 @@
  * | the same, in a rollback       | stand-in                      | stand-in                    |
  * | Delete of a stand-in          | nothing is sent               | nothing is sent             |
  * | Delete after a failed Create  | nothing is sent, with a note  | is sent                     |
+ * | `onDestroy` of a stand-in     | nothing is sent, with a note  | the same                    |
  * | any other                     | is sent                       | is sent                     |
  */
 import { HELPER_STAND_IN } from './cdk-helpers';
@@ -49,6 +50,16 @@ export function isCustomStandIn(thing: Thing): boolean {
   return isChosenStandIn(thing) || hasPrefix(HELPER_STAND_IN) || hasPrefix(JOB_STAND_IN);
 }
 
+/** A task's `onDestroy` is a second resource, such as `SeedOnDestroy5E6F7A8B`, which depends on `Seed1A2B3C4D`. */
+function isOnDestroyOfStandIn({ type, logicalId, dependsOn, stack }: ResourceDeletion): boolean {
+  if (type !== DEPLOY_TASK_TYPE) return false;
+
+  const omitHash = (id: string): string => id.replace(/[0-9A-F]{8}$/, '');
+  const taskId = [...(dependsOn ?? [])].find((id) => `${omitHash(id)}OnDestroy` === omitHash(logicalId));
+  const task = taskId === undefined ? undefined : stack.resources?.get(taskId);
+  return task !== undefined && isChosenStandIn(task);
+}
+
 export class ChosenStandInProvider implements ResourceProvider {
   public readonly updatesBackFromReplacement: boolean;
 
@@ -75,6 +86,8 @@ export class ChosenStandInProvider implements ResourceProvider {
   async delete(request: ResourceDeletion): Promise<Outcome> {
     const deleted: Success = { ok: true, physicalId: request.physicalId, attributes: {}, noEcho: false };
     if (isChosenStandIn(request)) return deleted;
+    if (isOnDestroyOfStandIn(request))
+      return { ...deleted, note: 'onDestroy does not run, because its task is a stand-in.' };
 
     // A handler that cannot create locally often cannot delete either, which would block the next deployment.
     const isSkipped = request.createFailed === true && this.isNamed(request) && this.settings.strict !== true;

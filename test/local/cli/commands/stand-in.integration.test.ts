@@ -218,13 +218,14 @@ describe('an ID', () => {
   });
 });
 
-test('a DeployTask and an AwsCall in a nested stack can be stand-ins, with their outputs', async () => {
+test('a DeployTask and an AwsCall in a nested stack can be stand-ins, with their outputs and onDestroy', async () => {
   const app = anApp({ outdir: temporaryFolder() });
   const stack = new Stack(app, 'Demo');
   const nested = new NestedStack(stack, 'Data');
   const code = lambda.Code.fromInline("exports.handler = async () => { throw new Error('no database'); };");
   const fn = new lambda.Function(nested, 'Fn', { code, handler: 'index.handler', runtime: lambda.Runtime.NODEJS_22_X });
-  const task = new DeployTask(nested, 'Task', { job: Job.lambdaFunction(fn), outputs: { rows: OutputType.NUMBER } });
+  const job = Job.lambdaFunction(fn);
+  const task = new DeployTask(nested, 'Task', { job, onDestroy: job, outputs: { rows: OutputType.NUMBER } });
   const call = new AwsCall(nested, 'Call', {
     onCreate: { service: 'DynamoDB', action: 'deleteTable', parameters: { TableName: 'old' } },
     outputs: { 'TableDescription.KeySchema.*.AttributeName': OutputType.STRING_LIST },
@@ -241,5 +242,8 @@ test('a DeployTask and an AwsCall in a nested stack can be stand-ins, with their
   const { stdout } = await run('deploy', directory, ...hinted);
 
   expect(stdout).toMatch(/Demo.Rows = 1\nDemo.Keys = Call.*AttributeName\n/);
-  expect(await run('destroy', directory)).toMatchObject({ code: 0 });
+  expect(await run('destroy', directory)).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('onDestroy does not run'),
+  });
 });

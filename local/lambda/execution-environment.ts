@@ -7,6 +7,7 @@ import { FunctionDefinition, LATEST, parseFunctionArn } from './function-definit
 import { FunctionProcess, ProcessEnd, ProcessExit } from './function-process';
 import { Inspector } from './inspect/inspector';
 import { LogLine, newLogStreamName } from './invocation';
+import { localizeNodePath } from './layers';
 import { Processes, removeFolder } from './processes';
 import { RuntimeResponse, RuntimeApi, RuntimeInvocation } from './runtime-api';
 import { getOperatingSystem } from '../operating-system';
@@ -194,10 +195,12 @@ function buildEnvironment(
 ): Record<string, string> {
   const { logStreamName, runtimeApi, temporaryFolder, taskRoot } = own;
   const { region } = parseFunctionArn(definition.functionArn);
+  const nodePath = definition.environment.NODE_PATH;
   return {
     PATH: process.env.PATH ?? '/usr/local/bin:/usr/bin:/bin', // A function may run local tools.
     ...getOperatingSystem().createEnvironment(temporaryFolder),
     ...definition.environment,
+    ...(nodePath !== undefined && { NODE_PATH: localizeNodePath(nodePath, taskRoot) }),
     AWS_REGION: region,
     AWS_DEFAULT_REGION: region,
     AWS_ACCESS_KEY_ID: 'test',

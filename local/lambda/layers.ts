@@ -5,7 +5,7 @@
  * @see https://docs.aws.amazon.com/lambda/latest/dg/packaging-layers.html
  */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 
 export interface Layer {
   readonly arn: string;
@@ -30,4 +30,19 @@ export function listModuleFolders(root: string, runtime: string): readonly strin
       ? [`python/lib/${runtime}/site-packages`, 'python']
       : [`nodejs/node${nodeMajor}/node_modules`, 'nodejs/node_modules'];
   return folders.map((folder) => join(root, folder)).filter((folder) => existsSync(folder));
+}
+
+/** Points the folders of Lambda in a function's own `NODE_PATH` at their local copies. packages.py does that for Python. */
+export function localizeNodePath(searchPath: string, taskRoot: string): string {
+  const localize = (folder: string): string => {
+    const copy = folder.replace(/^\/(?:opt|var\/task)(?=\/|$)/, (root) =>
+      root === '/opt' ? locateOpt(taskRoot) : taskRoot,
+    );
+    return existsSync(copy) ? copy : folder;
+  };
+  // The colon of a drive letter separates nothing.
+  return searchPath
+    .split(/(?<!(?:^|;)[A-Za-z]):/)
+    .map(localize)
+    .join(delimiter);
 }

@@ -17,6 +17,8 @@ async function deploy(
   ...options: readonly string[]
 ): Promise<string> {
   const ZipFile = [
+    'import sys',
+    'sys.path.append("/opt/vendor")',
     `import cfnresponse, ${module}`,
     'def handler(event, context):',
     `    cfnresponse.send(event, context, "SUCCESS", {"Word": getattr(${module}, "WORD", "installed")})`,
@@ -120,4 +122,17 @@ test('the hint names a layer that is not an asset', async () => {
   const arn = 'arn:aws:lambda:us-east-1:111122223333:layer:tools:7';
 
   expect(await deploy('greeting', {}, arn)).toContain(`is an asset of the app, so the function lacks ${arn}.`);
+});
+
+test.each(['greeting', 'requests'])(
+  '%s comes from a folder below /opt that the function adds to sys.path',
+  async (name) => {
+    expect(await deploy(name, { [`vendor/${name}/__init__.py`]: 'WORD = "layer"' })).toContain('Word = layer');
+  },
+);
+
+test('PYTHONPATH=/opt finds a module in the root of a layer', async () => {
+  const output = await deploy('greeting', { 'greeting.py': 'WORD = "layer"' }, undefined, '--env', 'PYTHONPATH=/opt');
+
+  expect(output).toContain('Word = layer');
 });

@@ -30,6 +30,18 @@ def list_with_layers_last() -> "list[str]":
     return [folder for folder in sys.path if folder not in LAYERS] + LAYERS
 
 
+def list_added_folders() -> "list[str]":
+    """Lists the local copies of the folders of Lambda that the function has put into `sys.path` or `PYTHONPATH`."""
+    copies = {"/var/task/": CODE, "/opt/": os.environ.get("CUSTOM_RESOURCE_KIT_OPT")}
+    entries = [f"{entry}/" for entry in sys.path]
+    return [
+        os.path.join(copy, entry[len(root) :])
+        for entry in entries
+        for root, copy in copies.items()
+        if copy is not None and entry.startswith(root)
+    ]
+
+
 def find_deployed_module(file: str) -> "str | None":
     """Returns the top-level module that a file belongs to, if it is in the function's code or in a layer."""
     for root in [CODE, *(folder + os.sep for folder in LAYERS)]:
@@ -56,6 +68,8 @@ class LambdaPathFinder(PathFinder):
         if not path and name in SETTINGS["replaceable"]:
             return super().find_spec(name, list_with_layers_last(), target)
         spec = super().find_spec(name, path, target)
+        if spec is None and not path:
+            return super().find_spec(name, list_added_folders(), target)
         if spec is None or path or name in IN_LAMBDA:
             return spec
         if super().find_spec(name, LAYERS, target) is not None:
@@ -64,6 +78,9 @@ class LambdaPathFinder(PathFinder):
         origin = spec.origin or next(iter(spec.submodule_search_locations or []), "")
         if f"-packages{os.sep}" not in origin or origin.startswith(CODE):
             return spec
+        added = super().find_spec(name, list_added_folders(), target)
+        if added is not None and added.origin is not None:
+            return added
         callers = (frame.f_code.co_filename for frame, _ in traceback.walk_stack(sys._getframe(1)))
         importer = next((file for file in callers if not file.startswith("<")), "")
         importing_module = find_deployed_module(importer)

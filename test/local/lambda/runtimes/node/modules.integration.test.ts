@@ -38,3 +38,15 @@ test.each([
 
   expect(await invoke(aFunction(code, { codeVersion }, files))).toBe(expected);
 });
+
+test("the function's own NODE_PATH finds folders below /opt and /var/task", async () => {
+  const code = "exports.handler = async () => [require('first'), require('second')];";
+  const folder = aFunction('', {}, { 'tools/first.js': "module.exports = 'layer';" }).codePath;
+  const environment = { NODE_PATH: '/opt/tools:/var/task/vendor' };
+  const settings = { codeVersion: 'search path', environment, listLayers: () => [{ arn: 'own', folder }] };
+
+  expect(await invoke(aFunction(code, settings, { 'vendor/second.js': "module.exports = 'code';" }))).toEqual([
+    'layer',
+    'code',
+  ]);
+});

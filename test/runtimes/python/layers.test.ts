@@ -74,6 +74,7 @@ test("a layer's package precedes an installed one", async () => {
 test.each([
   ["the function's code", 'requests', { 'python/greeting.py': '' }],
   ["a layer's module", 'greeting', { 'python/greeting.py': 'import requests' }],
+  ['a module in an added folder', 'greeting', { 'vendor/greeting.py': 'import requests' }],
   ['a function with a native layer', 'requests', { 'python/compiled.abi3.so': '' }],
 ])('%s cannot import a package that is only installed', async (_, module, files) => {
   expect(await deploy(module, files)).toContain("No module named 'requests'");

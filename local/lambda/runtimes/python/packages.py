@@ -44,7 +44,7 @@ def list_added_folders() -> "list[str]":
 
 def find_deployed_module(file: str) -> "str | None":
     """Returns the top-level module that a file belongs to, if it is in the function's code or in a layer."""
-    for root in [CODE, *(folder + os.sep for folder in LAYERS)]:
+    for root in [CODE, *(folder + os.sep for folder in LAYERS), *list_added_folders()]:
         if file.startswith(root):
             return re.match(r"\w*", file[len(root) :])[0]
     return None

@@ -48,8 +48,12 @@ const UPDATES_MISSING_THING: Lifecycle = {
   migratesAt: 1,
 };
 
-/** Lifecycles for the rules that only about one in 500 random ones reaches. */
+/** Lifecycles for the rules that at most one in 500 random ones reaches. */
 const RARE: Readonly<Record<string, Lifecycle>> = {
+  'added-update': {
+    first: { ...SECRET, family: 'item' },
+    steps: [{ edit: { setting: 'large' } }, { edit: { calls: 'upsert', idOn: 'both' } }],
+  },
   'id-has-old-thing': {
     first: { ...SECRET, id: 'returned name' },
     steps: [{ edit: { names: ['green'] } }],

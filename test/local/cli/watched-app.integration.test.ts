@@ -20,7 +20,8 @@ async function countSyntheses(script: string): Promise<readonly number[]> {
   jest.spyOn(process, 'cwd').mockReturnValue(project);
   jest.spyOn(POSIX, 'spawnNpx').mockImplementation(() => {
     runs += 1;
-    const setup = `N=${runs}; write() { touch -t ${2000 + runs}01010000 "$1"; }`;
+    const touch = `fs.writeFileSync(process.argv[1], ""); fs.utimesSync(process.argv[1], ${runs}, ${runs})`;
+    const setup = `N=${runs}; write() { node -e '${touch}' "$1"; }`;
     return spawn('sh', ['-c', `${setup}; ${script}; exit 0`], { cwd: project });
   });
 

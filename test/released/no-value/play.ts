@@ -25,16 +25,17 @@ const STATE = path.join(DEPLOYED, 'state.json');
 const THINGS = path.join(DEPLOYED, 'things.json');
 const TEMPLATE = path.join(DEPLOYED, 'assembly', 'Released.template.json');
 
-/** Only a job counts `"false"` and `false` as a change. For a thing or a call, the spelling must differ, too. */
-const CORRECTIONS = ['call [1,"007"]', 'create [1,"007"]', 'job [false]', 'update [false]'];
+/** A job and a payload count `"false"` and `false` as a change. To replace a thing, the spelling must differ, too. */
+const CORRECTIONS = ['call [1,"007"]', 'call [false]', 'create [1,"007"]', 'job [false]', 'update [false]'];
 const CORRECTED = [...CORRECTIONS, 'delete ["1",7]'];
+/** The rollback runs the code of 0.7.0, which sends no call for a mere change of type. */
 const UNDONE = [...CORRECTIONS, 'call ["1",7]', 'delete [1,"007"]', 'update ["false"]'];
 
 const KEEP: Step = { rule: 'with the deployed types, the upgrade sends nothing', keepsTypes: true, wanted: [] };
 
 const LIFECYCLES: readonly (readonly Step[])[] = [
   [
-    { rule: 'a failed upgrade restores the old values', forceRollback: true, wanted: UNDONE },
+    { rule: 'a failed upgrade restores all but the type in a payload', forceRollback: true, wanted: UNDONE },
     { rule: 'the upgrade corrects only the wrong values', wanted: CORRECTED },
   ],
   [{ ...KEEP, rule: 'with the deployed types, a failed upgrade sends nothing', forceRollback: true }, KEEP],

@@ -51,8 +51,8 @@ export function isCustomStandIn(thing: Thing): boolean {
 }
 
 /** A task's `onDestroy` is a second resource, such as `SeedOnDestroy5E6F7A8B`, which depends on `Seed1A2B3C4D`. */
-function isOnDestroyOfStandIn({ type, logicalId, dependsOn, stack }: ResourceDeletion): boolean {
-  if (type !== DEPLOY_TASK_TYPE) return false;
+function isOnDestroyOfStandIn({ type, logicalId, properties, dependsOn, stack }: ResourceDeletion): boolean {
+  if (type !== DEPLOY_TASK_TYPE || properties.runs !== 'destroy') return false;
 
   const omitHash = (id: string): string => id.replace(/[0-9A-F]{8}$/, '');
   const taskId = [...(dependsOn ?? [])].find((id) => `${omitHash(id)}OnDestroy` === omitHash(logicalId));

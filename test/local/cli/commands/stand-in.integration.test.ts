@@ -154,6 +154,14 @@ describe('a later command', () => {
     expect(await run(...words)).toMatchObject({ code: 0, sent: [] });
   });
 
+  test('that renames a stand-in needs its new ID, and sends nothing up to destroy', async () => {
+    const renamed = aStack({ B: aThing() });
+
+    expect(await run('deploy', renamed, ...FOR_A)).toMatchObject({ code: 2, sent: [] });
+    expect(await run('deploy', renamed, '--stand-in', 'B')).toMatchObject({ code: 0, sent: [] });
+    expect(await run('destroy', renamed)).toMatchObject({ code: 0, sent: [] });
+  });
+
   test('that changes a stand-in without the option sends a Create', async () => {
     const result = await run('deploy', changed);
 

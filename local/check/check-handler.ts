@@ -1,13 +1,13 @@
 /** `checkHandler` checks a handler in the current process against the rules in rule-book.ts. */
 import { getErrorMessage, isRecord } from '../json';
+import { CheckResult } from './model/result';
+import { RuleName } from './model/rule-book';
+import { Example } from './model/subject';
 import { AFTER_REJECTION } from './play/clean-up';
 import { formatResult } from './report/report';
-import { CheckResult } from './report/result';
-import { RuleName } from './rules/rule-book';
 import { findRequireProblem, findSkipProblem, runCheck } from './run-check';
 import { describeAwsRisk } from './subjects/aws-credentials';
 import { InProcessSubject } from './subjects/in-process-subject';
-import { Example } from './subjects/subject';
 import { describeType } from '../../lambda/shared/values';
 import { LambdaFunction } from '../in-process/call-handler';
 import { checkOptions, LocalResourceOptions } from '../in-process/options';

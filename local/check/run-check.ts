@@ -1,18 +1,18 @@
 /** Checks every rule against one handler. `checkHandler` and the CLI's `check` differ only in their `Subject`. */
 import { getErrorMessage } from '../json';
+import { isStop } from './failures/obstacles';
+import { CheckResult } from './model/result';
+import { Inconclusive, isRuleName, RULE_NAMES, RuleName, Runs } from './model/rule-book';
 import { EarlierValues } from './observe/earlier-values';
-import { getUnusedId } from './observe/existing';
 import { GeneratedOutputs } from './observe/generated-outputs';
 import { attempt, recordEnding } from './play/attempt';
 import { CheckContext } from './play/context';
-import { isStop } from './play/obstacles';
+import { getUnusedId } from './play/existing';
 import { Survey, takeSurvey, thingsStay } from './play/survey';
 import { Findings } from './report/findings';
-import { CheckResult } from './report/result';
 import { checkFailedUpdate, checkMissingThing, checkRollback, checkUpdate } from './rules/changes';
 import { checkLateDelete, checkOwnership } from './rules/owners';
 import * as repeats from './rules/repeats';
-import { Inconclusive, isRuleName, RULE_NAMES, RuleName, Runs } from './rules/rule-book';
 
 export interface Check
   extends Pick<CheckContext, 'subject' | 'observe' | 'ownIds' | 'command' | 'announce' | 'signal'>,

@@ -4,11 +4,11 @@
  * A *setting* is a thing that exists before the check, whose author has opted out of `delete`. A Delete may leave it
  * changed on purpose, so that is only a warning.
  */
-import { copyAsJson, listDifferences, Snapshot } from './compare';
-import { listPossibleIds } from './example-values';
 import { stripIdSuffix } from '../../../src/wire';
+import { Example, isThing, Observe, Thing } from '../model/subject';
 import { Findings } from '../report/findings';
-import { Example, isThing, Observe, Thing } from '../subjects/subject';
+import { copyAsJson, listDifferences, Snapshot } from '../values/compare';
+import { listPossibleIds } from '../values/example-values';
 
 const FIX = 'To restore it, save its earlier value before the first change, as docs/recipes/restored-setting.md shows.';
 

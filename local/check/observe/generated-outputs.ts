@@ -3,8 +3,8 @@
  *
  * They differ between two Creates, so compare.ts accepts any value for them. But the stack passes each new value on.
  */
-import { isIgnored, isRecentTime, normalize, Snapshot } from './compare';
-import { Example, Thing } from '../subjects/subject';
+import { Example, Thing } from '../model/subject';
+import { isIgnored, isRecentTime, normalize, Snapshot } from '../values/compare';
 
 const FIX =
   'The resources that use it would receive that value. Return the current one. If the service shows it only once, ' +

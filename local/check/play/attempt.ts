@@ -14,9 +14,9 @@
  */
 import { CheckContext } from './context';
 import { playControl } from './control';
-import { Blocked, isStop } from './obstacles';
+import { Blocked, isStop } from '../failures/obstacles';
+import { Inconclusive, RuleName, Violation } from '../model/rule-book';
 import { Findings } from '../report/findings';
-import { Inconclusive, RuleName, Violation } from '../rules/rule-book';
 
 /** Why a scenario has not passed. */
 export type Ending = Violation | Inconclusive;

@@ -1,11 +1,11 @@
 /** Deletes what a scenario has created, and reports what stays. */
 import type { CheckContext } from './context';
-import { Blocked, findGap } from './obstacles';
 import { parsePlaceholderId } from '../../../src/wire';
 import { FAILED_STEP } from '../../phrases';
-import { describeExample } from '../observe/example-values';
-import { LOG_STREAM, Violation } from '../rules/rule-book';
-import { Example, quote, Thing } from '../subjects/subject';
+import { Blocked, findGap } from '../failures/obstacles';
+import { LOG_STREAM, Violation } from '../model/rule-book';
+import { Example, quote, Thing } from '../model/subject';
+import { describeExample } from '../values/example-values';
 
 export const STAYS = 'It still exists after its Delete succeeded.';
 export const AFTER_REJECTION =

@@ -1,11 +1,11 @@
 /** What all scenarios of one check share. */
 import { UnsentRequest } from '../../cloudformation/protocol/request';
-import { Snapshot } from '../observe/compare';
+import { Example, Observe, Subject } from '../model/subject';
 import { EarlierValues } from '../observe/earlier-values';
 import { GeneratedOutputs } from '../observe/generated-outputs';
 import { ObserveCommand } from '../observe/observe-command';
 import { Findings } from '../report/findings';
-import { Example, Observe, Subject } from '../subjects/subject';
+import { Snapshot } from '../values/compare';
 
 /** How the check sees things. The survey chooses the best that works. */
 export interface Sight {

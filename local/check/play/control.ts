@@ -12,9 +12,9 @@
  * | fail in any other way                                                   | has failed                 |
  */
 import { FailedRequest, CheckContext } from './context';
-import { Blocked, isNameTaken, isOutage, isUnavailable, STOPPED, toServiceWords } from './obstacles';
 import { play } from './scenario';
-import { Example } from '../subjects/subject';
+import { Blocked, isNameTaken, isOutage, isUnavailable, STOPPED, toServiceWords } from '../failures/obstacles';
+import { Example } from '../model/subject';
 
 /**
  * @param failed the requests that have failed in the scenario, including its cleanup

@@ -2,21 +2,21 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { AFTER_REJECTION, CleanUp, Entry, Failure, Suspect } from './clean-up';
 import { FailedRequest, CheckContext } from './context';
-import { findLoggedError, onlyNamesLogs } from './logged-error';
-import { Blocked, findGap, findMissing, isOutage, STOPPED, toServiceWords } from './obstacles';
-import { shortenReason } from './reasons';
 import { generateId, getOwner, inNewStack } from './stacks';
 import { THROWN_AT } from '../../../lambda/shared/phrases';
 import { stripIdSuffix } from '../../../src/wire';
 import { UnsentRequest } from '../../cloudformation/protocol/request';
 import { getErrorMessage } from '../../json';
 import { FAILED_STEP } from '../../phrases';
-import { copyAsJson, Snapshot } from '../observe/compare';
+import { findLoggedError, onlyNamesLogs } from '../failures/logged-error';
+import { Blocked, findGap, findMissing, isOutage, STOPPED, toServiceWords } from '../failures/obstacles';
+import { shortenReason } from '../failures/reasons';
+import { Cause } from '../model/causes';
+import { Inconclusive, LOG_STREAM, LOG_STREAM_ID, RESPONSE_FIX, Violation } from '../model/rule-book';
+import { Example, isThing, quote, Reply, Resource, Thing } from '../model/subject';
 import { CommandFailure } from '../observe/observe-command';
-import { Cause } from '../report/causes';
-import { shorten } from '../report/shorten';
-import { Inconclusive, LOG_STREAM, LOG_STREAM_ID, RESPONSE_FIX, Violation } from '../rules/rule-book';
-import { Example, isThing, quote, Reply, Resource, Thing } from '../subjects/subject';
+import { copyAsJson, Snapshot } from '../values/compare';
+import { shorten } from '../values/shorten';
 
 /** How long the work of a missing `await` gets to finish, so that it does not break other rules as well. */
 const STRAY_WORK_MS = 100;

@@ -1,6 +1,6 @@
 /** Places the checked resource in the other stacks that a scenario needs. */
 import { randomUUID } from 'node:crypto';
-import { Resource } from '../subjects/subject';
+import { Resource } from '../model/subject';
 
 const MAX_STACK_NAME_LENGTH = 128;
 

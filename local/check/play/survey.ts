@@ -7,14 +7,14 @@
 import { attempt, Ending, recordEnding, tryOptionalStep } from './attempt';
 import { STAYS } from './clean-up';
 import { CheckContext, Sight } from './context';
-import { Blocked, findGap, findMissing, isStop, NO_CREATE } from './obstacles';
+import { ExistingThings, getUnusedId } from './existing';
 import { play, Result, Scenario } from './scenario';
 import { inNewStack, inOtherStack } from './stacks';
-import { Snapshot } from '../observe/compare';
-import { ExistingThings, getUnusedId } from '../observe/existing';
-import { Cause } from '../report/causes';
-import { Inconclusive, LOG_STREAM, RuleName, Violation } from '../rules/rule-book';
-import { Example, quote } from '../subjects/subject';
+import { Blocked, findGap, findMissing, isStop, NO_CREATE } from '../failures/obstacles';
+import { Cause } from '../model/causes';
+import { Inconclusive, LOG_STREAM, RuleName, Violation } from '../model/rule-book';
+import { Example, quote } from '../model/subject';
+import { Snapshot } from '../values/compare';
 
 export interface Survey extends CheckContext {
   /** The examples that can be created and deleted. */

@@ -1,14 +1,14 @@
 /** Collects what the check finds. */
-import { HandlerApi, wordAdvice } from './advice';
-import { CAUSES, groupByCause } from './causes';
-import { BrokenRule, CheckResult, Finding, Obstacle } from './result';
-import { ShownValues } from './shown-values';
 import { decideVerdict } from './verdict';
 import { MISSING_AWAIT, RECEIVED } from '../../../lambda/shared/phrases';
 import { isRecord } from '../../json';
-import { Blocked } from '../play/obstacles';
-import { Inconclusive, RULE_NAMES, RuleName, RULES, Violation } from '../rules/rule-book';
-import { Example } from '../subjects/subject';
+import { Blocked } from '../failures/obstacles';
+import { HandlerApi, wordAdvice } from '../model/advice';
+import { CAUSES, groupByCause } from '../model/causes';
+import { BrokenRule, CheckResult, Finding, Obstacle } from '../model/result';
+import { Inconclusive, RULE_NAMES, RuleName, RULES, Violation } from '../model/rule-book';
+import { Example } from '../model/subject';
+import { ShownValues } from '../values/shown-values';
 
 const MAX_LISTED_IDS = 5;
 

@@ -1,6 +1,6 @@
 /** Words the result of a check. */
-import { CheckResult, Finding, Obstacle } from './result';
-import { RULES } from '../rules/rule-book';
+import { CheckResult, Finding, Obstacle } from '../model/result';
+import { RULES } from '../model/rule-book';
 
 /**
  * @param formatSkip shows how to opt out of a rule

@@ -10,7 +10,7 @@
  *
  * play/attempt.ts decides what is an obstacle.
  */
-import { CheckResult, Verdict } from './result';
+import { CheckResult, Verdict } from '../model/result';
 
 export function decideVerdict({ broken, obstacles, passed, leftovers }: Omit<CheckResult, 'verdict'>): Verdict {
   if (broken.length > 0) return 'bug';

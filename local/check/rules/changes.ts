@@ -1,12 +1,12 @@
 /** The scenarios for Updates and their rollbacks. Each runs for every example and the one after it. */
-import { Inconclusive, RULES, Runs, Violation } from './rule-book';
 import { stripIdSuffix } from '../../../src/wire';
-import { Difference, keepsChanging, listDifferences, Snapshot } from '../observe/compare';
-import { getUnusedId } from '../observe/existing';
+import { Inconclusive, RULES, Runs, Violation } from '../model/rule-book';
+import { Example, quote, Thing } from '../model/subject';
 import { tryOptionalStep } from '../play/attempt';
+import { getUnusedId } from '../play/existing';
 import { play, Result, Scenario } from '../play/scenario';
 import { Survey, thingsStay } from '../play/survey';
-import { Example, quote, Thing } from '../subjects/subject';
+import { Difference, keepsChanging, listDifferences, Snapshot } from '../values/compare';
 
 const LOST_IN_FAILURE =
   'An Update has failed, and the thing was gone afterwards. Reject a change before you delete or change anything.';

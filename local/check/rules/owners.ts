@@ -3,11 +3,11 @@
  * because equal IDs alone do not show that two resources share a thing.
  */
 import { Change, listChanges } from './changes';
-import { Run, Runs, SECOND_OWNER_FIX } from './rule-book';
+import { Run, Runs, SECOND_OWNER_FIX } from '../model/rule-book';
+import { quote, Resource, Thing } from '../model/subject';
 import { play, Scenario } from '../play/scenario';
 import { inOtherAccount, inOtherStack } from '../play/stacks';
 import { Survey, thingsStay } from '../play/survey';
-import { quote, Resource, Thing } from '../subjects/subject';
 
 const ROLLBACK_FIX =
   'CloudFormation sends a Delete after a failed Create. {On Create}, fail with a physical ID that no thing has. ' +

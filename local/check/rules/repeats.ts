@@ -1,10 +1,10 @@
 /** The scenarios in which a request is repeated, cancelled or retried. They use the first example. */
 import { expectKept } from './owners';
 import { isDefaultId } from '../../../src/wire/default-id';
+import { quote, Thing } from '../model/subject';
 import { play, Result, Scenario } from '../play/scenario';
 import { generateId, inNewStack, inOtherStack } from '../play/stacks';
 import { Survey } from '../play/survey';
-import { quote, Thing } from '../subjects/subject';
 
 export async function checkRepeatedDelete(survey: Survey): Promise<void> {
   await play(survey, async (scenario) => {

@@ -7,8 +7,8 @@ import { isCustomResource } from '../../cloudformation/events/stack-event';
 import { ResourceState, StackState } from '../../cloudformation/stack/stack-state';
 import { parseState } from '../../cloudformation/stack/state-file';
 import { stringifyObject } from '../../cloudformation/template/stringify';
-import { listCandidates } from '../observe/example-values';
-import { Example } from '../subjects/subject';
+import { Example } from '../model/subject';
+import { listCandidates } from '../values/example-values';
 
 /** Every format's name starts like this, so other JSON files need not be parsed. */
 const FORMAT_PREFIX = '"local-cloudformation/';

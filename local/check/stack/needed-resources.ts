@@ -16,10 +16,10 @@ import {
 } from '../../cloudformation/resources/resource-provider';
 import { stringifyObject } from '../../cloudformation/template/stringify';
 import { getErrorMessage } from '../../json';
-import { describeExample } from '../observe/example-values';
-import { findAppeared, findByObserve, isRuledOut, lookFor } from '../observe/existing';
+import { Example } from '../model/subject';
 import { ObserveCommand } from '../observe/observe-command';
-import { Example } from '../subjects/subject';
+import { findAppeared, findByObserve, isRuledOut, lookFor } from '../play/existing';
+import { describeExample } from '../values/example-values';
 
 export interface NeededResourceSettings {
   readonly command?: ObserveCommand;

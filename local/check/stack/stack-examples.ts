@@ -5,7 +5,7 @@ import { stringifyObject } from '../../cloudformation/template/stringify';
 import { toValueObject, ValueObject } from '../../cloudformation/template/value';
 import { toSentProperties } from '../../in-process/raw-events';
 import { toRecord } from '../../json';
-import { Example } from '../subjects/subject';
+import { Example } from '../model/subject';
 
 /**
  * Values that replace those of the stack. `null` removes one. A name such as `Rules.0.Days` is a path into the objects

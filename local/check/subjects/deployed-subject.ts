@@ -2,7 +2,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { hasPythonModule, importsPythonModule } from './python-module';
-import { Reply, Resource, Subject } from './subject';
 import { announceWait } from './wait-notice';
 import { MAX_SERVICE_TIMEOUT_SECONDS, RELAY_ALIAS_PREFIX } from '../../../src/wire';
 import { exchange, ExchangeSettings, Listener } from '../../cloudformation/protocol/exchange';
@@ -12,7 +11,8 @@ import { selectVariants } from '../../cloudformation/protocol/variants';
 import { FunctionDefinition } from '../../lambda/function-definition';
 import { repeatWithPackages } from '../../lambda/runtimes/sdk-cache';
 import { LocalCloudFormation } from '../../local-cloudformation';
-import { HandlerApi } from '../report/advice';
+import { HandlerApi } from '../model/advice';
+import { Reply, Resource, Subject } from '../model/subject';
 
 /** How long a function may go on after its response, before the next request is sent anyway. */
 const MAX_LINGER_MS = 500;

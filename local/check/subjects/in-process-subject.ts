@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { copyConsole } from './copy-console';
 import { hasEmptyBody, takesNoArgument } from './method-source';
-import { ReadRequest, Reply, Resource, Subject, Thing } from './subject';
 import { INSPECT, Inspectable, InspectedDefinition } from '../../../lambda/shared/inspect';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { CustomResourceRequest, readResponse, UnsentRequest } from '../../cloudformation/protocol/request';
@@ -16,7 +15,8 @@ import { SERVICE_TOKEN } from '../../in-process/raw-events';
 import { adviseResourceType } from '../../in-process/resource-type';
 import { toRecord } from '../../json';
 import { Activity } from '../../lambda/activity';
-import { HandlerApi } from '../report/advice';
+import { HandlerApi } from '../model/advice';
+import { ReadRequest, Reply, Resource, Subject, Thing } from '../model/subject';
 
 /**
  * Each poll waits this much longer than the one before. A fake service that counts polls then costs almost no time,

@@ -4,7 +4,7 @@ import * as check from './check-values';
 import { parseHandlerFile, parseTemplateFile } from './handler-file-options';
 import { CommandName, COMMANDS, isCommandName } from './options';
 import { ReadOptions, readOptions } from './read-options';
-import { CheckResult } from '../../check/report/result';
+import { CheckResult } from '../../check/model/result';
 import { unreachable } from '../../json';
 import { UsageError } from '../usage-error';
 

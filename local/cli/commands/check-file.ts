@@ -1,7 +1,7 @@
 /** Checks a handler file, as the only custom resource of a temporary app. */
 import { relative } from 'node:path';
 import { check } from './check';
-import { CheckResult } from '../../check/report/result';
+import { CheckResult } from '../../check/model/result';
 import { isRecord } from '../../json';
 import { InvocationRecord } from '../../lambda/invocation';
 import { CheckCommand } from '../arguments/command-line';

@@ -1,5 +1,5 @@
 /** Lists the secrets that a stack gives its handler, and that no property's name reveals as such. */
-import { isSecretName } from '../../check/report/shown-values';
+import { isSecretName } from '../../check/values/shown-values';
 import { AssemblyStack, readTemplate } from '../../cloudformation/assembly/cloud-assembly';
 import { toRecord } from '../../json';
 import { CheckCommand } from '../arguments/command-line';

@@ -1,7 +1,7 @@
 /** Finds the stack trace of a failed custom resource in the functions' logs, so that its event can show the line. */
 import { AuthorsCode, listAuthorsFrames } from './authors-frames';
 import { FAILED, INTERRUPTED } from '../../../lambda/shared/phrases';
-import { shortenReason } from '../../check/play/reasons';
+import { shortenReason } from '../../check/failures/reasons';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { tryParseJson } from '../../json';

@@ -1,5 +1,5 @@
 /** Finds what a function has logged last, for a failure whose reason only points to the log, as that of `cfnresponse`. */
-import { listOwnLines, onlyNamesLogs } from '../../check/play/logged-error';
+import { listOwnLines, onlyNamesLogs } from '../../check/failures/logged-error';
 import { StackEvent } from '../../cloudformation/events/stack-event';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { tryParseJson } from '../../json';

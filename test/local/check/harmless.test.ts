@@ -20,7 +20,7 @@ import { createHookHandler, HOOK_BUGS, HOOKS, Webhooks } from './support/webhook
 import { defineHandler } from '../../../lambda/runtime';
 import { toRecord } from '../../../lambda/shared/values';
 import { checkHandler, type LambdaFunction, LocalResource, succeeded } from '../../../local';
-import { RULE_NAMES } from '../../../local/check/rules/rule-book';
+import { RULE_NAMES } from '../../../local/check/model/rule-book';
 import { describeAwsRisk } from '../../../local/check/subjects/aws-credentials';
 import { RUNS, SEED } from '../../support/fuzz';
 import { Exceptions, Tally } from '../../support/tally';

@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import { defineHandler } from '../../../../lambda/runtime';
 import type { CustomResourceRequest, LambdaContext } from '../../../../local';
-import { listDifferences } from '../../../../local/check/observe/compare';
-import { findEmulatorGap, shortenReason } from '../../../../local/check/play/reasons';
-import { wordAdvice } from '../../../../local/check/report/advice';
-import { RULES } from '../../../../local/check/rules/rule-book';
+import { findEmulatorGap, shortenReason } from '../../../../local/check/failures/reasons';
+import { wordAdvice } from '../../../../local/check/model/advice';
+import { RULES } from '../../../../local/check/model/rule-book';
+import { listDifferences } from '../../../../local/check/values/compare';
 import { createFlagHandler, createNaiveHandler, createNameHandler, type Things } from '../support/in-memory';
 import { createPlainHandler } from '../support/plain';
 import { check, skipAllBut } from '../support/run';

@@ -1,5 +1,5 @@
 import { checkHandler, type CheckHandlerOptions, type CheckResult, type LambdaFunction } from '../../../../local';
-import { RULE_NAMES, type RuleName } from '../../../../local/check/rules/rule-book';
+import { RULE_NAMES, type RuleName } from '../../../../local/check/model/rule-book';
 
 /** Runs the check, and returns its result and report whether it passes or not. */
 export async function check<P extends object>(

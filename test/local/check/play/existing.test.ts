@@ -1,8 +1,8 @@
 /** How the check decides whether a thing is its own. harmless.test.ts plays whole checks against existing things. */
 import { defineHandler, type PhysicalResourceRequest } from '../../../../lambda/runtime';
 import type { LambdaFunction } from '../../../../local';
-import { findAppeared, findByObserve, lookFor, type Look } from '../../../../local/check/observe/existing';
 import { CommandFailure } from '../../../../local/check/observe/observe-command';
+import { findAppeared, findByObserve, lookFor, type Look } from '../../../../local/check/play/existing';
 import { fails } from '../../../support/recording-handler';
 import { createNameHandler, type Things } from '../support/in-memory';
 import { createPlainHandler } from '../support/plain';

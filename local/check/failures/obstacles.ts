@@ -15,9 +15,9 @@
 import { findEmulatorGap } from './reasons';
 import { findMissingPackage, listInstallCommands } from '../../lambda/runtimes/missing-packages';
 import { PROCESS_PHRASES } from '../../phrases';
-import { listScalars } from '../report/shown-values';
-import { Inconclusive } from '../rules/rule-book';
-import { Example } from '../subjects/subject';
+import { Inconclusive } from '../model/rule-book';
+import { Example } from '../model/subject';
+import { listScalars } from '../values/shown-values';
 
 /** What is missing, and how to supply it. */
 export interface Lack {

@@ -1,9 +1,9 @@
 /** What the rules need from a handler, whether it runs in this process or as a locally deployed function. */
+import { HandlerApi } from './advice';
 import { stripIdSuffix } from '../../../src/wire';
 import { UnsentRequest } from '../../cloudformation/protocol/request';
 import { Outcome } from '../../cloudformation/resources/resource-provider';
 import { ValueObject } from '../../cloudformation/template/value';
-import { HandlerApi } from '../report/advice';
 
 /** A set of properties for the resource. */
 export interface Example {

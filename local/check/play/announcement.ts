@@ -1,7 +1,7 @@
 /** Says what the check will do to the things that it cannot look for. */
-import { describeExample } from './example-values';
-import type { CheckContext } from '../play/context';
-import { Example } from '../subjects/subject';
+import type { CheckContext } from './context';
+import { Example } from '../model/subject';
+import { describeExample } from '../values/example-values';
 
 /**
  * @param examples those whose things may exist unseen

@@ -1,8 +1,8 @@
 /** Words values for the report, and learns from examples, outputs and things which of them are secret. */
+import { Difference, Snapshot } from './compare';
 import { ReportSecrets } from './report-secrets';
 import { shorten, shortenPair } from './shorten';
-import { Difference, Snapshot } from '../observe/compare';
-import { Example } from '../subjects/subject';
+import { Example } from '../model/subject';
 
 /** The names of properties, outputs and fields whose values the report does not show. */
 const SECRET_NAME = /secret|passw|pwd|passphrase|token|credential|(api|access|private|signing).?key/i;

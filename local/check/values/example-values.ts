@@ -1,6 +1,6 @@
 /** Picks the values of an example that may name its thing. */
-import { isSecretName, listScalars } from '../report/shown-values';
-import { Example } from '../subjects/subject';
+import { isSecretName, listScalars } from './shown-values';
+import { Example } from '../model/subject';
 
 /** A property such as `SecretName` names a secret, but does not hold one. */
 const IDENTIFIER_NAME = /(?:[nN]ame|[._]id|Id|[aA]rn)$/;

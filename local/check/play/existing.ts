@@ -15,16 +15,16 @@
  * | that Create returns the same ID                                  | is not deleted                             |
  */
 import { describePlan } from './announcement';
-import { listCandidates, listPossibleIds } from './example-values';
-import { CommandFailure, InvalidCommand } from './observe-command';
+import { CheckContext } from './context';
+import { Result, Scenario } from './scenario';
+import { inOtherStack } from './stacks';
 import { stripIdSuffix } from '../../../src/wire';
 import { isDefaultId } from '../../../src/wire/default-id';
 import { isRecord } from '../../json';
-import { CheckContext } from '../play/context';
-import { Result, Scenario } from '../play/scenario';
-import { inOtherStack } from '../play/stacks';
-import { Inconclusive, Violation } from '../rules/rule-book';
-import { Example, isThing, quote, ReadRequest, Resource } from '../subjects/subject';
+import { Inconclusive, Violation } from '../model/rule-book';
+import { Example, isThing, quote, ReadRequest, Resource } from '../model/subject';
+import { CommandFailure, InvalidCommand } from '../observe/observe-command';
+import { listCandidates, listPossibleIds } from '../values/example-values';
 
 /** One way to look for an example's thing. */
 interface Finder {

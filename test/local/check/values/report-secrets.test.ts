@@ -1,4 +1,4 @@
-import { ShownValues } from '../../../../local/check/report/shown-values';
+import { ShownValues } from '../../../../local/check/values/shown-values';
 
 const mask = (message: string): string => new ShownValues([]).mask(message);
 

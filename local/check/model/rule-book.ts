@@ -1,5 +1,5 @@
 /** The rules that a safe handler follows, in the order of the result. docs/internals/check.md describes them. */
-import { Cause } from '../report/causes';
+import { Cause } from './causes';
 
 const MARK = 'Put an ownership mark on the thing, in a tag or a comment. {build the mark}';
 

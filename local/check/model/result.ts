@@ -1,6 +1,6 @@
 /** The result of a check, as users receive it. */
 import { Harm } from './causes';
-import { RuleName } from '../rules/rule-book';
+import { RuleName } from './rule-book';
 
 /** What a check has shown: a bug, no bug, or too little to know. */
 export type Verdict = 'bug' | 'no-bug' | 'unchecked';

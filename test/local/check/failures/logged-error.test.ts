@@ -1,6 +1,6 @@
 /** test/runtimes/python/check-file.test.ts reads the logs of a real Python handler. */
 import type { CustomResourceRequest, LambdaContext } from '../../../../local';
-import { findLoggedError, onlyNamesLogs } from '../../../../local/check/play/logged-error';
+import { findLoggedError, onlyNamesLogs } from '../../../../local/check/failures/logged-error';
 import { createPlainHandler } from '../support/plain';
 import { check, skipAllBut } from '../support/run';
 

@@ -11,11 +11,11 @@
  * | other, none  | otherwise, as after a restart             | uses it, and reports that the resources are gone |
  */
 import { UsageError } from './usage-error';
-import { Emulator } from '../cloudformation/resources/emulator';
-import { EmulatedResource, findPhysicalId } from '../cloudformation/resources/emulator-stack';
-import { lacksCredentials, maskCredentials } from '../cloudformation/resources/emulator-url';
+import { Emulator } from '../cloudformation/resources/emulator/emulator';
+import { EmulatedResource, findPhysicalId } from '../cloudformation/resources/emulator/emulator-stack';
+import { lacksCredentials, maskCredentials } from '../cloudformation/resources/emulator/emulator-url';
+import { describeOtherOwner, findOtherOwner } from '../cloudformation/resources/emulator/state-file-owner';
 import { isEmulated } from '../cloudformation/resources/registry';
-import { describeOtherOwner, findOtherOwner } from '../cloudformation/resources/state-file-owner';
 import { ResourceState, StackState } from '../cloudformation/stack/stack-state';
 import { SavedState } from '../cloudformation/stack/state-file';
 

@@ -1,5 +1,5 @@
 /** Detects circular dependencies between the resources of a template. */
-import { sortByDependencies } from '../../local/cloudformation/stack/dependency-graph';
+import { sortByDependencies } from '../../local/cloudformation/template/dependency-graph';
 import { listCalls, listReferences } from '../../local/cloudformation/template/references';
 import { parseTemplate } from '../../local/cloudformation/template/template';
 

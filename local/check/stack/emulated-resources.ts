@@ -1,9 +1,9 @@
 /** Lets the check create a resource in the emulator only if it does not exist, and deletes exactly those afterwards. */
 import { StackEvent, STAND_IN_PREFIX } from '../../cloudformation/events/stack-event';
 import { ResourceOperation } from '../../cloudformation/resources/aws-resource';
-import { findTakenName } from '../../cloudformation/resources/emulated-names';
-import { Emulator } from '../../cloudformation/resources/emulator';
-import { deriveStackName, EmulatedResource } from '../../cloudformation/resources/emulator-stack';
+import { findTakenName } from '../../cloudformation/resources/emulator/emulated-names';
+import { Emulator } from '../../cloudformation/resources/emulator/emulator';
+import { deriveStackName, EmulatedResource } from '../../cloudformation/resources/emulator/emulator-stack';
 import { isEmulated } from '../../cloudformation/resources/registry';
 import { getErrorMessage } from '../../json';
 

@@ -7,7 +7,7 @@ import { AssemblyStack, readTemplate } from '../../cloudformation/assembly/cloud
 import { ExchangeSettings } from '../../cloudformation/protocol/exchange';
 import { InterceptedType } from '../../cloudformation/resources/registry';
 import { ResourceProvider, ResourceRequest } from '../../cloudformation/resources/resource-provider';
-import { Dependencies } from '../../cloudformation/stack/dependency-graph';
+import { Dependencies } from '../../cloudformation/template/dependency-graph';
 import { toRecord } from '../../json';
 
 export interface FoundResource {

@@ -7,7 +7,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { isRecord, toRecord } from '../../json';
-import { sortByDependencies } from '../stack/dependency-graph';
+import { sortByDependencies } from '../template/dependency-graph';
 
 /** A folder, or an object with a `directory`, such as the result of the CDK's `app.synth()`. */
 export type CloudAssembly = string | { readonly directory: string };

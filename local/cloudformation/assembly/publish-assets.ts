@@ -7,8 +7,8 @@ import { join, resolve } from 'node:path';
 import { listPublishedFiles, type AssemblyStack, type PublishedFile } from './cloud-assembly';
 import { zipFolder } from './zip-folder';
 import { toRecord } from '../../json';
-import { describeMissingEmulator } from '../resources/emulator-url';
-import { partition } from '../stack/template-scope';
+import { describeMissingEmulator } from '../resources/emulator/emulator-url';
+import { partition } from '../template/template-scope';
 
 export interface Destination {
   /** The emulator's URL. */

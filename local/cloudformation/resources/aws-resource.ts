@@ -7,9 +7,9 @@
  *
  * Limits: an emulator deletes a replaced resource immediately, not in the cleanup of the stack's update.
  */
-import { emulate, Emulated, Emulation } from './emulate';
-import { Emulator } from './emulator';
-import { EmulatorRejection } from './emulator-stack';
+import { emulate, Emulated, Emulation } from './emulator/emulate';
+import { Emulator } from './emulator/emulator';
+import { EmulatorRejection } from './emulator/emulator-stack';
 import { arn, generateName, findGivenName, toRef } from './names';
 import { findRepeatedProperty } from './repeated-property';
 import {
@@ -26,7 +26,7 @@ import { getErrorMessage } from '../../json';
 import { CREATION_CANCELLED, REPLACEMENT_WITHOUT_ROLLBACK, UPDATE_CANCELLED } from '../protocol/messages';
 import { Settings } from '../protocol/ports';
 import { ResourceState } from '../stack/stack-state';
-import { StackIdentity } from '../stack/template-scope';
+import { StackIdentity } from '../template/template-scope';
 import { isSameValue, Value, ValueObject } from '../template/value';
 
 /** The local behavior of a resource type, where it differs from a plain stand-in. */

@@ -15,7 +15,7 @@
  * client, so it has changed nothing. The app deploys that way, so the CLI does not offer to install the client, and only
  * `--install-sdk` installs it. Once a helper has run, its Update and Delete need that client, as any other request does.
  */
-import { Emulator } from './emulator';
+import { Emulator } from './emulator/emulator';
 import { findRepeatedProperty } from './repeated-property';
 import {
   Outcome,
@@ -27,7 +27,7 @@ import {
 } from './resource-provider';
 import { describeMissingPackage, findMissingPackage } from '../../lambda/runtimes/missing-packages';
 import { ResourceState } from '../stack/stack-state';
-import { StackIdentity } from '../stack/template-scope';
+import { StackIdentity } from '../template/template-scope';
 import { Value } from '../template/value';
 
 interface Helper {

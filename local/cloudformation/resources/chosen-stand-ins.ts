@@ -25,7 +25,7 @@ import {
 } from './resource-provider';
 import { DEPLOY_TASK_TYPE } from '../../../src/wire/deploy-task';
 import { ResourceState } from '../stack/stack-state';
-import { StackIdentity } from '../stack/template-scope';
+import { StackIdentity } from '../template/template-scope';
 import { Value } from '../template/value';
 
 /** Marks the physical ID, so that a later command sends no Update or Delete for it, even without the option. */

@@ -23,8 +23,8 @@ import { CustomResourceRequest, parseServiceTimeout, UnsentRequest } from '../pr
 import { compareDeliveries, DeliverAgain } from '../protocol/second-delivery';
 import { FindSecondResponse } from '../protocol/second-response';
 import { ResourceState } from '../stack/stack-state';
-import { StackIdentity } from '../stack/template-scope';
 import { stringifyObject } from '../template/stringify';
+import { StackIdentity } from '../template/template-scope';
 import { UnavailableValueError, ValueObject } from '../template/value';
 
 /**

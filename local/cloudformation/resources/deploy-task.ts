@@ -22,7 +22,7 @@ import { findReasonNotToRun } from '../../lambda/runtimes/programs';
 import { StateMachineDefinition } from '../../step-functions/execution';
 import { listFunctions, listUnsupported } from '../../step-functions/unsupported';
 import { ResourceState } from '../stack/stack-state';
-import { StackIdentity } from '../stack/template-scope';
+import { StackIdentity } from '../template/template-scope';
 import { toMembers, Value, ValueObject } from '../template/value';
 
 export interface JobSettings {

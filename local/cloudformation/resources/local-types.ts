@@ -1,7 +1,7 @@
 /** The AWS resource types that are more than stand-ins: functions, topics and state machines run locally. */
 import { LocalType } from './aws-resource';
 import { DATABASE, SECRET_ATTACHMENT } from './databases';
-import { Emulator } from './emulator';
+import { Emulator } from './emulator/emulator';
 import { FunctionSettings, createFunctionType } from './lambda-function';
 import { LayerVersions } from './layer-versions';
 import { arn as toResourceArn, functionArn } from './names';

@@ -1,5 +1,5 @@
 /** Names and ARNs of AWS resources, in the forms that CloudFormation and the services generate. */
-import { partition, StackIdentity } from '../stack/template-scope';
+import { partition, StackIdentity } from '../template/template-scope';
 import { ValueObject } from '../template/value';
 
 /** The maximum name length of functions, roles and most other resources. */

@@ -1,7 +1,7 @@
 /** The interface that creates, updates and deletes the things of a resource type. */
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { ResourceState, StackState } from '../stack/stack-state';
-import { StackIdentity } from '../stack/template-scope';
+import { StackIdentity } from '../template/template-scope';
 import { Value, ValueObject } from '../template/value';
 
 /** Why an operation runs: to apply the template (`forward`), to roll back a failure, or to clean up after either. */

@@ -4,12 +4,12 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/stack-failure-options.html
  */
 import { deleteResources } from './delete-stack';
-import { inParallel } from './dependency-graph';
 import { StackFailure, StackOperation, Step } from './operation';
 import { evaluateOutputs } from './outputs';
 import { Plan } from './plan';
 import { UnfinishedUpdate } from './stack-state';
 import { CREATION_CANCELLED, describeFailedResources, UPDATE_CANCELLED } from '../protocol/messages';
+import { inParallel } from '../template/dependency-graph';
 
 export const ROLLBACK_FORCED = 'All resources succeeded, and the rollback was forced.';
 

@@ -3,13 +3,13 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cfn-console-delete-stack.html
  */
-import { sortByDependencies, inParallel } from './dependency-graph';
 import { StackOperation } from './operation';
 import { Plan } from './plan';
 import { ResourceState, StackState } from './stack-state';
 import { isCustomResource } from '../events/stack-event';
 import { describeFailedResources } from '../protocol/messages';
 import { Phase } from '../resources/resource-provider';
+import { sortByDependencies, inParallel } from '../template/dependency-graph';
 import { DeletionPolicy } from '../template/template';
 
 /** @returns the reason for the failure, or undefined if the stack was deleted */

@@ -15,7 +15,6 @@ import { checkChangedTypes, isSamePlan, Plan, PlanSource } from './plan';
 import { cleanUpRollback, restoreResources } from './roll-back-update';
 import { createPlanWithSsm, SsmSource } from './ssm-parameters';
 import { isPaused, createStackState, ResourceState, StackState, UnfinishedUpdate } from './stack-state';
-import { StackIdentity } from './template-scope';
 import { cleanUpUpdate, updateResources } from './update-stack';
 import { getErrorMessage } from '../../json';
 import { AssemblyFolder, listPublishedFiles, readTemplate } from '../assembly/cloud-assembly';
@@ -29,6 +28,7 @@ import {
   ResourceUpdate,
 } from '../resources/resource-provider';
 import { stringifyScalar } from '../template/stringify';
+import { StackIdentity } from '../template/template-scope';
 import { isObject, isScalar, UnavailableValueError, ValueObject } from '../template/value';
 
 /** What nested stacks need from the engine during one operation on a root stack. */

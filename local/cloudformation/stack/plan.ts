@@ -4,16 +4,16 @@
  *
  * Anything that CloudFormation would reject before it changes the stack is rejected here.
  */
-import { sortByDependencies, Dependencies } from './dependency-graph';
-import { PSEUDO_PARAMETERS, StackIdentity, createTemplateScope, unresolved } from './template-scope';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { getCondition, evaluateConditions } from '../template/conditions';
+import { sortByDependencies, Dependencies } from '../template/dependency-graph';
 import { evaluate, SUPPORTED_FUNCTIONS, unsupported } from '../template/evaluate';
 import { parseIntrinsicCall } from '../template/functions/intrinsic';
 import { ParameterValues, resolveParameters } from '../template/parameters';
 import { listCalls, FunctionCall, Reference, listReferences } from '../template/references';
 import { Scope } from '../template/scope';
 import { OutputDefinition, parseTemplate, ResourceDefinition, Template } from '../template/template';
+import { PSEUDO_PARAMETERS, StackIdentity, createTemplateScope, unresolved } from '../template/template-scope';
 import { isList, isObject, isSameValue, TemplateError, Value } from '../template/value';
 
 /** A resource's definition, together with what the rest of the template implies for it. */

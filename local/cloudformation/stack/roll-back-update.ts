@@ -7,11 +7,11 @@
  */
 import { rollBackCreation } from './create-stack';
 import { cleanUp, sortForDeletion, filterRemoved, skipRetained } from './delete-stack';
-import { inParallel } from './dependency-graph';
 import { StackOperation, UpdateKind } from './operation';
 import { ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { STACK_TYPE } from '../events/stack-event';
 import { describeFailedResources } from '../protocol/messages';
+import { inParallel } from '../template/dependency-graph';
 
 /**
  * @param reason the reason in the stack's own event

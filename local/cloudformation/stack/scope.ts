@@ -7,13 +7,13 @@
  */
 import { Plan } from './plan';
 import { listExports, ResourceState, StackState } from './stack-state';
-import { createTemplateScope, unresolved } from './template-scope';
 import { isChosenStandIn } from '../resources/chosen-stand-ins';
 import { Registry } from '../resources/registry';
 import { getCondition } from '../template/conditions';
 import { evaluate } from '../template/evaluate';
 import { listCalls, listReferences } from '../template/references';
 import { Scope } from '../template/scope';
+import { createTemplateScope, unresolved } from '../template/template-scope';
 import { UnavailableValueError, Value } from '../template/value';
 
 /** The functions that can return a value of another stack: as a parameter, an output or an export. */

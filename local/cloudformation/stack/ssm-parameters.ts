@@ -1,7 +1,7 @@
 /** Resolves the SSM parameters that a template reads. A missing one becomes a stand-in, which an event reports. */
 import { createPlan, Plan, PlanSource } from './plan';
 import { StackState } from './stack-state';
-import { StackIdentity } from './template-scope';
+import { StackIdentity } from '../template/template-scope';
 import { toValueObject, Value, ValueObject } from '../template/value';
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/dynamic-references-ssm.html */

@@ -13,10 +13,10 @@ import { checkChangedTypes, isSamePlan, PlanSource } from './plan';
 import { checkSkipped, rollBackUpdate } from './roll-back-update';
 import { createPlanWithSsm } from './ssm-parameters';
 import { isPaused, createStackState, StackState } from './stack-state';
-import { partition, StackIdentity } from './template-scope';
 import { updateStack } from './update-stack';
 import { AssemblyStack } from '../assembly/cloud-assembly';
 import { STACK_TYPE, StackEvent } from '../events/stack-event';
+import { partition, StackIdentity } from '../template/template-scope';
 
 /** The desired state of a stack. */
 export interface StackSource extends PlanSource, Pick<AssemblyStack, 'stackName' | 'region' | 'accountId'> {

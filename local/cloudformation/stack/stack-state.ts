@@ -1,7 +1,7 @@
 /** The state of a stack between operations. State files store these fields by name, so do not rename them. */
 import { Plan, PlannedResource } from './plan';
-import { StackIdentity } from './template-scope';
 import { StackEvent, StackStatus } from '../events/stack-event';
+import { StackIdentity } from '../template/template-scope';
 import { ValueObject } from '../template/value';
 
 /** The physical thing behind a logical ID. Its properties are evaluated. */

@@ -3,8 +3,8 @@
  * the test does what that does: it deletes a role, and keeps a managed policy.
  */
 import { IAM } from '@aws-sdk/client-iam';
-import { Emulator } from '../../../local/cloudformation/resources/emulator';
-import { deleteWithManagedPolicies } from '../../../local/cloudformation/resources/managed-policies';
+import { Emulator } from '../../../local/cloudformation/resources/emulator/emulator';
+import { deleteWithManagedPolicies } from '../../../local/cloudformation/resources/emulator/managed-policies';
 import { startMoto } from '../../support/moto';
 
 const Statement = [{ Effect: 'Allow', Action: 'sqs:ListQueues', Resource: '*' }];

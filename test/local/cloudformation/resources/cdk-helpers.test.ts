@@ -7,7 +7,7 @@ import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { LocalCloudFormation } from '../../../../local';
 import { AssemblyFolder } from '../../../../local/cloudformation/assembly/cloud-assembly';
 import { HelperSettings, withHelperStandIns } from '../../../../local/cloudformation/resources/cdk-helpers';
-import { Emulator } from '../../../../local/cloudformation/resources/emulator';
+import { Emulator } from '../../../../local/cloudformation/resources/emulator/emulator';
 import { ResourceProvider, ResourceUpdate } from '../../../../local/cloudformation/resources/resource-provider';
 import { ResourceState } from '../../../../local/cloudformation/stack/stack-state';
 import { anApp } from '../../../src/support';

@@ -9,7 +9,7 @@ import { createCodeBuild } from './codebuild';
 import { createEcs } from './ecs';
 import { Ledger, ServiceError } from './ledger';
 import { createStepFunctions } from './step-functions';
-import { partition } from '../../../../local/cloudformation/stack/template-scope';
+import { partition } from '../../../../local/cloudformation/template/template-scope';
 import type { RawResponse, SimulatedCall, SimulatedError } from '../simulated-aws';
 
 export type { Course, FakeJob, Start } from './ledger';

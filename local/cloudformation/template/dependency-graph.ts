@@ -4,7 +4,7 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-attribute-dependson.html
  */
 import { setMaxListeners } from 'node:events';
-import { TemplateError } from '../template/value';
+import { TemplateError } from './value';
 
 /** Maps each logical ID to the logical IDs that it depends on. */
 export type Dependencies = ReadonlyMap<string, ReadonlySet<string>>;

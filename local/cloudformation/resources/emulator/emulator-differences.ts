@@ -1,6 +1,6 @@
 /** Corrects the known differences between emulators and CloudFormation. Measured with ministack 1.5 and moto 5.2. */
 import { Declaration } from './emulator-stack';
-import { isList, toMembers, ValueObject } from '../template/value';
+import { isList, toMembers, ValueObject } from '../../template/value';
 
 /** https://docs.aws.amazon.com/secretsmanager/latest/apireference/API_GetRandomPassword.html */
 const DEFAULT_PASSWORD_LENGTH = 32;

@@ -4,11 +4,11 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/CommonParameters.html
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { ResourceRequest } from './resource-provider';
+import { ResourceRequest } from '../resource-provider';
 import { readElement } from './xml';
-import { sha256 } from '../../../src/wire/hash';
-import { toRecord, tryParseJson } from '../../json';
-import { Value, ValueObject } from '../template/value';
+import { sha256 } from '../../../../src/wire/hash';
+import { toRecord, tryParseJson } from '../../../json';
+import { Value, ValueObject } from '../../template/value';
 
 const POLL_MS = 25;
 

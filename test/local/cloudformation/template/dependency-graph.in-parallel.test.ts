@@ -1,4 +1,4 @@
-import { inParallel, ParallelWork } from '../../../../local/cloudformation/stack/dependency-graph';
+import { inParallel, ParallelWork } from '../../../../local/cloudformation/template/dependency-graph';
 
 /** Parallel work whose items end when the test ends them. */
 class Bench {

@@ -6,9 +6,9 @@
  */
 import { Emulator } from './emulator';
 import { readElement } from './xml';
-import { LOCAL_ROLE_VARIABLE } from '../../../src/wire';
-import { AssumeRole } from '../../lambda/execution-environment';
-import { parseFunctionArn } from '../../lambda/function-definition';
+import { LOCAL_ROLE_VARIABLE } from '../../../../src/wire';
+import { AssumeRole } from '../../../lambda/execution-environment';
+import { parseFunctionArn } from '../../../lambda/function-definition';
 
 /**
  * The longest session. ministack does not compare it with the role's `MaxSessionDuration`, as AWS does.

@@ -3,7 +3,7 @@
  * fail, and then delete it with the stack: moto 5.2 does so for queues and secrets, and ministack 1.5 also for tables.
  */
 import { Emulator } from './emulator';
-import { isList, ValueObject } from '../template/value';
+import { isList, ValueObject } from '../../template/value';
 
 interface LookUp {
   /** The property that holds the name. */

@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { findTakenName } from './emulated-names';
 import { Emulator } from './emulator';
 import { Declaration, Outputs } from './emulator-stack';
-import { findGivenName } from './names';
+import { findGivenName } from '../names';
 
 type Ownership = Pick<Outputs, 'StateFile' | 'GivenName'>;
 

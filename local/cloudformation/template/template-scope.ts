@@ -4,10 +4,10 @@
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-ref.html,
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference-findinmap.html
  */
-import { ParameterValues } from '../template/parameters';
-import { Scope } from '../template/scope';
-import { Template } from '../template/template';
-import { toMembers, NO_VALUE, NoValue, TemplateError, Value } from '../template/value';
+import { ParameterValues } from './parameters';
+import { Scope } from './scope';
+import { Template } from './template';
+import { toMembers, NO_VALUE, NoValue, TemplateError, Value } from './value';
 
 /** The values that identify a stack. */
 export interface StackIdentity {

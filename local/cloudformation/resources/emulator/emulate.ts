@@ -14,11 +14,11 @@ import { Emulator } from './emulator';
 import { allowPlainHttp, correctValue, declare, getCorrection } from './emulator-differences';
 import { Declaration, deriveStackName, EmulatorRejection, findPhysicalId, Outputs, toGetAtt } from './emulator-stack';
 import { describeLostData, hasNewKeys } from './lost-data';
-import { arn, findGivenName } from './names';
-import { ResourceRequest, ResourceUpdate, Success } from './resource-provider';
+import { arn, findGivenName } from '../names';
+import { ResourceRequest, ResourceUpdate, Success } from '../resource-provider';
 import { describeOtherOwner, findOtherOwner, findOwnerOfName, recordOwner } from './state-file-owner';
-import { sha256 } from '../../../src/wire/hash';
-import { isList, toMembers, Value, ValueObject } from '../template/value';
+import { sha256 } from '../../../../src/wire/hash';
+import { isList, toMembers, Value, ValueObject } from '../../template/value';
 
 /** Separates the members of a list attribute, because outputs must be strings. */
 const SEPARATOR = '\n';

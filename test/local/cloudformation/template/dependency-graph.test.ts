@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { sortByDependencies, Dependencies } from '../../../../local/cloudformation/stack/dependency-graph';
+import { sortByDependencies, Dependencies } from '../../../../local/cloudformation/template/dependency-graph';
 import { SEED } from '../../../support/fuzz';
 
 function graph(edges: Record<string, readonly string[]>): Dependencies {

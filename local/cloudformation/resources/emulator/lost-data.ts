@@ -4,8 +4,8 @@
  *
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-updating-stacks-update-behaviors.html
  */
-import { ResourceRequest, ResourceUpdate } from './resource-provider';
-import { isSameValue } from '../template/value';
+import { isSameValue } from '../../template/value';
+import { ResourceRequest, ResourceUpdate } from '../resource-provider';
 
 /** The types that hold data which no template has. A role or a task definition is created again as it was. */
 const HOLDS_DATA = new RegExp(

@@ -1,7 +1,7 @@
 /** What an emulator does not really do is named. test/emulators/ordinary-stack has the same rules on real emulators. */
-import { LocalCloudFormation, LocalCloudFormationOptions, StackResult } from '../../../../local';
-import { aShop, Provide, startEmulator } from '../../support/fake-emulator';
-import { writeAssembly } from '../../support/mini-assembly';
+import { LocalCloudFormation, LocalCloudFormationOptions, StackResult } from '../../../../../local';
+import { aShop, Provide, startEmulator } from '../../../support/fake-emulator';
+import { writeAssembly } from '../../../support/mini-assembly';
 
 const TABLE = 'AWS::DynamoDB::Table';
 

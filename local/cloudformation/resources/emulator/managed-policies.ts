@@ -5,7 +5,7 @@
  * https://docs.aws.amazon.com/IAM/latest/APIReference/API_DeletePolicy.html,
  * https://docs.aws.amazon.com/IAM/latest/APIReference/API_DeleteRole.html
  */
-import type { ValueObject } from '../template/value';
+import type { ValueObject } from '../../template/value';
 
 const API_VERSION = '2010-05-08';
 

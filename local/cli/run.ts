@@ -1,8 +1,8 @@
 /** Runs a command line and returns its exit code. */
 import { CommandLine, parseCommandLine } from './arguments/command-line';
-import { check } from './commands/check';
-import { checkFile } from './commands/check-file';
-import { checkTemplate } from './commands/check-template';
+import { check } from './commands/check/check';
+import { checkFile } from './commands/check/check-file';
+import { checkTemplate } from './commands/check/check-template';
 import { invoke } from './commands/invoke';
 import { list } from './commands/list';
 import { runOperation } from './commands/run-operation';

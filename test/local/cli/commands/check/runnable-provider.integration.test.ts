@@ -7,12 +7,12 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Topic } from 'aws-cdk-lib/aws-sns';
 import { LambdaSubscription } from 'aws-cdk-lib/aws-sns-subscriptions';
 import { Provider } from 'aws-cdk-lib/custom-resources';
-import { RelayProvider } from '../../../../src';
-import { skipAllBut } from '../../check/support/run';
-import { writeAssembly } from '../../support/mini-assembly';
-import { EXPECT_SEAL, SEALED_NETWORK_OPTIONS } from '../../support/sealed-network';
-import { writeFiles } from '../handler-file/write-files';
-import { runCli } from '../support/run-cli';
+import { RelayProvider } from '../../../../../src';
+import { skipAllBut } from '../../../check/support/run';
+import { writeAssembly } from '../../../support/mini-assembly';
+import { EXPECT_SEAL, SEALED_NETWORK_OPTIONS } from '../../../support/sealed-network';
+import { writeFiles } from '../../handler-file/write-files';
+import { runCli } from '../../support/run-cli';
 
 const RESPOND = `exports.handler = (event, context) => {
   if (process.env.MARK) require('fs').writeFileSync(process.env.MARK, '');

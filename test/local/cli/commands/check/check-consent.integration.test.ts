@@ -4,9 +4,9 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { skipAllBut } from '../../check/support/run';
-import { records, runCli } from '../support/run-cli';
-import { createSchemaApp, SCHEMA_HANDLER } from '../support/schema-app';
+import { skipAllBut } from '../../../check/support/run';
+import { records, runCli } from '../../support/run-cli';
+import { createSchemaApp, SCHEMA_HANDLER } from '../../support/schema-app';
 
 const ONLY_SURVEY = Object.keys(skipAllBut() ?? {}).map((rule) => `--skip=${rule}=to save time`);
 const project = process.cwd();

@@ -1,9 +1,9 @@
 /** Keeps `check` from surprising its user: it stops at a local deployment, and asks before it works unseen. */
-import { DeployedResource, listDeployed } from '../../check/stack/deployed-state';
-import { CheckCommand } from '../arguments/command-line';
-import { mask } from '../output/mask';
-import { isYes } from '../output/question';
-import { Io, Screen } from '../output/screen';
+import { DeployedResource, listDeployed } from '../../../check/stack/deployed-state';
+import { CheckCommand } from '../../arguments/command-line';
+import { mask } from '../../output/mask';
+import { isYes } from '../../output/question';
+import { Io, Screen } from '../../output/screen';
 
 export class Consent {
   private readonly deployed: readonly DeployedResource[];

@@ -3,14 +3,14 @@
  *
  * Only loading the code shows that. The handler itself has not run, so nothing was changed.
  */
-import { CheckResult } from '../../check/model/result';
-import { FunctionDefinition } from '../../lambda/function-definition';
-import { LambdaHost } from '../../lambda/lambda-host';
-import { hasUnloadedLayer, listReplaceablePackages } from '../../lambda/layer-packages';
-import { listHandlers } from '../../lambda/provider-handlers';
-import { findMissingPackage, listInstallCommands } from '../../lambda/runtimes/missing-packages';
-import { FAILED_STEP } from '../../phrases';
-import { UsageError } from '../usage-error';
+import { CheckResult } from '../../../check/model/result';
+import { FunctionDefinition } from '../../../lambda/function-definition';
+import { LambdaHost } from '../../../lambda/lambda-host';
+import { hasUnloadedLayer, listReplaceablePackages } from '../../../lambda/layer-packages';
+import { listHandlers } from '../../../lambda/provider-handlers';
+import { findMissingPackage, listInstallCommands } from '../../../lambda/runtimes/missing-packages';
+import { FAILED_STEP } from '../../../phrases';
+import { UsageError } from '../../usage-error';
 
 /** Lambda's error for code that does not load. aws-cdk-lib's `Provider` passes on only its message. */
 const NOT_LOADED = new RegExp(`Runtime[.]ImportModuleError|${FAILED_STEP} Error: (Cannot find|Unable to import)`);

@@ -2,10 +2,10 @@
 import { existsSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type { RuleName } from '../../../../local';
-import { skipAllBut } from '../../check/support/run';
-import { writeFiles } from '../handler-file/write-files';
-import { runCli } from '../support/run-cli';
+import type { RuleName } from '../../../../../local';
+import { skipAllBut } from '../../../check/support/run';
+import { writeFiles } from '../../handler-file/write-files';
+import { runCli } from '../../support/run-cli';
 
 const only = (...rules: RuleName[]) =>
   Object.keys(skipAllBut(...rules) ?? {}).flatMap((rule) => ['--skip', `${rule}=to save time`]);

@@ -5,17 +5,17 @@
  * A rehearsal finds those functions. It deploys the stacks with stand-ins only, because the real deployment already
  * sends requests to the resource's dependencies, and creates resources in the emulator.
  */
-import { distributeParameters } from './stack-parameters';
-import { listWithExporters } from '../../check/stack/stand-in-stack';
-import { AssemblyStack } from '../../cloudformation/assembly/cloud-assembly';
-import { InterceptedType } from '../../cloudformation/resources/registry';
-import { ResourceProvider } from '../../cloudformation/resources/resource-provider';
-import { LambdaHost } from '../../lambda/lambda-host';
-import { listHandlers } from '../../lambda/provider-handlers';
-import { LocalCloudFormation } from '../../local-cloudformation';
-import { CheckCommand } from '../arguments/command-line';
-import { loadStacks } from '../open-cloudformation';
-import { UsageError } from '../usage-error';
+import { listWithExporters } from '../../../check/stack/stand-in-stack';
+import { AssemblyStack } from '../../../cloudformation/assembly/cloud-assembly';
+import { InterceptedType } from '../../../cloudformation/resources/registry';
+import { ResourceProvider } from '../../../cloudformation/resources/resource-provider';
+import { LambdaHost } from '../../../lambda/lambda-host';
+import { listHandlers } from '../../../lambda/provider-handlers';
+import { LocalCloudFormation } from '../../../local-cloudformation';
+import { CheckCommand } from '../../arguments/command-line';
+import { loadStacks } from '../../open-cloudformation';
+import { UsageError } from '../../usage-error';
+import { distributeParameters } from '../stack-parameters';
 
 const CHECK_ITS_FILE = 'If the handler is in Python, JavaScript or TypeScript, pass its file instead.';
 const CHECK_ITS_SOURCE = "Check the app or template that defines the provider, or pass the handler's file.";

@@ -2,9 +2,9 @@
 import { mkdirSync, mkdtempSync, readdirSync, symlinkSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { checkUpdates } from '../handler-file/check-files';
-import { writeFiles } from '../handler-file/write-files';
-import { runProcess } from '../support/run-cli';
+import { checkUpdates } from '../../handler-file/check-files';
+import { writeFiles } from '../../handler-file/write-files';
+import { runProcess } from '../../support/run-cli';
 
 test('a CommonJS file gets cfn-response, reads the files beside it, and shows its ignored change', async () => {
   const file = writeFiles({
@@ -62,7 +62,7 @@ test('a file with defineHandler passes behind a ResourceProvider', async () => {
       });`,
   });
   mkdirSync(join(dirname(file), 'node_modules'));
-  symlinkSync(join(__dirname, '..', '..', '..', '..'), join(dirname(file), 'node_modules', 'cdk-custom-resource-kit'));
+  symlinkSync(join(__dirname, '../../../../..'), join(dirname(file), 'node_modules', 'cdk-custom-resource-kit'));
 
   const result = await checkUpdates(file);
 

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { App, CustomResource, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Provider } from 'aws-cdk-lib/custom-resources';
-import type { RuleName } from '../../../../local';
-import { listExamples } from '../../../../local/check/stack/stack-examples';
-import { announceWait } from '../../../../local/check/subjects/wait-notice';
-import { getPort } from '../../../support/port';
-import { skipAllBut } from '../../check/support/run';
-import { writeAssembly } from '../../support/mini-assembly';
-import { records, runCli } from '../support/run-cli';
+import type { RuleName } from '../../../../../local';
+import { listExamples } from '../../../../../local/check/stack/stack-examples';
+import { announceWait } from '../../../../../local/check/subjects/wait-notice';
+import { getPort } from '../../../../support/port';
+import { skipAllBut } from '../../../check/support/run';
+import { writeAssembly } from '../../../support/mini-assembly';
+import { records, runCli } from '../../support/run-cli';
 
 let folder: string;
 beforeEach(() => {

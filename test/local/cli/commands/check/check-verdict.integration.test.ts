@@ -1,10 +1,10 @@
 /** test/local/check/report/verdict.test.ts covers the verdicts. These tests cover what only the CLI knows. */
 import { createServer } from 'node:http';
-import { getPort } from '../../../support/port';
-import { skipAllBut } from '../../check/support/run';
-import { startEmulator } from '../../support/fake-emulator';
-import { writeFiles } from '../handler-file/write-files';
-import { runCli } from '../support/run-cli';
+import { getPort } from '../../../../support/port';
+import { skipAllBut } from '../../../check/support/run';
+import { startEmulator } from '../../../support/fake-emulator';
+import { writeFiles } from '../../handler-file/write-files';
+import { runCli } from '../../support/run-cli';
 
 const FEW_RULES = Object.keys(skipAllBut() ?? {}).flatMap((rule) => ['--skip', `${rule}=to save time`]);
 

@@ -1,16 +1,16 @@
 /** Checks a handler file, as the only custom resource of a temporary app. */
 import { relative } from 'node:path';
 import { check } from './check';
-import { CheckResult } from '../../check/model/result';
-import { isRecord } from '../../json';
-import { InvocationRecord } from '../../lambda/invocation';
-import { CheckCommand } from '../arguments/command-line';
-import { HandlerFileOptions } from '../arguments/handler-file-options';
-import { Entry, recognizeHandler, RecognizedHandler } from '../handler-file/recognize';
-import { LOGICAL_ID, STACK_NAME, synthesizeApp } from '../handler-file/synthesize';
-import { Io } from '../output/screen';
-import { preferActivePython, withTemporaryFolder } from '../temporary-app';
-import { ExitCode } from '../usage-error';
+import { CheckResult } from '../../../check/model/result';
+import { isRecord } from '../../../json';
+import { InvocationRecord } from '../../../lambda/invocation';
+import { CheckCommand } from '../../arguments/command-line';
+import { HandlerFileOptions } from '../../arguments/handler-file-options';
+import { Entry, recognizeHandler, RecognizedHandler } from '../../handler-file/recognize';
+import { LOGICAL_ID, STACK_NAME, synthesizeApp } from '../../handler-file/synthesize';
+import { Io } from '../../output/screen';
+import { preferActivePython, withTemporaryFolder } from '../../temporary-app';
+import { ExitCode } from '../../usage-error';
 
 const DEFAULT_TIMEOUT_SECONDS = 60;
 /** Lambda allows twice as much, but the CDK's validation rejects that (E3717). */

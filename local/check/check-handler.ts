@@ -1,5 +1,5 @@
 /** `checkHandler` checks a handler in the current process against the rules in rule-book.ts. */
-import { getErrorMessage, isRecord } from '../json';
+import { getErrorMessage, isRecord } from '../shared/json';
 import { CheckResult } from './model/result';
 import { RuleName } from './model/rule-book';
 import { Example } from './model/subject';

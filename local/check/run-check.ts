@@ -1,5 +1,5 @@
 /** Checks every rule against one handler. `checkHandler` and the CLI's `check` differ only in their `Subject`. */
-import { getErrorMessage } from '../json';
+import { getErrorMessage } from '../shared/json';
 import { isStop } from './failures/obstacles';
 import { CheckResult } from './model/result';
 import { Inconclusive, isRuleName, RULE_NAMES, RuleName, Runs } from './model/rule-book';

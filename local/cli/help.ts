@@ -1,6 +1,6 @@
 /** The output of `--help` and `--version`. */
 import { createRequire } from 'node:module';
-import { isRecord } from '../json';
+import { isRecord } from '../shared/json';
 import { CommandName, COMMANDS, OptionDefinition, OptionName, OPTIONS } from './arguments/options';
 
 export const PROGRAM = 'cdk-custom-resource-kit';

@@ -12,7 +12,7 @@
 import { PROGRAM } from './help';
 import { Io } from './output/screen';
 import { ExitCode } from './usage-error';
-import { getErrorMessage } from '../json';
+import { getErrorMessage } from '../shared/json';
 
 const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 

@@ -8,10 +8,10 @@ import { UsageError } from './usage-error';
 import { AssemblyStack, findStack, readStacks } from '../cloudformation/assembly/cloud-assembly';
 import { StackState } from '../cloudformation/stack/stack-state';
 import { readStateFile } from '../cloudformation/stack/state-file';
-import { getErrorMessage } from '../json';
 import { findPortProblem } from '../lambda/inspect/inspector';
 import { LocalCloudFormation } from '../local-cloudformation';
 import { LocalCloudFormationOptions } from '../local-cloudformation-options';
+import { getErrorMessage } from '../shared/json';
 
 /** Returns the named stack, or else all stacks in dependency order. */
 export async function loadStacks(directory: string, name?: string): Promise<readonly AssemblyStack[]> {

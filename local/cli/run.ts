@@ -11,7 +11,7 @@ import { mask } from './output/mask';
 import { Io } from './output/screen';
 import { ExitCode, LateError, UsageError } from './usage-error';
 import { checkNodeVersion } from '../../lambda/shared/node-version';
-import { getErrorMessage, unreachable } from '../json';
+import { getErrorMessage, unreachable } from '../shared/json';
 
 /** @param args the arguments after the program's name */
 export async function run(args: readonly string[], io: Io): Promise<ExitCode> {

@@ -4,8 +4,8 @@ import { clearTimeout, setTimeout } from 'node:timers';
 import { outOfScope, runInScope } from './call-scope';
 import { LambdaContext } from './lambda-context';
 import { isPlain } from '../../src/contract/values';
-import { isRecord, tryParseJson } from '../json';
-import { LineSplitter } from '../line-splitter';
+import { isRecord, tryParseJson } from '../shared/json';
+import { LineSplitter } from '../shared/line-splitter';
 
 const MS_PER_SECOND = 1000;
 

@@ -7,7 +7,7 @@
  */
 import type { RequestOptions } from 'node:http';
 import { urlToHttpOptions } from 'node:url';
-import { toRecord } from '../json';
+import { toRecord } from '../shared/json';
 
 /** The local port for each `ResponseURL`, by its host and path without the query. */
 type Routes = Map<string, number>;

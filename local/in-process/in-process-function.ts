@@ -14,8 +14,8 @@ import { PendingAnswer } from '../cloudformation/protocol/ports';
 import { CustomResourceRequest, readResponse } from '../cloudformation/protocol/request';
 import { compareDeliveries, reorder } from '../cloudformation/protocol/second-delivery';
 import { Outcome } from '../cloudformation/resources/resource-provider';
-import { isRecord, getErrorMessage, toRecord, unreachable } from '../json';
 import { Activity } from '../lambda/activity';
+import { isRecord, getErrorMessage, toRecord, unreachable } from '../shared/json';
 import { PendingResponse } from '../store/pending-response';
 import { ResponseStore } from '../store/response-store';
 

@@ -13,7 +13,7 @@ import { publishError } from '../../lambda/shared/publish-error';
 import { describeType } from '../../lambda/shared/values';
 import { toMembers } from '../../src/contract/values';
 import { PENDING } from '../../src/wire';
-import { getErrorMessage, isRecord, toRecord } from '../json';
+import { getErrorMessage, isRecord, toRecord } from '../shared/json';
 
 /** The handlers of a `Provider` from `aws-cdk-lib/custom-resources`. They return their result instead of responding. */
 export interface ProviderHandlers {

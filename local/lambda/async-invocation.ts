@@ -6,7 +6,7 @@
 import { Attempt, AttemptReport } from './attempt';
 import { AsyncInvokeConfiguration, LATEST } from './function-definition';
 import { DestinationCondition } from './invocation';
-import { toRecord } from '../json';
+import { toRecord } from '../shared/json';
 
 /** Lambda's defaults for a function, version or alias without a configuration: two retries within six hours. */
 export const DEFAULT_ASYNC_CONFIGURATION: AsyncInvokeConfiguration = {

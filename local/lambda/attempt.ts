@@ -7,7 +7,7 @@ import { AttemptEnd, PhaseEnd } from './execution-environment';
 import { ProcessExit } from './function-process';
 import { InvocationOutcome, InvocationRecord } from './invocation';
 import { MAX_RESPONSE_PAYLOAD_BYTES, RuntimeInvocation } from './runtime-api';
-import { isRecord, tryParseJson, unreachable } from '../json';
+import { isRecord, tryParseJson, unreachable } from '../shared/json';
 
 /** One event to run. */
 export type Attempt = Pick<RuntimeInvocation, 'requestId' | 'invokedFunctionArn' | 'payload'>;

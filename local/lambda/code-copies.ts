@@ -18,8 +18,8 @@ import { dirname, join } from 'node:path';
 import { FunctionDefinition } from './function-definition';
 import { hasUnloadedLayer, listReplaceablePackages } from './layer-packages';
 import { listModuleFolders, locateOpt } from './layers';
-import { getErrorMessage } from '../json';
-import { listFiles } from '../list-files';
+import { getErrorMessage } from '../shared/json';
+import { listFiles } from '../shared/list-files';
 import { SdkCache } from './runtimes/sdk-cache';
 
 /**

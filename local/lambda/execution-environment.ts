@@ -11,7 +11,7 @@ import { localizeNodePath } from './layers';
 import { Processes, removeFolder } from './processes';
 import { RuntimeResponse, RuntimeApi, RuntimeInvocation } from './runtime-api';
 import { getOperatingSystem } from '../operating-system';
-import { PROCESS_PHRASES } from '../phrases';
+import { PROCESS_PHRASES } from '../shared/phrases';
 import { Programs } from './runtimes/programs';
 
 /** Returns the environment variables with the credentials of a function's role, or none. */

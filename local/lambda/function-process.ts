@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
-import { LineSplitter } from '../line-splitter';
 import { getOperatingSystem } from '../operating-system';
+import { LineSplitter } from '../shared/line-splitter';
 
 /** The program that runs a function. */
 export interface Program {

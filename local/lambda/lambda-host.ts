@@ -19,7 +19,7 @@ import { Inspector } from './inspect/inspector';
 import { InvocationRecord, InvocationResult, LogLine } from './invocation';
 import { LambdaHostOptions } from './lambda-host-options';
 import { Processes } from './processes';
-import { getErrorMessage } from '../json';
+import { getErrorMessage } from '../shared/json';
 import { Programs } from './runtimes/programs';
 
 /**

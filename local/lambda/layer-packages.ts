@@ -13,8 +13,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { FunctionDefinition } from './function-definition';
 import { listModuleFolders } from './layers';
-import { toRecord, tryParseJson } from '../json';
-import { listFiles } from '../list-files';
+import { toRecord, tryParseJson } from '../shared/json';
+import { listFiles } from '../shared/list-files';
 
 const SDK_PACKAGES = ['@aws-sdk', 'aws-sdk', 'boto3', 'botocore', 's3transfer'];
 

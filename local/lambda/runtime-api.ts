@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, IncomingMessage, Server, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { formatAddress, listenOnLoopback } from '../loopback';
+import { formatAddress, listenOnLoopback } from '../shared/loopback';
 
 const VERSION = '/2018-06-01/runtime';
 

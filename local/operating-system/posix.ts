@@ -1,7 +1,7 @@
 /** Linux and macOS, where signals control a function's process group. */
 import { ChildProcess, spawn } from 'node:child_process';
 import { OperatingSystem } from './operating-system';
-import { isRecord } from '../json';
+import { isRecord } from '../shared/json';
 
 const KEEPER = `trap '' INT TERM HUP
 pids=

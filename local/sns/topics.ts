@@ -3,7 +3,7 @@
  *
  * https://docs.aws.amazon.com/sns/latest/api/API_Publish.html
  */
-import { getErrorMessage } from '../json';
+import { getErrorMessage } from '../shared/json';
 
 /** SNS's limit for the size of a message. */
 const MAX_MESSAGE_BYTES = 262_144;

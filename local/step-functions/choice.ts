@@ -3,7 +3,7 @@
  *
  * https://states-language.net/#choice-state
  */
-import { toRecord } from '../json';
+import { toRecord } from '../shared/json';
 
 /** A `Variable` with one operator, or `And`, `Or` or `Not` with further rules. */
 export interface ChoiceRule {

@@ -1,5 +1,5 @@
 /** Parses the body of a request to the API of Step Functions. */
-import { toRecord } from '../json';
+import { toRecord } from '../shared/json';
 
 /** The parameters of all local operations. An ARN that the operation does not take is empty. */
 interface OperationParameters {

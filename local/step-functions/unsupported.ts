@@ -1,6 +1,6 @@
 /** Finds the parts of a state machine that the simulator does not implement, so that it never skips one silently. */
 import { CHOICE_FIELDS, flattenRules } from './choice';
-import { toRecord } from '../json';
+import { toRecord } from '../shared/json';
 
 const COMMON = ['Type', 'Comment'];
 

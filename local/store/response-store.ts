@@ -23,7 +23,7 @@ import {
   formatErrorBody,
   SIGNATURE_DOES_NOT_MATCH,
 } from './s3-error';
-import { formatAddress, listenOnLoopback } from '../loopback';
+import { formatAddress, listenOnLoopback } from '../shared/loopback';
 
 /** Options for `ResponseStore.start`. */
 export interface ResponseStoreOptions {

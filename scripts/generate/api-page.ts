@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { toRecord } from '../../local/json';
+import { toRecord } from '../../local/shared/json';
 
 const ROOT = path.join(__dirname, '..', '..');
 const FILE = path.join(ROOT, 'API.md');

@@ -7,7 +7,7 @@ import { aFunction, aHost } from './lambda/fixture';
 import { aSibling, aTemplate, ScriptedCloud } from './support/scripted-cloud';
 import { AwsEndpoint } from '../../local/aws-endpoint';
 import { respondToQuery } from '../../local/cloudformation/stack/queries';
-import { formatAddress, listenOnLoopback } from '../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../local/shared/loopback';
 import { StepFunctions } from '../../local/step-functions/step-functions';
 
 const { host, seen } = aHost();

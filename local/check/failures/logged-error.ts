@@ -2,8 +2,8 @@
 import { shortenReason } from './reasons';
 import { SIGNED_URL } from '../../../lambda/shared/phrases';
 import { maskSignedUrls } from '../../../lambda/shared/secrets';
-import { isRecord } from '../../json';
-import { PROCESS_PHRASES, RESPONSE_SENT } from '../../phrases';
+import { isRecord } from '../../shared/json';
+import { PROCESS_PHRASES, RESPONSE_SENT } from '../../shared/phrases';
 
 const MAX_LINES = 3;
 /** The patterns below take quadratic time within a line, and the report shows far less of it. */

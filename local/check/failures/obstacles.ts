@@ -14,7 +14,7 @@
  */
 import { findEmulatorGap } from './reasons';
 import { findMissingPackage, listInstallCommands } from '../../lambda/runtimes/missing-packages';
-import { PROCESS_PHRASES } from '../../phrases';
+import { PROCESS_PHRASES } from '../../shared/phrases';
 import { Inconclusive } from '../model/rule-book';
 import { Example } from '../model/subject';
 import { listScalars } from '../values/shown-values';

@@ -7,7 +7,7 @@
  */
 import { exec } from 'node:child_process';
 import { isOnlyTooShort, Reading, readRun, Run, summarizeFailure } from './observe-run';
-import { tryParseJson } from '../../json';
+import { tryParseJson } from '../../shared/json';
 import { listScalars } from '../values/shown-values';
 
 const TIMEOUT_MS = 60_000;

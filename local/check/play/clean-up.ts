@@ -1,7 +1,7 @@
 /** Deletes what a scenario has created, and reports what stays. */
 import type { CheckContext } from './context';
 import { parsePlaceholderId } from '../../../src/wire';
-import { FAILED_STEP } from '../../phrases';
+import { FAILED_STEP } from '../../shared/phrases';
 import { Blocked, findGap } from '../failures/obstacles';
 import { LOG_STREAM, Violation } from '../model/rule-book';
 import { Example, quote, Thing } from '../model/subject';

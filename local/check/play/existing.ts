@@ -20,7 +20,7 @@ import { Result, Scenario } from './scenario';
 import { inOtherStack } from './stacks';
 import { stripIdSuffix } from '../../../src/wire';
 import { isDefaultId } from '../../../src/wire/default-id';
-import { isRecord } from '../../json';
+import { isRecord } from '../../shared/json';
 import { Inconclusive, Violation } from '../model/rule-book';
 import { Example, isThing, quote, ReadRequest, Resource } from '../model/subject';
 import { CommandFailure, InvalidCommand } from '../observe/observe-command';

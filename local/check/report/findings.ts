@@ -1,7 +1,7 @@
 /** Collects what the check finds. */
 import { decideVerdict } from './verdict';
 import { MISSING_AWAIT, RECEIVED } from '../../../lambda/shared/phrases';
-import { isRecord } from '../../json';
+import { isRecord } from '../../shared/json';
 import { Blocked } from '../failures/obstacles';
 import { HandlerApi, wordAdvice } from '../model/advice';
 import { CAUSES, groupByCause } from '../model/causes';

@@ -5,7 +5,7 @@ import { findTakenName } from '../../cloudformation/resources/emulator/emulated-
 import { Emulator } from '../../cloudformation/resources/emulator/emulator';
 import { deriveStackName, EmulatedResource } from '../../cloudformation/resources/emulator/emulator-stack';
 import { isEmulated } from '../../cloudformation/resources/registry';
-import { getErrorMessage } from '../../json';
+import { getErrorMessage } from '../../shared/json';
 
 const FIX = 'Nothing that existed was changed. Start a second, empty emulator for the check.';
 

@@ -15,7 +15,7 @@ import {
   ResourceRequest,
 } from '../../cloudformation/resources/resource-provider';
 import { stringifyObject } from '../../cloudformation/template/stringify';
-import { getErrorMessage } from '../../json';
+import { getErrorMessage } from '../../shared/json';
 import { Example } from '../model/subject';
 import { ObserveCommand } from '../observe/observe-command';
 import { findAppeared, findByObserve, isRuledOut, lookFor } from '../play/existing';

@@ -4,7 +4,7 @@ import { encodePropertyTypes, restoreProperties } from '../../../src/wire/proper
 import { stringifyObject } from '../../cloudformation/template/stringify';
 import { toValueObject, ValueObject } from '../../cloudformation/template/value';
 import { toSentProperties } from '../../in-process/raw-events';
-import { toRecord } from '../../json';
+import { toRecord } from '../../shared/json';
 import { Example } from '../model/subject';
 
 /**

@@ -8,7 +8,7 @@ import { ExchangeSettings } from '../../cloudformation/protocol/exchange';
 import { InterceptedType } from '../../cloudformation/resources/registry';
 import { ResourceProvider, ResourceRequest } from '../../cloudformation/resources/resource-provider';
 import { Dependencies } from '../../cloudformation/template/dependency-graph';
-import { toRecord } from '../../json';
+import { toRecord } from '../../shared/json';
 
 export interface FoundResource {
   readonly request: ResourceRequest;

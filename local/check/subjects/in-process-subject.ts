@@ -13,8 +13,8 @@ import { InProcessFunction } from '../../in-process/in-process-function';
 import { LocalResourceOptions } from '../../in-process/options';
 import { SERVICE_TOKEN } from '../../in-process/raw-events';
 import { adviseResourceType } from '../../in-process/resource-type';
-import { toRecord } from '../../json';
 import { Activity } from '../../lambda/activity';
+import { toRecord } from '../../shared/json';
 import { HandlerApi } from '../model/advice';
 import { ReadRequest, Reply, Resource, Subject, Thing } from '../model/subject';
 

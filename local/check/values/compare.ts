@@ -15,7 +15,7 @@
  * | is an output that only the Update returns               | no template can rely on it       |
  */
 import { canonicalJson } from '../../../src/wire/hash';
-import { isRecord, toRecord } from '../../json';
+import { isRecord, toRecord } from '../../shared/json';
 
 /** What is known about a thing at one moment. */
 export interface Snapshot {

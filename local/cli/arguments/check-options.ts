@@ -3,7 +3,7 @@ import { parsePairs } from './check-values';
 import { ReadOptions } from './read-options';
 import { findRequireProblem, findSkipProblem } from '../../check/run-check';
 import { Variation } from '../../check/stack/stack-examples';
-import { isRecord, tryParseJson } from '../../json';
+import { isRecord, tryParseJson } from '../../shared/json';
 import { UsageError } from '../usage-error';
 
 export function parseVariation(json: string, index: number): Variation {

@@ -5,7 +5,7 @@ import { parseHandlerFile, parseTemplateFile } from './handler-file-options';
 import { CommandName, COMMANDS, isCommandName } from './options';
 import { ReadOptions, readOptions } from './read-options';
 import { CheckResult } from '../../check/model/result';
-import { unreachable } from '../../json';
+import { unreachable } from '../../shared/json';
 import { UsageError } from '../usage-error';
 
 /** The arguments that all commands on stacks share. */

@@ -3,7 +3,7 @@ import { AssemblyStack, readTemplate } from '../../cloudformation/assembly/cloud
 import { StackState } from '../../cloudformation/stack/stack-state';
 import { resolveParameters } from '../../cloudformation/template/parameters';
 import { parseTemplate } from '../../cloudformation/template/template';
-import { getErrorMessage } from '../../json';
+import { getErrorMessage } from '../../shared/json';
 import { UsageError } from '../usage-error';
 
 type Parameters = Readonly<Record<string, string>>;

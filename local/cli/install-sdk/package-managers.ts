@@ -4,7 +4,7 @@ import { existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { getErrorMessage, toRecord } from '../../json';
+import { getErrorMessage, toRecord } from '../../shared/json';
 
 /** On Windows, npm is a batch file, which only a shell can start. */
 const runInShell = promisify(exec);

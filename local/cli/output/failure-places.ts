@@ -4,8 +4,8 @@ import { FAILED, INTERRUPTED } from '../../../lambda/shared/phrases';
 import { shortenReason } from '../../check/failures/reasons';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
-import { tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
+import { tryParseJson } from '../../shared/json';
 
 /** The entry in which this package's runtime logs the error of a request. Other entries may have other traces. */
 const RUNTIME_FAILURE = new RegExp(`[{]"message":"(?:Create|Update|Delete) (?:${FAILED}|${INTERRUPTED}) `);

@@ -2,8 +2,8 @@
 import { listOwnLines, onlyNamesLogs } from '../../check/failures/logged-error';
 import { StackEvent } from '../../cloudformation/events/stack-event';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
-import { tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
+import { tryParseJson } from '../../shared/json';
 
 const MAX_LINES = 5;
 const MAX_LINE_LENGTH = 500;

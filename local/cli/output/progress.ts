@@ -1,6 +1,6 @@
 /** Tracks the resources that an operation is waiting for. */
 import { LOCAL_PREFIX, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
-import { WAIT_PHRASES } from '../../phrases';
+import { WAIT_PHRASES } from '../../shared/phrases';
 import { PendingWork } from '../../step-functions/step-functions';
 
 /** Shorter waits show no progress, because the line would only flash. */

@@ -4,8 +4,8 @@ import { AWS_CALL_TYPE } from '../../../src/wire/aws-call';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackResult } from '../../cloudformation/stack/descriptions';
-import { toRecord, tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
+import { toRecord, tryParseJson } from '../../shared/json';
 
 /** One `AwsCall` has left its thing to another (lambda/aws-call/holders.ts). */
 export interface Handover {

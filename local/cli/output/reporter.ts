@@ -14,10 +14,10 @@ import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
 import { SERVICE_TOKEN_CHANGED, stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { StackResult } from '../../cloudformation/stack/descriptions';
-import { tryParseJson, toRecord } from '../../json';
 import { LogLine } from '../../lambda/invocation';
 import { HostMessage } from '../../lambda/lambda-host-options';
 import { findMissingPackage } from '../../lambda/runtimes/missing-packages';
+import { tryParseJson, toRecord } from '../../shared/json';
 
 /** What a stack's hint depends on, besides its result. */
 interface Observed {

@@ -4,8 +4,8 @@
  * @see https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/vpc-interface-endpoints.html
  */
 import { DELIVERY_RETURN, DELIVERY_VARIABLE, RELAY_ALIAS_PREFIX } from '../../../src/wire';
-import { toRecord } from '../../json';
 import { LambdaHost } from '../../lambda/lambda-host';
+import { toRecord } from '../../shared/json';
 
 /** @returns a notice if the function behind the service token sends its responses from a VPC */
 export function findVpcNotice(serviceToken: string, lambda: LambdaHost): string | undefined {

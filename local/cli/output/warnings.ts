@@ -1,6 +1,6 @@
 /** Finds the warnings in functions' logs, except guesses. They are printed without `--logs`, and are in the report. */
-import { isRecord, tryParseJson } from '../../json';
 import { LogLine } from '../../lambda/invocation';
+import { isRecord, tryParseJson } from '../../shared/json';
 
 /**
  * Matches a line of `console.warn` in Node.js, or of `logging.warning` in Python.

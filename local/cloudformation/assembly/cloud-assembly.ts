@@ -6,7 +6,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { isRecord, toRecord } from '../../json';
+import { isRecord, toRecord } from '../../shared/json';
 import { sortByDependencies } from '../template/dependency-graph';
 
 /** A folder, or an object with a `directory`, such as the result of the CDK's `app.synth()`. */

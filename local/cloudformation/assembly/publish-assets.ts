@@ -6,7 +6,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { listPublishedFiles, type AssemblyStack, type PublishedFile } from './cloud-assembly';
 import { zipFolder } from './zip-folder';
-import { toRecord } from '../../json';
+import { toRecord } from '../../shared/json';
 import { describeMissingEmulator } from '../resources/emulator/emulator-url';
 import { partition } from '../template/template-scope';
 

@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { listFiles } from '../../list-files';
+import { listFiles } from '../../shared/list-files';
 
 /** Larger archives require the ZIP64 format. */
 const MAX_FILES = 0xfffe;

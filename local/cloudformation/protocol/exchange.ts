@@ -8,9 +8,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { CREATION_CANCELLED, describeTimeout, UPDATE_CANCELLED } from './messages';
 import { RemoteProviders, Settings } from './ports';
 import { CustomResourceRequest, readResponse, UnsentRequest } from './request';
-import { getErrorMessage } from '../../json';
 import { OnRetry } from '../../lambda/async-invocation';
-import { WAIT_PHRASES } from '../../phrases';
+import { getErrorMessage } from '../../shared/json';
+import { WAIT_PHRASES } from '../../shared/phrases';
 import { Outcome, ResourceRequest } from '../resources/resource-provider';
 
 const MS_PER_SECOND = 1000;

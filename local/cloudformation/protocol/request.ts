@@ -6,7 +6,7 @@
 import { describeFailedResponse, INVALID_PHYSICAL_ID, RESPONSE_TOO_LONG } from './messages';
 import { isNonEmptyString } from '../../../lambda/shared/values';
 import { MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES, MAX_SERVICE_TIMEOUT_SECONDS } from '../../../src/wire';
-import { isRecord, tryParseJson } from '../../json';
+import { isRecord, tryParseJson } from '../../shared/json';
 import { Outcome } from '../resources/resource-provider';
 import { toValueObject, ValueObject } from '../template/value';
 

@@ -22,7 +22,7 @@ import {
   ResourceUpdate,
   Success,
 } from './resource-provider';
-import { getErrorMessage } from '../../json';
+import { getErrorMessage } from '../../shared/json';
 import { CREATION_CANCELLED, REPLACEMENT_WITHOUT_ROLLBACK, UPDATE_CANCELLED } from '../protocol/messages';
 import { Settings } from '../protocol/ports';
 import { ResourceState } from '../stack/stack-state';

@@ -6,8 +6,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { LocalType } from './aws-resource';
 import { ResourceRequest } from './resource-provider';
-import { isRecord, tryParseJson } from '../../json';
-import { WAIT_PHRASES } from '../../phrases';
+import { isRecord, tryParseJson } from '../../shared/json';
+import { WAIT_PHRASES } from '../../shared/phrases';
 import { PendingResponse, StoredPut } from '../../store/pending-response';
 import { isCustomResource } from '../events/stack-event';
 import { CREATION_CANCELLED } from '../protocol/messages';

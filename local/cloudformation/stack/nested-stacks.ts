@@ -16,7 +16,7 @@ import { cleanUpRollback, restoreResources } from './roll-back-update';
 import { createPlanWithSsm, SsmSource } from './ssm-parameters';
 import { isPaused, createStackState, ResourceState, StackState, UnfinishedUpdate } from './stack-state';
 import { cleanUpUpdate, updateResources } from './update-stack';
-import { getErrorMessage } from '../../json';
+import { getErrorMessage } from '../../shared/json';
 import { AssemblyFolder, listPublishedFiles, readTemplate } from '../assembly/cloud-assembly';
 import { Ids } from '../protocol/ports';
 import {

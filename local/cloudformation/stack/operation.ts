@@ -11,7 +11,7 @@ import { Plan, PlannedResource } from './plan';
 import { createStackScope } from './scope';
 import { describeSsmStandIns, SsmSource, resolveSsmReferences } from './ssm-parameters';
 import { ResourceState, StackState } from './stack-state';
-import { getErrorMessage } from '../../json';
+import { getErrorMessage } from '../../shared/json';
 import {
   LOCAL_PREFIX,
   isCustomResource,

@@ -19,7 +19,7 @@ import { hostname } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { isStateVersion2, readStateVersion2 } from './compat/state-version-2';
 import { StackState } from './stack-state';
-import { isRecord, toRecord, tryParseJson, getErrorMessage } from '../../json';
+import { isRecord, toRecord, tryParseJson, getErrorMessage } from '../../shared/json';
 import { AssemblyFolder } from '../assembly/cloud-assembly';
 import { findAsset } from '../assembly/function-code';
 import { StackStatus } from '../events/stack-event';

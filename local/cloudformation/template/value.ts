@@ -4,7 +4,7 @@
  * They are parsed once from `unknown`, and all later code works on `Value`.
  */
 import { canonicalJson } from '../../../src/wire/hash';
-import { isRecord } from '../../json';
+import { isRecord } from '../../shared/json';
 
 export type Scalar = string | number | boolean;
 export type Value = Scalar | readonly Value[] | ValueObject;

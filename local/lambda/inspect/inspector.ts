@@ -14,7 +14,7 @@
  */
 import { createServer } from 'node:net';
 import { listMappedFiles, SourceLinker } from './source-maps';
-import { getErrorMessage } from '../../json';
+import { getErrorMessage } from '../../shared/json';
 import { CodeCopies } from '../code-copies';
 import { FunctionDefinition } from '../function-definition';
 

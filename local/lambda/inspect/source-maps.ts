@@ -12,8 +12,8 @@ import { join, relative } from 'node:path';
 import { unescape } from 'node:querystring';
 import { pathToFileURL } from 'node:url';
 import { ProjectFiles } from './project-files';
-import { toRecord, tryParseJson } from '../../json';
-import { listFiles } from '../../list-files';
+import { toRecord, tryParseJson } from '../../shared/json';
+import { listFiles } from '../../shared/list-files';
 
 const INLINE_MAP = /^\/\/# sourceMappingURL=data:.*;base64,(.*)$/m;
 

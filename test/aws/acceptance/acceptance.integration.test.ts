@@ -6,7 +6,7 @@ import { Construct } from 'constructs';
 import { type Case, DATA, OUTPUT, REPLACED, THING } from './case';
 import { CASES, type Deployable, playLifecycle } from './lifecycle';
 import { defineStack, SIBLING_REASON } from './synth';
-import { toRecord } from '../../../local/json';
+import { toRecord } from '../../../local/shared/json';
 import { toMembers } from '../../../src/contract/values';
 import { removeTemporaryFolders, temporaryFolder } from '../../src/support';
 import { PREFIX } from '../account';

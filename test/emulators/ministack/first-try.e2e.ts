@@ -9,7 +9,7 @@ import { CloudWatchLogs } from '@aws-sdk/client-cloudwatch-logs';
 import { GetBucketNotificationConfigurationCommand, HeadBucketCommand, PutObjectCommand } from '@aws-sdk/client-s3';
 import { s3 } from './support/engine';
 import { installClients } from './support/sdk-clients';
-import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { oneResource } from '../../local/support/one-resource';
 
 const ROOT = join(__dirname, '../../..');

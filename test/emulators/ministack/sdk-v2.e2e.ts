@@ -8,8 +8,8 @@ import { App, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { buildSync } from 'esbuild';
 import { s3 } from './support/engine';
-import { formatAddress, listenOnLoopback } from '../../../local/loopback';
-import { PROCESS_PHRASES } from '../../../local/phrases';
+import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
+import { PROCESS_PHRASES } from '../../../local/shared/phrases';
 import { withCloudFormation } from '../../examples/support';
 import { EXPECT_SEAL, SEALED_NETWORK, STOPPED_BY_SEAL } from '../../local/support/sealed-network';
 

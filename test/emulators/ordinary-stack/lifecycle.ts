@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { synthesize } from './app';
 import { LOCAL_PREFIX } from '../../../local/cloudformation/events/stack-event';
-import { toRecord } from '../../../local/json';
+import { toRecord } from '../../../local/shared/json';
 import { records } from '../../local/cli/support/run-cli';
 
 const run = promisify(execFile);

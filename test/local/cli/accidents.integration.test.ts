@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { anApp } from './support/app';
 import { Finished, runCli } from './support/run-cli';
-import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { writeAssembly } from '../support/mini-assembly';
 
 /** The built CLI, because tsx could not write its cache under a limit on the size of files. */

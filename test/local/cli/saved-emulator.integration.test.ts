@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { anApp } from './support/app';
 import { records, runCli } from './support/run-cli';
-import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { writeAssembly } from '../support/mini-assembly';
 
 const servers: Server[] = [];

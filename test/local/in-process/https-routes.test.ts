@@ -7,7 +7,7 @@ import { createServer } from 'node:net';
 import { parse } from 'node:url';
 import { bodyFor, Event } from './plain-handler';
 import { LocalResource } from '../../../local';
-import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 
 const https = process.getBuiltinModule('https');
 const method = 'PUT';

@@ -2,8 +2,8 @@
 import { createServer, Server } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { writeAssembly } from './mini-assembly';
-import { toRecord, tryParseJson } from '../../../local/json';
-import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+import { toRecord, tryParseJson } from '../../../local/shared/json';
+import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { escapeXml } from '../../../local/store/s3-error';
 
 export interface Declared {

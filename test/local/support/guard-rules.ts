@@ -1,8 +1,8 @@
 /** The rules of the guard against calls to AWS, which are the same in Node.js and Python. */
 import { createServer } from 'node:http';
 import { SEALED_NETWORK_OPTIONS, STOPPED_BY_SEAL, toEnvOptions } from './sealed-network';
-import { formatAddress, listenOnLoopback } from '../../../local/loopback';
-import { PROCESS_PHRASES } from '../../../local/phrases';
+import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
+import { PROCESS_PHRASES } from '../../../local/shared/phrases';
 import { runCli } from '../cli/support/run-cli';
 
 type Environment = Readonly<Record<string, string>>;

@@ -6,7 +6,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { Stack } from 'aws-cdk-lib';
 import { PYTHON } from './support';
-import { formatAddress, listenOnLoopback } from '../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from '../../../src';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { synthesize } from '../../examples/support';

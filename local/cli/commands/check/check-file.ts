@@ -2,8 +2,8 @@
 import { relative } from 'node:path';
 import { check } from './check';
 import { CheckResult } from '../../../check/model/result';
-import { isRecord } from '../../../json';
 import { InvocationRecord } from '../../../lambda/invocation';
+import { isRecord } from '../../../shared/json';
 import { CheckCommand } from '../../arguments/command-line';
 import { HandlerFileOptions } from '../../arguments/handler-file-options';
 import { Entry, recognizeHandler, RecognizedHandler } from '../../handler-file/recognize';

@@ -9,7 +9,7 @@ import { LambdaHost } from '../../../lambda/lambda-host';
 import { hasUnloadedLayer, listReplaceablePackages } from '../../../lambda/layer-packages';
 import { listHandlers } from '../../../lambda/provider-handlers';
 import { findMissingPackage, listInstallCommands } from '../../../lambda/runtimes/missing-packages';
-import { FAILED_STEP } from '../../../phrases';
+import { FAILED_STEP } from '../../../shared/phrases';
 import { UsageError } from '../../usage-error';
 
 /** Lambda's error for code that does not load. aws-cdk-lib's `Provider` passes on only its message. */

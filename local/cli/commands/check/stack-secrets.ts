@@ -1,7 +1,7 @@
 /** Lists the secrets that a stack gives its handler, and that no property's name reveals as such. */
 import { isSecretName } from '../../../check/values/shown-values';
 import { AssemblyStack, readTemplate } from '../../../cloudformation/assembly/cloud-assembly';
-import { toRecord } from '../../../json';
+import { toRecord } from '../../../shared/json';
 import { CheckCommand } from '../../arguments/command-line';
 
 /** Lists the values of `NoEcho` parameters, and of variables with names such as `DB_PASSWORD`. */

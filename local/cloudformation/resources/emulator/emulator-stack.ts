@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ResourceRequest } from '../resource-provider';
 import { readElement } from './xml';
 import { sha256 } from '../../../../src/wire/hash';
-import { toRecord, tryParseJson } from '../../../json';
+import { toRecord, tryParseJson } from '../../../shared/json';
 import { Value, ValueObject } from '../../template/value';
 
 const POLL_MS = 25;

@@ -7,7 +7,7 @@ import { deriveStackName, EmulatedResource, EmulatorRejection, EmulatorStack, fi
 import { describeMissingEmulator } from './emulator-url';
 import { deleteWithManagedPolicies, IamThing } from './managed-policies';
 import { readElement } from './xml';
-import { tryParseJson, toRecord } from '../../../json';
+import { tryParseJson, toRecord } from '../../../shared/json';
 
 const API_VERSION = '2010-05-15';
 

@@ -2,7 +2,7 @@
  * Reads state files of version 2. They store lists instead of maps and sets, and omit what the template implies.
  */
 import { resolve } from 'node:path';
-import { isRecord } from '../../../json';
+import { isRecord } from '../../../shared/json';
 import { AssemblyFolder } from '../../assembly/cloud-assembly';
 import { createPlan, Plan, PlannedResource } from '../plan';
 import { ResourceState, StackOutput, StackState, UnfinishedUpdate } from '../stack-state';

@@ -11,7 +11,7 @@ import { ACCOUNT, JobPermissions, type Call } from './job-permissions';
 import { toRecord } from '../../../../lambda/shared/values';
 import { LocalCloudFormation, type StackResult } from '../../../../local';
 import type { ResourceOperation } from '../../../../local/cloudformation/resources/aws-resource';
-import { formatAddress, listenOnLoopback } from '../../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../../local/shared/loopback';
 import { anApp } from '../../../src/support';
 import { JobServices } from '../../../support/fakes/jobs';
 import { SimulatedAws } from '../../../support/fakes/simulated-aws';

@@ -6,7 +6,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { App, aws_lambda as lambda, Duration, Stack } from 'aws-cdk-lib';
-import { formatAddress, listenOnLoopback } from '../../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../../local/shared/loopback';
 import { DeployTask, Job, ProviderHandler, ResourceProvider, TypedCustomResource } from '../../../../src';
 import { aFolder, removeTemporaryFolders } from '../../../src/support';
 import { anApp } from '../support/app';

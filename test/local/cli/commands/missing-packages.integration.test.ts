@@ -8,7 +8,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { LogRetention, RetentionDays } from 'aws-cdk-lib/aws-logs';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId, Provider } from 'aws-cdk-lib/custom-resources';
-import { formatAddress, listenOnLoopback } from '../../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../../local/shared/loopback';
 import { AwsCall } from '../../../../src';
 import { anApp, removeTemporaryFolders, ROOT, temporaryFolder } from '../../../src/support';
 import { runCli } from '../support/run-cli';

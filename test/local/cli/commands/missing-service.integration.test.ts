@@ -4,7 +4,7 @@
  */
 import { createServer } from 'node:http';
 import { Stack } from 'aws-cdk-lib';
-import { formatAddress, listenOnLoopback } from '../../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../../local/shared/loopback';
 import { AwsCall } from '../../../../src';
 import { anApp, removeTemporaryFolders, temporaryFolder } from '../../../src/support';
 import { runCli } from '../support/run-cli';

@@ -7,7 +7,7 @@ import { Stack } from 'aws-cdk-lib';
 import { LogRetention, RetentionDays } from 'aws-cdk-lib/aws-logs';
 import { LocalCloudFormation } from '../../../../local';
 import { run } from '../../../../local/cli/run';
-import { formatAddress, listenOnLoopback } from '../../../../local/loopback';
+import { formatAddress, listenOnLoopback } from '../../../../local/shared/loopback';
 import { pack } from '../../../src/packaging/registry';
 import { aFolder, anApp, removeTemporaryFolders, ROOT, temporaryFolder } from '../../../src/support';
 import { skipAllBut } from '../../check/support/run';

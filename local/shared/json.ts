@@ -1,7 +1,7 @@
-import { parseJson } from '../lambda/shared/values';
-import { toMembers } from '../src/contract/values';
+import { parseJson } from '../../lambda/shared/values';
+import { toMembers } from '../../src/contract/values';
 
-export { isRecord, toRecord } from '../lambda/shared/values';
+export { isRecord, toRecord } from '../../lambda/shared/values';
 
 /** Returns the message of any thrown value, including errors from another realm, which test runners create. */
 export function getErrorMessage(error: unknown): string {

@@ -59,7 +59,7 @@ export async function callCreate(
     const fix = suggestsCheckpoint ? ' Use checkpoint to have it deleted.' : '';
     const warning = `If it had already created ${what}, that is orphaned.${fix}`;
     const mayBeOrphaned = checkpointIds.length === 0 && strategy.mayOrphan;
-    // The CLI shows a guess only with --logs (local/cli/output/warnings.ts).
+    // The CLI shows a guess only with --logs (local/cli/diagnosis/warnings.ts).
     if (mayBeOrphaned) log.warn(`${nameCreateMethod(definition)} threw. ${warning}`, { isGuess: true });
     throw error;
   }

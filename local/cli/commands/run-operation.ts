@@ -10,6 +10,15 @@ import { DeployOptions } from '../../local-cloudformation-options';
 import { getErrorMessage } from '../../shared/json';
 import { checkStandIns } from '../arguments/check-stand-ins';
 import { OperationCommand } from '../arguments/command-line';
+import { findAccountsHint } from '../diagnosis/accounts-hint';
+import { parseDeniedAction } from '../diagnosis/denial-hint';
+import { FailurePlaces } from '../diagnosis/failure-places';
+import { LastLines } from '../diagnosis/last-lines';
+import { LayerHints } from '../diagnosis/layer-hint';
+import { findOutputHint } from '../diagnosis/output-hint';
+import { parseHandover } from '../diagnosis/renames';
+import { findVpcNotice } from '../diagnosis/vpc-notice';
+import { Warnings } from '../diagnosis/warnings';
 import { SdkInstaller } from '../install-sdk/sdk-installer';
 import { Interruptions } from '../interruptions';
 import {
@@ -20,18 +29,9 @@ import {
   loadStacks,
   asUsageError,
 } from '../open-cloudformation';
-import { findAccountsHint } from '../output/accounts-hint';
-import { parseDeniedAction } from '../output/denial-hint';
-import { FailurePlaces } from '../output/failure-places';
 import { describeUnreachedStacks } from '../output/forced-rollback';
-import { LastLines } from '../output/last-lines';
-import { LayerHints } from '../output/layer-hint';
-import { findOutputHint } from '../output/output-hint';
-import { parseHandover } from '../output/renames';
 import { JsonReporter, Reporter, TextReporter } from '../output/reporter';
 import { Io, Screen } from '../output/screen';
-import { findVpcNotice } from '../output/vpc-notice';
-import { Warnings } from '../output/warnings';
 import { renderReport } from '../report/render-report';
 import { ExitCode, LateError, UsageError } from '../usage-error';
 import { WatchedApp } from '../watched-app';

@@ -1,14 +1,8 @@
 /** Prints an operation, as text for people or as JSON lines for programs. */
-import { findDenialHint } from './denial-hint';
-import { hasPlace } from './failure-places';
 import { describeForcedRollback, isCleanForcedRollback } from './forced-rollback';
-import { findInstallHint } from './install-hint';
-import { MISSING_FILE } from './layer-hint';
 import { toMaskedJson } from './mask';
 import { Progress } from './progress';
-import { findRenameHint, mayBeFailedRename } from './renames';
 import { Screen } from './screen';
-import { findStandInHint, StandInHintOptions } from './stand-in-hint';
 import { THROWN_AT } from '../../../lambda/shared/phrases';
 import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-event';
 import { StackEventPrinter, StackEventPrinterOptions } from '../../cloudformation/events/stack-event-printer';
@@ -18,6 +12,12 @@ import { LogLine } from '../../lambda/invocation';
 import { HostMessage } from '../../lambda/lambda-host-options';
 import { findMissingPackage } from '../../lambda/runtimes/missing-packages';
 import { tryParseJson, toRecord } from '../../shared/json';
+import { findDenialHint } from '../diagnosis/denial-hint';
+import { hasPlace } from '../diagnosis/failure-places';
+import { findInstallHint } from '../diagnosis/install-hint';
+import { MISSING_FILE } from '../diagnosis/layer-hint';
+import { findRenameHint, mayBeFailedRename } from '../diagnosis/renames';
+import { findStandInHint, StandInHintOptions } from '../diagnosis/stand-in-hint';
 
 /** What a stack's hint depends on, besides its result. */
 interface Observed {

@@ -10,8 +10,8 @@ import {
   StackEvent,
 } from '../../cloudformation/events/stack-event';
 import { REASON_BOILERPLATE } from '../../cloudformation/protocol/messages';
+import { Warning } from '../diagnosis/warnings';
 import { escape } from '../output/mask';
-import { Warning } from '../output/warnings';
 
 /** This policy prevents the page from running or loading anything, even if the escaping has a bug. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'";

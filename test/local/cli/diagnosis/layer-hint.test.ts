@@ -1,4 +1,4 @@
-import { LayerHints } from '../../../../local/cli/output/layer-hint';
+import { LayerHints } from '../../../../local/cli/diagnosis/layer-hint';
 import { aFunction } from '../../lambda/fixture';
 
 /** Returns the hint for a reason, after a function with a foreign layer has logged a message. */

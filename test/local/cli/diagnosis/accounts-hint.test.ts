@@ -1,6 +1,6 @@
 /** test/emulators/ministack/causes.e2e.ts follows the advice. */
 import { join, resolve } from 'node:path';
-import { findAccountsHint } from '../../../../local/cli/output/accounts-hint';
+import { findAccountsHint } from '../../../../local/cli/diagnosis/accounts-hint';
 import { StackEvent } from '../../../../local/cloudformation/events/stack-event';
 
 const aStack = (stage: string, accountId: string) => ({

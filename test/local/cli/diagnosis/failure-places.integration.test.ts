@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { App, aws_lambda as lambda, CustomResource, Stack } from 'aws-cdk-lib';
-import { FailurePlaces } from '../../../../local/cli/output/failure-places';
+import { FailurePlaces } from '../../../../local/cli/diagnosis/failure-places';
 import { ProviderHandler, ResourceProvider, TypedCustomResource } from '../../../../src';
 import { runCli } from '../support/run-cli';
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Warnings } from '../../../../local/cli/output/warnings';
+import { Warnings } from '../../../../local/cli/diagnosis/warnings';
 import { oneResource } from '../../support/one-resource';
 import { runCli } from '../support/run-cli';
 

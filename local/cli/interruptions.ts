@@ -11,6 +11,7 @@
  */
 import { PROGRAM } from './help';
 import { Io } from './output/screen';
+import { Session } from './session';
 import { ExitCode } from './usage-error';
 import { getErrorMessage } from '../shared/json';
 
@@ -19,10 +20,9 @@ const SIGNALS: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 export class Interruptions {
   /** Whether Ctrl+C has cancelled an operation. */
   public hasCancelled = false;
-  /** Saves the state. It is set while the stacks are open. */
-  public save: (() => Promise<void>) | undefined;
-  /** It is set while an operation runs. */
-  private cancel: (() => void) | undefined;
+  /** It is set while the stacks are open. */
+  public session: Session | undefined;
+  private isOperating = false;
 
   constructor(private readonly io: Io) {}
 
@@ -37,26 +37,47 @@ export class Interruptions {
     }
   }
 
-  /** Runs the operation of one stack, during which the first Ctrl+C calls `cancel`. */
-  async runCancellable<T>(operation: () => Promise<T>, cancel: () => void): Promise<T> {
-    this.cancel = cancel;
+  /** Runs the operation of one stack, which the first Ctrl+C cancels. */
+  async runCancellable<T>(operation: () => Promise<T>): Promise<T> {
+    this.isOperating = true;
     try {
       return await operation();
     } finally {
-      this.cancel = undefined;
+      this.isOperating = false;
     }
   }
 
   private async handle(signal: NodeJS.Signals): Promise<void> {
-    if (this.cancel !== undefined && signal === 'SIGINT' && !this.hasCancelled) {
+    const { session, isOperating, io } = this;
+    if (session !== undefined && isOperating && signal === 'SIGINT' && !this.hasCancelled) {
       this.hasCancelled = true;
-      return this.cancel();
+      return cancel(session);
     }
 
-    const { stderr } = this.io;
-    if (this.cancel !== undefined && signal !== 'SIGINT')
-      stderr.write(`Exiting on ${signal}. What is being created may be orphaned.\n`);
-    await this.save?.().catch((error: unknown) => stderr.write(`${PROGRAM}: ${getErrorMessage(error)}\n`));
+    if (isOperating && signal !== 'SIGINT') {
+      io.stderr.write(`Exiting on ${signal}. What is being created may be orphaned.\n`);
+    }
+    if (session !== undefined) await save(session);
     process.exit(ExitCode.INTERRUPTED);
+  }
+}
+
+function cancel({ operation, io, cloudFormation }: Session): void {
+  const rollsBack = operation.command === 'deploy' && operation.rollback;
+  const next = rollsBack ? 'Rolling back' : 'Stopping after this stack';
+  io.stderr.write(`${next}. Press Ctrl+C again to exit immediately, which may orphan resources.\n`);
+
+  cloudFormation.lambda.inspector?.release();
+  cloudFormation.cancel();
+}
+
+async function save({ operation, io, cloudFormation, monitor }: Session): Promise<void> {
+  // Before the first event, nothing has changed, and saving would wait for an emulator that may never respond.
+  if (operation.state === undefined || monitor.events.length === 0) return;
+
+  try {
+    await cloudFormation.saveNow(operation.state);
+  } catch (error) {
+    io.stderr.write(`${PROGRAM}: ${getErrorMessage(error)}\n`);
   }
 }

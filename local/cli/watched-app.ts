@@ -1,5 +1,5 @@
 /**
- * `deploy --watch`: synthesizes the app again whenever one of its files changes.
+ * `deploy --watch`: synthesizes and deploys the app again whenever one of its files changes.
  *
  * A file that changes during a synthesis was saved by the user, or written by the app. Repeating the synthesis includes
  * the save, and shows what the app writes every time.
@@ -16,7 +16,10 @@ import { join, relative, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { getOperatingSystem } from '../operating-system';
 import { Operation } from './arguments/command-line';
+import { Interruptions } from './interruptions';
 import { Io } from './output/screen';
+import { ExitCode } from './usage-error';
+import { getErrorMessage } from '../shared/json';
 
 /** How often files are polled. Containers and network drives do not send change notifications. */
 const POLL_INTERVAL_MS = 500;
@@ -48,6 +51,17 @@ export class WatchedApp {
     const written = [assembly, state, `${state}.code`, `${state}.lock`, report];
     this.ignored = new Set(written.map((path) => resolve(path)));
     this.times = this.readTimes(process.cwd());
+  }
+
+  /** Deploys now, and again after each change. */
+  async deployUntilCancelled(deploy: () => Promise<ExitCode>, interruptions: Interruptions): Promise<ExitCode> {
+    for (;;) {
+      // Keep watching if CloudFormation rejects the deployment. The next change to the app may fix it.
+      await deploy().catch((error: unknown) => this.io.stderr.write(`${getErrorMessage(error)}\n`));
+      if (interruptions.hasCancelled) return ExitCode.INTERRUPTED;
+
+      await this.nextSynthesis();
+    }
   }
 
   /** Resolves when a file has changed and the app has been synthesized successfully. */

@@ -6,6 +6,7 @@ import { isCustomResource, StackEvent } from '../../cloudformation/events/stack-
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 import { LogLine } from '../../lambda/invocation';
 import { tryParseJson } from '../../shared/json';
+import { hasPlace } from '../output/thrown-at';
 
 /** The entry in which this package's runtime logs the error of a request. Other entries may have other traces. */
 const RUNTIME_FAILURE = new RegExp(`[{]"message":"(?:Create|Update|Delete) (?:${FAILED}|${INTERRUPTED}) `);
@@ -46,7 +47,7 @@ export class FailurePlaces {
   /** Returns the frames of a request that has failed for this reason, unless it shows them, and forgets its logs. */
   take(reason: string | undefined): string | undefined {
     const place = reason && this.findByReason(reason);
-    this.clear();
+    this.logs = [];
     return reason && place && !hasPlace(shortenReason(reason), place) ? place : undefined;
   }
 
@@ -55,10 +56,6 @@ export class FailurePlaces {
     const [place, other] = new Set(places.flatMap((frames) => frames?.join(', from ') || []));
     // Several functions may have logged the same message.
     return other === undefined ? place : undefined;
-  }
-
-  clear(): void {
-    this.logs = [];
   }
 
   /**
@@ -77,11 +74,6 @@ export class FailurePlaces {
       ? (ofFunction.length > 0 ? ofFunction : this.logs).filter((log) => readLog(log).includes(message))
       : [];
   }
-}
-
-/** The reasons of the Python module and of aws-cdk-lib's `Provider` may have the line already. */
-export function hasPlace(reason: string, thrownAt: string): boolean {
-  return reason.includes(/[^/( ]+:\d+/.exec(thrownAt)?.[0] ?? thrownAt);
 }
 
 /** Loggers and Lambda's runtimes write a trace into JSON, as one string or as a list of lines. */

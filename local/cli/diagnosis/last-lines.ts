@@ -9,7 +9,7 @@ const MAX_LINES = 5;
 const MAX_LINE_LENGTH = 500;
 
 export class LastLines {
-  private lines: LogLine[] = [];
+  private readonly lines: LogLine[] = [];
   /** How many lines there were when each resource's request began. A log stream also has those of earlier requests. */
   private readonly starts = new Map<string, number>();
 
@@ -27,10 +27,5 @@ export class LastLines {
     if (last === undefined) return [];
     const own = listOwnLines(logged.map(({ message }) => tryParseJson(message)));
     return own.slice(-MAX_LINES).map((message) => ({ ...last, message: message.slice(0, MAX_LINE_LENGTH) }));
-  }
-
-  clear(): void {
-    this.lines = [];
-    this.starts.clear();
   }
 }

@@ -25,10 +25,6 @@ export class LayerHints {
     const name = findMissingName(reason);
     return name === undefined ? undefined : this.hints.get(name);
   }
-
-  clear(): void {
-    this.hints.clear();
-  }
 }
 
 /** @returns an empty string if the error quotes no name, as that of a missing program in Node.js */

@@ -1,0 +1,117 @@
+/** Chooses the hints that precede a stack's result. Except for `--stand-in`, only the first that applies is shown. */
+import { MISSING_FILE } from './layer-hint';
+import { findRenameHint, mayBeFailedRename } from './renames';
+import { findStandInHint, StandInHintOptions } from './stand-in-hint';
+import { isCustomResource } from '../../cloudformation/events/stack-event';
+import { SERVICE_TOKEN_CHANGED } from '../../cloudformation/protocol/messages';
+import { StackResult } from '../../cloudformation/stack/descriptions';
+import { findMissingPackage } from '../../lambda/runtimes/missing-packages';
+import { isCleanForcedRollback } from '../output/forced-rollback';
+
+/** The command's options that a hint depends on. */
+interface HintOptions extends StandInHintOptions {
+  readonly logs?: boolean;
+  readonly watch?: boolean;
+}
+
+/** What a stack's hint depends on, besides its result. */
+interface Observed {
+  /** The `AwsCall`s that have handed over a thing or received one, by logical ID. */
+  readonly settled?: ReadonlySet<string>;
+  /** Applies if the stack has failed for a missing module or file. */
+  readonly layerHint?: string;
+  /** Is set if the stack has failed for a missing output. */
+  readonly outputHint?: string;
+}
+
+const ASSET_HINT = 'As in Lambda, a function has only the files and packages in its asset, and none of your project.';
+
+const SERVICE_TOKEN_HINT =
+  "Set the provider's serviceTokenLogicalId to the logical ID that ServiceToken referred to before. " +
+  "Its functionName must be the name of that function, not of a Provider's onEventHandler, " +
+  'and unset if that function had none. ' +
+  'For a RelayProvider or your own topic, restore that ID with overrideLogicalId. ' +
+  'A RelayProvider whose path has changed also needs its old aliasName.';
+
+export function listStackHints(result: StackResult, options: HintOptions, observed: Observed): readonly string[] {
+  const hints = [findHint(result, options, observed), findStandInHint(result, options)];
+  return hints.filter((hint) => hint !== undefined);
+}
+
+function findHint(result: StackResult, options: HintOptions, observed: Observed): string | undefined {
+  if (isCleanForcedRollback(result)) return undefined;
+
+  return (
+    findMissingPartHint(result, observed) ??
+    findStuckStackHint(result, options) ??
+    findChangedIdHint(result) ??
+    (result.failed ? findLogsHint(result, options) : findSuccessHint(result, options, observed))
+  );
+}
+
+/** For a missing package, file or output. */
+function findMissingPartHint({ reason = '' }: StackResult, { layerHint, outputHint }: Observed): string | undefined {
+  // Without the flag, `pip` in other hints would be that of another Python: https://docs.python.org/3/library/ensurepip.html
+  if (reason.includes("No module named 'pip'")) {
+    return 'Lambda provides pip. To use it locally, run python -m ensurepip --default-pip.';
+  }
+  if (MISSING_FILE.test(reason) && !getsInstallHint(reason)) return layerHint ?? ASSET_HINT;
+  return outputHint;
+}
+
+function findStuckStackHint({ status }: StackResult, { state }: HintOptions): string | undefined {
+  if (status === 'DELETE_FAILED') {
+    return 'As on AWS, destroy runs the deployed code. To skip a resource, pass --retain-resources ID.';
+  }
+
+  // Without a state file, no later command can continue.
+  if (state === undefined) return undefined;
+  if (status === 'UPDATE_ROLLBACK_FAILED') {
+    return 'Fix the cause, and run continue-update-rollback. To skip a resource, add --resources-to-skip ID.';
+  }
+  if (status === 'CREATE_FAILED' || status === 'UPDATE_FAILED') {
+    return 'Run deploy --no-rollback to retry from here, or rollback to return to the last stable state.';
+  }
+  return undefined;
+}
+
+/** For a provider or a resource whose logical ID has changed. */
+function findChangedIdHint(result: StackResult): string | undefined {
+  if (result.reason === SERVICE_TOKEN_CHANGED) return SERVICE_TOKEN_HINT;
+  if (mayBeFailedRename(result)) {
+    return 'If you have renamed the construct, keep its old logical ID with overrideLogicalId.';
+  }
+  return undefined;
+}
+
+function findLogsHint(result: StackResult, { logs }: HintOptions): string | undefined {
+  if (logs || !wasHandlerCalled(result) || getsInstallHint(result.reason)) return undefined;
+  return "Use --logs to see the functions' logs.";
+}
+
+/** For an operation that succeeded, but may not have done what the user expects. */
+function findSuccessHint(
+  result: StackResult,
+  { watch, state }: HintOptions,
+  { settled = new Set() }: Observed,
+): string | undefined {
+  const { status, events } = result;
+  if (status === 'CREATE_COMPLETE' && events.length > 0) {
+    const why = state === undefined ? 'you did not pass --state FILE' : `${state} had no stack to update`;
+    return `This is a new stack, because ${why}.`;
+  }
+
+  if (wasHandlerCalled(result) || watch || status === 'DELETE_COMPLETE') return findRenameHint(events, settled);
+  if (events.length === 0) return 'If you have changed the app, run cdk synth first.';
+  if (status !== 'UPDATE_COMPLETE') return undefined;
+  return 'Handlers run only if a property changes. Use deploy --watch to run them after every change.';
+}
+
+/** The command ends with a hint for a missing package that Lambda provides. */
+function getsInstallHint(reason = ''): boolean {
+  return findMissingPackage(reason) !== undefined;
+}
+
+function wasHandlerCalled({ events }: StackResult): boolean {
+  return events.some(({ type }) => isCustomResource(type));
+}

@@ -1,0 +1,127 @@
+/** Runs the rules against a resource whose stack is deployed, and prints the report. */
+import { CheckContext } from './check-context';
+import { expectPackages } from './missing-package';
+import { CheckResult, Verdict } from '../../../check/model/result';
+import { inOtherStack } from '../../../check/play/stacks';
+import { formatResult } from '../../../check/report/report';
+import { runCheck } from '../../../check/run-check';
+import { hasSameProperties } from '../../../check/stack/deployed-state';
+import { EmulatedResources } from '../../../check/stack/emulated-resources';
+import { listExamples } from '../../../check/stack/stack-examples';
+import { FoundResource } from '../../../check/stack/stand-in-stack';
+import { DeployedSubject } from '../../../check/subjects/deployed-subject';
+import { CheckCommand } from '../../arguments/command-line';
+import { toMaskedJson } from '../../output/mask';
+import { ExitCode } from '../../usage-error';
+
+const DEFAULT_WAIT_SECONDS = 300;
+
+const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
+  'no-bug': ExitCode.COMPLETE,
+  bug: ExitCode.FAILED,
+  unchecked: ExitCode.USAGE,
+};
+
+export async function checkResource(found: FoundResource, context: CheckContext): Promise<ExitCode> {
+  const { command, screen, consent, observer, cloudFormation } = context;
+  const { stack, logicalId, type, properties } = found.request;
+  const subject = createSubject(found, context);
+  const examples = listExamples(properties, command.variations);
+
+  // The type of a handler file's resource is made up.
+  const isComparable = (other: string): boolean => other === type || command.handlerTitle !== undefined;
+  consent.expectNotDeployed(
+    (deployed) => isComparable(deployed.type) && examples.some((example) => hasSameProperties(deployed, example)),
+  );
+
+  const title = `${logicalId} (${type}) in ${command.templateFile ?? stack.stackName}`;
+  if (!command.json) screen.write(formatHead(title, command));
+
+  const result = await runCheck({
+    subject,
+    examples,
+    announce: async (notice) => consent.announce(notice, 'examples'),
+    observe: observer && (async (id, example) => observer.observe(id, example)),
+    command: observer,
+    ownIds: context.needed.ownIds,
+    secrets: context.secrets,
+    skip: command.skip,
+    required: command.required,
+    ignore: command.ignore,
+    signal: context.signal,
+    onRule: (rule) => showRule(rule, context),
+  });
+  screen.showStatus('');
+
+  expectPackages(result, String(properties.ServiceToken), cloudFormation.lambda, command.handlerFile !== undefined);
+  printResult(result, logicalId, subject, context);
+  return EXIT_CODES[result.verdict];
+}
+
+function createSubject({ request, send }: FoundResource, context: CheckContext): DeployedSubject {
+  const { command, io, screen, cloudFormation, activity, places } = context;
+  const { longestWaitSeconds } = command.settings;
+  const hasStateMachine = cloudFormation.events.some((event) => event.type === 'AWS::StepFunctions::StateMachine');
+  // With --json, stdout holds only records.
+  const notices = command.json ? io.stderr : screen;
+
+  const resource = {
+    ServiceToken: String(request.properties.ServiceToken),
+    ResourceType: request.type,
+    StackId: request.stack.stackId,
+    LogicalResourceId: request.logicalId,
+  };
+  // Under the stack's own name, an ownership mark would let the handler adopt a deployed thing, and then delete it.
+  return new DeployedSubject(inOtherStack(resource, 'Check'), request.attributesRead, {
+    cloudFormation,
+    send,
+    activity,
+    onWait: (notice) => void notices.write(`${notice}\n`),
+    takePlace: (reason) => places.take(reason),
+    handlerFile: command.handlerFile?.file,
+    longestWaitSeconds: longestWaitSeconds ?? DEFAULT_WAIT_SECONDS,
+    endsWithFunctions: longestWaitSeconds === undefined && !hasStateMachine,
+  });
+}
+
+function showRule(rule: string, { command, io, screen }: CheckContext): void {
+  if (!screen.isTTY) io.stderr.write(`checking: ${rule}\n`);
+  else if (!command.json) screen.showStatus(`checking: ${rule}`);
+}
+
+function printResult(result: CheckResult, logicalId: string, subject: DeployedSubject, context: CheckContext): void {
+  const { command, screen, emulated, hidden } = context;
+  const ownHints = command.listOwnHints?.(result) ?? [];
+  const hints = [...ownHints, ...listHints(result, command, emulated)].map((hint) => hidden.mask(hint));
+
+  if (command.json) {
+    const record = { record: 'result', logicalId, failed: result.verdict !== 'no-bug', ...result, hints };
+    screen.write(`${toMaskedJson(record)}\n`);
+  } else {
+    screen.write(`\n${formatResult(result, (rule) => subject.formatSkip(rule), hints)}\n`);
+  }
+}
+
+/** Names the properties of each example, without their values. */
+function formatHead(resource: string, { variations, handlerTitle }: CheckCommand): string {
+  const others = variations.map((one, index) => `  example ${index + 2}: changes ${Object.keys(one).join(', ')}\n`);
+  const first = handlerTitle === undefined ? 'the properties in the stack' : 'the properties of the first --example';
+  return `Checking ${handlerTitle ?? resource}\n  example 1: ${first}\n${others.join('')}`;
+}
+
+/** Shows where to look for what the handler lacks. */
+function listHints(
+  { obstacles, broken }: CheckResult,
+  command: CheckCommand,
+  emulated?: EmulatedResources,
+): readonly string[] {
+  if (obstacles.length === 0 && !broken.some(({ rule }) => rule === 'create')) return [];
+  const isTrimmed = command.templateFile !== undefined && emulated !== undefined;
+  return [
+    ...(emulated?.describeRejections() ?? []),
+    ...(isTrimmed
+      ? ["If the code uses a resource of the template by its name, add that to the custom resource's DependsOn."]
+      : []),
+    ...(command.logs ? [] : ["Use --logs to see the functions' logs, and --env or --endpoint to name a test service."]),
+  ];
+}

@@ -1,6 +1,7 @@
 /** The AWS SDK that Lambda provides. */
 import { createRequire } from 'node:module';
 import { ServicePackage } from '../../src/aws-call/model/service-package';
+import { NOT_IN_SDK, ONLY_MISSING_LOCALLY } from '../shared/phrases';
 import { toRecord } from '../shared/values';
 
 /** A client of some service. */
@@ -13,9 +14,6 @@ export interface Client {
 }
 
 export const TOO_NEW = 'A correct name may be newer than the AWS SDK in Lambda';
-
-/** The words of local/lambda/runtimes/node/sdk/missing.cjs, whose error already has the cause and the fix. */
-const ONLY_MISSING_LOCALLY = 'Lambda provides it';
 
 /** Loads late, because a client takes most of a cold start. `import` would not look where Lambda has it. */
 export function loadService(service: string): ServicePackage {
@@ -34,7 +32,7 @@ export function createClient(service: ServicePackage, config: object): Client {
 }
 
 export function expectFound(found: CallableFunction | undefined, what: string): CallableFunction {
-  if (found === undefined) throw new Error(`Cannot find ${what}. ${TOO_NEW}.`);
+  if (found === undefined) throw new Error(`${NOT_IN_SDK} ${what}. ${TOO_NEW}.`);
   return found;
 }
 

@@ -40,3 +40,6 @@ export const WAIT_PHRASES = {
 
 /** Precedes the reason in a step of the check's report. */
 export const FAILED_STEP = 'FAILED:';
+
+/** Begins the reason of a request that Lambda has given up on. */
+export const ENDED_WITHOUT_RESPONSE = 'The function ended without a response';

@@ -132,3 +132,7 @@ export const BINARY_PREFIX = 'BINARY:BASE64:';
 
 /** The only key of a map that has tokens as keys. Its value is a list of `{ key, value }`. */
 export const MAP_ENTRIES = 'MAP:ENTRIES:';
+
+/** These precede the service in the reason for an unknown name. local/ recognizes them, also from earlier bundles. */
+export const UNKNOWN_ACTION = 'is not an operation of';
+export const UNKNOWN_WAITER = 'is not a waiter of';

@@ -15,6 +15,7 @@ import { SERVICE_TOKEN } from '../../in-process/raw-events';
 import { adviseResourceType } from '../../in-process/resource-type';
 import { Activity } from '../../lambda/activity';
 import { toRecord } from '../../shared/json';
+import { ENDED_WITHOUT_RESPONSE } from '../../shared/phrases';
 import { HandlerApi } from '../model/advice';
 import { ReadRequest, Reply, Resource, Subject, Thing } from '../model/subject';
 
@@ -116,7 +117,7 @@ export class InProcessSubject implements Subject {
     let outcome: Outcome | undefined;
     const call = async (): Promise<unknown> =>
       this.function.invoke(request, (reason) => {
-        outcome = { ok: false, reason: `The function ended without a response: ${reason}` };
+        outcome = { ok: false, reason: `${ENDED_WITHOUT_RESPONSE}: ${reason}` };
       });
     // Nothing else keeps the process alive while a handler waits for a promise that never settles.
     const printed = await copyConsole(async () => new Activity().track(call));

@@ -1,11 +1,9 @@
 /** The hint for an attribute that the template reads, and that a custom resource's response lacks. */
 import { AWS_CALL_TYPE, KEPT_OUTPUT_TYPE } from '../../../src/wire/aws-call';
 import { DEPLOY_TASK_TYPE } from '../../../src/wire/deploy-task';
+import { MISSING_ATTRIBUTE } from '../../cloudformation/protocol/messages';
 import { StackResult } from '../../cloudformation/stack/descriptions';
 import { LocalCloudFormation } from '../../local-cloudformation';
-
-/** Matches `describeMissingAttribute` in cloudformation/protocol/messages.ts. */
-const MISSING_ATTRIBUTE = /Vendor response doesn't contain (\S+) attribute in object \S+?:stack\/([^/]+)\/[^|]+\|(\w+)/;
 
 /** The user has not written their handlers. The first is the type of an `AwsCustomResource`. */
 const READY_MADE_TYPES: readonly string[] = ['Custom::AWS', AWS_CALL_TYPE, KEPT_OUTPUT_TYPE, DEPLOY_TASK_TYPE];

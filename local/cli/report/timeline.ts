@@ -1,6 +1,11 @@
 /** Computes the contents of a report. They depend only on the operation's events. */
 import { StatusCategory, classifyStatus, STACK_TYPE, StackEvent } from '../../cloudformation/events/stack-event';
-import { CREATION_CANCELLED, UPDATE_CANCELLED } from '../../cloudformation/protocol/messages';
+import {
+  CREATION_CANCELLED,
+  RESOURCES_FAILED,
+  UPDATE_CANCELLED,
+  USER_INITIATED,
+} from '../../cloudformation/protocol/messages';
 
 /** One operation on one resource. */
 export interface Bar {
@@ -51,7 +56,7 @@ export function listFailures(events: readonly StackEvent[]): readonly StackEvent
 function explainsFailure({ type, reason }: StackEvent): boolean {
   if (reason === undefined || isCancellation(reason)) return false;
   // A stack's reason often just lists the failed resources, which have their own events.
-  return type !== STACK_TYPE || !/^User Initiated$|The following resource\(s\) failed to /.test(reason);
+  return type !== STACK_TYPE || (reason !== USER_INITIATED && !reason.includes(RESOURCES_FAILED));
 }
 
 function isCancellation(reason: string | undefined): boolean {

@@ -10,7 +10,7 @@ import { RemoteProviders, Settings } from './ports';
 import { CustomResourceRequest, readResponse, UnsentRequest } from './request';
 import { OnRetry } from '../../lambda/async-invocation';
 import { getErrorMessage } from '../../shared/json';
-import { WAIT_PHRASES } from '../../shared/phrases';
+import { ENDED_WITHOUT_RESPONSE, WAIT_PHRASES } from '../../shared/phrases';
 import { Outcome, ResourceRequest } from '../resources/resource-provider';
 
 const MS_PER_SECOND = 1000;
@@ -61,7 +61,7 @@ export async function exchange(
   const receiveResponse = async (): Promise<Outcome> => {
     await settings.send(request.ServiceToken, request, {
       // CloudFormation itself would report nothing until `ServiceTimeout` has passed.
-      onGivenUp: (reason) => givenUp.abort(new Error(`The function ended without a response: ${reason}`)),
+      onGivenUp: (reason) => givenUp.abort(new Error(`${ENDED_WITHOUT_RESPONSE}: ${reason}`)),
       onRetry: (reason, delayMs) =>
         reportWhileWaiting(`${WAIT_PHRASES.retry} and will be retried in ${delayMs / MS_PER_SECOND} s: ${reason}`),
     });

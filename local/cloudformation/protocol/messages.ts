@@ -10,14 +10,19 @@ export function describeFailedResponse(reason: string, requestId: string): strin
   return `Received response status [FAILED] from custom resource. Message returned: ${reason} (RequestId: ${requestId})`;
 }
 
+export const NO_RESPONSE_RECEIVED = 'CloudFormation did not receive a response';
+
 /** https://github.com/aws-samples/cloudformation-studio-domain/issues/5 */
 export function describeTimeout(requestId: string): string {
   return (
-    `CloudFormation did not receive a response from your Custom Resource. Please check your logs for requestId [${requestId}]. ` +
+    `${NO_RESPONSE_RECEIVED} from your Custom Resource. Please check your logs for requestId [${requestId}]. ` +
     'If you are using the Python cfn-response module, you may need to update your Lambda function code ' +
     'so that CloudFormation can attach the updated version.'
   );
 }
+
+const BEFORE_ATTRIBUTE = "Vendor response doesn't contain";
+const AFTER_ATTRIBUTE = 'attribute in object';
 
 /** https://github.com/aws/aws-cdk/issues/29949 */
 export function describeMissingAttribute({
@@ -26,8 +31,13 @@ export function describeMissingAttribute({
   logicalId,
   requestId,
 }: Record<'name' | 'stackId' | 'logicalId' | 'requestId', string>): string {
-  return `CustomResource attribute error: Vendor response doesn't contain ${name} attribute in object ${stackId}|${logicalId}|${requestId}`;
+  return `CustomResource attribute error: ${BEFORE_ATTRIBUTE} ${name} ${AFTER_ATTRIBUTE} ${stackId}|${logicalId}|${requestId}`;
 }
+
+/** Matches that message, and captures the attribute, the stack's name and the logical ID. */
+export const MISSING_ATTRIBUTE = new RegExp(
+  String.raw`${BEFORE_ATTRIBUTE} (\S+) ${AFTER_ATTRIBUTE} \S+?:stack/([^/]+)/[^|]+\|(\w+)`,
+);
 
 /** https://github.com/aws-cloudformation/custom-resource-helper/issues/67 */
 export const INVALID_PHYSICAL_ID = 'Invalid PhysicalResourceId';
@@ -53,9 +63,14 @@ export const UPDATE_CANCELLED = 'Resource update cancelled';
  */
 export const REPLACEMENT_WITHOUT_ROLLBACK = 'Replacement type updates not supported on stack with disable-rollback.';
 
+/** The reason of an operation's first event. */
+export const USER_INITIATED = 'User Initiated';
+
+export const RESOURCES_FAILED = 'The following resource(s) failed to';
+
 /** https://github.com/convox/rack/issues/2142 */
 export function describeFailedResources(verb: 'create' | 'update' | 'delete', logicalIds: readonly string[]): string {
-  return `The following resource(s) failed to ${verb}: [${logicalIds.join(', ')}].`;
+  return `${RESOURCES_FAILED} ${verb}: [${logicalIds.join(', ')}].`;
 }
 
 /** Matches what CloudFormation and the runtime add around a handler's message, and CloudFormation's timeout advice. */

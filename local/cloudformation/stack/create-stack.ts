@@ -8,7 +8,7 @@ import { StackFailure, StackOperation, Step } from './operation';
 import { evaluateOutputs } from './outputs';
 import { Plan } from './plan';
 import { UnfinishedUpdate } from './stack-state';
-import { CREATION_CANCELLED, describeFailedResources, UPDATE_CANCELLED } from '../protocol/messages';
+import { CREATION_CANCELLED, describeFailedResources, UPDATE_CANCELLED, USER_INITIATED } from '../protocol/messages';
 import { inParallel } from '../template/dependency-graph';
 
 export const ROLLBACK_FORCED = 'All resources succeeded, and the rollback was forced.';
@@ -44,7 +44,7 @@ export async function createResources(
   operation: StackOperation,
   cancelled?: AbortSignal,
 ): Promise<StackFailure | undefined> {
-  operation.stackStatus('CREATE_IN_PROGRESS', 'User Initiated');
+  operation.stackStatus('CREATE_IN_PROGRESS', USER_INITIATED);
   const { plan } = operation.stack;
   const failure = await applyPlan(operation, plan, async (step) => operation.create(step), cancelled);
   if (failure === undefined) operation.stackStatus('CREATE_COMPLETE');

@@ -7,7 +7,7 @@ import { StackOperation } from './operation';
 import { Plan } from './plan';
 import { ResourceState, StackState } from './stack-state';
 import { isCustomResource } from '../events/stack-event';
-import { describeFailedResources } from '../protocol/messages';
+import { describeFailedResources, USER_INITIATED } from '../protocol/messages';
 import { Phase } from '../resources/resource-provider';
 import { sortByDependencies, inParallel } from '../template/dependency-graph';
 import { DeletionPolicy } from '../template/template';
@@ -18,7 +18,7 @@ export async function deleteStack(
   { phase = 'forward', retains = retainsByPolicy }: Partial<Deletion> = {},
 ): Promise<string | undefined> {
   const { stack } = operation;
-  operation.stackStatus('DELETE_IN_PROGRESS', 'User Initiated');
+  operation.stackStatus('DELETE_IN_PROGRESS', USER_INITIATED);
   const failed = await deleteResources(operation, { phase, retains });
   if (failed.length > 0) {
     operation.stackStatus('DELETE_FAILED', describeFailedResources('delete', failed));

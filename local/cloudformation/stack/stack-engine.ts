@@ -16,6 +16,7 @@ import { isPaused, createStackState, StackState } from './stack-state';
 import { updateStack } from './update-stack';
 import { AssemblyStack } from '../assembly/cloud-assembly';
 import { STACK_TYPE, StackEvent } from '../events/stack-event';
+import { USER_INITIATED } from '../protocol/messages';
 import { partition, StackIdentity } from '../template/template-scope';
 
 /** The desired state of a stack. */
@@ -86,8 +87,8 @@ export class StackEngine {
     }
     return this.run(stack, async (operation) =>
       update === undefined
-        ? rollBackCreation(operation, 'User Initiated')
-        : rollBackUpdate(operation, update, 'User Initiated'),
+        ? rollBackCreation(operation, USER_INITIATED)
+        : rollBackUpdate(operation, update, USER_INITIATED),
     );
   }
 
@@ -101,7 +102,7 @@ export class StackEngine {
       throw new Error(`Stack:${stack.stackId} is in ${stack.status} state and can not continue its rollback.`);
     }
     checkSkipped(stack, skipped, this.stacks);
-    const rollBack: Work = async (operation) => rollBackUpdate(operation, update, 'User Initiated', skipped);
+    const rollBack: Work = async (operation) => rollBackUpdate(operation, update, USER_INITIATED, skipped);
     return this.run(stack, rollBack, { skipped });
   }
 

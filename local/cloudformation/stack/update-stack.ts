@@ -11,6 +11,7 @@ import { rollBackUpdate } from './roll-back-update';
 import { UnfinishedUpdate } from './stack-state';
 import { beginUpdate, createAgain, revertFailedUpdate } from './without-rollback';
 import { STACK_TYPE } from '../events/stack-event';
+import { USER_INITIATED } from '../protocol/messages';
 
 /** @returns the reason for the failure, or undefined if the stack was updated */
 export async function updateStack(operation: StackOperation, plan: Plan): Promise<string | undefined> {
@@ -35,7 +36,7 @@ export async function updateResources(
   const { stack } = operation;
   const update = beginUpdate(stack, plan);
   stack.update = update;
-  operation.stackStatus('UPDATE_IN_PROGRESS', 'User Initiated');
+  operation.stackStatus('UPDATE_IN_PROGRESS', USER_INITIATED);
   const work = async (step: Step) => createOrUpdate(operation, update, step);
   const failure = await applyPlan(operation, plan, work, cancelled);
   if (failure !== undefined) return { update, failure };

@@ -6,6 +6,8 @@
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { NOT_IN_SDK, ONLY_MISSING_LOCALLY } from '../../../lambda/shared/phrases';
+import { UNKNOWN_ACTION, UNKNOWN_WAITER } from '../../../src/wire/aws-call';
 
 export const BOTO3 = 'boto3';
 const LAMBDA_CLIENT = '@aws-sdk/client-lambda';
@@ -15,19 +17,25 @@ const MISSING_PACKAGE = [
   // Node.js, and sdk/missing.cjs.
   /Cannot find (?:module|package) '(@aws-sdk\/[\w-]+)/,
   // Only sdk.cjs knows whether the function's runtime has version 2.
-  /Cannot find module '(aws-sdk)'\. Lambda provides it/,
+  new RegExp(`Cannot find module '(aws-sdk)'[.] ${ONLY_MISSING_LOCALLY}`),
   // `AwsCustomResource` replaces that error with its own.
   /Package (@aws-sdk\/[\w-]+) does not exist/,
-  // `describeMissingPackage`.
-  /It needs ([\w@/-]+), which Lambda provides/,
+  // The reason of a stand-in.
+  new RegExp(describeNeed(String.raw`([\w@/-]+)`)),
 ];
 
 /** Installing boto3 installs all of these. */
 const MISSING_BOTO3 = /No module named '(?:boto3|botocore|s3transfer|jmespath|dateutil|six|urllib3)'/;
 
 /** `AwsCustomResource` and `AwsCall` search a client's exports, so sdk/client-lambda.cjs cannot report what they need. */
-const MISSING_LAMBDA_ACTION =
-  /in service package @aws-sdk\/client-lambda|is not an? (?:operation|waiter) of lambda\.|Cannot find lambda:\w/;
+const MISSING_LAMBDA_ACTION = new RegExp(
+  [
+    `in service package ${LAMBDA_CLIENT}`,
+    `${UNKNOWN_ACTION} lambda[.]`,
+    `${UNKNOWN_WAITER} lambda[.]`,
+    String.raw`${NOT_IN_SDK} lambda:\w`,
+  ].join('|'),
+);
 
 /** @returns the package to install, if the reason of a failure shows one */
 export function findMissingPackage(reason: string): string | undefined {
@@ -49,7 +57,11 @@ export function listInstallCommands(names: readonly string[]): readonly string[]
 /** Explains why a resource is a stand-in. */
 export function describeMissingPackage(name: string): string {
   const [command] = listInstallCommands([name]);
-  return `It needs ${name}, which Lambda provides. Locally, run: ${command}`;
+  return `${describeNeed(name)}. Locally, run: ${command}`;
+}
+
+function describeNeed(name: string): string {
+  return `It needs ${name}, which Lambda provides`;
 }
 
 function isInProject(name: string): boolean {

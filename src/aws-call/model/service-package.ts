@@ -2,7 +2,7 @@
 import { suggest } from './near-names';
 import { convertValue, type Conversion } from './parameters';
 import { findShape, readOperation, readShape, type Shape } from './schema';
-import { type SentCreate, type SentRead } from '../../wire/aws-call';
+import { type SentCreate, type SentRead, UNKNOWN_ACTION, UNKNOWN_WAITER } from '../../wire/aws-call';
 
 export class ServicePackage {
   private readonly exported: ReadonlyMap<string, unknown>;
@@ -41,11 +41,11 @@ export class ServicePackage {
     const command = this.findCommand(action);
     if (command === undefined) {
       const suggestion = this.suggest(action, /^(\w+)Command$/);
-      return [`action "${action}" is not an operation of ${this.name}.${suggestion}`];
+      return [`action "${action}" ${UNKNOWN_ACTION} ${this.name}.${suggestion}`];
     }
     if (waiter !== undefined && this.findWaiter(waiter) === undefined) {
       const suggestion = this.suggest(waiter, /^waitUntil(\w+)$/);
-      return [`waiter "${waiter}" is not a waiter of ${this.name}.${suggestion}`];
+      return [`waiter "${waiter}" ${UNKNOWN_WAITER} ${this.name}.${suggestion}`];
     }
     const { input, output } = readOperation(command);
     const problems: string[] = [];

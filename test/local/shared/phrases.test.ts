@@ -1,9 +1,13 @@
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
+import { ONLY_MISSING_LOCALLY } from '../../../lambda/shared/phrases';
 import { RESPONSE_SENT } from '../../../local/shared/phrases';
 
-test('the stand-in for cfn-response logs the words that the check recognizes', () => {
-  const file = path.join(__dirname, '../../../local/cloudformation/assembly/inline/cfn-response.cjs');
+function read(file: string): string {
+  return readFileSync(path.join(__dirname, '../../../local', file), 'utf8');
+}
 
-  expect(readFileSync(file, 'utf8')).toContain(`'${RESPONSE_SENT}'`);
+test('scripts that cannot import a phrase repeat its words', () => {
+  expect(read('cloudformation/assembly/inline/cfn-response.cjs')).toContain(`'${RESPONSE_SENT}'`);
+  expect(read('lambda/runtimes/node/sdk/missing.cjs')).toContain(`'. ${ONLY_MISSING_LOCALLY}`);
 });

@@ -75,8 +75,16 @@ async function transfer(source: ObjectContext, target: ObjectContext, options: T
       const isMultipart = (ChecksumSHA256 ?? ChecksumCRC32)?.includes('-') === true;
       await s3.send(
         new PutObjectCommand({
-          ...{ Bucket, Key: target.key, IfMatch: options.targetETag, Body, ContentLength, StorageClass },
-          ...{ ContentType, CacheControl, ContentDisposition, ContentEncoding },
+          Bucket,
+          Key: target.key,
+          IfMatch: options.targetETag,
+          Body,
+          ContentLength,
+          StorageClass,
+          ContentType,
+          CacheControl,
+          ContentDisposition,
+          ContentEncoding,
           ...(SSEKMSKeyId !== undefined && { SSEKMSKeyId, ServerSideEncryption }),
           ...(!isMultipart && { ChecksumSHA256, ChecksumCRC32 }),
           Metadata: options.owner === undefined ? Metadata : replaceOwner(Metadata, options.owner),

@@ -149,7 +149,12 @@ function parseCheck(options: ReadOptions) {
   const templateFile = parseTemplateFile(options);
   return {
     command: 'check' as const,
-    ...{ assembly, stack, settings, logs, json, installsSdk },
+    assembly,
+    stack,
+    settings,
+    logs,
+    json,
+    installsSdk,
     templateFile,
     handlerFile: templateFile === undefined ? parseHandlerFile(options) : undefined,
     // A template is a stack, so the resource is its next argument.

@@ -51,7 +51,11 @@ export async function checkFile(command: CheckCommand, options: HandlerFileOptio
     return check(
       {
         ...command,
-        ...{ assembly, stack: STACK_NAME, resource: LOGICAL_ID, variations, handlerTitle: describe(recognized) },
+        assembly,
+        stack: STACK_NAME,
+        resource: LOGICAL_ID,
+        variations,
+        handlerTitle: describe(recognized),
         listOwnHints,
         // The handler still calls the emulator, but the app's own resources and assets are not created there.
         settings: { ...settings, emulator: undefined, lambda },

@@ -25,8 +25,8 @@ export function configureLint(project: awscdk.AwsCdkConstructLibrary): void {
   for (const rule of ['no-floating-promises', 'return-await']) delete eslint.rules[`@typescript-eslint/${rule}`];
   delete eslint.config.parserOptions.project;
 
-  // Silences the notice that the format of .eslintrc.json is deprecated: projen writes no other.
-  eslint.eslintTask.env('NODE_NO_WARNINGS', '1');
+  // The task reads eslint.config.mjs, so that it finds what an editor shows.
+  eslint.eslintTask.env('ESLINT_USE_FLAT_CONFIG', 'true');
 
   eslint.allowDevDeps('src/packaging/python/**');
   eslint.allowDevDeps('lambda/**');

@@ -56,7 +56,8 @@ const IMPORTS: readonly (readonly [string, string, boolean])[] = [
 
 test('the linter rejects each import against the layout, and no other', () => {
   const project = mkdtempSync(path.join(tmpdir(), 'layout-'));
-  for (const file of ['.eslintrc.json', 'package.json']) copyFileSync(path.join(ROOT, file), path.join(project, file));
+  for (const file of ['.eslintrc.json', 'eslint.config.mjs', 'package.json'])
+    copyFileSync(path.join(ROOT, file), path.join(project, file));
   symlinkSync(path.join(ROOT, 'node_modules'), path.join(project, 'node_modules'));
   const files = IMPORTS.map(([folder, specifier], index) => {
     const file = path.join(folder, `import-${index}.ts`);
@@ -72,7 +73,6 @@ test('the linter rejects each import against the layout, and no other', () => {
     {
       cwd: project,
       encoding: 'utf8',
-      env: { ...process.env, ESLINT_USE_FLAT_CONFIG: 'false' },
     },
   );
 

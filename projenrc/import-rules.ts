@@ -9,10 +9,18 @@ const IN_LAMBDA = [
   '/local(/|$)',
   srcExcept('wire', 'contract', 'aws-call/model', 's3/(file-pattern|zip-directory)'),
 ];
+const IN_LOCAL = [
+  CDK,
+  srcExcept('wire', 'contract'),
+  'lambda/(runtime|responder|aws-call|deploy-task|database|s3|router)(/|$)',
+];
 const IN_SRC = ['(^|/)\\.\\./(lambda|local|examples)(/|$)', '/advice/'];
 
 /** Each may import those before it. The ready-made resources and `typed` may import them all. */
 const LAYERS = ['private', 'packaging', 'provider', 'resource'];
+
+/** The folders of local/check. Each may import those before it. */
+const CHECK_LAYERS = ['model', 'subjects', 'values', 'failures', 'report', 'observe', 'play', 'rules', 'stack'];
 
 /** Matches what is outside src/packaging, except for what a construct and an asset both need. */
 const BESIDE_PACKAGING =
@@ -37,7 +45,7 @@ function limitSrc(eslint: javascript.Eslint): void {
     forbidImports(
       eslint,
       `src/${layer}`,
-      [...IN_SRC, `^(\\.\\./)+(${above.join('|')})(/|$)`],
+      [...IN_SRC, climbTo(...above)],
       `Imports in src point down this list: ${[...LAYERS].reverse().join(', ')}. Move the helper down. Constructs never import the code of functions, the simulator, or the advice of packaging.`,
     );
   });
@@ -72,12 +80,25 @@ function limitLambda(eslint: javascript.Eslint): void {
 }
 
 function limitLocal(eslint: javascript.Eslint): void {
-  forbidImports(
-    eslint,
-    'local',
-    [CDK, srcExcept('wire', 'contract'), 'lambda/(runtime|responder|aws-call|deploy-task|database|s3|router)(/|$)'],
-    'The simulator reads cloud assemblies. It imports only src/wire, src/contract and lambda/shared.',
-  );
+  const rule = 'The simulator reads cloud assemblies. It imports only src/wire, src/contract and lambda/shared.';
+  const limit = (folder: string, pattern: string, message: string): void =>
+    forbidImports(eslint, `local/${folder}`, [...IN_LOCAL, pattern], `${message} ${rule}`);
+
+  forbidImports(eslint, 'local', IN_LOCAL, rule);
+  limit('shared', '^\\.\\.(?!/\\.\\./)', 'Shared code does not depend on the parts that use it.');
+  limit('cli/output', climbTo('diagnosis', 'commands'), 'output/ only prints. Choose a hint in diagnosis/.');
+  limit('cli/diagnosis', climbTo('commands'), 'The commands call diagnosis/.');
+
+  const order = `Imports in local/check point down this list: ${[...CHECK_LAYERS].reverse().join(', ')}.`;
+  for (const [index, layer] of CHECK_LAYERS.entries()) {
+    const above = [...CHECK_LAYERS.slice(index + 1), 'run-check', 'check-handler', 'cli'];
+    limit(`check/${layer}`, climbTo(...above), `${order} Move the helper down.`);
+  }
+}
+
+/** Matches an import that leaves its folder for one of these. */
+function climbTo(...names: string[]): string {
+  return `^(\\.\\./)+(${names.join('|')})(/|$)`;
 }
 
 /**

@@ -50,6 +50,9 @@ function addCodeRules(eslint: javascript.Eslint): void {
     },
   });
 
+  // The compiler does not check the path of a lazy `require`.
+  eslint.addRules({ 'import/no-unresolved': ['error', { commonjs: true }] });
+
   // An override that sets this rule replaces the whole list, so it must repeat this entry.
   eslint.addRules({
     'no-restricted-syntax': [

@@ -42,7 +42,7 @@ const IMPORTS: readonly (readonly [string, string, boolean])[] = [
   ['lambda/runtime', '../../src/private/checks', false],
   ['lambda/runtime', '../../src', false],
   ['lambda/runtime', 'aws-cdk-lib', false],
-  ['lambda/runtime', '../../local/json', false],
+  ['lambda/runtime', '../../local/shared/json', false],
   ['lambda/runtime', '../../src/wire/property-types', true],
   ['lambda/shared', '../runtime/types', false],
   ['lambda/responder', '../runtime/invoke', false],
@@ -52,6 +52,18 @@ const IMPORTS: readonly (readonly [string, string, boolean])[] = [
   ['local', '../lambda/runtime/invoke', false],
   ['local', 'constructs', false],
   ['local', '../lambda/shared/values', true],
+  ['local/shared', '../lambda/lambda-host', false],
+  ['local/shared', '../../lambda/shared/values', true],
+  ['local/cli/output', '../diagnosis/monitor', false],
+  ['local/cli/diagnosis', '../output/reporter', true],
+  ['local/cli/diagnosis', '../commands/list', false],
+  ['local/check/model', '../subjects/deployed-subject', false],
+  ['local/check/model', 'constructs', false],
+  ['local/check/report', '../play/survey', false],
+  ['local/check/play', '../report/findings', true],
+  ['local/check/play', '../../cloudformation/stack/descriptions', true],
+  ['local/check/rules', '../run-check', false],
+  ['local/check/stack', '../../cli/output/screen', false],
 ];
 
 test('the linter rejects each import against the layout, and no other', () => {

@@ -150,7 +150,6 @@ export class VersionedBucket {
 }
 
 /** Characters that XML allows neither literally nor as references such as `&#x1;`. */
-// eslint-disable-next-line no-control-regex
 const NOT_IN_XML = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]|&#x(?:[0-8bcef]|1.);/i;
 
 const UPLOADED_KEY = 'large \u0001';

@@ -1,6 +1,6 @@
 /** Runs the rules against a resource whose stack is deployed, and prints the report. */
-import { CheckContext } from './check-context';
 import { expectPackages } from './missing-package';
+import { PreparedCheck } from './prepare-check';
 import { CheckResult, Verdict } from '../../../check/model/result';
 import { inOtherStack } from '../../../check/play/stacks';
 import { formatResult } from '../../../check/report/report';
@@ -22,7 +22,7 @@ const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
   unchecked: ExitCode.USAGE,
 };
 
-export async function checkResource(found: FoundResource, context: CheckContext): Promise<ExitCode> {
+export async function checkResource(found: FoundResource, context: PreparedCheck): Promise<ExitCode> {
   const { command, screen, consent, observer, cloudFormation } = context;
   const { stack, logicalId, type, properties } = found.request;
   const subject = createSubject(found, context);
@@ -58,7 +58,7 @@ export async function checkResource(found: FoundResource, context: CheckContext)
   return EXIT_CODES[result.verdict];
 }
 
-function createSubject({ request, send }: FoundResource, context: CheckContext): DeployedSubject {
+function createSubject({ request, send }: FoundResource, context: PreparedCheck): DeployedSubject {
   const { command, io, screen, cloudFormation, activity, places } = context;
   const { longestWaitSeconds } = command.settings;
   const hasStateMachine = cloudFormation.events.some((event) => event.type === 'AWS::StepFunctions::StateMachine');
@@ -84,12 +84,12 @@ function createSubject({ request, send }: FoundResource, context: CheckContext):
   });
 }
 
-function showRule(rule: string, { command, io, screen }: CheckContext): void {
+function showRule(rule: string, { command, io, screen }: PreparedCheck): void {
   if (!screen.isTTY) io.stderr.write(`checking: ${rule}\n`);
   else if (!command.json) screen.showStatus(`checking: ${rule}`);
 }
 
-function printResult(result: CheckResult, logicalId: string, subject: DeployedSubject, context: CheckContext): void {
+function printResult(result: CheckResult, logicalId: string, subject: DeployedSubject, context: PreparedCheck): void {
   const { command, screen, emulated, hidden } = context;
   const ownHints = command.listOwnHints?.(result) ?? [];
   const hints = [...ownHints, ...listHints(result, command, emulated)].map((hint) => hidden.mask(hint));

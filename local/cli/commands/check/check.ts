@@ -1,7 +1,7 @@
 /** Checks one custom resource of a synthesized stack against the rules of `checkHandler`, in any language. */
-import { CheckContext, prepareCheck } from './check-context';
 import { checkResource } from './check-resource';
 import { abortOnSignals } from './check-signals';
+import { PreparedCheck, prepareCheck } from './prepare-check';
 import { FoundResource, listWithExporters } from '../../../check/stack/stand-in-stack';
 import { stripBoilerplate } from '../../../cloudformation/protocol/messages';
 import { getErrorMessage } from '../../../shared/json';
@@ -38,7 +38,7 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
  *
  * @param deployed receives the name of each stack that must be deleted afterwards
  */
-async function deploy(context: CheckContext, deployed: string[]): Promise<FoundResource> {
+async function deploy(context: PreparedCheck, deployed: string[]): Promise<FoundResource> {
   const { command, cloudFormation, stack, standIns, emulated, hidden } = context;
   const stacks = listWithExporters(stack, await loadStacks(command.assembly));
   for (const { stackName, parameters } of distributeParameters(command.parameters, stacks)) {
@@ -55,7 +55,7 @@ async function deploy(context: CheckContext, deployed: string[]): Promise<FoundR
   );
 }
 
-async function run(found: FoundResource, context: CheckContext): Promise<ExitCode> {
+async function run(found: FoundResource, context: PreparedCheck): Promise<ExitCode> {
   const { io, screen, signal } = context;
   try {
     return await checkResource(found, context);
@@ -71,7 +71,7 @@ async function run(found: FoundResource, context: CheckContext): Promise<ExitCod
  * Deletes each stack before those that it imports from. What the stacks retain in the emulator comes last, because a
  * handler may need it for its Delete.
  */
-async function cleanUp(context: CheckContext, deployed: readonly string[]): Promise<void> {
+async function cleanUp(context: PreparedCheck, deployed: readonly string[]): Promise<void> {
   const { io, screen, cloudFormation, needed, emulated, hidden } = context;
   screen.showStatus('');
 

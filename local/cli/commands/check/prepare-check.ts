@@ -45,10 +45,10 @@ interface Simulation extends Pick<Deployment, 'cloudFormation' | 'activity'> {
   readonly places: FailurePlaces;
 }
 
-export type CheckContext = CheckSetup & Simulation;
+export type PreparedCheck = CheckSetup & Simulation;
 
 /** @throws UsageError if the resource is deployed, or its provider cannot run locally */
-export async function prepareCheck(command: CheckCommand, io: Io, signal: AbortSignal): Promise<CheckContext> {
+export async function prepareCheck(command: CheckCommand, io: Io, signal: AbortSignal): Promise<PreparedCheck> {
   const stack = await loadStack(command.assembly, command.stack);
   const { emulator, lambda } = command.settings;
   const observer = command.observe === undefined ? undefined : new ObserveCommand(command.observe, lambda.environment);

@@ -18,14 +18,17 @@ export function convertValue(schema: unknown, value: unknown, where: string, how
   if (schema === undefined) return convertWithoutSchema(value, how);
   const shape = readShape(schema);
   if (shape.type === 'any' || value === undefined || value === null || how.isUnresolved(value)) return value;
+
   const reject = (expected: string): unknown => {
     how.report(`${where} must be ${expected}, but it is ${describe(value)}.`);
     return value;
   };
+
   if (shape.type === 'blob' && typeof value === 'object' && PAYLOAD.test(where)) {
     // Only a check meets values that are not known yet, and it ignores the result.
     return Buffer.from(JSON.stringify(value, (_name, member: unknown) => (how.isUnresolved(member) ? null : member)));
   }
+
   switch (shape.type) {
     case 'list':
       if (!Array.isArray(value)) return reject('a list');
@@ -67,7 +70,7 @@ const SCALARS = {
   number: { expected: 'a number', convert: toNumber },
   boolean: {
     expected: 'true or false',
-    convert: (value: unknown) => [true, false].find((one) => stringifyScalar(value) === String(one)),
+    convert: (value: unknown) => [true, false].find((candidate) => stringifyScalar(value) === String(candidate)),
   },
   timestamp: {
     expected: 'a timestamp, such as 2030-01-02T03:04:05Z',

@@ -47,9 +47,11 @@ export class ServicePackage {
       const suggestion = this.suggest(waiter, /^waitUntil(\w+)$/);
       return [`waiter "${waiter}" ${UNKNOWN_WAITER} ${this.name}.${suggestion}`];
     }
+
     const { input, output } = readOperation(command);
     const problems: string[] = [];
-    convertValue(input, parameters, 'parameters', { isUnresolved, report: (one) => problems.push(one) });
+    convertValue(input, parameters, 'parameters', { isUnresolved, report: (problem) => problems.push(problem) });
+
     const paths = [
       call.path,
       call.reasonPath,
@@ -62,6 +64,7 @@ export class ServicePackage {
       const problem = checkPath(output, path.split('.'));
       if (problem !== undefined) problems.push(`action ${action} never returns "${path}": ${problem}`);
     }
+
     return problems;
   }
 
@@ -79,7 +82,7 @@ export class ServicePackage {
 
   /** Ignores case, as `AwsCustomResource` does. */
   private find(name: string): CallableFunction | undefined {
-    const exact = [...this.exported.keys()].find((one) => one.toLowerCase() === name.toLowerCase());
+    const exact = [...this.exported.keys()].find((candidate) => candidate.toLowerCase() === name.toLowerCase());
     const found = this.exported.get(name) ?? this.exported.get(exact ?? '');
     return typeof found === 'function' ? found : undefined;
   }

@@ -29,9 +29,11 @@ export function renderCall(scope: Construct, where: string, call: AnyCall): Sent
     physicalResourceId: physicalResourceId?.id,
     physicalResourceIdPath: physicalResourceId?.responsePath,
   };
+
   const problem = findProblem(sent) ?? checkWithInstalledSdk(sent)[0];
   if (problem !== undefined) throw misuse(scope, `${where}.${problem}`);
   warnOfJsonBytes(scope, `${where}.parameters`, call.parameters, 'In Go, pass string(bytes)');
+
   return { ...sent, parameters: sent.parameters && toMembers(mapDeeply(sent.parameters, encodeTokenKeys)) };
 }
 
@@ -43,6 +45,7 @@ export function encodeParameters(parameters: object | undefined): Record<string,
 function findProblem(call: SentLook & SentCreate): string | undefined {
   const listGiven = (...names: (keyof typeof call)[]): string[] =>
     names.filter((name) => call[name] !== undefined).map(spellName);
+
   // JavaScript does not check types.
   if (call.parameters && typeof call.parameters !== 'object') {
     return 'parameters must be an object. Pass the parameters by name, and not as a string of JSON.';
@@ -50,6 +53,7 @@ function findProblem(call: SentLook & SentCreate): string | undefined {
   for (const name of ['ignoreErrorCodesMatching', 'retryErrorCodesMatching'] as const) {
     if (!isPattern(call[name])) return `${spellName(name)} is not a regular expression: ${call[name]}`;
   }
+
   const [besideWaiter] = listGiven('path', 'values', 'pendingValues', 'untilGone');
   if (call.waiter !== undefined && besideWaiter !== undefined) {
     return `waiter cannot be combined with ${besideWaiter}. Remove one of them.`;
@@ -59,6 +63,7 @@ function findProblem(call: SentLook & SentCreate): string | undefined {
   if (call.pendingValues !== undefined && call.values === undefined && !call.untilGone) {
     return `${spellName('pendingValues')} requires values or ${spellName('untilGone')}.`;
   }
+
   return findInvalidCheck(call.expect);
 }
 

@@ -18,6 +18,7 @@ type Grantee = Construct & iam.IGrantable;
 export function grantCalls(scope: Grantee, props: AwsCallProps): void {
   const { grantPrincipal } = scope;
   const unmet = listCalls(props).flatMap(([where, call]) => grantCall(scope, where, call, props) ?? []);
+
   // The function asks whether the stack is rolling back before it rejects an update or replaces a thing.
   const stacks = [Stack.of(scope), ...(mayAdopt(props) ? [findRootStack(scope)] : [])];
   grantPrincipal.addToPrincipalPolicy(allowStackQueries(['DescribeStacks'], stacks));
@@ -25,6 +26,7 @@ export function grantCalls(scope: Grantee, props: AwsCallProps): void {
   if (props.onDelete !== undefined) {
     grantPrincipal.addToPrincipalPolicy(allowStackQueries(['GetTemplate', 'ListStackResources'], [Stack.of(scope)]));
   }
+
   const countGrants = (): number => (grantPrincipal instanceof ProviderPrincipal ? grantPrincipal.grants : 0);
   const derived = countGrants();
   for (const statement of props.policy?.statements ?? []) grantPrincipal.addToPrincipalPolicy(statement);
@@ -56,6 +58,7 @@ function grantCall(scope: Grantee, where: string, call: AwsApiCall, props: AwsCa
     const message = `${where}.service "${service}" is either new or misspelled.${suggestion}`;
     addWarning(scope, 'unknownService', message);
   }
+
   if (call.assumedRoleArn !== undefined) {
     scope.grantPrincipal.addToPrincipalPolicy(
       new iam.PolicyStatement({ actions: ['sts:AssumeRole'], resources: [call.assumedRoleArn] }),
@@ -72,6 +75,7 @@ function grantCall(scope: Grantee, where: string, call: AwsApiCall, props: AwsCa
         '"*" if it has no resource-level permissions.',
     );
   }
+
   const actions = call.iamActions ?? findIamActions(service, action);
   if (actions.length === 0) {
     return (
@@ -79,6 +83,7 @@ function grantCall(scope: Grantee, where: string, call: AwsApiCall, props: AwsCa
       `unknown. Look them up in the AWS Service Authorization Reference.${suggestion}`
     );
   }
+
   const reasons = { 'AwsSolutions-IAM5[Resource::*]': `the app gives ${service}:${action} all resources` };
   scope.grantPrincipal.addToPrincipalPolicy(
     resources.includes('*')

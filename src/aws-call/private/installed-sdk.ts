@@ -52,10 +52,12 @@ function checkWaiter(service: ServicePackage, { action, waiter = '' }: SentRead)
     commands.push(sent.constructor);
     return {};
   };
+
   const options = { client: { send }, maxWaitTime: 3600, abortSignal: AbortSignal.abort() };
   service
     .findWaiter(waiter)?.(options, {})
     .catch(() => {});
+
   const [polled] = commands;
   if (typeof polled !== 'function' || polled === service.findCommand(action)) return [];
   return [`action must be ${polled.name.replace(/Command$/, '')}, which the waiter ${waiter} polls.`];

@@ -21,6 +21,7 @@ export function describeNonList(path: string, findField: (path: string) => Shape
   // With `*`, the path leads to an entry of the output. Without one, it leads to the list.
   const entry = isListPath(path) ? shape : shape.type === 'list' ? readShape(shape.element) : undefined;
   if (shape.type === 'any' || (entry !== undefined && isScalar(entry))) return undefined;
+
   const everyEntry = parts
     .map((part, index) => (findField(parts.slice(0, index).join('.')).type === 'list' ? '*' : part))
     .join('.');
@@ -37,6 +38,7 @@ function findListPath(shape: Shape, path: string, depth = MAX_DEPTH): string | u
   if (depth === 0) return undefined;
   if (shape.type === 'list') return findListPath(readShape(shape.element), `${path}.*`, depth - 1);
   if (shape.type !== 'structure') return undefined;
+
   const paths = [...shape.members].flatMap(
     ([name, member]) => findListPath(readShape(member), `${path}.${name}`, depth - 1) ?? [],
   );

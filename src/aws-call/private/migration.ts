@@ -66,6 +66,7 @@ export function serveRemainingResources(provider: ResourceProvider): void {
     const stack = Stack.of(provider);
     const singleton = stack.node.tryFindChild(SINGLETON_ID);
     if (!(singleton instanceof lambda.Function) || findResource(singleton) === undefined) return;
+
     checkSameSettings(provider, singleton);
     if (singleton.role !== provider.role) replaceRole(provider, singleton);
     singleton.node.tryRemoveChild('Resource');
@@ -85,6 +86,7 @@ function checkSameSettings(provider: ResourceProvider, singleton: lambda.Functio
     const { FunctionName, VpcConfig } = (resource && resolveResource(resource).Properties) ?? {};
     return { functionName: FunctionName, vpc: toMembers(VpcConfig).SubnetIds };
   });
+
   for (const name of ['functionName', 'vpc'] as const) {
     if (theirs?.[name] === undefined || isDeepStrictEqual(theirs[name], ours?.[name])) continue;
     const props = name === 'vpc' ? `vpc and ${spellName('vpcSubnets')}` : spellName(name);
@@ -107,6 +109,7 @@ function replaceRole(provider: ResourceProvider, singleton: lambda.Function): vo
         'have different roles. Pass the same role to both, or to neither.',
     );
   }
+
   theirs.overrideLogicalId(ours.stack.resolve(ours.logicalId));
   role.node.tryRemoveChild('Resource');
 }

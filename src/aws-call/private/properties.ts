@@ -12,10 +12,12 @@ export function renderCalls(scope: Construct, props: AwsCallProps): SentCalls {
     const call = props[name];
     return call && renderCall(scope, spellName(name), call);
   });
+
   const { identity, replaceOn = [], secretOutputs = [], deleteUnknown, rerunOn } = props;
   const { physicalResourceId: id, parameters } = create ?? update ?? {};
   const listed = [...replaceOn].sort().map((name) => [name, parameters?.[name]]);
   const noEcho = secretOutputs.length > 0 ? true : undefined;
+
   return {
     identity,
     thing: listed.length === 0 ? id : { id, ...Object.fromEntries(listed) },

@@ -40,9 +40,11 @@ export function getAwsCallProvider(scope: Construct, props: AwsCallProviderProps
     },
     { ...props, serviceTokenLogicalId },
   );
+
   if (props.waits) provider._enablePolling({ totalTimeout: LONGEST_WAIT });
   // The limit does not depend on `waits`, so that one resource that starts to wait cannot put another over it.
   setRequestSizeLimit(provider, { isPolled: true });
+
   if (isMigrated) takeOverRole(provider);
   if (serviceTokenLogicalId === SINGLETON_LOGICAL_ID) serveRemainingResources(provider);
   return provider;

@@ -131,6 +131,7 @@ export function defineResource(definition: UncheckedDefinition): AnyContract {
       throw new Error(`${resourceType}: ${name} must be a list of names, but is ${JSON.stringify(list)}.`);
     }
   }
+
   const outputs = isStandardSchema(declared) ? toOutputTable(declared) : declared;
   const members: readonly string[] = MEMBERS;
   const taken = listOutputs(outputs).find(({ name }) => members.includes(name));
@@ -139,12 +140,14 @@ export function defineResource(definition: UncheckedDefinition): AnyContract {
       `${resourceType}: The output "${taken.name}" has the same name as a member of the construct. Rename it.`,
     );
   }
+
   const unknown = secretOutputs.find((name) => !Object.hasOwn(outputs, name));
   if (unknown !== undefined) {
     throw new Error(
       `${resourceType}: secretOutputs contains "${unknown}", which is not an output. Correct the name, or add it to outputs.`,
     );
   }
+
   const { tagsProperty } = definition;
   const tags = tagsProperty === undefined ? {} : { tagsProperty };
   return addOldMembers({ resourceType, properties, outputs, replaceOn, secretOutputs, ...tags });

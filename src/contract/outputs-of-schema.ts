@@ -44,12 +44,13 @@ export function toOutputTable(schema: StandardSchema): OutputTable {
         "Declare them as a table, such as { host: 'string', port: 'number' }.",
     );
   }
+
   return Object.fromEntries(
     Object.entries(toMembers(properties)).map(([name, property]) => {
       // A nullable property has a list of types, or a list of schemas.
       const { type, anyOf = [] } = toMembers(property);
-      const types = [type, ...[anyOf].flat().map((one) => toMembers(one).type)].flat();
-      const kind = types.map((one) => KINDS.get(one)).find((found) => found !== undefined) ?? 'string';
+      const types = [type, ...[anyOf].flat().map((alternative) => toMembers(alternative).type)].flat();
+      const kind = types.map((typeName) => KINDS.get(typeName)).find((found) => found !== undefined) ?? 'string';
       return [name, [required].flat().includes(name) ? kind : (`${kind}?` as const)];
     }),
   );

@@ -78,6 +78,7 @@ export function describeOutputIssues(
 export function findOutputIssues(table: OutputTable, returned: Readonly<Record<string, unknown>>): readonly Issue[] {
   const invalid = listOutputs(table).filter(({ name, kind, optional }) => !hasKind(returned[name], kind, optional));
   const undeclared = listUndeclaredOutputs(table, returned);
+
   return [
     ...invalid.map(({ name, kind }) => ({
       path: name,

@@ -46,6 +46,7 @@ export function coerce(schema: unknown, value: unknown, asSent: readonly string[
 function apply(schema: unknown, value: unknown, context: Context): Coerced {
   if (context.asSent.includes(context.path.join('.'))) return { value, fit: FULLY };
   if (!isPlain(schema)) return { value, fit: schema === false ? NONE : FULLY };
+
   const { $ref, allOf, anyOf, oneOf } = schema;
   const branches = schema.if === undefined ? undefined : [{ allOf: [schema.if, schema.then] }, schema.else];
   const choices = [anyOf, oneOf, branches].filter(Array.isArray);
@@ -69,6 +70,7 @@ function applyInTurn(value: unknown, steps: readonly ((value: unknown) => Coerce
 
 function follow(reference: string, value: unknown, context: Context): Coerced {
   if (context.references.includes(reference)) return { value, fit: NONE };
+
   const [document, ...keys] = decodeURIComponent(reference).split('/');
   const target = keys
     .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'))
@@ -76,6 +78,7 @@ function follow(reference: string, value: unknown, context: Context): Coerced {
   if (target === undefined) {
     throw new Error(`Cannot resolve $ref "${reference}". Refer only to parts of the same schema ("#/…").`);
   }
+
   return apply(target, value, { ...context, references: [...context.references, reference] });
 }
 
@@ -86,6 +89,7 @@ function choose(alternatives: readonly unknown[], value: unknown, context: Conte
   const [first, ...others] = best;
   if (first === undefined || fit === NONE) return { value, fit };
   if (others.length === 0) return first;
+
   // Each alternative may declare other members of an object.
   const merged = others.reduce((given, { schema }) => apply(schema, given, context).value, first.value);
   if (best.every(({ schema }) => apply(schema, merged, context).fit === fit)) return { value: merged, fit };
@@ -99,6 +103,7 @@ function applyOwnKeywords(schema: Schema, value: unknown, context: Context): Coe
     const literal = literals.includes(value) ? value : literals.find((listed) => isSentAs(listed, value));
     return literal === undefined ? { value, fit: NONE } : { value: literal, fit: FULLY };
   }
+
   const readings = typeof value === 'string' ? [value, parseScalar(value) ?? value] : [value];
   const allowed = readings.find((reading) => allowsType(schema, reading));
   if (allowed === undefined) return { value, fit: NONE };
@@ -123,6 +128,7 @@ function applyToObject(schema: Schema, object: Schema, context: Context): Coerce
     const parts = named === undefined && matching.length === 0 ? [schema.additionalProperties] : matching;
     return { name, ...applyToChild([named, ...parts], named === undefined ? '*' : name, member, context) };
   };
+
   const sent = Object.entries(object).filter(([, member]) => member !== undefined);
   const missing = toList(schema.required)
     .map(String)
@@ -130,6 +136,7 @@ function applyToObject(schema: Schema, object: Schema, context: Context): Coerce
   const allows = (name: string, member: unknown): boolean => applyToMember(name, member).fit === FULLY;
   // A member that takes any value, even a symbol, was missing rather than null.
   const nulls = missing.filter((name) => allows(name, null) && !allows(name, Symbol()));
+
   const results = [
     ...sent.map(([name, member]) => applyToMember(name, member)),
     ...nulls.map((name) => applyToMember(name, null)),

@@ -16,6 +16,7 @@ export function addOldMembers(contract: AnyContract): AnyContract {
       const properties = restoreProperties(sent);
       const result = standard.validate(properties);
       if (!('then' in result)) return convertScalars(properties, result.issues ?? []);
+
       // An unhandled rejection would end the process.
       result.catch(() => undefined);
       return properties;
@@ -31,6 +32,7 @@ export function addOldMembers(contract: AnyContract): AnyContract {
       return issues.length === 0 ? { valid: true, value } : { valid: false, issues };
     },
   };
+
   for (const [name, value] of Object.entries(methods)) Object.defineProperty(contract, name, { value });
   return Object.defineProperty(contract, 'propertiesSchema', {
     get: () => toJsonSchema(contract.properties, 'input'),

@@ -86,6 +86,7 @@ const ATTACHMENTS: Readonly<Partial<Record<string, Attachment>>> = {
  */
 export function findAttachments(resource: CfnResource, needed: readonly CfnResource[]): CfnResource[] {
   const attached = indexAttachments(resource);
+
   const attachments = new Set<CfnResource>();
   const visited = new Set([resource, ...needed]);
   // The loop also visits the resources that it adds.
@@ -98,6 +99,7 @@ export function findAttachments(resource: CfnResource, needed: readonly CfnResou
       if (ATTACHMENTS[attachment.cfnResourceType]?.isLast !== true) visited.add(attachment);
     }
   }
+
   return [...attachments];
 }
 
@@ -105,17 +107,20 @@ export function findAttachments(resource: CfnResource, needed: readonly CfnResou
 function indexAttachments(resource: CfnResource): ReadonlyMap<unknown, readonly CfnResource[]> {
   const root = findRootStack(resource);
   const stacks = resource.node.scopes.filter((scope) => Stack.isStack(scope) && findRootStack(scope) === root);
+
   const index = new Map<unknown, CfnResource[]>();
   for (const candidate of listResources([root])) {
     const { to, type } = ATTACHMENTS[candidate.cfnResourceType] ?? {};
     const names = to?.map((name) => name.toLowerCase());
     if (names === undefined || !stacks.includes(candidate.stack)) continue;
+
     for (const { path, element } of findCandidateReferences(candidate)) {
       if (!path.some((name) => names.includes(name.toLowerCase()))) continue;
       if (type !== undefined && !(CfnResource.isCfnResource(element) && element.cfnResourceType === type)) continue;
       index.set(element, [...(index.get(element) ?? []), candidate]);
     }
   }
+
   return index;
 }
 

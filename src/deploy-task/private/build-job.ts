@@ -18,9 +18,11 @@ export function bindBuild(where: JobScope, project: codebuild.IProject, options:
         'Use a Project.',
     );
   }
+
   const { environment, sourceVersion, expect } = options;
   const resource = project.node.defaultChild;
   const own = resource instanceof codebuild.CfnProject ? resource : undefined;
+
   return {
     sent: { kind: 'build', projectName: project.projectName, environment, sourceVersion, expect },
     version: hashParts(where.task, project.projectArn),

@@ -35,13 +35,15 @@ export function addMissingRules(fn: lambda.Function, server: ec2.Connections, po
   const [own, theirs] = [fn.connections.securityGroups, server.securityGroups];
   const groups = [...own, ...theirs];
   // A rule in any other stack may be deployed after the job has run.
-  const stacks = [...new Set([fn, ...groups].map((one) => Stack.of(one)))];
+  const stacks = [...new Set([fn, ...groups].map((construct) => Stack.of(construct)))];
   const resources = stacks.flatMap(listOwnResources);
   const ports = listFormsOfPort(port, fn);
+
   const findRules = (direction: Direction, ids: readonly unknown[], peers: readonly unknown[]): CfnResource[] =>
     listRules(resources, direction)
       .filter((rule) => includes(ids, rule.group) && includes(peers, rule.peer) && coversPort(rule, ports))
       .map(({ resource }) => resource);
+
   const ingress = findRules('Ingress', listIds(theirs), listIds(own));
   const egress = findRules('Egress', listIds(own), [...listIds(theirs), '0.0.0.0/0']);
   const canSend = egress.length > 0 || own.some(({ allowAllOutbound }) => allowAllOutbound);
@@ -66,15 +68,17 @@ interface Situation {
 /** Follows the table above, and returns the rules that take the place of this one. */
 function settleRule(rule: CfnRule, { fn, stacks, added, canSend }: Situation): CfnResource[] {
   const isEgress = getDirection(rule) === 'Egress';
-  const listRepeats = (): CfnResource[] => findRepeats(rule).filter((one) => !added.includes(one));
+  const listRepeats = (): CfnResource[] => findRepeats(rule).filter((repeat) => !added.includes(repeat));
   // Deleting the twin of another job's deployed rule could revoke it for both jobs.
-  const repeats = isEgress ? listRepeats().filter((one) => !isRuleOfJob(one) || isMoved(one)) : [];
+  const repeats = isEgress ? listRepeats().filter((repeat) => !isRuleOfJob(repeat) || isMoved(repeat)) : [];
+
   const isKnownToPrecede = ({ stack }: CfnResource): boolean =>
     findRootStack(stack) === findRootStack(fn)
       ? stacks.includes(stack) || stack === Stack.of(fn).nestedStackParent
       : collectEarlierStacks(findRootStack(fn), fn).has(findRootStack(stack));
-  const earlier = repeats.filter((one) => isKnownToPrecede(one) && !isDeployedAfter(one, fn));
+  const earlier = repeats.filter((repeat) => isKnownToPrecede(repeat) && !isDeployedAfter(repeat, fn));
   if (earlier.length > 0) return replaceRule(rule, earlier);
+
   if (!causesCycle(rule, fn)) return repeats.length > 0 && isDeployedAfter(rule, fn) ? replaceRule(rule, []) : [];
   const repeated = listRepeats().slice(0, 1);
   if (repeated.length > 0 || (isEgress && canSend)) return replaceRule(rule, repeated);
@@ -91,7 +95,8 @@ const isMoved = ({ node }: CfnResource): boolean => node.scope?.node.id === MOVE
 
 const getDirection = (rule: CfnRule): Direction => (rule instanceof ec2.CfnSecurityGroupEgress ? 'Egress' : 'Ingress');
 
-const listOwnResources = (stack: Stack): CfnResource[] => listResources([stack]).filter((one) => one.stack === stack);
+const listOwnResources = (stack: Stack): CfnResource[] =>
+  listResources([stack]).filter((resource) => resource.stack === stack);
 
 const listKeys = (rule: CfnRule): string[] => listRules([rule], getDirection(rule)).map(({ key }) => key);
 
@@ -99,7 +104,8 @@ const listKeys = (rule: CfnRule): string[] => listRules([rule], getDirection(rul
 function findRepeats(rule: CfnRule): CfnResource[] {
   const stage = Stage.of(rule);
   const others = listResources([stage ?? rule.stack]).filter(
-    (one) => one !== rule && one.cfnResourceType === rule.cfnResourceType && Stage.of(one) === stage,
+    (resource) =>
+      resource !== rule && resource.cfnResourceType === rule.cfnResourceType && Stage.of(resource) === stage,
   );
   const keys = listKeys(rule);
   return listRules([...others, ...findReferencedResources(rule.groupId, rule)], getDirection(rule))
@@ -111,9 +117,11 @@ function findRepeats(rule: CfnRule): CfnResource[] {
 function causesCycle(rule: CfnRule, fn: lambda.Function): boolean {
   const graph = new DependencyGraph();
   if (graph.dependsOnItself(rule)) return true;
+
   const [home, taskStack] = [findRootStack(rule), findRootStack(fn)];
   if (home === taskStack) return false;
-  const foreign = [...graph.collect([rule])].filter((one) => findRootStack(one) !== home);
+
+  const foreign = [...graph.collect([rule])].filter((resource) => findRootStack(resource) !== home);
   const needed = new Set([...graph.collect(foreign)].map(findRootStack));
   const earlier = [...needed].flatMap((stack) => [stack, ...collectEarlierStacks(stack, fn)]);
   // The task waits for the rules below its groups, even if a group is imported by its ID.

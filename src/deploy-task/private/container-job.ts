@@ -19,6 +19,7 @@ export function bindContainer(where: JobScope, options: EcsTaskJobOptions): Boun
   const definition = { name: 'taskDefinition', member: 'taskDefinitionArn', allowed: 'a task definition' };
   checkTarget(where, taskDefinition, definition);
   if (!runsOnFargate(taskDefinition)) rejectOptions(where, options, ['assignPublicIp', 'platformVersion'], 'Fargate');
+
   const { name, container } = chooseContainer(where, options);
   const log = findLog(where, container, options);
   const network = chooseNetwork(where, options);
@@ -30,10 +31,12 @@ export function bindContainer(where: JobScope, options: EcsTaskJobOptions): Boun
     network: network?.sent,
     log,
   };
+
   // The ARN has the revision, and each change of a task definition creates a new one.
   const { taskDefinitionArn } = taskDefinition;
   checkForeignRevision(where.task, taskDefinitionArn);
   whenComplete(where.task, () => warnOfContainers(where, taskDefinition, name));
+
   return {
     sent: { kind: 'container', taskDefinition: taskDefinitionArn, container: name, command, environment, settings },
     listHints: () => ({
@@ -58,7 +61,7 @@ function rejectOptions(
   names: readonly (keyof EcsTaskJobOptions)[],
   required: string,
 ): void {
-  const name = names.find((one) => options[one] !== undefined);
+  const name = names.find((option) => options[option] !== undefined);
   if (name === undefined) return;
   throw misuse(task, `${prop}.${spellName(name)} requires a task definition for ${required}. Remove the option.`);
 }
@@ -76,12 +79,14 @@ function chooseContainer({ task, prop }: JobScope, options: EcsTaskJobOptions): 
     if (containerName !== undefined) return { name: containerName };
     throw misuse(task, `${option} is required for an imported task definition. Name the container that does the work.`);
   }
+
   const container =
     containerName === undefined ? taskDefinition.defaultContainer : taskDefinition.findContainer(containerName);
   if (container === undefined) {
     const wanted = containerName === undefined ? 'essential container' : `container "${containerName}"`;
     throw misuse(task, `${taskDefinition.node.path} has no ${wanted}. Add it before you create the task.`);
   }
+
   if (container.essential) return { name: container.containerName, container };
   throw misuse(
     task,
@@ -143,6 +148,7 @@ function chooseNetwork(where: JobScope, options: EcsTaskJobOptions): Network | u
     rejectOptions(where, options, ['vpcSubnets', 'securityGroups'], 'the awsvpc network mode');
     return undefined;
   }
+
   const { vpc } = cluster;
   // The CDK's own default prefers isolated subnets to public ones, although a task cannot pull its image there.
   const needsPublic = isFargate && vpc.privateSubnets.length === 0 && vpc.publicSubnets.length > 0;
@@ -150,6 +156,7 @@ function chooseNetwork(where: JobScope, options: EcsTaskJobOptions): Network | u
   const subnets = vpc.selectSubnets(options.vpcSubnets ?? byDefault);
   const { assignPublicIp = isFargate && subnets.hasPublic, securityGroups = [createSecurityGroup(where, vpc)] } =
     options;
+
   return {
     sent: {
       subnets: subnets.subnetIds,
@@ -184,6 +191,7 @@ function allowTasks({ task, prop }: JobScope, { cluster, taskDefinition }: EcsTa
         'its task role and its execution role.',
     );
   }
+
   return [
     explainWildcards(task, 'each image is a new revision, and a new policy for it would take time to propagate', {
       actions: ['ecs:RunTask'],
@@ -220,6 +228,7 @@ function formatRevisions(task: Construct, taskDefinition: ecs.ITaskDefinition): 
 
 function allowLog({ task }: JobScope, container: string, log: SentLog | undefined): iam.PolicyStatement[] {
   if (log?.lines === undefined) return [];
+
   const streams = Stack.of(task).formatArn({
     service: 'logs',
     region: log.region,

@@ -110,9 +110,11 @@ function bindServer(
     allowed: `a secret with the username and the password for ${node.path}`,
     fix: 'Pass it in the options of JobDatabase.',
   });
+
   const { defaultChild } = node;
   const own = CfnResource.isCfnResource(defaultChild) && defaultChild.cfnResourceType === kind.type;
   const resource = own ? defaultChild : undefined;
+
   return {
     host: endpoint.hostname,
     port: Tokenization.stringifyNumber(endpoint.port),
@@ -122,7 +124,7 @@ function bindServer(
     connections,
     identity: resource?.getAtt(kind.idAttribute).toString() ?? endpoint.hostname,
     listServers: () =>
-      listResources([server]).filter((one) => [INSTANCE.type, CLUSTER.type].includes(one.cfnResourceType)),
+      listResources([server]).filter((part) => [INSTANCE.type, CLUSTER.type].includes(part.cfnResourceType)),
   };
 }
 
@@ -131,8 +133,10 @@ function findName(scope: Construct, path: string, resource: CfnResource | undefi
   const explain = (cause: string): string =>
     `Cannot determine the name of the database in ${path}, because ${cause}. Pass ${spellName('databaseName')} in ` +
     'the options of JobDatabase.';
+
   if (resource === undefined) throw misuse(scope, explain('it is imported'));
   const name: string | undefined = Reflect.get(resource, kind.nameMember);
+
   scope.node.addValidation({
     validate: () => {
       const { Properties: properties = {} } = resolveResource(resource);
@@ -141,5 +145,6 @@ function findName(scope: Construct, path: string, resource: CfnResource | undefi
       return isKept ? [] : [explain(`its ${kind.nameProperty} was overridden`)];
     },
   });
+
   return name;
 }

@@ -25,16 +25,18 @@ export function listDeployedWith(root: Stack): IConstruct[] {
 export function collectEarlierStacks(stack: Stack, task: IConstruct): ReadonlySet<Stack> {
   const all = task.node.root.node.findAll();
   const readable = new Set([...all.slice(0, all.indexOf(task)), ...task.node.findAll()]);
+
   const found = new Set([stack]);
   // The loop also visits the stacks that it adds.
-  for (const one of found) {
-    const resources = listDeployedWith(one).filter((construct) => CfnResource.isCfnResource(construct));
+  for (const current of found) {
+    const resources = listDeployedWith(current).filter((construct) => CfnResource.isCfnResource(construct));
     const needed = [
-      ...one.dependencies,
+      ...current.dependencies,
       ...resources.filter((resource) => readable.has(resource)).flatMap(listDependencies),
     ];
     for (const construct of needed) found.add(findRootStack(construct));
   }
+
   found.delete(stack);
   return found;
 }
@@ -44,7 +46,7 @@ export function isDeployedAfter(resource: CfnResource, part: IConstruct): boolea
   const [own, other] = [findRootStack(part), findRootStack(resource)];
   if (own !== other) return [part, resource].some((last) => collectEarlierStacks(other, last).has(own));
   const awaited = new DependencyGraph().collect([resource]);
-  return listResources([part]).some((one) => awaited.has(one));
+  return listResources([part]).some((ownResource) => awaited.has(ownResource));
 }
 
 /** Caches the direct dependencies, so use a new instance whenever one has been added. */
@@ -56,16 +58,19 @@ export class DependencyGraph {
     const found = new Set(resources);
     // The loop also visits the resources that it adds.
     for (const resource of found) {
-      const direct = this.direct.get(resource) ?? listDependencies(resource).flatMap((one) => widen(one, resource));
+      const direct =
+        this.direct.get(resource) ?? listDependencies(resource).flatMap((dependency) => widen(dependency, resource));
       this.direct.set(resource, direct);
-      for (const one of direct) found.add(one);
+      for (const dependency of direct) found.add(dependency);
     }
     return found;
   }
 
   /** Whether something that the resource waits for also waits for the resource. */
   public dependsOnItself(resource: CfnResource): boolean {
-    return [...this.collect([resource])].some((one) => one !== resource && this.direct.get(one)?.includes(resource));
+    return [...this.collect([resource])].some(
+      (dependency) => dependency !== resource && this.direct.get(dependency)?.includes(resource),
+    );
   }
 }
 

@@ -37,6 +37,7 @@ export function checkHandlerJob(scope: Construct, handler: ProviderHandler, opti
     securityGroupsHaveRules,
     ...others
   } = options;
+
   checkIs(scope, handler, {
     name: 'handler',
     member: '_bind',
@@ -50,6 +51,7 @@ export function checkHandlerJob(scope: Construct, handler: ProviderHandler, opti
     fix: `For work that takes longer, use Job.${spellName('ecsTask')} or Job.${spellName('codeBuild')}.`,
   });
   checkSecrets(scope, options);
+
   if (database !== undefined) {
     const fix = `Wrap it, as in JobDatabase.${spellName('fromInstance')}(database).`;
     checkIs(scope, database, { name: 'database', member: '_bindDatabase', allowed: 'a JobDatabase', fix });
@@ -59,8 +61,10 @@ export function checkHandlerJob(scope: Construct, handler: ProviderHandler, opti
     const [option, list] = ['securityGroupsHaveRules', 'connectsTo'].map(spellName);
     throw misuse(scope, `${option} requires database or ${list}, because no other option adds a rule. Remove it.`);
   }
+
   const environment = { ...options.environment, ...Object.fromEntries(Object.keys(secretArns).map((n) => [n, ''])) };
   checkProviderProps(scope, { ...others, handler, environment });
+
   const own = OWN_OPTIONS.find((name) => functionOptions[name] !== undefined);
   const unused = NOT_FOR_JOBS.find((name) => functionOptions[name] !== undefined);
   const reject = (name: string, rest: string): Error =>
@@ -82,6 +86,7 @@ function checkSecrets(scope: Construct, { secretArns = {}, environment = {} }: H
           `construct itself, or import it with Secret.${spellName('fromSecretCompleteArn')}.`,
       );
     }
+
     if (!Object.hasOwn(environment, name)) continue;
     throw misuse(scope, `${name} is in both environment and ${spellName('secretArns')}. Remove one of them.`);
   }

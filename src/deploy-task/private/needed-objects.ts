@@ -28,17 +28,20 @@ const UPLOADS: readonly string[] = [BUCKET_FOLDER_TYPE, BUCKET_OBJECT_TYPE];
  * @param parts the job's function, container or the like, with its permissions
  */
 export function runBeforeObjectsGo(task: Construct, resource: CfnResource, parts: readonly CfnResource[]): void {
-  const referenced = new Set([resource, ...parts].flatMap((one) => listBuckets(one)));
+  const referenced = new Set([resource, ...parts].flatMap((part) => listBuckets(part)));
   if (referenced.size === 0) return;
+
   // A stack that has the bucket is deleted after the task's, which depends on it.
   const deleters = listDeployedWith(findRootStack(task))
-    .filter((one) => CfnResource.isCfnResource(one))
+    .filter((construct) => CfnResource.isCfnResource(construct))
     .filter(({ cfnResourceType: type }) => EMPTIERS.includes(type) || UPLOADS.includes(type))
     .filter(({ cfnOptions }) => (cfnOptions.deletionPolicy ?? CfnDeletionPolicy.DELETE) === CfnDeletionPolicy.DELETE)
-    .filter((one) => listBuckets(one, /^bucketName$/i).some((bucket) => referenced.has(bucket)));
+    .filter((candidate) => listBuckets(candidate, /^bucketName$/i).some((bucket) => referenced.has(bucket)));
+
   for (const deleter of deleters) {
     const graph = new DependencyGraph();
     if (graph.collect([resource]).has(deleter)) continue;
+
     const isCycle = graph.collect([deleter]).has(resource);
     // https://github.com/aws-cloudformation/cfn-lint/blob/main/docs/rules.md#E3005
     const exists = [undefined, resource.cfnOptions.condition].includes(deleter.cfnOptions.condition);
@@ -65,6 +68,7 @@ function describeRace(deleter: CfnResource, isCycle: boolean): string {
   const [when, fix] = isCycle
     ? ['before the job runs, because it depends on the task', cycleFix]
     : ['while the job runs', 'List it in after'];
+
   return (
     `${spellName('onDestroy')} refers to a bucket whose objects ${path} deletes ${when}. ${fix}. If the job does ` +
     'not read those objects, acknowledge this warning.'

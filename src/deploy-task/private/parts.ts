@@ -38,6 +38,7 @@ export function listNeedsOfParts(scope: IConstruct, arn: string): Needs {
   const subnets = owners.filter((owner) => owner instanceof ec2.Subnet);
   // An invocation would create the log group that the CDK manages for a function, and its own creation would then fail.
   const siblings = parts.flatMap(({ node }) => (node.id === 'Resource' ? (node.scope?.node.children ?? []) : []));
+
   return {
     constructs: [
       ...parts,
@@ -64,7 +65,7 @@ export function findParts(scope: IConstruct, arn: string): CfnResource[] {
   // The loop also visits the resources that it adds.
   for (const resource of found) {
     if (resource.cfnResourceType !== STATE_MACHINE && !QUALIFIER.test(resource.cfnResourceType)) continue;
-    for (const one of listStarted(resource)) found.add(one);
+    for (const started of listStarted(resource)) found.add(started);
   }
   return [...found].filter(({ cfnResourceType }) => cfnResourceType in CODE);
 }
@@ -72,6 +73,6 @@ export function findParts(scope: IConstruct, arn: string): CfnResource[] {
 /** `EcsRunTask` names a task definition by its family, so only the state machine's policy refers to it. */
 function listStarted(resource: CfnResource): CfnResource[] {
   const direct = listDependencies(resource);
-  const inPolicies = direct.filter((one) => one instanceof iam.CfnPolicy).flatMap(listDependencies);
+  const inPolicies = direct.filter((dependency) => dependency instanceof iam.CfnPolicy).flatMap(listDependencies);
   return [...direct, ...inPolicies.filter(({ cfnResourceType }) => cfnResourceType === TASK_DEFINITION)];
 }

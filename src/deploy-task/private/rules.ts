@@ -47,10 +47,12 @@ export function listRules(resources: readonly CfnResource[], direction: Directio
   return resources.flatMap((resource) => {
     const isRule = resource.cfnResourceType === `AWS::EC2::SecurityGroup${direction}`;
     if (resource.cfnOptions.condition !== undefined || !(isRule || resource instanceof ec2.CfnSecurityGroup)) return [];
+
     const references = new Map<string, Reference>();
     const own = readProperties(resource, references);
     const group = resource instanceof ec2.CfnSecurityGroup ? resolve(resource.attrGroupId, resource) : own.GroupId;
     const rules = isRule ? [own] : own[`SecurityGroup${direction}`];
+
     return [rules]
       .flat()
       .filter(isPlain)
@@ -98,7 +100,7 @@ export const listIds = (groups: readonly ec2.ISecurityGroup[]): unknown[] =>
   groups.map((group) => resolve(group.securityGroupId, group));
 
 export const includes = (values: readonly unknown[], value: unknown): boolean =>
-  value !== undefined && values.some((one) => JSON.stringify(one) === JSON.stringify(value));
+  value !== undefined && values.some((candidate) => JSON.stringify(candidate) === JSON.stringify(value));
 
 function readProperties(resource: CfnResource, references: Map<string, Reference>): Properties {
   const properties = resolveKeepingReferences(resource, resource, references);

@@ -22,10 +22,12 @@ export function warnOfUnreachableSecrets(scope: Construct, fn: lambda.Function):
     validate: () => {
       const resources = listResources([scope.node.root]);
       if (fn.isBoundToVpc) warnOfClosedGroups(scope, fn.connections.securityGroups, resources);
+
       const subnet = findReferencedResources(toMembers(fn.node.defaultChild).vpcConfig, fn)
-        .filter((one) => one instanceof ec2.CfnSubnet)
-        .find((one) => !hasRoute(one, resources) && !hasEndpoint(one, resources));
+        .filter((resource) => resource instanceof ec2.CfnSubnet)
+        .find((candidate) => !hasRoute(candidate, resources) && !hasEndpoint(candidate, resources));
       if (subnet === undefined) return [];
+
       const endpoint = `vpc.${spellName('addInterfaceEndpoint')}`;
       const service = 'ec2.InterfaceVpcEndpointAwsService.SECRETS_MANAGER';
       const isPython = endpoint.includes('_');
@@ -51,11 +53,13 @@ function warnOfClosedGroups(
   const [first] = groups;
   if (first === undefined || groups.some((group) => group.allowAllOutbound || !(group instanceof ec2.SecurityGroup)))
     return;
+
   // In a VPC, a group's `Ref` is its ID, too.
-  const refs = listResources(groups).filter((one) => one instanceof ec2.CfnSecurityGroup);
+  const refs = listResources(groups).filter((resource) => resource instanceof ec2.CfnSecurityGroup);
   const ids = [...listIds(groups), ...refs.map((group) => resolveKeepingReferences(group.ref, group, new Map()))];
   if (listRules(resources, 'Egress').some((rule) => includes(ids, rule.group) && coversPort(rule, [HTTPS_PORT])))
     return;
+
   addWarning(
     scope,
     'secretIsUnreachable',
@@ -66,7 +70,7 @@ function warnOfClosedGroups(
 }
 
 function refersTo(resource: CfnResource, value: unknown, targets: readonly CfnResource[]): boolean {
-  return findReferencedResources(value, resource).some((one) => targets.includes(one));
+  return findReferencedResources(value, resource).some((referenced) => targets.includes(referenced));
 }
 
 /**
@@ -75,11 +79,12 @@ function refersTo(resource: CfnResource, value: unknown, targets: readonly CfnRe
  */
 function hasRoute(subnet: ec2.CfnSubnet, resources: readonly CfnResource[]): boolean {
   const tables = resources
-    .filter((one) => one instanceof ec2.CfnSubnetRouteTableAssociation)
-    .filter((one) => refersTo(one, one.subnetId, [subnet]))
-    .flatMap((one) => findReferencedResources(one.routeTableId, one));
-  const gateways = resources.filter((one) => one instanceof ec2.CfnInternetGateway);
-  const routes = resources.filter((one) => one instanceof ec2.CfnRoute);
+    .filter((resource) => resource instanceof ec2.CfnSubnetRouteTableAssociation)
+    .filter((association) => refersTo(association, association.subnetId, [subnet]))
+    .flatMap((association) => findReferencedResources(association.routeTableId, association));
+  const gateways = resources.filter((resource) => resource instanceof ec2.CfnInternetGateway);
+  const routes = resources.filter((resource) => resource instanceof ec2.CfnRoute);
+
   return (
     tables.length === 0 ||
     routes.some((route) => refersTo(route, route.routeTableId, tables) && !refersTo(route, route.gatewayId, gateways))
@@ -92,8 +97,8 @@ function hasEndpoint(subnet: ec2.CfnSubnet, resources: readonly CfnResource[]): 
   return (
     vpcs.length === 0 ||
     resources
-      .filter((one) => one instanceof ec2.CfnVPCEndpoint)
-      .filter((one) => one.privateDnsEnabled !== false && refersTo(one, one.vpcId, vpcs))
-      .some((one) => JSON.stringify(one.stack.resolve(one.serviceName) ?? '').includes('secretsmanager'))
+      .filter((resource) => resource instanceof ec2.CfnVPCEndpoint)
+      .filter((endpoint) => endpoint.privateDnsEnabled !== false && refersTo(endpoint, endpoint.vpcId, vpcs))
+      .some((endpoint) => JSON.stringify(endpoint.stack.resolve(endpoint.serviceName) ?? '').includes('secretsmanager'))
   );
 }

@@ -32,9 +32,11 @@ export function warnOfSharedFunctionProps(task: Construct, props: SharedFunction
         `service. Remove them, and set the network in the job's options, function or project. ${ifShared}`,
     );
   }
+
   let name: Prop;
   for (name in JOB_OPTIONS) {
     if (props[name] === undefined) continue;
+
     // A new name is a new service token, which CloudFormation rejects.
     const otherwise =
       name === 'functionName'

@@ -28,16 +28,21 @@ const UPLOADS: Readonly<Partial<Record<string, Upload>>> = {
 export function warnOfUploads(task: Construct, resource: CfnResource, job: SentJob, props: DeployTaskProps): void {
   const { after = [], runs = Runs.ON_CHANGE } = props;
   if (runs !== Runs.ON_CHANGE) return;
+
   const parts = findParts(task, identifyTarget(job));
-  const referenced = [resource, ...parts].flatMap((one) =>
-    findResourceReferences(one, []).map(({ element }) => element),
+  const referenced = [resource, ...parts].flatMap((part) =>
+    findResourceReferences(part, []).map(({ element }) => element),
   );
   const uploads = [...new Set([...listResources([...after, ...task.node.dependencies]), ...referenced])]
-    .filter((one) => CfnResource.isCfnResource(one))
+    .filter((element) => CfnResource.isCfnResource(element))
     .filter(({ cfnResourceType }) => cfnResourceType in UPLOADS);
   if (uploads.length === 0) return;
+
   const references = new Map<string, Reference>();
-  const properties = JSON.stringify([resource, ...parts].map((one) => resolveKeepingReferences(one, one, references)));
+  const properties = JSON.stringify(
+    [resource, ...parts].map((part) => resolveKeepingReferences(part, part, references)),
+  );
+
   for (const upload of uploads) {
     const { attributes, member = '' } = UPLOADS[upload.cfnResourceType] ?? {};
     const other = findRootStack(upload) === findRootStack(task) ? undefined : findRootStack(upload);
@@ -45,6 +50,7 @@ export function warnOfUploads(task: Construct, resource: CfnResource, job: SentJ
     // The app may have passed the hashes of the upload's assets.
     const hashes = JSON.stringify(resolveKeepingReferences(upload, upload, new Map())).match(/[0-9a-f]{64}/g);
     if ((isRead && other === undefined) || hashes?.every((hash) => properties.includes(hash))) continue;
+
     const owner = upload.node.scopes.filter((scope) => member in scope).pop() ?? upload;
     const fix =
       other === undefined

@@ -15,10 +15,12 @@ import { addWarning } from '../../private/warnings';
 /** @param name the option that has the value */
 export function warnOfEncodedInput({ task, prop }: JobScope, name: string, value: unknown): void {
   if (typeof value !== 'string') return warnOfJsonBytes(task, `${prop}.${name}`, value);
+
   // `Stack.toJsonString` returns a token, which resolves to a string or joins several.
   const resolved: unknown = Stack.of(task).resolve(value);
   const [, first] = [toMembers(resolved)['Fn::Join']].flat(2);
   if (!/^\s*(?:\{\s*["}]|\[\s*["[\]{\d])/.test(String(first ?? resolved))) return;
+
   addWarning(
     task,
     'encodedInput',
@@ -61,8 +63,9 @@ export function warnOfContainers({ task }: JobScope, taskDefinition: ecs.ITaskDe
         `even if it succeeds. Give the job a task definition without one, or add 0 to ${spellName('restartIgnoredExitCodes')}.`,
     );
   }
+
   // A log router is essential by default, and never ends by itself with 0.
-  const sidecar = listEssentialSidecars(taskDefinition, watched).find((one) => !one.FirelensConfiguration);
+  const sidecar = listEssentialSidecars(taskDefinition, watched).find((container) => !container.FirelensConfiguration);
   if (sidecar === undefined) return;
   addWarning(
     task,

@@ -21,6 +21,7 @@ export function findLimitations(bundle: Bundle, inputs: FileList): Warning[] {
   const own = [...inputs].filter(([, file]) => locatePackage(file) === undefined);
   const warn = (id: Warning['id'], messages: readonly string[]): Warning[] =>
     [...new Set(messages)].map((message) => ({ id, message }));
+
   return [
     ...warn('bundlingWarning', listEsbuildWarnings(bundle)),
     ...warn('compiledFileIsOutdated', own.flatMap(findOutdated)),
@@ -67,6 +68,7 @@ function findDecoratorMetadata({ source }: Bundle, own: readonly OwnFile[]): str
         readCompilerOption(file, source.tsconfig, 'emitDecoratorMetadata') === true,
     ) ?? [];
   if (decorated === undefined) return [];
+
   return [
     `${decorated} has decorators, but esbuild ignores emitDecoratorMetadata, so the bundle has no metadata. If ` +
       'the handler needs it, compile it with tsc to an outDir, and pass the compiled file as the entry.',
@@ -93,6 +95,7 @@ function findNativePackages(inputs: readonly string[]): string[] {
   const packages = [...names]
     .filter(([, name]) => !isInRuntime(name))
     .map(([folder, name]) => readPackage(name, folder));
+
   return packages.filter(isNative).map(({ name }) => {
     const outermost = findOutermost(name, packages);
     const listed = outermost === name ? 'it' : `"${outermost}", which depends on it,`;
@@ -106,14 +109,14 @@ function findNativePackages(inputs: readonly string[]): string[] {
 
 /** Returns the package that brought this one in. The author knows it, and it may have such files too, as pdfkit does. */
 function findOutermost(name: string, packages: readonly Package[]): string {
-  const others = packages.filter((one) => one.name !== name);
+  const others = packages.filter((candidate) => candidate.name !== name);
   const parent = others.find(({ required }) => required.includes(name));
   return parent === undefined ? name : findOutermost(parent.name, others);
 }
 
 function isNative({ required, optional }: Package): boolean {
   return (
-    required.some((one) => ADDON_LOADERS.includes(one)) ||
-    [...optional.keys()].some((one) => isBuildForLambda(one, 'x64'))
+    required.some((dependency) => ADDON_LOADERS.includes(dependency)) ||
+    [...optional.keys()].some((dependency) => isBuildForLambda(dependency, 'x64'))
   );
 }

@@ -36,14 +36,17 @@ export function findWrongPaths(bundle: Bundle, sources: FileList): Record<'ofMig
   const paths = groupByTopic([...sources.values()].flatMap(listPaths));
   const bundled = groupByTopic(listKinds([...sources.keys()]));
   const deployed = groupByTopic(listKinds(bundle.files.map(({ name }) => name)));
+
   const warn = (topic: string): Warning[] => {
     const written = paths.get(topic) ?? [];
     // Any file in a folder of migrations is one, even if the glob has the wrong extension.
-    const isMeant = (kind: Kind): boolean => topic === MIGRATION || written.some((one) => allows(one, kind));
+    const isMeant = (kind: Kind): boolean =>
+      topic === MIGRATION || written.some((candidate) => allows(candidate, kind));
     return bundled.get(topic)?.some(isMeant)
       ? []
       : findWrongPath(bundle, written, deployed.get(topic)?.filter(isMeant));
   };
+
   const others = [...paths.keys()].filter((topic) => topic !== MIGRATION);
   return { ofMigrations: warn(MIGRATION), ofOthers: others.flatMap(warn) };
 }
@@ -53,9 +56,10 @@ function findWrongPath({ source, depth }: Bundle, paths: MigrationPath[], deploy
   const bundleFolder = toName(path.resolve(home, '../'.repeat(depth)), home);
   const [written] = paths;
   // A configuration often has one path for the sources, and one for the compiled files.
-  if (written === undefined || paths.some((one) => deployed.some((kind) => finds(one, kind, bundleFolder)))) return [];
+  if (written === undefined || paths.some((candidate) => deployed.some((kind) => finds(candidate, kind, bundleFolder))))
+    return [];
 
-  const kind = deployed.find((one) => allows(written, one)) ?? deployed[0];
+  const kind = deployed.find((candidate) => allows(written, candidate)) ?? deployed[0];
   const name = path.posix.basename(written.folder);
   const isMigration = toTopic(name) === MIGRATION;
   const inProject = !kind && (isMigration ? findMigrationFolder(source.entry, name) : findScriptFolder(written));
@@ -63,6 +67,7 @@ function findWrongPath({ source, depth }: Bundle, paths: MigrationPath[], deploy
     ? toName(home, inProject)
     : kind && (written.folder.includes('*') ? toGlob(deployed, depth, name) : kind.folder);
   if (folder === undefined) return [];
+
   const pattern = kind === undefined || allows(written, kind) ? written.pattern : `/**/*.${kind.extension}`;
   const message =
     `The path ${path.posix.normalize(written.folder + written.pattern)} finds no ${isMigration ? MIGRATION : 'file'} ` +
@@ -85,8 +90,11 @@ function findScriptFolder(written: MigrationPath): string | undefined {
   const isBeside = written.folder.startsWith('.') || fs.existsSync(path.resolve(here, written.folder));
   const start = isBeside ? here : (findAncestorWith(here, 'package.json') ?? here);
   const found = path.resolve(start, written.folder);
+
   try {
-    const files = fs.readdirSync(found, { recursive: true, withFileTypes: true }).filter((one) => !one.isDirectory());
+    const files = fs
+      .readdirSync(found, { recursive: true, withFileTypes: true })
+      .filter((entry) => !entry.isDirectory());
     const names = files.map(({ name }) => `./${name}`);
     const isSafe = names.every((name) => /\.(?:[cm]?[jt]s|sql|md)$/i.test(name));
     return isSafe && listKinds(names).some((kind) => allows(written, kind)) ? found : undefined;
@@ -121,7 +129,7 @@ function listKinds(names: readonly string[]): Kind[] {
 
 function groupByTopic<T extends { readonly folder: string }>(all: readonly T[]): Map<string, T[]> {
   const groups = new Map(all.map(({ folder }): [string, T[]] => [toTopic(folder), []]));
-  for (const one of all) groups.get(toTopic(one.folder))?.push(one);
+  for (const item of all) groups.get(toTopic(item.folder))?.push(item);
   return groups;
 }
 

@@ -31,6 +31,7 @@ export function findMissingMigrations(entry: string, own: FileList, suggestFix: 
   if (!sources.some((file) => /migrat/i.test(readWithoutComments(file)))) return [];
   const folder = findMigrationFolder(entry, 'migrations');
   if (folder === undefined) return [];
+
   const message =
     `The job has a database, but its code has no file of ${folder}. Most tools then succeed without a migration. ` +
     `${suggestFix(folder)} If the job runs no migrations, acknowledge this warning.`;
@@ -41,7 +42,9 @@ export function findMissingMigrations(entry: string, own: FileList, suggestFix: 
 export function findMigrationFolder(entry: string, name: string): string | undefined {
   const home = path.dirname(entry);
   const project = findAncestorWith(home, 'cdk.json') ?? findAncestorWith(home, 'package.json') ?? home;
-  return [home, project].flatMap((one) => listFolders(one, name, MAX_DEPTH)).find((one) => !contains(one, home));
+  return [home, project]
+    .flatMap((folder) => listFolders(folder, name, MAX_DEPTH))
+    .find((folder) => !contains(folder, home));
 }
 
 export function readWithoutComments(file: string): string {
@@ -52,10 +55,11 @@ export function readWithoutComments(file: string): string {
 function listFolders(folder: string, wanted: string, depth: number): string[] {
   if (path.basename(folder).toLowerCase() === wanted.toLowerCase()) return [folder];
   if (depth === 0) return [];
+
   try {
     return fs
       .readdirSync(folder, { withFileTypes: true })
-      .filter((one) => one.isDirectory() && !NOT_THE_AUTHORS.test(one.name))
+      .filter((entry) => entry.isDirectory() && !NOT_THE_AUTHORS.test(entry.name))
       .flatMap(({ name }) => listFolders(path.join(folder, name), wanted, depth - 1));
   } catch {
     // A search for warnings must not fail the synthesis, for example at a folder that only root may read.

@@ -52,7 +52,9 @@ function findExternalModules({ source, result, extras, hasLayers }: Bundle): War
 /** Lists the author's files whose line endings reach the asset. */
 function listVerbatimFiles(bundle: Bundle): LocalFile[] {
   const all = [...bundle.files, ...bundle.packages, ...(bundle.isJob ? readVerbatimInputs(bundle) : [])];
-  return [...new Map(all.filter(({ file }) => !locatePackage(file)).map((one) => [one.file, one])).values()];
+  return [
+    ...new Map(all.filter(({ file }) => !locatePackage(file)).map((localFile) => [localFile.file, localFile])).values(),
+  ];
 }
 
 /** esbuild normalizes the line endings of the code that it parses. */

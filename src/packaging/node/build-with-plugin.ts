@@ -60,16 +60,19 @@ async function resolveImport(
 ): Promise<object | undefined> {
   const { path, importer, resolveDir, kind, pluginData } = given;
   if (pluginData === NESTED) return undefined;
+
   const resolve = async (by = build) => by.resolve(path, { importer, resolveDir, kind, pluginData: NESTED });
   if (isTypeScript(importer) && /\.[cm]?jsx?$/.test(path)) {
     const found = await resolve();
     const source = found.external ? undefined : findTypeScriptSource(found.path);
     if (source !== undefined) return { path: source };
   }
+
   if (plain !== undefined && !path.startsWith('.') && (await resolve()).errors.length > 0) {
     const usual = await resolve(plain);
     if (usual.errors.length === 0) return { path: usual.path, sideEffects: usual.sideEffects };
   }
+
   if (kind === 'import-statement' || !isOptionalImport(importer, path)) return undefined;
   return (await resolve()).errors.length > 0 ? { path, external: true } : undefined;
 }
@@ -85,6 +88,7 @@ function revealRequires({ path }: { path: string }): object | undefined {
 async function main(): Promise<object> {
   const { location, options } = deserialize(fs.readFileSync(STDIN));
   const esbuild: AsyncEsbuild = createRequire(location)(location);
+
   let plain: PluginBuild | undefined;
   const setup = (build: PluginBuild): void => {
     build.onResolve({ filter: /./ }, (given) => resolveImport(build, plain, given));
@@ -92,6 +96,7 @@ async function main(): Promise<object> {
   };
   // Conditions apply to a whole build, so a second one, which never runs, resolves without them.
   const resolver = { name: 'plain', setup: (build: PluginBuild) => void (plain = build) };
+
   let context: { dispose(): Promise<void> } | undefined;
   try {
     if (options.conditions) context = await esbuild.context({ ...options, conditions: undefined, plugins: [resolver] });

@@ -26,6 +26,7 @@ const IGNORED =
 /** @param custom the value of `customConditions` */
 export function buildWithConditions(custom: unknown, build: (conditions?: string[]) => BuildResult): BuildResult {
   if (!Array.isArray(custom) || custom.length === 0) return build();
+
   let result: BuildResult;
   try {
     result = build([...custom.map(String), MODULE]);
@@ -37,6 +38,7 @@ export function buildWithConditions(custom: unknown, build: (conditions?: string
       warnings: [...usual.warnings, { id: '', text: IGNORED, location: error.errors[0]?.location ?? null }],
     };
   }
+
   try {
     const usual = build();
     const added = Object.keys(result.metafile.inputs).filter((file) => !(file in usual.metafile.inputs));

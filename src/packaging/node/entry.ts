@@ -18,12 +18,14 @@ export function resolveEntry(scope: IConstruct, entry: string, isJob: boolean): 
   const base = path.resolve(location.startsWith('file:') ? fileURLToPath(location) : location);
   const candidates = [base, ...EXTENSIONS.map((extension) => base + extension)];
   const found = candidates.find((candidate) => fs.existsSync(candidate) && fs.statSync(candidate).isFile());
+
   if (OTHER_LANGUAGE.test(found ?? base)) {
     const fix = base.endsWith('.py')
       ? `Use ProviderHandler.${spellName('fromPython')}.`
       : suggestForOtherLanguage(isJob);
     throw misuse(scope, `The handler entry ${base} is not JavaScript or TypeScript. ${fix}`);
   }
+
   if (found !== undefined) return fs.realpathSync(found);
   throw misuse(
     scope,

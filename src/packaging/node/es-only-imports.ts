@@ -48,7 +48,7 @@ interface Resolution {
 export function findEsOnlyImport(scope: IConstruct, bundle: Bundle): EsOnlyImport | undefined {
   const { source, result, choices } = bundle;
   const imports = result.metafile.outputs['index.js']?.imports ?? [];
-  const required = imports.filter(({ kind }) => kind === 'require-call').map((one) => one.path);
+  const required = imports.filter(({ kind }) => kind === 'require-call').map((imported) => imported.path);
   if (required.some((specifier) => REQUIRE_HOOK.test(specifier))) return undefined;
 
   const esOnly = choices.flatMap((choice) => listEsOnly(path.dirname(source.entry), choice, required));

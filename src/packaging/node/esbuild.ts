@@ -53,6 +53,7 @@ export function findEsbuild(
     const esbuild: unknown = createRequire(from)(found);
     if (isEsbuild(esbuild)) return { esbuild, location: found };
   }
+
   throw misuse(
     scope,
     `Bundling ${entry} requires esbuild, which cannot be resolved from that file or from ${process.cwd()}. ` +

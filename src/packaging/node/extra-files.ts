@@ -22,8 +22,10 @@ export function readExtraFiles(
   if (!Array.isArray(files)) {
     throw misuse(scope, `files must be a list of paths, but it is ${describeValue(files)}. Wrap it in a list.`);
   }
+
   const found = new Set(files.flatMap((given) => listItem(scope, folder, given)));
   checkSize(scope, [...found]);
+
   const read = [...found]
     .map((file) => readFile([toName(folder, file), file]))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -46,6 +48,7 @@ function listItem(scope: IConstruct, folder: string, given: unknown): string[] {
     const actual = Token.isUnresolved(text) ? 'a token' : describeValue(text);
     throw misuse(scope, `Each item of files must be a path, but one is ${actual}. Pass a literal string.`);
   }
+
   const location = locate(folder, text.startsWith('file:') ? fileURLToPath(text) : text);
   const item = `files contains ${JSON.stringify(text)}`;
   if (!fs.existsSync(location)) {
@@ -58,6 +61,7 @@ function listItem(scope: IConstruct, folder: string, given: unknown): string[] {
   if (folder !== root && !contains(path.join(root, folder.slice(root.length).split(path.sep)[0] ?? ''), location)) {
     throw misuse(scope, `${item}, which shares no folder with the entry in ${folder}. Copy it into your project.`);
   }
+
   const found = [...listFiles(scope, location, isLitter).values()];
   if (found.length > 0) return found;
   // The CDK CLI zips only files, so the folder would be missing in Lambda.

@@ -23,6 +23,7 @@ export function buildInFormat(esbuild: Esbuild, options: Readonly<Record<string,
   const define = { 'import.meta': META, ...toMembers(options.define) };
   const commonJs = { ...options, define, format: 'cjs', outfile: 'index.js' };
   const esModule = { ...options, format: 'esm', outfile: 'index.mjs', banner: { js: COMMON_JS_BANNER } };
+
   if (options.format === 'esm') return esbuild.buildSync(esModule);
   try {
     const result = esbuild.buildSync(commonJs);

@@ -37,7 +37,7 @@ export function findChainToCdk(metafile: Metafile, entry: string): string[] | un
   for (const [file, chain] of chains) {
     for (const { path, external } of imports.get(file) ?? []) {
       if (external === true && isAmong(SYNTH_ONLY, path)) {
-        return [...new Set([...chain, path].map((one) => locatePackage(one)?.name ?? one))];
+        return [...new Set([...chain, path].map((step) => locatePackage(step)?.name ?? step))];
       }
       if (!chains.has(path)) chains.set(path, [...chain, path]);
     }
@@ -65,6 +65,7 @@ export function findMissingModules(
         missing.set(path, isCertain || missing.get(path) === true);
     }
   }
+
   return new Map([...missing].filter(([name]) => !isShipped(name, extras)));
 }
 

@@ -46,11 +46,13 @@ export function arrangeFiles(
   const place = (file: NamedFile): NamedFile => ({ ...file, name: path.posix.join(bundleFolder, file.name) });
   const isEsModule = bundle.some(({ name }) => name === 'index.mjs');
   const code = [...bundle.map(place), ...(bundleFolder === '' ? [] : [createLoader(bundleFolder, isEsModule)])];
+
   const reserved = [...HANDLER_FILES, ...code.map(({ name }) => name)];
   for (const extra of extras) {
     checkNotReserved(scope, extra.name, place(extra).name, reserved);
     if (!isEsModule) checkKeepsCommonJs(scope, extra);
   }
+
   return { bundleFolder, code, extras: extras.map(place) };
 }
 

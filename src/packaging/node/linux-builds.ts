@@ -53,6 +53,7 @@ export function download(scope: IConstruct, { packages, project, destination }: 
   fs.writeFileSync(path.join(destination, 'package.json'), JSON.stringify({ private: true, dependencies }));
   const configured = findAncestorWith(project, '.npmrc');
   if (configured !== undefined) fs.copyFileSync(path.join(configured, '.npmrc'), path.join(destination, '.npmrc'));
+
   // `--force` skips the check of the platform. `npm run` passes the project's own folder on in a variable.
   // `--prefer-offline` would miss a version that is newer than the cache: https://github.com/npm/cli/issues/6367
   const flags = ['--prefix=.', '--force', '--ignore-scripts', '--no-audit', '--no-fund'];
@@ -67,6 +68,7 @@ export function download(scope: IConstruct, { packages, project, destination }: 
     },
   );
   if (status === 0) return;
+
   const wanted = [...packages].map(([name, range]) => `${name}@${range}`).join(' and ');
   throw misuse(
     scope,

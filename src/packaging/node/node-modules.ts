@@ -20,6 +20,7 @@ export function checkNodeModules(scope: IConstruct, names: readonly string[] = [
   if (!Array.isArray(names)) {
     throw misuse(scope, `${option} must be a list of packages, but it is ${describeValue(names)}. Wrap it in a list.`);
   }
+
   for (const name of names) {
     if (typeof name === 'string' && isBare(name) && toPackageName(name) === name) continue;
     throw misuse(
@@ -106,6 +107,7 @@ class PackageTree {
   private place(parent: string, { found, isOptional }: Dependency): void {
     const visible = listCandidates(parent, found.name).flatMap((candidate) => this.placed.get(candidate) ?? [])[0];
     if (visible?.version === found.version) return;
+
     const location = path.posix.join(visible === undefined ? '' : parent, 'node_modules', found.name);
     const { cpu } = this.settings;
     const files = allowsLambda(found, cpu) ? this.readFiles(found, location) : undefined;
@@ -116,8 +118,10 @@ class PackageTree {
           `platform, or put the package in a layer and list it in ${spellName('externalModules')} instead.`,
       );
     }
+
     this.placed.set(location, found);
     this.files.push(files);
+
     this.bytes += files.reduce((sum, { contents }) => sum + contents.length, 0);
     if (this.bytes <= MAX_UNZIPPED_CODE_BYTES) return;
     throw this.fail(

@@ -20,13 +20,17 @@ export function choosePackages(metafile: Metafile, folder: string, names: readon
   // The inputs also list the files that esbuild has read, but left out.
   const outputs = Object.values(metafile.outputs);
   const bundled = [...listImports(metafile)].filter(([file]) => outputs.some(({ inputs }) => file in inputs));
+
   return [...names].sort().map((name) => {
     const importers = bundled
-      .filter(([, imports]) => imports.some((one) => one.external === true && toPackageName(one.path) === name))
+      .filter(([, imports]) =>
+        imports.some((imported) => imported.external === true && toPackageName(imported.path) === name),
+      )
       .flatMap(([file]) => {
         const found = findPackage(name, path.resolve(folder, file, '..'));
         return found === undefined ? [] : [{ file, found }];
       });
+
     const ofEntry = findPackage(name, folder);
     const used = importers.map(({ found }) => found);
     const [highest = ofEntry] = used.sort((a, b) => b.version.localeCompare(a.version, 'en', { numeric: true }));

@@ -56,15 +56,21 @@ export function readPackage(name: string, folder: string): Package {
   const manifest = readJson(path.join(folder, 'package.json'));
   const listEntries = (field: string): [string, unknown][] => Object.entries(toMembers(manifest[field]));
   const listStrings = (field: string): string[] => [manifest[field] ?? []].flat().map(String);
-  const optional = new Map(listEntries('optionalDependencies').map(([one, range]) => [one, String(range)]));
-  const peers = listEntries('peerDependencies').filter(
-    ([one]) => !toMembers(toMembers(manifest.peerDependenciesMeta)[one]).optional,
+
+  const optional = new Map(
+    listEntries('optionalDependencies').map(([dependency, range]) => [dependency, String(range)]),
   );
+  const peers = listEntries('peerDependencies').filter(
+    ([peer]) => !toMembers(toMembers(manifest.peerDependenciesMeta)[peer]).optional,
+  );
+
   return {
     name,
     version: String(manifest.version),
     folder,
-    required: [...listEntries('dependencies'), ...peers].map(([one]) => one).filter((one) => !optional.has(one)),
+    required: [...listEntries('dependencies'), ...peers]
+      .map(([dependency]) => dependency)
+      .filter((dependency) => !optional.has(dependency)),
     optional,
     platforms: { os: listStrings('os'), cpu: listStrings('cpu'), libc: listStrings('libc') },
   };

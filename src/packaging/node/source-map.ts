@@ -27,6 +27,7 @@ export function keepOwnSources(json: string, folder: string, root: string): stri
   const own = sources.filter(isOwn);
   const ownIndexes = new Map(own.map((source, index) => [source, index]));
   const newIndexes = sources.map((source) => ownIndexes.get(source) ?? -1);
+
   // A segment stores each number as a delta from the previous one. Track the totals for both the old and new maps.
   const given: number[] = [];
   const written: number[] = [];
@@ -35,6 +36,7 @@ export function keepOwnSources(json: string, folder: string, root: string): stri
     written[0] = 0;
     let isInOwn = false;
     const kept: string[] = [];
+
     // An SDK client has some hundred thousand segments, so the loop does little for those that it drops.
     for (const segment of line === '' ? [] : line.split(',')) {
       addSegment(given, segment);
@@ -42,6 +44,7 @@ export function keepOwnSources(json: string, folder: string, root: string): stri
       const newIndex = newIndexes[given[1] ?? 0] ?? -1;
       isInOwn = newIndex >= 0;
       if (!isInOwn && !wasInOwn) continue;
+
       const [column = 0, , originalLine = 0, originalColumn = 0] = given;
       // A segment with only a column marks the end of the author's code.
       const numbers = isInOwn ? [column, newIndex, originalLine, originalColumn] : [column];
@@ -50,6 +53,7 @@ export function keepOwnSources(json: string, folder: string, root: string): stri
     }
     return kept.join(',');
   });
+
   const files = own.map((source) => path.relative(root, resolveSource(source)));
   const map = { version: 3, sources: files.map((file) => file.split(path.sep).join('/')), names: [] };
   return JSON.stringify({ ...map, mappings: lines.join(';').replace(/(?<!;);+$/, '') });
@@ -60,11 +64,13 @@ function addSegment(totals: number[], segment: string): void {
   let field = 0;
   let value = 0;
   let weight = 1;
+
   for (let index = 0; index < segment.length; index += 1) {
     const digit = DIGITS.indexOf(segment.charAt(index));
     value += (digit % CONTINUATION) * weight;
     weight *= CONTINUATION;
     if (digit >= CONTINUATION) continue;
+
     totals[field] = (totals[field] ?? 0) + (value % 2 === 1 ? -(value - 1) / 2 : value / 2);
     field += 1;
     value = 0;

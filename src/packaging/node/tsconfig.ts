@@ -40,5 +40,5 @@ function resolveBase(tsconfig: string, written: string): string | undefined {
   const folder = isBare(base) ? findPackage(base, path.dirname(tsconfig))?.folder : undefined;
   const field = folder === undefined ? undefined : readJson(path.join(folder, 'package.json')).tsconfig;
   const candidates = [base, `${base}.json`, `${base}/${field ?? 'tsconfig.json'}`];
-  return candidates.map((one) => tryResolve(tsconfig, one)).find((found) => found?.endsWith('.json'));
+  return candidates.map((candidate) => tryResolve(tsconfig, candidate)).find((found) => found?.endsWith('.json'));
 }

@@ -47,6 +47,7 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
   const { file, format, contents, hasUvSources, hasHashes, projectIndexes, assignedIndexes } = requirements;
   if (installer.command === undefined || installer.ignoresIndexes) return;
   if (format === 'lockedProject' && hasUvSources) return;
+
   const folder = path.dirname(file);
   const own = installer.name === 'pip' ? requirements.indexes : requirements.uvIndexes;
   // pip prefers the option in a requirements file to its settings, and uv does the opposite.
@@ -54,10 +55,12 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
   const extra = [...installer.extra, ...own.extra];
   const searched = listPrivateIndexes({ main, extra: [...extra, ...assignedIndexes] });
   const searchesPyPi = main === undefined || [main, ...extra].some(isPyPi);
+
   // If a private index replaces PyPI, it is normal that the project's settings replace the machine's.
   const shadowed = searchesPyPi ? findUvFileIndexes(folder) : [];
   const unread = [...projectIndexes, ...shadowed, ...findIndexesBeside(folder)];
   const named: Indexes[] = [own, requirements.indexes, { extra: unread }, installers.uv, installers.pip];
+
   // A lock records a folder of `find-links` like a local index.
   const hasLinks = installer.hasLinks || contents.some((text) => /^\s*(?:-f|--find-links)/m.test(text));
   const isSearched = (index: PackageIndex): boolean =>
@@ -75,6 +78,7 @@ export function checkIndexes(scope: IConstruct, installers: Installers, requirem
   if (installer.name === 'uv' && !(format === 'requirements' && hasHashes)) {
     checkOrder(scope, installer, file, [...extra, main ?? PYPI]);
   }
+
   if (ignored !== undefined && main !== undefined && main.url !== own.main?.url) {
     warn(
       `${installer.name} installs ${file} from ${describeIndex(main)}, and ignores ${describeIndex(ignored, searched)}. ` +
@@ -106,6 +110,7 @@ function listSyntaxErrors(folder: string): string[] {
 function checkOrder(scope: IConstruct, uv: Installer, file: string, order: readonly PackageIndex[]): void {
   const position = order.findIndex(isPyPi);
   if (position === -1) return;
+
   const earlier = order.slice(0, position);
   const late = order.slice(position).find((index) => !isPyPi(index) && !earlier.some(({ url }) => url === index.url));
   if (late !== undefined) {
@@ -115,6 +120,7 @@ function checkOrder(scope: IConstruct, uv: Installer, file: string, order: reado
         'the place of a private one. List the URL of that index first in UV_INDEX.',
     );
   }
+
   const remote = earlier.find((index) => !isLocal(index));
   if (uv.skipsDeniedIndexes && remote !== undefined) {
     throw misuse(

@@ -42,7 +42,9 @@ export function validateEditables(
 
   const files = [...own].filter(([name]) => name.endsWith('.py'));
   const sources = new Map(files.map(([name, location]) => [name, readText(location)]));
-  const mayExtendPath = [...sources.values(), JSON.stringify(Environment)].some((one) => EXTENDS_SEARCH_PATH.test(one));
+  const mayExtendPath = [...sources.values(), JSON.stringify(Environment)].some((source) =>
+    EXTENDS_SEARCH_PATH.test(source),
+  );
   const inRoot = [...own.keys(), ...packages.keys()].flatMap((name) => name.split('/', 1));
   const inFolders = mayExtendPath ? [...own.keys()].flatMap((name) => name.split('/')) : [];
   const isDeployed = (module: string): boolean => [...inRoot, ...inFolders].some((name) => isModule(name, module));

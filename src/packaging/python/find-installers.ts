@@ -50,12 +50,14 @@ function findUv(folder: string): Installer {
   const version = runCommand(folder, ['uv', '--version']);
   if (version.status !== 0) return inferFromFiles('uv', folder);
   const skipsDeniedIndexes = /^uv 0\.[0-6]\./.test(version.stdout);
+
   // `uv pip compile --emit-index-url` also prints the indexes, but it overwrites the project's `output-file`.
   const { stdout } = runCommand(folder, ['uv', 'pip', 'sync', '--show-settings', '--dry-run', '-']);
   const [, indexes, links = '', noIndex] =
     /IndexLocations \{([^]*?)flat_index: ([^]*?)no_index: (\w+)/.exec(stdout) ?? [];
   // uv does not promise this format. If its settings are invalid, the installation reports that.
   if (indexes === undefined) return { ...inferFromFiles('uv', folder), command: 'uv', skipsDeniedIndexes };
+
   // An explicit index serves only the packages that `tool.uv.sources` assigns to it.
   const searched = [...indexes.matchAll(UV_INDEX)]
     .filter(([, , isExplicit]) => isExplicit === 'false')
@@ -63,6 +65,7 @@ function findUv(folder: string): Installer {
       index: createIndex(url, "uv's settings", folder),
       isMain: isDefault === 'true',
     }));
+
   return {
     name: 'uv',
     command: 'uv',
@@ -79,9 +82,11 @@ function findPip(scope: IConstruct, folder: string): Installer {
     const result = runCommand(folder, formatPythonCommand(command, PRINT_PIP_SETTINGS));
     const lines = (result.stdout ?? '').split(/\r?\n/);
     if (!lines.includes('has pip')) continue;
+
     // pip prints some of its errors to stdout.
     const stderr = [...lines.filter((line) => line !== 'has pip'), result.stderr].join('\n');
     if (result.status !== 0) throw rejectSettings(scope, describeFailure({ ...result, stderr }));
+
     const list = (kind: string): Indexes['extra'] =>
       lines
         .filter((line) => line.startsWith(kind))
@@ -95,6 +100,7 @@ function findPip(scope: IConstruct, folder: string): Installer {
       ignoresIndexes: lines.includes('ignores indexes'),
     };
   }
+
   return inferFromFiles('pip', folder);
 }
 

@@ -85,11 +85,13 @@ export function runInstaller(scope: IConstruct, installation: Installation): voi
         `PATH. Upgrade pip (python -m pip install --upgrade pip), or install uv: ${INSTALL_UV}`,
     );
   }
+
   const install = (file: string, ...options: string[]): void =>
     name === 'uv'
       ? installWithUv(scope, installation, file, options)
       : installWithPip(scope, installation, command, file, options);
   if (requirements.format !== 'lockedProject') return install(path.basename(requirements.file));
+
   const folder = fs.mkdtempSync(`${installation.target}-lock-`);
   try {
     install(exportLock(scope, installation, folder), '--no-deps');
@@ -118,6 +120,7 @@ function exportLock(scope: IConstruct, installation: Installation, folder: strin
   const { file: project, hasUvSources, lockFile = project } = installation.requirements;
   const pinned = run(scope, installation, EXPORT_LOCK);
   checkNoSourceFolder(scope, project, pinned);
+
   const file = path.join(folder, hasUvSources ? 'pylock.toml' : 'requirements.txt');
   // The paths of local wheels start at the workspace or at the working directory, depending on the version of uv.
   const workspace = path.dirname(lockFile);
@@ -130,6 +133,7 @@ function exportLock(scope: IConstruct, installation: Installation, folder: strin
   const detached = hasUvSources
     ? detachPylock(run(scope, installation, exportUrls), workspace)
     : detachRequirements(pinned, workspace);
+
   fs.writeFileSync(file, detached);
   return file;
 }
@@ -162,6 +166,7 @@ function installWithUv(scope: IConstruct, installation: Installation, file: stri
     // The default, a link into uv's own cache, would let a change of the installed files corrupt that cache.
     '--link-mode=copy',
   ];
+
   run(
     scope,
     installation,
@@ -218,6 +223,7 @@ function explainFailure(output: string, { installers, requirements, platform }: 
       'index in UV_INDEX_<NAME>_USERNAME and UV_INDEX_<NAME>_PASSWORD.'
     );
   }
+
   if (/do not match the hashes|hash mismatch/i.test(output)) {
     const variable = chooseInstaller(installers, requirements).name === 'uv' ? 'UV_INDEX' : 'PIP_INDEX_URL';
     // Locking again would not help an export, which never names its index.
@@ -232,6 +238,7 @@ function explainFailure(output: string, { installers, requirements, platform }: 
         : '';
     return ` The index has other files than those that were locked. ${advice} the versions again, with the same index.${wheelFix}`;
   }
+
   if (!NO_WHEEL.test(output)) return '';
   // pip reports an index that denies access as one without the package.
   const mayBeDenied = output.includes('from versions: none') && listPrivateIndexes(installers.pip).length > 0;

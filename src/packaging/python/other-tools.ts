@@ -8,10 +8,12 @@ import { listNestedTables, listStrings, listTables, readToml, Table } from './to
 /** @param names the packages to install */
 export function findIndexesOfOtherTools(folder: string, names: readonly string[]): PackageIndex[] {
   if (names.length === 0) return [];
+
   const find = (name: string, ...keys: string[]): PackageIndex[] => {
     const file = path.join(folder, name);
     return listSourceUrls(readToml(file, ...keys)).map((url) => createIndex(expandVariables(url), file));
   };
+
   const lock = path.join(folder, 'poetry.lock');
   return [
     // The lock knows which of Poetry's sources are in use, and an export names only those.

@@ -28,24 +28,29 @@ export function installPackages(scope: IConstruct, requirements: Requirements, p
   const folder = path.dirname(file);
   const installers = findInstallers(scope, folder);
   checkIndexes(scope, installers, requirements);
+
   // Paths are omitted, so that all checkouts of a project share its packages.
   const sources = [requirements.indexes, installers.uv, installers.pip].map((indexes) =>
     listPrivateIndexes(indexes).map(({ url }) => url),
   );
   const settings = [...listSettings('uv', folder), ...listSettings('pip', folder)].map(([, text]) => text);
   const hasUv = installers.uv.command !== undefined;
+
   const locate = (withUv: boolean): string => {
     const inputs = [CACHE_VERSION, platform, contents, sources, settings, withUv, hasLocalPackages && file];
     return path.join(hasLocalPackages ? openScratch() : openCache(), sha256(JSON.stringify(inputs)).slice(0, 32));
   };
+
   // Without any installer, the packages that were installed with uv will do.
   const cached = locate(hasUv || (installers.pip.command === undefined && fs.existsSync(locate(true))));
   if (fs.existsSync(cached)) return cached;
+
   const target = fs.mkdtempSync(`${cached}-`);
   try {
     runInstaller(scope, { installers, requirements, platform, target });
     if (fs.existsSync(path.join(target, 'aws_cdk'))) throw rejectApp(scope, file);
     if (requirements.format === 'requirements') checkNotEmpty(scope, file, platform, target);
+
     // Version 0.2.0 always used uv if it was there. Other bytes would change a job's version, and so run it again.
     if (hasUv && chooseInstaller(installers, requirements).name === 'pip') convertToUvLayout(target);
     removeTraces(target);
@@ -79,8 +84,10 @@ function publish(target: string, cached: string): void {
 function removeTraces(target: string): void {
   const remove = (...parts: string[]): void => fs.rmSync(path.join(target, ...parts), { recursive: true, force: true });
   for (const name of ['bin', 'Scripts', '.lock']) remove(name);
+
   for (const folder of fs.readdirSync(target).filter((name) => name.endsWith('.dist-info'))) {
     for (const name of INSTALLER_FILES) remove(folder, name);
+
     // `importlib.metadata` reads this list, and so does the local Lambda host.
     const record = path.join(target, folder, 'RECORD');
     const lines = fs.readFileSync(record, 'utf8').split(/\r?\n/);

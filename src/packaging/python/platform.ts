@@ -45,6 +45,7 @@ export function findPlatform(scope: IConstruct, runtime = '', architecture = 'x8
         'Architecture.X86_64 or Architecture.ARM_64.',
     );
   }
+
   return {
     version: `3.${minor}`,
     machine: architecture === 'arm64' ? 'aarch64' : 'x86_64',

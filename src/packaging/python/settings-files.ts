@@ -100,7 +100,7 @@ export function listUvFiles(folder: string): string[] {
   if (/^(?:1|true)$/i.test(isDisabled)) return [];
   return [
     ...listFilesUpward(folder, 'uv.toml', 'pyproject.toml'),
-    ...listConfigFolders().map((one) => path.join(one, 'uv', 'uv.toml')),
+    ...listConfigFolders().map((configFolder) => path.join(configFolder, 'uv', 'uv.toml')),
   ];
 }
 
@@ -108,13 +108,14 @@ export function listUvFiles(folder: string): string[] {
 function listPipFiles(): string[] {
   const { PIP_CONFIG_FILE: file, VIRTUAL_ENV: environment } = process.env;
   if (file === os.devNull || file === 'nul') return [];
+
   const name = process.platform === 'win32' ? 'pip.ini' : 'pip.conf';
   const library = path.join('Library', 'Application Support');
   const parents = [...listConfigFolders(), os.homedir(), path.join(os.homedir(), library), path.join('/', library)];
-  const folders = [...parents.map((one) => path.join(one, 'pip')), path.join(os.homedir(), '.pip'), '/etc'];
+  const folders = [...parents.map((parent) => path.join(parent, 'pip')), path.join(os.homedir(), '.pip'), '/etc'];
   return [
     ...(file ? [file] : []),
-    ...[...folders, ...(environment ? [environment] : [])].map((one) => path.join(one, name)),
+    ...[...folders, ...(environment ? [environment] : [])].map((folder) => path.join(folder, name)),
   ];
 }
 

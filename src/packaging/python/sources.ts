@@ -78,6 +78,7 @@ export function checkEntry(scope: IConstruct, source: PythonSource): void {
     allowed: 'a name in the entry',
     fix: 'Pass an identifier, such as "lambda_handler".',
   });
+
   const entry = resolvePath(source.pythonFile);
   const fail = (problem: string): Error => misuse(scope, `The handler entry ${entry} ${problem}`);
   const stats = fs.statSync(entry, { throwIfNoEntry: false });
@@ -85,6 +86,7 @@ export function checkEntry(scope: IConstruct, source: PythonSource): void {
   if (!stats.isFile() || !entry.endsWith('.py')) {
     throw fail(`is not a Python file. Pass the .py file that defines ${handlerName}.`);
   }
+
   const name = nameEntry(source);
   if (name.startsWith('../') || path.isAbsolute(name)) {
     throw fail(`is outside root, which is ${resolveRoot(source)}. Pass a folder that contains the entry.`);
@@ -92,6 +94,7 @@ export function checkEntry(scope: IConstruct, source: PythonSource): void {
   if (/[.\s]/.test(name.slice(0, -'.py'.length))) {
     throw fail(`cannot be imported, because ${describeValue(name)} has a space or another dot. Rename it.`);
   }
+
   const code = fs.readFileSync(entry, 'utf8').replace(/^[ \t]*#.*$/gm, '');
   const asWord = new RegExp(`(?<![\\p{L}\\p{N}_])${handlerName}(?![\\p{L}\\p{N}_])`, 'u');
   if (!asWord.test(code) && !/\bimport\s+\*/.test(code)) {
@@ -108,12 +111,14 @@ export function listSources(scope: IConstruct, source: PythonSource): FileList {
   const patterns = IgnoreStrategy.git(root, [...EXCLUDED, ...INSTALLER_FILES, ...(source.exclude ?? [])]);
   const requirements = source.requirements && resolvePath(source.requirements);
   const assemblies = scope.node.scopes.filter(Stage.isStage).map(({ outdir }) => path.resolve(outdir));
+
   const isOmitted = (file: string): boolean => {
     if (!readStats(file)?.isDirectory())
       return patterns.ignores(file) || (file === requirements && !file.endsWith('.toml'));
     const isOfTool = TOOL_MARKERS.some((marker) => readStats(path.join(file, marker))?.isFile());
     return patterns.completelyIgnores(file) || assemblies.includes(file) || isOfTool;
   };
+
   const files = listFiles(scope, root, isOmitted, 'Delete it, or add it to exclude.');
   if (files.has(nameEntry(source))) return files;
   throw misuse(scope, `exclude matches the handler entry ${nameEntry(source)}. Remove or narrow that pattern.`);

@@ -30,7 +30,7 @@ export function isFile(file: string): boolean {
 /** Lists the files with these names in a folder and in those above it, from the inside out. */
 export function listFilesUpward(folder: string, ...names: string[]): string[] {
   return listFoldersUpward(folder)
-    .flatMap((one) => names.map((name) => path.join(one, name)))
+    .flatMap((ancestor) => names.map((name) => path.join(ancestor, name)))
     .filter(isFile);
 }
 

@@ -33,7 +33,7 @@ export function getString(value: unknown): string | undefined {
 }
 
 export function listStrings(value: unknown): string[] {
-  return [value].flat().filter((one) => typeof one === 'string');
+  return [value].flat().filter((element) => typeof element === 'string');
 }
 
 export function listTables(value: unknown): Table[] {

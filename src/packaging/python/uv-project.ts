@@ -30,6 +30,7 @@ export function listUvSources(folder: string, names: readonly string[]): UvSourc
         isPath: listTables(value).some((source) => 'path' in source),
       })),
   );
+
   return sources.filter(({ name, file }) => sources.find((source) => source.name === name)?.file === file);
 }
 

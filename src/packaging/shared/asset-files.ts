@@ -59,8 +59,10 @@ export function walkFolder(root: string, isOmitted: (file: string) => boolean = 
     if (stats === undefined) return [{ ...entry, problem: 'is a broken symbolic link' }];
     if (stats.isFile()) return [entry];
     if (!stats.isDirectory()) return [{ ...entry, problem: 'is neither a file nor a folder' }];
+
     const real = fs.realpathSync(entry.file);
     if (above.includes(real)) return [{ ...link, problem: 'is a symbolic link that leads to a folder above it' }];
+
     return fs
       .readdirSync(entry.file, { withFileTypes: true })
       .sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -70,6 +72,7 @@ export function walkFolder(root: string, isOmitted: (file: string) => boolean = 
         return found.isFile() ? [child] : visit(child, [...above, real], found.isSymbolicLink() ? child : link);
       });
   };
+
   const top = { name: '', file: root };
   return visit(top, [], top);
 }

@@ -42,6 +42,7 @@ export function createAssetCode(
     );
   }
   if (Token.isUnresolved(source.handler)) return createPrebuiltCode(scope, asset);
+
   const foreign = runtime === undefined ? detectOtherLanguage(asset, source.handler) : undefined;
   if (foreign !== undefined) {
     const fix = isJob
@@ -49,11 +50,13 @@ export function createAssetCode(
       : `${USE_A_RELAY} If the code responds to CloudFormation itself, set runtime instead.`;
     throw misuse(scope, `${foreign} is not a Node.js handler, and runtime is not set. ${fix}`);
   }
+
   const extensions = listExtensions(runtime === undefined ? lambda.RuntimeFamily.NODEJS : runtime.family);
   if (extensions !== undefined && fs.statSync(asset).isDirectory()) {
     const error = findAssetError(asset, source.handler, extensions);
     if (error !== undefined) throw misuse(scope, error);
   }
+
   return createPrebuiltCode(scope, asset);
 }
 
@@ -93,6 +96,7 @@ function findAssetError(folder: string, handler: string, extensions: readonly st
       `${JSON.stringify(handler)}.`
     );
   }
+
   const candidates = extensions.map((extension) => file + extension);
   if (candidates.some((candidate) => fs.existsSync(path.join(folder, candidate)))) return undefined;
   return (

@@ -106,6 +106,7 @@ export function buildForResource(provider: IConstruct, scope: IConstruct): void 
 export function findBuiltCodeHash(provider: IConstruct): string | undefined {
   const build = builds.get(provider);
   if (build === undefined) return undefined;
+
   try {
     return toAssetHash(build().hash);
   } catch (error) {
@@ -136,12 +137,14 @@ function stage(stack: Stack, { hash, write }: BuiltCode): lambda.Code {
     write(folder);
     return true;
   };
+
   const bundling = { image: DockerImage.fromRegistry(IMAGE), local: { tryBundle } };
   // aws-cdk-lib requires a source folder, too. The CLI would upload it in place of code that was not built.
   const source = __dirname;
   if (hasOwnSynthesizer(stack)) {
     return lambda.Code.fromAsset(source, { assetHashType: AssetHashType.CUSTOM, assetHash: hash, bundling });
   }
+
   // Other synthesizers, such as that of cdk-stacksets, expect a staged folder to be named by its fingerprint. The
   // variable keeps aws-cdk-lib from taking two handlers for the same asset.
   const environment = { CODE_HASH: hash };

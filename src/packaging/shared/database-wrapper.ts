@@ -19,6 +19,7 @@ export function addDatabaseWrapper(
     { name: `${DATABASE_WRAPPER}.${extension}`, contents },
     { name: `${DATABASE_WRAPPER}.json`, contents: Buffer.from(JSON.stringify({ isNameGiven })) },
   ];
+
   return {
     hash: sha256(code.hash + hashFiles(files)),
     jobHash: code.jobHash ?? code.hash,

@@ -15,6 +15,7 @@ const providers = new WeakSet<IConstruct>();
 export function noteHandlersWithoutRead(provider: IConstruct, handlers: readonly DefinedHandler[]): void {
   if (!handlers.some(({ alwaysReplaces, hasRead }) => alwaysReplaces && !hasRead)) return;
   providers.add(provider);
+
   // A contract converts the strings to the types of its schema.
   if (handlers.every(({ hasContract }) => hasContract)) return;
   addWarning(

@@ -92,11 +92,13 @@ export function checkDuration(
     allowed: 'a Duration',
     fix: 'Pass Duration.seconds(…).',
   });
+
   if (value.isUnresolved()) {
     if (value.unitLabel() === 'seconds') return;
     const expected = { name, allowed: 'in seconds if it is a token', fix: 'Pass Duration.seconds(…).' };
     throw createValueError(where, expected, `in ${value.unitLabel()}`);
   }
+
   const milliseconds = value.toMilliseconds({ integral: false });
   const inRange = milliseconds >= min.toMilliseconds() && milliseconds <= max.toMilliseconds();
   if (inRange && milliseconds % 1000 === 0) return;

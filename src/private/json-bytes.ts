@@ -31,7 +31,7 @@ export function warnOfJsonBytes(scope: IConstruct, path: string, value: unknown,
 
 /** Only an object or a list counts, because ordinary numbers can spell a scalar: `[49, 50]` is 12. */
 function spellsJson(value: unknown): boolean {
-  if (!Array.isArray(value) || !value.every((each) => Number.isInteger(each) && each >= 0 && each <= 255)) return false;
+  if (!Array.isArray(value) || !value.every((byte) => Number.isInteger(byte) && byte >= 0 && byte <= 255)) return false;
   try {
     return typeof JSON.parse(Buffer.from(value).toString()) === 'object';
   } catch {

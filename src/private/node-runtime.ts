@@ -17,6 +17,7 @@ export function determineNodeRuntime(scope: Construct): lambda.Runtime {
   if (typeof name === 'string' && SUPPORTED.test(name)) {
     return new lambda.Runtime(name, lambda.RuntimeFamily.NODEJS, { supportsInlineCode: true });
   }
+
   throw misuse(
     scope,
     `The context value ${CONTEXT_KEY} must be nodejs20.x or later, but it is ${JSON.stringify(name)}. Use a ` +
@@ -29,6 +30,7 @@ export function acceptConfiguredRuntime({ node }: lambda.Function): void {
   const resource = node.defaultChild;
   if (node.tryGetContext(CONTEXT_KEY) !== undefined || !(resource instanceof lambda.CfnFunction)) return;
   node.addMetadata(CONFIGURABLE_RUNTIME, lambda.RuntimeFamily.NODEJS);
+
   // In a few regions, the default of an old aws-cdk-lib is too old. That has never failed synthesis.
   const { runtime: byDefault } = resource;
   node.addValidation({
@@ -36,6 +38,7 @@ export function acceptConfiguredRuntime({ node }: lambda.Function): void {
       if (resource.runtime === byDefault && !mayHaveOverride(resource, 'Runtime')) return [];
       const { Runtime: name } = resolveResource(resource).Properties ?? {};
       if (typeof name !== 'string' || name === byDefault || SUPPORTED.test(name)) return [];
+
       return [
         `This function requires nodejs20.x or later, but the app sets ${name}. Pass a later runtime to ` +
           `CustomResourceConfig, or set the context value ${CONTEXT_KEY}.`,

@@ -55,7 +55,7 @@ function findCarrier({ isPublished, isReturned, isPolled }: RequestRoute = {}): 
   if (isPublished === true) used.push(MESSAGE);
   if (isReturned === true) used.push(RECORD);
   if (isPolled === true) used.push(STATE);
-  return used.reduce((narrowest, one) => (one.bytes < narrowest.bytes ? one : narrowest));
+  return used.reduce((narrowest, carrier) => (carrier.bytes < narrowest.bytes ? carrier : narrowest));
 }
 
 /** An Update contains both the old and the new properties. */
@@ -90,10 +90,12 @@ export function checkSize(where: Where, properties: unknown, provider: IConstruc
 export function warnOfSize(resource: IConstruct, properties: unknown, provider: IConstruct): void {
   const route = routes.get(provider);
   if (route === undefined || route.isImported === true) return;
+
   const json = toSentJson(properties, estimateResult);
   // An SNS event has the request as a string, in which each quote and backslash is escaped.
   const size = Buffer.byteLength(route.isPublished === true ? JSON.stringify(json) : json);
   if (size <= toLimit(RECORD)) return;
+
   const { defaultChild } = resource.node;
   const fix =
     CfnResource.isCfnResource(defaultChild) && defaultChild.cfnResourceType === BUCKET_OBJECT_TYPE
@@ -138,6 +140,7 @@ function extractLiterals(intrinsic: unknown): string {
 function estimateResult(value: unknown): string {
   if (typeof value !== 'object') return String(value ?? '');
   if (!isPlain(value) || !isIntrinsic(value)) return toSentJson(value, estimateResult);
+
   const [[name, argument] = []] = Object.entries(value);
   const [first, second, third]: unknown[] = [argument].flat();
   switch (name) {

@@ -65,6 +65,7 @@ function findSecretParameters(stack: Stack): Map<string, string> {
     const secret = containsSecret(value) ? 'a secret' : findParameter(value, inParent);
     if (secret !== undefined) found.set(name, `${secret} of the parent stack (passed as parameter ${name})`);
   }
+
   for (const child of stack.node.findAll()) {
     if (child instanceof CfnParameter && child.noEcho && Stack.of(child) === stack) {
       found.set(stack.resolve(child.logicalId), `the NoEcho parameter ${child.node.id}`);

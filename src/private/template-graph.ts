@@ -156,6 +156,7 @@ class ReferenceCollector extends DefaultTokenResolver {
     if (Reference.isReference(token) && CfnElement.isCfnElement(token.target)) {
       this.found.push({ path: context.documentPath, element: token.target, reference: token });
     }
+
     const resolved: unknown = super.resolveToken(token, context, postProcessor);
     const members = toMembers(resolved);
     const [name] = [members['Fn::If']].flat();

@@ -142,7 +142,9 @@ export function markAsShared(provider: IConstruct): void {
 
 /** Lists the responders in a scope, and the providers behind its ready-made resources. */
 export function listSharedFunctions(scope: IConstruct): IConstruct[] {
-  const found = scope.node.findAll().filter((each) => each.node.id === RESPONDER_ID || sharedProviders.has(each));
+  const found = scope.node
+    .findAll()
+    .filter((construct) => construct.node.id === RESPONDER_ID || sharedProviders.has(construct));
   if (found.length > 0 || Stack.isStack(scope) || Stage.isStage(scope)) return found;
   throw misuse(
     scope,
@@ -159,6 +161,7 @@ export function setSharedFunctionOptions(scope: IConstruct, options: SharedFunct
     configured.set(scope, overrideOptions(configured.get(scope) ?? {}, options));
     return;
   }
+
   throw misuse(
     scope,
     `Shared functions cannot be configured here, because ${responder.node.path} already exists. Call ` +

@@ -22,6 +22,7 @@ export function attachPolicy(
   // A role that the app defines accepts any policy. With `Role.customizeRoles`, it is created outside the app, from an
   // aws-cdk-lib report that lists the statements.
   if (role instanceof iam.Role || isAttached(policy)) return;
+
   policy.node.scope?.node.tryRemoveChild(policy.node.id);
   const document = JSON.stringify(Stack.of(policy).resolve(policy.document), undefined, 2);
   if (roleHasPermissions) {
@@ -32,6 +33,7 @@ export function attachPolicy(
     );
     return;
   }
+
   const message =
     role === undefined
       ? "The imported function's role is unknown, so policies cannot be attached to it. Import the function with " +

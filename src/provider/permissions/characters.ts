@@ -24,6 +24,7 @@ const ARN = 130;
 export function estimateCharacters(part: unknown): number {
   if (typeof part !== 'object' || part === null) return JSON.stringify(part).length;
   if (Array.isArray(part)) return 2 + sum(part.map((element) => estimateCharacters(element) + 1));
+
   const entries = Object.entries(part);
   const [[name, argument] = ['', undefined]] = entries;
   if (entries.length === 1 && name === 'Ref') return PSEUDO_PARAMETERS[String(argument)] ?? NAME;

@@ -48,9 +48,11 @@ export function packStatements(scope: IConstruct, statements: readonly iam.Polic
   for (const shape of listShapes(scope, statements)) {
     for (const value of sortByKey(shape.values)) {
       if (draft.add(shape, value)) continue;
+
       draft = new PolicyDraft();
       drafts.push(draft);
       if (draft.add(shape, value)) continue;
+
       const characters = shape.characters + value.characters;
       throw misuse(
         scope,
@@ -59,6 +61,7 @@ export function packStatements(scope: IConstruct, statements: readonly iam.Polic
       );
     }
   }
+
   return drafts.map((policy) => policy.statements());
 }
 
@@ -92,6 +95,7 @@ function listShapes(scope: IConstruct, statements: readonly iam.PolicyStatement[
       characters: estimateCharacters(withoutValues),
       values: new Map(),
     };
+
     for (const unresolved of values) {
       const resolved: unknown = stack.resolve(unresolved);
       const json = JSON.stringify(resolved);
@@ -104,6 +108,7 @@ function listShapes(scope: IConstruct, statements: readonly iam.PolicyStatement[
     }
     shapes.set(key, shape);
   }
+
   return sortByKey(shapes);
 }
 

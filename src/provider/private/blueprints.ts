@@ -48,6 +48,7 @@ export function applyBlueprint<Props>(uniqueId: string, { scope, id }: Injection
     .flatMap((construct) => PropertyInjectors.of(construct).for(uniqueId) ?? [])
     .at(-1);
   if (blueprint === undefined) return props;
+
   const injected: Props = blueprint.inject(props, { scope, id });
   // The constructor must not run the blueprint again, because a blueprint may create constructs.
   PropertyInjectors.of(scope).add({
@@ -77,17 +78,20 @@ export function applyFunctionBlueprint(
         'whose scope is this construct.',
     );
   }
+
   const report = (name: string, reason: string): void =>
     addNote(
       scope,
       'blueprintOptionIgnored',
       `The blueprint's ${spellName(name)} does not apply to this function, because ${reason}.`,
     );
+
   for (const [name, reason] of Object.entries({ ...IGNORED, ...reasons })) {
     if (Reflect.get(injected, name) === undefined) continue;
     Reflect.deleteProperty(injected, name);
     report(name, reason);
   }
   if (injected.timeout !== props.timeout) report('timeout', 'how long CloudFormation waits is derived from its own');
+
   return { ...injected, timeout: props.timeout };
 }

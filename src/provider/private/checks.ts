@@ -108,6 +108,7 @@ function checkLimits(scope: IConstruct, props: ResourceProviderProps): void {
     max: Number.MAX_SAFE_INTEGER,
     fix: 'With 0, no request would ever run. Pass at least 1, or omit it.',
   });
+
   checkPattern(scope, props.functionName, {
     name: 'functionName',
     pattern: new RegExp(`^[A-Za-z0-9_-]{1,${MAX_FUNCTION_NAME}}$`),
@@ -120,6 +121,7 @@ function checkLimits(scope: IConstruct, props: ResourceProviderProps): void {
     allowed: `at most ${MAX_FUNCTION_DESCRIPTION} characters`,
     fix: 'Shorten it.',
   });
+
   const { length: layers } = props.layers ?? [];
   if (layers <= MAX_LAYERS) return;
   throw misuse(
@@ -144,6 +146,7 @@ function checkEnvironment(scope: IConstruct, { environment = {} }: ResourceProvi
     if (name.startsWith(RESERVED_PREFIX)) {
       throw misuse(scope, `The environment variable ${name} uses the reserved prefix ${RESERVED_PREFIX}. Rename it.`);
     }
+
     if (isSecret(scope, value)) warnOfSecret(scope, name);
     // `process.env.TABLE` may be undefined, for example.
     if (typeof value === 'string' || Token.isUnresolved(value)) continue;
@@ -161,6 +164,7 @@ export function checkEnvironmentSize(handlerFunction: lambda.Function): void {
     validate: () => {
       const resource = handlerFunction.node.defaultChild;
       if (!(resource instanceof lambda.CfnFunction)) return [];
+
       const bytes = measureSentBytes(Stack.of(resource).resolve(resource.environment)?.variables);
       if (bytes <= MAX_ENVIRONMENT_BYTES) return [];
       return [

@@ -74,6 +74,7 @@ export function warnOfOtherCopies(scope: IConstruct, isOwn: (construct: IConstru
     }
     return [];
   };
+
   scope.node.addValidation({ validate });
 }
 
@@ -83,8 +84,10 @@ function reportMissedOptions(scope: IConstruct, shared: IConstruct, names: reado
     `${shared.node.path}, because another copy of cdk-custom-resource-kit has created it, from ` +
     `${describeLocation(findCodeLocation(shared))}. Configure the function with a blueprint, which reaches every copy, ` +
     'and acknowledge this warning. Or install only one copy, unless a library bundles its own.';
+
   const entries = shared.node.metadata.length;
   addWarning(shared, 'functionOfOtherCopy', message);
+
   // aws-cdk-lib writes a stage's assembly, with its warnings, before it validates the scopes around the stage.
   const isWritten = Stage.of(shared) !== (Stage.isStage(scope) ? scope : Stage.of(scope));
   const isReported = String(scope.node.root.node.tryGetContext(WARNINGS_IN_REPORT)) === 'true';

@@ -21,16 +21,19 @@ export function warnOfEnvironmentOnlyValues(
 ): void {
   const resource = handler.node.defaultChild;
   if (!(resource instanceof lambda.CfnFunction)) return;
+
   const inStack = Stack.of(resource).node.findAll();
   const conditions = inStack.filter((construct) => construct instanceof CfnCondition);
   const used = findReferences(resource.environment, resource, conditions);
   if (used.length === 0) return;
+
   const served = provider.node.root.node
     .findAll()
     .filter((construct) => CfnResource.isCfnResource(construct))
     .filter((construct) => isServed(construct, settings));
   if (served.length === 0) return;
-  const references = served.flatMap((one) => findResourceReferences(one, conditions));
+
+  const references = served.flatMap((customResource) => findResourceReferences(customResource, conditions));
   const tracked = new Set(references.map(({ element }) => element));
   const untracked = used.filter(({ element }) => !tracked.has(element));
 
@@ -44,6 +47,7 @@ export function warnOfEnvironmentOnlyValues(
         'For a secret, pass a version number that changes with it.',
     );
   }
+
   const resources = untracked.filter(({ element }) => CfnResource.isCfnResource(element));
   if (resources.length > 0) {
     addNote(

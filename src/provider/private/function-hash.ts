@@ -58,6 +58,7 @@ function hashLazily(owner: IConstruct, compute: (digest: CodeDigest) => string):
     produce({ scope }) {
       // The function's own environment may contain this token.
       if (isResolving) return 'self';
+
       isResolving = true;
       try {
         return compute(new CodeDigest(owner, Stack.of(scope)));
@@ -132,12 +133,14 @@ class CodeDigest {
     if (typeof value === 'string' && value.includes('{{resolve:')) return this.describeExpression(value, isCode);
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((item) => this.describe(item, isCode));
+
     // A condition may select a whole block, which is not a string, so only its name is hashed.
     if ('Fn::If' in value && selectsBlock(value['Fn::If'])) return this.describeBranches(value['Fn::If'], isCode);
     // The literal parts are hashed, because a definition can be too large to copy. A dynamic reference must stay whole.
     const [, parts] = 'Fn::Join' in value && Array.isArray(value['Fn::Join']) ? value['Fn::Join'] : [];
     if (Array.isArray(parts) && !JSON.stringify(parts).includes('{{resolve:')) return this.describe(parts, isCode);
     if (isIntrinsic(value)) return this.describeExpression(value, isCode);
+
     return Object.entries(value)
       .filter(([, item]) => item !== undefined)
       .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -190,6 +193,7 @@ class CodeDigest {
       const { Content } = toMembers(resolveKeepingReferences(layer, layer, this.references));
       return this.describe(dropLocation(Content), isCode);
     }
+
     const targets: IConstruct[] = [];
     const withoutReferences = JSON.stringify(expression, (_, item: unknown) => {
       const reference = this.findReference(item);
@@ -197,6 +201,7 @@ class CodeDigest {
       targets.push(reference.target);
       return null;
     });
+
     const isSecret = SECURE_REFERENCE.test(withoutReferences) || targets.some(isNoEchoParameter);
     // An export cannot change while another stack imports it, so importing the value would block its next change.
     const isOutOfReach =
@@ -204,6 +209,7 @@ class CodeDigest {
       (Stack.of(this.fn) !== this.consumer && TEMPLATE_LOCAL.test(withoutReferences));
     if (isCode && targets.length > 0 && (isSecret || isOutOfReach)) this.warnOfHiddenValue(targets);
     if (isSecret || isOutOfReach) return expression;
+
     const restored: unknown = JSON.parse(JSON.stringify(expression), (_, item) => this.findReference(item) ?? item);
     this.deployTimeValues.push(Token.asString(restored));
     return null;
@@ -219,7 +225,8 @@ class CodeDigest {
     if (stack.bundlingRequired || !this.consumer.bundlingRequired) return;
     const staging = node.scope?.node.tryFindChild('Code')?.node.tryFindChild('Stage');
     if (!(staging instanceof AssetStaging) || staging.absoluteStagedPath !== staging.sourcePath) return;
-    const [other, own] = [stack, this.consumer].map((one) => findRootStack(one).node.path);
+
+    const [other, own] = [stack, this.consumer].map((owner) => findRootStack(owner).node.path);
     // The CLI only shows the warnings of selected stacks.
     addWarning(
       this.consumer,

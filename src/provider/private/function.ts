@@ -54,6 +54,7 @@ export function resolveFunctionProps(
     hasLayers: (props.layers ?? []).length > 0,
     isPolled: props.totalTimeout !== undefined,
   });
+
   return applyFunctionBlueprint(scope, {
     ...('vpc' in props && props.vpc === undefined && OUTSIDE_VPC),
     ...props.functionOptions,
@@ -136,6 +137,7 @@ export function configureDestinations(
   // The destination classes of aws-cdk-lib would add a policy for a permission that the role already has.
   const destination: lambda.IDestination = { bind: () => ({ destination: responder.functionArn }) };
   handlerFunction.configureAsyncInvoke({ onSuccess: destination, onFailure: destination, retryAttempts: 0 });
+
   // Older versions of aws-cdk-lib reject a token as `maxEventAge`, but the `CfnResource` accepts it.
   const settings = handlerFunction.node.findChild(SETTINGS_ID);
   settings.node.addDependency(...listResponderPolicies(responder));

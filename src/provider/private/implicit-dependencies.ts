@@ -52,6 +52,7 @@ export function findAccessResources(
     ...roles.flatMap(({ roleName, roleArn }) => [roleName, roleArn]),
     ...securityGroups.map(({ securityGroupId }) => securityGroupId),
   ]);
+
   return stack.node
     .findAll()
     .filter((construct) => CfnResource.isCfnResource(construct))

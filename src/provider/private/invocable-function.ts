@@ -31,6 +31,7 @@ export function checkInvocable(scope: IConstruct, fn: lambda.IFunction, { isSync
   const reject = (option: keyof typeof NOT_INVOCABLE, reason: string, fix: string): never => {
     throw misuse(scope, `The function ${fn.node.path} must not have ${spellName(option)}, because ${reason}. ${fix}`);
   };
+
   whenComplete(scope, () => {
     const resource = findFunctionResource(qualified ?? fn);
     const { DurableConfig, TenancyConfig } = (resource && resolveResource(resource).Properties) ?? {};
@@ -38,6 +39,7 @@ export function checkInvocable(scope: IConstruct, fn: lambda.IFunction, { isSync
     if ((TenancyConfig ?? Reflect.get(fn, 'tenancyConfig')) !== undefined) {
       reject('tenancyConfig', NOT_INVOCABLE.tenancyConfig, 'Use a function without it.');
     }
+
     if (DurableConfig === undefined) return;
     if (!isSynchronous) reject('durableConfig', NOT_INVOCABLE.durableConfig, 'Use a function without it.');
     if (qualified !== undefined) return;

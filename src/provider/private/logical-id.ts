@@ -23,6 +23,7 @@ export function adoptLogicalId(provider: Construct, tokenOwner: IConstruct | und
         "logical ID that the resources' ServiceToken refers to in the deployed template.",
     );
   }
+
   const resource = tokenOwner?.node.defaultChild;
   if (!CfnResource.isCfnResource(resource)) {
     throw misuse(
@@ -31,6 +32,7 @@ export function adoptLogicalId(provider: Construct, tokenOwner: IConstruct | und
         'ServiceToken.',
     );
   }
+
   resource.overrideLogicalId(logicalId);
   provider.node.addValidation({ validate: () => validateUniqueId(logicalId, resource) });
 }

@@ -31,10 +31,12 @@ export function createLogGroup(scope: Construct, props: LogOptions, logGroupName
       ...(logKey && { encryptionKey: logKey }),
     },
   );
+
   // Reading `kms.Key` loads that module, which most apps do not need.
   const { encryptionKey } = injected;
   if (encryptionKey !== undefined && encryptionKey instanceof kms.Key) allowLogsToUse(encryptionKey, Stack.of(scope));
   else if (logKey !== undefined) allowLogsToUse(logKey, Stack.of(scope));
+
   const logGroup = new logs.LogGroup(scope, ID, {
     ...injected,
     retention: injected.retention ?? logs.RetentionDays.TWO_WEEKS,
@@ -57,6 +59,7 @@ function allowLogsToUse(key: kms.IKey, { partition, region, account }: Stack): v
   // The name of this service principal depends on the region and partition.
   const domainSuffix = Token.isUnresolved(region) ? undefined : RegionInfo.get(region).domainSuffix;
   const domain = domainSuffix ?? Aws.URL_SUFFIX;
+
   key.addToResourcePolicy(
     new iam.PolicyStatement({
       principals: [new iam.ServicePrincipal(`logs.${region}.${domain}`)],

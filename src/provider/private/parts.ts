@@ -17,6 +17,7 @@ export class ProviderParts extends DependencyGroup {
     super();
     // A dependency on the provider covers only these parts, not everything under its construct.
     Dependable.implement(provider, Dependable.of(this));
+
     whenComplete(provider, () => {
       const { handlerFunction, settings } = this;
       if (handlerFunction === undefined || settings === undefined) return;

@@ -108,6 +108,7 @@ export function configurePolling(
       `${spellName('executionKey')} requires ${spellName('totalTimeout')}. Set both, or remove the key.`,
     );
   }
+
   const stateMachine = getOrCreateStateMachine(responder);
   const permissions = allowInvoke(scope, stateMachine, { functionArn, responder });
   if (executionKey === undefined) return [stateMachine, ...permissions];
@@ -141,6 +142,7 @@ function allowInvoke(scope: Construct, { role }: sfn.StateMachine, polled: Polle
   const statements = [invoke(functionArn), invoke(responder.functionArn)];
   const policy = attachIfRoom(role, () => createInlinePolicy(scope, 'PollPolicy', { statements, role }));
   if (policy !== undefined) return [policy];
+
   // Reusing another provider's policy would cause this provider's resources to depend on the other function.
   role.addToPrincipalPolicy(invoke(responder.functionArn));
   return [
@@ -172,6 +174,7 @@ function encryptExecutions(scope: Construct, key: kms.IKey, encrypted: Encrypted
     actions: ['kms:Decrypt', 'kms:GenerateDataKey'],
     resources: [key.keyArn],
   });
+
   const before = keys.get(stateMachine);
   if (before !== undefined && before !== key) {
     throw misuse(
@@ -180,6 +183,7 @@ function encryptExecutions(scope: Construct, key: kms.IKey, encrypted: Encrypted
         `${before.node.path}. The providers share one state machine, so pass the same key to both.`,
     );
   }
+
   if (before === undefined) {
     keys.set(stateMachine, key);
     const resource = stateMachine.node.defaultChild;
@@ -189,6 +193,7 @@ function encryptExecutions(scope: Construct, key: kms.IKey, encrypted: Encrypted
     stateMachine.role.addToPrincipalPolicy(useKey);
     allowLogDelivery(stateMachine, key);
   }
+
   const role = responder.role ?? stateMachine.role;
   // These policies are all identical, so any one of them is enough if the role is full.
   const policy = attachIfRoom(role, () =>
@@ -201,6 +206,7 @@ function getOrCreateStateMachine(responder: lambda.Function): sfn.StateMachine {
   const scope = Construct.isConstruct(responder.node.scope) ? responder.node.scope : responder;
   const existing = scope.node.tryFindChild(STATE_MACHINE_ID);
   if (existing instanceof sfn.StateMachine) return existing;
+
   const stateMachineName = identifyStateMachine(Stack.of(scope)).name;
   const stateMachine = new sfn.StateMachine(scope, STATE_MACHINE_ID, {
     stateMachineName,
@@ -210,6 +216,7 @@ function getOrCreateStateMachine(responder: lambda.Function): sfn.StateMachine {
   const resource = stateMachine.node.defaultChild;
   if (resource instanceof sfn.CfnStateMachine) resource.stateMachineName = stateMachineName;
   destroyOnRemoval(stateMachine, scope, 'Once the stack has dropped it, its name is taken when it is needed again.');
+
   excludeExecutionData(stateMachine);
   if (configureLogsAndTraces(stateMachine)) return stateMachine;
   acknowledgeRules(stateMachine, {

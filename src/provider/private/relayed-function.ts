@@ -34,6 +34,7 @@ export function checkRelayedFunction(scope: IConstruct, handler: lambda.IFunctio
     allowed: 'a Lambda function',
     fix: 'To use a ProviderHandler, create a ResourceProvider instead.',
   });
+
   const arn = Token.isUnresolved(handler.functionArn) ? undefined : handler.functionArn;
   if (handler instanceof lambda.QualifiedFunctionBase || (arn !== undefined && QUALIFIED.test(arn))) {
     throw misuse(
@@ -42,6 +43,7 @@ export function checkRelayedFunction(scope: IConstruct, handler: lambda.IFunctio
         'itself, because the provider creates its own alias.',
     );
   }
+
   const stack = Stack.of(scope);
   for (const key of ['region', 'account'] as const) {
     const [own, actual] = [stack[key], handler.env[key]];

@@ -15,6 +15,7 @@ export function destroyOnRemoval(part: IConstruct, owner: IConstruct, consequenc
   const resource = part.node.defaultChild;
   if (!CfnResource.isCfnResource(resource)) return;
   resource.applyRemovalPolicy(RemovalPolicy.DESTROY);
+
   // Unlike an aspect, a validation also runs for a part that another aspect has created.
   resource.node.addValidation({
     validate: () => {

@@ -62,15 +62,18 @@ export function attachPermissions(provider: Construct, given: GivenRole, created
   const { role, roleHasPermissions = false } = given;
   const { handlerFunction, responder } = created;
   if (roleHasPermissions && !(role instanceof OwnRole)) return { forFunction: [], all: [] };
+
   const addPolicy = (id: string, statements: iam.PolicyStatement[]): iam.Policy[] => {
     if (statements.length === 0) return [];
     const policy = createInlinePolicy(provider, id, { statements, role });
     attachPolicy(provider, policy, given);
     return [policy];
   };
+
   const isMissing = (statement: iam.PolicyStatement): boolean => !(role instanceof OwnRole && role.has(statement));
   const forOptions = listForOptions(findKeyArn(handlerFunction), created).filter(isMissing);
   const forRequests = listForRequests({ logGroup: handlerFunction.logGroup, responder }).filter(isMissing);
+
   const general = addPolicy('Policy', [...forRequests, ...forOptions]);
   // This is a separate policy, because it must remain until Lambda has deleted the network interfaces.
   const network = addPolicy('NetworkPolicy', handlerFunction.isBoundToVpc ? [manageNetworkInterfaces()] : []);
@@ -136,18 +139,22 @@ class OwnRole extends iam.Role {
   private separateCircular(): void {
     const resource = this.node.defaultChild;
     if (!(resource instanceof iam.CfnRole)) return;
+
     const isAfterRole = (...some: iam.PolicyStatement[]): boolean =>
       waitsFor(
         resource,
         some.map((statement) => statement.toStatementJson()),
         this,
       );
+
     // There is usually no such statement, so check them all at once first.
     if (!isAfterRole(...this.statements)) return;
+
     const circular = this.statements.filter((statement) => isAfterRole(statement));
     this.statements = this.statements.filter((statement) => !circular.includes(statement));
     const policyDocument = new iam.PolicyDocument({ statements: this.statements });
     resource.policies = policyDocument.isEmpty ? undefined : [{ policyName: 'Function', policyDocument }];
+
     // The function depends on everything under its role.
     const policy = this.node.tryFindChild('Policy') ?? new iam.Policy(this, 'Policy', { roles: [this] });
     if (policy instanceof iam.Policy) policy.addStatements(...circular);

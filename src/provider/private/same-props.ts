@@ -18,6 +18,7 @@ export function checkSameProps(
 ): void {
   const different = listDifferences(first, given, ['initialPolicy']);
   if (different.length === 0) return;
+
   const [existing, requested] = [first, given].map(({ handler }) => handler?._location);
   const fix =
     existing === requested ? 'Pass' : `${compareLocations(existing, requested)} ${IF_INSTALLED_TWICE} Otherwise pass`;

@@ -18,6 +18,7 @@ export function checkServiceToken(scope: IConstruct, serviceToken: string): void
     if (Tokenization.reverseString(others).tokens.some(mayChange)) warn(scope);
     return;
   }
+
   const name = spellName('serviceToken');
   const match = SERVICE_TOKEN.exec(serviceToken);
   if (match === null) {
@@ -33,6 +34,7 @@ export function checkServiceToken(scope: IConstruct, serviceToken: string): void
       `${name} is the FIFO topic ${serviceToken}, which CloudFormation cannot publish to. Use a standard topic.`,
     );
   }
+
   const region = match[1] ?? match[2] ?? '';
   const stackRegion = Stack.of(scope).region;
   if (!areKnownToDiffer(region, stackRegion)) return;

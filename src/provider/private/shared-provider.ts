@@ -57,10 +57,12 @@ export function getSharedProvider(
     allowed: 'letters and digits',
     fix: 'Choose a different ID.',
   });
+
   const id = props.functionId === undefined ? name : `${name}-${props.functionId}`;
   const requested = Object.fromEntries(
     OPTIONS.filter((option) => props[option] !== undefined).map((option) => [option, props[option]]),
   );
+
   const stack = Stack.of(resource);
   const inStack = configurations.get(stack) ?? new Map<string, Configuration>();
   const configuration = inStack.get(id) ?? {
@@ -76,6 +78,7 @@ export function getSharedProvider(
     markAsShared(provider);
     return provider;
   }
+
   throw misuse(
     resource,
     `This resource shares its function with ${configuration.first.node.path}, which configured a different ` +

@@ -48,6 +48,7 @@ export function configureLogsAndTraces(stateMachine: sfn.StateMachine): boolean 
   const isOn = readContext(stateMachine);
   const resource = stateMachine.node.defaultChild;
   if (isOn === undefined || !(resource instanceof sfn.CfnStateMachine)) return false;
+
   if (!isOn) {
     // A deployed state machine keeps a configuration that its template omits:
     // https://github.com/aws/aws-cdk/issues/30814
@@ -55,6 +56,7 @@ export function configureLogsAndTraces(stateMachine: sfn.StateMachine): boolean 
     resource.tracingConfiguration ??= { enabled: false };
     return false;
   }
+
   const policy = allowLogsAndTraces(stateMachine);
   const options = getSharedFunctionOptions(stateMachine);
   const { logGroupArn } = options.logGroup ?? createLogGroup(stateMachine, options, nameLogGroup(policy));
@@ -64,6 +66,7 @@ export function configureLogsAndTraces(stateMachine: sfn.StateMachine): boolean 
     destinations: [{ cloudWatchLogsLogGroup: { logGroupArn } }],
   };
   resource.tracingConfiguration = { enabled: true };
+
   // Step Functions checks the role's permissions when it creates or updates the state machine.
   resource.node.addDependency(policy);
   return true;
@@ -96,6 +99,7 @@ function allowLogsAndTraces(stateMachine: sfn.StateMachine): iam.ManagedPolicy {
       ],
     }),
   ];
+
   const policy = new iam.ManagedPolicy(stateMachine, 'Logs', { statements });
   attachIfMutable(policy, stateMachine.role);
   acknowledge(policy, statements);
@@ -122,6 +126,7 @@ function nameLogGroup(policy: iam.ManagedPolicy): string {
  */
 export function allowLogDelivery(stateMachine: sfn.StateMachine, key: kms.IKey): void {
   if (readContext(stateMachine) !== true) return;
+
   const { partition, region, account } = Stack.of(stateMachine);
   key.addToResourcePolicy(
     new iam.PolicyStatement({
@@ -137,9 +142,11 @@ export function allowLogDelivery(stateMachine: sfn.StateMachine, key: kms.IKey):
 export function excludeExecutionData(stateMachine: sfn.StateMachine): void {
   const resource = stateMachine.node.defaultChild;
   if (!(resource instanceof sfn.CfnStateMachine)) return;
+
   whenComplete(resource, () => {
     const { LoggingConfiguration } = resolveResource(resource).Properties ?? {};
     if (!toMembers(LoggingConfiguration).IncludeExecutionData) return;
+
     resource.addPropertyOverride('LoggingConfiguration.IncludeExecutionData', false);
     addNote(
       stateMachine,

@@ -30,15 +30,18 @@ export function bindTopic(
 ): TransportConfig {
   const publishers = [...new Set(options.publishers ?? [])];
   checkOptions(scope, options, publishers);
+
   const topic = options.topic ?? createTopic(scope, options.encryptionKey);
   protectWhileReferenced(topic);
   warnOfOther(scope, topic);
+
   const key = options.encryptionKey ?? topic.masterKey;
   if (publishers.length > 0) {
     checkSharedKey(scope, topic, key);
     allowPublishers(scope, { topic, key }, publishers);
     expectForeignSenders(scope, handlerFunction);
   }
+
   // `topic.addSubscription` would put both under the function, with IDs that depend on the topic's path.
   const permission = new lambda.CfnPermission(scope, 'Permission', {
     action: 'lambda:InvokeFunction',
@@ -51,6 +54,7 @@ export function bindTopic(
     protocol: sns.SubscriptionProtocol.LAMBDA,
     endpoint: handlerFunction.functionArn,
   });
+
   return {
     serviceToken: topic.topicArn,
     tokenOwner: options.topic === undefined ? topic : undefined,
@@ -78,6 +82,7 @@ function checkOptions(scope: Construct, { topic, encryptionKey }: SnsTopicOption
       fix: 'Correct the ID.',
     });
   }
+
   const { region } = Stack.of(scope);
   const describeWrongRegion = (option: string, resource: IResource, arn: string): string =>
     `${option} must be in the stack's region (${region}), but ${describeResource(resource, arn)} is in ` +
@@ -89,6 +94,7 @@ function checkOptions(scope: Construct, { topic, encryptionKey }: SnsTopicOption
         `SNS cannot use keys across regions, so pass a key in ${region}.`,
     );
   }
+
   if (topic === undefined) return;
   if (encryptionKey !== undefined) {
     throw misuse(scope, 'encryptionKey cannot be combined with topic. Set the key on the topic instead.');
@@ -150,6 +156,7 @@ function allowPublishers(
       resources: [topic.topicArn],
     });
     if (!topic.addToResourcePolicy(publish).statementAdded) warnOfMissing(scope, 'topic', publish);
+
     if (key === undefined) continue;
     const encrypt = new iam.PolicyStatement({
       principals,
@@ -172,6 +179,7 @@ function warnOfOther(scope: Construct, topic: sns.ITopic): void {
     subscribers.set(topic, scope);
     return;
   }
+
   addWarning(
     scope,
     'topicHasOtherProvider',

@@ -24,6 +24,7 @@ export function checkProperties({ scope, path }: Site, properties: Record<string
       );
     }
   }
+
   const [error] = validateValue(properties, { scope, path: 'properties' });
   if (error !== undefined) throw misuse(path, error);
 }

@@ -62,6 +62,7 @@ function addEntries(resource: CfnResource): void {
     const key = `${resource.logicalId}-${isUncertain ? 'may-be' : 'is'}-replaced-if-${name}-changes`;
     return [key, Lazy.string({ produce })];
   });
+
   // Copied, because the app may have given the same object to several stacks.
   const { templateOptions } = resource.stack;
   templateOptions.metadata = { ...templateOptions.metadata, ...Object.fromEntries(entries) };
@@ -77,7 +78,9 @@ const inspectedStacks = new WeakSet<Stack>();
 function protectFromIncludes(stack: Stack): void {
   if (inspectedStacks.has(stack)) return;
   inspectedStacks.add(stack);
-  if (!stack.node.findAll().some((one) => CfnElement.isCfnElement(one) && 'getResource' in one)) return;
+  if (!stack.node.findAll().some((construct) => CfnElement.isCfnElement(construct) && 'getResource' in construct))
+    return;
+
   let { metadata } = stack.templateOptions;
   Object.defineProperty(stack.templateOptions, 'metadata', {
     enumerable: true,

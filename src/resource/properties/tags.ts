@@ -29,6 +29,7 @@ export function createTags(path: string, props: TaggedProps): ResourceTags | und
   checkName(path, name);
   const own = properties[name];
   checkOwnTags(path, name, own);
+
   const manager = new TagManager(TagType.MAP, resourceType, own);
   // An empty object stays, because the handler may require the property.
   const render = (): unknown => manager.renderTags() ?? (own === undefined ? undefined : {});

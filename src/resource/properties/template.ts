@@ -77,6 +77,7 @@ function inferIntrinsicType(value: unknown, context: IResolveContext): string | 
   if (others.length > 0 || !/^(?:Ref|Fn::.+)$/.test(name)) return undefined;
   if (name === 'Ref' && argument === 'AWS::NoValue') return OMITTED_TYPE;
   if (name !== 'Fn::If' || !Array.isArray(argument)) return STRING_TYPE;
+
   const [condition, ...branches] = argument;
   const [then = STRING_TYPE, otherwise = STRING_TYPE] = branches.map((branch) =>
     encodeType(branch, (produced) => inferTokenType(produced, context)),

@@ -28,6 +28,7 @@ export function createExcludeTest(patterns: readonly string[], compile: CompileG
       return { excludes: negation === '', isRootOnly, matches: compile(glob) };
     })
     .reverse();
+
   const isExcluded = (path: string): boolean =>
     rules.find(({ isRootOnly, matches }) => !(isRootOnly && path.includes('/')) && matches(path))?.excludes ?? false;
   return (name) =>

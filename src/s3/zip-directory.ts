@@ -42,6 +42,7 @@ export function locateDirectory(tail: Buffer, tailStart: number): { start: numbe
   let at = tail.length - END_BYTES;
   while (at >= 0 && tail.readUInt32LE(at) !== Signature.END) at -= 1;
   if (at < 0) return undefined;
+
   let [size, start] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16)];
   if (at >= 20 && tail.readUInt32LE(at - 20) === Signature.ZIP64_LOCATOR) {
     const zip64 = readLong(tail, at - 12) - tailStart;
@@ -60,6 +61,7 @@ export function parseDirectory(directory: Buffer, directoryStart: number): reado
     entries.push(parseEntry(directory.subarray(at, next)));
     at = next;
   }
+
   return entries
     .sort((one, other) => one.start - other.start)
     .map((entry, index) => ({ ...entry, end: entries[index + 1]?.start ?? directoryStart }))
@@ -75,6 +77,7 @@ function parseEntry(entry: Buffer): Omit<ZipEntry, 'end'> {
   const written = isUnix ? nameBytes.toString() : nameBytes.toString().replaceAll('\\', '/');
   const name = written.replace(/^(?:\.?\/)+/, '');
   const method = entry.readUInt16LE(10);
+
   // The ZIP64 field has the numbers that did not fit, in this order.
   const zip64 = findExtra(extra, Extra.ZIP64);
   let used = 0;
@@ -82,6 +85,7 @@ function parseEntry(entry: Buffer): Omit<ZipEntry, 'end'> {
     const number = entry.readUInt32LE(field);
     return number === IN_ZIP64 && zip64 !== undefined ? readLong(zip64, 8 * used++) : number;
   });
+
   const problem = findProblem(entry, nameBytes, name);
   const crc32 = entry.readUInt32LE(16);
   return { name, problem, isDeflated: method === Method.DEFLATED, crc32, packedSize, size, start };

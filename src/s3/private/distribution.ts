@@ -19,12 +19,14 @@ export function checkDistribution(scope: Construct, props: DistributionProps): v
   const { distribution, distributionPaths } = props;
   if (distribution !== undefined) checkIs(scope, distribution, DISTRIBUTION);
   if (distributionPaths === undefined) return;
+
   const name = spellName('distributionPaths');
   if (distribution === undefined) throw misuse(scope, `${name} requires distribution.`);
   if (Token.isUnresolved(distributionPaths)) return;
   if (distributionPaths.length === 0) {
     throw misuse(scope, `${name} is empty. To invalidate nothing, remove distribution.`);
   }
+
   const invalid = distributionPaths.find((path) => !Token.isUnresolved(path) && !/^[/#][!-}]*$/.test(path));
   if (invalid === undefined) return;
   throw misuse(
@@ -40,6 +42,7 @@ export function allowOnDistribution(
   names: readonly string[],
 ): iam.PolicyStatement[] {
   if (distribution === undefined) return [];
+
   const actions = names.map((name) => `cloudfront:${name}`);
   const arn = {
     service: 'cloudfront',

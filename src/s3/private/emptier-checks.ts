@@ -25,6 +25,7 @@ export function findOwnBucket(
     checkImported(scope, bucket.bucketName, importedBucketName);
     return undefined;
   }
+
   const [own, theirs] = [Stack.of(scope), Stack.of(resource)];
   if (own !== theirs) {
     throw misuse(
@@ -32,6 +33,7 @@ export function findOwnBucket(
       `bucket must be in the same stack as the emptier, but it is in ${theirs.node.path}. Create the emptier there.`,
     );
   }
+
   if (importedBucketName === undefined) return resource;
   throw misuse(scope, 'importedBucketName is only for imported buckets, but this bucket is in the stack. Remove it.');
 }
@@ -51,6 +53,7 @@ function checkImported(scope: Construct, bucketName: string, confirmedName: stri
         `${JSON.stringify(confirmedName)}. Correct one of them.`,
     );
   }
+
   // CloudFormation deletes a nested stack that is renamed or removed, but others may still be using the bucket.
   if (Stack.of(scope).nestedStackParent === undefined) return;
   throw misuse(
@@ -70,6 +73,7 @@ export function validateRemovalPolicy(bucket: s3.CfnBucket): string[] {
     (policy) => policy !== undefined && policy !== CfnDeletionPolicy.DELETE,
   );
   if (kept === undefined) return [];
+
   const policy = typeof kept === 'string' ? kept : JSON.stringify(kept);
   return [
     `bucket must have removalPolicy DESTROY to be emptied, but its policy is ${policy}. Set DESTROY, or remove the ` +

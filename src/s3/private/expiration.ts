@@ -23,7 +23,7 @@ export function warnOfExpiration(
     const expiring = listExpiringPrefixes(bucket);
     const start = spell(resolveKeepingReferences(prefix, folder, new Map()));
     const keys = [...files].map((name) => `${start}${name}`);
-    const expired = keys.find((key) => expiring.some((one) => key.startsWith(one)));
+    const expired = keys.find((key) => expiring.some((rulePrefix) => key.startsWith(rulePrefix)));
     if (expired === undefined) return [];
 
     addWarning(
@@ -36,6 +36,7 @@ export function warnOfExpiration(
     );
     return [];
   };
+
   folder.node.addValidation({ validate });
 }
 
@@ -52,7 +53,9 @@ function listExpiringPrefixes({ node: { defaultChild: bucket } }: s3.IBucket): s
 function expiresAllObjects(rule: Readonly<Record<string, unknown>>): boolean {
   const { Status, ExpirationInDays, ExpirationDate, TagFilters, ObjectSizeGreaterThan, ObjectSizeLessThan } = rule;
   const expires = (ExpirationInDays ?? ExpirationDate) !== undefined;
-  const hasFilter = [TagFilters, ObjectSizeGreaterThan, ObjectSizeLessThan].flat().some((one) => one !== undefined);
+  const hasFilter = [TagFilters, ObjectSizeGreaterThan, ObjectSizeLessThan]
+    .flat()
+    .some((filter) => filter !== undefined);
 
   return Status === 'Enabled' && expires && !hasFilter;
 }

@@ -47,12 +47,14 @@ function checkAsset(scope: Construct, asset: Asset): void {
 function checkPath(scope: Construct, folder: string | undefined): void {
   if (folder === undefined) throw misuse(scope, 'The folder has no files. Set path or assets.');
   if (typeof folder !== 'string') throw misuse(scope, `path must be a string, but its type is ${typeof folder}.`);
+
   const found = fs.statSync(folder, { throwIfNoEntry: false });
   if (found?.isDirectory() === true && fs.readdirSync(folder).length === 0) {
     // The deployment would delete the whole site.
     throw misuse(scope, `path is the empty folder ${JSON.stringify(folder)}. Build the site before you synthesize.`);
   }
   if (found?.isDirectory() === true || (found !== undefined && /\.zip$/i.test(folder))) return;
+
   const problem = `${JSON.stringify(folder)} ${found === undefined ? 'does not exist' : 'is another kind of file'}`;
   const fix = 'Build the site before you synthesize, or correct the path.';
   throw misuse(scope, `path must be a folder or a zip archive, but ${problem}. ${fix}`);
@@ -72,6 +74,7 @@ function checkRule(scope: Construct, rule: FolderHeaders, name: string): void {
     const why = 'Patterns are relative to the folder.';
     throw misuse(scope, `${name}.files cannot begin with a slash, but it is ${got}. ${why}`);
   }
+
   const set = HEADERS.filter((header) => rule[header] !== undefined);
   const fix = `Set one of ${HEADERS.join(', ')}.`;
   if (set.length === 0) throw misuse(scope, `${name} has no header. ${fix}`);

@@ -37,6 +37,7 @@ export function selectFiles(scope: Construct, props: BucketFolderProps, assets: 
   // If the CDK skips bundling because the stack is not selected, an asset is the input of its build.
   if (props.assets !== undefined && !Stack.of(scope).bundlingRequired)
     return { files: new Set(), exclude: props.exclude };
+
   const isExcluded = createExcludeTest([...exclude, ...SYSTEM_FILES], compileGlob);
   const staged = assets
     .map((asset) => {
@@ -46,6 +47,7 @@ export function selectFiles(scope: Construct, props: BucketFolderProps, assets: 
         ? walkFolder(location).flatMap(({ name, problem }) => (problem === undefined ? [name] : []))
         : listArchive(scope, location, label, isExcluded);
       if (!all.every(isExcluded)) return all;
+
       // The deployment would delete the whole site.
       const prop = label === asset.node.path ? 'assets' : 'path';
       throw misuse(
@@ -56,9 +58,11 @@ export function selectFiles(scope: Construct, props: BucketFolderProps, assets: 
     })
     .flat();
   const files = staged.filter((name) => !isExcluded(name));
+
   const matchesNoFile = (pattern: RegExp): boolean => !files.some((name) => pattern.test(name));
   const unused = headers.map((rule) => rule.files).filter((pattern) => matchesNoFile(compilePattern(pattern)));
   warnOfPatterns(scope, 'headers', unused, files);
+
   if (exclude.length > 0) {
     const isFolder = source !== undefined && fs.statSync(source).isDirectory();
     const all = [...new Set([...staged, ...(isFolder ? walkFolder(source).map(({ name }) => name) : [])])];
@@ -66,6 +70,7 @@ export function selectFiles(scope: Construct, props: BucketFolderProps, assets: 
       !all.some(createExcludeTest([pattern.replace(/^!/, '')], compileGlob));
     warnOfPatterns(scope, 'exclude', exclude.filter(matchesNone), all);
   }
+
   // An archive or one of `assets` is staged as it is. Sources without such files keep their properties, and get no Update.
   const hasSystemFiles = !staged.filter(isExcluded).every(createExcludeTest(exclude, compileGlob));
   return { files: new Set(files), exclude: hasSystemFiles ? [...exclude, ...SYSTEM_FILES] : props.exclude };
@@ -100,6 +105,7 @@ function readDirectory(file: string): readonly ZipEntry[] | undefined {
     fs.readSync(descriptor, bytes, 0, bytes.length, start);
     return bytes;
   };
+
   try {
     const { size } = fs.fstatSync(descriptor);
     const tailStart = Math.max(0, size - TAIL_BYTES);
@@ -152,5 +158,6 @@ function countEdits(pattern: string, name: string): number {
     }
     row = next;
   }
+
   return row[name.length] ?? 0;
 }

@@ -43,6 +43,7 @@ export function checkObjectProps(scope: Construct, props: BucketObjectProps): vo
       `${spellName('serviceTimeout')} is the old name of timeout, but both are set. Keep only timeout.`,
     );
   }
+
   const { bucket, key, source } = props;
   checkIs(scope, bucket, BUCKET);
   checkIs(scope, source, {
@@ -52,6 +53,7 @@ export function checkObjectProps(scope: Construct, props: BucketObjectProps): vo
     fix: 'Pass ObjectSource.string(…), json(…) or asset(…).',
   });
   checkKey(scope, key);
+
   for (const name of SYSTEM_METADATA) {
     const value = props[name];
     if (value === '') throw misuse(scope, `${name} cannot be an empty string. Omit it instead.`);
@@ -93,6 +95,7 @@ function checkMetadata(scope: Construct, metadata: { readonly [name: string]: st
         `The metadata name ${JSON.stringify(name)} is invalid. Use only letters, digits, "-", "_" and ".".`,
       );
     }
+
     const lower = name.toLowerCase();
     if (names.has(lower)) {
       const why =
@@ -102,9 +105,11 @@ function checkMetadata(scope: Construct, metadata: { readonly [name: string]: st
       throw misuse(scope, `The metadata name ${JSON.stringify(name)} ${why}. Rename it.`);
     }
     names.add(lower);
+
     checkHeader(scope, `metadata.${name}`, value);
     bytes += name.length + (Token.isUnresolved(value) ? 0 : value.length);
   }
+
   if (bytes > MAX_METADATA_BYTES) {
     throw misuse(
       scope,
@@ -123,6 +128,7 @@ function checkHeaders(scope: Construct, props: BucketObjectProps): void {
     const size = `${system.length} bytes, but the limit is ${MAX_SYSTEM_METADATA_BYTES}`;
     throw misuse(scope, `${SYSTEM_METADATA.join(', ')} total ${size}. Shorten them.`);
   }
+
   const metadata = joinLiterals(Object.entries(props.metadata ?? {}).flat());
   const tags = encodeURIComponent(joinLiterals(Object.entries(props.tags ?? {}).flat()));
   const [limit, { length }] = [MAX_HEADER_BYTES - OWN_HEADER_BYTES, system + metadata + tags];

@@ -29,14 +29,16 @@ export function warnOfPruning(construct: IConstruct, bucket: s3.IBucket, listKey
   const validate = (): string[] => {
     const references = new Map<string, Reference>();
     const resolve = (value: string): unknown => resolveKeepingReferences(value, construct, references);
+
     for (const { path, bucket: theirs, prefix, prunes } of listDeployments(
       Stage.of(construct) ?? construct.node.root,
     )) {
       if (theirs !== identifyBucket(resolve(bucket.bucketName), references)) continue;
       const key = listKeys()
-        .map((one) => spell(resolve(one)))
-        .find((one) => one.startsWith(prefix) && prunes(one.slice(prefix.length)));
+        .map((unresolved) => spell(resolve(unresolved)))
+        .find((candidate) => candidate.startsWith(prefix) && prunes(candidate.slice(prefix.length)));
       if (key === undefined) continue;
+
       const pattern = key.slice(prefix.length).replace(/\$\{[^}]*\}/g, '*');
       addWarning(
         construct,
@@ -47,6 +49,7 @@ export function warnOfPruning(construct: IConstruct, bucket: s3.IBucket, listKey
     }
     return [];
   };
+
   construct.node.addValidation({ validate });
 }
 
@@ -64,11 +67,13 @@ function parseDeployment(resource: CfnResource): Deployment[] {
   const { properties, bucket } = readDeployment(resource);
   const { Prune, DestinationBucketKeyPrefix = '', Exclude = [], Include = [] } = properties;
   if (Prune !== true || !isStringList(Exclude) || !isStringList(Include)) return [];
+
   const given = spell(DestinationBucketKeyPrefix);
   const prefix = given === '' || given === '/' ? '' : given.replace(/[/]?$/, '/');
   const [excluded, included] = [Exclude.map(parseFilter), Include.map(parseFilter)];
   const prunes = (name: string): boolean =>
     included.some((filter) => filter.test(name)) || !excluded.some((filter) => filter.test(name));
+
   // The resource is `<deployment>/CustomResource/Default`.
   const { path } = (resource.node.scope?.node.scope ?? resource).node;
   return [{ path, bucket, prefix, prunes }];

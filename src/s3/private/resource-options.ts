@@ -19,6 +19,7 @@ export function applyResourceOptions(scope: Construct, resource: TypedCustomReso
     max: Duration.seconds(MAX_SERVICE_TIMEOUT_SECONDS),
     fix: 'CloudFormation does not allow other values.',
   });
+
   const cfnResource = findCfnResource(resource);
   cfnResource.cfnOptions.condition = condition;
   // It may be shorter than the function's timeout: the function also stops when CloudFormation does.

@@ -44,6 +44,7 @@ export class Adoptions {
   async mustKeep(request: PhysicalResourceRequest, calls: SentCalls, run: Run): Promise<boolean> {
     const creation = findCreation(calls);
     if (creation === undefined || calls.delete === undefined || isSurelyOwn(calls, creation)) return false;
+
     const origin =
       this.#origins.get(toKey(request, request.physicalResourceId)) ??
       (creation.ignoreErrorCodesMatching === undefined ? 'created' : 'unknown');
@@ -52,6 +53,7 @@ export class Adoptions {
     const phase = await tryToReadPhase(request, run);
     const isRemoval = phase === 'deleting' || phase === 'cleaning-up';
     if (origin === 'adopted' ? isRemoval : phase !== 'cleaning-up-rollback') return false;
+
     const cause =
       origin === 'adopted'
         ? 'was not created by this resource: its call has failed with an error that it ignores.'

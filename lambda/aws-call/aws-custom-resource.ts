@@ -40,6 +40,7 @@ export function isAwsCustomResource(properties: unknown): boolean {
 /** Each call is a JSON string. */
 function parseCall(json: unknown): Call | undefined {
   if (json === undefined) return undefined;
+
   const { physicalResourceId, parameters, ...call } = v.parse(schema, JSON.parse(String(json)));
   const service = normalizeService(call.service);
   return {
@@ -67,8 +68,10 @@ export function createAwsCustomResourceMethods(clock: Clock): Handlers {
   const execute = async (call: Call | undefined, request: ResourceRequest, fallbackId: string) => {
     const id = call?.physicalResourceId ?? fallbackId;
     if (call === undefined) return { physicalResourceId: id };
+
     const ignored = ['^FunctionError$', call.ignoreErrorCodesMatching].filter(Boolean).join('|');
     const response = await send({ ...call, ignoreErrorCodesMatching: ignored }, createRun(clock, request, id));
+
     const { $metadata, ...fields } = toRecord(response);
     const outputs = flatten({ region: call.region ?? process.env.AWS_REGION, ...fields }, '').filter(
       ([path]) => call.outputPaths?.some((prefix) => path.startsWith(prefix)) ?? true,

@@ -24,17 +24,20 @@ export function findInvalidCall(
   for (const [index, call] of listCalls(calls).entries()) {
     const old = oldCalls[index];
     if (call === undefined || isSameValue(call, old)) continue;
+
     const name = describeCall(call);
     try {
       const accepted = old !== undefined && isSameRequest(call, old, stackId) ? listProblems(old) : [];
-      const problem = listProblems(call).find((one) => !accepted.includes(one));
+      const problem = listProblems(call).find((candidate) => !accepted.includes(candidate));
       if (problem !== undefined) {
         return `Nothing was sent, because ${name} is invalid: ${problem} ${TOO_NEW}.`;
       }
+
       // An output cannot fail the resource, because the template may not read it.
       for (const path of call.outputPaths ?? []) {
         for (const mistake of checkOutput(call, path)) log.warn(`${name}: ${mistake}`);
       }
+
       if (!loadService(call.service).lacksSchema(call.action)) continue;
       log.warn(
         `${name} was not checked, and only its binary parameters are converted, because the AWS SDK ` +
@@ -44,6 +47,7 @@ export function findInvalidCall(
       return `Nothing was sent. ${formatError(error)}`;
     }
   }
+
   return undefined;
 }
 

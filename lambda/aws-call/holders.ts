@@ -47,9 +47,11 @@ export async function isHeldByAnother(request: ResourceRequest, calls: SentCalls
   const { stackId, logicalResourceId, requestType } = request;
   // In an Update, the runtime deletes only a thing that this very request has created.
   if (calls.delete === undefined || requestType !== 'Delete') return false;
+
   // Half of the time is kept for `onDelete`.
   const deadline = new Date((run.now() + run.deadline.getTime()) / 2);
   const query = limitDenials(preferLocalStacks(createStackQuery({ ...run, stackId, deadline }, run)));
+
   let cleanup: Cleanup | undefined;
   let others: readonly Remaining[];
   try {
@@ -70,11 +72,13 @@ export async function isHeldByAnother(request: ResourceRequest, calls: SentCalls
     run.log.warn(`${UNKNOWN_HOLDER}, so onDelete is sent. ${describeFix(error, ACTIONS)}`, { error });
     return false;
   }
+
   const holder = others.find((other) => checkHolding(other, calls, run) === 'yes');
   if (holder !== undefined) {
     run.log.info(describeSkip(holder, cleanup), { holder: holder.logicalId, leaving: logicalResourceId });
     return true;
   }
+
   const probableHolder = others.find((other) => checkHolding(other, calls, run) === 'probably');
   if (probableHolder !== undefined) throw new Error(describeDoubt(probableHolder));
   return false;
@@ -129,9 +133,9 @@ function revealExpressions(identity: unknown, values: readonly unknown[]): Expre
  */
 function garble(value: unknown, strings: readonly unknown[]): unknown {
   const json = strings
-    .map((one) => JSON.stringify(String(one)).slice(1, -1))
+    .map((part) => JSON.stringify(String(part)).slice(1, -1))
     .sort((one, other) => other.length - one.length)
-    .reduce((whole, one) => whole.split(one).join(one.replace(BEYOND_ASCII, '?')), JSON.stringify(value ?? null));
+    .reduce((whole, part) => whole.split(part).join(part.replace(BEYOND_ASCII, '?')), JSON.stringify(value ?? null));
   return JSON.parse(json);
 }
 

@@ -23,9 +23,11 @@ function respond({ properties, oldProperties, log }: ResourceRequest, physicalId
   if (value !== UNCHANGED) {
     return { physicalResourceId: encodeKeptOutput(source, value), outputs: { [keptOutput]: value } };
   }
+
   const oldValue = oldProperties.source === source ? oldProperties.value : UNCHANGED;
   const kept = decodeKeptOutput(source, physicalId) ?? oldValue;
   if (kept !== UNCHANGED) return { outputs: { [keptOutput]: kept } };
+
   // This is no failure, because the template may not read the output. If it does, CloudFormation fails.
   log.warn(
     `No call has returned ${keptOutput} since it became an output. If the stack reads it, check the path, or add an onRead that returns it.`,

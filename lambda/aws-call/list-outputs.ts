@@ -51,22 +51,26 @@ export async function pickOutputs(
     response,
     paths.filter((path) => !isListPath(path)),
   );
+
   const pagedLists: PagedList[] = [];
   for (const path of paths.filter(isListPath)) {
     const fields = findEveryField(response, path) ?? (omitsEmptyList(call, response, path) ? [] : undefined);
     if (fields === undefined) continue;
+
     const problem = findEntryProblem(fields);
     if (problem !== undefined) {
       await failUnlessInRollback(`The output ${path} of ${describeCall(call)} is incomplete, because ${problem}.`, run);
       outputs[toAttributeName(path)] = undefined;
       continue;
     }
+
     outputs[toAttributeName(path)] = fields.map(toOutput);
     if (findPageField(response, path) !== undefined) pagedLists.push({ path, fields });
   }
 
   const [paged] = pagedLists;
   if (paged === undefined) return outputs;
+
   try {
     expectPageable(call, pagedLists);
     return await addPages(outputs, pagedLists, readFurtherPages(call, response, paged.path, run), run);
@@ -104,6 +108,7 @@ async function addPages(
 ): Promise<Outputs> {
   const outputs: Outputs = { ...firstOutputs };
   const lists = firstLists.map(({ path, fields }) => ({ path, fields: [...fields] }));
+
   for await (const page of pages) {
     for (const { path, fields } of lists) {
       fields.push(...(findEveryField(page, path) ?? []));
@@ -113,6 +118,7 @@ async function addPages(
     }
     expectRoom(outputs, run);
   }
+
   return outputs;
 }
 

@@ -39,9 +39,11 @@ export function createLookups(plan: Plan, clock: Clock): Pick<ReadyMadeMethods, 
       cleanupFix: replacement && lookup?.path === undefined ? CLEANUP_FIX : undefined,
       isTaken: async (request) => {
         if (lookup === undefined && mayOverwrite(plan.change)) return true;
+
         const isPredicted = request.physicalResourceId !== request.defaultPhysicalResourceId;
         const call = isPredicted ? read : lookup;
         if (call === undefined) return false;
+
         const run = createRun(clock, request, creation?.physicalResourceId ?? toThingId(request.physicalResourceId));
         // S3 denies the lookup of a missing key. Retries would use up the time that the creation needs.
         const deadline = isPredicted ? run.deadline : new Date(clock.now());

@@ -62,6 +62,7 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
       if (replacement) request.log.info('AwsCall plan', { rule: replacement.rule });
       const problem = replacement?.problem ?? findInvalidCall(calls, {}, request);
       if (problem !== undefined) throw new Error(problem);
+
       let id = predictId(call, request);
       const run = startRun(request, id);
       if (call === undefined) return collectOutputs(calls, {}, run);
@@ -70,12 +71,14 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
         id ??= readId(call, received);
         if (id === undefined || !isSurelyOwn(calls, call)) checkUnrecordedCreation(calls, received, run);
         if (id === undefined) throw new Error(`${describeMissingId(call)} The new thing may be orphaned.`);
+
         // The runtime rejects the current thing's ID, and deletes nothing.
         if (replacement && plan.wouldDeleteItself(id)) return replacement.currentId;
         const runtimeId = toRuntimeId(id, replacement?.currentId);
         adoptions.record(request, runtimeId, received);
         return runtimeId;
       });
+
       checkResponse(call, response, { ...run, id });
       return finish(calls, 'create', response, { ...run, id });
     },
@@ -86,9 +89,11 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
       const update = { ...plan.change, calls, id: toThingId(request.physicalResourceId) };
       const resource = `${request.stackId}/${request.logicalResourceId}`;
       const reversesRejection = rejectedCalls.takeReversal(resource, update);
+
       const run = runFor(request);
       const call = await plan.chooseCall(update, request, run);
       if (call === undefined) return collectOutputs(calls, plan.readOutputFromId(update), run);
+
       // A poll cannot change the physical ID, and Step Functions would store the secrets that it returns.
       const canPoll = call.physicalResourceIdPath === undefined && !(calls.read ?? calls).noEcho;
       const sending = canPoll
@@ -98,6 +103,7 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
         if (!reversesRejection) rejectedCalls.record(resource, update, error);
         return plan.throwUnlessSkipped(error, reversesRejection, run);
       });
+
       // `onRead` would fail for a thing that is gone.
       if (!attempt) return collectOutputs(calls, {}, run).catch(() => ({}));
       if ('postponedBy' in attempt) return postpone(call, 'update', attempt.postponedBy, run);
@@ -108,6 +114,7 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
         // If the rest fails, the log then names the new thing.
         request.setPhysicalResourceId(id);
       }
+
       checkResponse(call, attempt.result, run);
       return finish(calls, 'update', attempt.result, { ...run, id: id ?? run.id });
     },
@@ -122,6 +129,7 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
       const calls = parseOldCalls(request.properties);
       const id = predictId(calls.create ?? calls.update, request);
       if (calls.delete === undefined) return undefined;
+
       const run = startRun(request, id);
       if (calls.deleteUnknown && id !== undefined) return deleteUnlessHeld(request, calls, run);
       return request.log.warn('onDelete was skipped, because the outcome of the creation is unknown.');
@@ -133,6 +141,7 @@ export function createMethods(plan: Plan, { clock, adoptions, rejectedCalls }: E
       const calls = parseCalls(request.properties);
       const run = { ...startRun(request, id), fields };
       if (isRefused) return change(calls, after, run);
+
       const waitFor = findCall(calls, after)?.waitFor;
       const observed = waitFor && (await pollState(waitFor, run));
       if (observed?.isReached === false) return { pending: { ...pending, state: observed.state } };

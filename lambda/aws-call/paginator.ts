@@ -33,6 +33,7 @@ export async function* readFurtherPages(
   if (paginate === undefined) {
     throw new Error('The AWS SDK has no paginator for this action. Raise its page size, or write a handler.');
   }
+
   const command = expectFound(service.findCommand(call.action), describeCall(call));
   const input = prepareInput(command, call, run);
   const clientClass = expectFound(service.findClient(), `a client of ${service.name}`);
@@ -45,6 +46,7 @@ export async function* readFurtherPages(
     // The paginator ignores flags, although S3's ListParts has a token on its last page, too.
     if (findPageFlag(page, path)?.isSet === false) return;
   }
+
   const flag = findPageFlag(page, path);
   if (flag?.isSet) throw new Error(`${flag.name} is set, but the response has no token. Filter the call.`);
 }
@@ -54,11 +56,13 @@ function createSender(call: SentCall, firstPage: unknown, run: Run): Client['sen
   // An ignored error would pass for the end of the list.
   const strictCall: SentCall = { ...call, ignoreErrorCodesMatching: undefined };
   const inputs = new Set<string>();
+
   return async (command) => {
     // The paginator's own `stopOnSameToken` misses a repeated token that is an object, as DynamoDB's are.
     const input = JSON.stringify(toRecord(command).input);
     if (inputs.has(input)) return EMPTY_PAGE;
     inputs.add(input);
+
     // The paginator starts with the call that has already been sent.
     if (inputs.size === 1) return firstPage;
     if (inputs.size > MAX_PAGES) {
@@ -68,6 +72,7 @@ function createSender(call: SentCall, firstPage: unknown, run: Run): Client['sen
     if (run.now() > run.deadline.getTime() - LAST_ATTEMPT_MS) {
       throw new Error('No time is left for another page. Raise the timeout, or filter the call.');
     }
+
     return withClient(strictCall, run, async (client) => client.send(command, { abortSignal: run.signal }));
   };
 }

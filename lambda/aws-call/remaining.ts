@@ -45,6 +45,7 @@ export async function listRemaining(
       .filter(([, value]) => value !== undefined && value !== NO_ECHO)
       .map(([Ref, value]) => [JSON.stringify({ Ref }), value]),
   );
+
   return wanted.flatMap(({ logicalId, properties, isConditional }) => {
     const { physicalId, isLeaving } = listed.get(logicalId) ?? {};
     // A resource stays in the template if its condition turns false. Of several such, the last one deletes the thing.
@@ -82,6 +83,7 @@ export function assumeUnknownValues(evaluated: unknown, requested: unknown): unk
     const mayBeRequested = listKnownParts(evaluated).every((part) => String(requested).includes(part));
     return mayBeRequested ? requested : evaluated;
   }
+
   // `DescribeStacks` reports the value of a list parameter as one string.
   if (typeof evaluated === 'string' && Array.isArray(requested)) return requested;
   if (Array.isArray(evaluated)) {
@@ -90,6 +92,7 @@ export function assumeUnknownValues(evaluated: unknown, requested: unknown): unk
     const elements: readonly unknown[] = Array.isArray(requested) ? requested : [];
     return evaluated.map((element: unknown, index) => assumeUnknownValues(element, elements[index]));
   }
+
   if (!isRecord(evaluated)) return evaluated;
   const members = toRecord(requested);
   return Object.fromEntries(

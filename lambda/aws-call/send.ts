@@ -46,6 +46,7 @@ export async function send(call: SentCall, run: Run): Promise<unknown> {
   return withClient(call, run, async (client, service) => {
     const command = expectFound(service.findCommand(call.action), describeCall(call));
     const input = prepareInput(command, call, run);
+
     const response = await readStreams(
       await client.send(Reflect.construct(command, [input]), {
         abortSignal: run.signal,
@@ -85,6 +86,7 @@ export async function withClient<T>(
   const service = loadService(call.service);
   const credentials = call.assumedRoleArn === undefined ? undefined : await assumeRole(call, run);
   if (call.assumedRoleArn !== undefined && credentials === undefined) return undefined;
+
   const client = createClient(service, {
     region: call.region,
     credentials,
@@ -92,6 +94,7 @@ export async function withClient<T>(
     // An emulator has no host name for each bucket.
     forcePathStyle: Boolean(process.env.AWS_ENDPOINT_URL || process.env.AWS_ENDPOINT_URL_S3),
   });
+
   try {
     return await retryCall(call, run, async () => work(client, service));
   } catch (cause) {
@@ -106,6 +109,7 @@ export async function withClient<T>(
 async function retryCall<T>(call: SentCall, run: Run, work: () => Promise<T>): Promise<T> {
   const end = run.deadline.getTime() - LAST_ATTEMPT_MS;
   const propagated = Math.min(run.now() + PROPAGATION_MS, end);
+
   const choosePause = ({ error, pauseMs }: Failure): number | undefined => {
     if (matches(call.ignoreErrorCodesMatching, error)) return undefined;
     const isRetryable = matches(call.retryErrorCodesMatching, error) || isThrottled(error);
@@ -114,6 +118,7 @@ async function retryCall<T>(call: SentCall, run: Run, work: () => Promise<T>): P
     run.log.warn(`Retrying ${describeCall(call)}.`, { error });
     return pauseMs;
   };
+
   return retry(work, { ...run, firstPauseMs: FIRST_PAUSE_MS, maxPauseMs: LONGEST_PAUSE_MS, choosePause });
 }
 
@@ -125,6 +130,7 @@ function describeFailure(call: SentCall, error: unknown): string {
     );
   }
   if (!isAuthorizationError(error)) return `${describeCall(call)} failed`;
+
   const fix =
     call.assumedRoleArn === undefined
       ? 'Check the ARNs in resources, or use "*" if the action has no resource-level permissions. ' +
@@ -150,6 +156,7 @@ async function assumeRole(call: SentCall, run: Run): Promise<object | undefined>
   const errorHandling = { ignoreErrorCodesMatching, retryErrorCodesMatching };
   const response = await send({ service: 'sts', action: 'AssumeRole', parameters, ...errorHandling }, run);
   if (response === undefined) return undefined;
+
   const { AccessKeyId, SecretAccessKey, SessionToken } = toRecord(toRecord(response).Credentials);
   return { accessKeyId: AccessKeyId, secretAccessKey: SecretAccessKey, sessionToken: SessionToken };
 }

@@ -45,6 +45,7 @@ async function observeField(call: SentLook, run: Run): Promise<Observation> {
   const resolve = createResolver(run);
   const path = resolve(call.path);
   const fields = findFields(response, path);
+
   const isDone = (field: unknown): boolean =>
     values === undefined ? field !== undefined && !untilGone : matchesAny(field, values, resolve);
   const isUnexpected = (field: unknown): boolean =>
@@ -55,6 +56,7 @@ async function observeField(call: SentLook, run: Run): Promise<Observation> {
     const observed = `${describeCall(call)} reports that ${path} is ${quoteField(failure)}${expected}.`;
     throw new Error(observed + readReason(response, call.reasonPath, resolve));
   }
+
   const isReached = untilGone
     ? fields.every((field) => isDone(field) || (field !== undefined && isEmpty(field)))
     : fields.length > 0 && fields.every(isDone);
@@ -67,6 +69,7 @@ async function askWaiter(call: SentLook, run: Run): Promise<Observation> {
   const observation = await withClient(call, run, async (client, service): Promise<Observation> => {
     const wait = expectFound(service.findWaiter(waiter), `the waiter ${waiter}`);
     const input = prepareInput(expectFound(service.findCommand(call.action), describeCall(call)), call, run);
+
     let response: unknown;
     let lastError: unknown;
     const watched = {
@@ -79,6 +82,7 @@ async function askWaiter(call: SentLook, run: Run): Promise<Observation> {
         }
       },
     };
+
     try {
       await wait({ client: watched, maxWaitTime: 3600, abortSignal: AbortSignal.abort() }, input);
       return { isReached: true, response };
@@ -91,6 +95,7 @@ async function askWaiter(call: SentLook, run: Run): Promise<Observation> {
       throw new FailureInResponse('WaiterFailure', `The waiter ${waiter} reports a failure.${reason}`);
     }
   });
+
   return observation ?? { isReached: true };
 }
 

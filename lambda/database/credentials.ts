@@ -17,6 +17,7 @@ export async function readCredentials(secretId: string, deadline: number): Promi
       : String(cause);
     throw new Error(`Cannot read the database's secret ${secretId}: ${problem}`);
   });
+
   const { username, password, dbname } = toRecord(parseJson(json));
   if (isNonEmptyString(username) && isNonEmptyString(password)) {
     return { username, password, dbname: isNonEmptyString(dbname) ? dbname : undefined };
@@ -30,6 +31,7 @@ async function fetchSecret(SecretId: string, deadline: number): Promise<string> 
     '@aws-sdk/client-secrets-manager',
   );
   const client = new sdk.SecretsManagerClient();
+
   const { SecretString = '' } = await keepTrying(
     async (abortSignal) => client.send(new sdk.GetSecretValueCommand({ SecretId }), { abortSignal }),
     { longestMs: PROPAGATION_MS, deadline, shouldRetry: (error) => mayBeAllowedLater(error) || isUnreachable(error) },

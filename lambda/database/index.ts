@@ -23,17 +23,20 @@ const IS_URL_GIVEN = Boolean(process.env.DATABASE_URL);
 
 export async function handler(event: unknown, context: Context): Promise<unknown> {
   if (IS_URL_GIVEN) return callHandler(event, context);
+
   const deadline = Date.now() + context.getRemainingTimeInMillis();
   const address = readAddress();
   await waitForDatabase(address, deadline);
   // Only now, because the password may be rotated during the wait.
   const credentials = await readCredentials(process.env[DATABASE_VARIABLES.secret] ?? '', deadline);
+
   // `pg` obeys the variable even if a tool takes the URL apart, as MikroORM does. Postgres.js only reads the URL.
   const sslMode = (process.env.PGSSLMODE ??= 'verify-full');
   // libpq, which psql and other programs use, knows no authorities of its own.
   // https://www.postgresql.org/docs/current/libpq-ssl.html#LIBQ-SSL-CERTIFICATES
   if (process.env.NODE_EXTRA_CA_CERTS) process.env.PGSSLROOTCERT ??= process.env.NODE_EXTRA_CA_CERTS;
   process.env.DATABASE_URL = `${formatUrl(address, credentials)}?sslmode=${encodeURIComponent(sslMode)}`;
+
   return callHandler(event, context).catch((error: unknown) => {
     throw hidePassword(error, credentials.password);
   });
@@ -79,6 +82,7 @@ async function callHandler(event: unknown, context: Context): Promise<unknown> {
     : createRequire(__filename)(`./${file}.js`);
   const original = toMembers(loaded)[name];
   if (typeof original !== 'function') throw new Error(`The entry's export "${name}" is not a function.`);
+
   const result: unknown = original(event, context);
   // Otherwise, the job would succeed while its queries are still running.
   if (typeof toMembers(result).then === 'function') return result;

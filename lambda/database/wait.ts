@@ -30,6 +30,7 @@ export async function waitForDatabase(address: Address, deadline: number): Promi
   // The errors of the network have a code, and so has a timeout.
   const hasCode = (error: unknown): boolean => toRecord(error).code !== undefined;
   const patience = { longestMs: LONGEST_WAIT_MS, deadline, shouldRetry: hasCode };
+
   await keepTrying(async (signal) => probe(address, signal), patience).catch((cause: unknown) => {
     const { name, message } = toRecord(cause);
     throw new Error(

@@ -46,6 +46,7 @@ export function createBuildJob({ projectName, sourceVersion, environment }: Sent
     listRunning: async (runId) => {
       const { ids = [] } = await client.listBuildsForProject({ projectName });
       const { builds = [] } = ids.length === 0 ? {} : await client.batchGetBuilds({ ids });
+
       const isMarked = (build: Build): boolean =>
         build.environment?.environmentVariables?.some(({ name, value }) => name === MARK_VARIABLE && value === runId) ??
         false;
@@ -82,6 +83,7 @@ function toState(build: Build): JobState {
     const result = Object.fromEntries(exportedEnvironmentVariables.map(({ name, value }) => [name, value]));
     return { status: 'succeeded', link, result };
   }
+
   // POST_BUILD also runs after BUILD has failed, so the first failure is the cause.
   const phase = phases.find(({ phaseStatus }) => phaseStatus !== undefined && phaseStatus !== 'SUCCEEDED');
   const ending = `The build ${ENDINGS[buildStatus] ?? 'failed'}${phase ? ` in phase ${phase.phaseType}` : ''}`;

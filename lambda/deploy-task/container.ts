@@ -33,6 +33,7 @@ export function createContainerJob(job: SentContainer, essentialSidecars: readon
         .catch(rethrowAsDenial);
       const taskArn = tasks[0]?.taskArn;
       if (taskArn !== undefined) return taskArn;
+
       // https://docs.aws.amazon.com/AmazonECS/latest/developerguide/api_failures_messages.html
       const reasons = new Set(failures.map(({ reason, detail }) => (detail ? `${reason} (${detail})` : reason)));
       const listed = [...reasons].join(', ');
@@ -42,6 +43,7 @@ export function createContainerJob(job: SentContainer, essentialSidecars: readon
     describe: async (taskArn) => {
       const { tasks: [task] = [] } = await client.describeTasks({ cluster, tasks: [taskArn] });
       if (task === undefined) return { status: 'missing' };
+
       const container = task.containers?.find(({ name }) => name === job.container);
       // https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_LogConfiguration.html (awslogs-stream-prefix)
       const stream = `${log?.streamPrefix}/${job.container}/${readLastPart(taskArn)}`;
@@ -49,8 +51,10 @@ export function createContainerJob(job: SentContainer, essentialSidecars: readon
       const hasLog = log !== undefined && (isStopped ? container?.exitCode : task.startedAt) !== undefined;
       const link = hasLog ? linkLog(log.region, log.group, stream) : linkTask(cluster, taskArn);
       if (!isStopped) return { status: 'running', link };
+
       const cause = findCause(task, job.container, essentialSidecars);
       if (cause === undefined) return { status: 'succeeded', link };
+
       const lines = hasLog && log.lines ? await readLastLines(log, stream) : '';
       return {
         status: 'failed',
@@ -116,14 +120,18 @@ function findCause(task: Task, watched: string, essentialSidecars: readonly stri
   const isInterrupted = isNonEmptyString(stopCode) && stopCode !== 'EssentialContainerExited';
   if (exitCode === 0 && !isInterrupted) {
     // ECS does not report which container has ended first.
-    const crashed = containers.find((one) => essentialSidecars.includes(one.name ?? '') && hasCrashed(one));
+    const crashed = containers.find(
+      (container) => essentialSidecars.includes(container.name ?? '') && hasCrashed(container),
+    );
     return crashed && joinSentences([describeContainer(crashed), SIDECAR_CRASHED]);
   }
+
   const isRelevant = ({ name, exitCode: code, reason }: Container): boolean =>
     name === watched ? code !== undefined || reason !== undefined : !ORDERLY_EXIT_CODES.includes(code) || !!reason;
   const relevant = containers
     .filter(isRelevant)
     .sort((a, b) => Number(a.name === watched) - Number(b.name === watched));
+
   const ending = `The task ${exitCode === undefined ? 'did not start' : 'was stopped'}: ${stoppedReason ?? stopCode}`;
   const hasEndedByItself = exitCode !== undefined && !isInterrupted;
   return joinSentences([...(hasEndedByItself ? [] : [ending]), ...relevant.map(describeContainer)]);
@@ -147,6 +155,7 @@ async function readLastLines({ region, group, lines }: SentLog, logStreamName: s
   try {
     const client = new (loadSdk('cloudwatch-logs').CloudWatchLogs)({ ...CLIENT_CONFIG, region });
     const query = { logGroupName: group, logStreamName, limit: lines, startFromHead: false };
+
     // A page may be empty although there are earlier events. The end is reached when the token repeats.
     // https://docs.aws.amazon.com/AmazonCloudWatchLogs/latest/APIReference/API_GetLogEvents.html
     let nextToken: string | undefined;

@@ -17,6 +17,7 @@ export function createExecutionJob({ stateMachineArn, functionArn, input = {}, s
   const client = new (loadSdk('sfn').SFN)(CLIENT_CONFIG);
   const { logGroup } = settings;
   const name = functionArn === undefined ? 'The execution' : 'The function';
+
   const link = (executionArn: string): string => {
     if (functionArn === undefined) return linkConsole(region, 'states', `/v2/executions/details/${executionArn}`);
     if (logGroup !== undefined) return linkLog(region, logGroup);
@@ -46,6 +47,7 @@ export function createExecutionJob({ stateMachineArn, functionArn, input = {}, s
           cause: EXPRESS,
         };
       }
+
       try {
         const execution = await client.describeExecution({ executionArn });
         const state = toState(name, execution, link(executionArn));

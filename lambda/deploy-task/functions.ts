@@ -19,6 +19,7 @@ export async function expectNewCode({ job, functions = [] }: SentTask, query: St
   for (const arn of functionArns) {
     const configuration = await readConfiguration(arn, query);
     if (configuration === undefined) return;
+
     const { LastUpdateStatus: status, LastUpdateStatusReason: reason } = configuration;
     const describe = (state: string): string =>
       `The update of ${arn.split(':')[6]} ${state}, so Lambda would run the previous code`;

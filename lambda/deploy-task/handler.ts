@@ -38,6 +38,7 @@ export function createDeployTaskHandler(clock: Clock): LambdaHandler {
       const plan = planRun({ owner, physicalId, task, before });
       const isRollback = plan === 'run-unless-rollback' && isRollbackPhase(await run.readStackPhase());
       if (plan !== 'skip' && !isRollback) return { physicalResourceId, ...(await run.start()) };
+
       log.info('The job does not run, because it is unchanged or this is a rollback.');
       return { physicalResourceId, outputs: keepOutputs(task) };
     },

@@ -35,7 +35,7 @@ export interface TaskUpdate {
 export function planRun({ owner, physicalId, task, before }: TaskUpdate): 'skip' | 'run' | 'run-unless-rollback' {
   const runId = computeRunId(owner, task);
   const isUnchanged =
-    before !== undefined && listUnchangedTasks(before).some((one) => runId === computeRunId(owner, one));
+    before !== undefined && listUnchangedTasks(before).some((unchanged) => runId === computeRunId(owner, unchanged));
 
   // Without a rollback, the old properties may be those of an attempt that failed.
   if (isUnchanged && physicalId === choosePhysicalId(owner, before)) return 'skip';

@@ -24,6 +24,7 @@ export function checkResult(result: unknown, expect: readonly SentCheck[] = []):
     // A migration with nothing to do returns an empty list of results.
     const unmet = findUnmetCheck([check], result, String, { quote: quoteResult, acceptsEmptyList: true });
     if (unmet === undefined) continue;
+
     const reasons = reasonPath === undefined ? [] : findFields(result, reasonPath).flat().flatMap(readMessage);
     throw new Error(
       [`reports that ${check.path === '' ? 'its result' : ''}${unmet}`, ...reasons.map(quoteJob)].join(' '),

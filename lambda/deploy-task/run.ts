@@ -109,10 +109,12 @@ export class Run {
     const { name } = this.#job;
     const { retryWhileDenied, log } = this.request;
     let hasWaited = isDelayed;
+
     try {
       const checkedAt = this.clock.now();
       await expectNewCode(this.task, this.#stackQuery);
       hasWaited ||= this.clock.now() - checkedAt > NOTICEABLE_WAIT_MS;
+
       const job = await retryWhileDenied(async () => {
         // A rollback that has begun in the meantime has found no job to stop.
         if (hasWaited && (await this.#isCancelled())) throw new Error('Its deployment was cancelled.');
@@ -126,6 +128,7 @@ export class Run {
       if (setback === undefined || !this.#canWait(setback)) {
         throw new Error(`${name} could not be started${setback?.fix ? `. ${setback.fix}` : ''}`, { cause });
       }
+
       log.warn(`${name} cannot start yet. The next poll tries again.`, { error: cause });
       // After any other error, the same token keeps a start whose response was lost from being repeated.
       return {
@@ -142,22 +145,27 @@ export class Run {
   async poll(pending: Running): Promise<PendingResult<Running> | { readonly outputs: object }> {
     const { token, delayMs = 0 } = pending;
     if (!('job' in pending)) return this.#tryStart(true, token);
+
     const { name } = this.#job;
     const state = await this.#describe(pending.job);
     if (state === undefined) return { pending };
+
     const fail = (reason: string): never => {
       throw new Error('link' in state ? `${joinSentences([reason, 'See'])} ${state.link}` : reason);
     };
+
     if (state.status === 'failed') {
       if (state.setback === undefined || !this.#canWait(state.setback)) return fail(state.cause);
       this.request.log.warn(`${name} is started again, because nothing has run.`, { cause: state.cause });
       return this.#tryStart(true, renewToken(token));
     }
+
     if (state.status === 'succeeded') {
       const expect = this.task.job.kind === 'container' ? [] : this.task.job.expect;
       const suspicion = expect === undefined ? describeSuspectResult(state.result) : undefined;
       if (suspicion !== undefined)
         this.request.log.warn(`${this.request.logicalResourceId}: ${name} ${suspicion}`, { link: state.link });
+
       try {
         checkResult(state.result, expect);
         return { outputs: pickOutputs(this.task, state.result) };
@@ -165,6 +173,7 @@ export class Run {
         return fail(`${name} ${formatError(error)}`);
       }
     }
+
     if (this.#isOverdue) return fail(await this.#stopOverdue(pending.job));
     if (state.status === 'missing' && this.#elapsedMs - delayMs > MAY_BE_MISSING_MS + PROPAGATION_MS) {
       return fail(`${name} ${pending.job} cannot be found any more, so its result is unknown.`);
@@ -221,6 +230,7 @@ export class Run {
         const ending = await this.#tryStop(job, 'Its DeployTask cannot read its status.');
         throw new Error(`${this.#job.name}'s status cannot be read, and it ${ending}`, { cause: error });
       }
+
       this.request.log.warn("The job's status cannot be read. The next poll tries again.", { error });
       return undefined;
     }

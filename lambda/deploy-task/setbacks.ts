@@ -84,6 +84,7 @@ export function classifyStoppedTask(task: Task): Setback | undefined {
   // A lost host reports no exit codes, although its first containers may have been running.
   if (INTERRUPTIONS.includes(stopCode)) return containers.some(({ runtimeId }) => runtimeId) ? undefined : CAPACITY;
   if (stopCode !== 'TaskFailedToStart') return undefined;
+
   const reasons = [stoppedReason, ...containers.map(({ reason }) => reason)].join(' ');
   if (isNewDenial(reasons)) return PERMISSION;
   return START_FAULT.test(reasons) ? CAPACITY : classifyPlacement(reasons);

@@ -55,6 +55,7 @@ export function assessRecord(record: InvocationRecord): Finding {
   const { request, condition } = record;
   const fromRuntime = assessRuntimeResult(record);
   if (fromRuntime) return fromRuntime;
+
   const isNothingToDelete = request.RequestType === 'Delete' && findPlaceholderId(request) === NOTHING_CREATED;
   if (isNothingToDelete) return toKnown(acknowledgeDelete(request));
   if (condition !== 'Success') return assessFailure(record);
@@ -128,9 +129,11 @@ function assessForeignResult(record: InvocationRecord): Finding {
     const response = buildRelayedResponse(record);
     return response.Status === PENDING ? assessResponse(response) : toGuessed(response);
   }
+
   // The function has deleted whatever a failed Create may have left.
   if (isCleanup(request)) return toGuessed(acknowledgeDelete(request));
   if (leavesThisPackage(request)) return { kind: 'responded' };
+
   // A record does not show the function's language.
   const message =
     'The function returned without responding to CloudFormation, so what it has created may be orphaned. ' +
@@ -171,6 +174,7 @@ function assessFailure(record: InvocationRecord): Finding {
     // have succeeded.
     return record.isRelayed ? toGuessed(response, { mayBeLate: false }) : toKnown(response);
   }
+
   const unfinished = recoverFromLostPoll(record);
   return unfinished ? { kind: 'pending', unfinished } : toGuessed(buildFailureResponse(record, cause));
 }
@@ -182,6 +186,7 @@ export function buildFailureResponse(record: InvocationRecord, cause: Cause, beg
   const { PhysicalResourceId: currentId, ResponseURL } = request;
   const newId = (begun ?? request.poll)?.PhysicalResourceId;
   const isOrphaned = newId !== undefined && isReplacedBy(request, newId);
+
   const secrets = new Secrets();
   secrets.addUrl(ResponseURL);
   return buildFailedResponse({

@@ -33,6 +33,7 @@ export function createGuardedPut(url: string, body: string, { put, log, sleep }:
       const status = await put(url, { body, timeoutMs, headers: { 'if-none-match': '*' } });
       if (status === CONFLICT) return TRY_AGAIN;
       if (status !== PRECONDITION_FAILED && !CONDITION_UNSUPPORTED.includes(status)) return status;
+
       isConditional = false;
       if (status === PRECONDITION_FAILED) {
         log.info('A response already exists and may be stale. It will be overwritten after a pause.', {
@@ -41,6 +42,7 @@ export function createGuardedPut(url: string, body: string, { put, log, sleep }:
         await sleep(RESPONSE_IS_READ_MS);
       }
     }
+
     return put(url, { body, timeoutMs });
   };
 }

@@ -38,6 +38,7 @@ const FINGERPRINT_SUFFIX = new RegExp(`(?<=.)${ID_SEPARATOR}[0-9a-f]{${FINGERPRI
 export function buildRelayedResponse(record: InvocationRecord): Response {
   const { request, result: returned } = record;
   const result = normalizeResult(returned);
+
   try {
     expectRequest(request);
     if (request.RequestType === 'Delete') return buildDeleteResponse(request, result);
@@ -48,6 +49,7 @@ export function buildRelayedResponse(record: InvocationRecord): Response {
   } catch (error) {
     const secrets = new Secrets();
     secrets.addUrl(request.ResponseURL);
+
     const { physicalId, orphanedId } = findRemains(request, result);
     const cause = formatError(error);
     const message =
@@ -70,6 +72,7 @@ function buildDeleteResponse(request: ReceivedRequest, result: unknown): Respons
 function buildCreateOrUpdateResponse(request: ReceivedRequest, result: unknown): Response {
   const { PhysicalResourceId: id, Data, NoEcho: noEcho = false, Pending, Existed } = toRecord(result);
   if (typeof noEcho !== 'boolean') failWith(`NoEcho must be true or false, but is ${JSON.stringify(noEcho)}.`);
+
   const physicalId = id === undefined ? chooseFallbackId(request) : validateId(id, request);
   if (Pending !== undefined) {
     // The Python module reports a thing that it does not know to be new, because a failed poll must not delete it.
@@ -115,6 +118,7 @@ function throwIfFailed(result: unknown): void {
 function checkResult(returned: unknown, result: unknown): void {
   if (result === undefined)
     failWith("The function's result was too large for Lambda's invocation record. Return less data.");
+
   const bytes = countJsonBytes(returned);
   if (bytes >= MAX_RETURNED_BYTES) {
     failWith(
@@ -124,11 +128,13 @@ function checkResult(returned: unknown, result: unknown): void {
   if (result !== null && !isRecord(result)) {
     failWith(`${EXPECTED}, but returned ${Array.isArray(result) || result === '' ? '' : 'a '}${describeType(result)}.`);
   }
+
   const { Status = 'SUCCESS' } = toRecord(result);
   const unknown = listUnknownFields(result);
   if (unknown.length > 0) {
     failWith(`${EXPECTED}, but returned ${unknown.join(', ')}. ${suggestFields(unknown, RELAYED_RESULT_FIELDS)}`);
   }
+
   if (Status === 'SUCCESS') return;
   failWith(`Status must be "SUCCESS" or "FAILED", but is ${JSON.stringify(Status)}.`);
 }
@@ -138,6 +144,7 @@ function validateId(id: unknown, request: ReceivedRequest): string {
   const quoted = JSON.stringify(id);
   if (!isNonEmptyString(id)) failWith(`PhysicalResourceId must be a non-empty string, but is ${quoted}.`);
   if (id === request.PhysicalResourceId) return id;
+
   if (Buffer.byteLength(id) > MAX_PHYSICAL_ID_BYTES) {
     failWith(`PhysicalResourceId must be at most ${MAX_PHYSICAL_ID_BYTES} bytes long, but is ${quoted}.`);
   }
@@ -147,6 +154,7 @@ function validateId(id: unknown, request: ReceivedRequest): string {
   if (findPlaceholderId(id, request) !== undefined) {
     failWith(`PhysicalResourceId must not match the placeholder ID of a failed Create, but is ${quoted}.`);
   }
+
   return id;
 }
 

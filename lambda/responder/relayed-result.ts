@@ -20,15 +20,18 @@ const FIELDS = ['PhysicalResourceId', 'Data', 'NoEcho', 'Status', 'Reason', 'Pen
 /** Adds each field of a result under CloudFormation's name for it, and removes those that are not set. */
 export function normalizeResult(result: unknown): unknown {
   if (!isRecord(result)) return result;
+
   // The Python module always adds `Existed` to a pending result, whose state may be any value.
   const isSet = ([name, value]: readonly [string, unknown]): boolean => {
     if (findField(name) !== 'Pending') return value !== null && value !== '';
     return value !== null && ('Existed' in result || (value !== '' && value !== false));
   };
+
   const fields = Object.entries(result).filter(isSet);
   // A Delete may pass on the response of some API, whose `status` or `pending` is not meant for CloudFormation.
   const given = Object.fromEntries(fields);
   if (listUnknownFields(given).length > 0) return given;
+
   const normalized = { ...Object.fromEntries(fields.map(([name, value]) => [findField(name), value])), ...given };
   // The constants of an enum in .NET are written `Success` and `Failed`.
   const { Status } = normalized;

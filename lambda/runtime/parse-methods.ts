@@ -18,12 +18,14 @@ export function parseMethods(given: unknown): Omit<HandlerDefinition, 'contract'
   if (!isRecord(given)) {
     rejectType(`defineHandler: The methods must be passed as an object, but got ${describeType(given)}.`);
   }
+
   const declared = ['create', 'update'].filter((name) => given[name] !== undefined);
   if (declared.length === 0) {
     if (given.apply === undefined) rejectDefinition(`defineHandler: There is no apply and no create. ${EITHER_FORM}`);
     checkApplyMethods(given);
     return normalizeApply(given);
   }
+
   if (given.apply !== undefined) {
     // Earlier versions accepted any other member beside the three methods, such as a helper of a class.
     if (declared.length < 2 || given.delete === undefined) {
@@ -32,6 +34,7 @@ export function parseMethods(given: unknown): Omit<HandlerDefinition, 'contract'
     if (isPlain(given))
       warnOfDefinition(`defineHandler: The runtime calls create and update, not apply. ${EITHER_FORM}`);
   }
+
   checkMethods(given);
   return { handlers: given };
 }
@@ -56,6 +59,7 @@ function checkMembers(given: object, members: Alternatives): void {
     const expected = ['a function', ...values].join(' or ');
     rejectType(`defineHandler: ${name} must be ${expected}, but got ${String(JSON.stringify(method))}.`);
   }
+
   const { replaceOn = [], recreateIfMissing = false, read } = handlers;
   if (typeof recreateIfMissing !== 'boolean') {
     rejectType(`defineHandler: recreateIfMissing must be a boolean, but got ${describeType(recreateIfMissing)}.`);
@@ -63,6 +67,7 @@ function checkMembers(given: object, members: Alternatives): void {
   if (recreateIfMissing && read === undefined) {
     rejectDefinition('defineHandler: recreateIfMissing requires a read method, which detects that a thing is missing.');
   }
+
   const isListOfNames = Array.isArray(replaceOn) && replaceOn.every((name) => typeof name === 'string');
   if (isListOfNames) return;
   rejectType(`defineHandler: replaceOn must be a list of property names, but got ${JSON.stringify(replaceOn)}.`);

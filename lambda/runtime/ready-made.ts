@@ -39,6 +39,7 @@ export function defineReadyMade(chooseMethods: (request: ReadyMadeRequest) => Me
       properties: restoreProperties(request.ResourceProperties),
       oldProperties: restoreProperties(request.OldResourceProperties),
     });
+
     const replaceOn = Object.keys({ ...hook?.oldValues, ...hook?.values });
     return { handlers: { ...OWN_IDS, ...methods, replaceOn }, hook, lacksDelete };
   });

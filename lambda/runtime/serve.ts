@@ -18,9 +18,11 @@ const LOCAL_STACK_FRAMES = 30;
 
 export function serve(lookUp: RuntimeDependencies['findDefinition']): LambdaHandler {
   checkNodeVersion();
+
   const isInTest = process.env.AWS_LAMBDA_RUNTIME_API === undefined;
   const isInLocalHost = process.env.CUSTOM_RESOURCE_KIT_PROJECT !== undefined;
   if (isInLocalHost) Error.stackTraceLimit = Math.max(Error.stackTraceLimit, LOCAL_STACK_FRAMES);
+
   const dependencies: RuntimeDependencies = {
     put,
     findDefinition: lookUp,
@@ -34,6 +36,7 @@ export function serve(lookUp: RuntimeDependencies['findDefinition']): LambdaHand
     sleep: async (ms) => new Promise((resolve) => void setTimeout(resolve, ms)),
     write: (line) => void process.stdout.write(`${line}\n`),
   };
+
   const handler: LambdaHandler = async (event, context) => invoke(event, context, dependencies);
   return Object.assign(handler, { [INSPECT]: { lookUp, serve } });
 }

@@ -35,6 +35,7 @@ export interface Retrying extends Clock {
 export async function retryWhileDenied<T>(work: () => Promise<T>, retrying: Retrying, fields?: object): Promise<T> {
   const { now, sleep, log, deadline, signal } = retrying;
   let until: number | undefined;
+
   return retry(async () => work(), {
     firstPauseMs: FIRST_PAUSE_MS,
     maxPauseMs: MAX_PAUSE_MS,
@@ -46,6 +47,7 @@ export async function retryWhileDenied<T>(work: () => Promise<T>, retrying: Retr
     choosePause: ({ error, pauseMs }) => {
       until ??= Math.min(now() + PROPAGATION_MS, deadline.getTime() - LAST_ATTEMPT_MS);
       if (!mayBeAllowedLater(error) || now() + pauseMs > until) return undefined;
+
       const details = { ...fields, until: new Date(until).toISOString(), error };
       log.warn('Access is denied. Retrying, because a new policy takes time to propagate.', details);
       return pauseMs;

@@ -17,6 +17,7 @@ export function appendCauses(message: string, error: unknown): string {
   for (const [index, cause] of queue.entries()) {
     if (index === MAX_CAUSES) break;
     queue.splice(index + 1, 0, ...listCauses(cause));
+
     const { errorMessage, errorType } = cause;
     if (!isNonEmptyString(errorMessage) || joined.includes(errorMessage)) continue;
     const type = isNonEmptyString(errorType) ? ` (${errorType})` : '';

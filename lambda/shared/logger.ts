@@ -20,6 +20,7 @@ export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
     const shown = value instanceof Error ? formatStack(value, secrets) : value;
     return typeof shown === 'string' ? secrets.mask(shown) : shown;
   };
+
   const at =
     (level: string) =>
     (message: string, fields?: object): void => {
@@ -32,6 +33,7 @@ export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
         write(stringifyAny(line, replacer));
       }
     };
+
   return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
 }
 

@@ -44,6 +44,7 @@ export function formatError(thrown: unknown): string {
     messages.push(describeThrown(error));
     queue.unshift(...listCauses(error));
   }
+
   // A period before the semicolon would end the sentence twice.
   return messages.reduce((joined, cause) => `${joined.replace(/(?<![.])[.]$/, '')}; caused by: ${cause}`);
 }
@@ -52,6 +53,7 @@ function describeThrown(thrown: unknown): string {
   try {
     if (hasContent(thrown)) return thrown;
     if (!isRecord(thrown)) return `${hasContent(String(thrown)) ? String(thrown) : '""'} was thrown`;
+
     const { message, code, name } = thrown;
     const kind = isNonEmptyString(name) && name.toLowerCase() !== 'error' ? ` (${name})` : '';
     if (hasContent(message)) return message + kind;

@@ -17,8 +17,10 @@ export function listSecretParts(secret: unknown, seen = new Set<unknown>()): rea
     const members = /^\s*[[{]/.test(secret) ? parseJson(secret) : undefined;
     return [secret, ...passwords, ...listSecretParts(members, seen)];
   }
+
   if (typeof secret !== 'object' || secret === null || seen.has(secret)) return [];
   seen.add(secret);
+
   if (ArrayBuffer.isView(secret)) {
     const bytes = Buffer.from(secret.buffer, secret.byteOffset, secret.byteLength);
     return [...listSecretParts(bytes.toString(), seen), bytes.toString('base64'), bytes.toString('hex')];
@@ -47,6 +49,7 @@ export function listMaskedForms(values: readonly string[]): readonly string[] {
       Object.assign(new URL('x://host'), { password: value }).password,
     ];
   });
+
   return [...new Set(forms.filter(isLongEnough))];
 }
 

@@ -137,8 +137,10 @@ export async function findCleanup(query: StackQuery): Promise<Cleanup | undefine
     if (readStatus(error) >= 500) return describeStack(query);
     throw error;
   });
+
   const phase = parsePhase(stack?.StackStatus);
   if (phase !== 'cleaning-up' && phase !== 'cleaning-up-rollback') return undefined;
+
   const parameters = (stack?.Parameters ?? []).map(
     ({ ParameterKey = '', ParameterValue, ResolvedValue }) => [ParameterKey, ResolvedValue ?? ParameterValue] as const,
   );
@@ -249,6 +251,7 @@ async function ask<T>(
     '@aws-sdk/client-cloudformation',
   );
   const client = new sdk.CloudFormation({ requestHandler: TIMEOUTS, maxAttempts, endpoint: query.endpoint });
+
   const send = async (): Promise<T> => {
     const halfMs = Math.max(0, Math.floor((query.deadline.getTime() - query.now()) / 2));
     const timeout = AbortSignal.timeout(Math.min(MAX_CALL_MS, halfMs));
@@ -258,6 +261,7 @@ async function ask<T>(
       throw timeout.aborted ? new Error('CloudFormation did not respond in time', { cause }) : cause;
     }
   };
+
   const halfway = (query.now() + query.deadline.getTime()) / 2;
   const deadline = new Date(Math.min(query.deadline.getTime(), (query.deniedUntil ?? Infinity) + LAST_ATTEMPT_MS));
   return retry(async () => retryWhileDenied(send, { ...query, deadline }), {

@@ -52,6 +52,7 @@ export function listRenames(old: Version, next: Version, listLeavesToCompare = l
     const call = hasOnDelete ? calls.delete : findCreation(calls);
     return call && groupByPath(call, listLeavesToCompare(call, hasOnDelete), id);
   });
+
   return [...(after ?? [])].flatMap(([path, values]) => {
     const oldValues = before?.get(path) ?? [];
     const [[from], [to]] = [oldValues, values];
@@ -88,6 +89,7 @@ export function removesAnotherThing(old: Version, next: Version): boolean {
 export function isRenamedWithId(change: Change): boolean {
   const [id, oldId] = [findFixedId(change.calls), findFixedId(change.before)];
   if (id === undefined || oldId === undefined || id === oldId) return false;
+
   const hasOwnWord = ([ownId, name]: readonly [string, string], others: readonly string[]): boolean =>
     listWords(name).some((word) => contains(ownId, word) && !others.some((other) => contains(other, word)));
   return listRenames(...listVersions(change)).some(
@@ -106,16 +108,22 @@ export function isRenamedWithId(change: Change): boolean {
  *     result  [{ parameter: 'Item', isWhole: false }]
  */
 export function listParametersInId({ calls, before }: Change): { parameter: string; isWhole: boolean }[] {
-  if ([calls, before].some((one) => (one.update ?? one.delete) !== undefined)) return [];
+  if ([calls, before].some((sent) => (sent.update ?? sent.delete) !== undefined)) return [];
   const [id, oldId] = [findFixedId(calls), findFixedId(before)];
   const { create } = calls;
   if (create === undefined || id === undefined || oldId === undefined || id === oldId || TIME.test(id)) return [];
+
   return Object.entries(create.parameters ?? {}).flatMap(([parameter, value]) => {
     const old = before.create?.parameters?.[parameter];
     if (isSameValue(value, old) || selectsRunner(create, parameter)) return [];
-    const isIn = (one: unknown, ownId: string): boolean => typeof one === 'string' && contains(ownId, one);
+
+    const isIn = (candidate: unknown, ownId: string): boolean =>
+      typeof candidate === 'string' && contains(ownId, candidate);
     if (isIn(value, id) && isIn(old, oldId)) return { parameter, isWhole: true };
-    const [words, oldWords] = [value, old].map((one) => listLeaves(one).flatMap((leaf) => listWords(leaf.value)));
+
+    const [words, oldWords] = [value, old].map((argument) =>
+      listLeaves(argument).flatMap((leaf) => listWords(leaf.value)),
+    );
     const isNew = (word: string): boolean => !oldWords?.includes(word) && contains(id, word) && !contains(oldId, word);
     return words?.some(isNew) ? { parameter, isWhole: false } : [];
   });
@@ -149,11 +157,12 @@ export function listChangedParameters(old: Version, next: Version, stackId: stri
  */
 export function hasOldThingInId({ calls, before, id, stackId }: Change): boolean {
   if (before.create?.physicalResourceIdPath === undefined) return false;
-  const toVersion = (one: SentCalls): Version => ({
-    calls: deletesById(one) ? { ...one, delete: undefined } : one,
+  const toVersion = (sent: SentCalls): Version => ({
+    calls: deletesById(sent) ? { ...sent, delete: undefined } : sent,
     id,
   });
-  const [old, next] = [before, calls].map((one) => findPlace(findCreation(one), stackId));
+  const [old, next] = [before, calls].map((sent) => findPlace(findCreation(sent), stackId));
+
   const signs = [
     ...listRenames(toVersion(before), toVersion(calls)),
     { from: old?.region, to: next?.region },
@@ -192,11 +201,13 @@ export function spellsWhatChanges(old: Version, next: Version): boolean {
     const [values, otherValues] = [listContent(own.calls.delete), listContent(other.calls.delete)];
     const split = (all: string[]): string[] => all.flatMap((value) => value.match(/[^\s"'`,;()]+/g) ?? []);
     const known = split(otherValues);
+
     const changed = split(values).filter((part) => !known.includes(part) && contains(own.id, part));
     const rest = changed.reduce((id, part) => id.replace(part, ' '), own.id);
     const hasUnchanged = values.some((value) => otherValues.includes(value) && contains(rest, value));
     return changed.some((part) => /\p{L}/u.test(part)) && !hasUnchanged;
   };
+
   return spells(old, next) && spells(next, old);
 }
 
@@ -224,9 +235,11 @@ const listValues = ({ parameters }: SentCall): Leaf[] =>
 
 function listNames(call: SentCall, isOnDelete: boolean): Leaf[] {
   if (RUNS.test(call.action)) return [];
+
   const leaves = listValues(call);
   const identifiers = leaves.filter(({ keys }) => keys.some((key) => IDENTIFIER.test(key)));
   if (REMOVES.test(call.action)) return leaves.length === 1 ? leaves : identifiers;
+
   // Other actions also take settings that are identifiers, such as a role or a key.
   const outer = identifiers.filter(({ keys }) => keys.length === 1);
   // ChangeResourceRecordSets has the name of the record inside the change.
@@ -270,6 +283,7 @@ function listContent(call: SentCall | undefined): string[] {
       return [value];
     }
   };
+
   return listLeaves(call?.parameters)
     .filter(({ keys: [parameter = '', ...inner] }) => inner.length > 0 || !(call && selectsRunner(call, parameter)))
     .flatMap(({ value }) => unpack(value));

@@ -229,7 +229,7 @@ const isUnsafe = (change: Change): boolean => mayDeleteSameThing(...listVersions
  *     result  ['Name']
  */
 function listNewValues({ calls, before }: Change): string[] {
-  const [now, old] = [calls, before].map((one) => findCreation(one)?.parameters);
+  const [now, old] = [calls, before].map((sent) => findCreation(sent)?.parameters);
   return listReplaceOn(calls).filter((name) => !isSameValue(now?.[name], old?.[name]));
 }
 

@@ -52,6 +52,7 @@ export class Plan {
     this.idBytes = countJsonBytes([stackId, logicalResourceId, physicalId]);
     this.#isUpdate = isUpdate;
     this.#isMigration = isAwsCustomResource(oldProperties);
+
     const before = parseOldCalls(this.#isMigration ? convertProperties(oldProperties) : oldProperties);
     const currentId = stripIdSuffix(physicalId);
     // A Delete may have nothing to do, so only the methods reject invalid properties.
@@ -67,6 +68,7 @@ export class Plan {
       this.values = this.oldValues = this.#isMigration ? {} : identify(change.calls, stackId);
       return;
     }
+
     this.replacement = { rule, currentId, problem: decision === 'replace' ? undefined : decision.fail };
     this.values = this.#planner.identify(change.calls, change);
     this.oldValues = this.#planner.identify(before, change);
@@ -117,6 +119,7 @@ export class Plan {
       wasAlwaysValid: problem !== undefined && request.resourceType !== 'Custom::AWS' && isValid(before),
       outputsInId: Object.keys(this.readOutputFromId(change)),
     };
+
     const step = await this.#decide(this.#planner.chooseCall, facts, run);
     if ('fail' in step) throw new Error(step.fail);
     if (replacement !== undefined) return step.send;
@@ -125,14 +128,17 @@ export class Plan {
     if (hasNewCreate && calls.update === undefined && step.send === undefined) {
       run.log.warn('onCreate has changed, but nothing was called, because the resource has no onUpdate.');
     }
+
     const hasNewId = hasNewFixedId(calls.create, before.create) || hasNewFixedId(calls.update, before.update);
     if (hasNewId && step.send === undefined && calls.rerunOn === undefined) {
       run.log.warn(`${request.logicalResourceId}: ${describeIdleId(calls.update !== undefined)}`);
     }
+
     // Without a new ID, CloudFormation sends no Delete for the old name.
     const mayGetNewId = calls.update?.physicalResourceIdPath !== undefined || this.findNewFixedId() !== undefined;
     const names = mayGetNewId || calls.identity?.length === 0 ? [] : listUnreplacedNames(change);
     if (names.length > 0) run.log.warn(describeOrphan(names));
+
     return step.send;
   }
 

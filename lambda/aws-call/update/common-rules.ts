@@ -86,7 +86,7 @@ export const UNSAFE_DELETE: Rule<IdFacts, 'keep'> = {
 export const DELETES_BY_ID: Rule<IdFacts, 'change'> = {
   name: 'deletes-by-id',
   decide: ({ calls, before }) =>
-    [calls, before].every((one) => one.delete === undefined || deletesById(one)) ? 'change' : undefined,
+    [calls, before].every((sent) => sent.delete === undefined || deletesById(sent)) ? 'change' : undefined,
 };
 
 export interface FailureFacts extends Facts {

@@ -111,6 +111,7 @@ export const DECLARED: Planner = {
             stackId,
             direction,
           } = facts;
+
           const mayCreate = create === undefined || isSameRequest(create, update, stackId);
           if (!skipsReplacement || isReused || (noEcho && !mayCreate)) return undefined;
           if (isDeclared(facts)) return NO_CALL;
@@ -151,9 +152,9 @@ const HASH = /(?![a-f]+1[5-9]\d{11}(?![\da-f]))(?=\d*[a-f])[\da-f]{16,}|[\da-f]{
 /** Such an ID is new in every deployment, although the app has not changed. A time that stays is only a name. */
 function changesWithTime(id = '', oldId = ''): boolean {
   const ids = [id, oldId];
-  const [times, oldTimes] = ids.map((one) => String(one.replace(HASH, ' ').match(TIME)));
+  const [times, oldTimes] = ids.map((fixedId) => String(fixedId.replace(HASH, ' ').match(TIME)));
   if (times !== oldTimes) return true;
-  return new Set(ids.map((one) => one.replace(COMPACT_TIME, ''))).size === 1;
+  return new Set(ids.map((fixedId) => fixedId.replace(COMPACT_TIME, ''))).size === 1;
 }
 
 const findMainCall = (calls: SentCalls): SentCall | undefined => calls.create ?? calls.update ?? calls.delete;
@@ -178,14 +179,15 @@ const listDeleteValues = ({ delete: remove }: SentCalls): string[] =>
 function followsIdentity(change: Change): boolean {
   const follows = (calls: SentCalls, value: string, other: string): boolean => {
     const [own, others] = [value.toLowerCase(), other.toLowerCase()];
-    const sent = listDeleteValues(calls).map((one) => one.toLowerCase());
+    const sent = listDeleteValues(calls).map((argument) => argument.toLowerCase());
     const hasWhole =
       JSON.stringify(calls.delete?.parameters ?? {})
         .toLowerCase()
         .includes(own) || contains(sent.join(' '), own);
-    const hasPart = sent.some((one) => contains(own, one) && !contains(others, one));
+    const hasPart = sent.some((argument) => contains(own, argument) && !contains(others, argument));
     return calls.delete === undefined || deletesById(calls) || hasWhole || hasPart;
   };
+
   return listNewValues(change).some(
     ([from, to]) => follows(change.before, from, to) && follows(change.calls, to, from),
   );
@@ -199,11 +201,13 @@ function renamesArgument(change: Change): boolean {
   const { calls, before } = change;
   const [oldValues, values] = [listDeleteValues(before), listDeleteValues(calls)];
   if (!RUNS.test(calls.delete?.action ?? '') || oldValues.length !== values.length) return false;
+
   const pairs = listNewValues(change);
   // A value with a separator may itself be a list, which overlaps the next one.
   if (pairs.flat().some((value) => /[\s,;|]/.test(value))) return false;
   // In a list of things, a value may only have moved to another position.
   if (pairs.some(([from, to]) => values.includes(from) || oldValues.includes(to))) return false;
+
   return pairs.some(([from, to]) =>
     oldValues.some((value, index) => value.includes(from) && value.split(from).join(to) === values[index]),
   );

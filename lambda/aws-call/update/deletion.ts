@@ -40,6 +40,7 @@ export function mayDeleteSameThing(old: Version, next: Version, stackId: string)
       service === 's3' || ABSOLUTE_NAME.test(JSON.stringify(parameters ?? {}).replaceAll(ID_REFERENCE, () => id)),
   );
   const [from, to] = [old, next].map(({ calls }) => findPlace(calls.delete ?? calls.create ?? calls.update, stackId));
+
   if (isAbsolute) return true;
   if (from?.account !== to?.account) return false;
   return (
@@ -94,12 +95,14 @@ function traceNames(old: Version, next: Version, pattern: RegExp, stackId: strin
     ),
   });
   const [before, after] = [split(old), split(next)];
+
   const trace = (own: typeof before, other: typeof before): Trace => {
     const origins = new Map<string, string>();
     for (const [path, values] of own.creation) {
       const known = new Set(other.creation.get(path)?.flat());
       for (const part of values.flat()) if (!known.has(part) && !origins.has(part)) origins.set(part, path);
     }
+
     const anywhere = new Set([...other.creation.values(), ...(other.deletion?.values() ?? [])].flat(2));
     return (
       own.deletion &&
@@ -109,6 +112,7 @@ function traceNames(old: Version, next: Version, pattern: RegExp, stackId: strin
       })
     );
   };
+
   return [trace(before, after), trace(after, before)];
 }
 
@@ -122,12 +126,14 @@ export function omitFunctionVersion({ service, action, parameters = {} }: SentCa
 
 function splitValues(root: object, id: string, pattern: RegExp): Values {
   const values = new Map<string, string[][]>();
+
   const visit = (value: unknown, path: readonly string[]): void => {
     if (Array.isArray(value)) return value.forEach((element) => visit(element, path));
     if (isRecord(value)) {
       if (path.length > 1) visit(Object.keys(value), [...path, '']);
       return Object.entries(value).forEach(([name, member]) => visit(member, [...path, name]));
     }
+
     const parts =
       String(value ?? '')
         .replaceAll(ID_REFERENCE, () => id)
@@ -137,6 +143,7 @@ function splitValues(root: object, id: string, pattern: RegExp): Values {
     values.set(path.join('.'), list);
     return undefined;
   };
+
   visit(root, []);
   return values;
 }

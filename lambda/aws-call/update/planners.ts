@@ -20,9 +20,10 @@ export const choosePlanner = (change: Change): Planner =>
 /** Whether the new `onDelete` may name another thing, which would leave none that deletes the old one. */
 function mayOrphan(change: Change): boolean {
   const { calls, before, stackId } = change;
-  if ([calls, before].some((one) => one.identity === undefined || one.delete === undefined)) return false;
+  if ([calls, before].some((sent) => sent.identity === undefined || sent.delete === undefined)) return false;
   if (isSameRequest(calls.delete, before.delete, stackId)) return false;
   if (applyFirst(INFERRED.keepOrReplace, change).decision !== 'keep') return false;
+
   const newId = hasNewFixedId(calls.update, before.update) ? calls.update?.physicalResourceId : undefined;
   if (newId === undefined) return true;
   return applyFirst(INFERRED.keepOrChangeId, { ...change, newId, direction: 'deployment' }).decision !== 'change';

@@ -31,11 +31,13 @@ export function watchForCrash(onRejection: (error: unknown) => void): CrashWatch
   });
   // If the response has already been sent, nothing awaits this promise.
   crashed.catch(() => {});
+
   const listener = (error: unknown): void => {
     hasCrashed = true;
     reject(error);
   };
   process.on('uncaughtException', listener);
+
   const { exit } = process;
   // In Lambda, the process belongs to the function. Elsewhere it may belong to a test runner.
   if (process.env.AWS_LAMBDA_RUNTIME_API) {
@@ -44,6 +46,7 @@ export function watchForCrash(onRejection: (error: unknown) => void): CrashWatch
     if (process.listenerCount(REJECTION) > 0) process.prependOnceListener(REJECTION, onRejection);
     process.exit = (code) => {
       if (hasCrashed) return exit.call(process, code);
+
       const status = Number(code ?? process.exitCode ?? 0);
       const error = new Error(
         `The handler called process.exit with exit status ${status}. Return or throw instead of ending the process.`,
@@ -52,6 +55,7 @@ export function watchForCrash(onRejection: (error: unknown) => void): CrashWatch
       throw error;
     };
   }
+
   const end = (): void => {
     process.off('uncaughtException', listener);
     process.off(REJECTION, onRejection);
@@ -76,6 +80,7 @@ const REPORT_MS = 3_000;
 export async function endProcess(result: object, lambdaContext: unknown): Promise<void> {
   const { AWS_LAMBDA_RUNTIME_API: api } = process.env;
   if (!api) return;
+
   const { awsRequestId } = toRecord(lambdaContext);
   await fetch(`http://${api}/2018-06-01/runtime/invocation/${String(awsRequestId)}/error`, {
     method: 'POST',
@@ -83,6 +88,7 @@ export async function endProcess(result: object, lambdaContext: unknown): Promis
     body: JSON.stringify({ errorType: ENDED_ERROR, errorMessage: PROCESS_ENDED, ...result }),
     signal: AbortSignal.timeout(REPORT_MS),
   }).catch(() => {});
+
   // The callback runs once the log has been flushed.
   await new Promise(() => void process.stdout.write('', () => process.exit(1)));
 }

@@ -46,6 +46,7 @@ export async function runWithPromiseWatch(
   const scope = new (process.getBuiltinModule('async_hooks').AsyncLocalStorage)<true>();
   const pending = new Map<Promise<unknown>, Origin>();
   let count = 0;
+
   const init = (promise: Promise<unknown>, parent?: Promise<unknown>): void => {
     // In a unit test, unrelated code creates promises in the same process.
     if (!scope.getStore()) return;
@@ -53,9 +54,11 @@ export async function runWithPromiseWatch(
     if (count > MAX_PROMISES) end();
     else pending.set(promise, captureStack({ isDerived: parent !== undefined }, init));
   };
+
   const settled = (promise: Promise<unknown>): void => void pending.delete(promise);
   const stop = tryCreateHook({ init, settled });
   if (stop === undefined) return work();
+
   const timer = timers
     .setTimeout(() => {
       // The time may have passed at a breakpoint.
@@ -65,6 +68,7 @@ export async function runWithPromiseWatch(
       warnOfLongWait([...pending.values()], isIdle, warn);
     }, LONG_WAIT_SECONDS * 1000)
     .unref();
+
   const end = (): void => {
     stop();
     scope.disable();
@@ -72,6 +76,7 @@ export async function runWithPromiseWatch(
     timers.clearTimeout(timer);
   };
   signal.addEventListener('abort', end);
+
   try {
     const response = await scope.run(true, work);
     if (response.Status !== 'FAILED') warnOfMissingAwait([...pending.values()], warn);

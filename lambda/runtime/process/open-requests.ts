@@ -23,6 +23,7 @@ export function watchRequests(): RequestWatch {
   let unresolvedHosts: readonly string[] = [];
   const open = new Map<unknown, string>();
   watches.add(open);
+
   const onStart = (message: unknown): void => {
     const { request } = toRecord(message);
     const { origin, host, path } = toRecord(request);
@@ -32,6 +33,7 @@ export function watchRequests(): RequestWatch {
     if (watches.size === 1) open.set(request, isNonEmptyString(origin) ? new URL(origin).host : String(host));
   };
   const onEnd = (message: unknown): void => void open.delete(toRecord(message).request);
+
   const listeners = Object.entries({
     'http.client.request.start': onStart,
     'http.client.response.finish': onEnd,
@@ -40,6 +42,7 @@ export function watchRequests(): RequestWatch {
     'undici:request:error': onEnd,
   });
   for (const [name, listener] of listeners) getPersistentChannel(name).subscribe(listener);
+
   return {
     methodsReturned: () => {
       if (watches.size === 1 && !wasLookingUp && isLookingUpAHost()) unresolvedHosts = ['a server'];

@@ -41,9 +41,11 @@ export async function send(
     log.info('pending', { ...response });
     return { answer: response };
   }
+
   const body = JSON.stringify(response);
   const { Data = {}, ...rest } = response;
   const summary = { ...rest, keys: Object.keys(Data), bytes: Buffer.byteLength(body), wire: WIRE_VERSION };
+
   const isReturned = isPoll || process.env[DELIVERY_VARIABLE] === DELIVERY_RETURN;
   const until = Math.min(now() + PUT_BUDGET_MS, responseDueAt - RETURN_MS);
   const putOnce = async (timeoutMs: number): Promise<number> => put(url, { body, timeoutMs });
@@ -51,6 +53,7 @@ export async function send(
     log.info('responded', summary);
     return { answered: true };
   }
+
   log.info('response returned', summary);
   return { answer: response };
 }

@@ -59,6 +59,7 @@ export function computeIdentity(
   const names = listReplaceOnNames(replaceOn, properties);
   const values = stringifyScalars(Object.fromEntries(names.map((name) => [name, effectiveValue(properties, name)])));
   const defaultId = computeDefaultId({ stackId: StackId, logicalId: LogicalResourceId }, values);
+
   const isInvalid = properties.issues.length > 0;
   const listStrings = (from: object): readonly string[] =>
     Object.values(from).filter((value) => typeof value === 'string');
@@ -136,6 +137,7 @@ export function compareObserved(
     if (!isGiven) return hasOldValue ? undefined : 'new';
     return hasOldValue || !wasGiven ? 'old' : undefined;
   });
+
   if (verdicts.includes('old')) return 'old';
   return verdicts.includes(undefined) ? undefined : 'new';
 }
@@ -171,8 +173,8 @@ function isSame(one: unknown, other: unknown): boolean {
  * new values differ in nothing else.
  */
 function matchesObserved(observed: unknown, value: unknown, other: unknown): boolean {
-  const [lowerObserved, lowerValue, lowerOther] = [observed, value, other].map((one) =>
-    toComparable(one).toLowerCase(),
+  const [lowerObserved, lowerValue, lowerOther] = [observed, value, other].map((candidate) =>
+    toComparable(candidate).toLowerCase(),
   );
   return lowerValue === lowerOther ? isSame(observed, value) : lowerObserved === lowerValue;
 }

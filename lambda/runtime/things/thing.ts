@@ -44,6 +44,7 @@ export function parsePhysicalId(physicalId: string): Thing {
     const replaced = replacedId === undefined ? undefined : parsePhysicalId(replacedId);
     return { physicalId, id, fingerprint, digestBeforeReplacement, replaced, isShortened };
   }
+
   return {
     physicalId,
     id: physicalId,
@@ -86,6 +87,7 @@ export function listEarlierIds(thing: Thing | undefined): readonly string[] {
  */
 export function predictId({ id, physicalId }: Thing, differences: readonly Difference[]): string | undefined {
   if (isDefaultId(physicalId)) return undefined;
+
   let predicted = id;
   for (const { before, now } of differences) {
     if (typeof before !== 'string' || typeof now !== 'string') continue;
@@ -138,6 +140,7 @@ export function formatPhysicalId({ id, identity, replaced, goneId, oldIdentity }
   // A fingerprint of other values must not come back, because later Updates rely on it.
   const fits = earlier?.fingerprint === undefined || earlier === findEarlier(replaced, identity);
   if (earlier !== undefined && fits && !earlier.isShortened && id !== goneId) return earlier.physicalId;
+
   // The default ID of the old properties can be recomputed, so it is not stored. If the contract rejects the old
   // properties, their defaults are unknown, and the ID must be stored.
   const canBeComputed = replaced?.physicalId === oldIdentity.defaultId && !oldIdentity.isInvalid;
@@ -146,6 +149,7 @@ export function formatPhysicalId({ id, identity, replaced, goneId, oldIdentity }
 
   const withFingerprint = [id, identity.fingerprint].join(ID_SEPARATOR);
   if (replaced === undefined) return withFingerprint;
+
   const whole = [withFingerprint, oldIdentity.sentDigest, replaced.physicalId].join(ID_SEPARATOR);
   if (Buffer.byteLength(whole) <= MAX_PHYSICAL_ID_BYTES) return whole;
   // After many replacements, the ID keeps only the last one.

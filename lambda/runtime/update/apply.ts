@@ -24,6 +24,7 @@ export async function applyUpdate(work: Work, current: Thing | undefined): Promi
   const note = context.lastUpdates.begin(context.request);
   const undoesFailure = note.reverses !== undefined && hasFailed(note.reverses);
   if (undoesFailure) strategy.noteRollback?.();
+
   try {
     return await carryOut({ ...work, current, note, undoesFailure, observed: {} });
   } catch (error) {
@@ -50,6 +51,7 @@ async function carryOut(update: Update, failure?: Failure): Promise<Response> {
 
   const step = await decide(update, failure);
   if (failure && observed.current?.exists === false) note.record('untouched');
+
   switch (step.action) {
     case 'update':
       return change(parsePhysicalId(context.request.PhysicalResourceId));

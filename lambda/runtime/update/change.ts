@@ -21,6 +21,7 @@ export async function changeThing(update: Update, thing: Thing): Promise<Respons
   const isCurrent = thing.physicalId === current?.physicalId;
   // The old properties are those of a replacement that never took the current thing's place.
   const abandonedId = isCurrent && differences.length > 0 ? before.defaultId : undefined;
+
   let announcedId: string | undefined;
   const request = {
     ...methodRequest,
@@ -33,6 +34,7 @@ export async function changeThing(update: Update, thing: Thing): Promise<Respons
 
   if (validationError !== undefined) context.log.warn(validationError);
   if (isCurrent) note.record('updating');
+
   let returned: unknown;
   try {
     returned = await callUpdate(update, request);
@@ -46,6 +48,7 @@ export async function changeThing(update: Update, thing: Thing): Promise<Respons
   const id = strategy.chooseId({ id: returnedId, request, current, differences, undoesFailure });
   const existing = [thing, current].find((known) => known?.id === id);
   const physicalId = existing?.physicalId ?? takeNewId(update, id);
+
   const response = isCurrent ? respondToChange(update, physicalId, returned) : outcome.done(physicalId, returned);
   if (existing === undefined) return response;
 
@@ -87,10 +90,12 @@ async function cleanUpAbandoned(update: Update, physicalResourceId: string): Pro
     log,
   } = context;
   if (!strategy.mayOrphan || note.reverses === 'create-failed') return;
+
   const orphaned = 'If this rolls back an interrupted replacement, the new thing may be orphaned.';
   // The planner calls `create` for a default ID only if no thing has it, so this is no retained thing.
   const isNew = note.reverses === 'creating' && isDefaultId(current?.physicalId ?? '');
   if (!isNew || handlers.deleteUnknown !== 'delete') return log.warn(orphaned);
+
   const request = { ...resolved.methodRequest, properties: resolved.methodRequest.oldProperties, physicalResourceId };
   try {
     await lookUp(update, 'unusedId');

@@ -27,11 +27,13 @@ export function chooseReturnedId(
     if (isMove && !definition.lacksDelete) log.warn(describeGeneratedId(id));
     return id;
   }
+
   // The old properties of a rollback are those of the failed Update. The thing has the new `replaceOn` values,
   // or `update` would not have been called for it.
   const settled = Object.fromEntries(differences.map(({ name, now }) => [name, now]));
   const oldProperties = undoesFailure ? request.properties : { ...request.oldProperties, ...settled };
   const verdict = judgeReturnedId({ ...request, oldProperties }, id, definition);
+
   if (verdict.action === 'take') return id;
   if (verdict.action === 'fail') failWith(verdict.reason);
   log.warn(verdict.warning);

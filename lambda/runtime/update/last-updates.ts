@@ -50,6 +50,7 @@ export class LastUpdates {
     const { PhysicalResourceId: id, OldResourceProperties: from, ResourceProperties: to } = request;
     const file = this.#locate(request);
     const hashChange = (...properties: readonly unknown[]): string => sha256(canonicalJson(properties));
+
     const last = readNote(file);
     const reverses = last.change === hashChange(to, from) ? findStage(last, id) : undefined;
     if (reverses !== undefined && hasFailed(reverses)) {
@@ -58,6 +59,7 @@ export class LastUpdates {
       if (reverses === 'creating' || reverses === 'create-failed') writeNote(file, { ...last, stage: 'untouched' });
       return { reverses, record: () => {} };
     }
+
     const record = (stage: Stage, resultId = id): void =>
       writeNote(file, { change: hashChange(from, to), stage, id, resultId });
     record('untouched');

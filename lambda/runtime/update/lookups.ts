@@ -19,6 +19,7 @@ export async function lookUp(update: Update, lookup: Lookup, failure?: Failure):
     unusedId: `${methodRequest.logicalResourceId}-${'0'.repeat(16)}`,
   };
   const properties = lookup === 'currentAsOld' ? methodRequest.oldProperties : methodRequest.properties;
+
   try {
     const request = { ...methodRequest, properties, physicalResourceId: ids[lookup] ?? '' };
     observed[lookup] = await observe(request, async (watched) => readThing(update, watched, failure));
@@ -26,6 +27,7 @@ export async function lookUp(update: Update, lookup: Lookup, failure?: Failure):
     // The error of `update` is the one that the user needs to see.
     if (failure) context.log.warn(`read failed, too: ${formatError(error)}`, { error });
     if (lookup !== 'unusedId') throw failure ? failure.error : error;
+
     // The error may be a passing one, so it does not show that `read` uses the ID.
     const fix = 'It must return undefined for an ID that does not exist, also if the ID is malformed';
     throw new Error(`read threw for the unused ID "${ids.unusedId}". ${fix}`, { cause: error });

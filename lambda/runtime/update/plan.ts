@@ -91,13 +91,16 @@ export const UPDATE_OR_REPLACE: Table<Facts, Step | Replace> = {
         const { current, currentAsOld } = facts.observed;
         if (!handler.hasRead) return undefined;
         if (current === undefined) return read('current');
+
         const verdict = compareObserved(current.properties, differences);
         if (verdict === 'old') return REPLACE;
+
         // A `read` that looks up by name may have found another owner's thing under the new name, or nothing.
         // So read again with the old properties, if those can name a thing.
-        const canReadOld = !before.isInvalid && differences.some((one) => one.before !== undefined);
+        const canReadOld = !before.isInvalid && differences.some((difference) => difference.before !== undefined);
         if (!canReadOld) return verdict === 'new' ? UPDATE : undefined;
         if (currentAsOld === undefined) return read('currentAsOld');
+
         const secondVerdict = compareObserved(currentAsOld.properties, differences);
         if (!current.exists && secondVerdict === 'old') return REPLACE;
         if (verdict !== 'new') return undefined;

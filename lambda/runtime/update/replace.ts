@@ -13,6 +13,7 @@ export async function replaceThing(update: Update, goneId: string | undefined): 
   const { context, strategy, resolved, outcome, current, note, observed } = update;
   const { signal } = context;
   const isNewByLookup = await strategy.lookBeforeCreate(resolved, { current, goneId, observed });
+
   // The rollback may delete what an interrupted `create` has left. If that could be an unmarked thing that it has
   // adopted, the stage waits for a checkpoint.
   const mayAdopt = observed.defaultId?.hasCalledOwns === true;
@@ -52,6 +53,7 @@ function keepCurrentId({ context, strategy, resolved: { before, differences } }:
 export async function recreateThing(update: Update, allowsNewId: boolean, failure?: Failure): Promise<Response> {
   const { context, resolved, outcome, current, note } = update;
   if (resolved.validationError !== undefined) failWith(resolved.validationError);
+
   let hasSameId = false;
   const recordId: RecordId = (id, isNew) => {
     hasSameId = current?.id === id;
@@ -73,6 +75,7 @@ export async function recreateThing(update: Update, allowsNewId: boolean, failur
   // If `read` does not find the new thing either, the old one was never missing, and `update` has failed.
   const request = { ...resolved.methodRequest, physicalResourceId: parsePhysicalId(response.PhysicalResourceId).id };
   if (response.Status === 'SUCCESS' && !(await readThing(update, request, failure))) throw failure?.error;
+
   note.record('updated');
   context.log.warn(`"${current?.id}" was gone, and has been created again.`, { ...failure });
   return response;

@@ -61,10 +61,12 @@ export async function readBeforeCreate(
       if (predicted.exists) olderIds.push(predictedId);
       if (isSurelyAbsent(predicted)) absentIds.push(predictedId);
     }
+
     // A handler that has chosen the current ID will choose the next, and may have no permission to read another.
     const choosesIds = current !== undefined && wasCreatedWith(current, resolved.before) && !isDefaultId(current.id);
     if (!choosesIds && isSurelyAbsent(observed.defaultId ?? (await read(defaultId)))) absentIds.push(defaultId);
   }
+
   return (id) => {
     if (olderIds.includes(id)) return false;
     return absentIds.includes(id) ? true : undefined;

@@ -61,14 +61,17 @@ export async function resolveProperties(
   const { ResourceProperties: sent, OldResourceProperties: oldSent } = request;
   const isUpdate = RequestType === 'Update';
   const replaceOn = getReplaceOn(definition);
+
   const properties = await validateProperties(definition, restoreProperties(sent));
   const oldProperties = isUpdate
     ? await validateProperties(definition, restoreProperties(oldSent))
     : skipValidation({});
+
   const values = declared ? skipValidation(declared.values) : properties;
   const oldValues = declared ? skipValidation(declared.oldValues) : oldProperties;
   const wanted = computeIdentity(request, { sent, properties: values }, replaceOn);
   const before = computeIdentity(request, { sent: oldSent, properties: oldValues }, replaceOn);
+
   // A retried deployment has the same RequestId (https://github.com/aws/aws-cdk/issues/35957), but a different
   // ResponseURL. With the same token, a service would repeat the failure of the first attempt.
   const tokenSource = [StackId, RequestId, LogicalResourceId, ResponseURL].join('|');
@@ -99,6 +102,7 @@ export async function resolveProperties(
     rawProperties: stripReservedProperties(sent),
     rawOldProperties: stripReservedProperties(oldSent),
   };
+
   const differences = listDifferences(values, oldValues, replaceOn);
   const validationError = describeIssues(request, properties.issues);
   return { methodRequest, wanted, before, differences, validationError };
@@ -117,6 +121,7 @@ async function retryDeniedCall<T>(call: () => Awaitable<T>, context: RequestCont
   if (typeof call !== 'function') {
     failWith(`retryWhileDenied takes a function, such as () => client.send(command), but got ${describeType(call)}.`);
   }
+
   let skippedMs = 0;
   const skipping = {
     deadline: new Date(context.deadline.getTime() + PROPAGATION_MS + LAST_ATTEMPT_MS),

@@ -33,22 +33,27 @@ export async function callCreate(
   const checkpointIds: string[] = [];
   let announcedId: string | undefined;
   let suggestsCheckpoint = strategy.suggestsCheckpoint;
+
   const checkpoint = async <T>(creating: Awaitable<T>, getId: (created: T) => string): Promise<T> => {
     suggestsCheckpoint = false;
     const created = await creating;
+
     const physicalResourceId: unknown = getId(created);
     const id = findId({ physicalResourceId }) ?? wanted.defaultId;
     checkpointIds.push(id);
     recordId(id, true);
+
     if (isNonEmptyString(physicalResourceId)) return created;
     failWith(
       `The second argument of checkpoint must return the new thing's ID as a string, ` +
         `but got ${describeType(physicalResourceId)}.`,
     );
   };
+
   const setPhysicalResourceId = (id: string): void => {
     announcedId = id;
   };
+
   signal.throwIfAborted();
   let returned: unknown;
   try {
@@ -63,6 +68,7 @@ export async function callCreate(
     if (mayBeOrphaned) log.warn(`${nameCreateMethod(definition)} threw. ${warning}`, { isGuess: true });
     throw error;
   }
+
   const id = findId(returned) ?? checkpointIds.at(-1) ?? announcedId ?? wanted.defaultId;
   return outcome.done(recordId(id, checkpointIds.includes(id)), returned);
 }

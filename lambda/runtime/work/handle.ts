@@ -49,12 +49,14 @@ export interface Handled {
 export async function handleRequest(invocation: Invocation, dependencies: RuntimeDependencies): Promise<Handled> {
   const { request, lambdaContext, secrets } = invocation;
   let stillRunning: Promise<unknown> | undefined;
+
   const work = async (): Promise<Response> => {
     expectRequest(request);
     const handled = await runOperation(request, invocation, dependencies);
     ({ stillRunning } = handled);
     return handled.response;
   };
+
   try {
     const response = await dependencies.responseCache.getOrCompute(request, work);
     return { response, stillRunning };
@@ -91,6 +93,7 @@ async function runOperation(
   const times = { deadline: new Date(deadline), waitingTime, now, sleep };
   const context = { request, definition, log, secrets, ...times, lambdaContext, lastUpdates, isLocal };
   const handled = await runUntilDeadline(context, invocation);
+
   const hasFailedByItself = handled.response.Status === 'FAILED' && !handled.stillRunning;
   // If little time is left, the delay shrinks in proportion.
   const pauseMs = Math.min(PAUSE_BEFORE_FAILURE_MS, (responseDueAt - now()) / 40);
@@ -102,15 +105,18 @@ async function runOperation(
 async function runUntilDeadline(context: Omit<RequestContext, 'signal'>, invocation: Invocation): Promise<Handled> {
   const { timetable, crashed, warnOfMethod } = invocation;
   const { request, deadline, log, now, isLocal } = context;
+
   const controller = new AbortController();
   const operation = new Operation({ ...context, signal: controller.signal });
   const run = async (): Promise<Response> => operation.run();
   const running = isLocal ? runWithPromiseWatch(run, controller.signal, warnOfMethod) : run();
+
   let timer: NodeJS.Timeout | undefined;
   const timeUp = new Promise<never>((_resolve, reject) => {
     const giveUp = (): void => reject(new Error(describeTimeout(request, timetable, now())));
     timer = setTimeout(giveUp, deadline.getTime() - now());
   });
+
   try {
     return { response: await Promise.race([running, timeUp, crashed]) };
   } catch (reason) {
@@ -131,6 +137,7 @@ function describeTimeout(request: CustomResourceRequest, timetable: Timetable, n
   const fix =
     "Increase the provider's timeout, or look for a call that never finishes, " +
     'as in a VPC without a route or a security group rule for it.';
+
   if (responseDueAt === invocationEndsAt) return `${timedOut} ${fix}`;
   // CloudFormation has been waiting since the first invocation, not since this poll.
   if (poll) return describePollTimeout({ requestType, pending: poll.Pending, time: waitingTime, now });

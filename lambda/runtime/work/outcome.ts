@@ -96,6 +96,7 @@ export class Outcome {
           `but got "${id}".`,
       );
     }
+
     const isBare = !canReplace(getReplaceOn(definition));
     const physicalId = isBare ? id : formatPhysicalId({ id, identity: wanted, oldIdentity: before, ...history });
     const bytes = countJsonBytes(physicalId) - '""'.length;
@@ -105,6 +106,7 @@ export class Outcome {
           'Return a shorter physicalResourceId.',
       );
     }
+
     return physicalId;
   }
 
@@ -126,10 +128,12 @@ export class Outcome {
       const isNew = request.RequestType === 'Create' || this.#created.at(-1)?.isNew === true;
       return this.pending({ PhysicalResourceId: physicalId, Pending: state, Existed: !isNew });
     }
+
     this.#noEcho ||= noEcho;
     const data = toData(this.#context, outputs);
     this.#warnOfMissingOutputs(Object.keys(data ?? {}));
     if (noEcho && data) secrets.addValues(Object.values(data).flat());
+
     return buildSuccessResponse({ request, physicalId, noEcho: this.#noEcho, data });
   }
 
@@ -152,6 +156,7 @@ export class Outcome {
     const { OutputNames } = toRecord(ResourceProperties);
     // With a contract, missing outputs have already been reported.
     if (definition.contract || !isNonEmptyString(OutputNames)) return;
+
     const missing = OutputNames.split(',').filter((name) => !returned.includes(name));
     if (missing.length === 0) return;
     const got = returned.length === 0 ? 'no outputs' : `only ${returned.join(', ')}`;
@@ -174,6 +179,7 @@ export class Outcome {
   /** Deletes the things that the request has created, unless CloudFormation will, and builds the FAILED response. */
   async failed(error: unknown): Promise<Response> {
     this.#problems.push(formatError(error));
+
     const { definition } = this.#context;
     let placeholderId: PlaceholderId = NOTHING_CREATED;
     for (const created of this.#listUnreported(this.#findFailureId())) {
@@ -181,6 +187,7 @@ export class Outcome {
         this.#problems.push(describeSparedThing(getId(created), this.#strategy.cleanupFix));
         continue;
       }
+
       try {
         const returned = await definition.handlers.delete(created.request);
         if (isPending(returned)) {
@@ -193,6 +200,7 @@ export class Outcome {
         placeholderId = UNKNOWN;
       }
     }
+
     return this.#buildFailure(placeholderId);
   }
 
@@ -219,6 +227,7 @@ export class Outcome {
         log.warn(describeSparedThing(getId(created), this.#strategy.cleanupFix));
         continue;
       }
+
       try {
         await definition.handlers.delete(created.request);
       } catch (error) {

@@ -15,11 +15,13 @@ export function parseResult(returned: unknown): Result {
   if (returned === undefined || returned === null) return { noEcho: false };
   const expected = 'The method must return { physicalResourceId, outputs, noEcho }';
   if (!isRecord(returned)) failWith(`${expected}, but got ${describeType(returned)}.`);
+
   const { physicalResourceId, outputs, noEcho = false, pending, ...others } = returned;
   const unknown = Object.keys(others);
   if (unknown.length > 0) {
     failWith(`${expected}, but got ${unknown.join(', ')}. ${suggestFields(unknown, METHOD_RESULT_FIELDS)}`);
   }
+
   if ('physicalResourceId' in returned && !isNonEmptyString(physicalResourceId)) {
     failWith(`physicalResourceId must be a non-empty string, but got ${describeType(physicalResourceId)}.`);
   }
@@ -29,6 +31,7 @@ export function parseResult(returned: unknown): Result {
   if ('pending' in returned && !isPending(returned)) {
     failWith(`pending must be a state for poll, but got ${describeType(pending)}. Omit it when the work has finished.`);
   }
+
   return { outputs, noEcho, pending };
 }
 

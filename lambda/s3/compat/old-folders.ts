@@ -34,9 +34,11 @@ export async function matchesOldObject(s3Context: ObjectContext, found: Found, v
   const { crc32, size } = version.file;
   const headers = sha256(JSON.stringify(version.headers)).slice(0, 16);
   if (found.digest !== `${crc32.toString(16)}-${size}-${headers}`) return false;
+
   const get = new GetObjectCommand({ Bucket: bucket, Key: key, IfMatch: found.eTag });
   const { Body } = await retryWhileDenied('read', s3Context, async () => s3.send(get, { abortSignal: signal }));
   if (!(Body instanceof Readable)) return false;
+
   const hash = createHash('sha256');
   for await (const chunk of Body) hash.update(chunk);
   return hash.digest('base64') === version.sha256;

@@ -69,10 +69,12 @@ async function emptyUntilDeadline(
     deadline,
     logicalResourceId,
   } = request;
+
   // The runtime also calls `delete` to clean up after a failed Update. That bucket may have existed before.
   if (requestType !== 'Delete' || bucket === undefined) {
     return log.info('Did not empty the bucket, because it is not about to be deleted.', { bucket });
   }
+
   const timeIsUp = AbortSignal.timeout(Math.max(0, deadline.getTime() - deps.now() - RETURN_TIME_MS));
   const query = createStackQuery(request, deps);
   return withS3(request, deps, { bucket, region }, async (untilDeadline) => {
@@ -86,6 +88,7 @@ async function emptyUntilDeadline(
         readTemplateResources: async () => deps.readTemplateResources(limitDenials(query)),
       });
       if (reason !== undefined) return log.warn(`Did not empty the bucket, because ${reason}.`, { bucket });
+
       await blockWriters(context, parsePartition(request.stackId));
       await empty(context, progress);
       log.info('The bucket is empty.', { bucket, ...progress });
@@ -96,6 +99,7 @@ async function emptyUntilDeadline(
       if (timeIsUp.aborted) return { pending: progress };
       const { message, cause } = toRecord(error);
       if (isMissing(cause)) return log.info('The bucket does not exist.', { bucket });
+
       await unblockWriters(untilDeadline);
       const fix = `To delete the stack anyway, retain the bucket and ${logicalResourceId}.`;
       throw new Error(joinSentences([String(message), fix]), { cause });
@@ -109,6 +113,7 @@ async function empty(context: S3Context, progress: Progress): Promise<void> {
     await abortUpload(context, upload);
     progress.abortedUploads += 1;
   });
+
   let before: number;
   do {
     before = progress.deletedVersions;

@@ -34,9 +34,11 @@ export async function findReasonToKeep(
       ? undefined
       : `an imported bucket is emptied only when the whole stack is deleted, and the stack's phase is ${phase}`;
   }
+
   // CloudFormation updates the remaining resources before it deletes any. So a bucket that stays has lost its tag by
   // now, or has the tag of its new emptier.
   if ((await readEmptierTag(context)) !== logicalResourceId) return 'it is not tagged for this emptier';
+
   let logicalId: string | undefined;
   try {
     logicalId = await findBucket();
@@ -48,6 +50,7 @@ export async function findReasonToKeep(
   }
   // A bucket that has left the stack, as with `cdk orphan`, keeps its tag.
   if (logicalId === undefined) return 'it is no longer in the stack';
+
   // So does one that is retained and replaced in one deployment. Only the template shows that policy.
   try {
     return isRetained((await readTemplateResources())[logicalId]) ? 'the template retains it' : undefined;

@@ -22,6 +22,7 @@ export async function* listUploads(context: S3Context): AsyncGenerator<Multipart
     const page: ListMultipartUploadsCommandOutput = await retryWhileDenied('list the uploads of', context, async () =>
       s3.send(command, { abortSignal: signal }),
     );
+
     for (const { Key, UploadId } of page.Uploads ?? []) yield { Key: decodeKey(page, Key), UploadId };
     const next = { KeyMarker: decodeKey(page, page.NextKeyMarker), UploadIdMarker: page.NextUploadIdMarker };
     from = page.IsTruncated === true ? next : undefined;

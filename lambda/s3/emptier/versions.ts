@@ -27,9 +27,11 @@ export async function* listVersionPages(context: S3Context): AsyncGenerator<Obje
     const page: ListObjectVersionsCommandOutput = await retryWhileDenied('list versions of', context, async () =>
       s3.send(command, { abortSignal: signal }),
     );
+
     const listed = [...(page.Versions ?? []), ...(page.DeleteMarkers ?? [])];
     const found = listed.map(({ Key, VersionId }) => ({ Key: decodeKey(page, Key), VersionId }));
     if (found.length > 0) yield found;
+
     const next = { KeyMarker: decodeKey(page, page.NextKeyMarker), VersionIdMarker: page.NextVersionIdMarker };
     from = page.IsTruncated === true ? next : undefined;
   }
@@ -52,6 +54,7 @@ export async function deleteVersions(context: S3Context, versions: readonly Obje
     remaining = await retryWhileDenied('delete versions of', context, async () => tryToDelete(context, remaining));
     if (remaining.length > 0) throw new ThrottledError(`S3 is too busy to delete ${remaining.length} versions.`);
   };
+
   await retry(deleteRemaining, {
     firstPauseMs: FIRST_PAUSE_MS,
     maxPauseMs: MAX_PAUSE_MS,
@@ -72,12 +75,14 @@ async function tryToDelete(
 ): Promise<readonly ObjectIdentifier[]> {
   const together = versions.filter(({ Key = '' }) => isXmlSafe(Key));
   const alone = versions.filter(({ Key = '' }) => !isXmlSafe(Key));
+
   try {
     // `DeleteObjects` has the keys in an XML body, whereas `DeleteObject` has the key in its URL.
     for (const { Key, VersionId } of alone) {
       await s3.send(new DeleteObjectCommand({ Bucket: bucket, Key, VersionId }), { abortSignal: signal });
     }
     if (together.length === 0) return [];
+
     const command = new DeleteObjectsCommand({ Bucket: bucket, Delete: { Objects: together, Quiet: true } });
     const { Errors = [] } = await s3.send(command, { abortSignal: signal });
     const rejection = Errors.map(toException).find((error) => !isBusy(error));

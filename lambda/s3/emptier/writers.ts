@@ -39,6 +39,7 @@ async function changeStatements(
     const statements = [policy.Statement ?? []].flat();
     const Statement = change(statements.filter((statement) => !isRecord(statement) || statement.Sid !== STATEMENT_ID));
     if (Statement.length === statements.length) return;
+
     if (Statement.length === 0) {
       await s3.send(new DeleteBucketPolicyCommand({ Bucket: bucket }), { abortSignal: signal });
     } else {

@@ -116,6 +116,7 @@ async function* extractData(range: AsyncIterable<Buffer>, { packedSize }: ZipEnt
       data = header.subarray(findData(header));
       header = undefined;
     }
+
     data = data.subarray(0, remaining);
     remaining -= data.length;
     if (data.length > 0) yield data;
@@ -128,11 +129,13 @@ const findData = (header: Buffer): number => LOCAL_HEADER_BYTES + header.readUIn
 async function openArchive(s3Context: ObjectContext): Promise<Archive | undefined> {
   const { s3, bucket, key, signal } = s3Context;
   const command = new GetObjectCommand({ Bucket: bucket, Key: key, Range: `bytes=-${TAIL_BYTES}` });
+
   const get = async (): Promise<Archive> => {
     const { Body, ContentRange = '' } = await s3.send(command, { abortSignal: signal });
     const tail = Buffer.from((await Body?.transformToByteArray()) ?? []);
     return { ...s3Context, tail, tailStart: Number(ContentRange.split('/')[1] ?? tail.length) - tail.length };
   };
+
   // S3 also denies access if the object does not exist, and in the first seconds of a new policy.
   return retryTransient(s3Context, async () => get().catch(async () => ((await find(s3Context)) ? get() : undefined)));
 }

@@ -13,12 +13,14 @@ export type HeaderLookup = (name: string) => Headers;
 /** @param rules if several set the same header, the last one wins */
 export function headersBy(rules: readonly FileHeaders[] = []): HeaderLookup {
   const matchers = rules.map(({ files, ...headers }) => ({ pattern: compilePattern(files), headers }));
+
   return (name) => {
     const ordered: Omit<FileHeaders, 'files'> = Object.assign(
       {},
       ...matchers.filter(({ pattern }) => pattern.test(name)).map(({ headers }) => headers),
     );
     const guessed = guess(name);
+
     return {
       ContentType: ordered.contentType ?? guessed.ContentType,
       CacheControl: ordered.cacheControl,

@@ -34,6 +34,7 @@ export async function planDeployment(
   const { properties } = request;
   const { prefix = '', overwrite = false, prune = true, keepPrevious = true } = properties;
   const { s3Context, releases, id, turn, stack } = context;
+
   const release = await releases.load(properties);
   if (release.files.size === 0) {
     throw new Error(
@@ -41,6 +42,7 @@ export async function planDeployment(
         'Build the site before you synthesize, and check exclude.',
     );
   }
+
   const versions = await releases.hash(release);
   const previous =
     old &&
@@ -48,14 +50,17 @@ export async function planDeployment(
       const loaded = await releases.load(old);
       return { ...loaded, versions: await releases.hash(loaded) };
     }));
+
   const isSame = (pick: (from: Partial<FolderProperties>) => unknown): boolean =>
     old !== undefined && canonicalJson(pick(old)) === canonicalJson(pick(properties));
   const hasSameAssets = isSame(listAssets);
   const isSameRelease = hasSameAssets && isSame(({ headers }) => headers);
   const hasSameCaches = isSame(({ distributionId, distributionPaths }) => ({ distributionId, distributionPaths }));
+
   const outdated = [...(previous?.files.keys() ?? [])].filter((name) => !release.files.has(name));
   const overwritten = old?.overwrite === true ? outdated : [];
   const getHeir = searchOnce(context, prefix, overwritten, overwrittenOwner(id, stack));
+
   return {
     s3Context,
     prefix,
@@ -88,11 +93,14 @@ export async function planDeletion(request: FolderRequest, context: Context, kep
   const { properties, requestType } = request;
   const { prefix = '' } = properties;
   const { s3Context, releases, id, turn, stack } = context;
+
   const release = await tolerate(context, async () => releases.load(properties));
   const outdated = [...(release?.files.keys() ?? [])];
+
   // In an Update, this cleans up after a failed replacement. If in doubt, the file may be live.
   const isUndo = async (): Promise<boolean> => requestType !== 'Delete' || (await stack.isRollback()) !== false;
   const getHeir = searchOnce(context, prefix, outdated, createDeletionHeirRule(request, context, isUndo));
+
   return {
     s3Context,
     prefix,
@@ -130,9 +138,11 @@ function createDeletionHeirRule(
       if (!isSameLocation || (prune && !keepPrevious)) return undefined;
       return (await stack.isPending(takeover, s3Context)) === true && !(await isUndo()) ? owner : undefined;
     }
+
     const mayOverwrite = overwrite || (owner === id && takeover !== undefined);
     const former = mayOverwrite ? await overwrittenOwner(id, stack)(found, s3Context) : undefined;
     if (former === undefined) return undefined;
+
     // An object that an earlier invocation has given back still has its turn.
     const mayBePending = takeover === undefined ? turn !== '' : (await stack.isPending(takeover, s3Context)) !== false;
     return mayBePending || (await isUndo()) ? former : undefined;

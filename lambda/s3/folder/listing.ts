@@ -37,9 +37,11 @@ export async function listFolder(s3Context: S3Context, { prefix, names, isOwn }:
   const [known, used] = [new Set(names), new Set(names.flatMap(listDirectories))];
   const findUnused = (name: string): string | undefined =>
     listDirectories(name).find((directory) => !used.has(directory));
+
   const [probed, skipped] = [new Set<string>(), new Set<string | undefined>()];
   const eTags = new Map<string, string>();
   let unknown = 0;
+
   for (let after: string | undefined; unknown + skipped.size < MAX_UNKNOWN_KEYS; ) {
     const { objects, last } = await listPage(s3Context, prefix, after);
     await inParallel(
@@ -52,14 +54,17 @@ export async function listFolder(s3Context: S3Context, { prefix, names, isOwn }:
         if (!(await isOwn(name))) skipped.add(directory);
       },
     );
+
     for (const [name, eTag] of objects) {
       if (!known.has(name) && skipped.has(findUnused(name))) continue;
       if (!known.has(name)) unknown += 1;
       eTags.set(name, eTag);
     }
+
     if (last === undefined) return { eTags, isComplete: true };
     after = `${prefix}${skipped.has(findUnused(last)) ? `${findUnused(last)}${LAST_CHARACTER}` : last}`;
   }
+
   return { eTags, isComplete: false };
 }
 
@@ -91,6 +96,7 @@ async function listPage(s3Context: S3Context, prefix: string, after: string | un
       }),
     ),
   );
+
   const objects = (list?.Contents ?? []).map(
     ({ Key, ETag = '' }) => [decodeKey(list ?? {}, Key)?.slice(prefix.length) ?? '', ETag] as const,
   );

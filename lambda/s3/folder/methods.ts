@@ -136,8 +136,10 @@ async function syncBucket(
         ? undefined
         : await planDeployment(request, findPreviousProperties(request, progress), context);
     const job = deployment ?? (await planDeletion(request, context, keptUntil));
+
     sync = new Sync({ ...job, onFirstWrite }, progress, context.signal);
     await sync.run();
+
     const hasChanged = sync.position.hasChanged === true || deployment?.needsInvalidation === true;
     const outputs = deployment === undefined ? NO_FILES : describeRelease(deployment.release);
     return { ...progress, ...sync.position, hasChanged, synced: { outputs } };
@@ -170,6 +172,7 @@ async function finish(
   if (synced === undefined) return { pending: progress };
   const { outputs } = synced;
   if (request.properties.distributionId === undefined || hasChanged !== true) return { outputs };
+
   const cloudFront = deps.connectToCloudFront();
   const isDelete = task === 'delete';
   const endsAt = request.sentAt.getTime() + MAX_REQUEST_MS;
@@ -185,9 +188,11 @@ const describeRelease = ({ revision, files }: Release): Outputs => ({ revision, 
 async function deleteAbandonedFiles(request: OwnRequest, deps: FolderDeps): Promise<void> {
   const { abandonedPhysicalResourceId: id, oldProperties, log } = request;
   if (id === undefined) return;
+
   // Files that are older than the folder's own were retained when it moved here.
   const keptUntil = (await findOwnFile(request, deps))?.turn;
   if (keptUntil === undefined) return;
+
   try {
     const deletion = { ...request, properties: { ...oldProperties, distributionId: undefined } };
     const result = await run(deletion, { id, progress: begin('delete', request, deps), keptUntil }, deps);
@@ -207,6 +212,7 @@ async function findOwnFile(request: OwnRequest, deps: FolderDeps): Promise<OwnFi
   return withContext(request, { id, turn: '' }, deps, async ({ s3Context, releases }) => {
     const { prefix = '' } = properties;
     const release = await releases.load(properties);
+
     const findAmong = async (names: readonly string[]): Promise<OwnFile | undefined> => {
       for (const name of names.slice(0, MAX_READ_FILES)) {
         const object = { ...s3Context, key: `${prefix}${name}` };
@@ -215,9 +221,11 @@ async function findOwnFile(request: OwnRequest, deps: FolderDeps): Promise<OwnFi
       }
       return undefined;
     };
+
     const names = [...release.files.keys()];
     const first = await findAmong(names);
     if (first !== undefined || names.length <= MAX_READ_FILES) return first;
+
     // A retained folder may share only a few names with the release that returns to it, such as index.html.
     const { eTags } = await listFolder(s3Context, { prefix, names, isOwn: async () => false });
     return findAmong(names.slice(MAX_READ_FILES).filter((name) => eTags.has(name)));
@@ -231,12 +239,14 @@ async function withContext<T>(
   use: (context: Context) => Promise<T>,
 ): Promise<T> {
   const { bucketName: bucket = '', region } = request.properties;
+
   // `read` has no turn, and cannot continue in another invocation.
   const reserve = writer.turn === '' ? 0 : RETURN_TIME;
   const timeIsUp = AbortSignal.timeout(Math.max(0, request.deadline.getTime() - deps.now() - reserve));
   const signal = AbortSignal.any([request.signal, timeIsUp]);
   // Every request to S3 listens to the signal.
   setMaxListeners(0, signal, request.signal);
+
   // The SDK must not retry a write, because the function has to look at the object again first.
   return withS3(request, deps, { bucket, region, maxAttempts: 1 }, async (s3Context) =>
     // The assets are in the function's own region. Each names its bucket.

@@ -66,11 +66,14 @@ export async function writeFile(
     // The key of a new file is usually free, and S3 rejects the upload if it is not.
     const isProbablyFree = attempt === 1 && step.change === 'added' && isSmall(step.file);
     const found = isProbablyFree ? undefined : await look(s3Context);
+
     if (found?.owner === writer.id && found.turn > writer.turn) throw new SupersededError();
     const isOwnTurn = found?.owner === writer.id && found.turn === writer.turn;
     if (isOwnTurn && found.digest === step.digest()) return true;
+
     const write = await prepareWrite(s3Context, writer, step, found);
     if (write === undefined) return false;
+
     const { takeover, addedAfter } = write;
     const metadata = {
       ...formatOwnership({ owner: writer.id, takeover }),
@@ -78,6 +81,7 @@ export async function writeFile(
       [DIGEST_METADATA]: step.digest(),
       ...(addedAfter !== undefined && { [ADDED_AFTER_METADATA]: addedAfter }),
     };
+
     // The size rules out most other content. A wrong guess only costs a multipart upload.
     const hasSameContent = found?.size === step.file.size;
     const isTakeover = takeover !== undefined && found?.owner !== writer.id;
@@ -103,24 +107,29 @@ async function prepareWrite(
   const [{ change }, digest] = [step, step.digest()];
   const addedAfter = change === 'added' ? writer.previousRevision : undefined;
   if (found === undefined) return { addedAfter };
+
   const isEqual = async (): Promise<boolean> => found.digest === digest || matchesOldObject(s3Context, found, step);
   const prepare = async (): Promise<Takeover | undefined> =>
     prepareTakeover(s3Context, found, { id, overwrite, stack, isEqual });
+
   if (found.owner === id) {
     const isCurrent = found.digest === digest;
     // A new release rewrites an object with an old digest, so that it need not be downloaded every time.
     if (change === 'unchanged' && (isCurrent || (isSameRelease && (await isEqual())))) return undefined;
     if (change !== 'added') return { takeover: await prepare() };
+
     // An earlier attempt wrote the object, or it was kept from an earlier release. The takeover of a kept object is
     // final, and a rollback must not give the object back to an owner that has since gone.
     const mayBeRetry = addedAfter === undefined || found.addedAfter === addedAfter;
     const takeover = (await prepare()) ?? (mayBeRetry ? found.takeover : undefined);
     return { takeover, addedAfter: isCurrent ? found.addedAfter : addedAfter };
   }
+
   const isOwnerInStack = stack.includes(found.owner, s3Context);
   const action = planForeignObject(found, { id, overwrite, change, isOwnerInStack });
   if (action === 'write') return {};
   if (action === 'take over') return { takeover: await prepare(), addedAfter };
+
   // In a rollback, the object was there before the failed deployment, and a failure would block the stack.
   if (action === 'conflict' && (await stack.isRollback()) !== true) {
     throw new Error(describeKeyConflict(s3Context, found.owner, 'Exclude that file, choose another prefix'));
@@ -144,6 +153,7 @@ export async function removeObject(
   return retryTransient(s3Context, async () => {
     const found = await look(s3Context);
     if (found === undefined) return 'not found';
+
     const { owner, takeover, eTag } = found;
     if (owner !== id) {
       if (takeover?.from !== id) return 'not found';
@@ -153,13 +163,16 @@ export async function removeObject(
       if (takeover.hasBackup) await discardBackup(s3Context);
       return 'kept';
     }
+
     if (found.turn > turn) return 'superseded';
     const removal = await decide(found);
     if (removal === 'keep') return 'kept';
+
     if (takeover !== undefined && (removal === 'undo' || (await stack.isPending(takeover, s3Context)) !== false)) {
       await giveBack(s3Context, eTag, takeover);
       return 'removed';
     }
+
     const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: eTag });
     if (typeof removal === 'object') await handOver(s3Context, eTag, removal.heir);
     else await retryWhileDenied('delete', s3Context, async () => s3.send(command, { abortSignal: signal }));

@@ -72,10 +72,12 @@ async function putAsPart(s3Context: ObjectContext, upload: Upload, condition: Co
     }),
     { abortSignal: signal },
   );
+
   try {
     const body = await readBody(upload);
     const part = new UploadPartCommand({ Bucket, Key, UploadId, PartNumber: 1, ...body });
     const { ETag } = await sendBody(body.Body, signal, async (abortSignal) => s3.send(part, { abortSignal }));
+
     const MultipartUpload = { Parts: [{ PartNumber: 1, ChecksumSHA256: upload.sha256, ETag }] };
     const end = new CompleteMultipartUploadCommand({ Bucket, Key, UploadId, MultipartUpload, ...condition });
     await s3.send(end, { abortSignal: signal });

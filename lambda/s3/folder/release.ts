@@ -61,7 +61,8 @@ export class Releases {
       return (path) => matcher.match(path);
     });
     const isExcluded = (name: string): boolean => objectNames.includes(name) || matches(name);
-    const archives = await Promise.all(listAssets(properties).map(async (each) => this.list(each)));
+
+    const archives = await Promise.all(listAssets(properties).map(async (location) => this.list(location)));
     const files = new Map<string, ArchivedFile>();
     const omitted: string[] = [];
     for (const file of archives.flat()) {
@@ -69,6 +70,7 @@ export class Releases {
       else if (file.problem !== undefined) throw new Error(describeProblem(file, toS3Uri(file.archive)));
       else files.set(file.name, file);
     }
+
     const revision = hash('sha256', JSON.stringify([asset, headers, ...moreAssets, ...omitted])).slice(0, 16);
     return { files, revision, getHeaders: headersBy(headers), isExcluded };
   }
@@ -83,15 +85,18 @@ export class Releases {
         this.hashes.set(first, await retryTransient(first.archive, async () => hashLargeFile(first)));
         return;
       }
+
       const findData = await readGroup(group);
       for (const { file } of group) this.hashes.set(file, this.hashSmallFile(file, findData(file)));
     });
+
     return new Map(
       [...files].map(([name, file]) => {
         const [hashes, headers] = [this.hashes.get(file), getHeaders(name)];
         if (hashes?.crc32 !== file.crc32) {
           throw new Error(`The file "${name}" in ${toS3Uri(file.archive)} is damaged. Pack it again.`);
         }
+
         const { sha256, eTag } = hashes;
         const digest = (): string => hash('sha256', JSON.stringify([sha256, headers]));
         return [name, { file, headers, sha256, eTag, digest }];

@@ -88,6 +88,7 @@ export class Sync {
   /** @throws SupersededError if a newer request works on the folder */
   async run(): Promise<void> {
     await this.checkFirstFile();
+
     try {
       const listing = await this.skipIntactFiles();
       for (const group of this.job.groups) await this.write(group.filter(({ name }) => !this.done.has(name)));
@@ -98,6 +99,7 @@ export class Sync {
       else if (!this.job.s3Context.signal.aborted) await this.checkFirstFile();
       throw error;
     }
+
     await this.checkFirstFile();
   }
 
@@ -117,6 +119,7 @@ export class Sync {
         if (await writeFile(this.locate(step.name), this.job.writer, step, read)) await this.noteWrite(step);
         this.done.add(step.name);
       });
+
     for (const step of steps) {
       if (this.first !== undefined || step.change === 'unchanged') break;
       await write([step]);
@@ -138,9 +141,11 @@ export class Sync {
         await this.remove(name);
         this.done.add(name);
       });
+
     const remaining = outdated.filter((name) => !this.done.has(name));
     await remove(remaining);
     if (remaining.length === 0 || this.kept.size > 0 || this.hasChanged) return;
+
     await s3Context.sleep(GRACE_MS, this.signal);
     await remove(outdated);
   }
@@ -156,6 +161,7 @@ export class Sync {
       this.hasRemoved = false;
       const { eTags, isComplete } = listing ?? (await this.list());
       listing = undefined;
+
       const names = [...eTags.keys()].filter((name) => !wanted.has(name) && !this.kept.has(name));
       await inParallel(names, WORKERS, async (name) => this.remove(name));
       if (isComplete || this.hasRemoved) continue;
@@ -180,6 +186,7 @@ export class Sync {
       const original = await this.look(name.slice(0, -BACKUP_SUFFIX.length), this.signal);
       return original?.takeover?.hasBackup === true ? 'keep' : 'delete';
     });
+
     if (outcome === 'removed') this.hasChanged = this.hasRemoved = true;
     // A Delete has nothing to withdraw, and must not fail.
     if (outcome === 'superseded' && this.files.length > 0) throw new SupersededError();
@@ -189,6 +196,7 @@ export class Sync {
   /** Rule 3. A manual edit or a takeover of the file is no evidence of a rollback. */
   private async checkFirstFile(): Promise<void> {
     if (this.first === undefined) return;
+
     const {
       s3Context: { signal },
       writer: { id, turn },
@@ -199,6 +207,7 @@ export class Sync {
         ? found.turn <= turn
         : found?.takeover?.from === id || (found?.owner === NO_OWNER && found.turn === '');
     if (isIntact) return;
+
     await this.withdraw();
     throw new SupersededError();
   }
@@ -208,6 +217,7 @@ export class Sync {
     const heir = writer.overwrite
       ? await findHeir(s3Context, prefix, this.added, overwrittenOwner(writer.id, writer.stack))
       : undefined;
+
     await inParallel(this.added, WORKERS, async (name) => {
       await removeObject(this.locate(name, s3Context.signal), writer, async (found) => {
         const isAdded = found.turn === writer.turn && found.addedAfter === writer.previousRevision;

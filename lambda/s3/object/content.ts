@@ -72,6 +72,7 @@ export function toHeaders({ properties, id, takeover }: Wanted): Headers {
   const tagging = Object.entries(tags)
     .map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`)
     .join('&');
+
   return {
     ContentType: contentType ?? mime.getType(key) ?? defaultContentType,
     CacheControl: properties.cacheControl,

@@ -21,12 +21,14 @@ export function createMethods(deps: ObjectDeps): Methods {
   return {
     create: async (request) => {
       rejectWildcards(request.properties);
+
       const id = request.defaultPhysicalResourceId;
       // After a checkpoint, a Create that fails has its object deleted. So the checkpoint comes after
       // the write. If the write fails, the key may still hold an object that the stack has retained.
       const onWritten = async (): Promise<void> => {
         await request.checkpoint(id, (created) => created);
       };
+
       return withObject(request, deps, async (context) => {
         const { properties, stackId } = request;
         const stack = new StackView(request, deps);
@@ -74,6 +76,7 @@ async function deleteObject(
     return request.log.warn('There is nothing to delete, because the request has no bucketName or key.');
   }
   const properties = { ...others, bucketName, key };
+
   // If in doubt, the object may be live.
   const isUndo = async (takeover: Takeover): Promise<boolean> => {
     if ((await stack.isPending(takeover, { bucket: bucketName, key })) !== false) return true;
@@ -82,6 +85,7 @@ async function deleteObject(
     // In an Update, the runtime cleans up after a failed replacement.
     return request.requestType !== 'Delete' || (await stack.isRollback()) !== false;
   };
+
   await withObject({ ...request, properties }, deps, async (context) => release(context, { properties, id }, isUndo));
   await invalidateObject(request, { stack, isDelete: true }, deps);
 }
@@ -95,6 +99,7 @@ async function release(
   const { bucket, key, log } = context;
   const found = await find(context);
   const { owner, takeover } = parseOwnership(found?.Metadata);
+
   if (owner === id && takeover !== undefined && (await isUndo(takeover))) {
     const eTag = found?.ETag ?? '';
     if (takeover.hasBackup && (await retryTransient(context, async () => restoreBackup(context, eTag)))) return;
@@ -105,9 +110,11 @@ async function release(
       owner: takeover.from,
     });
   }
+
   await (properties.deleteVersions === true ? removeVersions(context, id) : remove(context, id, found));
   if (takeover?.hasBackup !== true || (owner !== id && takeover.from !== id)) return;
   await discardBackup(context);
+
   if (properties.deleteVersions !== true || takeover.from !== id) return;
   await removeVersions(locateBackup(context), id).catch((error: unknown) =>
     log.warn('Could not delete the versions of a backup.', { bucket, key, error }),

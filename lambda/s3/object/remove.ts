@@ -24,6 +24,7 @@ export async function remove(
     return log.info('There is nothing to delete, because the object does not exist.', { bucket, key });
   const { owner } = parseOwnership(found.Metadata);
   if (owner !== id) return log.warn('Kept the object, because it has another owner.', { bucket, key, owner });
+
   // With IfMatch, S3 deletes nothing that another writer has stored in the meantime:
   // https://docs.aws.amazon.com/AmazonS3/latest/userguide/conditional-deletes.html
   const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: found.ETag });
@@ -46,6 +47,7 @@ export async function remove(
  */
 export async function removeVersions(context: ObjectContext, id: string): Promise<void> {
   const { versions, markers } = await listVersions(context);
+
   const locked: HeadObjectCommandOutput[] = [];
   let others = 0;
   for (const { VersionId } of versions) {
@@ -54,6 +56,7 @@ export async function removeVersions(context: ObjectContext, id: string): Promis
     if (parseOwnership(found.Metadata).owner !== id) others += 1;
     else if (!(await removeVersion(context, VersionId))) locked.push(found);
   }
+
   if (locked.length > 0) throw new Error(describeLockedVersions(context, locked));
   if (others > 0) {
     return context.log.warn('Kept the versions that have another owner.', {
@@ -62,6 +65,7 @@ export async function removeVersions(context: ObjectContext, id: string): Promis
       versions: others,
     });
   }
+
   for (const { VersionId } of markers) await removeVersion(context, VersionId);
 }
 
@@ -100,6 +104,7 @@ async function listVersions(
   const { s3, bucket, key, signal } = context;
   const versions: ObjectVersion[] = [];
   const markers: DeleteMarkerEntry[] = [];
+
   let from: { KeyMarker?: string; VersionIdMarker?: string } | undefined = {};
   while (from !== undefined) {
     const command: ListObjectVersionsCommand = new ListObjectVersionsCommand({
@@ -117,11 +122,14 @@ async function listVersions(
       }
     });
     if (page === undefined) break;
+
     versions.push(...(page.Versions ?? []).filter(({ Key }) => decodeKey(page, Key) === key));
     markers.push(...(page.DeleteMarkers ?? []).filter(({ Key }) => decodeKey(page, Key) === key));
+
     // Stop at the first longer key with this prefix, because thousands of its versions may follow.
     const hasMore = page.IsTruncated === true && decodeKey(page, page.NextKeyMarker) === key;
     from = hasMore ? { KeyMarker: key, VersionIdMarker: page.NextVersionIdMarker } : undefined;
   }
+
   return { versions, markers };
 }

@@ -21,6 +21,7 @@ export async function takeOver(
   const object = { ...parseOwnership(found.Metadata), eTag: found.ETag ?? '' };
   const overwrite = properties.overwrite === true;
   const isEqual = async (): Promise<boolean> => found.Metadata?.[DIGEST_METADATA] === hashProperties(properties);
+
   try {
     const takeover = await retryTransient(context, async () =>
       prepareTakeover(context, object, { id, overwrite, stack, isEqual }),
@@ -31,6 +32,7 @@ export async function takeOver(
     const cause = error instanceof Error ? error.cause : undefined;
     if (isConflict(cause) || isNoSuchKey(cause)) return undefined;
     if (overwrite || !isS3AccessDenied(cause)) throw error;
+
     // The construct grants access to the backup only if it sees the folder, which may have been removed.
     const problem = `Cannot take over ${toS3Uri(context)} from ${object.owner}.`;
     throw new Error(`${problem} Set overwrite: true.`, { cause });

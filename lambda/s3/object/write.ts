@@ -40,12 +40,14 @@ async function write(
   const { s3, bucket, key, signal } = context;
   const content = toContent(wanted.properties);
   const target = { Bucket: bucket, Key: key, ...toHeaders(wanted), ...condition };
+
   if ('bytes' in content) {
     const { bytes, checksumSha256 } = content;
     const put = new PutObjectCommand({ ...target, Body: bytes, ChecksumSHA256: checksumSha256 });
     const { ETag, VersionId } = await sendWrite(context, async () => s3.send(put, { abortSignal: signal }), onWritten);
     return toOutputs(context, { ETag, VersionId, ChecksumSHA256: checksumSha256, ContentLength: bytes.length });
   }
+
   // REPLACE keeps the asset's metadata and tags out of the object.
   const copy = new CopyObjectCommand({
     ...target,
@@ -55,6 +57,7 @@ async function write(
     ChecksumAlgorithm: 'SHA256',
   });
   await sendWrite(context, async () => s3.send(copy, { abortSignal: signal }), onWritten);
+
   const written = await readIfCurrent(context, wanted);
   if (written === undefined) {
     throw new Error(
@@ -79,10 +82,12 @@ export async function rewrite(context: ObjectContext, wanted: Wanted, stack: Sta
   const found = await find(context);
   const outputs = await describeIfCurrent(context, wanted, found);
   if (outputs !== undefined) return outputs;
+
   const { owner, takeover } = parseOwnership(found?.Metadata);
   if (found !== undefined && owner === wanted.id) {
     return write(context, (await takeOver(context, wanted, found, stack)) ?? wanted);
   }
+
   const written = await write(context, wanted);
   if (takeover?.hasBackup === true) await discardBackup(context);
   return written;
@@ -111,6 +116,7 @@ export async function writeNew(context: ObjectContext, wanted: Wanted, creation:
   for (let attempt = 0; written === undefined && attempt < MAX_WRITE_ATTEMPTS; attempt += 1) {
     written = await checkAndWrite(context, wanted, creation);
   }
+
   if (written === undefined) {
     throw new Error(`Another writer keeps changing ${toS3Uri(context)}. Choose another key.`);
   }
@@ -125,6 +131,7 @@ async function checkAndWrite(
 ): Promise<ObjectOutputs | undefined> {
   const found = await find(context);
   if (found === undefined) return tryToWrite(context, wanted, { condition: { IfNoneMatch: '*' }, onWritten });
+
   const writing = { condition: { IfMatch: found.ETag }, onWritten };
   const { owner } = parseOwnership(found.Metadata);
   if (owner === wanted.id) {
@@ -135,6 +142,7 @@ async function checkAndWrite(
     const conflict = describeKeyConflict(context, owner, 'Choose another key');
     throw new Error(`${conflict} A renamed construct needs overwrite: true.`);
   }
+
   const taken = await takeOver(context, wanted, found, stack);
   return taken && tryToWrite(context, taken, writing);
 }
@@ -180,6 +188,7 @@ async function describeIfCurrent(
   ) {
     return undefined;
   }
+
   const content = toContent(properties);
   if ('bytes' in content) return toOutputs(context, { ...found, ChecksumSHA256: content.checksumSha256 });
   const detailed = await find(context, { ChecksumMode: 'ENABLED' });

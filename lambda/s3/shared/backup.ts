@@ -68,11 +68,13 @@ async function transfer(source: ObjectContext, target: ObjectContext, options: T
     const get = new GetObjectCommand({ Bucket, Key, IfMatch: options.sourceETag, ChecksumMode: 'ENABLED' });
     const { Body, TagCount = 0, Metadata = {}, ...object } = await s3.send(get, { abortSignal: signal });
     if (!(Body instanceof Readable)) throw new Error(`S3 returned no content for ${Key}.`);
+
     await sendBody(Body, signal, async (abortSignal) => {
       const { ContentLength, ContentType, CacheControl, ContentDisposition, ContentEncoding } = object;
       const { StorageClass, SSEKMSKeyId, ServerSideEncryption, ChecksumSHA256, ChecksumCRC32 } = object;
       // The checksum of a multipart upload ends in the number of parts, and is not that of the content.
       const isMultipart = (ChecksumSHA256 ?? ChecksumCRC32)?.includes('-') === true;
+
       await s3.send(
         new PutObjectCommand({
           Bucket,

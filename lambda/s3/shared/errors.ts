@@ -52,6 +52,7 @@ function describeError(error: unknown, action: string, context: S3Context): stri
   const { bucket } = context;
   const uri = toS3Uri(context);
   const name = getErrorName(error);
+
   if (name === 'NoSuchBucket') {
     return `The bucket "${bucket}" does not exist. Create it first, or correct its name.`;
   }

@@ -17,6 +17,7 @@ export async function inParallel<T>(
     // A worker that throws closes the generator for all others.
     for await (const item of queue) await work(item);
   };
+
   const results = await Promise.allSettled(Array.from({ length: workers }, worker));
   for (const result of results) {
     if (result.status === 'rejected') throw result.reason;

@@ -24,6 +24,7 @@ export async function cleanUpInterruptedCreate<T>(
     return await deleteObjects();
   } catch (error) {
     if (!(error instanceof Error)) throw error;
+
     const { cause } = error;
     const requestedRegion = properties.region ?? process.env.AWS_REGION;
     // An error that names the requested region has another cause, which the Create may not have met.
@@ -31,6 +32,7 @@ export async function cleanUpInterruptedCreate<T>(
       log.info('There is nothing to delete, because the Create could not reach the bucket either.', { error });
       return undefined;
     }
+
     if (isS3AccessDenied(cause) && !isLocked(cause)) throw new Error(`${error.message} ${RETAIN_FIX}`, { cause });
     throw error;
   }

@@ -60,6 +60,7 @@ export async function invalidate(
   } = request;
   const { isDelete, stack, endsAt, waits, now } = context;
   const hasTime = now() < endsAt;
+
   try {
     const { Id, Status } = await send(request, state, context);
     if (Status === 'Completed' || !waits) return undefined;
@@ -70,6 +71,7 @@ export async function invalidate(
     const cause = classify(error);
     const retryState = { invalidation: state.invalidation, failures };
     log.warn('Could not invalidate the caches.', { distributionId, failures, error });
+
     if (hasTime && cause !== 'permanent' && failures < MAX_DENIED_ATTEMPTS) return retryState;
     if (isDelete || (await stack.isRollback()) === true) return undefined;
     if (hasTime && cause === 'transient') return retryState;
@@ -84,15 +86,18 @@ async function send(
 ): Promise<{ readonly Id?: string; readonly Status?: string }> {
   const { distributionId: DistributionId, distributionPaths, bucketName = '', prefix = '' } = properties;
   const options = { abortSignal: signal };
+
   if (invalidation !== undefined) {
     const found = await cloudFront.getInvalidation({ DistributionId, Id: invalidation }, options);
     return found.Invalidation ?? {};
   }
+
   const config =
     distributionPaths === undefined && prefix !== ''
       ? (await cloudFront.getDistributionConfig({ Id: DistributionId }, options)).DistributionConfig
       : undefined;
   const Items = [...(distributionPaths ?? choosePaths(bucketName, prefix, config))];
+
   // With the same reference, a retry returns the first invalidation and is not billed again.
   const InvalidationBatch = { CallerReference: idempotencyToken, Paths: { Quantity: Items.length, Items } };
   const created = await cloudFront.createInvalidation({ DistributionId, InvalidationBatch }, options);
@@ -116,6 +121,7 @@ export function choosePaths(
 ): readonly string[] {
   const behaviors = [config.DefaultCacheBehavior ?? {}, ...(config.CacheBehaviors?.Items ?? [])];
   if (behaviors.some(mayRewriteUrls)) return ['/*'];
+
   // An origin's path is part of the key, but not of the URL.
   const roots = (config.Origins?.Items ?? [])
     .filter(({ DomainName = '' }) => DomainName.startsWith(`${bucket}.s3`))

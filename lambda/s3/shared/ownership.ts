@@ -43,6 +43,7 @@ export function parseOwnership(metadata: Metadata = {}): Ownership {
   const successor = metadata[SUCCESSOR_ID_METADATA];
   const hasBackup = BACKUP_METADATA in metadata;
   const at = TAKEN_AT_METADATA in metadata ? Number(metadata[TAKEN_AT_METADATA]) : undefined;
+
   if (successor !== undefined) {
     return { owner: successor, takeover: { from: mark, isForced: false, hasBackup, at } };
   }
@@ -52,6 +53,7 @@ export function parseOwnership(metadata: Metadata = {}): Ownership {
 
 export function formatOwnership({ owner, takeover }: Ownership): Metadata {
   if (takeover === undefined) return { [ID_METADATA]: owner };
+
   const { from, isForced, hasBackup, at } = takeover;
   return {
     ...(isForced

@@ -24,6 +24,7 @@ export async function retryTransient<T>(context: S3Context, work: (attempt: numb
       // The other request has already finished, so there is nothing to wait for.
       if (isConflict(cause) || isNoSuchKey(cause)) return 0;
       if (!isBusyOrDisconnected(cause)) return undefined;
+
       const pause = pauseMs * (0.5 + Math.random());
       log.warn('The request to S3 failed. Retrying after a pause.', { bucket, key, pause: Math.round(pause), error });
       return pause;

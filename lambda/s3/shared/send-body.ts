@@ -10,8 +10,10 @@ export async function sendBody<T>(
   send: (abortSignal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   if (!(body instanceof Readable)) return send(signal);
+
   const broken = new AbortController();
   body.on('error', (error) => broken.abort(error));
+
   try {
     return await send(AbortSignal.any([signal, broken.signal]));
   } catch (error) {

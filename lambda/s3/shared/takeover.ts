@@ -28,11 +28,14 @@ export async function prepareTakeover(
   const { id, overwrite, stack } = replacement;
   const isPending = found.takeover !== undefined && (await stack.isPending(found.takeover, context));
   if (isPending === undefined && found.owner === id) return found.takeover;
+
   const earlier = isPending === true ? found.takeover : undefined;
   const from = earlier?.from ?? found.owner;
   if (from === id) return undefined;
+
   const takeover = { from, isForced: overwrite, at: context.now() };
   if (earlier?.hasBackup === true) return { ...takeover, hasBackup: true };
+
   const hasBackup = stack.includes(from, context) && !(await replacement.isEqual());
   if (hasBackup) await backUp(context, found.eTag, from);
   return { ...takeover, hasBackup };

@@ -18,15 +18,18 @@ export function findUnmetCheck(
     const found = findFields(response, resolve(path));
     const atLeastOne = found.length === 0 ? [undefined] : found;
     const fields = acceptsEmptyList ? (findEveryField(response, resolve(path)) ?? [undefined]) : atLeastOne;
+
     const isMet = (field: unknown): boolean => {
       if (empty) return isEmpty(field);
       return values === undefined ? field !== undefined : matchesAny(field, values, resolve);
     };
     const unmet = fields.filter((field) => !isMet(field));
     if (unmet.length === 0) continue;
+
     const expected = empty ? 'nothing' : (values?.join(' or ') ?? 'a value');
     return `${path} is ${quote(unmet[0])}, expected ${expected}.${readReason(response, reasonPath, resolve)}`;
   }
+
   return undefined;
 }
 

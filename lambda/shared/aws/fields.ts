@@ -28,11 +28,13 @@ function collect(value: unknown, path: string, count: (fields?: unknown[]) => un
   if (value instanceof Uint8Array && path === 'base64') return [Buffer.from(value).toString('base64')];
   if (value instanceof Uint8Array) return collect(Buffer.from(value).toString(), path, count);
   if (typeof value === 'string' || value instanceof String) return collect(parseJson(String(value)), path, count);
+
   const parts = path.split('.');
   if (parts[0] === '*' && Array.isArray(value)) {
     const rest = parts.slice(1).join('.');
     return value.flatMap((element) => count(collect(element, rest, count)));
   }
+
   const members = new Map<string, unknown>(Object.entries(value));
   for (let length = parts.length; length > 0; length -= 1) {
     const name = parts.slice(0, length).join('.');

@@ -26,12 +26,14 @@ async function readStream(stream: AsyncIterable<unknown>): Promise<unknown> {
   const chunks: Uint8Array[] = [];
   const events: unknown[] = [];
   let bytes = 0;
+
   for await (const part of stream) {
     if (part instanceof Uint8Array) chunks.push(part);
     else events.push(part);
     bytes += part instanceof Uint8Array ? part.length : JSON.stringify(part).length;
     if (bytes > MAX_STREAM_BYTES) return TOO_LARGE;
   }
+
   return events.length > 0 ? events : Buffer.concat(chunks);
 }
 
@@ -51,7 +53,7 @@ export function pickFields(response: unknown, paths: readonly string[] = []): Re
 /** Scalars and lists of them stay as they are. Anything else becomes a JSON string. */
 export function toOutput(field: unknown): unknown {
   const value = toJson(field);
-  return [value].flat().some((one) => typeof one === 'object') ? JSON.stringify(value) : value;
+  return [value].flat().some((element) => typeof element === 'object') ? JSON.stringify(value) : value;
 }
 
 /** Binary data is decoded to a string if it is valid UTF-8, and base64 otherwise. */

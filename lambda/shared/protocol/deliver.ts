@@ -49,6 +49,7 @@ async function attemptPut(put: () => Promise<number>): Promise<Failure | undefin
   try {
     const status = await put();
     if (status >= 200 && status < 300) return undefined;
+
     const explanation =
       status === 403 ? ' The URL has expired (after 2 hours), or a policy or proxy denies access.' : '';
     return { cause: `The PUT failed with status ${status}.${explanation}`, isFinal: status < 500 && status !== 429 };

@@ -16,6 +16,7 @@ export const put: Put = async (url, { body, timeoutMs, headers }) => {
   // `HTTPS_PROXY` and `NO_PROXY` work in Node.js 22.21, 24.5 and later:
   // https://nodejs.org/api/http.html#built-in-proxy-support
   const connections: object = { proxyEnv: process.env };
+
   return new Promise((resolve, reject) => {
     request(
       url,

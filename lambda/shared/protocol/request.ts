@@ -59,14 +59,17 @@ const REQUEST_TYPES: readonly RequestType[] = ['Create', 'Update', 'Delete'];
 function parseFields(event: unknown): ReceivedRequest {
   const asSent = toRecord(event);
   const problems: string[] = [];
+
   const expect = (isValid: boolean, field: string, expected: string): void => {
     if (!isValid) problems.push(`${field} must be ${expected}, but got ${describeType(asSent[field])}.`);
   };
+
   const readString = (field: string): string => {
     const value = asSent[field];
     expect(isNonEmptyString(value), field, 'a non-empty string');
     return isNonEmptyString(value) ? value : '';
   };
+
   const RequestType = REQUEST_TYPES.find((known) => known === asSent.RequestType);
   expect(RequestType !== undefined, 'RequestType', 'Create, Update or Delete');
   const request = {
@@ -80,12 +83,14 @@ function parseFields(event: unknown): ReceivedRequest {
     ResourceProperties: toRecord(asSent.ResourceProperties),
     OldResourceProperties: toRecord(asSent.OldResourceProperties),
   };
+
   // Invalid properties in a Delete must never prevent a stack from being deleted.
   if (RequestType !== 'Delete') {
     for (const field of ['ResourceProperties', 'OldResourceProperties']) {
       expect(isRecord(asSent[field] ?? {}), field, 'an object');
     }
   }
+
   return { ...request, asSent, problems };
 }
 

@@ -38,6 +38,7 @@ export function buildSuccessResponse({ request, physicalId, noEcho, data }: Succ
   };
   const bytes = countJsonBytes(response);
   if (bytes <= MAX_RESPONSE_BYTES) return response;
+
   const sizes = Object.entries(data ?? {})
     .map(([name, value]) => ({ name, bytes: countJsonBytes(value) }))
     .sort((a, b) => b.bytes - a.bytes)
@@ -79,6 +80,7 @@ export function buildFailedResponse(failure: Failure): Response {
     PhysicalResourceId: physicalId,
     NoEcho: resolveNoEcho(request, noEcho),
   };
+
   const quotes = 2;
   const room = MAX_RESPONSE_BYTES - countJsonBytes({ ...response, Reason: failure.logLocation }) + quotes;
   const masked = stripUnreadable(secrets.mask(stripUnreadable(message)));

@@ -131,14 +131,17 @@ export async function checkHandler<P extends object>(
   const { resourceType = contractType, timeout = DEFAULT_TIMEOUT_SECONDS } = settings;
   const [first, ...others] = Array.isArray(examples) ? examples.map(parseExample) : [];
   if (first === undefined) reject('examples must be a list with at least one set of properties.');
+
   const subject = new InProcessSubject(invoked, { ...settings, resourceType, timeout });
   const risk = options.allowAwsCredentials === true ? undefined : describeAwsRisk(process.env);
   if (risk !== undefined) console.warn(`checkHandler: ${risk}`);
+
   const announce = async (notice: string): Promise<void> => console.warn(`checkHandler: ${notice}`);
   const result = await runCheck({ subject, examples: [first, ...others], observe, skip, required, ignore, announce });
 
   const report = formatResult(result, (rule) => subject.formatSkip(rule));
   if (result.verdict !== 'no-bug') throw Object.defineProperty(new Error(report), 'result', { value: result });
+
   // A missing `read` hides nothing that the other reasons do not mention.
   const isNews = ({ rule }: { readonly rule: RuleName }): boolean =>
     !(rule in skip) && rule !== 'read' && !(rule === 'late-delete' && 'ownership' in skip);
@@ -153,20 +156,24 @@ function validate<P extends object>(options: CheckHandlerOptions<P>): CheckHandl
   if (!isRecord(given)) reject('The second argument must be an object with examples.');
   const unknown = Object.keys(given).find((name) => !OPTION_NAMES.includes(name));
   if (unknown !== undefined) reject(`There is no option "${unknown}". Use one of: ${OPTION_NAMES.join(', ')}.`);
+
   const { observe, skip = {}, require: required = [], ignore = [] } = given;
   if (observe !== undefined && typeof observe !== 'function') reject('observe must be a function.');
   if (typeof (given.allowAwsCredentials ?? false) !== 'boolean') reject('allowAwsCredentials must be true or false.');
   if (!Array.isArray(ignore)) reject('ignore must be a list of names.');
+
   if (!isRecord(skip)) reject("skip must map rules to reasons, as in { ownership: 'the service has no tags' }.");
   for (const [rule, reason] of Object.entries(skip)) {
     const problem = findSkipProblem(rule, reason);
     if (problem !== undefined) reject(`skip ${problem}.`);
   }
+
   if (!Array.isArray(required)) reject("require must be a list of rules, as in ['ownership'].");
   for (const rule of required) {
     const problem = findRequireProblem(rule, skip);
     if (problem !== undefined) reject(`require ${problem}.`);
   }
+
   checkOptions(options, 'checkHandler');
   return options;
 }

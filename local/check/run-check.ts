@@ -66,25 +66,30 @@ export async function runCheck(check: Check): Promise<CheckResult> {
   const { subject, skip } = check;
   const findings = new Findings(check.examples, subject.api);
   findings.values.hideSecretsIn({ secrets: check.secrets });
+
   for (const [rule, reason] of Object.entries({ 'late-delete': skip.ownership, ...skip })) {
     if (isRuleName(rule) && reason !== undefined) findings.decide(rule, new Inconclusive(reason));
   }
   if (subject.warning !== undefined) findings.warn(subject.warning);
+
   try {
     const survey = await checkRules(check, findings);
     excuseSecondOwner(check, findings);
+
     // The Deletes of a service that has stopped could not restore anything.
     const restored = findings.listSkipped().some(isStop) ? undefined : survey?.earlier?.judge(survey, check.ignore);
     const caveat = restored ?? (survey && describeBlindSpot(survey));
     return findings.toResult(describeCoverage(findings, survey), caveat);
   } catch (error) {
     excuseSecondOwner(check, findings);
+
     // `observe` worked until now, so the bugs so far are real.
     if (findings.countViolations() > 0 && !check.signal?.aborted) {
       const stopped = new Inconclusive('The check has stopped.', `correct ${subject.nameOption('observe')}`);
       findings.skipOthers(stopped);
       return findings.toResult(describeCoverage(findings, undefined), getErrorMessage(error));
     }
+
     const { leftovers, warnings, caveat = [] } = findings.toResult('');
     const left = leftovers.map((leftover) => `Not deleted: ${leftover}`).concat(warnings, caveat);
     // No `cause`, because a test runner would print it without masking secrets.
@@ -101,6 +106,7 @@ function excuseSecondOwner({ subject, required }: Check, findings: Findings): vo
 /** @returns undefined if no example can be created and deleted */
 async function checkRules(check: Check, findings: Findings): Promise<Survey | undefined> {
   check.onRule?.('create');
+
   const { observe, examples, subject, skip } = check;
   const mayBeSetting = observe !== undefined && skip.delete !== undefined;
   const survey = await takeSurvey({
@@ -120,10 +126,12 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
     findings.skipOthers(survey);
     return undefined;
   }
+
   check.command?.markProven();
   for (const [rule, listRuns] of SCENARIOS) {
     if (findings.isDecided(rule) && !findings.isBroken(rule)) continue;
     check.onRule?.(rule);
+
     findings.playing = rule;
     const undecided = await playRuns(rule, listRuns, survey);
     findings.decide(rule, undecided ?? 'passed');
@@ -132,6 +140,7 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
       return survey;
     }
   }
+
   if ('bun' in process.versions)
     findings.decide('await', new Inconclusive('Bun cannot watch promises.', 'use Node.js'));
   const unwatched = new Inconclusive(
@@ -146,23 +155,27 @@ async function playRuns(rule: RuleName, listRuns: ListRuns, survey: Survey): Pro
   let undecided: Inconclusive | undefined;
   const runs = listRuns(survey);
   if (runs instanceof Inconclusive) return runs;
+
   for (const { label, play } of runs) {
     const ending = await attempt(survey, play);
     if (ending === undefined) continue;
+
     const reason = recordEnding(survey.findings, rule, ending, label);
     if (isStop(reason)) return reason;
     undecided ??= reason;
     // Further runs without a label would add nothing to the report.
     if (reason === undefined && label === undefined) break;
   }
+
   return undecided;
 }
 
 function describeCoverage(findings: Findings, survey: Survey | undefined): string {
   const remedies = findings.listSkipped().map(({ remedy }) => remedy);
-  const count = (remedy?: string): number => remedies.filter((one) => one === remedy).length;
+  const count = (remedy?: string): number => remedies.filter((candidate) => candidate === remedy).length;
   const checked = `Checked ${RULE_NAMES.length - remedies.length} of ${RULE_NAMES.length} rules`;
   const isShallow = survey !== undefined && survey.observe === undefined && findings.hasPassed('update');
+
   return [
     isShallow
       ? `${checked}, but without ${survey.subject.nameOption('observe')}, an ignored change can pass.`

@@ -61,11 +61,13 @@ export function findLoggedError(
   const log = readOwnLog(logs, mask);
   const lines = splitLog(log).map(appendDetail);
   const thrown = findThrown(log);
+
   const choices = [
     lines.filter((line) => ERROR.test(line) || (thrown.has(line) && /\w/.test(line))),
     lines.filter((line) => FAILURE.test(line) && !RESPONSE.test(line)),
     mayGuess ? lines.filter((line) => !RESPONSE.test(line)).slice(-1) : [],
   ];
+
   const shown = [...new Set(choices.find(({ length }) => length > 0)?.map((line) => line.replace(LEVEL, '')))];
   // A traceback ends with the message that was logged before it.
   return shown.filter((line) => !shown.some((other) => other !== line && other.includes(line))).slice(-MAX_LINES);

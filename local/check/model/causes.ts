@@ -75,8 +75,9 @@ export function groupByCause<T extends { readonly cause: Cause }>(all: readonly 
     const { symptomOf = [] }: CauseDefinition = CAUSES[cause];
     return symptomOf.find((root) => all.some((other) => other.cause === root)) ?? cause;
   };
+
   return ORDER.flatMap((cause) => {
-    const members = all.filter((one) => findRoot(one) === cause);
+    const members = all.filter((member) => findRoot(member) === cause);
     const [first, ...others] = members.sort((a, b) => Number(b.cause === cause) - Number(a.cause === cause));
     return first === undefined ? [] : [[first, ...others] as const];
   });

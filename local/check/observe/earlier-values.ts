@@ -40,6 +40,7 @@ export class EarlierValues {
         if (look?.state !== undefined && id === unusedId) break;
       }
     }
+
     return new EarlierValues(observe, looks, unusedId);
   }
 
@@ -78,9 +79,11 @@ export class EarlierValues {
       const earlier = this.findEarlier(example, id);
       return earlier && baselines.has(example) ? listChangedFields(earlier.state, state, ignore) : [];
     };
+
     // What differs between two Creates, such as a version number, may be impossible to restore.
     const varying = [...baselines.values()].flatMap(([one, other]) => listChangedFields(one?.state, other?.state));
     const listSteadyChanges = (look: Look): string[] => listChanges(look).filter((field) => !varying.includes(field));
+
     const changed = this.aftermaths.find((aftermath) => listSteadyChanges(aftermath).length > 0);
     if (changed !== undefined) {
       const steps = changed.steps.map((step, index) => `${index + 1}. ${step}`);
@@ -89,8 +92,10 @@ export class EarlierValues {
       findings.warn(['The Delete does not restore the setting.', ...steps, ...differences, FIX].join('\n'));
       return undefined;
     }
+
     const created = [...baselines].flatMap(([example, direct]) => direct.map((snapshot) => ({ ...snapshot, example })));
     if (this.hasFailedLook || !created.some((look) => listSteadyChanges(look).length > 0)) return undefined;
+
     const unrestored = [...new Set(this.aftermaths.flatMap(listChanges))];
     if (unrestored.length === 0) return 'Each Delete has restored the setting, as far as observe shows it.';
     return `Each Delete has restored the setting, except for what differs after each Create: ${unrestored.join(', ')}.`;

@@ -30,10 +30,12 @@ export class GeneratedOutputs {
       const direct = listValues(baselines.get(example) ?? [], name);
       const isGenerated = new Set(direct).size > 1 && direct[0] !== '';
       if (!isGenerated || isIgnored(['outputs', name], this.ignore)) return [];
+
       const value = normalize(output);
       if (value === '') return [`An Update in place blanks the output "${name}". ${FIX}`];
       // A value that is built from the stack's name is also the same in each scenario, but a Create returns it too.
       if (isRecentTime(output) || listValues([...baselines.values()].flat(), name).includes(value)) return [];
+
       const key = JSON.stringify([name, value]);
       const firstStack = this.stacks.get(key) ?? resource.StackId;
       this.stacks.set(key, firstStack);

@@ -38,12 +38,15 @@ export class ObserveCommand {
     const values = [id, ...listScalars(properties).map(([, value]) => value)];
     const isNew = (run: Run): boolean =>
       readRun(run) === 'unclear' && !this.knownMisses.has(summarizeFailure(run, values));
+
     let run = await this.run(id, properties);
     // A missing thing is still missing in a second run, while throttling may be over.
     if (isNew(run)) run = await this.run(id, properties);
+
     const reading = readRun(run);
     this.last = run;
     this.readings.add(reading);
+
     if (reading === 'thing') return tryParseJson(run.stdout);
     // The messages do not repeat the command, which may contain a token.
     if (reading === 'stopped') {
@@ -130,6 +133,7 @@ export class ObserveCommand {
       PHYSICAL_ID: id,
       PROPERTIES: JSON.stringify(properties),
     };
+
     return new Promise((resolve) => {
       const child = exec(this.command, { env, timeout: TIMEOUT_MS }, (error, stdout, stderr) => {
         const end = error === null ? 0 : (error.signal ?? (error.killed ? 'SIGTERM' : error.code) ?? 'unknown');

@@ -30,13 +30,16 @@ export async function attempt(context: CheckContext, script: () => Promise<void>
   const { findings, failedRequests, unclean } = context;
   const before = { violations: findings.countViolations(), failures: failedRequests.length, unclean: unclean.size };
   const ending = await catchEnding(script);
+
   const failed = failedRequests.slice(before.failures);
   const hasEndedBadly =
     ending !== undefined || findings.countViolations() > before.violations || unclean.size > before.unclean;
   if (failed.length === 0 || !hasEndedBadly) return ending;
+
   const violations = findings.countViolations();
   // The survey's obstacles name what is missing, and the other examples still get their turn.
   if (ending instanceof Blocked && !isStop(ending) && context.proven.size === 0) return ending;
+
   const stop = isStop(ending) ? ending : await tryOptionalStep(async () => playControl(context, failed));
   // The control's own cleanup is no scenario of a rule.
   findings.withdrawViolations(stop === undefined ? violations : before.violations);

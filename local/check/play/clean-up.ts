@@ -53,6 +53,7 @@ export class CleanUp {
   /** @param entries every thing of the scenario, oldest first */
   async run(entries: readonly Entry[], suspects: readonly Suspect[], failures: readonly Failure[]): Promise<void> {
     const { scenario, context } = this;
+
     const reasons = new Map<Entry, string | undefined>();
     for (const entry of [...entries].reverse()) {
       const { thing, history, isLive, isOurs } = entry;
@@ -62,17 +63,20 @@ export class CleanUp {
         if (isOurs) reasons.set(entry, reason);
       } else if (isOurs) context.findings.addLeftover(quote(thing), SPARED);
     }
+
     for (const failure of failures) this.noteFailure(failure);
     const steps = [...scenario.steps];
     // CloudFormation would not send the further Deletes below, which may restore a setting.
     const requested = entries.flatMap(({ thing, history }) => history.map((example) => ({ ...thing, example })));
     await context.earlier?.lookAgain(requested, steps);
+
     for (const [entry, reason] of reasons) await this.verify(entry, reason, steps);
     for (const thing of suspects) {
       const deleted = (await scenario.remains(thing, thing.seenBy)) === true ? await scenario.delete(thing) : undefined;
       if (deleted && (await scenario.remains(thing, thing.seenBy)))
         await this.leave(thing, deleted.reason, `The thing of ${describeExample(thing.example)}`);
     }
+
     // Without sight, only a Delete that succeeded suggests that the next scenario starts clean.
     if (!scenario.hasDeleted) for (const { thing } of reasons.keys()) context.unclean.add(thing.example);
   }
@@ -85,6 +89,7 @@ export class CleanUp {
       !LOG_STREAM.test(physicalId) &&
       parsePlaceholderId(physicalId, resource.StackId, resource.LogicalResourceId) === undefined;
     const id = isTelling ? ` It reported the ID ${quote({ resource, example, physicalId })}.` : '';
+
     const outcome = cleared.has(example)
       ? 'Its Delete may have missed something.'
       : 'It got no Delete, which could remove an existing thing.';
@@ -95,8 +100,10 @@ export class CleanUp {
   private async verify({ thing, history }: Entry, reason: string | undefined, steps: readonly string[]): Promise<void> {
     const { scenario } = this;
     const { findings } = this.context;
+
     const isThere = await scenario.remains(thing);
     if (isThere === undefined && reason !== undefined) findings.addPossibleLeftover(quote(thing), reason);
+
     if (isThere === true) {
       const cause = new Set(history).size > 1 ? 'missed-after-update' : reason ? 'delete-fails' : 'kept-by-delete';
       if (findGap(reason ?? '') === undefined)
@@ -104,6 +111,7 @@ export class CleanUp {
       // A handler that goes by the properties may still find the thing by those that it was created with.
       await scenario.delete({ ...thing, example: history[0] });
     }
+
     if (isThere === true && (await scenario.remains(thing))) await this.leave(thing, reason);
     else for (const example of new Set(history)) await this.deleteEarlier(thing, example);
   }

@@ -27,19 +27,22 @@ export async function playControl(
   // A restart or a rate limit may be over by now.
   const unavailable = failed.find(({ words }) => isUnavailable(words));
   if (unavailable !== undefined) return new Blocked(STOPPED, unavailable.step);
+
   const controls = new Map<Example, FailedRequest>();
   for (const example of context.proven) {
     const failure = await createAgain(context, example);
     if (failure === undefined) return undefined;
     controls.set(example, failure);
   }
+
   const deletes = failed.filter(({ method }) => method === 'Delete');
   const outage = [...controls.values()].find(({ words }) => isOutage(words));
   const isTaken = ([example, { words }]: [Example, FailedRequest]): boolean =>
-    isNameTaken(words) || (context.unclean.has(example) && deletes.every((one) => one.words !== words));
+    isNameTaken(words) || (context.unclean.has(example) && deletes.every((request) => request.words !== words));
   if (controls.size === 0 || (outage === undefined && [...controls].every(isTaken))) return undefined;
+
   const [control] = controls.values();
-  const steps = [failed[0], outage ?? control].flatMap((one) => one?.step ?? []);
+  const steps = [failed[0], outage ?? control].flatMap((request) => request?.step ?? []);
   return new Blocked(STOPPED, [...new Set(steps)].join('\n'));
 }
 

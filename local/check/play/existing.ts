@@ -74,18 +74,21 @@ export class ExistingThings {
     const { context } = this;
     const look = this.looks.get(created.example);
     if (look === undefined) return created.ok;
+
     const id = stripIdSuffix(created.physicalId);
     const how = context.observe ? 'observe' : 'read';
     const appeared = await findAppeared(look, id);
     if (appeared !== undefined && !created.ok) scenario.suspect({ ...created, physicalId: appeared, seenBy: how });
     if (appeared !== undefined) return true;
     if (!created.ok) return false;
+
     const isSeen = await scenario.look(created, how).then(
       (found) => found !== undefined,
       (error: unknown) => (how === 'read' ? false : Promise.reject(error)),
     );
     if (!isSeen) return how === 'read';
     if (isDefaultId(id)) return true;
+
     // This is asked for each example: a handler that generates IDs may still adopt what an optional property names.
     await this.expectNoAdoption(scenario, created);
     return true;
@@ -97,6 +100,7 @@ export class ExistingThings {
     const shown = scenario.steps.length;
     const second = await scenario.create(created.example, 'in another stack', inOtherStack(scenario.resource, 'Third'));
     const isAdopted = second.ok && stripIdSuffix(second.physicalId) === stripIdSuffix(created.physicalId);
+
     const doubt = `The check cannot know whether ${quote(created)} existed before it.`;
     const remedy = `let ${subject.nameOption('observe')} find the thing by its properties instead of its ID`;
     if (isAdopted) {
@@ -104,6 +108,7 @@ export class ExistingThings {
       findings.addViolation('ownership', new Violation('second-owner', problem, [...scenario.steps]));
       throw new Inconclusive(doubt, remedy);
     }
+
     if (second.ok) await scenario.delete(second);
     scenario.steps.length = shown;
   }
@@ -115,6 +120,7 @@ async function lookForAll(context: CheckContext, examples: readonly Example[]): 
   const search = context.command?.search.bind(context.command) ?? context.observe;
   // A setting always exists, and its author has declared that the check may change it.
   const isSetting = context.subject.neverDeletes || context.findings.isDecided('delete');
+
   for (const example of isSetting ? [] : examples) {
     const finder = search ? findByObserve(search, example) : await findByRead(context, example);
     if (finder === undefined) continue;
@@ -122,6 +128,7 @@ async function lookForAll(context: CheckContext, examples: readonly Example[]): 
     if (look.taken.length > 0) throw new Error(describeExisting(context, example, look.taken));
     looks.set(example, look);
   }
+
   return looks;
 }
 
@@ -140,9 +147,11 @@ export async function lookFor(
   const ids = listPossibleIds({ properties }, unusedId, ownIds);
   const exists = new Map<string, boolean | undefined>();
   for (const id of ids) exists.set(id, await finder.finds(id));
+
   // A valid command may fail for a guessed ID, but not for every one.
   const [failure] = finder.failures ?? [];
   if (failure !== undefined && finder.failures?.length === ids.length) throw failure;
+
   const found = ids.filter((id) => exists.get(id) === true);
   const free = ids.filter((id) => exists.get(id) === false);
   // If an unused ID finds something, the thing is found by its properties, and no ID is its name.
@@ -167,6 +176,7 @@ export function findByObserve(
   example: Pick<Example, 'properties'>,
 ): Finder {
   const failures: InvalidCommand[] = [];
+
   const finds = async (id: string): Promise<boolean | undefined> => {
     try {
       return isThing(await Reflect.apply(observe, undefined, [id, example.properties]));
@@ -177,6 +187,7 @@ export function findByObserve(
       return undefined;
     }
   };
+
   return { isComplete: true, finds, failures };
 }
 
@@ -189,21 +200,25 @@ export function findByObserve(
 async function findByRead({ subject }: CheckContext, example: Example): Promise<Finder | undefined> {
   const { read } = subject;
   if (read === undefined) return undefined;
+
   const resource = inOtherStack(subject.resource, 'Looking');
   const unusedId = getUnusedId(resource);
   const values = listCandidates(example.properties).flatMap(({ value, isAddress }) => (isAddress ? [] : [value]));
+
   for (const isComplete of [true, false]) {
     const owns = (mark: unknown): boolean => isComplete || Boolean(mark);
     const tryRead = async (physicalId: string, names: readonly string[] = []): Promise<boolean | undefined> => {
       const adjust = (request: ReadRequest) => ({ ...request, owns, properties: rename(request.properties, names) });
       return read({ resource, example, physicalId }, adjust).then(isThing, () => undefined);
     };
+
     const finder = { isComplete, finds: async (id: string) => tryRead(id) };
     if ((await tryRead(unusedId)) !== true) return finder;
     // A `read` that throws for other values goes by them, too. The stricter `owns` may still find nothing.
     const findsOther = await tryRead(unusedId, values);
     if (findsOther === false || (findsOther === undefined && !isComplete)) return finder;
   }
+
   return undefined;
 }
 
@@ -222,6 +237,7 @@ function describeExisting({ subject, observe }: CheckContext, example: Example, 
   const name = candidate === undefined ? '' : ` ${JSON.stringify(id)}`;
   const reference = `If ${candidate?.path} only refers to it, let ${subject.nameOption('observe')} find the example's thing by its properties instead of its ID.`;
   const isCertain = candidate === undefined || candidate.isName;
+
   return [
     `The thing${name} of ${example.label} already exists, and the check ${isCertain ? 'would' : 'could'} change and delete it. Nothing was changed.`,
     `Use another name or an empty test service. If the thing does not exist, ${how} must report nothing.`,

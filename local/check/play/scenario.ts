@@ -98,6 +98,7 @@ export class Scenario {
   /** @param from the old properties, if they are not those of the thing */
   async update(thing: Thing, to: Example, note = '', from = thing.example): Promise<Result> {
     this.expectClean(to);
+
     const reply = await this.send({
       ...thing.resource,
       RequestType: 'Update',
@@ -105,6 +106,7 @@ export class Scenario {
       ResourceProperties: to.sent,
       OldResourceProperties: from.sent,
     });
+
     const { outcome } = reply;
     const { ok, physicalId = thing.physicalId } = outcome;
     if (outcome.ok && physicalId === thing.physicalId) this.watchOutputs({ ...thing, example: to }, outcome.attributes);
@@ -112,6 +114,7 @@ export class Scenario {
       this.hasLogStreamId = true;
       this.context.findings.advise(LOG_STREAM_ID);
     }
+
     if (from !== to && this.things.get(toKey(thing))?.isLive)
       this.noteFailure('Update', { ...thing, example: to }, reply);
     const change = from === to ? 'without changes' : `from ${from.label} to ${to.label}`;
@@ -122,9 +125,11 @@ export class Scenario {
     const { resource, physicalId, example } = thing;
     const request = { RequestType: 'Delete', PhysicalResourceId: physicalId } as const;
     const reply = await this.send({ ...resource, ...request, ResourceProperties: example.sent });
+
     const { outcome } = reply;
     const reason = outcome.ok ? undefined : this.explain(outcome.reason, reply);
     await this.write(`Delete ${quote(thing)}`, note, { failure: reason }, reply);
+
     const known = this.things.get(toKey(thing));
     if (known && outcome.ok) this.things.set(toKey(thing), { ...known, isLive: false });
     this.hasDeleted ||= outcome.ok;
@@ -161,6 +166,7 @@ export class Scenario {
   /** Returns the thing as `observe` or `read` reports it, or undefined if it does not exist. */
   async look(thing: Thing, how: 'observe' | 'read'): Promise<unknown> {
     const { subject, observe, findings } = this.context;
+
     let found: unknown;
     try {
       const values = [stripIdSuffix(thing.physicalId), thing.example.properties];
@@ -173,6 +179,7 @@ export class Scenario {
       this.addFailedRequest('read', getErrorMessage(cause), problem);
       throw new Inconclusive(problem);
     }
+
     if (!isThing(found)) return undefined;
     const state = copyAsJson(found);
     findings.values.hideSecretsIn(state);
@@ -257,10 +264,12 @@ export class Scenario {
     const { outcome } = reply;
     const { resource, example } = asked;
     const thing = { resource, example, physicalId: outcome.physicalId ?? asked.physicalId };
+
     const known = this.things.get(toKey(thing));
     const history: Entry['history'] = known === undefined ? [example] : [...known.history, example];
     const state = outcome.ok || known === undefined ? { thing, isLive: true, isOurs: outcome.ok } : known;
     this.things.set(toKey(thing), { ...state, history });
+
     if (!outcome.ok) {
       const [one, other] = this.context.baselines.get(example) ?? [];
       if (one !== undefined && one.id === other?.id) this.suspect({ resource, example, physicalId: one.id });
@@ -269,6 +278,7 @@ export class Scenario {
       this.expectNoGap(reason);
       return { ...thing, ok: false, reason, lacksResponse: outcome.physicalId === undefined };
     }
+
     const response = { outputs: outcome.attributes, noEcho: outcome.noEcho };
     this.context.findings.noteId(quote(thing));
     this.context.findings.values.hideOutputs(response, stripIdSuffix(thing.physicalId));

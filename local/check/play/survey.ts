@@ -55,6 +55,7 @@ export function thingsStay({ blindness }: Seen): boolean {
 export async function takeSurvey(start: Omit<Survey, 'blindness'>): Promise<Survey | Inconclusive> {
   const { findings, examples } = start;
   const existing = await ExistingThings.expectNone(start, examples);
+
   const baselines = new Map<Example, readonly Snapshot[]>();
   let seen: Seen | undefined;
   const everCreated = new Set<Example>();
@@ -67,20 +68,24 @@ export async function takeSurvey(start: Omit<Survey, 'blindness'>): Promise<Surv
       baselines.set(example, await createTwice({ ...turn, ...seen }, isFirst));
     });
     if (ending === undefined) continue;
+
     endings.set(example, ending);
     // A thing that stays would make the next Create fail, too.
     if (everCreated.has(example) || isStop(ending)) break;
   }
+
   const [first, ...others] = baselines.keys();
   const reasons = [...endings].map(([{ label }, ending]) => {
     const blamed = first === undefined ? blameService(ending) : ending;
     return recordEnding(findings, 'create', blamed, `with ${label}`) ?? askToFix('create');
   });
+
   const stopped = reasons.find(isStop);
   const [obstacle] = reasons;
   findings.decide('create', obstacle ?? 'passed');
   if (stopped !== undefined) return stopped;
   if (seen === undefined || first === undefined) return obstacle ?? KEPT;
+
   findings.decide('delete', seen.blindness ?? 'passed');
   const unused = examples.filter((example) => !baselines.has(example)).map(({ label }) => label);
   if (unused.length > 0) findings.warn(`The other rules were checked without ${unused.join(' and ')}.`);
@@ -101,9 +106,11 @@ async function createTwice(turn: Turn & Seen, isFirst: boolean): Promise<readonl
       scenario.steps.unshift(`Create ${example.label} -> SUCCESS`, 'Delete -> SUCCESS');
       stop(turn, scenario, 'kept-by-delete', CANNOT_RECREATE);
     }
+
     await expectObserved(turn, scenario, created);
     const first = await scenario.capture(created);
     await expectDeleted(turn, scenario, created);
+
     // In another stack, the handler cannot adopt a thing that the Delete has left.
     const locate = thingsStay(turn) ? inNewStack : inOtherStack;
     const again = await scenario.create(example, 'in a new stack', locate(scenario.resource));
@@ -119,12 +126,15 @@ async function chooseSight(turn: Turn): Promise<Seen> {
     const { resource } = scenario;
     const unused = { resource, example, physicalId: getUnusedId(resource), ok: true };
     const readUnused = await tryRead(turn, scenario, unused);
+
     const created = await createFirst(turn, scenario);
     await expectObserved(turn, scenario, created);
     const readBefore = await tryRead(turn, scenario, created);
     const stepsBefore = [...scenario.steps];
+
     await expectDeleted(turn, scenario, created);
     const readAfter = await tryRead(turn, scenario, created);
+
     // A `read` that only supplies outputs finds any ID.
     const state = observe ? 'observe' : readBefore === true && readUnused !== true ? 'read' : undefined;
     const stays = state === 'observe' ? (await scenario.look(created, state)) !== undefined : readAfter === true;
@@ -134,11 +144,13 @@ async function chooseSight(turn: Turn): Promise<Seen> {
         const fix = state === 'read' ? FIX_READ_OR_DELETE : undefined;
         stop(turn, scenario, 'kept-by-delete', `${state} still finds the thing.`, fix);
       }
+
       const reason = turn.earlier?.isSetting(created) ? ALWAYS_EXISTS : KEPT;
       if (reason === KEPT) findings.warn(`${KEPT.message} What the check has created stays.`);
       findings.decide('read', reason);
       return { sight: { state }, blindness: reason };
     }
+
     const steps = [...scenario.steps];
     const isReadUsable = state !== 'read' || readAfter === false;
     const isSeen = state !== undefined && isReadUsable;
@@ -148,11 +160,13 @@ async function chooseSight(turn: Turn): Promise<Seen> {
     const existence = isSeen ? state : byUpdate;
     const unseen = new Inconclusive('The check cannot see a thing.', `use ${subject.nameOption('observe')}`);
     const blindness = subject.lacksDelete ? KEPT : unseen;
+
     const reject = (problem: string, shown: readonly string[]): void => {
       const gap = findGap(problem);
       if (gap === undefined) findings.addViolation('read', new Violation('wrong-read', problem, shown));
       else findings.decide('read', new Blocked(gap, problem));
     };
+
     if (subject.read === undefined)
       findings.decide('read', new Inconclusive('The check has no `read` method to call.'));
     else if (typeof readBefore === 'string') reject(readBefore, stepsBefore);
@@ -161,6 +175,7 @@ async function chooseSight(turn: Turn): Promise<Seen> {
     else if (!readBefore) reject('read does not find the new thing.', stepsBefore);
     else if (readAfter) reject('read still finds the thing.', steps);
     else findings.decide('read', 'passed');
+
     const sight: Sight = { state: isReadUsable ? state : undefined, existence };
     return { sight, blindness: existence === undefined ? blindness : undefined };
   });
@@ -181,9 +196,11 @@ async function tryUpdate(turn: Turn): Promise<'update' | undefined> {
   return play(turn, async (scenario) => {
     const created = await scenario.create(example);
     if (!created.ok) return undefined;
+
     const { ok, physicalId } = await scenario.update(created, example);
     const isUnstable = ok && physicalId !== created.physicalId && !LOG_STREAM.test(physicalId);
     if (isUnstable && !subject.lacksDelete) findings.warn(UNSTABLE_ID);
+
     if (!ok || physicalId !== created.physicalId || !(await scenario.delete(created)).ok) return undefined;
     return (await scenario.update(created, example)).ok ? undefined : ('update' as const);
   });
@@ -203,12 +220,14 @@ async function createFirst(turn: Turn, scenario: Scenario): Promise<Result> {
 async function expectObserved(turn: Turn, scenario: Scenario, created: Result): Promise<void> {
   if (turn.observe === undefined || (await scenario.look(created, 'observe')) !== undefined) return;
   turn.command?.expectTrusted(quote(created), scenario.quoteLogs());
+
   const problem = `The Create succeeded, but observe finds no thing.${turn.command?.quoteLastError() ?? ''}`;
   const fix =
     "Try observe on a thing that exists. If it works, return the new thing's ID from Create, and look it up by that ID.";
   const violation = new Violation('create-fails', problem, [...scenario.steps], fix);
   turn.findings.addViolation('create', violation, `with ${turn.example.label}`);
   turn.findings.warn(`If the thing ${quote(created)} existed before, the Create may have overwritten it.`);
+
   // Each further example would be one more thing that the check cannot see, and does not delete.
   throw new Inconclusive('They need a thing that observe finds.', 'fix "create"');
 }
@@ -219,9 +238,11 @@ async function expectDeleted(turn: Turn, scenario: Scenario, created: Result): P
     turn.proven.add(turn.example);
     return;
   }
+
   // The Create of a handler that only cleans up succeeds without the bucket that its Delete needs.
   const missing = turn.observe === undefined && turn.subject.read === undefined ? findMissing(reason) : undefined;
   if (missing !== undefined) throw new Blocked(missing, scenario.lastStep);
+
   turn.findings.addLeftover(quote(created), reason);
   stop(turn, scenario, 'delete-fails', 'The Delete failed, so the stack cannot be deleted.');
 }

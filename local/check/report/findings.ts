@@ -63,7 +63,9 @@ export class Findings {
    * @param label which examples show it. Only the first violation with a cause and a label is kept
    */
   addViolation(rule: RuleName, { cause, message, steps, fix = RULES[rule].fix }: Violation, label?: string): void {
-    const isKnown = this.breaches.some((one) => one.rule === rule && one.cause === cause && one.label === label);
+    const isKnown = this.breaches.some(
+      (breach) => breach.rule === rule && breach.cause === cause && breach.label === label,
+    );
     if (isKnown || this.verdicts.get(rule) instanceof Inconclusive) return;
     this.breaches.push({ rule, cause, message, steps, fix: wordAdvice(fix, this.api), label, during: this.playing });
   }
@@ -92,10 +94,12 @@ export class Findings {
    */
   excuseSecondOwner(option: string): void {
     if (!this.breaches.some(({ cause }) => cause === 'second-owner')) return;
+
     const isExcused = ({ cause, during }: Breach): boolean =>
       cause === 'second-owner' || (cause === 'missed-after-update' && during === 'ownership');
     const excused = this.breaches.filter(isExcused);
-    this.breaches = this.breaches.filter((one) => !isExcused(one));
+    this.breaches = this.breaches.filter((breach) => !isExcused(breach));
+
     const unchecked = new Inconclusive('Only a warning for a handler that does not use this library.', `use ${option}`);
     for (const { rule } of excused)
       this.decide(rule, rule === 'ownership' || rule === 'late-delete' ? unchecked : 'passed');
@@ -108,7 +112,7 @@ export class Findings {
 
   /** @param label limits the question to one run */
   isBroken(rule: RuleName, label?: string): boolean {
-    return this.breaches.some((one) => one.rule === rule && (label === undefined || one.label === label));
+    return this.breaches.some((breach) => breach.rule === rule && (label === undefined || breach.label === label));
   }
 
   hasPassed(rule: RuleName): boolean {
@@ -169,16 +173,18 @@ export class Findings {
     const mask = (message: string): string => this.values.mask(message);
     const verdicts = RULE_NAMES.map((rule) => ({ rule, verdict: this.verdicts.get(rule) }));
     const caveats = [...this.caveats, ...(blindSpot === undefined ? [] : [blindSpot])].map(mask);
+
     // `ownership` shows the everyday case of its cause.
     const breaches = [...this.breaches].sort((a, b) => Number(b.rule === 'ownership') - Number(a.rule === 'ownership'));
     const findings = groupByCause(breaches).map((group) => this.toFinding(group));
+
     const seen: Omit<CheckResult, 'verdict'> = {
       passed: RULE_NAMES.filter((rule) => this.hasPassed(rule)),
       skipped: verdicts.flatMap(({ rule, verdict }) =>
         verdict instanceof Inconclusive ? [{ rule, reason: mask(verdict.message) }] : [],
       ),
       broken: RULE_NAMES.flatMap((rule) => {
-        const own = this.breaches.filter((one) => one.rule === rule);
+        const own = this.breaches.filter((breach) => breach.rule === rule);
         // A missing response is recorded first, but the scenario's own violation says more.
         const [first, ...others] = own.sort(
           (a, b) => Number(a.cause === 'no-response') - Number(b.cause === 'no-response'),
@@ -186,7 +192,7 @@ export class Findings {
         return first === undefined ? [] : [{ rule, ...this.merge(first, others) }];
       }),
       findings,
-      obstacles: [...this.obstacles.values()].map((one) => ({ ...one, steps: one.steps.map(mask) })),
+      obstacles: [...this.obstacles.values()].map((obstacle) => ({ ...obstacle, steps: obstacle.steps.map(mask) })),
       leftovers: [...this.leftovers].map(([id, reason]) => mask(`${id}: ${reason}`)),
       warnings: [...this.warnings].filter((warning) => !findings.some(({ fix }) => fix === warning)).map(mask),
       ...(caveats.length > 0 && { caveat: caveats.join('\n') }),
@@ -204,6 +210,7 @@ export class Findings {
       first,
       others.filter((other) => other.rule === rule),
     );
+
     return {
       harm,
       title,

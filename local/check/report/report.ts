@@ -14,7 +14,8 @@ export function formatResult(
   const { skipped, findings, obstacles, leftovers, warnings, caveat, coverage } = result;
   const reasons = [...new Set(skipped.map(({ reason }) => reason))];
   const listSkipped = (reason: string): string =>
-    skipped.flatMap((one) => (one.reason === reason ? [one.rule] : [])).join(', ');
+    skipped.flatMap((skip) => (skip.reason === reason ? [skip.rule] : [])).join(', ');
+
   const optOuts = findings.flatMap(({ optOut }) => optOut ?? []);
   const optOut = optOuts.find((rule) => rule === 'ownership') ?? optOuts[0];
   const closing = [
@@ -23,6 +24,7 @@ export function formatResult(
     ...(optOut === undefined ? [] : [`If a rule cannot hold for this service, opt out: ${formatSkip(optOut)}`]),
     coverage,
   ];
+
   return [
     formatHeadline(result),
     ...findings.map(formatFinding),

@@ -48,11 +48,13 @@ async function expectUpdated(survey: Survey, [from, to]: Change): Promise<void> 
     const updated = await scenario.deploy(created, to);
     // An unused ID finds the thing if `observe` goes by the properties.
     hasExisted = [stripIdSuffix(updated.physicalId), getUnusedId(created.resource)].some((id) => keptIds.includes(id));
+
     if (!updated.ok) {
       const problem = `The example can be created directly, but the Update failed: ${updated.reason}`;
       scenario.fail('update-fails', problem, describeRejectionFix(survey));
     }
     if ((await scenario.exists(updated)) !== false) return updated;
+
     if (updated.physicalId === created.physicalId) {
       // `observe` goes by the properties, and finds the thing only with the old ones.
       if (await scenario.remains(created)) scenario.fail('ignored-change', `The thing is still that of ${from.label}.`);
@@ -64,6 +66,7 @@ async function expectUpdated(survey: Survey, [from, to]: Change): Promise<void> 
       'Return a new ID only for a separate thing. {On Delete}, find the thing by its physical ID.',
     );
   });
+
   if (!hasExisted) return;
   const reason = `The thing of ${to.label} existed before the Update, because things stay. An ignored Update would look the same.`;
   throw new Inconclusive(reason, 'let all examples name the same thing, with other values');
@@ -81,6 +84,7 @@ function describeRejectionFix({ subject }: Survey): string {
 /** If things stay, an earlier Create has left the wanted one. Lists the IDs under which it already looks as it should. */
 async function listKeptIds(survey: Survey, scenario: Scenario, wanted: Thing): Promise<readonly string[]> {
   if (!thingsStay(survey)) return [];
+
   const direct = survey.baselines.get(wanted.example) ?? [];
   const kept: string[] = [];
   for (const physicalId of new Set([
@@ -95,6 +99,7 @@ async function listKeptIds(survey: Survey, scenario: Scenario, wanted: Thing): P
     });
     if (state !== undefined && compare(survey, wanted.example, { id, state }).length === 0) kept.push(id);
   }
+
   return kept;
 }
 
@@ -102,10 +107,12 @@ async function listKeptIds(survey: Survey, scenario: Scenario, wanted: Thing): P
 async function expectNoOrphan(survey: Survey, [from, to]: Change): Promise<void> {
   const { blindness, sight, findings } = survey;
   if (blindness !== undefined || sight.existence === 'update' || findings.isBroken('delete')) return;
+
   await play(survey, async (scenario) => {
     const created = await scenario.given(from);
     const updated = await scenario.deploy(created, to);
     if (!updated.ok || updated.physicalId !== created.physicalId) return;
+
     await scenario.delete(updated, 'the stack is deleted');
     if ((await scenario.remains(updated)) !== false || (await scenario.remains(created)) !== true) return;
     scenario.fail(
@@ -125,9 +132,11 @@ export function checkRollback(survey: Survey): Runs {
       if (!updated.ok && (await scenario.remains(created)) === false) survey.findings.warn(LOST_IN_FAILURE);
       const remedy = survey.findings.isBroken('update') ? 'fix "update"' : undefined;
       if (!updated.ok) throw new Inconclusive(`The Update to ${to.label} failed.`, remedy);
+
       if (updated.physicalId === created.physicalId) {
         return expectRestored(scenario, await scenario.deploy(updated, from, 'rollback'));
       }
+
       // The rollback of a replacement is only a Delete, and CloudFormation keeps the old outputs.
       await scenario.delete(updated, 'rollback');
       return expectRestored(scenario, { ...created, response: undefined });
@@ -142,6 +151,7 @@ export function checkFailedUpdate(survey: Survey): Runs {
       const created = await scenario.given(from);
       scenario.steps.push(`(An Update to ${to.label} fails before it changes anything.)`);
       const restored = await scenario.deploy(created, from, 'rollback', to);
+
       if (restored.ok && restored.physicalId !== created.physicalId) {
         const exists = await scenario.exists(created);
         if (survey.blindness !== undefined) throw survey.blindness;
@@ -156,9 +166,11 @@ export function checkFailedUpdate(survey: Survey): Runs {
 /** The handler's own Delete stands in for someone who deletes the thing manually. */
 export function checkMissingThing(survey: Survey): Runs {
   if (survey.blindness !== undefined) return survey.blindness;
+
   const all = listChanges(survey);
   const seen = all.filter((change) => affectsThing(survey, change));
   if (all.length > 0 && seen.length === 0) return describeUnseenChanges(survey);
+
   const updateMissing = async ([from, to]: Change): Promise<void> =>
     play(survey, async (scenario) => {
       const created = await scenario.given(from);
@@ -168,6 +180,7 @@ export function checkMissingThing(survey: Survey): Runs {
         scenario.fail('unnoticed-loss', `The Update succeeded, but the thing ${quote(updated)} does not exist.`);
       }
     });
+
   return toRuns(survey, updateMissing, seen);
 }
 
@@ -207,24 +220,28 @@ async function expectDirectResult(
     const thing = await script(scenario);
     const snapshot = await scenario.capture(thing);
     const shown = [...scenario.steps];
+
     const found = compare(survey, thing.example, snapshot);
     const other = thing.example === change[0] ? change[1] : change[0];
     const later = found.length === 0 ? [] : await tryOptionalStep(async () => updateFurther(scenario, thing, other));
-    const laterFound = (later ?? []).flatMap((one) => compare(survey, thing.example, one));
+    const laterFound = (later ?? []).flatMap((laterSnapshot) => compare(survey, thing.example, laterSnapshot));
     const steady = found.filter((difference) => !keepsChanging(difference, laterFound));
     return { example: thing.example, actual: snapshot, steps: shown, suspects: steady.map(({ path }) => path.join()) };
   });
+
   // If things stay, each Create may have met the first example's thing and kept it, as a faulty Update would.
-  const isStale = thingsStay(survey) && !listChanges(survey).some((one) => affectsThing(survey, one));
+  const isStale = thingsStay(survey) && !listChanges(survey).some((candidate) => affectsThing(survey, candidate));
   if (suspects.length === 0 && isStale) throw describeUnseenChanges(survey);
   if (suspects.length === 0) return;
+
   const direct = await play(survey, async (scenario) => scenario.capture(await scenario.given(example)));
   const differences = compare(survey, example, actual, [direct]).filter(({ path }) => suspects.includes(path.join()));
   if (differences.length === 0) return;
   if (survey.findings.isBroken('update', describeChange(change)))
     throw new Inconclusive('Fix the rule "update" first.', 'fix "update"');
-  const lines = differences.map((one) =>
-    survey.findings.values.describe(one, `after a direct Create of ${example.label}`),
+
+  const lines = differences.map((difference) =>
+    survey.findings.values.describe(difference, `after a direct Create of ${example.label}`),
   );
   const cause = differences.some(({ path: [kind] }) => kind === 'thing') ? 'ignored-change' : 'wrong-outputs';
   const fix = `${RULES.update.fix} If the difference is intended, use ${survey.subject.nameOption('ignore')}.`;
@@ -248,5 +265,5 @@ function compare(survey: Survey, example: Example, actual: Snapshot, more: reado
   const hasStableId = !Object.values(example.sent).includes(expected[0]?.id ?? '');
   const isUnread = ({ path: [kind, name = ''], actual: value }: Difference): boolean =>
     kind === 'outputs' && value === undefined && survey.subject.outputsRead?.includes(name) === false;
-  return listDifferences(expected, actual, hasStableId, survey.ignore).filter((one) => !isUnread(one));
+  return listDifferences(expected, actual, hasStableId, survey.ignore).filter((difference) => !isUnread(difference));
 }

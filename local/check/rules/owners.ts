@@ -16,10 +16,13 @@ const ROLLBACK_FIX =
 export function checkOwnership(survey: Survey): Runs {
   const { blindness } = survey;
   if (blindness !== undefined && thingsStay(survey)) return blindness;
+
   const rejected: Run = { play: async () => checkRejectedCreate(survey) };
   if (blindness !== undefined) return [rejected, { play: async () => Promise.reject(blindness) }];
+
   const [example] = survey.examples;
   const rename = (resource: Resource): Resource => ({ ...resource, LogicalResourceId: 'OtherResource' });
+
   const meet = (note: string, locate: (resource: Resource) => Resource): Run => ({
     play: async () =>
       play(survey, async (scenario) => {
@@ -31,6 +34,7 @@ export function checkOwnership(survey: Survey): Runs {
         await expectKept(scenario, isRenamed ? second : first, isRenamed ? 'The renamed construct' : undefined);
       }),
   });
+
   const updateOnto = ([from, to]: Change): Run => ({
     play: async () =>
       play(survey, async (scenario) => {
@@ -38,6 +42,7 @@ export function checkOwnership(survey: Survey): Runs {
         const created = await scenario.create(from);
         // Both examples name the same thing, which the runs above cover.
         if (!created.ok) return;
+
         const updated = await scenario.update(created, to);
         // Whether the Update has failed or another resource fails later, the rollback depends only on the ID.
         if (updated.physicalId === created.physicalId) await scenario.deploy(updated, from, 'rollback');
@@ -45,6 +50,7 @@ export function checkOwnership(survey: Survey): Runs {
         await expectKept(scenario, other);
       }),
   });
+
   return [
     rejected,
     // The report shows the first run that fails, and this is the everyday case of a second owner.
@@ -63,6 +69,7 @@ async function checkRejectedCreate(survey: Survey): Promise<void> {
     const other = inOtherStack(scenario.resource);
     const rejected = await scenario.create(example, 'in another stack', other);
     if (rejected.ok) return;
+
     await scenario.delete(rejected, 'rollback');
     // Without sight, the handler itself shows whether the name is still taken.
     const isKept = (await scenario.exists(existing)) ?? !(await scenario.create(example, 'once more', other)).ok;

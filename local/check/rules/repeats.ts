@@ -19,6 +19,7 @@ export async function checkRepeatedCreate(survey: Survey): Promise<void> {
   await play(survey, async (scenario) => {
     const first = await scenario.given(survey.examples[0]);
     const second = await scenario.redeliver(first);
+
     if (!second.ok)
       scenario.fail('retry-fails', 'The second delivery failed. If its response arrives first, the deployment fails.');
     if ((await scenario.exists(first)) === false)
@@ -35,6 +36,7 @@ export async function checkRepeatedCreate(survey: Survey): Promise<void> {
 /** Another resource fails first, so CloudFormation sends a Delete with an ID that it has generated. */
 export async function checkCancelledCreate(survey: Survey): Promise<void> {
   const [example] = survey.examples;
+
   const cancel = async (scenario: Scenario): Promise<void> => {
     const { resource } = scenario;
     scenario.steps.push(`(A Create of ${example.label} is cancelled before it creates anything.)`);
@@ -42,8 +44,10 @@ export async function checkCancelledCreate(survey: Survey): Promise<void> {
     if (!deleted.ok)
       scenario.fail('delete-needs-thing', 'The Delete failed, so the stack is stuck in ROLLBACK_FAILED.');
   };
+
   await play(survey, cancel);
   if (survey.blindness !== undefined || survey.sharesThings) return;
+
   await play(survey, async (scenario) => {
     const other = await scenario.given(example, 'in another stack', inOtherStack(scenario.resource));
     await cancel(scenario);

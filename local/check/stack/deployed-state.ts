@@ -25,10 +25,12 @@ export function listDeployed(folder: string): readonly DeployedResource[] {
   const files = readdirSync(folder).filter((name) => /\.json$/i.test(name));
   return files.flatMap((file) => {
     const stacks = readStacks(folder, file).filter(({ status }) => status !== 'DELETE_COMPLETE');
+
     const findRoot = (stack: StackState): string => {
       const parent = stacks.find(({ stackId }) => stackId === stack.parentId);
       return parent === undefined ? stack.stackName : findRoot(parent);
     };
+
     return stacks.flatMap((stack) =>
       [...stack.resources.values(), ...(stack.update?.surplus ?? [])]
         .filter(({ type }) => isCustomResource(type))
@@ -40,7 +42,7 @@ export function listDeployed(folder: string): readonly DeployedResource[] {
 /** A renamed construct, another stack or a handler file names the same thing if it has the same name or properties. */
 export function hasSameProperties({ properties }: DeployedResource, { sent }: Example): boolean {
   const [deployed = {}, checked = {}] = [stringifyObject(properties), sent].map(stripReservedProperties);
-  const listNames = (one: object) => listCandidates(one).filter(({ path }) => /^name$/i.test(path));
+  const listNames = (values: object) => listCandidates(values).filter(({ path }) => /^name$/i.test(path));
   const names = listNames(checked);
   if (names.length > 0 && isDeepStrictEqual(listNames(deployed), names)) return true;
   return Object.keys(checked).length > 0 && isDeepStrictEqual(deployed, checked);

@@ -48,8 +48,10 @@ export class EmulatedResources {
   async findConflict(request: ResourceOperation): Promise<string | undefined> {
     const { operation, stackName, logicalId, type } = request;
     if (operation === 'Update' || !isEmulated(type)) return undefined;
+
     const resource = { stack: { stackName, region: this.regions.get(stackName) ?? '' }, logicalId, type };
     if (operation === 'Delete') return this.empty(resource).then(() => undefined);
+
     const existing =
       (await this.emulator.find(resource)) ?? (await findTakenName(this.emulator, resource.stack.region, request));
     if (existing === undefined) this.created.push(resource);
@@ -75,12 +77,13 @@ export class EmulatedResources {
         left.push(`The check has left ${resource.logicalId} (${resource.type}): ${getErrorMessage(error)} ${fix}`);
       }
     }
+
     return left;
   }
 
   /** Only an empty bucket can be deleted. All of its objects are newer than the check. */
   private async empty(resource: EmulatedResource & { readonly type: string }): Promise<void> {
-    const isOurs = this.created.some((one) => deriveStackName(one) === deriveStackName(resource));
+    const isOurs = this.created.some((candidate) => deriveStackName(candidate) === deriveStackName(resource));
     const bucket = isOurs && resource.type === 'AWS::S3::Bucket' ? await this.emulator.find(resource) : undefined;
     if (bucket !== undefined) await this.emulator.emptyBucket(bucket, resource.stack.region);
   }

@@ -44,6 +44,7 @@ export class NeededResources {
     const { command, deletesAll, findObstacle, beforeCreate } = this.settings;
     const obstacle = findObstacle();
     if (obstacle !== undefined) return rejectOperation(obstacle);
+
     const name = `${request.logicalId} (${request.type})`;
     const example = { label: name, properties: restoreProperties(stringifyObject(request.properties)) };
     const resource = { LogicalResourceId: request.logicalId };
@@ -55,19 +56,23 @@ export class NeededResources {
     if (look !== undefined && look.taken.length > 0) {
       return rejectOperation(`--observe already finds a thing for ${name}. Use an empty test service.`);
     }
+
     const isTrusted = command?.describeDoubt() === undefined;
     const objection = await beforeCreate(
       request.logicalId,
       isTrusted && isRuledOut(example, look) ? undefined : describePlan(example, deletesAll),
     ).catch(getErrorMessage);
     if (objection !== undefined) return rejectOperation(objection);
+
     const outcome = await provider.create(inCheckStack(request));
     const id = stripIdSuffix(outcome.physicalId ?? '');
     if (id.startsWith(HELPER_STAND_IN)) return outcome;
+
     const isConfirmed = outcome.ok && deletesAll;
     const isNew = isConfirmed || (look !== undefined && (await findAppeared(look, id)) !== undefined);
     // A doubtful look is enough to let the checked resource refer to the thing, but not to delete it.
     if (isNew) this.ownIds.push(id);
+
     const isOurs = isConfirmed || (isNew && isTrusted);
     const notice = outcome.ok
       ? `${name} got no Delete, because its thing "${id}" may have existed before. To send it, use --delete-dependencies.`

@@ -28,9 +28,11 @@ function vary({ properties: base, sent: baseSent }: Example, variation: Variatio
   const { PropertyTypes: _, ...properties } = toRecord(
     Object.entries(variation).reduce((changed, [path, value]) => change(changed, path, value), base),
   );
+
   // A handler of another library may pass all of its properties to an API.
   const hasTypes = 'PropertyTypes' in baseSent || 'OutputNames' in baseSent || token.includes(RELAY_ALIAS_PREFIX);
   const types = hasTypes ? encodePropertyTypes(properties) : undefined;
+
   const strings = toSentProperties(variation, token);
   const { PropertyTypes: __, ...sent } = toValueObject(
     Object.entries(variation).reduce(
@@ -38,6 +40,7 @@ function vary({ properties: base, sent: baseSent }: Example, variation: Variatio
       baseSent,
     ),
   );
+
   return { label, properties, sent: types === undefined ? sent : { ...sent, PropertyTypes: types } };
 }
 
@@ -49,11 +52,13 @@ function change(parent: object, path: string, value: unknown): object {
     .flatMap(([name, child]) => (typeof child === 'object' && child !== null ? [{ name, child }] : []))
     .filter(({ name }) => path.startsWith(`${name}.`))
     .sort((one, other) => other.name.length - one.name.length);
+
   if (through !== undefined && !members.has(path)) {
     members.set(through.name, change(through.child, path.slice(through.name.length + 1), value));
   } else if (Array.isArray(parent) && !members.has(path) && path !== String(parent.length)) {
     throw new Error(`--example names "${path}" in a list. Use an index from 0 to ${parent.length}.`);
   } else if (value === null) members.delete(path);
   else members.set(path, value);
+
   return Array.isArray(parent) ? [...members.values()] : Object.fromEntries(members);
 }

@@ -32,6 +32,7 @@ export class StandInStack {
   intercept({ real, standIn, send }: InterceptedType): ResourceProvider {
     const choose = ({ stack, logicalId }: Pick<ResourceRequest, 'stack' | 'logicalId'>): ResourceProvider =>
       this.running.has(`${stack.stackId}|${logicalId}`) ? real : standIn;
+
     return {
       updatesBackFromReplacement: false,
       create: async (request) => {
@@ -80,14 +81,17 @@ function listNeeded(dependencies: Dependencies, logicalId: string): ReadonlySet<
 export function listWithExporters(stack: AssemblyStack, all: readonly AssemblyStack[]): readonly AssemblyStack[] {
   const position = all.findIndex(({ stackName }) => stackName === stack.stackName);
   const needed = [stack];
+
   for (const earlier of all.slice(0, position).reverse()) {
     const templates = JSON.stringify(needed.map(readTemplate));
     const outputs = Object.values(toRecord(toRecord(readTemplate(earlier)).Outputs));
     const names = outputs.flatMap((output) => toRecord(toRecord(output).Export).Name ?? []);
+
     // A name that is not a literal is known only after the deployment.
     const mentions = names.map((name) => (typeof name === 'string' ? JSON.stringify(name) : '"Fn::ImportValue"'));
     const reference = `"StackName":${JSON.stringify(earlier.stackName)}`;
     if ([...mentions, reference].some((mention) => templates.includes(mention))) needed.unshift(earlier);
   }
+
   return needed;
 }

@@ -17,6 +17,7 @@ export function describeAwsRisk(environment: NodeJS.ProcessEnv): string | undefi
   // https://docs.aws.amazon.com/sdkref/latest/guide/feature-ss-endpoints.html
   const hasEndpoint = Object.entries(environment).some(([name, url]) => name.startsWith('AWS_ENDPOINT_URL') && url);
   if (hasEndpoint && environment.AWS_IGNORE_CONFIGURED_ENDPOINT_URLS !== 'true') return undefined;
+
   const folder = join(environment.HOME || homedir(), '.aws');
   // The config file is enough for a profile with single sign-on.
   const files = [
@@ -25,6 +26,7 @@ export function describeAwsRisk(environment: NodeJS.ProcessEnv): string | undefi
   ];
   const source = CREDENTIAL_VARIABLES.find((name) => environment[name]) ?? files.find((file) => existsSync(file));
   if (source === undefined) return undefined;
+
   return (
     `This shell has AWS credentials (${source}) and no endpoint. If the handler calls AWS, the check creates and ` +
     'deletes real things in that account. Set AWS_ENDPOINT_URL to an emulator, or pass allowAwsCredentials: true.'

@@ -15,6 +15,7 @@ export async function copyConsole(call: () => Promise<unknown>): Promise<readonl
   const messages: string[] = [];
   if (runningCalls === 0) restore = METHODS.map(wrap);
   runningCalls += 1;
+
   try {
     await (hasAsyncContexts() ? copies.run(messages, call) : call());
     return messages;
@@ -34,6 +35,7 @@ function wrap(method: (typeof METHODS)[number]): () => void {
       return Reflect.apply(target, self, values);
     },
   });
+
   console[method] = wrapper;
   return () => {
     if (console[method] === wrapper) console[method] = original;

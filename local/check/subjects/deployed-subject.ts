@@ -102,7 +102,7 @@ export class DeployedSubject implements Subject {
     const first = lambda.findDefinition(this.resource.ServiceToken);
     const arns = Object.values(first?.environment ?? {}).filter((value) => value.startsWith('arn:'));
     const all = [first, ...arns.map((arn) => lambda.findDefinition(arn))];
-    return all.flatMap((one) => (one?.runtime.startsWith('python') ? [one] : []));
+    return all.flatMap((definition) => (definition?.runtime.startsWith('python') ? [definition] : []));
   }
 
   private async deliver(unsent: UnsentRequest, requestId: string, url?: string): Promise<Reply> {
@@ -111,6 +111,7 @@ export class DeployedSubject implements Subject {
     Object.assign(activity, { logs: [], wasPolled: false });
     const ended = new AbortController();
     announceWait(unsent.RequestType, onWait, ended.signal);
+
     const timeoutSeconds = parseServiceTimeout(unsent.ResourceProperties) ?? MAX_SERVICE_TIMEOUT_SECONDS;
     const { request, outcome } = await exchange(
       unsent,
@@ -128,6 +129,7 @@ export class DeployedSubject implements Subject {
         },
       },
     ).finally(() => ended.abort());
+
     this.last = request;
     await cloudFormation.lambda.waitWhileBusy('', MAX_LINGER_MS);
     return { outcome, logs: activity.logs, thrownAt: takePlace(outcome.ok ? undefined : outcome.reason) };

@@ -49,12 +49,14 @@ export class InProcessSubject implements Subject {
       StackId: `arn:aws:cloudformation:us-east-1:123456789012:stack/${stackName}/${randomUUID()}`,
       LogicalResourceId: logicalResourceId,
     };
+
     this.target = handler;
     this.function = new InProcessFunction((event, context, callback) => {
       const { Attempt } = toRecord(toRecord(event).Poll);
       const call = (): unknown => this.target(event, context, callback);
       return typeof Attempt === 'number' ? delay((Attempt - 1) * POLL_STEP_MS).then(call) : call();
     }, options);
+
     const inspection = isInspectable(handler) ? handler[INSPECT] : undefined;
     const definition = inspection?.lookUp(resourceType);
     this.api = inspection === undefined ? 'plain' : 'defineHandler';
@@ -101,8 +103,10 @@ export class InProcessSubject implements Subject {
     const remove = async (request: object): Promise<void> => {
       found = await definition.handlers.read?.({ ...adjust(request), requestType: 'Update' });
     };
+
     const handlers = Object.create(definition.handlers, { delete: { value: remove } });
     this.target = serve(() => ({ ...definition, handlers }));
+
     try {
       const request = { RequestType: 'Delete', PhysicalResourceId: physicalId } as const;
       const { outcome } = await this.send({ ...resource, ...request, ResourceProperties: example.sent });
@@ -119,8 +123,10 @@ export class InProcessSubject implements Subject {
       this.function.invoke(request, (reason) => {
         outcome = { ok: false, reason: `${ENDED_WITHOUT_RESPONSE}: ${reason}` };
       });
+
     // Nothing else keeps the process alive while a handler waits for a promise that never settles.
     const printed = await copyConsole(async () => new Activity().track(call));
+
     const { returned, pending, logs } = this.function.invocation(request);
     outcome ??= readResponse((returned ?? pending.puts[0])?.body ?? '', request);
     return { outcome: adviseResourceType(outcome, request.ResourceType), logs: [...logs, ...printed] };

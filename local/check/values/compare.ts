@@ -57,13 +57,16 @@ export function listDifferences(
 ): Difference[] {
   const [first] = expected;
   if (first === undefined) return [];
+
   const isEquivalent = (one: unknown, other: unknown): boolean =>
     normalize(one) === normalize(other) || (hasStableId && normalize(one, first.id) === normalize(other, actual.id));
   const tolerance = { isEquivalent, ignore };
+
   const states = expected.map(({ state }) => state);
   const differences = compare(['thing'], states, actual.state, tolerance);
   const isCompared = ({ path }: Difference): boolean => !isIgnored(path, ignore);
   if (actual.response === undefined || first.response === undefined) return differences.filter(isCompared);
+
   for (const name of Object.keys(first.response.outputs)) {
     const [path, value] = [['outputs', name], actual.response.outputs[name]];
     const samples = expected.map(({ response }) => response?.outputs[name]);
@@ -71,6 +74,7 @@ export function listDifferences(
     if (value !== undefined) differences.push(...compare(path, samples, value, tolerance));
     else if (!samples.includes(undefined)) differences.push({ path, expected: samples[0], actual: undefined });
   }
+
   if (first.response.noEcho && !actual.response.noEcho) {
     differences.push({ path: ['noEcho'], expected: true, actual: false });
   }
@@ -86,6 +90,7 @@ function compare(
   const [expected] = samples;
   const isStable = (project: (sample: unknown) => unknown): boolean =>
     new Set(samples.map((sample) => normalize(project(sample)))).size === 1;
+
   if (samples.every(isRecord) && isRecord(actual)) {
     const hasStableKeys = isStable((sample) => Object.keys(toRecord(sample)));
     // Keys that vary are generated, so only those of all samples are compared.
@@ -97,9 +102,11 @@ function compare(
       return compare([...path, key], members, actual[key], tolerance);
     });
   }
+
   if (samples.every(Array.isArray) && Array.isArray(actual ?? [])) {
     return compareLists(path, samples, Array.isArray(actual) ? actual : [], tolerance);
   }
+
   const isSame = !isStable((sample) => sample) || tolerance.isEquivalent(expected, actual) || isRecentTime(actual);
   return isSame ? [] : [{ path, expected, actual }];
 }
@@ -116,6 +123,7 @@ function compareLists(
     mapScalars(sample, [], (value, at) => values.set(at.join(), [...(values.get(at.join()) ?? []), normalize(value)]));
     return values;
   });
+
   // Of tags that all have a `Value`, only the one with the generated value is hidden.
   const hide = (value: unknown, at: readonly string[]): unknown => {
     if (isIgnored([...path, ...at], ignore)) return undefined;
@@ -125,10 +133,12 @@ function compareLists(
     if (isRecentTime(value) && at.length > 0) return undefined;
     return isGenerated ? VARIES : value;
   };
+
   const hideAll = (list: readonly unknown[]): unknown[] => list.map((member) => mapScalars(member, [], hide));
   const [expected = [], ...others] = samples.map(hideAll);
   // A list that grows with every run, such as a history, cannot be compared.
   if (others.some((other) => normalize(other) !== normalize(expected))) return [];
+
   const extra = hideAll(actual);
   const lacking = expected.filter((member) => {
     const index = extra.findIndex((other) => isEquivalent(member, other));
@@ -145,7 +155,9 @@ function mapScalars(
 ): unknown {
   if (Array.isArray(value)) return value.map((member) => mapScalars(member, path, map));
   if (!isRecord(value)) return map(value, path);
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, mapScalars(one, [...path, key], map)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([key, member]) => [key, mapScalars(member, [...path, key], map)]),
+  );
 }
 
 export function isIgnored(path: readonly string[], names: readonly string[]): boolean {
@@ -157,12 +169,14 @@ export function normalize(value: unknown, id?: string): string {
   if (Array.isArray(value)) {
     return value.length === 0 ? '' : canonicalJson(value.map((member) => normalize(member, id)).sort());
   }
+
   if (isRecord(value)) {
     const members = Object.entries(value)
       .map(([key, member]) => [key, isRecentTime(member) ? '' : normalize(member, id)])
       .filter(([, member]) => member !== '');
     return members.length === 0 ? '' : canonicalJson(Object.fromEntries(members));
   }
+
   const scalar = String(value ?? '');
   const words = scalar.replace(/\b(creat|updat)(ed?|ing|ion)(?![a-z])/gi, 'changed');
   if (id === undefined) return words;
@@ -179,7 +193,7 @@ export function isRecentTime(value: unknown): boolean {
 /** Whether a scalar has yet another unexpected value after further Updates, as a version number does. */
 export function keepsChanging({ path, actual }: Difference, later: readonly Difference[]): boolean {
   const again = later.filter((difference) => difference.path.join() === path.join());
-  return typeof actual !== 'object' && again.some((one) => normalize(one.actual) !== normalize(actual));
+  return typeof actual !== 'object' && again.some((difference) => normalize(difference.actual) !== normalize(actual));
 }
 
 /** Copies a value as JSON, because `observe` may return an object that the service goes on changing. */

@@ -31,6 +31,7 @@ export function listCandidates(properties: object): readonly Candidate[] {
       (/name$/i.test(path) ? /^.{1,1024}$/ : /^\S{1,1024}$|^[\w -]{1,256}$/).test(value) &&
       (IDENTIFIER_NAME.test(path) || !isSecretName(path)),
   );
+
   const name = [/^\.name$/i, /^\.\w*name$/i].find((pattern) => scalars.some(([path]) => pattern.test(path)));
   const candidates = scalars.map(([path, value]) => ({
     path: path.slice(1),

@@ -40,9 +40,11 @@ export class ShownValues {
     if (actual === undefined && path[0] === 'outputs') return `${name} is missing.`;
     const isSecret = soundsSecret(name) || (this.hasSecretOutputs && path[0] === 'outputs');
     if (isSecret) return `${name} differs from its value ${instead}.`;
+
     const [extra, lacking] = [actual, expected].map((members) => (Array.isArray(members) ? members.length : 0));
     if (isPartial && lacking === 0) return `${name} has ${this.show(actual)}, which it does not have ${instead}.`;
     if (isPartial && extra === 0) return `${name} lacks ${this.show(expected)}, which it has ${instead}.`;
+
     const [shown, wanted] = shortenPair(this.toJson(actual), this.toJson(expected));
     return `${name} ${isPartial ? 'has' : 'is'} ${shown}, but ${wanted} ${instead}.`;
   }

@@ -56,9 +56,11 @@ export async function openCloudFormation(
   await checkInspectPort(options.lambda?.inspectPort);
   if (state === undefined || !existsSync(state))
     return new LocalCloudFormation(assembly, { ...options, stateFile: state });
+
   const saved = await asUsageError('--state', () => readStateFile(state));
   const emulator = await chooseEmulator(state, saved, options.emulator, (message) => io.stderr.write(`${message}\n`));
   if (emulator !== undefined) await checkOwner(state, saved, emulator);
+
   // As with --endpoint, the variable takes precedence over one that a function declares.
   const environment = { ...(emulator && { AWS_ENDPOINT_URL: emulator }), ...options.lambda?.environment };
   const lambda = { ...options.lambda, environment };

@@ -36,6 +36,7 @@ export async function chooseEmulator(
 ): Promise<string | undefined> {
   const saved = state.emulator;
   if (saved === undefined) return given;
+
   const url = given ?? saved;
   const shown = maskCredentials(url);
   const lossNotice = `The emulator has none of the stacks' resources. If it was restarted, remove ${file} to start again.`;
@@ -56,10 +57,12 @@ export async function chooseEmulator(
       `${problem}. Start it, or pass its current URL with --endpoint. To start again, remove ${file}.`,
     );
   }
+
   const isLost = await lacksResources(url, state.stacks);
   if (isLost && given !== undefined && !(await lacksResources(saved, state.stacks))) {
     throw new UsageError(`${origin}, which still has their resources. Omit --endpoint, or pass another --state.`);
   }
+
   if (given === undefined) report(`Using the emulator at ${saved}, which ${file} remembers.`);
   else report(`Using the emulator at ${shown} from now on, instead of ${saved}.`);
   if (isLost) report(lossNotice);

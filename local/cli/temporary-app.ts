@@ -12,6 +12,7 @@ export async function withTemporaryFolder<T>(
   const folder = mkdtempSync(prefix);
   const removeFolder = (): void => rmSync(folder, { recursive: true, force: true });
   process.once('exit', removeFolder);
+
   try {
     return await work(folder);
   } finally {

@@ -31,6 +31,7 @@ function parseSkip(args: readonly string[]): Readonly<Record<string, string>> {
   if (args.some((arg) => !arg.includes('='))) {
     throw new UsageError(`--skip requires a reason, as in --skip ownership='the service has no tags'.`, 'check');
   }
+
   const skip = parsePairs('skip', args, /^[a-z-]+$/, 'lowercase letters and hyphens');
   for (const [rule, reason] of Object.entries(skip)) {
     const problem = findSkipProblem(rule, reason);

@@ -22,11 +22,13 @@ export function parsePairs(
     const at = arg.indexOf('=');
     // The argument may be a secret, so the error does not repeat it.
     if (at === -1) reject(option, 'must have the form NAME=VALUE. For an empty value, write "NAME="');
+
     const key = arg.slice(0, at);
     if (!name.test(key)) reject(option, `requires a name that consists of ${wanted}`, key);
     if (found.has(key)) reject(option, `sets ${key} twice. Set it only once`);
     found.set(key, arg.slice(at + 1));
   }
+
   return Object.fromEntries(found);
 }
 

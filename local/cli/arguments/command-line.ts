@@ -42,8 +42,10 @@ export function parseCommandLine([name, ...args]: readonly string[]): CommandLin
     const problem = name === undefined ? 'A command is required' : `Unknown command ${JSON.stringify(name)}`;
     throw new UsageError(`${problem}. Use one of: ${Object.keys(COMMANDS).join(', ')}.`);
   }
+
   const options = readOptions(name, args);
   if (options.has('help')) return { command: 'help', of: name };
+
   switch (name) {
     case 'deploy':
       return parseDeploy(options);
@@ -68,6 +70,7 @@ function parseOperation(options: ReadOptions) {
   const { settings, ...command } = parseStackCommand(options);
   if (options.has('inspect') && options.has('timeout'))
     throw new UsageError('--timeout would fail a request that is paused by --inspect. Remove one of them.');
+
   return {
     ...command,
     settings: {
@@ -90,10 +93,12 @@ function parseDeploy(options: ReadOptions) {
   const watch = options.has('watch');
   const parameters = check.parameters(options.values('parameters'));
   const command = 'deploy' as const;
+
   const rollback = !options.has('no-rollback');
   const forceRollback = options.has('force-rollback');
   if (forceRollback && !rollback)
     throw new UsageError('--force-rollback cannot be combined with --no-rollback. Remove one of them.', command);
+
   const all = { ...settings, updateUnchanged: watch, standIns: options.values('stand-in') };
   return { command, ...common, settings: all, parameters, watch, rollback, forceRollback };
 }
@@ -139,6 +144,7 @@ function parseInvoke(options: ReadOptions) {
       command,
     );
   }
+
   const [, stack = '', logicalId = ''] = options.positionals;
   const parameters = check.parameters(options.values('parameters'));
   return { command, ...parseStackCommand(options), stack, logicalId, event, parameters };

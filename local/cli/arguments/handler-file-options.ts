@@ -45,11 +45,13 @@ export function parseHandlerFile(options: ReadOptions): HandlerFileOptions | und
     const unused = FILE_OPTIONS.find((option) => options.has(option));
     return unused && reject(`--${unused} applies only to a handler file. Remove it, because the app defines this.`);
   }
+
   checkFile(file);
   if (further !== undefined)
     reject('A handler file has no stack or resource. To choose a function, pass --handler NAME.');
   if (options.has('parameters')) reject('A handler file has no parameters. Pass its properties with --example.');
   if (options.has('delete-dependencies')) reject('A handler file has no dependencies. Remove --delete-dependencies.');
+
   const [handler, resourceType] = [options.value('handler'), options.value('resource-type')];
   if (handler !== undefined && !IDENTIFIER.test(handler)) {
     reject(`--handler must be the name of a function in the file, such as lambda_handler. Got "${handler}".`);
@@ -57,9 +59,11 @@ export function parseHandlerFile(options: ReadOptions): HandlerFileOptions | und
   if (resourceType !== undefined && !RESOURCE_TYPE.test(resourceType)) {
     reject(`--resource-type must have the form Custom::Name, with at most 60 characters. Got "${resourceType}".`);
   }
+
   const isComplete = parseIsComplete(options.value('is-complete'), file);
   const style = parseStyle(options.value('style') ?? (isComplete && 'provider'));
   if (isComplete !== undefined && style !== 'provider') reject('--is-complete requires --style provider.');
+
   return { file, handler, style, isComplete, resourceType };
 }
 

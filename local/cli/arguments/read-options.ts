@@ -28,6 +28,7 @@ const TYPES = {
 export function readOptions(command: CommandName, args: readonly string[]): ReadOptions {
   // Strict mode is off, because its errors do not list the allowed options.
   const { tokens } = parseArgs({ args: [...args], options: TYPES, strict: false, tokens: true });
+
   const values = new Map<OptionName, readonly string[]>();
   const positionals: string[] = [];
   let list: OptionName | undefined;
@@ -37,18 +38,23 @@ export function readOptions(command: CommandName, args: readonly string[]): Read
       else values.set(list, [...(values.get(list) ?? []), token.value]);
       continue;
     }
+
     list = undefined;
     if (token.kind !== 'option') continue;
+
     const name = checkName(command, token);
     const { list: isList, repeatable }: OptionDefinition = OPTIONS[name];
     const before = values.get(name) ?? [];
     const isTwice = before.length > 0 && !repeatable && !isList;
     if (isTwice) throw new UsageError(`--${name} appears twice. Pass it only once.`, command);
+
     values.set(name, [...before, checkValue(command, name, token)]);
     if (isList) list = name;
   }
+
   // A request for help does not need the required arguments.
   if (!values.has('help')) checkPositionals(command, positionals);
+
   return {
     positionals,
     has: (name) => values.has(name),
@@ -68,10 +74,12 @@ function checkName(command: CommandName, { name, rawName }: OptionToken): Option
 function checkValue(command: CommandName, name: OptionName, { value, inlineValue }: OptionToken): string {
   const { value: wanted }: OptionDefinition = OPTIONS[name];
   const got = value === undefined ? '' : ` Got ${JSON.stringify(value)}.`;
+
   if (wanted === undefined) {
     if (value !== undefined) throw new UsageError(`--${name} does not take a value.${got}`, command);
     return '';
   }
+
   // In "--region --json", the region is missing. A value that starts with "--" can be passed after "=".
   if (value === undefined || value === '' || (inlineValue !== true && value.startsWith('--'))) {
     throw new UsageError(`--${name} requires a value, as in "--${name} ${wanted}".${got}`, command);
@@ -83,6 +91,7 @@ function checkPositionals(command: CommandName, given: readonly string[]): void 
   const { usage } = COMMANDS[command];
   const min = usage.split('<').length - 1;
   const max = usage.split(/[<[]/).length - 1;
+
   const excess = given
     .slice(max)
     .map((word) => JSON.stringify(word))

@@ -22,6 +22,7 @@ export async function invoke(command: InvokeCommand, io: Io): Promise<ExitCode> 
   const [{ parameters = {} } = {}] =
     command.state === undefined ? distributeParameters(command.parameters, [stack]) : [];
   const event = await readEvent(command.event, io);
+
   const screen = new Screen(io.stdout);
   const report = await invokeFunction({ ...command, stack: stack.stackName, parameters }, event, screen, io);
   screen.write(command.json ? `${toMaskedJson({ record: 'result', ...report })}\n` : formatReport(report));
@@ -43,6 +44,7 @@ async function invokeFunction(
     standInsOnly: true,
     lambda: { ...settings.lambda, sdkCache: new SdkInstaller(command, io, screen), log: (line) => reporter.log(line) },
   });
+
   try {
     const functionArn = await findFunction(cloudFormation, command);
     const { lambda } = cloudFormation;
@@ -55,6 +57,7 @@ async function invokeFunction(
       readFailure: (result) => (toExitCode(result) === ExitCode.FAILED ? JSON.stringify(result) : undefined),
       install: async (name) => lambda.installPackage(name),
     });
+
     lambda.inspector?.reportIfUnused();
     return report;
   } finally {
@@ -74,9 +77,11 @@ async function findFunction(
     const { failed, reason = '' } = await cloudFormation.deploy(stackName, { parameters });
     if (failed) throw new UsageError(`Cannot set up the functions of ${stackName}: ${reason}`, 'invoke');
   }
+
   const functions = new Map(Object.entries((await cloudFormation.stack(stackName)).functions));
   const functionArn = functions.get(logicalId);
   if (functionArn !== undefined) return functionArn;
+
   throw new UsageError(
     `${stackName} has no function with the logical ID "${logicalId}". Its functions are [${[...functions.keys()].join(', ')}].`,
     'invoke',
@@ -92,6 +97,7 @@ async function readEvent(file: string, io: Io): Promise<unknown> {
           const fix = 'Pass a JSON file, or - to read standard input.';
           throw new UsageError(`--event: Cannot read "${file}". ${fix}`, 'invoke', { cause });
         });
+
   try {
     return JSON.parse(json.replace(/^\uFEFF/, ''));
   } catch (cause) {

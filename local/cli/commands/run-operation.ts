@@ -41,6 +41,7 @@ async function withStateFile(operation: OperationCommand, io: Io, run: () => Pro
     if (command === 'deploy') return run();
     throw new UsageError('--state is required. Pass the file that deploy --state wrote.', command);
   }
+
   const warn = (message: string): void => void io.stderr.write(`warning: ${message}\n`);
   const unlock = await asUsageError('--state', () => lockStateFile(state, warn));
   try {
@@ -127,9 +128,11 @@ async function selectStacks(operation: OperationCommand): Promise<readonly Selec
     checkStandIns(operation.settings.standIns, stacks, earlier);
     return distributeParameters(operation.parameters, stacks, earlier);
   }
+
   const deployed = stack === undefined || state === undefined ? [] : await listDeployedStacks(state);
   const named = deployed.filter(({ stackName }) => stackName === stack);
   if (named.length > 0) return named;
+
   // --retain-resources applies to a single stack.
   const isForAll = command === 'destroy' && operation.retainResources.length === 0;
   return isForAll ? [...(await loadStacks(assembly, stack))].reverse() : [await loadStack(assembly, stack)];

@@ -26,9 +26,10 @@ export function distributeParameters(
   const shares = stacks.map((stack) => {
     const { parameters: declared } = parseTemplate(readTemplate(stack));
     const prefixes = ['', ...[stack.stackName, ...stack.aliases].map((name) => `${name}:`)];
+
     const own = new Map<string, string>();
     for (const [name, key] of prefixes.flatMap((prefix) =>
-      [...declared.keys()].map((each) => [each, prefix + each] as const),
+      [...declared.keys()].map((parameter) => [parameter, prefix + parameter] as const),
     )) {
       const value = Object.hasOwn(given, key) ? given[key] : undefined;
       if (value !== undefined) own.set(name, value);
@@ -36,6 +37,7 @@ export function distributeParameters(
     }
     return { stackName: stack.stackName, declared, own: Object.fromEntries(own) };
   });
+
   if (unused.size > 0) {
     const known = shares.flatMap(({ stackName, declared }) =>
       [...declared.keys()].map((name) => `${stackName}:${name}`),
@@ -43,8 +45,9 @@ export function distributeParameters(
     const fix = `The selected stacks have [${known.join(', ')}].`;
     throw new UsageError(`Parameters: [${[...unused].join(', ')}] do not exist in the template. ${fix}`);
   }
+
   for (const { stackName, declared, own } of shares) {
-    const stack = deployed.find((each) => each.stackName === stackName);
+    const stack = deployed.find((candidate) => candidate.stackName === stackName);
     const earlier = Object.entries((stack?.update?.plan ?? stack?.plan)?.givenParameters ?? {});
     try {
       resolveParameters(declared, { ...Object.fromEntries(earlier.filter(([name]) => declared.has(name))), ...own });
@@ -53,5 +56,6 @@ export function distributeParameters(
       throw new UsageError(`${stackName}: ${getErrorMessage(cause)}. ${fix}`, undefined, { cause });
     }
   }
+
   return shares.map(({ stackName, own }) => ({ stackName, parameters: own }));
 }

@@ -13,6 +13,7 @@ export function findAccountsHint(
   // A forced rollback has no such event.
   const failure = events.find(({ status }) => status.endsWith('_FAILED'));
   if (accounts.size < 2 || failure === undefined) return undefined;
+
   // Each stage has an assembly of its own, inside that of the app.
   const inStages = stacks.filter(({ directory }) => relative(assembly, directory) !== '');
   const stack = inStages.find(({ stackName }) => stackName === failure.stackName) ?? inStages[0];
@@ -21,6 +22,7 @@ export function findAccountsHint(
     stack === undefined || watch
       ? 'one stack, pass its name'
       : `one stage, pass ${join(assembly, relative(assembly, stack.directory))} instead of ${assembly}`;
+
   return (
     `The stacks name the accounts ${[...accounts].join(', ')}, but share the emulator's account. So their names can ` +
     `collide, and a role of another account finds nothing. To deploy ${choice}, with a restarted emulator and a new ` +

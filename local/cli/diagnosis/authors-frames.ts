@@ -37,11 +37,13 @@ function listNodeFrames(trace: string, { codePath }: AuthorsCode): readonly stri
   return frames.flatMap(({ name, file: fileOrUrl, position }) => {
     const file = fileOrUrl.replace(/^file:\/\//, '');
     if (!SCRIPT.test(file)) return [];
+
     // A source map gives relative paths.
     const isMapped = !isAbsolute(file);
     const shown = isMapped ? file : toAssetPath(file, codePath);
     if (NOT_THE_AUTHORS.test(shown)) return [];
     if (!isMapped && (shown.startsWith('../') || isMinified(file))) return [];
+
     const location = `${shown}:${position}`;
     return name === undefined ? location : `${name} (${location})`;
   });

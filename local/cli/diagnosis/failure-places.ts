@@ -67,6 +67,7 @@ export class FailurePlaces {
       this.logs.find(({ requestId }) => requestId !== undefined && reason.includes(requestId)) ??
       this.logs.find(({ logStreamName }) => reason.includes(logStreamName));
     if (named !== undefined) return [named];
+
     const [firstLine = ''] = stripBoilerplate(reason).split('\n');
     const message = firstLine.replace(ERROR_TYPE, '').split(': ').at(-1);
     const ofFunction = this.logs.filter(({ functionName }) => reason.includes(functionName));

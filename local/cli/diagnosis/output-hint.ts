@@ -14,8 +14,9 @@ export async function findOutputHint(
 ): Promise<string | undefined> {
   const [, output, stackName, logicalId = ''] = MISSING_ATTRIBUTE.exec(reason) ?? [];
   if (output === undefined) return undefined;
+
   // A resource that was rolled back has left its stack, and one that has not changed has no events.
-  const event = events.find((one) => one.stackName === stackName && one.logicalId === logicalId);
+  const event = events.find((candidate) => candidate.stackName === stackName && candidate.logicalId === logicalId);
   const { type = '' } = event ?? (await cloudFormation.stack(stackName)).resources[logicalId] ?? {};
   if (READY_MADE_TYPES.includes(type)) return undefined;
 

@@ -39,10 +39,12 @@ export function findRenameHint(events: readonly StackEvent[], settled: ReadonlyS
 function findRenamedCallHint(events: readonly StackEvent[]): string | undefined {
   const listCalls = (wanted: StackEvent['status']): string[] =>
     events.filter(({ type, status }) => type === AWS_CALL_TYPE && status === wanted).map(({ logicalId }) => logicalId);
+
   const created = listCalls('CREATE_COMPLETE');
   // A resource that was replaced is deleted, too.
   const removed = listCalls('DELETE_COMPLETE').filter((id) => !listCalls('UPDATE_COMPLETE').includes(id));
   if (created.length === 0 || removed.length === 0) return undefined;
+
   const oldId = removed.length === 1 ? `'${removed[0]}'` : 'its old ID';
   return (
     `Created: ${created.join(', ')}. Deleted: ${removed.join(', ')}. If that is a renamed construct, any onDelete ` +
@@ -56,12 +58,14 @@ function findSameIdHint(events: readonly StackEvent[]): string | undefined {
   const things = events
     .filter(({ type }) => isCustomResource(type) && !hasRoutineIdChanges(type) && type !== AWS_CALL_TYPE)
     .map((event) => ({ ...event, id: stripIdSuffix(event.physicalId ?? '') }));
+
   for (const { logicalId, type, id } of things.filter(({ status }) => status === 'DELETE_COMPLETE')) {
     const successor = things.find(
       (other) =>
         other.status === 'CREATE_COMPLETE' && other.type === type && other.id === id && other.logicalId !== logicalId,
     );
     if (successor === undefined) continue;
+
     return (
       `${logicalId} was deleted, and ${successor.logicalId} has the same physical ID "${id}". Unless delete ` +
       'checks the ownership mark, that thing is gone. Keep the logical ID when you rename a construct.'

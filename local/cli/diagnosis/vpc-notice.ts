@@ -11,12 +11,14 @@ import { toRecord } from '../../shared/json';
 export function findVpcNotice(serviceToken: string, lambda: LambdaHost): string | undefined {
   const definition = lambda.findDefinition(serviceToken);
   if (definition === undefined) return undefined;
+
   const { SubnetIds: subnets } = toRecord(definition.configuration?.VpcConfig);
   const isInVpc = Array.isArray(subnets) && subnets.length > 0;
   // The responder delivers these responses from outside the VPC.
   const isReturned = definition.environment[DELIVERY_VARIABLE] === DELIVERY_RETURN;
   const isRelayed = serviceToken.includes(RELAY_ALIAS_PREFIX);
   if (!isInVpc || isReturned || isRelayed) return undefined;
+
   return (
     `The function ${definition.functionName} responds from a VPC. On AWS, that needs a route to S3, ` +
     'such as a NAT gateway or an S3 endpoint. Without one, CloudFormation waits for up to an hour.'

@@ -44,12 +44,14 @@ export function recognizeHandler(options: HandlerFileOptions): RecognizedHandler
   const ownIsComplete = findExport(handler.file, IS_COMPLETE_NAMES);
   const isProvider = ON_EVENT_NAMES.includes(handler.name) || ownIsComplete !== undefined;
   const style = options.style ?? findStyle(sources) ?? (isProvider ? 'provider' : askForStyle(options.file));
+
   const { file, name } = options.isComplete ?? {
     file: options.file,
     name: style === 'provider' ? ownIsComplete : undefined,
   };
   const hasIsComplete = options.isComplete !== undefined || name !== undefined;
   const names = resolve(file) === handler.file ? IS_COMPLETE_NAMES : [...IS_COMPLETE_NAMES, ...HANDLER_NAMES];
+
   return {
     style,
     handler,
@@ -106,6 +108,7 @@ function findExport(file: string, names: readonly string[]): string | undefined 
           // The exports of a bundle from esbuild.
           `[{,]\\s*${name}: *\\(\\) *=>`,
         ];
+
   return names.find((name) => new RegExp(listForms(name).join('|'), 'm').test(source));
 }
 
@@ -113,15 +116,18 @@ function findExport(file: string, names: readonly string[]): string | undefined 
 function readWithImports(entry: string): string {
   const files = new Set([entry]);
   const sources: string[] = [];
+
   // A set's iterator also visits the members that are added meanwhile.
   for (const file of files) {
     const source = readSource(file);
     sources.push(source);
+
     const candidates = file.endsWith('.py')
       ? listPythonImports(source, [dirname(entry), dirname(file)])
       : listNodeImports(source, dirname(file));
     for (const candidate of candidates.filter(isFile)) files.add(candidate);
   }
+
   return sources.join('\n');
 }
 

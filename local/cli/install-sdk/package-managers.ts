@@ -36,8 +36,10 @@ export async function installWithNpm(name: string, folder: string): Promise<void
   const project = await findProject();
   const link = join(folder, '.npmrc');
   const env = { ...listUsersVariables(), ...shareSettings(join(project, '.npmrc'), link) };
+
   await runInShell(`npm install ${NPM_OPTIONS.join(' ')} ${name}`, { cwd: folder, env });
   rmSync(link, { force: true });
+
   // A setting such as `dry-run` would otherwise leave an empty folder in the cache for good.
   if (!existsSync(join(folder, 'node_modules', name)))
     throw new Error('npm has installed nothing. Check its settings.');
@@ -77,6 +79,7 @@ function listUsersVariables(): NodeJS.ProcessEnv {
 function shareSettings(file: string, link: string): Readonly<Record<string, string>> {
   const usersFile = resolve(process.env.npm_config_userconfig ?? join(homedir(), '.npmrc'));
   if (!existsSync(file) || file === usersFile) return {};
+
   try {
     symlinkSync(file, link);
     return {};
@@ -91,6 +94,7 @@ export async function installWithPip(python: string, name: string, folder: strin
   // Both settings keep packages out of the system's Python, which `--target` does as well. With them, pip would fail.
   const env = { ...process.env, PIP_REQUIRE_VIRTUALENV: 'false', PIP_USER: 'false' };
   const options = ['--only-binary=:all:', '--no-input', '--disable-pip-version-check', '--target', folder];
+
   try {
     await run(python, ['-m', 'pip', 'install', ...options, name], { cwd: folder, env });
   } catch (cause) {

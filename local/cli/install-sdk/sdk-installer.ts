@@ -79,6 +79,7 @@ export class SdkInstaller implements SdkCache {
   private async fill(name: string, folder: string, download: Download): Promise<boolean> {
     this.consent ??= this.ask(name);
     if (!(await this.consent)) return false;
+
     this.report(`Installing ${name} in ${this.root}`);
     try {
       mkdirSync(dirname(folder), { recursive: true });
@@ -91,6 +92,7 @@ export class SdkInstaller implements SdkCache {
       // Another command may have been faster.
       if (!existsSync(folder)) this.report(`Cannot install ${name}: ${describeFailure(error)}`);
     }
+
     return existsSync(folder);
   }
 
@@ -100,14 +102,17 @@ export class SdkInstaller implements SdkCache {
     if (installsSdk) return true;
     // A program reads the records of --json, and would not see the question.
     if (json || ask === undefined) return false;
+
     const question =
       `A function needs ${name}, which Lambda provides. Your project will not be changed.\n` +
       `Install it, and any other part of the AWS SDK that is needed, in ${this.root}? [y/N] `;
+
     const interrupted = new AbortController();
     const interrupt = (): void => interrupted.abort();
     process.once('SIGINT', interrupt);
     const reply = await this.screen.holdWhile(async () => ask(question, interrupted.signal));
     process.off('SIGINT', interrupt);
+
     return isYes(reply);
   }
 

@@ -29,8 +29,11 @@ export function describeUnreachedStacks(stackNames: readonly string[]): string {
 function findLastingFailure(events: readonly StackEvent[]): StackEvent | undefined {
   const deleted = events.filter(({ status }) => status === 'DELETE_COMPLETE');
   const wasDeleted = ({ stackId, logicalId, physicalId }: StackEvent): boolean =>
-    deleted.some((one) => one.stackId === stackId && one.logicalId === logicalId && one.physicalId === physicalId);
+    deleted.some(
+      (event) => event.stackId === stackId && event.logicalId === logicalId && event.physicalId === physicalId,
+    );
   // That is how the rollback of a rename is meant to end.
   const wasKept = ({ reason = '' }: StackEvent): boolean => stripBoilerplate(reason).startsWith(THING_KEPT);
+
   return events.find((event) => event.status.endsWith('_FAILED') && !wasDeleted(event) && !wasKept(event));
 }

@@ -50,6 +50,7 @@ export class TextReporter implements Reporter {
     const { error, ...entry } = toRecord(tryParseJson(line.message));
     const hasTrace = typeof error === 'string' && error.includes('\n');
     const message = hasTrace ? `${JSON.stringify(entry)}\n${error}` : line.message;
+
     this.screen.write(
       message
         .split('\n')
@@ -65,12 +66,15 @@ export class TextReporter implements Reporter {
   result(result: StackResult, hints: readonly string[]): void {
     const { stackName, status, failed, events, outputs } = result;
     this.screen.showStatus('');
+
     const isUnknown = status === 'DELETE_COMPLETE' && events.length === 0;
     if (isUnknown) return this.screen.write(`\n${stackName} is not deployed, so there is nothing to do.\n`);
+
     for (const hint of hints) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
     if (entries.length > 0 && !failed)
       this.screen.write(`\nOutputs:\n${entries.map(([name, value]) => `${stackName}.${name} = ${value}\n`).join('')}`);
+
     const detail = describeResult(result)?.replace(RESPONDERS_PLACE, '');
     this.screen.write(`\n${stackName}: ${status}${detail === undefined ? '' : `, ${detail}`}\n`);
   }

@@ -35,6 +35,7 @@ export class Screen implements EventOutput {
     this.showStatus('');
     const held: string[] = [];
     this.held = held;
+
     try {
       return await ask();
     } finally {
@@ -46,6 +47,7 @@ export class Screen implements EventOutput {
   /** Replaces the progress line on a terminal. An empty string removes the line. */
   showStatus(text: string): void {
     if (!this.isTTY || text === this.status || this.held !== undefined) return;
+
     // Some terminals report 0 if their width is unknown.
     const { columns = 0 } = this.stream;
     const width = (columns > 0 ? columns : DEFAULT_COLUMNS) - 1;
@@ -53,6 +55,7 @@ export class Screen implements EventOutput {
     const line = mask(text)
       .replaceAll(/[^\x20-\x7e]/g, '?')
       .slice(0, width);
+
     this.stream.write(`${CLEAR_LINE}${line}`);
     this.status = text;
   }

@@ -30,6 +30,7 @@ export function renderReport(events: readonly StackEvent[], warnings: readonly W
   const comesFirst = ({ type }: Row): boolean => type === STACK_TYPE || isCustomResource(type);
   const others = rows.filter((row) => !comesFirst(row));
   const failures = listFailures(events);
+
   return renderPage(
     `${stack.stackName}: ${stack.status}`,
     `

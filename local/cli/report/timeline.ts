@@ -34,9 +34,11 @@ export interface Row {
 export function buildTimeline(events: readonly StackEvent[]) {
   const start = events[0]?.timestamp ?? new Date(0);
   const durationMs = (events.at(-1)?.timestamp ?? start).getTime() - start.getTime();
+
   const resources = new Map<string, StackEvent[]>();
   for (const event of events)
     resources.set(toResourceKey(event), [...(resources.get(toResourceKey(event)) ?? []), event]);
+
   const rows = [...resources.values()].map((own): Row => {
     const { logicalId = '', type = '' } = own[0] ?? {};
     return { logicalId, type, bars: buildBars(own, start, durationMs) };
@@ -70,6 +72,7 @@ function toResourceKey({ stackId, type, logicalId }: StackEvent): string {
 function buildBars(events: readonly StackEvent[], start: Date, durationMs: number): readonly Bar[] {
   const bars: Bar[] = [];
   let open: { from: number; status: StackEvent['status'] } | undefined;
+
   for (const { status, timestamp, reason } of events) {
     const now = timestamp.getTime() - start.getTime();
     if (status.endsWith('_IN_PROGRESS')) {
@@ -86,6 +89,7 @@ function buildBars(events: readonly StackEvent[], start: Date, durationMs: numbe
       open = undefined;
     }
   }
+
   if (open !== undefined) bars.push({ ...open, to: durationMs, outcome: 'unfinished' });
   return bars;
 }

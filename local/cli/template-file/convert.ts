@@ -51,11 +51,13 @@ function applyTag(file: Conversion, node: Node, path: string): Value | undefined
     return resolveScalar(String(node));
   }
   if (tag === undefined || /^!(|!str|!seq|!map)$/.test(tag)) return convertContent(file, node, path);
+
   const name = tag.replace(/^!(?=Ref$|Condition$)/, '').replace(/^!/, 'Fn::');
   if (!SUPPORTED_FUNCTIONS.includes(name) && !OTHER_FUNCTIONS.test(name)) {
     const fix = "Correct it. If a tool such as Rain expands it, pass that tool's output.";
     rejectNode(file, node, `The tag ${tag} is unknown. ${fix}`);
   }
+
   const argument = convertContent(file, node, `${path}/${name}`);
   return { [name]: name === 'Fn::GetAtt' && typeof argument === 'string' ? splitAtFirstDot(argument) : argument };
 }
@@ -81,16 +83,18 @@ function convertList(file: Conversion, list: YAMLSeq, path: string): Value {
 function convertMap(file: Conversion, map: YAMLMap, path: string): ValueObject {
   const pairs = listPairs(file, map);
   const lastKeys = new Map(pairs.flatMap(({ key }) => (isMergeKey(key) ? [] : [[String(key), key]])));
+
   const merged: [string, Value][][] = [];
   const own = new Map<string, Value | undefined>();
   for (const { key, value } of pairs) {
     const name = String(key);
     const last = lastKeys.get(name) ?? key;
     if (key.anchor !== undefined) convertNode(file, key, path);
+
     if (isMergeKey(key)) {
       const maps = [convertNode(file, value, `${path}/<<`) ?? []].flat();
       if (!maps.every(isObject)) rejectNode(file, key, 'The value of << must be a mapping, or a list of mappings.');
-      merged.push(maps.reverse().flatMap((each) => Object.entries(each)));
+      merged.push(maps.reverse().flatMap((mapping) => Object.entries(mapping)));
     } else if (key === last) {
       file.lines.set(`${path}/${name}`, findLine(file, key));
       own.set(name, convertNode(file, value, `${path}/${name}`) ?? (name === 'Fn::GetAZs' ? '' : undefined));
@@ -103,6 +107,7 @@ function convertMap(file: Conversion, map: YAMLMap, path: string): ValueObject {
       convertNode(file, value, OVERRIDDEN);
     }
   }
+
   // A key without a value, such as an empty `Outputs:`, counts as absent.
   const entries = [...new Map([...merged.flat(), ...own])];
   return Object.fromEntries(entries.flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])));

@@ -20,14 +20,17 @@ export function extractResource(template: ValueObject, logicalId: string, parame
       return [id, simplifyFunction(attributes, template)];
     }),
   );
+
   // A set's iterator also visits the members that are added meanwhile.
   const names = new Set([logicalId, ...parameters]);
   const conditions = new Set<string>();
+
   const visitCondition = (name: Value | undefined): void => {
     if (typeof name !== 'string' || conditions.has(name)) return;
     conditions.add(name);
     visit(toMembers(template.Conditions)[name]);
   };
+
   const visit = (value: Value | undefined): void => {
     for (const object of listObjects(value)) {
       for (const name of listNames(object)) names.add(name);
@@ -35,13 +38,16 @@ export function extractResource(template: ValueObject, logicalId: string, parame
       visitCondition([object['Fn::If']].flat()[0]);
     }
   };
+
   for (const name of names) {
     const resource = resources.get(name);
     if (resource === undefined) continue;
+
     visit(resource);
     for (const other of [resource.DependsOn ?? []].flat()) names.add(String(other));
     for (const [id, candidate] of resources) if (isAttached(candidate, name)) names.add(id);
   }
+
   return {
     Parameters: pick(Object.entries(toMembers(template.Parameters)), names),
     Mappings: toMembers(template.Mappings),

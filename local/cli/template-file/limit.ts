@@ -23,9 +23,11 @@ export function limitSourceSize(source: string): void {
 export function limitSize(file: ParsedFile): void {
   const bytesByAnchor = new Map<string, number>();
   let total = 0;
+
   const count = (node: unknown): void => {
     if (isPair(node)) return [node.key, node.value].forEach(count);
     if (!isNode(node)) return;
+
     const before = total;
     if (isAlias(node)) total += bytesByAnchor.get(node.source) ?? 0;
     else total += 1 + (isScalar(node) ? Buffer.byteLength(String(node)) : 0);
@@ -36,8 +38,10 @@ export function limitSize(file: ParsedFile): void {
         'The template exceeds the 1 MB that CloudFormation allows. Remove aliases or large values.',
       );
     }
+
     if (isCollection(node)) node.items.forEach(count);
     if (node.anchor !== undefined) bytesByAnchor.set(node.anchor, total - before);
   };
+
   count(file.root);
 }

@@ -24,6 +24,7 @@ export function parseYaml(source: string): ParsedFile {
   const document = parseDocument(source, { schema: 'failsafe', uniqueKeys: false, lineCounter, prettyErrors: false });
   const [error] = document.errors;
   if (error === undefined) return { source, root: document.contents, lineCounter };
+
   const { code, message } = error;
   const { line } = lineCounter.linePos(locateError(document, error));
   const text = source.slice(lineCounter.lineStarts[line - 1], lineCounter.lineStarts[line]);

@@ -42,10 +42,12 @@ function indentValues(source: string): string {
     const end = start === undefined ? undefined : findEndOfValue(source, start);
     // If a quote or a bracket is really missing, the parser reports that.
     if (start === undefined || end === undefined) return repaired + source.slice(offset);
+
     const lines = source.slice(start, end).split('\n');
     const column = start - source.lastIndexOf('\n', start);
     // The parser then asks for the indentation.
     if (repaired.length - offset + lines.length * column > MAX_ADDED_SPACES) return repaired + source.slice(offset);
+
     repaired += source.slice(offset, start) + lines.join(`\n${' '.repeat(column)}`);
     offset = end;
   }
@@ -67,6 +69,7 @@ function findEndOfValue(source: string, start: number): number | undefined {
   for (const token of lex(source, start)) {
     if (isInterrupted(source, token)) return undefined;
     if (token.type === 'doc-mode') continue;
+
     const isLast = token.depth === 0;
     // If anything else follows a quote, it opens another string, and the closing one is missing.
     const next = isLast ? /[ \t]*(?:$|(?<=\s)#)/my : /\s*[,:\]}#]/y;
@@ -84,15 +87,18 @@ function isInterrupted(source: string, { type, start, end }: Token): boolean {
 /** In `!Join [-, [a, b]]`, the hyphen is a string in YAML 1.1. The parser follows YAML 1.2, where it begins a list. */
 function quoteHyphens(source: string): string {
   const tokens = [...lex(source, 0)].filter(({ type, start, end }) => end > start && !BLANKS.includes(type));
+
   let [repaired, offset] = ['', 0];
   for (const [index, { type, start, end }] of tokens.entries()) {
     const [before, after] = [tokens[index - 1]?.type, tokens[index + 1]?.type];
     const isItem =
       (before === 'flow-seq-start' || before === 'comma') && (after === 'comma' || after === 'flow-seq-end');
     if (type !== 'seq-item-ind' || !isItem) continue;
+
     repaired += `${source.slice(offset, start)}"-"`;
     offset = end;
   }
+
   return repaired + source.slice(offset);
 }
 

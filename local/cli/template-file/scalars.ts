@@ -18,9 +18,11 @@ export function resolveScalar(source: string): Scalar | undefined {
   if (/^(true|True|TRUE|yes|Yes|YES|on|On|ON)$/.test(source)) return true;
   if (/^(false|False|FALSE|no|No|NO|off|Off|OFF)$/.test(source)) return false;
   if (!INTEGER.test(source) && !FLOAT.test(source)) return source;
+
   const digits = source.replaceAll('_', '');
   // A commit's hash, such as `1234e567`, is no double.
   if (!INTEGER.test(source) && !Number.isFinite(Number(digits))) return source;
+
   const received = INTEGER.test(source) ? formatInteger(digits) : formatJavaDouble(Number(digits));
   // A handler receives strings. As numbers, `1.0` and an account ID would reach it as `1` and with an exponent.
   return formatJavaNumber(Number(received)) === received ? Number(received) : received;

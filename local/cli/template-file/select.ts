@@ -31,18 +31,22 @@ export interface Selection {
 /** @throws if the resource cannot be checked */
 export function selectResource(file: TemplateFile, command: CheckCommand): Selection {
   expectNoMacro(file);
+
   const logicalId = chooseLogicalId(file.template, command.resource);
   const given = Object.keys(command.parameters);
   const extract = extractResource(file.template, logicalId, given);
+
   // No parameter can remove these obstacles, so they come first. Once the conditions are known, there may be more.
   expectRunnable(file, { logicalId, extract });
   expectParameters(file.template, extract, given);
+
   const plan = planExtract(file, extract, command);
   if (!plan.resources.has(logicalId)) {
     const condition = plan.template.resources.get(logicalId)?.condition;
     const problem = `${logicalId} is not created, because its condition ${condition} is false.`;
     reject(file, `/Resources/${logicalId}/Condition`, `${problem} Make it true ${BY_ARGUMENTS}`);
   }
+
   expectRunnable(file, { logicalId, extract }, plan.conditions);
   return { logicalId, extract };
 }
@@ -57,10 +61,12 @@ function reject(file: TemplateFile, path: string, message: string): never {
 function planExtract(file: TemplateFile, template: ValueObject, { parameters, settings }: CheckCommand): Plan {
   const { region = DEFAULT_REGION, accountId = DEFAULT_ACCOUNT_ID } = settings;
   const stack = { stackName: STACK_NAME, stackId: STACK_NAME, region, accountId };
+
   try {
     return createPlan(stack, { template, parameters, folder: new AssemblyFolder('.') });
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
+
     const usesSam = [file.template.Transform].flat().includes(SAM_TRANSFORM);
     const fix =
       usesSam && /^\/Resources\/.*\/(Ref|Fn::GetAtt|Fn::Sub)$/.test(error.path)
@@ -77,6 +83,7 @@ function expectNoMacro(file: TemplateFile): void {
     .map(format)
     .find((name) => name !== SAM_TRANSFORM && !HARMLESS_TRANSFORM.test(name));
   if (macro) reject(file, '/Transform', `The transform ${macro} does not run locally. ${USE_PROCESSED_TEMPLATE}`);
+
   // `Fn::ForEach` and `Fn::Transform` can add any resource.
   const call = Object.keys(toMembers(Resources)).find((key) => key.startsWith('Fn::'));
   if (call) reject(file, `/Resources/${call}`, `${call} does not run locally. ${USE_PROCESSED_TEMPLATE}`);
@@ -92,6 +99,7 @@ function chooseLogicalId({ Resources }: ValueObject, name: string | undefined): 
     throw new Error(`The template has no custom resource. ${CHECK_THE_FILE}`);
   }
   if (name === undefined ? second === undefined : ids.includes(name)) return name ?? first;
+
   const problem = name === undefined ? 'has several custom resources' : `has no custom resource "${name}"`;
   throw new Error(`The template ${problem}. After the file, pass one of [${ids.join(', ')}].`);
 }
@@ -102,6 +110,7 @@ function expectParameters(template: ValueObject, extract: ValueObject, given: re
   if (unknown.length > 0) {
     throw new Error(`The template has no parameters [${unknown.join(', ')}]. It has [${declared.join(', ')}].`);
   }
+
   const missing = Object.entries(toMembers(extract.Parameters))
     .filter(([name, definition]) => toMembers(definition).Default === undefined && !given.includes(name))
     .map(([name]) => `--parameters ${name}=VALUE`);
@@ -113,13 +122,16 @@ function expectRunnable(file: TemplateFile, { logicalId, extract }: Selection, c
   const all = toMembers(conditions ? resolveIfs(toMembers(extract.Resources), conditions) : extract.Resources);
   const resources = new Map(Object.keys(all).map((id) => [id, toMembers(all[id])]));
   for (const [id, { Condition }] of resources) if (conditions?.get(String(Condition)) === false) resources.delete(id);
+
   for (const [id, { Type, Condition, Properties }] of resources) {
     if (id !== logicalId && Condition !== undefined && conditions === undefined) continue;
+
     const path = `/Resources/${id}`;
     if (isCustomResource(String(Type))) expectInlineProvider(file, resources, id, conditions !== undefined);
     if (/^AWS::(Serverless::|CloudFormation::Stack$)/.test(String(Type))) {
       reject(file, path, `${logicalId} needs ${id} (${Type}), which cannot be created locally. ${REPLACE_IN_A_COPY}`);
     }
+
     const inBranches = listObjects(Properties).flatMap((call) => listObjects(call['Fn::If']));
     const certain = listObjects(Properties).filter((call) => !inBranches.includes(call));
     const names = certain
@@ -148,12 +160,15 @@ function expectInlineProvider(file: TemplateFile, resources: Resources, logicalI
     const problem = `The ServiceToken of ${logicalId} leads to no function in this template. Correct any typo in it.`;
     reject(file, `/Resources/${logicalId}/Properties/ServiceToken`, `${problem}\n${CHECK_THE_FILE}`);
   }
+
   const mayBeInline = (id: string): boolean =>
     listObjects(toMembers(resources.get(id)?.Properties).Code).some(
       ({ ZipFile }) => ZipFile !== undefined && toMembers(ZipFile).Ref !== 'AWS::NoValue',
     );
-  const id = functions.find((one) => !mayBeInline(one));
+
+  const id = functions.find((functionId) => !mayBeInline(functionId));
   if (id === undefined || (!isDecided && functions.some(mayBeInline))) return;
+
   const fix = isDecided ? `\nIf a condition selects the code, change it ${BY_ARGUMENTS}` : '';
   reject(file, `/Resources/${id}/Properties/Code`, `The function ${id} has no inline code. ${CHECK_THE_FILE}${fix}`);
 }
@@ -162,11 +177,13 @@ function expectInlineProvider(file: TemplateFile, resources: Resources, logicalI
 function listProviderFunctions(resources: Resources, logicalId: string): readonly string[] {
   const listTargets = (id: string, properties: readonly string[]): readonly string[] =>
     properties.flatMap((name) => listObjects(toMembers(resources.get(id)?.Properties)[name])).flatMap(listNames);
+
   // A set's iterator also visits the members that are added meanwhile.
   const reached = new Set(listTargets(logicalId, ['ServiceToken']));
   for (const id of reached) {
     for (const next of listTargets(id, ['FunctionName', 'Subscription', 'Endpoint'])) reached.add(next);
     for (const [other, resource] of resources) if (isAttached(resource, id)) reached.add(other);
   }
+
   return [...reached].filter((id) => resources.get(id)?.Type === FUNCTION_TYPE);
 }

@@ -49,10 +49,12 @@ export class Consent {
     if (io.ask === undefined || yes || json || this.agreed.has(key)) {
       return void (json ? io.stderr : screen).write(mask(`${notice}\n`));
     }
+
     screen.showStatus('');
     const reply = await io.ask(mask(`${notice}\nContinue? [y/N] `), this.signal);
     this.signal.throwIfAborted();
     if (!isYes(reply)) throw new Error('The check was cancelled. To run it without a question, pass --yes.');
+
     this.agreed.add(key);
   }
 }

@@ -38,6 +38,7 @@ export async function checkFile(command: CheckCommand, options: HandlerFileOptio
   const [first = {}, ...variations] = command.variations;
   const properties = Object.fromEntries(Object.entries(first).filter(([, value]) => value !== null));
   const timeoutSeconds = Math.min(settings.longestWaitSeconds ?? DEFAULT_TIMEOUT_SECONDS, MAX_TIMEOUT_SECONDS);
+
   const isGuessed = options.style === undefined && recognized.style === 'direct';
   let hasReturnedObject = false;
   const observe = ({ outcome, payload }: InvocationRecord): void => {
@@ -46,6 +47,7 @@ export async function checkFile(command: CheckCommand, options: HandlerFileOptio
   const listOwnHints = (result: CheckResult): readonly string[] =>
     isGuessed && hasReturnedObject && isCreateSilent(result) ? [STYLE_HINT] : [];
   const lambda = { ...preferActivePython(settings.lambda), observe };
+
   return withTemporaryFolder(async (folder) => {
     const assembly = synthesizeApp({ ...recognized, properties, timeoutSeconds, folder });
     return check(

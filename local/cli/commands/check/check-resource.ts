@@ -104,7 +104,9 @@ function printResult(result: CheckResult, logicalId: string, subject: DeployedSu
 
 /** Names the properties of each example, without their values. */
 function formatHead(resource: string, { variations, handlerTitle }: CheckCommand): string {
-  const others = variations.map((one, index) => `  example ${index + 2}: changes ${Object.keys(one).join(', ')}\n`);
+  const others = variations.map(
+    (variation, index) => `  example ${index + 2}: changes ${Object.keys(variation).join(', ')}\n`,
+  );
   const first = handlerTitle === undefined ? 'the properties in the stack' : 'the properties of the first --example';
   return `Checking ${handlerTitle ?? resource}\n  example 1: ${first}\n${others.join('')}`;
 }
@@ -116,6 +118,7 @@ function listHints(
   emulated?: EmulatedResources,
 ): readonly string[] {
   if (obstacles.length === 0 && !broken.some(({ rule }) => rule === 'create')) return [];
+
   const isTrimmed = command.templateFile !== undefined && emulated !== undefined;
   return [
     ...(emulated?.describeRejections() ?? []),

@@ -17,10 +17,12 @@ export async function checkTemplate(command: CheckCommand, file: string, io: Io)
   const { readTemplateFile }: typeof Reader = require('../../template-file/read');
   const read = await asUsageError(`Cannot read ${file}`, () => readTemplateFile(readFileSync(file)));
   for (const warning of read.warnings) io.stderr.write(`warning: ${file}: ${warning}\n`);
+
   const { logicalId, extract } = await asUsageError(`Cannot check ${file}`, () => selectResource(read, command));
   return withTemporaryFolder(async (assembly) => {
     writeFileSync(join(assembly, 'manifest.json'), JSON.stringify({ artifacts: { [STACK_NAME]: STACK } }));
     writeFileSync(join(assembly, STACK.properties.templateFile), JSON.stringify(extract));
+
     const settings = { ...command.settings, lambda: preferActivePython(command.settings.lambda) };
     return check({ ...command, assembly, stack: STACK_NAME, resource: logicalId, settings }, io);
   });

@@ -41,12 +41,14 @@ export async function check(command: CheckCommand, io: Io): Promise<ExitCode> {
 async function deploy(context: PreparedCheck, deployed: string[]): Promise<FoundResource> {
   const { command, cloudFormation, stack, standIns, emulated, hidden } = context;
   const stacks = listWithExporters(stack, await loadStacks(command.assembly));
+
   for (const { stackName, parameters } of distributeParameters(command.parameters, stacks)) {
     const { failed, reason = '' } = await cloudFormation.deploy(stackName, { parameters });
     deployed.push(stackName);
     const problem = emulated?.obstacle ?? (failed ? stripBoilerplate(reason) : undefined);
     if (problem !== undefined) throw new UsageError(`Cannot set up ${stackName}: ${hidden.mask(problem)}`, 'check');
   }
+
   if (standIns.found !== undefined) return standIns.found;
   const choices = `Its custom resources are [${standIns.seen.join(', ')}].`;
   throw new UsageError(

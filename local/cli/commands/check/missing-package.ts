@@ -33,7 +33,9 @@ export function expectPackages(
   const [onEvent, isComplete] = listHandlers(token, lambda);
   // If it is isComplete that does not load, onEvent has run, and the report must name what it may have left.
   if (isComplete !== undefined || passed.length > 0) return;
-  const step = [...broken, ...obstacles].flatMap(({ steps }) => steps).find((each) => NOT_LOADED.test(each)) ?? '';
+
+  const step =
+    [...broken, ...obstacles].flatMap(({ steps }) => steps).find((candidate) => NOT_LOADED.test(candidate)) ?? '';
   const [, name] = MISSING.exec(step) ?? [];
   const fix = name && findFix(step, lambda.findDefinition(onEvent ?? token), isFile);
   if (fix) throw new UsageError(`The handler cannot load "${name}" on this machine. ${fix}`, 'check');

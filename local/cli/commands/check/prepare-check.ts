@@ -128,11 +128,13 @@ function chooseResource(stack: AssemblyStack, name: string | undefined): string 
   const resources = Object.entries(toRecord(toRecord(readTemplate(stack)).Resources));
   const ids = resources.filter(([, resource]) => isCustomResource(String(toRecord(resource).Type))).map(([id]) => id);
   if (name !== undefined && ids.includes(name)) return name;
+
   // The CDK joins the IDs of a construct's path, and appends a hash.
   const wanted = name?.replace(/[^A-Za-z0-9]/g, '');
   const matches = ids.filter((id) => wanted === undefined || id.replace(/[0-9A-F]{8}$/, '') === wanted);
   const [match = name, other] = matches;
   if (match !== undefined && other === undefined) return match;
+
   const problem =
     other === undefined
       ? 'has no custom resource. For one in a nested stack, pass the names of the stack and the resource'

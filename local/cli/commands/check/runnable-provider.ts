@@ -32,6 +32,7 @@ export async function expectRunnableProvider(
   logicalId: string,
 ): Promise<void> {
   const stacks = distributeParameters(command.parameters, listWithExporters(stack, await loadStacks(command.assembly)));
+
   let target: Target | undefined;
   const intercept = ({ standIn, topics }: InterceptedType): ResourceProvider => ({
     updatesBackFromReplacement: false,
@@ -45,12 +46,14 @@ export async function expectRunnableProvider(
     delete: async (request) => standIn.delete(request),
     missingAttribute: (...args) => standIn.missingAttribute(...args),
   });
+
   const settings = { ...command.settings, emulator: undefined, standInsOnly: true, intercept };
   const rehearsal = new LocalCloudFormation(command.assembly, settings);
   try {
     for (const { stackName, parameters } of stacks) {
       if ((await rehearsal.deploy(stackName, { parameters, rollback: false })).failed) break;
     }
+
     const reason = target && findObstacle(target, rehearsal.lambda, command.settings.emulator !== undefined);
     if (reason !== undefined) throw new UsageError(`Cannot check ${logicalId} locally. ${reason}`, 'check');
   } finally {
@@ -62,13 +65,15 @@ function findObstacle({ token, topics }: Target, lambda: LambdaHost, hasEmulator
   const [, service] = /^arn:[^:]+:(lambda|sns):/.exec(token) ?? [];
   // A stand-in's value, such as that of an SSM parameter. Only the real deployment has the token.
   if (service === undefined) return undefined;
+
   const receivers = service === 'sns' ? topics.listSubscribers(token) : [token];
   if (receivers.length === 0) return `No local function subscribes to the topic ${token}. ${CHECK_ITS_SOURCE}`;
+
   for (const arn of receivers) {
     const handlers = listHandlers(arn, lambda);
     // A `Provider` invokes its handlers through the SDK, which also reaches a function in the emulator.
     const local = handlers.filter((handler) => !hasEmulator || lambda.findDefinition(handler) !== undefined);
-    const [reason] = [arn, ...local].flatMap((each) => explainFunction(each, lambda) ?? []);
+    const [reason] = [arn, ...local].flatMap((functionArn) => explainFunction(functionArn, lambda) ?? []);
     if (reason !== undefined) return reason;
   }
   return undefined;

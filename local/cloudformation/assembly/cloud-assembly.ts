@@ -47,6 +47,7 @@ export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
       new Set(Array.isArray(given) ? given.filter((other) => artifacts.has(other)) : []),
     ]),
   );
+
   return sortByDependencies(dependencies).flatMap((id) => {
     const artifact = artifacts.get(id) ?? {};
     if (artifact.type === 'aws:cloudformation:stack') return [parseStack(id, artifact, directory)];
@@ -60,12 +61,14 @@ export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
 export function findStack(assembly: CloudAssembly, stackName: string | undefined): AssemblyStack {
   const stacks = readStacks(assembly);
   const names = stacks.map((stack) => stack.stackName).join(', ');
+
   if (stackName === undefined) {
     const [only, ...others] = stacks;
     if (only === undefined) throw new Error('The cloud assembly contains no stacks. Add a stack to the app.');
     if (others.length > 0) throw new Error(`The cloud assembly contains several stacks. Specify one of [${names}].`);
     return only;
   }
+
   const found = stacks.find((stack) => stack.stackName === stackName || stack.aliases.includes(stackName));
   if (found === undefined) {
     throw new Error(`The cloud assembly has no stack named "${stackName}". Specify one of [${names}].`);
@@ -96,7 +99,9 @@ export function readTemplate({ directory, templateFile }: Pick<AssemblyStack, 'd
  * https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/sam-specification-generated-resources-application.html
  */
 function hasOnlyApplications(template: unknown): boolean {
-  const types = Object.values(toRecord(toRecord(template).Resources)).map((one) => String(toRecord(one).Type));
+  const types = Object.values(toRecord(toRecord(template).Resources)).map((resource) =>
+    String(toRecord(resource).Type),
+  );
   const ofSam = types.filter((type) => type.startsWith('AWS::Serverless::'));
   return ofSam.length > 0 && ofSam.every((type) => type === 'AWS::Serverless::Application');
 }
@@ -122,6 +127,7 @@ function parseStack(id: string, artifact: Artifact, directory: string): Assembly
   if (templateFile === undefined) {
     throw new Error(`The artifact "${id}" in "${directory}" has no templateFile. Run cdk synth again.`);
   }
+
   const [, accountId, region] = /^aws:\/\/([^/]+)\/(.+)$/.exec(asString(artifact.environment) ?? '') ?? [];
   return {
     stackName: asString(properties.stackName) ?? id,
@@ -151,6 +157,7 @@ export function listPublishedFiles(directory: string): readonly PublishedFile[] 
     .filter(({ type }) => type === 'cdk:asset-manifest')
     .flatMap(({ properties }) => asString(toRecord(properties).file) ?? [])
     .map((file) => toRecord(readJson(join(directory, file))));
+
   return manifests
     .flatMap(({ files }) => listEntries(files))
     .flatMap(({ source, destinations }) => {

@@ -83,6 +83,7 @@ export class FunctionCode {
 
   private unpack(asset: string, prefix: string): string {
     if (statSync(asset, { throwIfNoEntry: false })?.isDirectory()) return asset;
+
     const folder = this.createFolder();
     try {
       unzip(asset, folder, prefix);
@@ -134,6 +135,7 @@ function unzip(file: string, folder: string, prefix: string): void {
   const archive = readFileSync(file);
   const end = archive.lastIndexOf(END);
   if (end < 0) throw new Error('The file is not a zip archive.');
+
   let at = archive.readUInt32LE(end + 16);
   for (let left = archive.readUInt16LE(end + 10); left > 0; left -= 1) {
     const nameEnd = at + 46 + archive.readUInt16LE(at + 28);

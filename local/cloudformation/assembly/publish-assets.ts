@@ -44,8 +44,9 @@ function findUsedFiles(directory: string, file: string, all: readonly PublishedF
       const json = JSON.stringify((isCode ? toRecord(Properties).Environment : Properties) ?? {});
       const used = all.filter(({ objectKey }) => json.includes(objectKey));
       if (Type !== 'AWS::CloudFormation::Stack') return used;
-      return used.flatMap((each) =>
-        each.path.endsWith('.template.json') ? findUsedFiles(directory, each.path, all) : [each],
+
+      return used.flatMap((asset) =>
+        asset.path.endsWith('.template.json') ? findUsedFiles(directory, asset.path, all) : [asset],
       );
     });
 }
@@ -53,6 +54,7 @@ function findUsedFiles(directory: string, file: string, all: readonly PublishedF
 /** @returns the status of a rejected upload */
 async function publish(file: PublishedFile, directory: string, to: Destination): Promise<string | undefined> {
   const { emulator, region, signal } = to;
+
   const send = async (method: string, path: string, body?: Buffer | string): Promise<Response> => {
     const scope = `test/20260101/${region}/s3/aws4_request`;
     // Emulators read the service and the region here, and check no signature.
@@ -64,13 +66,16 @@ async function publish(file: PublishedFile, directory: string, to: Destination):
     await response.arrayBuffer();
     return response;
   };
+
   const bucket = file.bucketName
     .replaceAll('${AWS::AccountId}', to.accountId)
     .replaceAll('${AWS::Region}', region)
     .replaceAll('${AWS::Partition}', partition(region));
   const object = `${bucket}/${file.objectKey.split('/').map(encodeURIComponent).join('/')}`;
+
   // The key is a hash of the content.
   if ((await send('HEAD', object)).ok) return undefined;
+
   // If the bucket exists, this fails, and the upload decides.
   await send('PUT', bucket, region === 'us-east-1' ? '' : describeLocation(region));
   const source = resolve(directory, file.path);

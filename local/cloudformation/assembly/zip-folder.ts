@@ -20,6 +20,7 @@ const JANUARY_1980 = 0x0021;
 export function zipFolder(folder: string): Buffer {
   const [files, directory]: [Buffer[], Buffer[]] = [[], []];
   let at = 0;
+
   for (const name of listFiles(folder)) {
     const [nameBytes, content] = [Buffer.from(name), readFileSync(join(folder, name))];
     const fields = Buffer.concat([
@@ -28,6 +29,7 @@ export function zipFolder(folder: string): Buffer {
       encode(2, nameBytes.length, 0),
     ]);
     const header = Buffer.concat([encode(4, 0x04034b50), fields, nameBytes]);
+
     files.push(header, content);
     directory.push(
       Buffer.concat([
@@ -39,6 +41,7 @@ export function zipFolder(folder: string): Buffer {
         nameBytes,
       ]),
     );
+
     at += header.length + content.length;
     if (directory.length > MAX_FILES || at > MAX_BYTES) {
       throw new Error(
@@ -47,6 +50,7 @@ export function zipFolder(folder: string): Buffer {
       );
     }
   }
+
   const entries = Buffer.concat(directory);
   const counts = encode(2, 0, 0, directory.length, directory.length);
   const end = [encode(4, 0x06054b50), counts, encode(4, entries.length, at), encode(2, 0)];

@@ -16,12 +16,15 @@ export class Replacements {
     const key = `${stackId}|${logicalId}`;
     const before = this.idsBefore.get(key);
     if (physicalId === undefined || hasRoutineIdChanges(type)) return undefined;
+
     if (status === 'UPDATE_IN_PROGRESS' || status === 'UPDATE_ROLLBACK_IN_PROGRESS') {
       if (before === undefined) this.idsBefore.set(key, physicalId);
       return undefined;
     }
+
     this.idsBefore.delete(key);
     if (before === undefined || before === physicalId || !status.endsWith('_COMPLETE')) return undefined;
+
     const [oldId, newId] = shortenIds(before, physicalId);
     return `replaced "${oldId}" with "${newId}"`;
   }

@@ -94,6 +94,7 @@ export class StackEventPrinter {
     const status = this.paint(event.status, event.status.padEnd(STATUS_WIDTH));
     const head = `${time} | ${status} | ${event.type.padEnd(TYPE_WIDTH)} | ${event.logicalId}${this.formatDuration(event)}`;
     if (event.reason === undefined) return head;
+
     const reason = this.options.verbose === true ? event.reason : stripBoilerplate(event.reason);
     return `${head}\n${reason
       .split('\n')
@@ -131,6 +132,7 @@ function describeDeletedThing(event: StackEvent, keptId: string | undefined): st
   // The ID that CloudFormation generates after a missing response is shown, because a real ID can look the same.
   if (parsePlaceholderId(physicalId, stackId, logicalId) === NOTHING_CREATED)
     return 'no physical ID, because its Create failed';
+
   const label = status === 'DELETE_SKIPPED' ? 'retained' : 'physical ID';
   if (keptId === undefined) return `${label} "${stripIdSuffix(physicalId)}"`;
   const [id, kept] = shortenIds(physicalId, keptId);

@@ -48,10 +48,12 @@ export async function exchange(
   const requestId = settings.ids.uuid();
   const pending = await settings.openResponse();
   const request: CustomResourceRequest = { ...unsent, RequestId: requestId, ResponseURL: pending.url };
+
   const finished = new AbortController();
   const givenUp = new AbortController();
   const stopped = AbortSignal.any([settings.closing, ...(cancelled === undefined ? [] : [cancelled])]);
   const ended = AbortSignal.any([finished.signal, givenUp.signal, stopped]);
+
   const reportWhileWaiting = (message: string): void => {
     if (!ended.aborted) report?.(message);
   };
@@ -68,6 +70,7 @@ export async function exchange(
     const { body } = await pending.next(ended);
     return readResponse(body, request);
   };
+
   const timeOut = async (): Promise<Outcome> => {
     const { longestWaitSeconds = timeoutSeconds } = settings;
     await delay(Math.min(timeoutSeconds, longestWaitSeconds) * MS_PER_SECOND, undefined, { signal: ended });
@@ -79,6 +82,7 @@ export async function exchange(
     }
     return { ok: false, reason: describeTimeout(requestId) };
   };
+
   try {
     return { request, outcome: await Promise.race([receiveResponse(), timeOut()]) };
   } catch (error) {
@@ -88,6 +92,7 @@ export async function exchange(
         request,
         outcome: { ok: false, reason: request.RequestType === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED },
       };
+
     const cause: unknown = givenUp.signal.aborted ? givenUp.signal.reason : error;
     return { request, outcome: { ok: false, reason: getErrorMessage(cause) } };
   } finally {

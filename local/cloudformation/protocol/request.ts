@@ -71,19 +71,23 @@ export function readResponse(body: string, request: CustomResourceRequest): Outc
     if (response[field] !== request[field])
       return rejectResponse(`Invalid ${field}: the response must repeat the value from the request`);
   }
+
   const { Status: status, PhysicalResourceId: physicalId, Reason: reason } = response;
   if (status !== 'SUCCESS' && status !== 'FAILED') return rejectResponse('Invalid Status: must be SUCCESS or FAILED');
   const isId = isNonEmptyString(physicalId) && Buffer.byteLength(physicalId) <= MAX_PHYSICAL_ID_BYTES;
   if (!isId) return rejectResponse(INVALID_PHYSICAL_ID);
+
   if (status === 'FAILED') {
     if (typeof reason !== 'string') return rejectResponse('Invalid Reason: a FAILED response must include a Reason');
     return { ok: false, physicalId, reason: describeFailedResponse(reason, request.RequestId) };
   }
+
   const { Data: data = {}, NoEcho: noEcho = false } = response;
   // Public reports show this message for `Data` that is a list or a string.
   if (!isRecord(data))
     return rejectResponse('Value of property Data must be an object with String (or simple type) properties');
   if (typeof noEcho !== 'boolean') return rejectResponse('Invalid NoEcho: must be a boolean');
+
   return { ok: true, physicalId, attributes: toValueObject(removeNulls(data)), noEcho };
 }
 

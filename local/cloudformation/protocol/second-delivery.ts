@@ -33,8 +33,10 @@ export function createSecondDelivery(
     await lambda.waitWhileBusy(token, maxWaitMs);
     // The environment that handled the request may remember it, and respond without doing the work again.
     lambda.endIdleEnvironments(token);
+
     const pending = store.reopen(url);
     await send(token, request, { onGivenUp: () => undefined, onRetry: () => undefined });
+
     // A responder may send the response, so wait for every function. A request that is polled gets no second one.
     await Promise.race([pending.next(), lambda.waitWhileBusy('', maxWaitMs)]);
     const [put] = pending.puts;
@@ -62,9 +64,11 @@ export function compareDeliveries(
     const fix = 'Make it succeed if its work is already done, because CloudFormation may receive that response first.';
     return `${subject} failed: ${stripBoilerplate(second.reason).replace(/\.?$/, '.')} ${fix}`;
   }
+
   if (type === 'Delete' || second.physicalId === first.physicalId) return undefined;
   const [firstId, secondId] = [first.physicalId ?? '', second.physicalId].map(stripIdSuffix);
   if (firstId === secondId) return undefined;
+
   return (
     `${subject} returned the physical ID "${secondId}" instead of "${firstId}". If that is another thing, it is ` +
     'orphaned. Derive its name from the request, or pass an idempotency token to its service.'

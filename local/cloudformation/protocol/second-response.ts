@@ -25,11 +25,13 @@ export function watchSecondResponses(lambda: LambdaHost, store: ResponseStore): 
     const { ServiceToken: token, RequestId, ResponseURL } = request;
     const puts = store.listPuts(ResponseURL);
     if (puts.length === 0 || listHandlers(token, lambda).length === 0) return undefined;
+
     await lambda.waitForEvent(token, RequestId, MAX_WAIT_MS);
     const [first, ...later] = store.listPuts(ResponseURL).map(({ body }) => readResponse(body, request));
     const last = later.at(-1);
     const difference = first && last && findDifference(first, last);
     if (difference === undefined || reported.has(token)) return undefined;
+
     reported.add(token);
     return (
       `The handler has responded itself, and its Provider has sent a second response with ${difference}. ` +

@@ -111,6 +111,7 @@ export class AwsResourceProvider implements ResourceProvider {
       );
       if (rejection !== undefined && this.settings.strict === true) return rejectOperation(rejection);
       if (rejection !== undefined) thing.report?.(`"${thing.physicalId}" may be orphaned. ${rejection}`);
+
       this.local.remove?.(thing);
       return { ok: true, physicalId: thing.physicalId, attributes: {}, noEcho: false };
     });
@@ -144,10 +145,12 @@ export class AwsResourceProvider implements ResourceProvider {
       cancelled,
     } = request;
     const { failures } = this.settings;
+
     const cancellation = new Promise<string>((resolve) => {
       const reason = operation === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED;
       cancelled?.addEventListener('abort', () => resolve(reason), { once: true });
     });
+
     try {
       const ruleResult = failures({ operation, phase, stackName, logicalId, type, properties });
       const reason = await Promise.race([ruleResult, cancellation]);
@@ -162,13 +165,16 @@ export class AwsResourceProvider implements ResourceProvider {
     const { local, emulator } = this;
     const { request, standInId } = emulation;
     const attributes = 'attributes' in request ? request.attributes : {};
+
     const result = await local.result?.(request);
     const asStandIn = (error: unknown): Emulated => ({ standIn: describeRejection(error, 'resource') });
     const real = emulator && (await emulate(emulation, emulator).catch(asStandIn));
     const success: Success = { ok: true, physicalId: standInId, attributes, noEcho: false, ...result, ...real };
     local.put?.({ ...request, physicalId: success.physicalId });
+
     // A rollback meets the same gap in the emulator again, and its failure would get the stack stuck.
     if (success.standIn === undefined || this.settings.strict !== true || request.phase === 'rollback') return success;
+
     // With the ID, the rollback undoes what the emulator has done.
     const physicalId = real?.physicalId;
     return physicalId === undefined

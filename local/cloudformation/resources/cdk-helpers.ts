@@ -208,16 +208,19 @@ class HelperProvider implements ResourceProvider {
     const { emulator, environment = {} } = this.settings;
     if (!this.isHelper(request)) return undefined;
     if (helper.obstacle !== undefined) return helper.obstacle;
+
     const targets = [...(request.dependsOn ?? [])]
       .flatMap((id) => request.stack.resources?.get(id) ?? [])
       .filter(({ type }) => type === helper.target);
     const names = targets.map(({ logicalId }) => logicalId).join(' and ');
+
     if (emulator !== undefined) {
       const exist = await Promise.all(targets.map(async (target) => this.exists(target, request.stack, emulator)));
       return targets.length === 0 || exist.includes(true)
         ? undefined
         : `It acts on ${names}, which the emulator lacks.`;
     }
+
     if ('AWS_ENDPOINT_URL' in environment || `AWS_ENDPOINT_URL_${helper.service}` in environment) return undefined;
     const fix = 'To run it, use an emulator (--endpoint).';
     if (targets.length > 0) return `It acts on the stand-in ${names}. ${fix}`;

@@ -92,9 +92,11 @@ export class CustomResourceProvider implements ResourceProvider {
   async update(request: ResourceUpdate): Promise<Outcome> {
     const { physicalId, oldProperties, properties } = request;
     if (oldProperties.ServiceToken !== properties.ServiceToken) return rejectOperation(SERVICE_TOKEN_CHANGED);
+
     if (request.phase === 'rollback' && this.responded.has(`${request.stack.stackId}|${request.logicalId}`)) {
       await this.settings.waitWhileBusy?.(String(properties.ServiceToken), MAX_PAUSE_BEFORE_ROLLBACK_MS);
     }
+
     const outcome = await this.send(request, {
       ...buildCommonFields(request),
       RequestType: 'Update',
@@ -128,9 +130,11 @@ export class CustomResourceProvider implements ResourceProvider {
       const got = String(properties.ServiceTimeout);
       return rejectOperation(`ServiceTimeout must be a whole number of seconds from 1 to 3600, got "${got}".`);
     }
+
     for (const name of listRelayedFalseProperties(unsent)) {
       request.report?.(`The function receives ${name} as the string "false", which is truthy. Compare it with "true".`);
     }
+
     const cancelled = this.settings.variants.requestsInFlight === 'cancel' ? request.cancelled : undefined;
     const { request: sent, outcome: received } = await repeatWithPackages({
       send: async () => exchange(unsent, { timeoutSeconds, cancelled, report: request.report }, this.settings),
@@ -139,19 +143,24 @@ export class CustomResourceProvider implements ResourceProvider {
         request.installsNothing !== true && (await this.settings.installPackage?.(name)) === true,
       cancelled: request.cancelled,
     });
+
     // This comes first, because the second delivery empties the `ResponseURL`.
     const secondResponse = await this.settings.findSecondResponse?.(sent);
     if (secondResponse !== undefined) request.report?.(secondResponse);
+
     const second = received.physicalId && (await this.settings.deliverAgain?.(sent, this.settings.send));
     const warning = second && compareDeliveries(sent, received, second);
     if (warning) request.report?.(warning);
+
     this.lastRequests.set(`${stack.stackId}|${logicalId}`, sent.RequestId);
     this.responded[received.physicalId === undefined ? 'delete' : 'add'](`${stack.stackId}|${logicalId}`);
     const outcome = { ...received, physicalId: received.physicalId ?? this.chooseFallbackId(sent, stack) };
     this.settings.onSettled?.({ request: sent, phase, outcome });
+
     const lacksLayer =
       this.settings.layered?.has(sent.ServiceToken) === true && !outcome.ok && MISSING_LAYER_FILE.test(outcome.reason);
     if (!lacksLayer || this.settings.strict === true) return outcome;
+
     const attributes = Object.fromEntries(
       request.attributesRead.map((name) => [
         name,

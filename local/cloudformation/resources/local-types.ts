@@ -24,6 +24,7 @@ export function createLocalTypes(settings: LocalTypeSettings): ReadonlyMap<strin
   const { functions, stateMachines, topics, emulator } = settings;
   const { condition, handle } = createWaitConditionTypes(settings);
   const layers = new LayerVersions(settings.code);
+
   return new Map<string, LocalType>([
     ['AWS::CloudFormation::WaitCondition', condition],
     ['AWS::CloudFormation::WaitConditionHandle', handle],
@@ -115,6 +116,7 @@ function createLayerVersionType(layers: LayerVersions): LocalType {
   const toLayerArn = ({ properties: { LayerName: name }, logicalId, stack }: ResourceRequest): string =>
     toResourceArn('AWS::Lambda::LayerVersion', String(name ?? logicalId), stack);
   const numbered = createNumberedType(toLayerArn, ({ properties }) => properties);
+
   return {
     ...numbered,
     put: (version) => {
@@ -155,6 +157,7 @@ function createEventInvokeConfigType(functions: Functions): LocalType {
     const arn = resolveFunctionArn(request);
     return typeof qualifier === 'string' && qualifier !== '$LATEST' ? `${arn}:${qualifier}` : arn;
   };
+
   return {
     identity: toQualifiedArn,
     put: (thing) => {
@@ -169,6 +172,7 @@ function parseAsyncConfiguration(properties: ValueObject): AsyncInvokeConfigurat
     const { Destination: arn } = toMembers(toMembers(properties.DestinationConfig)[key]);
     return typeof arn === 'string' ? arn : undefined;
   };
+
   const { maximumRetryAttempts, maximumEventAgeSeconds } = DEFAULT_ASYNC_CONFIGURATION;
   return {
     maximumRetryAttempts: Number(properties.MaximumRetryAttempts ?? maximumRetryAttempts),

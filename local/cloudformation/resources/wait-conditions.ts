@@ -34,11 +34,13 @@ export function createWaitConditionTypes({
 }: WaitSettings): Readonly<Record<'handle' | 'condition', LocalType>> {
   /** The PUTs that each handle has received, by URL. */
   const sent = new Map<string, readonly StoredPut[]>();
+
   const newId = (): string => {
     const { url, puts } = openHandle();
     sent.set(url, puts);
     return url;
   };
+
   const result: LocalType['result'] = async (request) => {
     const { properties, cancelled, report } = request;
     const { Handle: handle, Timeout: timeout = 0, Count: count = 1 } = properties;
@@ -47,15 +49,18 @@ export function createWaitConditionTypes({
     const senders = listRemoteSenders(request);
     if (senders.length > 0)
       return { standIn: `Only ${senders.join(' and ')} can signal it, which does not run locally.` };
+
     const seconds = Math.min(Number(timeout), longestWaitSeconds);
     report?.(
       `${WAIT_PHRASES.signals} ${seconds} s for ${Number(count)} signal(s). Locally, only functions can send them.`,
     );
+
     const signal = AbortSignal.any([closing, ...(cancelled === undefined ? [] : [cancelled])]);
     for (const end = Date.now() + seconds * MS_PER_SECOND; ; ) {
       const signals = parseSignals(sent.get(String(handle)) ?? []);
       const { size } = signals;
       if (size >= Number(count)) return { attributes: { Data: JSON.stringify(Object.fromEntries(signals)) } };
+
       // https://github.com/aws-samples/immersive-media-refarch/issues/7
       const message = `WaitCondition timed out. Received ${size} conditions when expecting ${Number(count)}`;
       if (Date.now() >= end) throw new Error(message);
@@ -64,6 +69,7 @@ export function createWaitConditionTypes({
       });
     }
   };
+
   return { handle: { newId }, condition: { result } };
 }
 
@@ -74,6 +80,7 @@ export function createWaitConditionTypes({
 function listRemoteSenders({ stack, dependsOn = new Set() }: ResourceRequest): readonly string[] {
   const plan = stack.update?.plan ?? stack.plan;
   const handles = [...dependsOn].filter((id) => plan?.resources.get(id)?.type.endsWith('::WaitConditionHandle'));
+
   // The template's source is searched, because cfn-init finds the handle in `Metadata`, which a plan leaves out.
   const sources = toMembers(toMembers(plan?.template.source).Resources);
   const receivers = [...(plan?.resources.values() ?? [])].filter(({ logicalId, type }) => {
@@ -81,6 +88,7 @@ function listRemoteSenders({ stack, dependsOn = new Set() }: ResourceRequest): r
     const usesHandle = handles.some((id) => json.includes(`{"Ref":"${id}"}`) || json.includes(`\${${id}}`));
     return usesHandle && type !== 'AWS::CloudFormation::WaitCondition';
   });
+
   const mayBeLocal = receivers.some(({ type }) => isCustomResource(type) || REACHES_FUNCTIONS.test(type));
   return mayBeLocal ? [] : receivers.map(({ logicalId }) => logicalId);
 }

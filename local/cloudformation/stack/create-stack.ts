@@ -77,16 +77,20 @@ export async function applyPlan(
       return reason === undefined;
     },
   });
+
   const { update } = operation.stack;
   if (firstReason !== undefined) return { stackReason: describeFailures(failed, update), reason: firstReason };
   const cancellation = update === undefined ? CREATION_CANCELLED : UPDATE_CANCELLED;
   if (cancelled?.aborted === true) return { stackReason: cancellation, reason: cancellation };
+
   const outputs = evaluateOutputs(operation, plan);
   if (typeof outputs === 'string') return { stackReason: outputs, reason: outputs };
+
   // A rollback trigger fails a stack at the same point: after its last resource, and before the cleanup.
   // https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-rollback-triggers.html
   if (operation.settings.forceRollback === true && operation.stack.parentId === undefined)
     return { stackReason: ROLLBACK_FORCED, reason: ROLLBACK_FORCED };
+
   operation.stack.outputs = outputs;
   return undefined;
 }

@@ -19,12 +19,14 @@ export async function deleteStack(
 ): Promise<string | undefined> {
   const { stack } = operation;
   operation.stackStatus('DELETE_IN_PROGRESS', USER_INITIATED);
+
   const failed = await deleteResources(operation, { phase, retains });
   if (failed.length > 0) {
     operation.stackStatus('DELETE_FAILED', describeFailedResources('delete', failed));
     return operation.events.find(({ status, stackId }) => status === 'DELETE_FAILED' && stackId === stack.stackId)
       ?.reason;
   }
+
   stack.outputs = new Map();
   operation.stackStatus('DELETE_COMPLETE');
   return undefined;
@@ -58,6 +60,7 @@ export async function deleteResources(
   { phase, retains }: Deletion,
 ): Promise<readonly string[]> {
   await abandonUpdate(operation);
+
   const {
     resources,
     plan: { order },
@@ -70,6 +73,7 @@ export async function deleteResources(
   const due = sortByDependencies(dependencies)
     .flatMap((id) => things.get(id) ?? [])
     .reverse();
+
   const failed = await processDependentsFirst(due, async (thing) => {
     if (retains(thing.deletionPolicy, thing.logicalId)) operation.skipDelete(thing);
     else if ((await operation.delete(thing, phase)) !== undefined) return false;
@@ -83,6 +87,7 @@ export async function deleteResources(
 async function abandonUpdate(operation: StackOperation): Promise<void> {
   const { stack } = operation;
   if (stack.update === undefined) return;
+
   const { plan, before, surplus } = stack.update;
   const replaced = filterRemoved(stack, [...before.values(), ...surplus]).filter(({ type }) => isCustomResource(type));
   await cleanUp(
@@ -94,6 +99,7 @@ async function abandonUpdate(operation: StackOperation): Promise<void> {
       ({ createFailed, ...thing }) => (createFailed ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain',
     ),
   );
+
   stack.update = undefined;
 }
 
@@ -133,6 +139,7 @@ export async function cleanUp(
     .filter((thing) => operation.awaitsCleanUp(thing))
     .map((thing) => ({ ...thing, dependsOn: plan.dependencies.get(thing.logicalId) ?? new Set<string>() }));
   const due = sortForDeletion([...things, ...nested], plan);
+
   let hasOrphans = false;
   await processDependentsFirst(due, async (thing) => {
     if (!(await tryToDelete(operation, thing))) hasOrphans = true;
@@ -165,6 +172,7 @@ async function processDependentsFirst<T extends ResourceState>(
 ): Promise<readonly T[]> {
   const listDependents = ({ logicalId }: T) => things.filter(({ dependsOn }) => dependsOn.has(logicalId));
   const waitsFor = new Map(things.map((thing) => [thing, listDependents(thing)]));
+
   // Things from several attempts are in no single template, so no plan has their order.
   const order: T[] = [];
   const visited = new Set<T>();
@@ -174,6 +182,7 @@ async function processDependentsFirst<T extends ResourceState>(
     waitsFor.get(thing)?.forEach(visit);
     order.push(thing);
   };
+
   things.forEach(visit);
   return inParallel({ order, waitsFor, onFailure: 'go on', work });
 }

@@ -92,6 +92,7 @@ export function checkUpdate(stack: StackState, disableRollback: boolean): void {
         'Deploy it without rollback again (--no-rollback, or rollback: false), or roll it back first.',
     );
   }
+
   if (stack.status === 'UPDATE_ROLLBACK_FAILED' || stack.status === 'DELETE_FAILED') {
     const fix =
       stack.status === 'DELETE_FAILED'

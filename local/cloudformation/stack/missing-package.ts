@@ -20,9 +20,11 @@ export function explainSkippedDelete(
 ): string | undefined {
   const name = findMissingPackage(reason);
   if (name === undefined || !createFailed) return undefined;
+
   // A cancelled Create does not name the package, so that of another resource counts, too.
   const failedCreates = events.filter(({ status }) => status === 'CREATE_FAILED');
   if (!failedCreates.some((event) => findMissingPackage(event.reason ?? '') === name)) return undefined;
+
   return (
     `${LOCAL_PREFIX}The Delete of "${physicalId}" was skipped, because this machine lacks ${name}. ` +
     'Anything that the failed Create has created remains.'

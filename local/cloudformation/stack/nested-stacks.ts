@@ -56,11 +56,13 @@ export class NestedStackProvider implements ResourceProvider {
     const identity = this.createIdentity(request);
     const plan = await this.plan(identity, request).catch(getErrorMessage);
     if (typeof plan === 'string') return rejectOperation(plan);
+
     const child = createStackState(identity, plan, request.stack.stackId);
     this.settings.stacks.set(child.stackName, child);
     const operation = this.settings.operation(child);
     const failure = await createResources(operation, request.cancelled);
     if (failure === undefined) return toSuccess(child);
+
     operation.stackStatus('CREATE_FAILED', failure.stackReason);
     // https://github.com/aws-quickstart/quickstart-hashicorp-consul/issues/69
     return {
@@ -75,13 +77,16 @@ export class NestedStackProvider implements ResourceProvider {
     const child = this.findExisting(physicalId);
     if (child === undefined) return rejectOperation(`Stack with id ${physicalId} does not exist`);
     if (phase === 'rollback') return child.update === undefined ? toSuccess(child) : this.rollBack(child, child.update);
+
     child.appAccountId = request.stack.appAccountId;
     const plan = await this.plan(child, request, child).catch(getErrorMessage);
     if (typeof plan === 'string') return rejectOperation(plan);
     if (!isPaused(child) && isSamePlan(child.plan, plan)) return toSuccess(child);
+
     const operation = this.settings.operation(child);
     const { failure } = await updateResources(operation, plan, cancelled);
     if (failure === undefined) return toSuccess(child);
+
     const status = this.settings.disableRollback ? 'UPDATE_FAILED' : 'UPDATE_ROLLBACK_IN_PROGRESS';
     operation.stackStatus(status, failure.stackReason);
     return toUpdateFailure(child);
@@ -91,6 +96,7 @@ export class NestedStackProvider implements ResourceProvider {
     const child = this.findExisting(physicalId);
     const gone: Outcome = { ok: true, physicalId, attributes: {}, noEcho: false };
     if (child === undefined) return gone;
+
     const conflict = findExportConflict(child, this.settings.stacks.values());
     const isNew =
       phase === 'rollback' ||
@@ -99,8 +105,10 @@ export class NestedStackProvider implements ResourceProvider {
     if (isNew) this.uncreated.add(physicalId);
     // `RetainExceptOnCreate` does not retain resources that were created since the last stable state.
     const retains: Retains = isNew ? (policy) => policy === 'Retain' : retainsByPolicy;
+
     const failure = conflict ?? (await deleteStack(this.settings.operation(child), { phase, retains }));
     if (failure === undefined) return gone;
+
     // https://github.com/aws-ia/taskcat/issues/414
     return {
       ok: false,
@@ -150,6 +158,7 @@ export class NestedStackProvider implements ResourceProvider {
     const { ids } = this.settings;
     const suffix = ids.suffix();
     const stackName = `${`${parentName}-${logicalId}`.slice(0, MAX_STACK_NAME_LENGTH - suffix.length - 1)}-${suffix}`;
+
     return {
       region,
       accountId,
@@ -195,6 +204,7 @@ export function readNestedSource(
 ): PlanSource {
   if (typeof url !== 'string') throw new Error('TemplateURL must be a string.');
   if (!isObject(given)) throw new Error('Parameters must be an object of strings.');
+
   const parameters = Object.fromEntries(
     Object.entries(given).map(([name, value]) => {
       if (!isScalar(value))

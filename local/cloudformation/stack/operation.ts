@@ -105,15 +105,18 @@ export class StackOperation {
       this.resourceStatus(resource, 'CREATE_FAILED', { reason: wanted });
       return wanted;
     }
+
     const request = { ...this.prepare(wanted, 'CREATE_IN_PROGRESS'), cancelled };
     const outcome = await this.unlessClosed(this.settings.registry(resource.type).create(request));
     const { physicalId } = outcome;
     const createFailed = !outcome.ok || undefined;
     if (physicalId !== undefined) this.hold(wanted, { ...outcome, physicalId, createFailed });
+
     if (!outcome.ok) {
       this.resourceStatus(resource, 'CREATE_FAILED', outcome);
       return outcome.reason;
     }
+
     this.resourceStatus(resource, 'CREATE_IN_PROGRESS', { physicalId, reason: 'Resource creation Initiated' });
     this.resourceStatus(resource, 'CREATE_COMPLETE', { physicalId, reason: describeDifferences(outcome) });
     return undefined;
@@ -125,6 +128,7 @@ export class StackOperation {
       this.resourceStatus(resource, 'UPDATE_FAILED', { physicalId: before.physicalId, reason: wanted });
       return { reason: wanted, touched: false };
     }
+
     // A nested stack is always updated, because only it can determine whether its resources have changed.
     // https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-cloudformation-stack.html ("initiates an update to its nested stacks")
     const isCalledAgain = this.settings.updateUnchanged === true && isCustomResource(resource.type);
@@ -133,19 +137,23 @@ export class StackOperation {
       this.hold(wanted, before);
       return { touched: false };
     }
+
     const { physicalId: oldId, properties: oldProperties, attributes } = before;
     this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId: oldId });
+
     const { disableRollback } = this.settings;
     const old = { physicalId: oldId, oldProperties, attributes, disableRollback };
     const request = { ...this.prepare(wanted, 'UPDATE_IN_PROGRESS', oldId), ...old, cancelled };
     const outcome = await this.unlessClosed(this.settings.registry(resource.type).update(request));
     const { physicalId = oldId } = outcome;
+
     if (!outcome.ok) {
       const touched = outcome.untouched !== true;
       if (touched) this.hold(wanted, { ...before, physicalId });
       this.resourceStatus(resource, 'UPDATE_FAILED', { physicalId, reason: outcome.reason });
       return { reason: outcome.reason, touched };
     }
+
     this.hold(wanted, outcome);
     if (physicalId !== oldId)
       this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId, reason: this.describeReplacement(resource) });
@@ -161,12 +169,14 @@ export class StackOperation {
   async updateBack(current: ResourceState, original: ResourceState, kind: UpdateKind): Promise<string | undefined> {
     const { physicalId, properties: oldProperties } = current;
     this.resourceStatus(original, `${kind}_IN_PROGRESS`, { physicalId });
+
     const provider = this.settings.registry(original.type);
     const wasReplaced = physicalId !== original.physicalId;
     if (wasReplaced && !provider.updatesBackFromReplacement) {
       this.completeUpdate(original, original, kind);
       return undefined;
     }
+
     const request = { ...this.prepare(original, `${kind}_IN_PROGRESS`, physicalId), oldProperties };
     const outcome = await this.unlessClosed(provider.update({ ...request, physicalId, phase: 'rollback' }));
     if (!outcome.ok) {
@@ -174,6 +184,7 @@ export class StackOperation {
       this.resourceStatus(original, `${kind}_FAILED`, failure);
       return outcome.reason;
     }
+
     this.completeUpdate(original, outcome, kind);
     return undefined;
   }
@@ -186,11 +197,14 @@ export class StackOperation {
   async delete(thing: ResourceState, phase: Phase): Promise<string | undefined> {
     const { physicalId } = thing;
     this.resourceStatus(thing, 'DELETE_IN_PROGRESS', { physicalId });
+
     const request = { ...this.prepare(thing, 'DELETE_IN_PROGRESS', physicalId), phase };
     const outcome = await this.unlessClosed(this.settings.registry(thing.type).delete(request));
+
     const hasFailedRollback = !outcome.ok && phase === 'rollback';
     const note = hasFailedRollback ? explainSkippedDelete(thing, outcome.reason, this.events) : undefined;
     if (note !== undefined) return void this.resourceStatus(thing, 'DELETE_SKIPPED', { physicalId, reason: note });
+
     const reason = outcome.ok ? describeDifferences(outcome) : outcome.reason;
     this.resourceStatus(thing, outcome.ok ? 'DELETE_COMPLETE' : 'DELETE_FAILED', { physicalId, reason });
     return outcome.ok ? undefined : reason;

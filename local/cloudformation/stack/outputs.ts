@@ -23,6 +23,7 @@ export function evaluateOutputs(
     if (isScalar(value)) return stringifyScalar(value);
     throw new TemplateError(path, 'Template format error: Output values must be strings');
   };
+
   try {
     const outputs = new Map(
       plan.outputs.map(({ name, value, exportName }): [string, StackOutput] => [
@@ -61,17 +62,20 @@ export function findExportConflict(
   const neighbors = [...others].filter(
     (other) => other !== stack && other.region === stack.region && other.accountId === stack.accountId,
   );
+
   for (const name of now.keys()) {
     const owner = neighbors.find((other) => listExports(other.outputs).has(name));
     if (owner !== undefined)
       return `Export with name ${name} is already exported by stack ${owner.stackName}. Rename it or remove it from that stack.`;
   }
+
   for (const [name, value] of listExports(stack.outputs)) {
     const importers = neighbors.filter((other) => holdsResources(other) && other.plan.imports.has(name));
     if (importers.length === 0 || now.get(name) === value) continue;
     // https://github.com/rlister/stax/issues/40 and https://github.com/linz/geostore/issues/630
     return `Export ${name} cannot be ${now.has(name) ? 'updated' : 'deleted'} as it is in use by ${importers.map(({ stackName }) => stackName).join(', ')}`;
   }
+
   return undefined;
 }
 

@@ -61,6 +61,7 @@ export function createPlan(stack: StackIdentity, source: PlanSource, before?: Pl
   const { template: json, folder, parameters: given = {}, ssm } = source;
   const template = parseTemplate(moveToAccount(json, stack));
   checkFunctions(template.source, '');
+
   const kept = Object.entries(before?.givenParameters ?? {}).filter(([name]) => template.parameters.has(name));
   const givenParameters = { ...Object.fromEntries(kept), ...given };
   const parameters = resolveParameters(template.parameters, givenParameters, ssm);
@@ -79,11 +80,13 @@ export function createPlan(stack: StackIdentity, source: PlanSource, before?: Pl
   const findCalls = (value: Value, path: string): readonly FunctionCall[] => listCalls(value, scope.condition, path);
   const inOutputs = outputs.flatMap(({ name, value }) => findCalls(value, `/Outputs/${name}/Value`));
   checkReferences(inOutputs.flatMap(listReferences), names, 'Outputs');
+
   const inResources = new Map(
     [...definitions].map(([id, { properties }]) => [id, findCalls(properties, `/Resources/${id}/Properties`)]),
   );
   const calls = [...inOutputs, ...[...inResources.values()].flat()];
   const references = calls.flatMap(listReferences);
+
   const resources = new Map(
     [...definitions].map(([id, definition]): [string, PlannedResource] => [
       id,
@@ -96,6 +99,7 @@ export function createPlan(stack: StackIdentity, source: PlanSource, before?: Pl
     ]),
   );
   const dependencies = new Map([...resources].map(([id, { dependsOn }]) => [id, dependsOn]));
+
   // The name of an import cannot depend on a resource, so it can be evaluated now.
   const imports = new Set(
     calls
@@ -103,6 +107,7 @@ export function createPlan(stack: StackIdentity, source: PlanSource, before?: Pl
       .map(({ argument, path }) => evaluate(argument, scope, path))
       .filter((name) => typeof name === 'string'),
   );
+
   return {
     template,
     givenParameters,

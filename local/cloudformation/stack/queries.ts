@@ -41,6 +41,7 @@ function describeStack(stack: StackState, stacks: readonly StackState[]): string
     return parentId === undefined ? id : findRoot(parentId);
   };
   const RootId = ParentId && findRoot(ParentId);
+
   const outputs = [...stack.outputs].map(([OutputKey, { value }]) => ({ OutputKey, OutputValue: value }));
   const elements = formatElements({ StackName, StackId, StackStatus, ParentId, RootId });
   const lists = formatList('Outputs', outputs) + formatList('Parameters', listParameters(stack));
@@ -87,6 +88,7 @@ function describeEvents({ stackName, stackId, recentEvents = [] }: StackState): 
 function listResources({ resources, update, recentEvents = [] }: StackState): string {
   const listed = new Map([...(update?.before ?? []), ...resources]);
   const statuses = new Map(recentEvents.map((event) => [`${event.logicalId}/${event.physicalId}`, event.status]));
+
   return formatList(
     'StackResourceSummaries',
     [...listed.values()].map(({ logicalId, physicalId, type }) => ({

@@ -42,6 +42,7 @@ export async function restoreResources(
   stack.plan = oldPlan;
   stack.outputs = update.outputs;
   for (const id of skipped) skip(operation, update, id);
+
   let firstReason: string | undefined;
   const failed = await inParallel({
     order: oldPlan.order,
@@ -54,6 +55,7 @@ export async function restoreResources(
       return reason === undefined;
     },
   });
+
   if (firstReason === undefined) operation.stackStatus('UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS');
   else operation.stackStatus('UPDATE_ROLLBACK_FAILED', describeFailedResources('update', failed));
   return firstReason;
@@ -67,6 +69,7 @@ export async function cleanUpRollback(
   const { stack } = operation;
   const added = [...created].flatMap((id) => stack.resources.get(id) ?? []);
   for (const { logicalId } of added) stack.resources.delete(logicalId);
+
   const things = sortForDeletion(filterRemoved(stack, [...surplus, ...added]), plan);
   // `RetainExceptOnCreate` does not retain resources that this update created.
   const due = skipRetained(
@@ -75,6 +78,7 @@ export async function cleanUpRollback(
     (thing) => (created.has(thing.logicalId) ? thing.deletionPolicy : thing.updateReplacePolicy) === 'Retain',
   );
   await cleanUp(operation, plan, due);
+
   stack.update = undefined;
   operation.stackStatus('UPDATE_ROLLBACK_COMPLETE');
 }
@@ -97,6 +101,7 @@ async function restore(operation: StackOperation, update: UnfinishedUpdate, id: 
     resources.set(id, original);
     return undefined;
   }
+
   // Attempts without rollback may have changed the original in place before they replaced it.
   const changedOriginal = [...update.surplus]
     .reverse()
@@ -105,6 +110,7 @@ async function restore(operation: StackOperation, update: UnfinishedUpdate, id: 
         logicalId === id && physicalId === original.physicalId && physicalId !== held.physicalId,
     );
   if (changedOriginal !== undefined) update.surplus.push(held);
+
   const last = changedOriginal ?? held;
   const current = { ...last, properties: last.attempted ?? last.properties };
   return undoUpdate(operation, update, { current, original }, 'UPDATE');
@@ -127,6 +133,7 @@ export async function undoUpdate(
   const { physicalId } = namesOriginal ? original : current;
   const reason = await operation.updateBack({ ...current, physicalId }, original, kind);
   if (reason !== undefined) return reason;
+
   // Every thing that has left the stack is deleted, even the original if the provider responds with another ID.
   // https://github.com/aws/aws-cdk/pull/19188 reports resources that were lost this way.
   const known = original.physicalId === current.physicalId ? [original] : [original, current];
@@ -158,6 +165,7 @@ export function checkSkipped(
     throw new Error(
       `resourcesToSkip may list only resources whose rollback failed, got [${unfit.join(', ')}]. Copy the logical ID from the event UPDATE_FAILED of the rollback.`,
     );
+
   const nested = skipped.filter((id) => root.resources.get(id)?.type === STACK_TYPE);
   if (nested.length > 0)
     throw new Error(

@@ -29,11 +29,13 @@ export function createStackScope(
   const getResource = (logicalId: string, path: string): ResourceState =>
     stack.resources.get(logicalId) ?? unresolved(logicalId, path);
   const condition: Scope['condition'] = (name, path) => getCondition(conditions, name, path);
+
   const attribute: Scope['attribute'] = (logicalId, name, path) => {
     const resource = getResource(logicalId, path);
     const value = Object.hasOwn(resource.attributes, name) ? resource.attributes[name] : undefined;
     return value ?? registry(resource.type).missingAttribute(resource, name, stack);
   };
+
   const scope: Scope = {
     ...known,
     condition,
@@ -44,12 +46,13 @@ export function createStackScope(
         .flatMap(listReferences)
         .find(({ name, attribute: of }) => of !== undefined && getResource(name, path).attributes[of] === undefined);
       if (read?.attribute !== undefined) return attribute(read.name, read.attribute, path);
+
       const crossed = calls
         .filter(({ name }) => CROSSING.includes(name))
         .flatMap<unknown>(({ name, argument }) => evaluate({ [name]: argument }, scope, path));
       return [...stacks.values()]
         .flatMap((other) => [...listStandIns(other, registry), ...listStandInIds(other)])
-        .find((one) => crossed.includes(one));
+        .find((standIn) => crossed.includes(standIn));
     },
     ref: (name, path) => (resources.has(name) ? getResource(name, path).physicalId : known.ref(name, path)),
     importedValue: (name) => {

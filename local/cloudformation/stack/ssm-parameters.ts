@@ -59,6 +59,7 @@ async function readSsmValues(value: Value, { region }: StackIdentity, { stacks, 
   const names = new Set([...json.matchAll(REFERENCE)].map(([, name = '']) => name));
   const neighbors = [...stacks.values()].filter((stack) => stack.region === region);
   const things = neighbors.flatMap(({ resources }) => [...resources.values()]);
+
   const values = new Map<string, string>();
   for (const name of names) {
     const declared = things.find(({ type, physicalId: id }) => id === name && type === 'AWS::SSM::Parameter');

@@ -61,13 +61,16 @@ export class StackEngine {
     const stack = this.findExisting(source.stackName);
     if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED')
       return this.create(source, stack);
+
     const options = toRunOptions(source);
     checkUpdate(stack, options.disableRollback);
     if (stack.appAccountId !== undefined) stack.appAccountId = source.accountId ?? stack.accountId;
+
     const lastPlan = stack.update?.plan ?? stack.plan;
     const plan = await createPlanWithSsm(stack, source, this.settings, lastPlan);
     checkChangedTypes(stack.resources, plan);
     if (!isPaused(stack) && isSamePlan(stack.plan, plan)) return toStackResult(stack, [], undefined);
+
     return this.run(stack, async (operation) => updateStack(operation, plan), options);
   }
 
@@ -85,6 +88,7 @@ export class StackEngine {
     if (!isPaused(stack) && status !== 'UPDATE_ROLLBACK_FAILED') {
       throw new Error(`${stackName} is in ${status} state, so there is nothing to roll back.`);
     }
+
     return this.run(stack, async (operation) =>
       update === undefined
         ? rollBackCreation(operation, USER_INITIATED)
@@ -102,6 +106,7 @@ export class StackEngine {
       throw new Error(`Stack:${stack.stackId} is in ${stack.status} state and can not continue its rollback.`);
     }
     checkSkipped(stack, skipped, this.stacks);
+
     const rollBack: Work = async (operation) => rollBackUpdate(operation, update, USER_INITIATED, skipped);
     return this.run(stack, rollBack, { skipped });
   }
@@ -115,12 +120,14 @@ export class StackEngine {
   async destroy(stackName: string, retained: readonly string[] = []): Promise<StackResult> {
     const stack = this.findExisting(stackName);
     if (stack === undefined) return { stackName, status: 'DELETE_COMPLETE', failed: false, events: [], outputs: {} };
+
     if (retained.length > 0 && stack.status !== 'DELETE_FAILED') {
       throw new Error(
         `retainResources requires a stack in DELETE_FAILED state, but ${stackName} is in ${stack.status}. ` +
           'Delete the stack without it first.',
       );
     }
+
     const unknown = retained.filter((id) => !stack.resources.has(id) && !stack.plan.resources.has(id));
     if (unknown.length > 0) {
       throw new Error(
@@ -128,8 +135,10 @@ export class StackEngine {
           `Its logical IDs are [${[...stack.resources.keys()].join(', ')}].`,
       );
     }
+
     const conflict = findExportConflict(stack, this.stacks.values());
     if (conflict !== undefined) throw new Error(conflict);
+
     const retains: Retains = (policy, id) => retained.includes(id) || retainsByPolicy(policy, id);
     return this.run(stack, async (operation) => deleteStack(operation, { retains }));
   }
@@ -214,6 +223,7 @@ export class StackEngine {
     });
     const registry = (type: string) => (type === STACK_TYPE ? nested : this.settings.registry(type));
     const settings: OperationSettings = { ...this.settings, registry, disableRollback, forceRollback };
+
     return toStackResult(root, events, await work(new StackOperation(root, settings, events)));
   }
 }

@@ -48,6 +48,7 @@ export function readStateFile(file: string): SavedState {
   } catch (cause) {
     throw new Error(`Cannot read "${file}" (${getErrorMessage(cause)}). ${fix}`, { cause });
   }
+
   if (state !== undefined) return state;
   throw new Error(`"${file}" is not a state file, or a newer version of this package wrote it. ${fix}`);
 }
@@ -107,6 +108,7 @@ function keepCode(stacks: readonly StackState[], folder: string): ReadonlySet<st
     ...(update?.before.values() ?? []),
     ...(update?.surplus ?? []),
   ]);
+
   for (const {
     type,
     properties,
@@ -117,14 +119,17 @@ function keepCode(stacks: readonly StackState[], folder: string): ReadonlySet<st
     if (typeof key !== 'string') continue;
     const asset = findAsset(key, [directory, folder]);
     if (asset === undefined) continue;
+
     const name = `asset.${basename(key, '.zip')}${archive && !statSync(asset).isDirectory() ? '.zip' : ''}`;
     kept.add(name);
     if (existsSync(join(folder, name))) continue;
+
     mkdirSync(folder, { recursive: true });
     // Without a filter, Node.js 22 crashes on Windows if a path has a non-ASCII character.
     const options = { recursive: true, mode: constants.COPYFILE_FICLONE, filter: () => true };
     replace(join(folder, name), (draft) => cpSync(asset, draft, options));
   }
+
   return kept;
 }
 
@@ -243,6 +248,7 @@ export function parseState(json: string, baseFolder: string): SavedState | undef
     if (Array.isArray(value[SET])) return new Set(value[SET]);
     return typeof value[FOLDER] === 'string' ? new AssemblyFolder(resolve(baseFolder, value[FOLDER])) : value;
   });
+
   if (isStateVersion2(state)) return readStateVersion2(state, baseFolder);
   const { format, folder, stacks, emulator } = isRecord(state) ? state : {};
   const isOurs = format === FORMAT && folder instanceof AssemblyFolder && Array.isArray(stacks);

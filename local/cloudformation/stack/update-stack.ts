@@ -37,9 +37,11 @@ export async function updateResources(
   const update = beginUpdate(stack, plan);
   stack.update = update;
   operation.stackStatus('UPDATE_IN_PROGRESS', USER_INITIATED);
+
   const work = async (step: Step) => createOrUpdate(operation, update, step);
   const failure = await applyPlan(operation, plan, work, cancelled);
   if (failure !== undefined) return { update, failure };
+
   stack.plan = plan;
   operation.stackStatus('UPDATE_COMPLETE_CLEANUP_IN_PROGRESS');
   return { update };
@@ -51,6 +53,7 @@ export async function cleanUpUpdate(operation: StackOperation, update: Unfinishe
   const { plan, oldPlan, before, surplus } = update;
   const removed = [...stack.resources.values()].filter(({ logicalId }) => !plan.resources.has(logicalId));
   for (const { logicalId } of removed) stack.resources.delete(logicalId);
+
   const things = sortForDeletion(filterRemoved(stack, [...before.values(), ...surplus, ...removed]), oldPlan);
   const old = skipRetained(operation, things, ({ logicalId, deletionPolicy, createFailed }) =>
     createFailed
@@ -58,6 +61,7 @@ export async function cleanUpUpdate(operation: StackOperation, update: Unfinishe
       : retainsByPolicy(plan.resources.get(logicalId)?.updateReplacePolicy ?? deletionPolicy, logicalId),
   );
   const givenUp = await cleanUp(operation, oldPlan, old);
+
   stack.update = undefined;
   operation.stackStatus(
     'UPDATE_COMPLETE',
@@ -78,10 +82,12 @@ async function createOrUpdate(
   } = operation;
   const before = resources.get(logicalId);
   update.failed.delete(logicalId);
+
   if (before === undefined) {
     update.created.add(logicalId);
     return operation.create(step);
   }
+
   // A nested stack keeps and retries its resources itself.
   const isNested = type === STACK_TYPE;
   if (before.createFailed && !isNested) return createAgain(operation, update, step, before);
@@ -89,6 +95,7 @@ async function createOrUpdate(
   const { touched, reason } = await operation.update(step, before);
   if (reason !== undefined) update.failed.add(logicalId);
   if (!touched) return reason;
+
   const wasChanged = update.changed.has(logicalId);
   update.changed.add(logicalId);
   const isReverted =
@@ -97,6 +104,7 @@ async function createOrUpdate(
     !isNested &&
     (await revertFailedUpdate(operation, update, before));
   if (isReverted && !wasChanged) update.changed.delete(logicalId);
+
   // The cleanup covers the things of the last stable state, but not those that earlier attempts created or changed.
   const isReplaced = resources.get(logicalId)?.physicalId !== before.physicalId;
   if (isReplaced && (wasChanged || update.created.has(logicalId))) update.surplus.push(before);

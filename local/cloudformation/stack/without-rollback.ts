@@ -20,6 +20,7 @@ export function beginUpdate(stack: StackState, plan: Plan): UnfinishedUpdate {
   // A nested stack that succeeded waits for its cleanup while its root is paused.
   const isResumed = ['UPDATE_FAILED', 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS'].includes(stack.status);
   if (isResumed && stack.update !== undefined) return { ...stack.update, plan };
+
   const isCreation = stack.status === 'CREATE_FAILED';
   return {
     plan,
@@ -50,9 +51,11 @@ export async function createAgain(
     surplus.push(failed);
     return operation.create(step);
   }
+
   const [due] = skipRetained(operation, [failed], ({ deletionPolicy }) => deletionPolicy === 'Retain');
   const reason = due && (await operation.delete(due, 'cleanup'));
   if (reason !== undefined) return reason;
+
   operation.stack.resources.delete(failed.logicalId);
   return operation.create(step);
 }
@@ -74,11 +77,13 @@ export async function revertFailedUpdate(
   } = operation;
   const { logicalId } = before;
   const failed = resources.get(logicalId) ?? before;
+
   const states = { current: failed, original: before };
   const isReverted =
     variants.failedUpdateWithoutRollback !== 'kept' &&
     (await undoUpdate(operation, update, states, 'UPDATE_ROLLBACK')) === undefined;
   if (isReverted) return resources.get(logicalId)?.physicalId === before.physicalId;
+
   // The old properties stay, so that the same template sends the Update again.
   resources.set(logicalId, { ...before, physicalId: failed.physicalId, attempted: failed.properties });
   return false;

@@ -24,14 +24,17 @@ export function evaluateConditions(conditions: ReadonlyMap<string, Value>, scope
   const named = (name: string, path: string): boolean => {
     const known = results.get(name);
     if (known !== undefined) return known;
+
     const definition = getCondition(conditions, name, path);
     if (inProgress.has(name))
       throw new TemplateError(path, `Template error: Found circular condition dependency: ${name}`);
+
     inProgress.add(name);
     const result = condition(definition, { ...scope, condition: named }, `/Conditions/${name}`);
     results.set(name, result);
     return result;
   };
+
   for (const name of conditions.keys()) named(name, `/Conditions/${name}`);
   return results;
 }
@@ -54,6 +57,7 @@ function condition(value: Value, scope: Scope, path: string): boolean {
       'Template error: every Condition member must be an object with one condition function',
     );
   }
+
   const inside = `${path}/${name}`;
   const operands = (min: number, max: number): boolean[] => {
     if (!isList(argument) || argument.length < min || argument.length > max) {
@@ -64,6 +68,7 @@ function condition(value: Value, scope: Scope, path: string): boolean {
     }
     return argument.map((operand, index) => condition(operand, scope, `${inside}/${index}`));
   };
+
   switch (name) {
     case 'Condition':
       if (typeof argument !== 'string')

@@ -74,6 +74,7 @@ export async function inParallel<Id>({
     const others = [...(waitsFor.get(id) ?? [])];
     const before = await Promise.all(others.flatMap((other) => results.get(other) ?? []));
     if (signal.aborted || before.some((result) => result !== 'done')) return 'not started';
+
     try {
       if (await work(id, signal)) return 'done';
       if (onFailure === 'cancel') failure.abort();

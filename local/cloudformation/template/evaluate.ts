@@ -40,8 +40,10 @@ export function evaluate(value: Value, scope: Scope, path: string): Value | NoVa
       .filter((member) => member !== NO_VALUE);
   }
   if (!isObject(value)) return value;
+
   const call = parseIntrinsicCall(value, path);
   if (call === undefined) return evaluateMembers(value, scope, path);
+
   const intrinsic = FUNCTIONS.get(call.name) ?? unsupported(call.name, path);
   const inside = `${path}/${call.name}`;
   try {

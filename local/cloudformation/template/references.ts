@@ -30,11 +30,14 @@ export function listCalls(value: Value, condition: Scope['condition'], path: str
   const below = (member: Value, key: string | number) => listCalls(member, condition, `${path}/${key}`);
   if (isList(value)) return value.flatMap(below);
   if (!isObject(value)) return [];
+
   const call = parseIntrinsicCall(value, path);
   if (call === undefined) return Object.entries(value).flatMap(([key, member]) => below(member, key));
+
   const { name, argument } = call;
   const inside = `${path}/${name}`;
   if (name !== 'Fn::If') return [{ name, argument, path: inside }, ...below(argument, name)];
+
   const [chosenBy, whenTrue, whenFalse] = parseIf(argument, inside);
   return condition(chosenBy, inside) ? below(whenTrue, `${name}/1`) : below(whenFalse, `${name}/2`);
 }

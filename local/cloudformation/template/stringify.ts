@@ -47,11 +47,13 @@ export function formatJavaNumber(value: number): string {
  */
 export function formatJavaDouble(value: number): string {
   if (!Number.isFinite(value)) return String(value);
+
   const sign = value < 0 || Object.is(value, -0) ? '-' : '';
   const magnitude = Math.abs(value);
   const isPlain = magnitude === 0 || (magnitude >= MIN_PLAIN && magnitude < MIN_SCIENTIFIC);
   // Java writes at least one digit after the decimal point.
   if (isPlain) return sign + (Number.isInteger(magnitude) ? magnitude.toFixed(1) : String(magnitude));
+
   // Like JavaScript, Java writes the shortest digits that parse back to the same double. But it writes at least two,
   // and chooses the nearest ones.
   const shortest = magnitude.toExponential();

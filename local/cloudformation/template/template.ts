@@ -49,6 +49,7 @@ export function parseTemplate(json: unknown): Template {
   const resources = parseSection(source, 'Resources', parseResource);
   if (resources.size === 0)
     throw new TemplateError('', 'Template format error: At least one Resources member must be defined.');
+
   return {
     source,
     parameters: parseSection(source, 'Parameters', parseParameter),
@@ -80,6 +81,7 @@ function parseResource(logicalId: string, definition: ValueObject, path: string)
   if (type.startsWith('Custom::') && !RESOURCE_TYPE.test(type)) {
     throw new TemplateError(`${path}/Type`, `Template format error: Unrecognized resource types: [${type}]`);
   }
+
   return {
     logicalId,
     type,
@@ -95,6 +97,7 @@ function parseParameter(name: string, definition: ValueObject, path: string): Pa
   const type = readString(definition, 'Type', path);
   if (type === undefined)
     throw new TemplateError(path, 'Template format error: Every Parameters object must contain a Type member.');
+
   const allowed = definition.AllowedValues;
   return {
     name,
@@ -108,6 +111,7 @@ function parseOutput(name: string, definition: ValueObject, path: string): Outpu
   const value = definition.Value;
   if (value === undefined)
     throw new TemplateError(path, 'Template format error: Every Outputs member must contain a Value object');
+
   return {
     name,
     value,

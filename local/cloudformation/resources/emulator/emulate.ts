@@ -46,6 +46,7 @@ export async function emulate(emulation: Emulation, emulator: Emulator): Promise
   const before = await emulator.getStack(request).read();
   const takesName = findPhysicalId(before) === undefined || ('physicalId' in request && !isInPlace);
   if (!('physicalId' in request)) await checkNameIsFree(request, emulator);
+
   const owner =
     findOtherOwner(before, emulator.stateFile) ??
     (takesName ? await findOwnerOfName(emulator, stack.region, declare(type, properties)) : undefined);
@@ -63,12 +64,13 @@ async function checkNameIsFree(
 ): Promise<void> {
   const name = findGivenName(type, properties);
   const holder = [...(stack.resources?.values() ?? [])].find(
-    (one) =>
-      one.logicalId !== logicalId &&
-      findGivenName(one.type, one.properties) === name &&
-      declare(one.type, one.properties).Type === declare(type, properties).Type &&
-      one.properties.EventBusName === properties.EventBusName,
+    (sibling) =>
+      sibling.logicalId !== logicalId &&
+      findGivenName(sibling.type, sibling.properties) === name &&
+      declare(sibling.type, sibling.properties).Type === declare(type, properties).Type &&
+      sibling.properties.EventBusName === properties.EventBusName,
   );
+
   if (name === undefined || holder === undefined || type === 'AWS::IAM::Policy') return;
   if ((await findTakenName(emulator, stack.region, { type, properties })) === undefined) return;
   throw new Error(`${name} already exists in stack ${stack.stackName}, as ${holder.logicalId}.`);
@@ -79,6 +81,7 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
   const { type, properties } = request;
   const stack = emulator.getStack(request);
   const oldId = findPhysicalId(before);
+
   // A resource that an earlier version has created keeps its name, because another one would replace it.
   const GeneratedName = oldId === undefined ? generateName(request) : before?.GeneratedName;
   const declared = declare(type, properties, GeneratedName);
@@ -86,6 +89,7 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
     ...(emulator.enforcesPermissions ? allowPlainHttp(declared) : declared),
     ...(isRetained(emulation) && { UpdateReplacePolicy: 'Retain' }),
   };
+
   const recorded = { PhysicalId: oldId, GeneratedName, ...recordOwner(emulator, resource, before) };
   const deploy: Deploy = async (outputs) => stack.deploy(resource, { ...recorded, ...outputs });
   // Attributes come later, because a missing one fails the whole stack, or hides all of its outputs.
@@ -95,8 +99,10 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
     throw error;
   });
   if (ref !== undefined) return complete(emulation, emulator, { before, ref, deploy });
+
   if ('physicalId' in request && oldId !== undefined)
     return { standIn: `The emulator has skipped the update, so "${oldId}" keeps its old properties.` };
+
   // The stack holds nothing. If it is older than this request, only a new one shows whether the type is skipped.
   await stack.delete();
   if (before !== undefined) return put(emulation, emulator, undefined);
@@ -113,14 +119,17 @@ async function complete(
   const { refAttribute } = getCorrection(request.type);
   const names = [...new Set([...request.attributesRead, ...(refAttribute === undefined ? [] : [refAttribute])])];
   const attributes = await readAttributes(names, deploy, emulator.url);
+
   const oldId = findPhysicalId(before);
   const corrected = refAttribute === undefined ? undefined : attributes[refAttribute];
   const newId = typeof corrected === 'string' ? corrected : correctValue(ref, emulator.url);
   // The same resource keeps its ID, even one that an earlier version has not corrected.
   const physicalId = (before?.Ref === ref ? oldId : newId) ?? standInId;
+
   // This also restores the outputs that a missing attribute has hidden.
   if (names.length > 0 || physicalId !== (oldId ?? ref)) await deploy({ PhysicalId: physicalId });
   await updateTags(request, physicalId, emulator);
+
   const missing = request.attributesRead.filter((name) => attributes[name] === undefined);
   const isReplaced = before?.Ref !== undefined && before.Ref !== ref;
   const reasons = [
@@ -155,6 +164,7 @@ async function readAttributes(names: readonly string[], deploy: Deploy, emulator
       throw error;
     }
   };
+
   const together = names.length > 1 ? await read(names.map(toGetAtt)) : [];
   const attributes: Record<string, Value> = {};
   for (const [index, name] of names.entries()) {

@@ -112,8 +112,10 @@ export async function findTakenName(
   const lookUp = LOOK_UPS[type];
   const name = lookUp && properties[lookUp.property];
   if (lookUp === undefined || typeof name !== 'string') return undefined;
+
   const response = await lookUp.ask(emulator, region, name, properties);
   if (ERROR.test(response)) return undefined;
+
   // The name is a whole value, or the end of an ARN or a queue's URL.
   const beginnings = type === 'AWS::SQS::Queue' ? ['/'] : type === 'AWS::SNS::Topic' ? [':'] : ['"', '>'];
   const isListed = beginnings.some((start) => ['"', '<'].some((end) => response.includes(`${start}${name}${end}`)));

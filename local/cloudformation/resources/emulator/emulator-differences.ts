@@ -65,6 +65,7 @@ function toPlainTable({ Properties: table }: Declaration): Declaration {
   const indexes = (isList(given) ? given : []).map((index) =>
     pick(toMembers(index), ['IndexName', 'KeySchema', 'Projection']),
   );
+
   const Properties = {
     ...pick(table, ['TableName', 'KeySchema', 'AttributeDefinitions', 'LocalSecondaryIndexes']),
     ...pick(table, ['SSESpecification', 'StreamSpecification', 'TimeToLiveSpecification']),

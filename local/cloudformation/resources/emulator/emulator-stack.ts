@@ -90,9 +90,11 @@ export class EmulatorStack {
       TemplateBody: JSON.stringify(template),
       'Capabilities.member.1': 'CAPABILITY_NAMED_IAM',
     };
+
     const created = await this.call('CreateStack', parameters);
     // A service's `ResourceAlreadyExistsException` is about the resource.
     const response = /\bAlreadyExistsException/.test(created) ? await this.call('UpdateStack', parameters) : created;
+
     // The status may still be that of an earlier request, which has asked for a missing attribute.
     if (response.includes('No updates are to be performed')) return (await this.read()) ?? {};
     if (!/<(Create|Update)StackResponse/.test(response)) throw new EmulatorRejection(readError(response));
@@ -118,6 +120,7 @@ export class EmulatorStack {
       const status = readElement(description, 'StackStatus') ?? 'DELETE_COMPLETE';
       if (!status.endsWith('_IN_PROGRESS')) {
         if (/^(CREATE|UPDATE|DELETE)_COMPLETE$/.test(status)) return description;
+
         const reason = await this.findFailureReason();
         // Nothing was created, and the failed stack would block the next attempt.
         if (/^(CREATE_FAILED|ROLLBACK_)/.test(status)) {
@@ -126,6 +129,7 @@ export class EmulatorStack {
         }
         throw new EmulatorRejection(reason);
       }
+
       await delay(POLL_MS, undefined, { signal: this.closing });
     }
   }

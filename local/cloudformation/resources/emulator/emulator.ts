@@ -70,6 +70,7 @@ export class Emulator {
       await stack.delete();
       throw new EmulatorRejection('It has lost track of the resource, in an update that it skipped.');
     }
+
     await deleteWithManagedPolicies(
       thing,
       async (parameters) => this.query('iam', thing.stack.region, parameters),
@@ -125,6 +126,7 @@ export class Emulator {
           return `${bucket}/${key}${version === 'null' ? '' : `?versionId=${encodeURIComponent(version)}`}`;
         });
       if (paths.join() === last) return;
+
       last = paths.join();
       for (const path of paths) await this.callS3('DELETE', region, path);
     }
@@ -180,6 +182,7 @@ export class Emulator {
     }).catch((cause: unknown) => {
       throw new Error(describeMissingEmulator(this.url), { cause });
     });
+
     this.hasResponded = true;
     return response.text();
   }

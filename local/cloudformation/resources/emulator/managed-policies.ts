@@ -34,17 +34,20 @@ export async function deleteWithManagedPolicies(
     callIam({ Action, Version: API_VERSION, ...parameters });
   const detach = async (entity: string, name: string, PolicyArn: string) =>
     call(`Detach${entity}Policy`, { [`${entity}Name`]: name, PolicyArn });
+
   if (type === 'AWS::IAM::ManagedPolicy') {
     const holders = await call('ListEntitiesForPolicy', { PolicyArn: physicalId });
     for (const entity of ENTITIES) {
       for (const name of listValues(holders, `${entity}Name`)) await detach(entity, name, physicalId);
     }
+
     await deleteStack();
     // Other emulators have deleted it by now, and reject this.
     await call('DeletePolicy', { PolicyArn: physicalId });
     return;
   }
-  const entity = ENTITIES.find((each) => type === `AWS::IAM::${each}`);
+
+  const entity = ENTITIES.find((candidate) => type === `AWS::IAM::${candidate}`);
   if (entity !== undefined) {
     const attached = await call(`ListAttached${entity}Policies`, { [`${entity}Name`]: physicalId });
     for (const arn of listValues(attached, 'PolicyArn')) {
@@ -54,6 +57,7 @@ export async function deleteWithManagedPolicies(
       report?.(`${arn} was attached outside the template. On AWS, that can fail this Delete, so detach it first.`);
     }
   }
+
   await deleteStack();
 }
 

@@ -28,6 +28,7 @@ export function createAssumeRole(
 ): AssumeRole {
   const unrestricted = new Set<string>();
   let hasAssumedRole = false;
+
   return async ({ functionName, functionArn, configuration }): ReturnType<AssumeRole> => {
     const roleArn = String(configuration?.Role);
     const request = {
@@ -37,6 +38,7 @@ export function createAssumeRole(
       RoleSessionName: functionName,
       DurationSeconds: String(MAX_SESSION_SECONDS),
     };
+
     const { region } = parseFunctionArn(functionArn);
     const response = await emulator.query('sts', region, request).catch(() => undefined);
     // The emulator has stopped. The function still runs, because it may not need it, and its calls report that.
@@ -49,6 +51,7 @@ export function createAssumeRole(
       unrestricted.add(functionArn);
       return {};
     }
+
     if (!hasAssumedRole) onFirstRole?.();
     hasAssumedRole = true;
     return {

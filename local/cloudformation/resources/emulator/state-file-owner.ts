@@ -34,8 +34,10 @@ export async function findOwnerOfName(
 ): Promise<string | undefined> {
   const name = qualifyGivenName(resource);
   if (emulator.stateFile === undefined || name === undefined) return undefined;
+
   const taken = await findTakenName(emulator, region, { type: resource.Type, properties: resource.Properties });
   if (taken === undefined) return undefined;
+
   for (const stack of await emulator.listStacks(region)) {
     const outputs = await stack.read();
     const owner = outputs?.GivenName === name ? findOtherOwner(outputs, emulator.stateFile) : undefined;

@@ -51,11 +51,13 @@ export function isStateVersion2(value: unknown): value is StateVersion2 {
 export function readStateVersion2({ assembly, state }: StateVersion2, baseFolder: string) {
   const toFolder = (directory: string): AssemblyFolder => new AssemblyFolder(resolve(baseFolder, directory));
   const noPlan: OldPlan = { template: { Resources: {} }, directory: assembly };
+
   const stacks = state.stacks.map(({ plan: oldPlan = noPlan, givenParameters, ...saved }): StackState => {
     const { resources, outputs, rollback, ...stack } = saved;
     const toPlan = ({ template, directory }: OldPlan): Plan =>
       createPlan(stack, { template, folder: toFolder(directory), parameters: givenParameters });
     const plan = toPlan(oldPlan);
+
     return {
       ...stack,
       plan,
@@ -64,6 +66,7 @@ export function readStateVersion2({ assembly, state }: StateVersion2, baseFolder
       update: rollback && toUnfinishedUpdate(rollback, toPlan, toFolder(rollback.oldPlan.directory)),
     };
   });
+
   return { folder: toFolder(assembly), stacks };
 }
 

@@ -28,6 +28,7 @@ export function parseIntrinsicCall(value: ValueObject, path: string): { name: st
     keys.find((key) => key.startsWith('Fn::')) ?? (keys.length === 1 && keys[0] === 'Ref' ? 'Ref' : undefined);
   const argument = name === undefined ? undefined : value[name];
   if (name === undefined || argument === undefined) return undefined;
+
   if (keys.length > 1)
     throw new TemplateError(
       path,

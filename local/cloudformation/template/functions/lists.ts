@@ -6,6 +6,7 @@ const select: Intrinsic = (argument, call) => {
   const message =
     'Template error: every Fn::Select object requires two parameters, the array index and the array to select from';
   const [index, list] = parseArguments(argument, call, { message, lengths: [2] });
+
   const position = Number(evaluateString(index, call, { message, at: '/0' }));
   const member = evaluateList(list, call, { message, at: '/1' })[position];
   if (member === undefined)
@@ -42,6 +43,7 @@ const cidr: Intrinsic = (argument, call) => {
   const message =
     'Template error: every Fn::Cidr object requires two or three parameters, an ipBlock, a count and cidrBits';
   const [block, count, bits] = parseArguments(argument, call, { message, lengths: [2, 3] });
+
   const given = evaluateString(block, call, { message, at: '/0' });
   const blocks = allocateBlocks(
     given,
@@ -79,9 +81,11 @@ function allocateBlocks(block: string, count: number, hostBits = DEFAULT_HOST_BI
   if (prefix === undefined || prefix > ADDRESS_BITS || octets.some((octet) => octet > 255)) return undefined;
   if (!Number.isInteger(count) || count < 1 || count > MAX_COUNT) return undefined;
   if (!Number.isInteger(hostBits) || hostBits < 1 || hostBits > ADDRESS_BITS - prefix) return undefined;
+
   const size = 2 ** hostBits;
   const capacity = 2 ** (ADDRESS_BITS - prefix) / size;
   if (count > capacity) return undefined;
+
   const address = octets.reduce((sum, octet) => sum * 256 + octet, 0);
   const first = address - (address % 2 ** (ADDRESS_BITS - prefix));
   const suffix = `/${ADDRESS_BITS - hostBits}`;

@@ -34,6 +34,7 @@ const findInMap: Intrinsic = (argument, call) => {
   const list = parseArguments(argument, call, { message, lengths: [3, 4] });
   const key = (index: number): string => evaluateString(list[index], call, { message, at: `/${index}` });
   const [map, top, second] = [key(0), key(1), key(2)];
+
   // The language extension has a fourth argument.
   const { DefaultValue: given } = toMembers(list[3]);
   const fallback = () => (given === undefined ? NO_VALUE : call.evaluate(given, '/3/DefaultValue'));

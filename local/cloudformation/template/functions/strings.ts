@@ -9,6 +9,7 @@ const join: Intrinsic = (argument, call) => {
     '(1) a string delimiter and (2) a list of strings to be joined or a function that returns a list of strings (such as Fn::GetAZs) to be joined.';
   const [delimiter, list] = parseArguments(argument, call, { message, lengths: [2] });
   if (typeof delimiter !== 'string') throw new TemplateError(call.path, message);
+
   return evaluateList(list, call, { message, at: '/1' })
     .map((member) => {
       if (!isScalar(member)) throw new TemplateError(call.path, message);
@@ -35,6 +36,7 @@ function resolveSubVariable(name: string, variables: ValueObject, call: Call): s
       at: `/1/${name}`,
     });
   }
+
   const dot = name.indexOf('.');
   const value =
     dot < 0
@@ -52,6 +54,7 @@ function resolveSubVariable(name: string, variables: ValueObject, call: Call): s
 /** Accepts both `"string"` and `["string", { variables }]`. */
 export function parseSub(argument: Value, path: string): { template: string; variables: ValueObject } {
   if (typeof argument === 'string') return { template: argument, variables: {} };
+
   const [template, variables] = isList(argument) && argument.length === 2 ? argument : [];
   if (typeof template !== 'string' || variables === undefined || !isObject(variables)) {
     throw new TemplateError(

@@ -11,6 +11,7 @@ export class Activity {
     const started = work();
     const keepAlive = setInterval(() => undefined, KEEP_ALIVE_MS);
     this.running.add(started);
+
     try {
       return await started;
     } finally {

@@ -65,6 +65,7 @@ export function buildDestinationRecord(event: AsyncEvent, { condition, invokeCou
   const responseBytes = report === undefined ? 0 : Buffer.byteLength(JSON.stringify(report.payload) ?? '');
   const fits = Buffer.byteLength(payload) + responseBytes <= MAX_RECORD_PAYLOAD_BYTES;
   const requestPayload: unknown = JSON.parse(payload);
+
   return {
     version: '1.0',
     timestamp: new Date().toISOString(),

@@ -46,6 +46,7 @@ export function toAttemptResult(
 function toPhaseResult(requestId: string, timeoutSeconds: number, end: PhaseEnd): AttemptResult {
   const error = `RequestId: ${requestId} Error: `;
   const timeout = `Task timed out after ${timeoutSeconds.toFixed(2)} seconds`;
+
   switch (end.kind) {
     case 'init-error':
       return reported('init-error', end.body);

@@ -55,10 +55,12 @@ export class CodeCopies {
   public resolveTaskRoot(definition: FunctionDefinition): string {
     const { codePath, codeVersion, functionName } = definition;
     if (codeVersion === undefined) return codePath;
+
     const sdk = selectSdk(definition);
     const cached = sdk === undefined ? [] : (this.sdkCache?.nodeFolders ?? []);
     const layers = definition.listLayers?.().flatMap(({ folder }) => folder ?? []) ?? [];
     const key = JSON.stringify([codeVersion, sdk?.source, hasUnloadedLayer(definition), layers, cached]);
+
     try {
       const taskRoot = this.copies.get(key) ?? this.copy(definition, layers, cached);
       this.copies.set(key, taskRoot);
@@ -74,9 +76,11 @@ export class CodeCopies {
     const parent = join(realpathSync(this.createFolder()), 'var');
     const taskRoot = join(parent, 'task');
     mkdirSync(taskRoot, { recursive: true });
+
     copyFiles(definition.codePath, taskRoot);
     // As in Lambda, a later layer overwrites the files of an earlier one.
     for (const layer of layers) copyFiles(layer, locateOpt(taskRoot));
+
     // The temporary folder may itself be inside a project.
     writeFileSync(join(parent, 'package.json'), '{}\n');
     linkPackages(listPackageSources(definition, taskRoot, cached), join(parent, 'node_modules'));
@@ -133,7 +137,8 @@ function linkPackages(sources: readonly PackageSource[], target: string): void {
     const names = readdirSync(folder)
       .filter(isWanted)
       .flatMap((name) => (name.startsWith('@') ? readdirSync(join(folder, name)).map((n) => join(name, n)) : [name]));
-    for (const name of names.filter((each) => !linked.has(each))) {
+
+    for (const name of names.filter((candidate) => !linked.has(candidate))) {
       linked.add(name);
       mkdirSync(dirname(join(target, name)), { recursive: true });
       // On Windows, other links need a privilege. Other systems ignore the type.

@@ -53,22 +53,27 @@ export class EventQueue {
     // the same record.
     const isTooOld = (waitMs: number): boolean =>
       Date.now() + waitMs > queuedAt + this.getConfiguration(event).maximumEventAgeSeconds * MS_PER_SECOND;
+
     const waitMs = this.waitMs(event);
     if (isTooOld(waitMs)) return this.settle(event, { condition: 'EventAgeExceeded', invokeCount: 0 });
     if (waitMs > 0) await delay(waitMs, undefined, { signal });
+
     for (let attempt = 1; ; attempt += 1) {
       const runner = this.host.runners.get(parseFunctionArn(event.functionArn).functionArn);
       if (runner === undefined) {
         return this.host.log(`Event ${event.requestId} was dropped, because ${event.functionArn} was removed.`);
       }
+
       const report = await this.host.run(runner, event, attempt);
       const end = (condition: End['condition']): End => ({ condition, invokeCount: attempt, report });
       if (report.outcome === 'success') return this.settle(event, end('Success'));
+
       // A missing module will still be missing in two minutes, so a retry is pointless.
       const reason = describe(end('RetriesExhausted'));
       const isHopeless = report.errorType === 'Runtime.ImportModuleError' || findMissingPackage(reason) !== undefined;
       const isLast = isHopeless || attempt > this.getConfiguration(event).maximumRetryAttempts;
       if (isLast) return this.settle(event, end('RetriesExhausted'));
+
       const delayMs = retryDelaysMs[attempt - 1] ?? retryDelaysMs.at(-1) ?? 0;
       if (isTooOld(delayMs)) return this.settle(event, end('EventAgeExceeded'));
       event.onRetry?.(reason, delayMs);
@@ -95,12 +100,14 @@ export class EventQueue {
     const destinationArn = condition === 'Success' ? onSuccess : onFailure;
     if (destinationArn === undefined && condition !== 'Success') event.onGivenUp?.(describe(end));
     if (destinationArn === undefined || this.host.closing.aborted) return;
+
     const { functionArn, requestId, onGivenUp } = event;
     const dropped = (source: string): string => `The record of event ${requestId} for ${source} was dropped, because`;
     const { functionName } = parseFunctionArn(functionArn);
     if (this.options.faults?.destinationDenied?.({ functionName, destinationArn, condition }) === true) {
       return this.host.log(`${dropped(functionName)} access to ${destinationArn} was denied.`);
     }
+
     if (destinationArn.startsWith('arn:') && this.host.hasFunction(destinationArn)) {
       return this.host.invokeAsync(destinationArn, buildDestinationRecord(event, end), onGivenUp);
     }

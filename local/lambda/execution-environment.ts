@@ -58,6 +58,7 @@ export class ExecutionEnvironment {
     temporaryFolder: string,
   ): Promise<ExecutionEnvironment> {
     const environment = { ...(await dependencies.assumeRole(definition)), ...dependencies.environment };
+
     const start = async (inspectPort?: number): Promise<ExecutionEnvironment> => {
       const api = await RuntimeApi.start();
       try {
@@ -73,6 +74,7 @@ export class ExecutionEnvironment {
         throw error;
       }
     };
+
     return dependencies.inspector?.start(definition, start) ?? start();
   }
 
@@ -104,6 +106,7 @@ export class ExecutionEnvironment {
       },
       initFailed: (body) => this.endPhase?.({ kind: 'init-error', body }),
     };
+
     const { program, taskRoot } = programs.select(definition, inspectPort);
     const own = { logStreamName: this.logStreamName, runtimeApi: api.endpoint, temporaryFolder, taskRoot };
     this.process = processes.start({
@@ -113,6 +116,7 @@ export class ExecutionEnvironment {
       // The copy is gone when the user reads a stack trace, so paths lead to the original.
       onLine: (stream, line) => this.onLine(stream, line.split(taskRoot).join(definition.codePath)),
     });
+
     void this.process.ended.then(() => api.close());
     this.phase = this.newPhase();
   }
@@ -150,14 +154,17 @@ export class ExecutionEnvironment {
     const { process, definition } = this;
     const leftMs = Math.max(0, deadlineMs - Date.now());
     const timer = setTimeout(() => this.endPhase?.({ kind: 'deadline' }), leftMs);
+
     // A debugger's copies of the code and its map count as the process's memory.
     const limitMb = this.inspectPort === undefined ? definition.memorySizeMb : Infinity;
     const unwatch = process.watchMemory(limitMb, () => {
       this.endPhase?.({ kind: 'memory', exit: KILLED });
     });
+
     const end = await this.phase;
     clearTimeout(timer);
     unwatch();
+
     if (end.kind !== 'next') await process.kill();
     await process.outputRead();
     return this.heapExhausted && end.kind === 'exit' ? { kind: 'memory', exit: end.exit } : end;
@@ -196,6 +203,7 @@ function buildEnvironment(
   const { logStreamName, runtimeApi, temporaryFolder, taskRoot } = own;
   const { region } = parseFunctionArn(definition.functionArn);
   const nodePath = definition.environment.NODE_PATH;
+
   return {
     PATH: process.env.PATH ?? '/usr/local/bin:/usr/bin:/bin', // A function may run local tools.
     ...getOperatingSystem().createEnvironment(temporaryFolder),

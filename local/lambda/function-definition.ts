@@ -129,10 +129,12 @@ export function checkDefinition(definition: FunctionDefinition): void {
       `${where}: functionArn must end in the function's name, without a version or alias. Got ${JSON.stringify(definition.functionArn)}.`,
     );
   }
+
   const { timeoutSeconds, memorySizeMb, reservedConcurrency = 0 } = definition;
   expectWithin(where, { timeoutSeconds }, 1, 1_800);
   expectWithin(where, { memorySizeMb }, 128, 10_240);
   expectWithin(where, { reservedConcurrency }, 0, MAX_RESERVED_CONCURRENCY);
+
   if (!statSync(definition.codePath, { throwIfNoEntry: false })?.isDirectory()) {
     throw new Error(`${where}: codePath must be an existing folder. Got ${JSON.stringify(definition.codePath)}.`);
   }

@@ -70,6 +70,7 @@ export class FunctionProcess {
     });
     this.child.unref();
     for (const pipe of this.child.stdio) if (pipe instanceof Socket) pipe.unref();
+
     this.outputClosed = new Promise((resolve) => this.child.once('close', () => resolve()));
     this.ended = new Promise((resolve) => {
       this.child.once('error', (error) => resolve({ kind: 'not-started', reason: error.message }));
@@ -80,6 +81,7 @@ export class FunctionProcess {
         resolve({ kind: 'exit', exit: { status, signal } });
       });
     });
+
     const { stdout, stderr } = this.child;
     this.splitters = [
       readLines(stdout, (line) => onLine('stdout', line)),

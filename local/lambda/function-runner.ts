@@ -129,9 +129,11 @@ export class FunctionRunner {
     const warm = last?.process.alive === true ? last : undefined;
     // Lambda resets an environment after a crash or a timeout, and the reset does not clear /tmp.
     const folder = last?.temporaryFolder ?? this.dependencies.processes.createFolder();
+
     let environment = warm ?? (await this.start(definition, folder));
     let init: PhaseEnd = { kind: 'next' };
     if (warm === undefined) init = await environment.endOfPhase(Date.now() + initTimeoutMs);
+
     const started = Date.now();
     const deadlineMs = started + timeoutSeconds * MS_PER_SECOND;
     if (init.kind !== 'next') {
@@ -139,13 +141,16 @@ export class FunctionRunner {
       environment = await this.start(definition, folder);
       init = await environment.endOfPhase(deadlineMs);
     }
+
     const payload = replaceUrls(definition, attempt.payload);
     const ended = init.kind === 'next' ? await environment.invoke({ ...attempt, payload, deadlineMs }) : { end: init };
     const { logStreamName } = environment;
+
     // The next process needs the debugger's port.
     const isReused = definition === this.definition && !this.removed && this.dependencies.inspector === undefined;
     if (isReused) this.idle.push(environment);
     else await environment.end();
+
     const result = toAttemptResult(attempt.requestId, timeoutSeconds, ended);
     return { ...result, durationMs: Date.now() - started, logStreamName, coldStart: warm === undefined };
   }

@@ -54,10 +54,12 @@ export class LambdaHost {
       invokeAsync: (arn, payload, onGivenUp) => this.invokeAsync(arn, payload, onGivenUp),
       log: (message) => this.log(message),
     });
+
     const processes = new Processes();
     const copies = new CodeCopies(() => processes.createFolder(), options.sdkCache);
     const log = (message: string): void => this.log(message);
     this.inspector = options.inspectPort === undefined ? undefined : new Inspector(options.inspectPort, copies, log);
+
     this.dependencies = {
       programs: new Programs(options, copies, log),
       inspector: this.inspector,
@@ -178,10 +180,12 @@ export class LambdaHost {
       throw new Error(`TooManyRequestsException: Function ${functionName} has a reserved concurrency of 0.`);
     if (runner.inactive)
       throw new Error(`ResourceNotReadyException: Function ${functionName} is inactive after being idle.`);
+
     const report = await this.activity.track(() =>
       this.run(runner, event, { invocationType: 'RequestResponse', attempt: 1 }),
     );
     this.assertOpen();
+
     const logs = this.lines.filter(
       ({ requestId, logStreamName }) => requestId === event.requestId && logStreamName === report.logStreamName,
     );
@@ -314,6 +318,7 @@ export class LambdaHost {
       this.dependencies.programs.select(runner.definition); // Throws if the function cannot run locally.
       return runner;
     }
+
     const names = [...this.runners.values()].map(({ definition }) => definition.functionName);
     throw new Error(
       `Function not found: ${functionArn}. ${names.length === 0 ? 'The host has no functions' : `The host has: ${names.join(', ')}`}.`,

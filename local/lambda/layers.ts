@@ -40,6 +40,7 @@ export function localizeNodePath(searchPath: string, taskRoot: string): string {
     );
     return existsSync(copy) ? copy : folder;
   };
+
   // The colon of a drive letter separates nothing.
   return searchPath
     .split(/(?<!(?:^|;)[A-Za-z]):/)

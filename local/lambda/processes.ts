@@ -25,6 +25,7 @@ export class Processes {
     const started = new FunctionProcess(settings);
     this.running.add(started);
     this.updateKeeper();
+
     void started.ended.then(() => {
       // The PID may now be reused by another process.
       this.running.delete(started);
@@ -76,6 +77,7 @@ function startKeeper(folder: string): ChildProcess {
   const options = { detached: true, env: {}, cwd: dirname(folder) };
   const { command, args } = getOperatingSystem().keeper;
   const keeper = spawn(command, [...args, folder], { ...options, stdio: ['pipe', 'ignore', 'ignore'] });
+
   keeper.unref();
   if (keeper.stdin instanceof Socket) keeper.stdin.unref();
   // On a machine without a shell, only `close` ends the children.

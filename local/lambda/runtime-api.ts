@@ -80,9 +80,11 @@ export class RuntimeApi {
   /** Responds to the runtime's open request for the next event. */
   public send(invocation: RuntimeInvocation): void {
     if (this.waiting === undefined) throw new Error('The runtime has not requested an event from the Runtime API.');
+
     const response = this.waiting;
     this.waiting = undefined;
     this.current = invocation;
+
     response.writeHead(200, {
       'Content-Type': 'application/json',
       'Lambda-Runtime-Aws-Request-Id': invocation.requestId,
@@ -105,16 +107,19 @@ export class RuntimeApi {
       this.current = undefined;
       return this.listener?.next();
     }
+
     const [, requestId, kind] = /^\/2018-06-01\/runtime\/invocation\/([^/]+)\/(response|error)$/.exec(path) ?? [];
     if (method === 'POST' && requestId !== undefined && (kind === 'response' || kind === 'error')) {
       const isCurrent = this.current?.requestId === decodeURIComponent(requestId);
       if (isCurrent) return this.handleResponse(kind, body, response);
       return reply(response, 400, { errorType: 'InvalidRequestID', errorMessage: 'Invalid request ID' });
     }
+
     if (method === 'POST' && path === `${VERSION}/init/error`) {
       reply(response, 202, { status: 'OK' });
       return this.listener?.initFailed(body.toString('utf8'));
     }
+
     reply(response, 404, { errorType: 'NotFound', errorMessage: `The Runtime API has no ${method} ${path}.` });
   }
 
@@ -126,6 +131,7 @@ export class RuntimeApi {
         errorMessage: `Exceeded maximum allowed payload size (${MAX_RESPONSE_PAYLOAD_BYTES} bytes).`,
       });
     }
+
     this.listener?.responded({ kind, body: body.toString('utf8') });
     return reply(response, 202, { status: 'OK' });
   }

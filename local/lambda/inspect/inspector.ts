@@ -53,11 +53,13 @@ export class Inspector {
     if (runtime.startsWith('python')) this.logOnce(`${functionName} runs without a debugger. ${PYTHON_ADVICE}`);
     const files = runtime.startsWith('nodejs') ? listMappedFiles(codePath) : [];
     if (files.length === 0) return start();
+
     const obstacle = await this.reserve(functionName);
     if (obstacle !== undefined) {
       this.log(`${functionName} runs without a debugger. ${obstacle}`);
       return start();
     }
+
     try {
       this.linker.link(files, codePath, this.copies.resolveTaskRoot(definition));
       return this.hold(functionName, await start(this.port));

@@ -49,6 +49,7 @@ function readMappedFile(codePath: string, name: string): MappedFile {
   const [, inline = ''] = INLINE_MAP.exec(code) ?? [];
   const json = existsSync(`${file}.map`) ? readFileSync(`${file}.map`) : Buffer.from(inline, 'base64');
   const map = toRecord(tryParseJson(json.toString()));
+
   const contents = toList(map.sourcesContent);
   const sources = toList(map.sources).map((path, index) => {
     const content = contents[index];
@@ -67,6 +68,7 @@ export class SourceLinker {
   /** @param taskRoot the copy of `codePath` that the function runs in */
   public link(files: readonly MappedFile[], codePath: string, taskRoot: string): void {
     if (taskRoot === codePath) return;
+
     const project = new ProjectFiles(process.cwd());
     for (const { name, code, map, sources } of files) {
       const bundledAtMs = statSync(join(codePath, name)).mtimeMs;
@@ -77,6 +79,7 @@ export class SourceLinker {
         sources: located.map(({ path }) => path),
         sourcesContent: located.map(({ content }) => content ?? null),
       };
+
       const url = `data:application/json;base64,${Buffer.from(JSON.stringify(linked)).toString('base64')}`;
       // If the code has such a comment already, V8 uses the last one.
       writeFileSync(join(taskRoot, name), `${code}\n//# sourceMappingURL=${url}\n`);
@@ -85,12 +88,14 @@ export class SourceLinker {
 
   private locate(source: Source, project: ProjectFiles, bundledAtMs: number): Source {
     if (NOT_THE_AUTHORS.test(source.path)) return source;
+
     const file = project.find(source.path, source.content);
     if (file === undefined) {
       const fix = 'If it is yours, run this command in the folder from which that path leads to it.';
       this.warn(`Breakpoints in "${source.path}" do not work, because no single file matches that path. ${fix}`);
       return source;
     }
+
     const current = readFileSync(file, 'utf8');
     // If only comments or types have changed, the asset has the same hash, so the CDK keeps it with its old map.
     const hasChanged = source.content === undefined ? statSync(file).mtimeMs > bundledAtMs : source.content !== current;
@@ -100,6 +105,7 @@ export class SourceLinker {
           'lines. Unless the older code should run, delete cdk.out and run cdk synth.',
       );
     }
+
     // Chrome's DevTools cannot read local files.
     return { path: pathToFileURL(file).href, content: source.content ?? current };
   }

@@ -30,9 +30,11 @@ function findForeignFormat(program: Buffer): string | undefined {
   if (start.startsWith('#!') && !startsScripts) {
     return 'Its bootstrap is a script, which this system cannot start. Run the command on Linux, such as in WSL.';
   }
+
   if (start !== '\x7fELF' || program.length < MACHINE_OFFSET + 2) return undefined;
   const architecture = ELF_MACHINES[program.readUInt16LE(MACHINE_OFFSET)];
   if (architecture === undefined || architecture === linuxArchitecture) return undefined;
+
   const fix = 'Build it for this machine, or run the command on that platform.';
   return `Its bootstrap was built for Linux on ${architecture}, and cannot start here. ${fix}`;
 }

@@ -32,6 +32,7 @@ export async function repeatWithPackages<T>({ send, readFailure, install, cancel
     const result = await send();
     const name = findMissingPackage(readFailure(result) ?? '');
     if (name === undefined || installed.has(name) || cancelled?.aborted) return result;
+
     if (!(await install(name))) return result;
     // Another resource may have failed during the download.
     if (cancelled?.aborted) return result;

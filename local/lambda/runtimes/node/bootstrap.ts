@@ -56,6 +56,7 @@ function patchConsole(): void {
       const line = `${new Date().toISOString()}\t${currentRequestId ?? '-'}\t${level}\t${format(...message)}`;
       process.stdout.write(`${line.replaceAll('\n', '\r')}\n`);
     };
+
   console.trace = write('TRACE');
   console.debug = write('DEBUG');
   console.info = console.log = write('INFO');
@@ -91,6 +92,7 @@ function formatForLog(error: unknown): string | undefined {
     const fields: object = value;
     return { errorType: value.name, errorMessage: value.message, ...fields, stack: value.stack?.split('\n') };
   };
+
   try {
     return error instanceof Error ? JSON.stringify(error, expand) : undefined;
   } catch {
@@ -163,9 +165,11 @@ async function loadHandler(root: string, name: string): Promise<Handler> {
   if (moduleName === undefined || exportName === undefined || name.includes('..')) {
     throw new RuntimeFault('Runtime.MalformedHandlerName', 'Bad handler');
   }
+
   const folder = join(root, name.slice(0, name.length - last.length));
   const module = await importModule(resolvePath(folder, moduleName), moduleName);
   const handler = member(module, exportName) ?? member(member(module, 'default'), exportName);
+
   if (!isHandler(handler)) {
     const why = handler === undefined ? 'undefined or not exported' : 'not a function';
     throw new RuntimeFault('Runtime.HandlerNotFound', `${name} is ${why}`);
@@ -187,20 +191,24 @@ const HAS_CALLBACKS = Number(/nodejs(\d+)\.x$/.exec(process.env.AWS_EXECUTION_EN
 /** In runtimes that support callbacks, a handler that returns no promise responds through its callback or context. */
 function runHandler(handler: Handler, event: unknown, context: Context): Promise<unknown> {
   if (!HAS_CALLBACKS) return Promise.resolve(handler(event, context));
+
   return new Promise((resolve, reject) => {
     // If the event loop empties before the handler responds, the result is null.
     const ranEmpty = () => resolve(null);
     process.once('beforeExit', ranEmpty);
+
     const done: Callback = (error, result) => {
       process.removeListener('beforeExit', ranEmpty);
       if (error === null || error === undefined) resolve(result);
       else reject(error);
     };
+
     const callback: Callback = (error, result) => {
       process.removeListener('beforeExit', ranEmpty);
       if (context.callbackWaitsForEmptyEventLoop) process.once('beforeExit', () => done(error, result));
       else setImmediate(() => done(error, result));
     };
+
     const succeed = (result: unknown) => done(null, result);
     const fail = (error: unknown = 'handled') => done(error);
     const returned = handler(event, Object.assign(context, { done, succeed, fail }), callback);
@@ -230,12 +238,14 @@ async function invokeOnce(handler: Handler): Promise<void> {
   const { headers, body } = await call('/invocation/next');
   currentRequestId = String(headers['lambda-runtime-aws-request-id']);
   process.env._X_AMZN_TRACE_ID = String(headers['lambda-runtime-trace-id']);
+
   let result: string;
   try {
     result = stringify(await runHandler(handler, JSON.parse(body), createContext(headers, currentRequestId)));
   } catch (error) {
     return report('Invoke Error', error);
   }
+
   await call(`/invocation/${currentRequestId}/response`, result);
 }
 
@@ -262,11 +272,13 @@ async function main(): Promise<void> {
     const fault = new RuntimeFault('Runtime.UnhandledPromiseRejection', String(reason));
     reportAndExit(fault, 'Unhandled Promise Rejection', EXIT_UNHANDLED_REJECTION);
   });
+
   const { LAMBDA_TASK_ROOT = '', _HANDLER = '' } = process.env;
   const handler = await loadHandler(LAMBDA_TASK_ROOT, _HANDLER).catch(async (error: unknown) => {
     await report('Init Error', error);
     return process.exit(1);
   });
+
   for (;;) await invokeOnce(handler);
 }
 

@@ -79,12 +79,14 @@ export function createNodeProgram(
   // https://docs.aws.amazon.com/lambda/latest/dg/nodejs-handler.html
   const hasCallbacks = Number(/\d+/.exec(runtime)?.[0]) <= 22;
   const { node = process.execPath, runtimeClient = hasCallbacks ? 'bootstrap' : undefined } = options;
+
   const nodeOptions = environment.NODE_OPTIONS?.split(/\s+/) ?? [];
   const switchedOff = Object.entries(SWITCHED_OFF)
     .filter(([name, runtimes]) => runtimes.includes(runtime) && !nodeOptions.includes(`--experimental-${name}`))
     .map(([name]) => `--no-experimental-${name}`);
   const heap = `--max-old-space-size=${Math.floor(memorySizeMb * HEAP_SHARE)}`;
   const preloads = [...PRELOADS, ...getOperatingSystem().preloads.node].flatMap((file) => ['--require', file]);
+
   return {
     command: node,
     args: [heap, ...switchedOff, ...preloads, ...findRuntimeClient(runtimeClient)],

@@ -82,9 +82,11 @@ function inspect(file: string, contents: Buffer): Build {
   const version = unix ?? windows;
   const common = { file, minor: version === undefined ? undefined : Number(version) };
   if (file.endsWith('.pyd')) return { ...common, system: 'Windows' };
+
   const text = contents.toString('latin1');
   // A module for macOS often holds both architectures, and Lambda can load neither.
   if (!text.startsWith('\x7fELF') || contents.length < 20) return { ...common, system: 'macOS' };
+
   const versions = [...text.matchAll(/\0GLIBC_2\.(\d+)(?=[.\0])/g)].map(([, minor]) => Number(minor));
   return {
     ...common,

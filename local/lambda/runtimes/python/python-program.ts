@@ -80,12 +80,14 @@ export function findPython(
         'or pass its path with --python or the python option.',
     );
   }
+
   if (runtimeClient === 'aws-lambda-ric' && found.client !== runtimeClient) {
     throw new Error(
       `runtimeClient is "aws-lambda-ric", but awslambdaric is not installed for ${found.executable}. ` +
         `Run ${found.executable} -m pip install awslambdaric, or omit runtimeClient.`,
     );
   }
+
   return { ...found, client: runtimeClient ?? found.client };
 }
 
@@ -107,6 +109,7 @@ function probe(name: string): Python | undefined {
   const { stdout } = spawnSync(name, ['-c', PROBE], { env, encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
   const [, executable, hasClient, minor, system = '', machine = '', glibc] = PROBE_OUTPUT.exec(stdout ?? '') ?? [];
   if (executable === undefined) return undefined;
+
   const platform = {
     minor: Number(minor),
     system: system === 'Darwin' ? 'macOS' : system,
@@ -128,6 +131,7 @@ export function createPythonProgram(definition: FunctionDefinition, { python, pa
   const amazonClient = 'runpy.run_module("awslambdaric", run_name="__main__", alter_sys=True)';
   const run = client === 'bootstrap' ? script('bootstrap.py') : amazonClient;
   const preloads = [...getOperatingSystem().preloads.python, 'network.py', 'packages.py', 'import_hooks.py'];
+
   return {
     command: executable,
     // With -c, Python looks for modules in the working directory, which is the code's folder.

@@ -59,6 +59,7 @@ export class PythonPrograms {
     const lambda = toLambdaPlatform(runtime, architecture);
     const modules = listCompiledModules(taskRoot);
     const distributions = listDistributions(taskRoot);
+
     // On Windows, a virtual environment has no python3, so the PATH would lead to another installation.
     const onWindows = listActiveEnvironment().filter((file) => file.endsWith('.exe') && existsSync(file));
     const closest = this.find(definition, [runtime, ...onWindows]);
@@ -128,6 +129,7 @@ function explainFallback({ executable, platform }: Python, lambda: Platform, fou
   const args = ['-I', '-c', LIST_MISSING, ...found.map(({ requirement }) => requirement)];
   const { stdout } = spawnSync(executable, args, { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
   const missing = (stdout ?? '').split(/\s+/).filter((requirement) => requirement !== '');
+
   const fix = ` That environment lacks the deployed versions. In a virtual environment, run: pip install ${missing.join(' ')}`;
   return (
     `Its packages were compiled for ${describePlatform(lambda)}, and do not load in ${describePlatform(platform)}. ` +

@@ -85,6 +85,7 @@ export class AwsEndpoint {
       ...((options.emulator || !options.callsAws) && { AWS_ENDPOINT_URL_CLOUDFORMATION: url }),
       [LOCAL_STACKS_VARIABLE]: url,
     };
+
     server.on('request', async (request, response) => {
       const { status = 200, headers, body } = await this.handle(request).catch(toErrorResponse);
       response.writeHead(status, headers).end(body instanceof Buffer ? body : JSON.stringify(body));
@@ -98,12 +99,15 @@ export class AwsEndpoint {
 
   private async handle(request: IncomingMessage): Promise<HttpResponse> {
     const body = await buffer(request);
+
     // The emulator checks the caller's permission before it looks for the resource, so it can deny a local one, too.
     const usesRoles = this.options.lambda.assumeRole !== undefined;
     const emulated = usesRoles ? await this.forward(request, body) : undefined;
     if (emulated !== undefined && isDenial(emulated)) return emulated;
+
     const response = await this.handleLocally(request, body.toString('utf8'));
     if (response !== undefined) return response;
+
     this.rejectLocalFunction(request, body.toString('utf8'));
     return emulated ?? this.forward(request, body);
   }
@@ -123,6 +127,7 @@ export class AwsEndpoint {
   private async handleLocally(request: IncomingMessage, body: string): Promise<HttpResponse | undefined> {
     const { url = '', method, headers } = request;
     const { lambda, stepFunctions } = this.options;
+
     const operation = STEP_FUNCTIONS.get(String(headers['x-amz-target']));
     if (operation !== undefined) {
       const parameters = parseParameters(body);
@@ -132,23 +137,28 @@ export class AwsEndpoint {
         throw Object.assign(new Error('The stack has no state machine that polls.'), { name: operation.missing });
       return result && { headers: { 'Content-Type': 'application/x-amz-json-1.0' }, body: result };
     }
+
     const xml = this.options.queryStacks?.(new URLSearchParams(body));
     if (xml !== undefined) return { headers: { 'Content-Type': 'text/xml' }, body: Buffer.from(xml) };
+
     const [, name = '', suffix, qualifier = ''] = FUNCTION_PATH.exec(url) ?? [];
     const named = decodeURIComponent(qualifier === '' ? name : `${name}:${qualifier}`);
     const functionArn = lambda.findFunction(named);
     if (functionArn === undefined) return undefined;
+
     const { functionName, configuration } = lambda.findDefinition(functionArn) ?? {};
     // Callers that wait for a function to become active can continue immediately.
     const status = { State: 'Active', LastUpdateStatus: 'Successful' };
     const Configuration = { ...configuration, FunctionName: functionName, FunctionArn: functionArn, ...status };
     const described = { body: suffix === undefined ? { Configuration } : Configuration };
     if (suffix !== '/invocations') return method === 'GET' ? described : undefined;
+
     const event: unknown = body === '' ? {} : JSON.parse(body);
     if (headers['x-amz-invocation-type'] === 'Event') {
       lambda.invokeAsync(functionArn, event);
       return { status: 202 };
     }
+
     const { payload, functionError } = await lambda.invoke(functionArn, event);
     return { headers: functionError && { 'X-Amz-Function-Error': functionError }, body: payload };
   }
@@ -161,6 +171,7 @@ export class AwsEndpoint {
       const reason =
         `Cannot serve ${asked}. The resource does not exist locally, and ${PROCESS_PHRASES.noEmulator}. ` +
         "Pass --endpoint URL, or set AWS_ENDPOINT_URL in the function's environment.";
+
       if (action !== null) return toQueryError(reason);
       // After a "not found" error, the AWS SDK would wait for minutes for the function to appear.
       const isAwaited = method === 'GET' && FUNCTION_PATH.test(url) && !url.includes('/configuration');
@@ -168,6 +179,7 @@ export class AwsEndpoint {
       const name = STEP_FUNCTIONS.get(asked)?.missing ?? 'ResourceNotFoundException';
       throw Object.assign(new Error(reason), { name });
     }
+
     const send = emulator.startsWith('https:') ? httpsRequest : httpRequest;
     // After the response has begun, reading it reports errors.
     const sent = send(new URL(url, emulator), { method, headers })

@@ -17,17 +17,21 @@ export function withInspectedProviders(registry: Registry, inspector: Inspector)
     const outcome = last.then(async () => {
       if (request.cancelled?.aborted === true)
         return rejectOperation('oldProperties' in request ? UPDATE_CANCELLED : CREATION_CANCELLED);
+
       // A request that has been sent is not cancelled, or Ctrl+C at a breakpoint would orphan the thing of a Create.
       const properties = extendTimeouts(request.type, request.properties);
       return send({ ...request, properties, cancelled: undefined }).finally(async () => inspector.waitWhileHeld());
     });
+
     // The stack needs a turn of the event loop to cancel the next request after a failure.
     last = Promise.allSettled([outcome]).then(async () => turn());
     return outcome;
   };
+
   return (type) => {
     const real = registry(type);
     if (!isCustomResource(type)) return real;
+
     return {
       updatesBackFromReplacement: real.updatesBackFromReplacement,
       create: async (request) => takeTurn(request, async (sent) => real.create(sent)),

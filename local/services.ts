@@ -41,8 +41,10 @@ export async function startServices(
   const { remote, longestWaitSeconds, strict, responseUrlSignature: signature } = options;
   const { clock, ids = randomIds } = options;
   const log = (message: string): void => options.lambda?.log?.({ time: new Date(), message });
+
   const store = await ResponseStore.start({ likeAws: true, now: clock && (() => clock.now().getTime()) });
   store.fault = options.responseFault;
+
   const stepFunctions = new StepFunctions({
     invoke: async (functionArn, payload) => lambda.invoke(lambda.findFunction(functionArn) ?? functionArn, payload),
     sleep: async (ms) => delay(ms * (options.pauseScale ?? 1), undefined, { signal: closing, ref: false }),
@@ -55,12 +57,14 @@ export async function startServices(
       log(`The state machine ${name} does not run as on AWS. Not supported locally: ${parts.join(', ')}.`);
     },
   });
+
   const emulator =
     options.emulator === undefined ? undefined : new Emulator(options.emulator, closing, options.stateFile);
   const { environment = {} } = options.lambda ?? {};
   await emulator?.detectEnforcement();
   if (emulator?.enforcesPermissions && mayUseRoles(options))
     lambda.assumeRole = createAssumeRole(emulator, log, options.onFirstRole);
+
   const aws = await AwsEndpoint.start({
     lambda,
     stepFunctions,
@@ -69,6 +73,7 @@ export async function startServices(
     callsAws: 'AWS_ACCESS_KEY_ID' in environment && !('AWS_ENDPOINT_URL_S3' in environment),
     queryStacks: (query) => respondToQuery(query, engine.save()),
   });
+
   const variants = selectVariants(options);
   const shared = { ids, clock, variants, closing, longestWaitSeconds, strict };
   const registry = createRegistry({
@@ -99,6 +104,7 @@ export async function startServices(
       vpcNetwork: createNetwork(store, options.vpcRoutes === true),
     },
   });
+
   const emulatedAccountId = await emulator?.accountId();
   // The emulator's resources belong to its account, so that account overrides the stack's.
   const { region, accountId = emulatedAccountId, updateUnchanged } = options;
@@ -113,6 +119,7 @@ export async function startServices(
     ssmParameter: async (name, ofRegion) => emulator?.ssmParameter(name, ofRegion),
     onEvent: options.onEvent,
   });
+
   return { engine, store, aws, emulator };
 }
 

@@ -14,6 +14,7 @@ export function succeeded<Result extends LocalResourceResult | StackResult>(resu
   if ('then' in result) {
     throw new Error('succeeded() received a promise instead of a result. Write succeeded(await …).');
   }
+
   if ('requestType' in result) {
     const { requestType, status, reason, error: cause } = result;
     if (status === 'FAILED') throw new Error(`${requestType} failed: ${stripBoilerplate(reason ?? '')}`, { cause });

@@ -42,11 +42,13 @@ export async function callHandler(handler: LambdaFunction, call: HandlerCall): P
     const value = tryParseJson(line);
     if (line.trim() !== '') outOfScope(() => call.onLog(isRecord(value) ? value : { message: line }));
   });
+
   let timer: NodeJS.Timeout | undefined;
   const end = await new Promise<CallEnd>((resolve) => {
     const { seconds } = call;
     // An abandoned handler must not keep a test runner alive.
     timer = setTimeout(() => resolve({ kind: 'running', seconds }), seconds * MS_PER_SECOND).unref();
+
     const scope = {
       onOutput: (chunk: Buffer) => lines.add(decoder.write(chunk)),
       onExit: (status: number) => resolve({ kind: 'exited', status }),
@@ -56,6 +58,7 @@ export async function callHandler(handler: LambdaFunction, call: HandlerCall): P
       (error: unknown) => resolve({ kind: 'threw', error }),
     );
   });
+
   clearTimeout(timer);
   lines.end();
   return end;
@@ -72,6 +75,7 @@ async function awaitResult(handler: LambdaFunction, { event, context, responded 
       if (error === undefined || error === null) resolve(result);
       else reject(error);
     };
+
     const older = { done: callback, fail: reject, succeed: resolve };
     const returned: unknown = Reflect.apply(handler, undefined, [event, { ...context, ...older }, callback]);
     // Without a result, the handler will still respond, through the callback or a PUT that is in flight.

@@ -33,6 +33,7 @@ export async function runInScope(scope: CallScope, call: () => unknown): Promise
   guardExit();
   if (runningCalls === 0) unguardStdout = guardStdout();
   runningCalls += 1;
+
   try {
     return await enter(scope, call);
   } finally {
@@ -68,10 +69,12 @@ function canTrackContexts(): boolean {
 /** The guard is never removed, because an abandoned handler may still call `process.exit` later. */
 function guardExit(): void {
   if (ours.has(process.exit)) return;
+
   const exit = process.exit.bind(process);
   process.exit = (code) => {
     const scope = scopes.getStore();
     if (scope === undefined) return exit(code);
+
     const status = Number(code ?? process.exitCode ?? 0);
     scope.onExit(status);
     throw new ExitCalled(`the process would have ended with exit status ${status}`);
@@ -84,14 +87,17 @@ function guardStdout(): () => void {
   const { stdout } = process;
   const before = Object.getOwnPropertyDescriptor(stdout, 'write');
   const write = stdout.write.bind(stdout);
+
   const guarded = (chunk: string | Uint8Array, second?: BufferEncoding | Done, third?: Done): boolean => {
     const [encoding, whenDone] = typeof second === 'function' ? [undefined, second] : [second, third];
     const scope = scopes.getStore();
     if (scope === undefined) return write(chunk, encoding, whenDone);
+
     scope.onOutput(typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk));
     if (whenDone !== undefined) setImmediate(callBack, whenDone);
     return true;
   };
+
   stdout.write = guarded;
   return () => {
     if (stdout.write !== guarded) return;

@@ -32,11 +32,13 @@ function hook(owner: object, name: string, reroute: Reroute): Routes {
   const original = Reflect.get(owner, name);
   const installed: Routes | undefined = original[ROUTES];
   if (installed !== undefined) return installed;
+
   const routes: Routes = new Map();
   const hooked = new Proxy(original, {
     get: (target, key) => (key === ROUTES ? routes : Reflect.get(target, key)),
     apply: (target, self, args) => reroute(routes, args) ?? Reflect.apply(target, self, args),
   });
+
   Reflect.set(owner, name, hooked);
   // Updates `import { request } from 'node:https'`.
   process.getBuiltinModule('module').syncBuiltinESMExports();
@@ -48,6 +50,7 @@ const rerouteRequest: Reroute = (routes, args) => {
   const options: RequestOptions = Object.assign({}, ...args.map(toOptions));
   const local = findRoute(routes, options, options.path);
   if (local === undefined) return undefined;
+
   const http = process.getBuiltinModule('http');
   // The handler's own agent, or the global one, could send the response to a proxy.
   const request = http.request({ ...options, ...local, protocol: 'http:', agent: new http.Agent() });

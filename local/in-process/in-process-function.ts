@@ -74,11 +74,13 @@ export class InProcessFunction {
     this.lastRequest = request;
     const invocation = this.invocation(request);
     const { pending } = invocation;
+
     const { end, response } = await this.run(request, invocation);
     invocation.end = end;
     if (response !== undefined && pending.puts.length === 0) invocation.returned = { body: JSON.stringify(response) };
     if (this.options.deliverTwice === true) await this.deliverAgain(request, invocation);
     if (pending.puts.length > 0 || invocation.returned !== undefined) return;
+
     const rejections = pending.refused.map(({ method, status, why }) => `S3 rejected a ${method}: ${status} ${why}`);
     const reason = [describeEnd(end), ...rejections].join('; ').replaceAll(pending.url, '[ResponseURL]');
     const advice = rejections.length === 0 ? suggestFix(end, request) : undefined;
@@ -90,11 +92,14 @@ export class InProcessFunction {
     const { pending, logs, returned } = invocation;
     const first = returned ?? pending.puts[0];
     const putsBefore = pending.puts.length;
+
     const { response } = await this.run(reorder(request), { pending, logs }, new RuntimeNotes());
     const second = pending.puts[putsBefore] ?? (response && { body: JSON.stringify(response) });
     if (second === undefined) return;
+
     invocation.secondOutcome = readResponse(second.body, request);
     if (first === undefined) invocation.returned = second;
+
     const warning = first && compareDeliveries(request, readResponse(first.body, request), invocation.secondOutcome);
     if (warning === undefined) return;
     process.emitWarning(warning);
@@ -138,10 +143,12 @@ export class InProcessFunction {
       const end = await notes.provide(request, async () => this.call(event, invocation));
       const response = findReturnedResponse(end, request);
       if (response?.Status !== PENDING) return { end, response };
+
       const { PhysicalResourceId, Pending, Existed } = response;
       const now = realNow();
       const time = computeWaitingTime(parseRequest(event), now);
       ageMs += computePollDelay(time, now);
+
       const { url: ResponseURL } = (await this.responses()).open({ issuedAt: new Date(now - ageMs) });
       const begun = { PhysicalResourceId: String(PhysicalResourceId), Pending, Existed: Existed === true };
       event = buildPollEvent(
@@ -155,11 +162,13 @@ export class InProcessFunction {
     const { pending, logs } = invocation;
     const { timeout = DEFAULT_TIMEOUT_SECONDS, context: given, onLog } = this.options;
     const context = lambdaContext({ timeout, ...given });
+
     const onError = (message: unknown): void => {
       const { lambdaContext: publisher, error } = toRecord(message);
       if (isRecord(publisher) && publisher.awsRequestId === context.awsRequestId) invocation.error ??= error;
     };
     getPersistentChannel(ERRORS).subscribe(onError);
+
     const end = await callHandler(this.handler, {
       event: JSON.parse(JSON.stringify(event)),
       context,
@@ -170,6 +179,7 @@ export class InProcessFunction {
         onLog?.(entry);
       },
     });
+
     getPersistentChannel(ERRORS).unsubscribe(onError);
     return end;
   }

@@ -44,6 +44,7 @@ export function lambdaContext({
 }: LambdaContextOverrides = {}): LambdaContext {
   const endsAt = Date.now() + timeout * 1000;
   const functionName = given.functionName ?? 'LocalResource';
+
   return {
     callbackWaitsForEmptyEventLoop: true,
     functionName,

@@ -120,12 +120,14 @@ const STACK_NAME = /^[A-Za-z][A-Za-z0-9-]{0,127}$/;
 export function checkOptions(options: LocalResourceOptions, caller = 'LocalResource'): void {
   const check = checkFor(caller);
   const { resourceType, logicalResourceId, stackName, timeout, serviceTimeout } = options;
+
   const types = 'Custom::Name or AWS::CloudFormation::CustomResource, with at most 60 characters';
   check({ resourceType }, types, (type) => RESOURCE_TYPE.test(type));
   check({ logicalResourceId }, '1 to 255 letters and digits', (id) => LOGICAL_ID.test(id));
   check({ stackName }, 'at most 128 letters, digits and hyphens, starting with a letter', (name) =>
     STACK_NAME.test(name),
   );
+
   check(
     { timeout },
     `greater than 0 and at most ${MAX_TIMEOUT_SECONDS} seconds`,

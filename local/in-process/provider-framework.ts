@@ -47,6 +47,7 @@ const realNow = Date.now;
  */
 export function toLambdaFunction(handler: LambdaFunction | ProviderHandlers, caller: string): LambdaFunction {
   if (typeof handler === 'function') return handler;
+
   const given: unknown = handler;
   if (!isRecord(given) || typeof given.onEvent !== 'function') {
     const got = isRecord(given) ? `an object with [${Object.keys(given).join(', ')}]` : describeType(given);
@@ -56,11 +57,13 @@ export function toLambdaFunction(handler: LambdaFunction | ProviderHandlers, cal
   if (given.isComplete !== undefined && typeof given.isComplete !== 'function') {
     throw new Error(`${caller}: isComplete must be a function. Got ${describeType(given.isComplete)}.`);
   }
+
   // A module may be passed whole, so other members are allowed. One that looks like `isComplete` would be ignored.
   const misspelled = Object.keys(given).find((name) => /^is_?complete/i.test(name));
   if (given.isComplete === undefined && misspelled !== undefined && misspelled !== 'isComplete') {
     throw new Error(`${caller}: Pass ${misspelled} under the name isComplete.`);
   }
+
   return async (event: Members, context: LambdaContext) => ({ answer: await respond(handler, event, context) });
 }
 
@@ -74,16 +77,19 @@ async function respond(handlers: ProviderHandlers, event: Members, context: Lamb
   const { onEvent, isComplete } = handlers;
   const request = removePropertyTypes(toRecord(isPollEvent(event) ? event.Request : event));
   const { RequestId, StackId, LogicalResourceId } = request;
+
   // What `onEvent` has returned, with the physical ID.
   let begun = isPollEvent(event) ? toRecord(event.Poll.Pending) : undefined;
   const reply = (members: Members): Members => {
     const { PhysicalResourceId = request.PhysicalResourceId ?? CREATE_FAILED } = begun ?? {};
     return { RequestId, StackId, LogicalResourceId, PhysicalResourceId, Status: 'SUCCESS', ...members };
   };
+
   if (request.RequestType === 'Delete' && request.PhysicalResourceId === CREATE_FAILED) return reply({});
   try {
     begun ??= addPhysicalId(request, await invoke(onEvent, request, context));
     if (isComplete === undefined) return reply({ Data: begun.Data, NoEcho: Boolean(begun.NoEcho) });
+
     const { IsComplete, ...result } = await invoke(isComplete, { ...request, ...begun }, context);
     const Data = toRecord(result.Data);
     if (IsComplete) {
@@ -94,6 +100,7 @@ async function respond(handlers: ProviderHandlers, event: Members, context: Lamb
         NoEcho: Boolean(begun.NoEcho || NoEcho),
       });
     }
+
     if (Object.keys(Data).length > 0) throw new Error('isComplete must not return Data while IsComplete is false.');
     const now = realNow();
     if (computePollDelay(computeWaitingTime(parseRequest(event), now), now) <= 0)
@@ -135,6 +142,7 @@ async function invoke(handler: LambdaFunction, event: Members, context: LambdaCo
     responded: handler.length > 2 ? undefined : Promise.resolve(),
     onLog: AsyncResource.bind((entry: LocalLogEntry) => void process.stdout.write(`${JSON.stringify(entry)}\n`)),
   });
+
   if (end.kind === 'threw') throw end.error;
   if (end.kind === 'running') throw new Error('The handler was still running when its timeout expired.');
   if (end.kind === 'exited') throw new Error(`The handler exited with status ${end.status}.`);

@@ -106,9 +106,11 @@ function toPlain(value: unknown, path: string): unknown {
   if (typeof value === 'number' && !Number.isFinite(value)) {
     throw new Error(`${path} is ${value}, which a template cannot contain. Use a finite number.`);
   }
+
   if (Array.isArray(value)) return value.map((member: unknown, index) => toPlain(member, `${path}[${index}]`));
   if (value === null) return 'null';
   if (typeof value !== 'object') return value;
+
   if (!isPlain(value)) {
     const got = `an instance of ${value.constructor.name}`;
     throw new Error(`${path} must be a string, number, boolean, list or plain object. Got ${got}.`);

@@ -16,6 +16,7 @@ export class RuntimeNotes {
     const fs = process.getBuiltinModule('fs');
     const folder = process.getBuiltinModule('os').tmpdir();
     const file = `${folder}/custom-resource-${sha256(`${StackId}/${LogicalResourceId}`)}`;
+
     if (this.content !== undefined && fs.existsSync(folder)) fs.writeFileSync(file, this.content);
     try {
       return await call();

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 export function listFiles(folder: string, ancestors: readonly string[] = []): string[] {
   const real = realpathSync(folder);
   if (ancestors.includes(real)) return [];
+
   return readdirSync(folder)
     .sort()
     .flatMap((name) => {

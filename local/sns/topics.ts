@@ -105,6 +105,7 @@ export class Topics {
         before.get(functionArn) ?? this.subscribe(topicArn, functionArn),
       ]),
     );
+
     for (const [functionArn, subscriptionArn] of before) {
       if (!now.has(functionArn)) this.unsubscribe(subscriptionArn);
     }
@@ -143,6 +144,7 @@ export class Topics {
       throw new Error('InvalidParameter: Invalid parameter: The MessageGroupId parameter is required for FIFO topics');
     if (Buffer.byteLength(message) > MAX_MESSAGE_BYTES)
       throw new Error('InvalidParameter: Invalid parameter: Message too long');
+
     const [messageId, publishedAt] = [this.deps.uuid(), this.deps.now()];
     for (const [subscriptionArn, functionArn] of subscribed) {
       const delivery: TopicDelivery = { topicArn, subscriptionArn, functionArn, messageId, message };
@@ -190,6 +192,7 @@ async function attempt(delivery: TopicDelivery, deps: DeliveryDependencies): Pro
     const failure = deps.faults?.failure?.(delivery, tries) ?? tryInvoke(delivery, deps);
     if (failure === undefined) return;
     if (failure !== 'server-error') return deps.onGivenUp?.(delivery, failure);
+
     const next = delays.next();
     if (next.done === true) return deps.onGivenUp?.(delivery, `${failure} ${tries} times`);
     await deps.sleep(next.value);
@@ -224,6 +227,7 @@ function buildNotification(delivery: TopicDelivery, subject: string, publishedAt
   const { topicArn, subscriptionArn, messageId, message } = delivery;
   const [, partition = 'aws', , region = ''] = topicArn.split(':');
   const endpoint = `https://sns.${region}.amazonaws.com${partition === 'aws-cn' ? '.cn' : ''}`;
+
   return {
     Records: [
       {

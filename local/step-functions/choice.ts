@@ -59,6 +59,7 @@ function createOperators(): ReadonlyMap<string, Operator> {
     ['IsNull', (value, expected) => (value === null) === expected],
     ['StringMatches', (value, pattern) => typeof value === 'string' && compilePattern(String(pattern)).test(value)],
   ]);
+
   for (const [type, convert] of Object.entries(TYPES)) {
     operators.set(`Is${type}`, (value, expected) => (convert(value) !== undefined) === expected);
     for (const [relation, holds] of Object.entries(RELATIONS)) {
@@ -70,6 +71,7 @@ function createOperators(): ReadonlyMap<string, Operator> {
       operators.set(type + relation, compare).set(`${type}${relation}Path`, compare);
     }
   }
+
   return operators;
 }
 
@@ -92,14 +94,17 @@ export function matchesRule(rule: ChoiceRule, read: (path: string) => unknown): 
   if (rule.And !== undefined) return rule.And.every((part) => matchesRule(part, read));
   if (rule.Or !== undefined) return rule.Or.some((part) => matchesRule(part, read));
   if (rule.Not !== undefined) return !matchesRule(rule.Not, read);
+
   const found = [...OPERATORS].find(([field]) => field in rule);
   if (found === undefined) throw new Error(`The Choice rule ${JSON.stringify(rule)} cannot run locally.`);
+
   const [name, operator] = found;
   const readValue = (path: unknown): unknown => {
     const value = read(String(path));
     if (value !== undefined || name === 'IsPresent') return value;
     throw new Error(`Invalid path '${path}': The input of the Choice state has no such value. Test it with IsPresent.`);
   };
+
   return operator(readValue(rule.Variable), name.endsWith('Path') ? readValue(rule[name]) : rule[name]);
 }
 

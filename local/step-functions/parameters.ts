@@ -20,6 +20,7 @@ export function parseParameters(body: string): OperationParameters {
     const value = given[key];
     return typeof value === 'string' ? value : undefined;
   };
+
   return {
     stateMachineArn: readString('stateMachineArn') ?? '',
     executionArn: readString('executionArn') ?? '',

@@ -40,12 +40,14 @@ function listInState(state: Readonly<Record<string, unknown>>): readonly string[
   const fields = FIELDS.get(Type);
   if (fields === undefined) return [String(Type)];
   if (Type === 'Task' && !FUNCTION.test(String(Resource))) return [String(Resource)];
+
   const isSupported = (field: string, value: unknown): boolean =>
     !/Path$|^Variable$/.test(field) || value === null || PLAIN_PATH.test(String(value));
   const listOthers = (part: unknown, known: readonly string[]): string[] =>
     Object.entries(toRecord(part))
       .filter(([field, value]) => !known.includes(field) || !isSupported(field, value))
       .map(([field]) => field);
+
   const inChoices = flattenRules(Choices).flatMap((rule) => listOthers(rule, CHOICE_FIELDS));
   return [...listOthers(state, [...COMMON, ...fields]), ...inChoices, ...listInParameters(state)];
 }

@@ -37,6 +37,7 @@ export function createCertificate(host: string) {
   const commonName = der(UTF8_STRING, Buffer.from('local response store'));
   const name = der(SEQUENCE, der(SET, der(SEQUENCE, identifier(COMMON_NAME), commonName)));
   const hosts = der(OCTET_STRING, der(SEQUENCE, der(DNS_NAME, Buffer.from(host))));
+
   const content = der(
     SEQUENCE,
     der(VERSION, der(INTEGER, Buffer.from([2]))),
@@ -49,6 +50,7 @@ export function createCertificate(host: string) {
     publicKey.export({ type: 'spki', format: 'der' }),
     der(EXTENSIONS, der(SEQUENCE, der(SEQUENCE, identifier(SUBJECT_ALTERNATIVE_NAME), hosts))),
   );
+
   const signature = der(BIT_STRING, Buffer.from([0]), sign('sha256', content, privateKey));
   const base64 = der(SEQUENCE, content, algorithm, signature).toString('base64');
   return {

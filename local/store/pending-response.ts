@@ -122,6 +122,7 @@ export class StoredObject implements PendingResponse {
 export function presignedPath(signature: SignatureVersion, issuedAt: Date): string {
   const id = `stack/local/${randomBytes(16).toString('hex')}|Response|${randomBytes(8).toString('hex')}`;
   const object = encodeURIComponent(`arn:aws:cloudformation:${REGION}:111122223333:${id}`);
+
   const timestamp = issuedAt.toISOString().replace(/[-:]|\.\d{3}/g, '');
   const query: Readonly<Record<string, string>> =
     signature === 'v2'
@@ -139,5 +140,6 @@ export function presignedPath(signature: SignatureVersion, issuedAt: Date): stri
           'X-Amz-SignedHeaders': 'host',
           'X-Amz-Signature': randomBytes(32).toString('hex'),
         };
+
   return `/${object}?${new URLSearchParams(query).toString()}`;
 }

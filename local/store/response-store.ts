@@ -70,6 +70,7 @@ export class ResponseStore {
     await listenOnLoopback(server);
     const now = options.now ?? Date.now;
     if (options.likeAws !== true) return new ResponseStore(server, now);
+
     const { key, cert } = createCertificate(RESPONSE_HOST);
     const secure = createTlsServer({ key, cert }, (socket) => server.emit('connection', socket));
     await listenOnLoopback(secure);
@@ -148,6 +149,7 @@ export class ResponseStore {
   private async receive(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { url = '', method = '' } = request;
     const object = this.objects.get(toKey(url));
+
     const note = ({ status, code }: Pick<S3Error, 'status' | 'code'>): void => {
       object?.reject({ method, status, why: code, time: new Date(this.now()) });
     };
@@ -155,6 +157,7 @@ export class ResponseStore {
       note(error);
       sendError(response, error);
     };
+
     const bytes = await buffer(request).catch(() => undefined);
     if (bytes === undefined) return note(INCOMPLETE_BODY);
     if (object === undefined) return reject(SIGNATURE_DOES_NOT_MATCH);
@@ -172,6 +175,7 @@ export class ResponseStore {
 
     const error = this.check(object, request);
     if (error !== undefined) return reject(error);
+
     object.store(this.stored(request, bytes));
     const eTag = `"${createHash('md5').update(bytes).digest('hex')}"`;
     response.writeHead(200, { ...createS3Headers(), ETag: eTag, 'Content-Length': 0 }).end();

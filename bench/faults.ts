@@ -35,8 +35,9 @@ async function main(): Promise<void> {
         COLUMNS.map(({ title }) => title).join(' | '),
     );
   }
-  if (!existsSync(join(__dirname, 'node_modules')))
+  if (!existsSync(join(__dirname, 'node_modules'))) {
     throw new Error('The peers are not installed. Run: node scripts/install.mjs bench');
+  }
 
   const pairs = scenarios.flatMap((scenario) => columns.map((column) => ({ scenario, column })));
   const cells = await inParallel(pairs, Number(values.jobs), async ({ scenario, column }): Promise<Cell> => {

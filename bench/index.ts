@@ -52,15 +52,18 @@ async function main(): Promise<void> {
     },
   });
   const runs = Number(values.runs);
-  if (!Number.isInteger(runs) || runs < 1)
+  if (!Number.isInteger(runs) || runs < 1) {
     throw new Error(`--runs must be a positive integer, but it is ${values.runs}.`);
+  }
   const groups = Object.entries(GROUPS).filter(([name]) => values.only?.includes(name) ?? true);
-  if (groups.length === 0)
+  if (groups.length === 0) {
     throw new Error(
       `Unknown group ${values.only?.join(', ')}. --only takes one of: ${Object.keys(GROUPS).join(', ')}.`,
     );
-  if (!existsSync(join(__dirname, 'node_modules')))
+  }
+  if (!existsSync(join(__dirname, 'node_modules'))) {
     throw new Error('The peers are not installed. Run: node scripts/install.mjs bench');
+  }
 
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   try {

@@ -133,8 +133,9 @@ export class AwsEndpoint {
       const parameters = parseParameters(body);
       const result = stepFunctions[operation.method](parameters);
       // The responder learns from this error that no provider has a `totalTimeout`. An emulator may report another.
-      if (result === undefined && parameters.stateMachineArn.includes(`:stateMachine:${STATE_MACHINE_PREFIX}`))
+      if (result === undefined && parameters.stateMachineArn.includes(`:stateMachine:${STATE_MACHINE_PREFIX}`)) {
         throw Object.assign(new Error('The stack has no state machine that polls.'), { name: operation.missing });
+      }
       return result && { headers: { 'Content-Type': 'application/x-amz-json-1.0' }, body: result };
     }
 

@@ -15,8 +15,9 @@ export function withInspectedProviders(registry: Registry, inspector: Inspector)
   let last: Promise<unknown> = Promise.resolve();
   const takeTurn = async <T extends ResourceRequest>(request: T, send: (request: T) => Promise<Outcome>) => {
     const outcome = last.then(async () => {
-      if (request.cancelled?.aborted === true)
+      if (request.cancelled?.aborted === true) {
         return rejectOperation('oldProperties' in request ? UPDATE_CANCELLED : CREATION_CANCELLED);
+      }
 
       // A request that has been sent is not cancelled, or Ctrl+C at a breakpoint would orphan the thing of a Create.
       const properties = extendTimeouts(request.type, request.properties);

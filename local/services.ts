@@ -62,8 +62,9 @@ export async function startServices(
     options.emulator === undefined ? undefined : new Emulator(options.emulator, closing, options.stateFile);
   const { environment = {} } = options.lambda ?? {};
   await emulator?.detectEnforcement();
-  if (emulator?.enforcesPermissions && mayUseRoles(options))
+  if (emulator?.enforcesPermissions && mayUseRoles(options)) {
     lambda.assumeRole = createAssumeRole(emulator, log, options.onFirstRole);
+  }
 
   const aws = await AwsEndpoint.start({
     lambda,

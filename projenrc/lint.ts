@@ -50,6 +50,8 @@ function addCodeRules(eslint: javascript.Eslint): void {
     },
   });
 
+  eslint.addRules({ curly: ['error', 'multi-line'] });
+
   // The compiler does not check the path of a lazy `require`.
   eslint.addRules({ 'import/no-unresolved': ['error', { commonjs: true }] });
 
@@ -69,7 +71,7 @@ function addCodeRules(eslint: javascript.Eslint): void {
 function addFormatter(project: awscdk.AwsCdkConstructLibrary): void {
   // The formatter decides the layout.
   for (const rule of Object.keys(project.eslint!.config.rules())) {
-    if (rule.startsWith('@stylistic/') || rule === 'curly') project.eslint!.file.addDeletionOverride(`rules.${rule}`);
+    if (rule.startsWith('@stylistic/')) project.eslint!.file.addDeletionOverride(`rules.${rule}`);
   }
 
   new JsonFile(project, 'biome.json', {

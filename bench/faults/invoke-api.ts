@@ -14,8 +14,9 @@ export async function startInvokeApi(host: LambdaHost): Promise<string> {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
     request.on('end', () => {
-      if (functionArn === undefined)
+      if (functionArn === undefined) {
         return void response.writeHead(404, { 'content-type': 'application/json' }).end('{}');
+      }
       const event: unknown = JSON.parse(Buffer.concat(chunks).toString('utf8'));
       host.invoke(decodeURIComponent(functionArn), event).then(
         ({ payload, functionError }) => {

@@ -39,8 +39,9 @@ export const measureAwsCall: Measure = async ({ runs, node }): Promise<readonly 
         await run(node, args, { env: { PATH: process.env.PATH, NODE_NO_WARNINGS: '1' } });
         const took = performance.now() - start;
         const status = aws.calls.at(-1)?.parameters.Status;
-        if (aws.actions[0] !== 'RotateSecret' || status !== 'SUCCESS')
+        if (aws.actions[0] !== 'RotateSecret' || status !== 'SUCCESS') {
           throw new Error(`The function did not call AWS and report success. Its calls: ${JSON.stringify(aws.calls)}`);
+        }
         return took;
       }),
       runs,

@@ -110,8 +110,9 @@ async function emptied(define: Define, versions: number, node: string): Promise<
     const start = performance.now();
     const { status, reason } = await cloudFormation.destroy();
     const seconds = (performance.now() - start) / 1000;
-    if (status !== 'DELETE_COMPLETE' || server.bucket.size > 0)
+    if (status !== 'DELETE_COMPLETE' || server.bucket.size > 0) {
       throw new Error(`expected an empty bucket, got ${status} with ${server.bucket.size} versions: ${reason}`);
+    }
     return { perSecond: versions / seconds, runs, memoryAtFirst: memory.first, memoryInTheEnd: memory.last };
   } finally {
     clearInterval(watch);

@@ -152,8 +152,9 @@ async function puts(runs: number, node: string, folder: string): Promise<Figure>
           run(node, [join(__dirname, '..', 'probes', 'put-object.js'), BUNDLE, server.endpoint]),
         ),
       );
-      if (cli !== undefined)
+      if (cli !== undefined) {
         theirs.push(await timed(server, async () => cli(server.endpoint, 's3', 'cp', hello, 's3://site/hello.txt')));
+      }
     }
     return {
       name: 'one object put, from the start of the process',
@@ -174,8 +175,9 @@ async function timed(server: FakeS3, put: () => Promise<unknown>): Promise<numbe
   const start = performance.now();
   await put();
   const took = performance.now() - start;
-  if (server.objects.get('site/hello.txt')?.text !== 'hello')
+  if (server.objects.get('site/hello.txt')?.text !== 'hello') {
     throw new Error(`expected the object to be put, got ${server.requests.join(', ')}`);
+  }
   return took;
 }
 

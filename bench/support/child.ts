@@ -11,7 +11,8 @@ export async function probe(node: string, script: string, ...args: readonly stri
     env: { PATH: process.env.PATH, NODE_NO_WARNINGS: '1' },
   });
   const ms = Number(stdout.trim().split('\n').at(-1));
-  if (!Number.isFinite(ms))
+  if (!Number.isFinite(ms)) {
     throw new Error(`Probe ${script} did not print a number: ${JSON.stringify(stdout.slice(0, 200))}`);
+  }
   return ms;
 }

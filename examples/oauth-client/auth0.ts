@@ -79,8 +79,9 @@ export class Auth0 {
 
   async updateClient(id: string, { name, callbacks }: ClientSettings): Promise<void> {
     const client = await this.send('PATCH', `clients/${id}`, { json: { name, callbacks } });
-    if (client === undefined)
+    if (client === undefined) {
       throw new Error(`The client ${id} no longer exists. Increase \`generation\` to get a new one.`);
+    }
   }
 
   /** Deletes the client. A client that does not exist counts as deleted. */
@@ -102,8 +103,9 @@ export class Auth0 {
       headers: { authorization: `Bearer ${this.token}` },
     });
     if (response.status === 404 || response.status === 204) return undefined;
-    if (!response.ok)
+    if (!response.ok) {
       throw new Error(`Auth0 rejected ${method} ${path} with status ${response.status}: ${await response.text()}`);
+    }
     return response.json();
   }
 }

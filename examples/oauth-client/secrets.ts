@@ -27,8 +27,9 @@ export async function hasSecret(clientId: string, context: Context): Promise<boo
   const secret = await call(context, (options) => secrets.describeSecret({ SecretId }, options)).catch(
     ignore(ResourceNotFoundException),
   );
-  if (secret?.DeletedDate !== undefined)
+  if (secret?.DeletedDate !== undefined) {
     throw new Error(`The secret ${SecretId} is scheduled for deletion. Restore it, or increase \`generation\`.`);
+  }
   return secret !== undefined;
 }
 

@@ -12,14 +12,16 @@ export const handler = defineHandler(postgresDatabase, {
       const { properties, owner, owns, checkpoint } = request;
       const { name } = properties;
       // A database with this mark is retained, or from an earlier attempt. Any other one fails with "already exists".
-      if (!owns((await findDatabase(server, name))?.mark))
+      if (!owns((await findDatabase(server, name))?.mark)) {
         await checkpoint(createDatabase(server, properties, owner), () => name);
+      }
       // PostgreSQL stores `POSIX` as `C`, for example. That difference would fail every Update, and its rollback.
       const locale = (await findDatabase(server, name))?.locale;
-      if (locale !== properties.locale)
+      if (locale !== properties.locale) {
         throw new Error(
           `The database ${name} has the locale ${locale}, not ${properties.locale}. Set \`locale\` to that.`,
         );
+      }
       await setConnectionLimit(server, name, properties.connections);
       return { physicalResourceId: name };
     }),

@@ -51,8 +51,9 @@ async function readOutputs(read: SentRead, run: OutputRun): Promise<Result> {
 
     const isLast = !isLookup(read) || run.now() > end;
     if (outputs !== undefined && (isLast || missing.length === 0)) return { outputs, noEcho: read.noEcho };
-    if (isLast)
+    if (isLast) {
       throw new Error(`${describeCall(read)} cannot find the thing. Check parameters, path and values in onRead.`);
+    }
 
     if (isFirst) {
       const awaited = outputs === undefined ? 'the thing' : missing.join(', ');

@@ -163,8 +163,9 @@ export class Run {
     if (state.status === 'succeeded') {
       const expect = this.task.job.kind === 'container' ? [] : this.task.job.expect;
       const suspicion = expect === undefined ? describeSuspectResult(state.result) : undefined;
-      if (suspicion !== undefined)
+      if (suspicion !== undefined) {
         this.request.log.warn(`${this.request.logicalResourceId}: ${name} ${suspicion}`, { link: state.link });
+      }
 
       try {
         checkResult(state.result, expect);

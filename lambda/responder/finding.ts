@@ -72,8 +72,9 @@ function assessRuntimeResult(record: InvocationRecord): Finding | undefined {
   if (isRelayed || !hasReturned) return undefined;
   const { answered: responded, answer: response } = toRecord(result);
   if (typeof responded === 'boolean') return { kind: 'responded' };
-  if (!isRecord(response) || !isNonEmptyString(response.Status) || !isNonEmptyString(response.PhysicalResourceId))
+  if (!isRecord(response) || !isNonEmptyString(response.Status) || !isNonEmptyString(response.PhysicalResourceId)) {
     return undefined;
+  }
   return countJsonBytes(response) <= MAX_RESPONSE_BYTES ? assessResponse(response) : undefined;
 }
 

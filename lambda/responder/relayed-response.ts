@@ -116,8 +116,9 @@ function throwIfFailed(result: unknown): void {
  * returns nothing
  */
 function checkResult(returned: unknown, result: unknown): void {
-  if (result === undefined)
+  if (result === undefined) {
     failWith("The function's result was too large for Lambda's invocation record. Return less data.");
+  }
 
   const bytes = countJsonBytes(returned);
   if (bytes >= MAX_RETURNED_BYTES) {
@@ -149,8 +150,9 @@ function validateId(id: unknown, request: ReceivedRequest): string {
     failWith(`PhysicalResourceId must be at most ${MAX_PHYSICAL_ID_BYTES} bytes long, but is ${quoted}.`);
   }
   // The construct's `ref` ends at the separator. Only the fingerprint that the Python module adds may follow it.
-  if (id.replace(FINGERPRINT_SUFFIX, '').includes(ID_SEPARATOR))
+  if (id.replace(FINGERPRINT_SUFFIX, '').includes(ID_SEPARATOR)) {
     failWith(`PhysicalResourceId must not contain "${ID_SEPARATOR}", but is ${quoted}.`);
+  }
   if (findPlaceholderId(id, request) !== undefined) {
     failWith(`PhysicalResourceId must not match the placeholder ID of a failed Create, but is ${quoted}.`);
   }

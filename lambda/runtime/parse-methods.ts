@@ -31,8 +31,9 @@ export function parseMethods(given: unknown): Omit<HandlerDefinition, 'contract'
     if (declared.length < 2 || given.delete === undefined) {
       rejectDefinition(`defineHandler: apply cannot be combined with ${declared.join(' and ')}. ${EITHER_FORM}`);
     }
-    if (isPlain(given))
+    if (isPlain(given)) {
       warnOfDefinition(`defineHandler: The runtime calls create and update, not apply. ${EITHER_FORM}`);
+    }
   }
 
   checkMethods(given);

@@ -56,8 +56,9 @@ export function findSkipProblem(rule: string, reason: unknown): string | undefin
 
 /** @returns the problem with a rule that the author asks for, or undefined if it is valid */
 export function findRequireProblem(rule: unknown, skip: object): string | undefined {
-  if (rule !== 'ownership')
+  if (rule !== 'ownership') {
     return `cannot name ${JSON.stringify(rule)}. Every rule except "ownership" is always required`;
+  }
   return rule in skip ? 'names "ownership", which is also skipped. Remove one of the two' : undefined;
 }
 
@@ -141,8 +142,9 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
     }
   }
 
-  if ('bun' in process.versions)
+  if ('bun' in process.versions) {
     findings.decide('await', new Inconclusive('Bun cannot watch promises.', 'use Node.js'));
+  }
   const unwatched = new Inconclusive(
     subject.isPython ? 'Python has no promises.' : 'Only defineHandler watches promises.',
   );

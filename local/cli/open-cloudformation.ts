@@ -54,8 +54,9 @@ export async function openCloudFormation(
   options: LocalCloudFormationOptions,
 ): Promise<LocalCloudFormation> {
   await checkInspectPort(options.lambda?.inspectPort);
-  if (state === undefined || !existsSync(state))
+  if (state === undefined || !existsSync(state)) {
     return new LocalCloudFormation(assembly, { ...options, stateFile: state });
+  }
 
   const saved = await asUsageError('--state', () => readStateFile(state));
   const emulator = await chooseEmulator(state, saved, options.emulator, (message) => io.stderr.write(`${message}\n`));

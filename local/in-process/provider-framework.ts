@@ -103,8 +103,9 @@ async function respond(handlers: ProviderHandlers, event: Members, context: Lamb
 
     if (Object.keys(Data).length > 0) throw new Error('isComplete must not return Data while IsComplete is false.');
     const now = realNow();
-    if (computePollDelay(computeWaitingTime(parseRequest(event), now), now) <= 0)
+    if (computePollDelay(computeWaitingTime(parseRequest(event), now), now) <= 0) {
       throw new Error('Operation timed out');
+    }
     return reply({ Status: PENDING, Pending: begun });
   } catch (error) {
     publishError({ lambdaContext: context, error });

@@ -157,11 +157,12 @@ export class FunctionRunner {
 
   /** With a debugger, every function has as long as a request can have, because it may be waiting for a paused one. */
   private chooseTimeouts(): Readonly<Record<'timeoutSeconds' | 'initTimeoutMs', number>> {
-    if (this.dependencies.inspector !== undefined)
+    if (this.dependencies.inspector !== undefined) {
       return {
         timeoutSeconds: MAX_SERVICE_TIMEOUT_SECONDS,
         initTimeoutMs: MAX_SERVICE_TIMEOUT_SECONDS * MS_PER_SECOND,
       };
+    }
     const { initTimeoutMs = INIT_TIMEOUT_MS } = this.options;
     return { timeoutSeconds: this.definition.timeoutSeconds, initTimeoutMs };
   }

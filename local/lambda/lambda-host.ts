@@ -176,10 +176,12 @@ export class LambdaHost {
     const runner = this.requireRunner(functionArn);
     const event = newEvent(functionArn, payload);
     const { functionName } = runner.definition;
-    if (runner.throttled)
+    if (runner.throttled) {
       throw new Error(`TooManyRequestsException: Function ${functionName} has a reserved concurrency of 0.`);
-    if (runner.inactive)
+    }
+    if (runner.inactive) {
       throw new Error(`ResourceNotReadyException: Function ${functionName} is inactive after being idle.`);
+    }
 
     const report = await this.activity.track(() =>
       this.run(runner, event, { invocationType: 'RequestResponse', attempt: 1 }),

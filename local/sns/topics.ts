@@ -140,10 +140,12 @@ export class Topics {
     const subscribed = this.subscribedTo(topicArn);
     // A topic that was created elsewhere is known only through its subscriptions.
     if (!this.topics.has(topicArn) && subscribed.length === 0) throw new Error('NotFound: Topic does not exist');
-    if (topicArn.endsWith('.fifo'))
+    if (topicArn.endsWith('.fifo')) {
       throw new Error('InvalidParameter: Invalid parameter: The MessageGroupId parameter is required for FIFO topics');
-    if (Buffer.byteLength(message) > MAX_MESSAGE_BYTES)
+    }
+    if (Buffer.byteLength(message) > MAX_MESSAGE_BYTES) {
       throw new Error('InvalidParameter: Invalid parameter: Message too long');
+    }
 
     const [messageId, publishedAt] = [this.deps.uuid(), this.deps.now()];
     for (const [subscriptionArn, functionArn] of subscribed) {

@@ -22,8 +22,9 @@ const PROVIDED: readonly (readonly [packages: RegExp, files: RegExp])[] = [
 
 function listLicenseProblems(root: string, file: string): string[] {
   const contents = locateContents(relative('assets', file));
-  if (!existsSync(contents))
+  if (!existsSync(contents)) {
     return [`${file} does not come from scripts/build/bundle.ts, so its contents are unknown.`];
+  }
   const packages: BundledPackage[] = JSON.parse(readFileSync(contents, 'utf8'));
   const licenses = join(root, dirname(file), LICENSES_FILE);
   const packed = existsSync(licenses) ? readFileSync(licenses, 'utf8') : '';

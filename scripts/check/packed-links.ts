@@ -11,8 +11,9 @@ import { locateTag } from '../build/registry-readme';
 export function listBrokenLinks(root: string): string[] {
   const tags = Object.values(locateTag(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))));
   const listProblems = (page: string, link: string): string[] => {
-    if (isRelative(link))
+    if (isRelative(link)) {
       return isBroken(page, link, root) ? [`${page} links to ${link}, which the package lacks.`] : [];
+    }
     const tag = tags.find((one) => link.startsWith(one));
     if (tag === undefined || !isBroken('README.md', link.slice(tag.length))) return [];
     return [`${page} links to ${link}, which the repository lacks.`];

@@ -28,8 +28,9 @@ export function parseRun(name: string): string | undefined {
 /** Restricts SDK clients and the cdk command to this endpoint, and hides this machine's credentials from them. */
 export function useOnly(endpoint: string): void {
   // Clients ignore an empty endpoint, and would connect to AWS.
-  if (!/^https?:\/\/./.test(endpoint))
+  if (!/^https?:\/\/./.test(endpoint)) {
     throw new Error(`--endpoint must be an HTTP or HTTPS URL, but is "${endpoint}".`);
+  }
   for (const name of Object.keys(process.env)) if (/^AWS_|_PROXY$/i.test(name)) delete process.env[name];
   Object.assign(process.env, {
     AWS_ENDPOINT_URL: endpoint,
@@ -145,8 +146,9 @@ export class Account {
     // The loop also visits the IDs that it adds.
     for (const next of ids) {
       events.push(...(await this.events(next)));
-      for (const { ResourceType, PhysicalResourceId = '' } of events)
+      for (const { ResourceType, PhysicalResourceId = '' } of events) {
         if (ResourceType === STACK_TYPE && PhysicalResourceId.startsWith('arn:')) ids.add(PhysicalResourceId);
+      }
     }
     return events;
   }
@@ -173,8 +175,9 @@ export class Account {
     if ((await this.waitUntilSettled(name)) === undefined) return;
     await this.cloudFormation.send(new cfn.DeleteStackCommand({ StackName: name, ...options }));
     const left = await this.waitUntilSettled(name);
-    if (left !== undefined)
+    if (left !== undefined) {
       throw new Error(`delete: The stack ended in ${left.StackStatus}. ${left.StackStatusReason ?? ''}`);
+    }
   }
 
   /** Returns the stack once no operation is in progress, or undefined if it no longer exists. */

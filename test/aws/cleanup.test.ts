@@ -72,8 +72,9 @@ test('a stack that is stuck on a nested one is deleted after that, without its s
   const deletions = await withAccount({}, async (account) => {
     const deleteStack = jest.spyOn(account, 'deleteStack').mockResolvedValue();
     jest.spyOn(account.cloudFormation, 'send').mockImplementation(async (command: unknown) => {
-      if (command instanceof DescribeStackResourcesCommand)
+      if (command instanceof DescribeStackResourcesCommand) {
         return { StackResources: [{ ...stuck[command.input.StackName ?? ''], ResourceStatus: 'DELETE_FAILED' }] };
+      }
       const Stacks = [{ StackName: root, StackId: root, StackStatus: 'DELETE_FAILED' }];
       return { Stacks: deleteStack.mock.calls.length < 2 ? Stacks : [] };
     });

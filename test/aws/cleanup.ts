@@ -62,17 +62,20 @@ export async function findLeftovers(account: Account, prefix: string): Promise<r
   };
 
   const stacks: cfn.Stack[] = [];
-  for await (const { Stacks = [] } of cfn.paginateDescribeStacks({ client: account.cloudFormation }, {}))
+  for await (const { Stacks = [] } of cfn.paginateDescribeStacks({ client: account.cloudFormation }, {})) {
     stacks.push(...Stacks.filter(({ StackStatus }) => StackStatus !== 'DELETE_COMPLETE'));
-  for (const { StackName, ParentId, CreationTime } of stacks)
+  }
+  for (const { StackName, ParentId, CreationTime } of stacks) {
     if (!stacks.some(({ StackId }) => StackId === ParentId)) add('stack', StackName, CreationTime?.getTime());
+  }
 
   const ours = { Prefix: prefix, BucketRegion: await account.region() };
   const { Buckets = [] } = await account.s3.send(new s3.ListBucketsCommand(ours));
   for (const { Name, CreationDate } of Buckets) add('bucket', Name, CreationDate?.getTime());
 
-  for await (const page of paginateDescribeLogGroups({ client: account.logs }, { logGroupNamePattern: prefix }))
+  for await (const page of paginateDescribeLogGroups({ client: account.logs }, { logGroupNamePattern: prefix })) {
     for (const { logGroupName, creationTime } of page.logGroups ?? []) add('log group', logGroupName, creationTime);
+  }
   return found;
 }
 
@@ -108,8 +111,9 @@ async function discardStack(account: Account, StackName: string): Promise<void> 
     const command = new cfn.DescribeStackResourcesCommand({ StackName });
     const { StackResources = [] } = await account.cloudFormation.send(command);
     const failed = StackResources.filter(({ ResourceStatus }) => ResourceStatus === 'DELETE_FAILED');
-    for (const { ResourceType, PhysicalResourceId = '' } of failed)
+    for (const { ResourceType, PhysicalResourceId = '' } of failed) {
       if (ResourceType === STACK_TYPE) await discardStack(account, PhysicalResourceId);
+    }
     RetainResources = failed.filter(isCustomResource).map(({ LogicalResourceId = '' }) => LogicalResourceId);
   }
   await account.deleteStack(StackName, { RetainResources }).catch(async (error: unknown) => {

@@ -62,12 +62,13 @@ export async function readStateMachineLogs(
 async function readLog({ logs: client }: Account, logGroupName: string): Promise<readonly string[]> {
   const lines: string[] = [];
   try {
-    for await (const { events = [] } of paginateFilterLogEvents({ client, stopOnSameToken: true }, { logGroupName }))
+    for await (const { events = [] } of paginateFilterLogEvents({ client, stopOnSameToken: true }, { logGroupName })) {
       lines.push(
         ...events.map(
           ({ timestamp = 0, message = '' }) => `${new Date(timestamp).toISOString()}\t${message.trimEnd()}`,
         ),
       );
+    }
   } catch (error) {
     if (!(error instanceof Error && error.name === 'ResourceNotFoundException')) throw error;
   }

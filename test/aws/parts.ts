@@ -27,8 +27,9 @@ export const PARTS: readonly Part[] = [
 export function selectParts(skip = '', only?: string): readonly Part[] {
   const skipped = findParts('--skip', skip);
   const selected = (only === undefined ? PARTS : findParts('--only', only)).filter((part) => !skipped.includes(part));
-  if (selected.length === 0)
+  if (selected.length === 0) {
     throw new Error('No part is left to run. Remove a name from --skip, or add one to --only.');
+  }
   return selected;
 }
 

@@ -139,8 +139,9 @@ export class ProbeStack {
   ): Promise<Readonly<Partial<Record<string, string>>>> {
     const options = { rollback, express: this.express };
     const { StackStatus, Outputs = [] } = await this.account.deploy(this.name, JSON.stringify(template), options);
-    if (StackStatus !== 'CREATE_COMPLETE' && StackStatus !== 'UPDATE_COMPLETE')
+    if (StackStatus !== 'CREATE_COMPLETE' && StackStatus !== 'UPDATE_COMPLETE') {
       throw new Error(await this.firstFailure());
+    }
     return Object.fromEntries(Outputs.map(({ OutputKey, OutputValue }) => [OutputKey, OutputValue]));
   }
 

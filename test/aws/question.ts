@@ -57,8 +57,9 @@ export function judgeAnswer(
   { isEngine }: Pick<Account, 'isEngine'>,
 ): Verdict {
   if (isEngine && engineLacks !== undefined) return { id, result: 'not run', note: `${engineLacks} (${did})` };
-  if (reading === undefined || !Object.hasOwn(readings, reading))
+  if (reading === undefined || !Object.hasOwn(readings, reading)) {
     return { id, result: 'FAILED', note: `Not answered: ${did}` };
+  }
   if (refutedBy.includes(reading)) return { id, result: 'FAILED', note: `Not what the library needs: ${did}`, reading };
   return { id, result: 'passed', note: did, reading };
 }

@@ -159,8 +159,9 @@ async function respondThreeTimes(stack: ProbeStack) {
   await stack.deploy({ Thing: { Again: '0 10' } });
   await stack.account.wait(12);
   const { statuses } = await stack.probe({ Id: 'next' });
-  if (statuses.length < 3)
+  if (statuses.length < 3) {
     throw new Error('Lambda ran the second request in another execution environment. Try again.');
+  }
   return { did: `replied ${statuses.join(', ')}`, statuses };
 }
 

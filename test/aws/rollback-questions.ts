@@ -58,8 +58,9 @@ export const ROLLBACK_QUESTIONS: readonly Question[] = [
       const events = await stack.events();
       const missing = events.find(({ ResourceStatusReason = '' }) => /attribute/i.test(ResourceStatusReason));
       const did = `ended in ${StackStatus}`;
-      if (StackStatus !== 'UPDATE_ROLLBACK_COMPLETE')
+      if (StackStatus !== 'UPDATE_ROLLBACK_COMPLETE') {
         return missing ? { did: `${did}: ${missing.ResourceStatusReason}`, reading: 'failed' } : { did };
+      }
       const isReverted = events.some(
         ({ LogicalResourceId, ResourceStatus }) =>
           LogicalResourceId === 'Thing' && ResourceStatus === 'UPDATE_COMPLETE',

@@ -55,8 +55,9 @@ async function main(): Promise<number> {
   const { endpoint, yes = false, keep = false, pins = endpoint === undefined ? SEEN : undefined } = values;
   if (endpoint !== undefined) useOnly(endpoint);
   // The run would skip what an engine lacks, and record the engine's answers as those of AWS.
-  else if (process.env.AWS_ENDPOINT_URL !== undefined)
+  else if (process.env.AWS_ENDPOINT_URL !== undefined) {
     throw new Error('AWS_ENDPOINT_URL is set. Unset it to test an account, or pass its value as --endpoint.');
+  }
   const parts = selectParts(values.skip?.join(), values.only?.join());
   const account = new Account(stopping.signal);
   const where = endpoint ?? `account ${await account.id()}, region ${await account.region()}`;
@@ -95,8 +96,9 @@ async function cleanRuns(
   confirm: (action: string) => Promise<boolean>,
 ): Promise<number> {
   const invalid = names.find((name) => parseRun(name) !== name);
-  if (invalid !== undefined)
+  if (invalid !== undefined) {
     throw new Error(`--clean takes the whole name of a run, such as ${PREFIX}1a2b3c, but got "${invalid}".`);
+  }
   const leftovers = await findLeftovers(account, PREFIX);
   const { old, recent } = names.length > 0 ? { old: names, recent: [] } : splitRunsByAge(leftovers, Date.now());
   for (const run of recent) console.log(`${run} may still be running. If it is not, run: ${formatCleanCommand(run)}`);
@@ -110,8 +112,9 @@ async function cleanRuns(
 }
 
 async function askForConsent(): Promise<boolean> {
-  if (!process.stdin.isTTY)
+  if (!process.stdin.isTTY) {
     throw new Error('Cannot ask for confirmation without a terminal. Add --yes to confirm in advance.');
+  }
   // With `terminal: true`, readline would swallow Ctrl-C.
   const terminal = createInterface({ input: process.stdin, output: process.stdout, terminal: false });
   const answer = await terminal.question('Continue? (y/N) ');

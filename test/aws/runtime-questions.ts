@@ -40,8 +40,9 @@ export const RUNTIME_QUESTIONS: readonly Question[] = [
     ask: async (stack) => {
       for (const Runtime of NODE_RUNTIMES) {
         const invoke = await deployFunction(stack, { Runtime, Code: { ZipFile: READ_IN_NODE } });
-        if (!hasRdsRoot(await invoke({ path: RDS_CERTIFICATES }), await stack.account.region()))
+        if (!hasRdsRoot(await invoke({ path: RDS_CERTIFICATES }), await stack.account.region())) {
           return { did: `lacks it on ${Runtime}`, reading: 'missing' };
+        }
       }
       return { did: 'has it', reading: 'present' };
     },
@@ -56,8 +57,9 @@ export const RUNTIME_QUESTIONS: readonly Question[] = [
     ask: async (stack) => {
       const invoke = await deployFunction(stack, { Runtime: PYTHON_RUNTIME, Code: { ZipFile: READ_IN_PYTHON } });
       for (const [reading, file] of Object.entries({ runtime: RDS_CERTIFICATES, system: SYSTEM_CERTIFICATES })) {
-        if (hasRdsRoot(await invoke({ path: file }), await stack.account.region()))
+        if (hasRdsRoot(await invoke({ path: file }), await stack.account.region())) {
           return { did: `has it in ${file}`, reading };
+        }
       }
       return { did: 'has it in neither file', reading: 'none' };
     },

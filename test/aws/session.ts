@@ -87,6 +87,7 @@ async function deletePart({ usesLibrary }: Part, account: Account, stackName: st
   // If a Delete fails after a replacement or a rollback, CloudFormation drops the resource, and the stack succeeds.
   const events = await account.allEvents(stackName);
   const failed = events.find((event) => event.ResourceStatus === 'DELETE_FAILED' && isCustomResource(event));
-  if (failed !== undefined)
+  if (failed !== undefined) {
     throw new Error(`The Delete of ${failed.LogicalResourceId} failed: ${failed.ResourceStatusReason}`);
+  }
 }

@@ -17,8 +17,9 @@ test("stacks that share one function create, replace and delete their own names,
   const names = () => [...cloudflare.records.values()].map(({ name }) => name).sort();
   const environment = { CLOUDFLARE_URL: cloudflare.url, AWS_ENDPOINT_URL_SECRETS_MANAGER: cloudflare.url };
   await withCloudFormation(company('shop.example.com'), { lambda: { environment } }, async (cloudFormation) => {
-    for (const stack of ['Dns', 'Shop', 'Blog'])
+    for (const stack of ['Dns', 'Shop', 'Blog']) {
       expect(await cloudFormation.deploy(stack)).toMatchObject({ status: 'CREATE_COMPLETE' });
+    }
     expect(names()).toEqual(['blog.example.com', 'shop.example.com']);
 
     expect(await cloudFormation.deploy('Shop', { assembly: company('store.example.com') })).toMatchObject({

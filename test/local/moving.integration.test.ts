@@ -124,8 +124,9 @@ test('every kind of provider migrates in place and rolls back, without deleting 
     'DELETE_COMPLETE',
   ]);
   // `update` receives no changed names, although the old providers received numbers and booleans as strings.
-  for (const id of Object.keys(OLD))
+  for (const id of Object.keys(OLD)) {
     expect([id, ...readCalls(id)]).toEqual([id, 'old Create', 'update bob', 'old Update', 'update bob', 'delete bob']);
+  }
   expect(readCalls('Published')).toEqual(['old Create', 'update bob', 'delete bob']);
   const update = `update ${SDK_CALL} Name Size Rules Delete InstallLatestAwsSdk`;
   expect(readCalls(SDK_CALL)).toEqual([update, update, `delete ${SDK_CALL}`]);

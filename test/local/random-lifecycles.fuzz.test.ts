@@ -67,8 +67,9 @@ function provide(world: World, request: CustomResourceRequest, fault: Fault) {
     return { PhysicalResourceId: given };
   }
   const struck = (fault.kind === 'fails' || fault.kind === 'is silent') && fault.name === name;
-  if (struck && fault.kind === 'fails')
+  if (struck && fault.kind === 'fails') {
     return { Status: 'FAILED', Reason: 'ordered', PhysicalResourceId: given ?? NOTHING_CREATED };
+  }
   if (struck && request.RequestType === 'Create') {
     world.set(id, String(size));
     return undefined;

@@ -33,8 +33,9 @@ async function deploy(scripts: readonly Script[], { isDirect = false, options = 
   const onEventHandler = new Function(stack, 'Handler', { ...props, code: Code.fromInline(SOURCE) });
   const provider = new Provider(stack, 'Provider', { onEventHandler });
   const serviceToken = isDirect ? onEventHandler.functionArn : provider.serviceToken;
-  for (const [index, script] of scripts.entries())
+  for (const [index, script] of scripts.entries()) {
     new CustomResource(stack, `Server${index}`, { serviceToken, properties: { Script: JSON.stringify(script) } });
+  }
   const { code, stdout } = await runCli(['deploy', app.synth().directory, ...options]);
   return { code, stdout, differences: [...stdout.matchAll(WARNING)].map(([, difference]) => difference) };
 }

@@ -46,8 +46,9 @@ test.each<[string, (stack: Stack) => Partial<ResourceProviderProps>]>([
       timeout: Duration.seconds(3),
       ...props(stack),
     });
-    for (const [id, work] of FAILURES)
+    for (const [id, work] of FAILURES) {
       new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::Thing', properties: { Do: work } });
+    }
     const invocations: InvocationRecord[] = [];
     const written: string[] = [];
     const cloudFormation = new LocalCloudFormation(app.synth(), {
@@ -61,8 +62,9 @@ test.each<[string, (stack: Stack) => Partial<ResourceProviderProps>]>([
         events.filter((event) => event.status === 'CREATE_FAILED').map(({ logicalId, reason }) => [logicalId, reason]),
       );
       expect(status).toBe('ROLLBACK_COMPLETE');
-      for (const [id, , reason] of FAILURES)
+      for (const [id, , reason] of FAILURES) {
         expect(reasons.get(id)).toMatch(new RegExp(`Message returned: .*${reason}`));
+      }
       expect(invocations.filter(({ attempt }) => attempt > 1)).toEqual([]);
       expect(JSON.stringify([events, written])).not.toMatch(/X-Amz-Signature|X-Amz-Credential/);
     } finally {

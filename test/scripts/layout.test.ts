@@ -68,8 +68,9 @@ const IMPORTS: readonly (readonly [string, string, boolean])[] = [
 
 test('the linter rejects each import against the layout, and no other', () => {
   const project = mkdtempSync(path.join(tmpdir(), 'layout-'));
-  for (const file of ['.eslintrc.json', 'eslint.config.mjs', 'package.json'])
+  for (const file of ['.eslintrc.json', 'eslint.config.mjs', 'package.json']) {
     copyFileSync(path.join(ROOT, file), path.join(project, file));
+  }
   symlinkSync(path.join(ROOT, 'node_modules'), path.join(project, 'node_modules'));
   const files = IMPORTS.map(([folder, specifier], index) => {
     const file = path.join(folder, `import-${index}.ts`);

@@ -184,8 +184,9 @@ export async function removeObject(
 async function giveBack(s3Context: ObjectContext, eTag: string, { from, hasBackup }: Takeover): Promise<void> {
   if (hasBackup && (await restoreBackup(s3Context, eTag))) return;
   await handOver(s3Context, eTag, from);
-  if (from === NO_OWNER)
+  if (from === NO_OWNER) {
     s3Context.log.warn('Kept the object, because the content that it overwrote cannot be restored.', {
       key: s3Context.key,
     });
+  }
 }

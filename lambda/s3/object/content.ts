@@ -31,8 +31,9 @@ export function toContent({ text, json, assetBucketName, assetKey }: ObjectPrope
     return { copySource: `${assetBucketName}/${encodeKey(assetKey)}` };
   }
   const content = text ?? JSON.stringify(json);
-  if (content === undefined)
+  if (content === undefined) {
     throw new Error('The object has no content. Set text, json, or assetBucketName and assetKey.');
+  }
   const bytes = Buffer.from(content, 'utf8');
   return { bytes, checksumSha256: createHash('sha256').update(bytes).digest('base64') };
 }

@@ -20,8 +20,9 @@ export async function remove(
   found: HeadObjectCommandOutput | undefined,
 ): Promise<void> {
   const { s3, bucket, key, log, signal } = context;
-  if (found === undefined)
+  if (found === undefined) {
     return log.info('There is nothing to delete, because the object does not exist.', { bucket, key });
+  }
   const { owner } = parseOwnership(found.Metadata);
   if (owner !== id) return log.warn('Kept the object, because it has another owner.', { bucket, key, owner });
 

@@ -38,10 +38,12 @@ function addMembers({ data, members, path, ancestors }: Level): void {
       continue;
     }
 
-    if (key.split('.').includes(''))
+    if (key.split('.').includes('')) {
       failWith(`The output "${key}" has an empty name, or an empty part between dots. Rename it.`);
-    if (key in data)
+    }
+    if (key in data) {
       failWith(`The output "${key}" occurs twice, because nested names are joined with dots. Rename one of them.`);
+    }
 
     data[key] = Array.isArray(value)
       ? Array.from(value, (item, index) => stringifyScalar(item, `${key}[${index}]`))

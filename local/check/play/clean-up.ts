@@ -73,8 +73,9 @@ export class CleanUp {
     for (const [entry, reason] of reasons) await this.verify(entry, reason, steps);
     for (const thing of suspects) {
       const deleted = (await scenario.remains(thing, thing.seenBy)) === true ? await scenario.delete(thing) : undefined;
-      if (deleted && (await scenario.remains(thing, thing.seenBy)))
+      if (deleted && (await scenario.remains(thing, thing.seenBy))) {
         await this.leave(thing, deleted.reason, `The thing of ${describeExample(thing.example)}`);
+      }
     }
 
     // Without sight, only a Delete that succeeded suggests that the next scenario starts clean.
@@ -106,8 +107,9 @@ export class CleanUp {
 
     if (isThere === true) {
       const cause = new Set(history).size > 1 ? 'missed-after-update' : reason ? 'delete-fails' : 'kept-by-delete';
-      if (findGap(reason ?? '') === undefined)
+      if (findGap(reason ?? '') === undefined) {
         findings.addViolation('delete', new Violation(cause, `The thing ${quote(thing)} still exists.`, steps));
+      }
       // A handler that goes by the properties may still find the thing by those that it was created with.
       await scenario.delete({ ...thing, example: history[0] });
     }

@@ -54,8 +54,9 @@ export class ExistingThings {
     const looks = await (context.command?.settle(look) ?? look());
     const hasDoubt = context.command?.describeDoubt() !== undefined;
     const unseen = examples.filter((example) => hasDoubt || !isRuledOut(example, looks.get(example)));
-    if (unseen.length > 0)
+    if (unseen.length > 0) {
       await context.announce(context.findings.values.mask(describePlan(context, unseen, looks.size > 0)));
+    }
     return new ExistingThings(context, looks);
   }
 

@@ -83,8 +83,9 @@ export class Scenario {
   async given(example: Example, note = '', resource = this.resource): Promise<Result> {
     const created = await this.create(example, note, resource);
     if (created.ok) return created;
-    if (isOutage(toServiceWords(created.reason ?? '', this.context.examples)))
+    if (isOutage(toServiceWords(created.reason ?? '', this.context.examples))) {
       throw new Blocked(STOPPED, this.lastStep);
+    }
     throw new Inconclusive(`${example.label} could not be created again: ${created.reason}`);
   }
 
@@ -115,8 +116,9 @@ export class Scenario {
       this.context.findings.advise(LOG_STREAM_ID);
     }
 
-    if (from !== to && this.things.get(toKey(thing))?.isLive)
+    if (from !== to && this.things.get(toKey(thing))?.isLive) {
       this.noteFailure('Update', { ...thing, example: to }, reply);
+    }
     const change = from === to ? 'without changes' : `from ${from.label} to ${to.label}`;
     return this.record(`Update ${quote(thing)} ${change}`, note, { ...thing, example: to }, reply);
   }
@@ -174,8 +176,9 @@ export class Scenario {
     } catch (cause) {
       if (cause instanceof CommandFailure) throw cause;
       const problem = `${how} failed for ${quote(thing)}: ${getErrorMessage(cause)}`;
-      if (how === 'observe')
+      if (how === 'observe') {
         throw new Error(`${problem}\nIt must report a thing that does not exist, instead of failing.`, { cause });
+      }
       this.addFailedRequest('read', getErrorMessage(cause), problem);
       throw new Inconclusive(problem);
     }

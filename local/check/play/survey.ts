@@ -167,9 +167,9 @@ async function chooseSight(turn: Turn): Promise<Seen> {
       else findings.decide('read', new Blocked(gap, problem));
     };
 
-    if (subject.read === undefined)
+    if (subject.read === undefined) {
       findings.decide('read', new Inconclusive('The check has no `read` method to call.'));
-    else if (typeof readBefore === 'string') reject(readBefore, stepsBefore);
+    } else if (typeof readBefore === 'string') reject(readBefore, stepsBefore);
     else if (typeof readAfter === 'string') reject(readAfter, steps);
     else if (existence === undefined) findings.decide('read', blindness);
     else if (!readBefore) reject('read does not find the new thing.', stepsBefore);

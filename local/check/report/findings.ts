@@ -101,8 +101,9 @@ export class Findings {
     this.breaches = this.breaches.filter((breach) => !isExcused(breach));
 
     const unchecked = new Inconclusive('Only a warning for a handler that does not use this library.', `use ${option}`);
-    for (const { rule } of excused)
+    for (const { rule } of excused) {
       this.decide(rule, rule === 'ownership' || rule === 'late-delete' ? unchecked : 'passed');
+    }
     this.warn(`${CAUSES['second-owner'].title} To see the requests and the fix, use ${option}.`);
   }
 
@@ -163,8 +164,9 @@ export class Findings {
     const entries = logs.filter(isRecord);
     this.usesRuntime ||= entries.some((entry) => entry.message === RECEIVED && 'RequestType' in entry);
     const warning = entries.find(({ level, message }) => level === 'warn' && String(message).endsWith(MISSING_AWAIT));
-    if (warning !== undefined)
+    if (warning !== undefined) {
       this.addViolation('await', new Violation('missing-await', String(warning.message), steps.slice(-1)));
+    }
     return warning !== undefined;
   }
 

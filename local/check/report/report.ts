@@ -44,8 +44,9 @@ export function formatResult(
 function formatHeadline({ verdict, passed, skipped, broken, findings }: CheckResult): string {
   const counts = `(${passed.length} passed, ${skipped.length} skipped)`;
   if (verdict === 'unchecked') return `The handler could not be checked ${counts}.`;
-  if (broken.length === 0)
+  if (broken.length === 0) {
     return `The handler breaks no rule ${counts}${verdict === 'bug' ? ', but leaves things' : ''}.`;
+  }
   const causes = findings.length === 1 ? '1 cause' : `${findings.length} causes, worst first`;
   return `The handler breaks ${broken.length === 1 ? '1 rule' : `${broken.length} rules`} ${counts}: ${causes}.`;
 }

@@ -198,10 +198,12 @@ function affectsThing({ sight, baselines }: Survey, [from, to]: Change): boolean
 }
 
 async function expectRestored(scenario: Scenario, restored: Result): Promise<Result> {
-  if (!restored.ok)
+  if (!restored.ok) {
     scenario.fail('update-fails', 'The rollback failed, so the stack is stuck in UPDATE_ROLLBACK_FAILED.');
-  if ((await scenario.exists(restored)) === false)
+  }
+  if ((await scenario.exists(restored)) === false) {
     scenario.fail('lost-in-update', `The original thing ${quote(restored)} is gone.`);
+  }
   return restored;
 }
 
@@ -237,8 +239,9 @@ async function expectDirectResult(
   const direct = await play(survey, async (scenario) => scenario.capture(await scenario.given(example)));
   const differences = compare(survey, example, actual, [direct]).filter(({ path }) => suspects.includes(path.join()));
   if (differences.length === 0) return;
-  if (survey.findings.isBroken('update', describeChange(change)))
+  if (survey.findings.isBroken('update', describeChange(change))) {
     throw new Inconclusive('Fix the rule "update" first.', 'fix "update"');
+  }
 
   const lines = differences.map((difference) =>
     survey.findings.values.describe(difference, `after a direct Create of ${example.label}`),

@@ -10,8 +10,9 @@ export async function checkRepeatedDelete(survey: Survey): Promise<void> {
   await play(survey, async (scenario) => {
     const created = await scenario.given(survey.examples[0]);
     await scenario.givenDeleted(created);
-    if (!(await scenario.delete(created)).ok)
+    if (!(await scenario.delete(created)).ok) {
       scenario.fail('delete-needs-thing', 'The Delete failed for a thing that is already gone.');
+    }
   });
 }
 
@@ -20,10 +21,12 @@ export async function checkRepeatedCreate(survey: Survey): Promise<void> {
     const first = await scenario.given(survey.examples[0]);
     const second = await scenario.redeliver(first);
 
-    if (!second.ok)
+    if (!second.ok) {
       scenario.fail('retry-fails', 'The second delivery failed. If its response arrives first, the deployment fails.');
-    if ((await scenario.exists(first)) === false)
+    }
+    if ((await scenario.exists(first)) === false) {
       scenario.fail('recreated', `The first thing ${quote(first)} is gone.`);
+    }
     if (await isOrphaned(survey, scenario, second, first)) {
       scenario.fail(
         'created-twice',
@@ -41,8 +44,9 @@ export async function checkCancelledCreate(survey: Survey): Promise<void> {
     const { resource } = scenario;
     scenario.steps.push(`(A Create of ${example.label} is cancelled before it creates anything.)`);
     const deleted = await scenario.delete({ resource, example, physicalId: generateId(resource) }, 'rollback');
-    if (!deleted.ok)
+    if (!deleted.ok) {
       scenario.fail('delete-needs-thing', 'The Delete failed, so the stack is stuck in ROLLBACK_FAILED.');
+    }
   };
 
   await play(survey, cancel);
@@ -58,8 +62,9 @@ export async function checkCancelledCreate(survey: Survey): Promise<void> {
 export async function checkInterruptedCreate(survey: Survey): Promise<void> {
   await play(survey, async (scenario) => {
     const [lost, retried] = await interruptAndRetry(survey, scenario, 'the next deployment', scenario.resource);
-    if (await isOrphaned(survey, scenario, lost, retried))
+    if (await isOrphaned(survey, scenario, lost, retried)) {
       scenario.fail('created-twice', `The first thing ${quote(lost)} is orphaned.`);
+    }
   });
 }
 
@@ -87,10 +92,12 @@ async function interruptAndRetry(
   const lost = await scenario.given(example, 'its response is lost');
   await scenario.delete({ ...lost, physicalId: generateId(lost.resource) }, 'rollback, with a generated ID');
   const retried = await scenario.create(example, note, resource);
-  if (!retried.ok)
+  if (!retried.ok) {
     scenario.fail('retry-fails', 'The retry failed, and so does every deployment until the thing is deleted manually.');
-  if ((await scenario.exists(retried)) === false)
+  }
+  if ((await scenario.exists(retried)) === false) {
     scenario.fail('retry-fails', `The thing ${quote(retried)} does not exist.`);
+  }
   return [lost, retried];
 }
 

@@ -64,8 +64,9 @@ export class InProcessSubject implements Subject {
     // A `delete` that does not take the request cannot know which thing to delete.
     this.lacksDelete = definition?.lacksDelete === true || takesNoArgument(definition?.handlers.delete);
     this.neverDeletes = definition?.lacksDelete === true || hasEmptyBody(definition?.handlers.delete);
-    if (inspection && definition?.handlers.read)
+    if (inspection && definition?.handlers.read) {
       this.read = async (thing, adjust) => this.callRead(thing, inspection, definition, adjust);
+    }
   }
 
   nameOption(name: string): string {

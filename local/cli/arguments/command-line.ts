@@ -68,8 +68,9 @@ export function parseCommandLine([name, ...args]: readonly string[]): CommandLin
 
 function parseOperation(options: ReadOptions) {
   const { settings, ...command } = parseStackCommand(options);
-  if (options.has('inspect') && options.has('timeout'))
+  if (options.has('inspect') && options.has('timeout')) {
     throw new UsageError('--timeout would fail a request that is paused by --inspect. Remove one of them.');
+  }
 
   return {
     ...command,
@@ -96,8 +97,9 @@ function parseDeploy(options: ReadOptions) {
 
   const rollback = !options.has('no-rollback');
   const forceRollback = options.has('force-rollback');
-  if (forceRollback && !rollback)
+  if (forceRollback && !rollback) {
     throw new UsageError('--force-rollback cannot be combined with --no-rollback. Remove one of them.', command);
+  }
 
   const all = { ...settings, updateUnchanged: watch, standIns: options.values('stand-in') };
   return { command, ...common, settings: all, parameters, watch, rollback, forceRollback };
@@ -118,8 +120,9 @@ function parseRollback(options: ReadOptions) {
 
 function parseContinueUpdateRollback(options: ReadOptions) {
   const command = 'continue-update-rollback' as const;
-  if (!options.has('state'))
+  if (!options.has('state')) {
     throw new UsageError('--state is required. Pass the state file of the update whose rollback failed.', command);
+  }
   const resourcesToSkip = check.checkLogicalIds('resources-to-skip', options.values('resources-to-skip'));
   return { command, ...parseOperation(options), resourcesToSkip };
 }
@@ -127,8 +130,9 @@ function parseContinueUpdateRollback(options: ReadOptions) {
 function parseList(options: ReadOptions) {
   const command = 'list' as const;
   const state = options.value('state');
-  if (state === undefined)
+  if (state === undefined) {
     throw new UsageError('--state is required. Pass the file that deploy --state wrote.', command);
+  }
   return { command, state, json: options.has('json') };
 }
 

@@ -47,8 +47,9 @@ export function parseHandlerFile(options: ReadOptions): HandlerFileOptions | und
   }
 
   checkFile(file);
-  if (further !== undefined)
+  if (further !== undefined) {
     reject('A handler file has no stack or resource. To choose a function, pass --handler NAME.');
+  }
   if (options.has('parameters')) reject('A handler file has no parameters. Pass its properties with --example.');
   if (options.has('delete-dependencies')) reject('A handler file has no dependencies. Remove --delete-dependencies.');
 

@@ -29,7 +29,7 @@ export class FailurePlaces {
   observe({ functionName, logStreamName, requestId, message }: LogLine): void {
     const latest = this.logs.find((log) => log.logStreamName === logStreamName);
     if (latest !== undefined && latest.requestId === requestId) latest.messages.push(message);
-    else
+    else {
       this.logs.unshift({
         functionName,
         requestId,
@@ -37,6 +37,7 @@ export class FailurePlaces {
         code: this.findCode(functionName),
         messages: [message],
       });
+    }
   }
 
   /** @returns the author's frames, innermost first, if the event is a failure and they are known */

@@ -41,8 +41,9 @@ export async function installWithNpm(name: string, folder: string): Promise<void
   rmSync(link, { force: true });
 
   // A setting such as `dry-run` would otherwise leave an empty folder in the cache for good.
-  if (!existsSync(join(folder, 'node_modules', name)))
+  if (!existsSync(join(folder, 'node_modules', name))) {
     throw new Error('npm has installed nothing. Check its settings.');
+  }
 }
 
 /** Returns the folder whose `.npmrc` npm would read: the working directory, or one above it. */

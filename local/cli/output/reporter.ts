@@ -72,8 +72,9 @@ export class TextReporter implements Reporter {
 
     for (const hint of hints) this.screen.write(`hint: ${hint}\n`);
     const entries = Object.entries(outputs);
-    if (entries.length > 0 && !failed)
+    if (entries.length > 0 && !failed) {
       this.screen.write(`\nOutputs:\n${entries.map(([name, value]) => `${stackName}.${name} = ${value}\n`).join('')}`);
+    }
 
     const detail = describeResult(result)?.replace(RESPONDERS_PLACE, '');
     this.screen.write(`\n${stackName}: ${status}${detail === undefined ? '' : `, ${detail}`}\n`);

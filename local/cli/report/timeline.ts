@@ -36,8 +36,9 @@ export function buildTimeline(events: readonly StackEvent[]) {
   const durationMs = (events.at(-1)?.timestamp ?? start).getTime() - start.getTime();
 
   const resources = new Map<string, StackEvent[]>();
-  for (const event of events)
+  for (const event of events) {
     resources.set(toResourceKey(event), [...(resources.get(toResourceKey(event)) ?? []), event]);
+  }
 
   const rows = [...resources.values()].map((own): Row => {
     const { logicalId = '', type = '' } = own[0] ?? {};

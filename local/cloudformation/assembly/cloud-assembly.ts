@@ -115,8 +115,9 @@ type Artifact = Readonly<Record<string, unknown>>;
 /** Returns the artifacts in the assembly's manifest, by ID. */
 function readArtifacts(directory: string): ReadonlyMap<string, Artifact> {
   const file = join(directory, 'manifest.json');
-  if (!existsSync(file))
+  if (!existsSync(file)) {
     throw new Error(`"${directory}" contains no manifest.json. Specify the folder that cdk synth writes.`);
+  }
   const { artifacts } = toRecord(readJson(file));
   return new Map(Object.entries(toRecord(artifacts)).map(([id, artifact]) => [id, toRecord(artifact)]));
 }

@@ -120,8 +120,9 @@ export class StackEventPrinter {
 }
 
 function isNotable({ type, status, reason = '' }: StackEvent): boolean {
-  if (reason.startsWith(LOCAL_PREFIX) || status.endsWith('_FAILED') || status.endsWith('ROLLBACK_IN_PROGRESS'))
+  if (reason.startsWith(LOCAL_PREFIX) || status.endsWith('_FAILED') || status.endsWith('ROLLBACK_IN_PROGRESS')) {
     return true;
+  }
   return status === 'DELETE_SKIPPED' || (isCustomResource(type) && !status.endsWith('_IN_PROGRESS'));
 }
 
@@ -130,8 +131,9 @@ function describeDeletedThing(event: StackEvent, keptId: string | undefined): st
   const { stackId, logicalId, status, physicalId } = event;
   if (physicalId === undefined || physicalId === stackId || !/^DELETE_(?!IN_PROGRESS)/.test(status)) return undefined;
   // The ID that CloudFormation generates after a missing response is shown, because a real ID can look the same.
-  if (parsePlaceholderId(physicalId, stackId, logicalId) === NOTHING_CREATED)
+  if (parsePlaceholderId(physicalId, stackId, logicalId) === NOTHING_CREATED) {
     return 'no physical ID, because its Create failed';
+  }
 
   const label = status === 'DELETE_SKIPPED' ? 'retained' : 'physical ID';
   if (keptId === undefined) return `${label} "${stripIdSuffix(physicalId)}"`;

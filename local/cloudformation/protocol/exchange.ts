@@ -87,11 +87,12 @@ export async function exchange(
     return { request, outcome: await Promise.race([receiveResponse(), timeOut()]) };
   } catch (error) {
     // A response that arrives after a cancellation is ignored.
-    if (stopped.aborted)
+    if (stopped.aborted) {
       return {
         request,
         outcome: { ok: false, reason: request.RequestType === 'Create' ? CREATION_CANCELLED : UPDATE_CANCELLED },
       };
+    }
 
     const cause: unknown = givenUp.signal.aborted ? givenUp.signal.reason : error;
     return { request, outcome: { ok: false, reason: getErrorMessage(cause) } };

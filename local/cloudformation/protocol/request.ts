@@ -68,8 +68,9 @@ export function readResponse(body: string, request: CustomResourceRequest): Outc
   const response = tryParseJson(body);
   if (!isRecord(response)) return rejectResponse('Invalid response: the body is not a JSON object');
   for (const field of ['RequestId', 'StackId', 'LogicalResourceId'] as const) {
-    if (response[field] !== request[field])
+    if (response[field] !== request[field]) {
       return rejectResponse(`Invalid ${field}: the response must repeat the value from the request`);
+    }
   }
 
   const { Status: status, PhysicalResourceId: physicalId, Reason: reason } = response;
@@ -84,8 +85,9 @@ export function readResponse(body: string, request: CustomResourceRequest): Outc
 
   const { Data: data = {}, NoEcho: noEcho = false } = response;
   // Public reports show this message for `Data` that is a list or a string.
-  if (!isRecord(data))
+  if (!isRecord(data)) {
     return rejectResponse('Value of property Data must be an object with String (or simple type) properties');
+  }
   if (typeof noEcho !== 'boolean') return rejectResponse('Invalid NoEcho: must be a boolean');
 
   return { ok: true, physicalId, attributes: toValueObject(removeNulls(data)), noEcho };

@@ -86,8 +86,9 @@ export class ChosenStandInProvider implements ResourceProvider {
   async delete(request: ResourceDeletion): Promise<Outcome> {
     const deleted: Success = { ok: true, physicalId: request.physicalId, attributes: {}, noEcho: false };
     if (isChosenStandIn(request)) return deleted;
-    if (isOnDestroyOfStandIn(request))
+    if (isOnDestroyOfStandIn(request)) {
       return { ...deleted, note: 'onDestroy does not run, because its task is a stand-in.' };
+    }
 
     // A handler that cannot create locally often cannot delete either, which would block the next deployment.
     const isSkipped = request.createFailed === true && this.isNamed(request) && this.settings.strict !== true;

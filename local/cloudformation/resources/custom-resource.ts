@@ -84,8 +84,9 @@ export class CustomResourceProvider implements ResourceProvider {
     const outcome = await this.send(request, { ...buildCommonFields(request), RequestType: 'Create' });
     const lacksPackage = !outcome.ok && findMissingPackage(outcome.reason) !== undefined;
     // A helper of aws-cdk-lib becomes a stand-in instead, which cancels nothing.
-    if (lacksPackage && request.installsNothing !== true)
+    if (lacksPackage && request.installsNothing !== true) {
       await this.settings.waitWhileBusy?.(ALL_FUNCTIONS, MAX_WAIT_FOR_OTHER_PACKAGES_MS);
+    }
     return outcome;
   }
 

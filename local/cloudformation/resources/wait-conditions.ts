@@ -47,8 +47,9 @@ export function createWaitConditionTypes({
     // Without a handle, only a program on AWS can send a signal.
     if (handle === undefined || standInsOnly) return { standIn: 'The wait condition cannot receive signals locally.' };
     const senders = listRemoteSenders(request);
-    if (senders.length > 0)
+    if (senders.length > 0) {
       return { standIn: `Only ${senders.join(' and ')} can signal it, which does not run locally.` };
+    }
 
     const seconds = Math.min(Number(timeout), longestWaitSeconds);
     report?.(

@@ -88,8 +88,9 @@ export async function applyPlan(
 
   // A rollback trigger fails a stack at the same point: after its last resource, and before the cleanup.
   // https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/using-cfn-rollback-triggers.html
-  if (operation.settings.forceRollback === true && operation.stack.parentId === undefined)
+  if (operation.settings.forceRollback === true && operation.stack.parentId === undefined) {
     return { stackReason: ROLLBACK_FORCED, reason: ROLLBACK_FORCED };
+  }
 
   operation.stack.outputs = outputs;
   return undefined;

@@ -30,10 +30,12 @@ export function findInvalidExport(
 
 function checkValue(name: string, value: string): string | undefined {
   const fix = 'Change the value, or use it only in its own stack.';
-  if (value.trim() === '')
+  if (value.trim() === '') {
     return `Cannot export output ${name}. Exported values must not be empty or whitespace-only. ${fix}`;
-  if (value.length > MAX_EXPORT_LENGTH)
+  }
+  if (value.length > MAX_EXPORT_LENGTH) {
     return `Cannot export output ${name} with length ${value.length}. Max length of ${MAX_EXPORT_LENGTH} exceeded. ${fix}`;
+  }
   return undefined;
 }
 

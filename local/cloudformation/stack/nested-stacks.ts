@@ -207,8 +207,9 @@ export function readNestedSource(
 
   const parameters = Object.fromEntries(
     Object.entries(given).map(([name, value]) => {
-      if (!isScalar(value))
+      if (!isScalar(value)) {
         throw new Error(`Parameters.${name} must be a string. Join the members of a list with commas.`);
+      }
       return [name, stringifyScalar(value)];
     }),
   );

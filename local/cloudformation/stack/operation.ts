@@ -155,8 +155,9 @@ export class StackOperation {
     }
 
     this.hold(wanted, outcome);
-    if (physicalId !== oldId)
+    if (physicalId !== oldId) {
       this.resourceStatus(resource, 'UPDATE_IN_PROGRESS', { physicalId, reason: this.describeReplacement(resource) });
+    }
     this.resourceStatus(resource, 'UPDATE_COMPLETE', { physicalId, reason: describeDifferences(outcome) });
     return { touched: true };
   }

@@ -65,8 +65,9 @@ export function findExportConflict(
 
   for (const name of now.keys()) {
     const owner = neighbors.find((other) => listExports(other.outputs).has(name));
-    if (owner !== undefined)
+    if (owner !== undefined) {
       return `Export with name ${name} is already exported by stack ${owner.stackName}. Rename it or remove it from that stack.`;
+    }
   }
 
   for (const [name, value] of listExports(stack.outputs)) {

@@ -142,8 +142,9 @@ function checkReferences(
 ): void {
   for (const { name, kind, path } of references) {
     if (resources.has(name)) continue;
-    if (kind === 'Fn::GetAtt')
+    if (kind === 'Fn::GetAtt') {
       throw new TemplateError(path, `Template error: instance of Fn::GetAtt references undefined resource ${name}`);
+    }
     if (!template.parameters.has(name) && !PSEUDO_PARAMETERS.has(name)) unresolved(name, path, block);
   }
 }

@@ -161,15 +161,17 @@ export function checkSkipped(
     const logicalId = name.slice(dot + 1);
     return !update?.changed.has(logicalId) || update.restored.has(logicalId);
   });
-  if (unfit.length > 0)
+  if (unfit.length > 0) {
     throw new Error(
       `resourcesToSkip may list only resources whose rollback failed, got [${unfit.join(', ')}]. Copy the logical ID from the event UPDATE_FAILED of the rollback.`,
     );
+  }
 
   const nested = skipped.filter((id) => root.resources.get(id)?.type === STACK_TYPE);
-  if (nested.length > 0)
+  if (nested.length > 0) {
     throw new Error(
       `resourcesToSkip cannot list a nested stack, got [${nested.join(', ')}]. ` +
         'Specify the resource that failed in it, as NestedStackName.LogicalId.',
     );
+  }
 }

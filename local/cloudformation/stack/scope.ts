@@ -63,8 +63,9 @@ export function createStackScope(
     stackOutput: ({ stackName, outputName, region }) => {
       const other = stacks.get(stackName);
       const output = other?.region === region ? other.outputs.get(outputName) : undefined;
-      if (output === undefined)
+      if (output === undefined) {
         throw new UnavailableValueError(`Stack ${stackName} of ${region} has no output named ${outputName}.`);
+      }
       return output.value;
     },
   };

@@ -59,8 +59,9 @@ export class StackEngine {
    */
   async deploy(source: StackSource): Promise<StackResult> {
     const stack = this.findExisting(source.stackName);
-    if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED')
+    if (stack === undefined || stack.status === 'ROLLBACK_COMPLETE' || stack.status === 'ROLLBACK_FAILED') {
       return this.create(source, stack);
+    }
 
     const options = toRunOptions(source);
     checkUpdate(stack, options.disableRollback);
@@ -100,8 +101,9 @@ export class StackEngine {
   async continueUpdateRollback(stackName: string, skipped: readonly string[]): Promise<StackResult> {
     const stack = this.getStack(stackName);
     const { update, parentId } = stack;
-    if (parentId !== undefined)
+    if (parentId !== undefined) {
       throw new Error(`${stackName} is a nested stack. Continue the rollback of its root stack.`);
+    }
     if (stack.status !== 'UPDATE_ROLLBACK_FAILED' || update === undefined) {
       throw new Error(`Stack:${stack.stackId} is in ${stack.status} state and can not continue its rollback.`);
     }

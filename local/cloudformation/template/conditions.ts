@@ -26,8 +26,9 @@ export function evaluateConditions(conditions: ReadonlyMap<string, Value>, scope
     if (known !== undefined) return known;
 
     const definition = getCondition(conditions, name, path);
-    if (inProgress.has(name))
+    if (inProgress.has(name)) {
       throw new TemplateError(path, `Template error: Found circular condition dependency: ${name}`);
+    }
 
     inProgress.add(name);
     const result = condition(definition, { ...scope, condition: named }, `/Conditions/${name}`);
@@ -71,8 +72,9 @@ function condition(value: Value, scope: Scope, path: string): boolean {
 
   switch (name) {
     case 'Condition':
-      if (typeof argument !== 'string')
+      if (typeof argument !== 'string') {
         throw new TemplateError(path, 'Template error: Condition requires the name of a condition');
+      }
       return scope.condition(argument, path);
     case 'Fn::Equals':
       return evaluateEquals(argument, scope, inside);
@@ -93,7 +95,8 @@ function evaluateEquals(argument: Value, scope: Scope, path: string): boolean {
       ? argument.map((side, index) => evaluate(side, scope, `${path}/${index}`))
       : [];
   const [a, b] = sides;
-  if (a === undefined || b === undefined)
+  if (a === undefined || b === undefined) {
     throw new TemplateError(path, 'Template error: every Fn::Equals object requires a list of 2 string parameters.');
+  }
   return a === NO_VALUE || b === NO_VALUE ? a === b : isSameValue(stringify(a), stringify(b));
 }

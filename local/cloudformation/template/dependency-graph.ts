@@ -20,11 +20,12 @@ export function sortByDependencies(dependencies: Dependencies): readonly string[
   while (done.size < dependencies.size) {
     const waiting = [...dependencies.keys()].filter((id) => !done.has(id));
     const ready = waiting.find((id) => [...(dependencies.get(id) ?? [])].every((other) => done.has(other)));
-    if (ready === undefined)
+    if (ready === undefined) {
       throw new TemplateError(
         '',
         `Circular dependency between resources: [${narrowToCycles(dependencies, waiting).join(', ')}]`,
       );
+    }
     done.add(ready);
   }
   return [...done];

@@ -25,14 +25,16 @@ export function resolveParameters(
   ssm: ReadonlyMap<string, string> = new Map(),
 ): ParameterValues {
   const unknown = Object.keys(given).filter((name) => !definitions.has(name));
-  if (unknown.length > 0)
+  if (unknown.length > 0) {
     throw new TemplateError('', `Parameters: [${unknown.join(', ')}] do not exist in the template`);
+  }
 
   const missing = [...definitions.values()].filter(
     ({ name, default: value }) => given[name] === undefined && value === undefined,
   );
-  if (missing.length > 0)
+  if (missing.length > 0) {
     throw new TemplateError('', `Parameters: [${missing.map(({ name }) => name).join(', ')}] must have values`);
+  }
 
   return new Map(
     [...definitions].map(([name, definition]) => {

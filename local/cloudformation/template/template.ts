@@ -47,8 +47,9 @@ export interface Template {
 export function parseTemplate(json: unknown): Template {
   const source = toValueObject(json);
   const resources = parseSection(source, 'Resources', parseResource);
-  if (resources.size === 0)
+  if (resources.size === 0) {
     throw new TemplateError('', 'Template format error: At least one Resources member must be defined.');
+  }
 
   return {
     source,
@@ -76,8 +77,9 @@ function parseSection<T>(
 
 function parseResource(logicalId: string, definition: ValueObject, path: string): ResourceDefinition {
   const type = readString(definition, 'Type', path);
-  if (type === undefined)
+  if (type === undefined) {
     throw new TemplateError(path, 'Template format error: Every Resources object must contain a Type member.');
+  }
   if (type.startsWith('Custom::') && !RESOURCE_TYPE.test(type)) {
     throw new TemplateError(`${path}/Type`, `Template format error: Unrecognized resource types: [${type}]`);
   }
@@ -95,8 +97,9 @@ function parseResource(logicalId: string, definition: ValueObject, path: string)
 
 function parseParameter(name: string, definition: ValueObject, path: string): ParameterDefinition {
   const type = readString(definition, 'Type', path);
-  if (type === undefined)
+  if (type === undefined) {
     throw new TemplateError(path, 'Template format error: Every Parameters object must contain a Type member.');
+  }
 
   const allowed = definition.AllowedValues;
   return {
@@ -109,8 +112,9 @@ function parseParameter(name: string, definition: ValueObject, path: string): Pa
 
 function parseOutput(name: string, definition: ValueObject, path: string): OutputDefinition {
   const value = definition.Value;
-  if (value === undefined)
+  if (value === undefined) {
     throw new TemplateError(path, 'Template format error: Every Outputs member must contain a Value object');
+  }
 
   return {
     name,
@@ -146,8 +150,9 @@ function readPolicy(
 
 function readString(definition: ValueObject, key: string, path: string): string | undefined {
   const value = definition[key];
-  if (value !== undefined && typeof value !== 'string')
+  if (value !== undefined && typeof value !== 'string') {
     throw new TemplateError(`${path}/${key}`, `Template format error: ${key} must be a string`);
+  }
   return value;
 }
 

@@ -55,11 +55,12 @@ export function toValue(value: unknown, path = ''): Value {
 export function toValueObject(value: unknown, path = ''): ValueObject {
   if (value === undefined) return {};
   if (value === null) throw new TemplateError(path, NULL_NOT_ALLOWED);
-  if (!isRecord(value))
+  if (!isRecord(value)) {
     throw new TemplateError(
       path,
       `The value must be an object, got ${Array.isArray(value) ? 'a list' : typeof value}.`,
     );
+  }
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, toValue(member, `${path}/${key}`)]));
 }
 

@@ -93,8 +93,9 @@ export class Inspector {
 
   /** @returns why the function cannot have the port, or undefined if it now has it */
   private async reserve(functionName: string): Promise<string | undefined> {
-    if (this.holder !== undefined)
+    if (this.holder !== undefined) {
       return `${this.holder.functionName} has the port. To debug both, run each with invoke --inspect.`;
+    }
     this.holder = { functionName };
     const problem = await findPortProblem(this.port);
     if (problem !== undefined) this.holder = undefined;

@@ -51,14 +51,16 @@ function warnOfClosedGroups(
   resources: readonly CfnResource[],
 ): void {
   const [first] = groups;
-  if (first === undefined || groups.some((group) => group.allowAllOutbound || !(group instanceof ec2.SecurityGroup)))
+  if (first === undefined || groups.some((group) => group.allowAllOutbound || !(group instanceof ec2.SecurityGroup))) {
     return;
+  }
 
   // In a VPC, a group's `Ref` is its ID, too.
   const refs = listResources(groups).filter((resource) => resource instanceof ec2.CfnSecurityGroup);
   const ids = [...listIds(groups), ...refs.map((group) => resolveKeepingReferences(group.ref, group, new Map()))];
-  if (listRules(resources, 'Egress').some((rule) => includes(ids, rule.group) && coversPort(rule, [HTTPS_PORT])))
+  if (listRules(resources, 'Egress').some((rule) => includes(ids, rule.group) && coversPort(rule, [HTTPS_PORT]))) {
     return;
+  }
 
   addWarning(
     scope,

@@ -56,8 +56,12 @@ function findWrongPath({ source, depth }: Bundle, paths: MigrationPath[], deploy
   const bundleFolder = toName(path.resolve(home, '../'.repeat(depth)), home);
   const [written] = paths;
   // A configuration often has one path for the sources, and one for the compiled files.
-  if (written === undefined || paths.some((candidate) => deployed.some((kind) => finds(candidate, kind, bundleFolder))))
+  if (
+    written === undefined ||
+    paths.some((candidate) => deployed.some((kind) => finds(candidate, kind, bundleFolder)))
+  ) {
     return [];
+  }
 
   const kind = deployed.find((candidate) => allows(written, candidate)) ?? deployed[0];
   const name = path.posix.basename(written.folder);

@@ -61,8 +61,9 @@ export function findMissingModules(
       if (external !== true || !isAmong(externalModules, path) || isInRuntime(path)) continue;
       const isStatic = kind === 'import-statement';
       const isCertain = isStatic && !isAmong(INSIDE_SDK, path);
-      if (isStatic || !isOptionalImport(resolve(entry, '..', file), path))
+      if (isStatic || !isOptionalImport(resolve(entry, '..', file), path)) {
         missing.set(path, isCertain || missing.get(path) === true);
+      }
     }
   }
 

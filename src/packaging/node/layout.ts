@@ -79,8 +79,9 @@ function checkNotReserved(scope: IConstruct, given: string, placed: string, rese
 }
 
 function checkKeepsCommonJs(scope: IConstruct, { name, contents }: NamedFile): void {
-  if (!/^(?:\.\.\/)*package\.json$/.test(name) || !/"type"\s*:\s*"module"/.test(Buffer.from(contents).toString()))
+  if (!/^(?:\.\.\/)*package\.json$/.test(name) || !/"type"\s*:\s*"module"/.test(Buffer.from(contents).toString())) {
     return;
+  }
   throw misuse(
     scope,
     `files includes ${JSON.stringify(name)}, whose "type" would make Node.js load the CommonJS bundle as an ES ` +

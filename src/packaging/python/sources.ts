@@ -113,8 +113,9 @@ export function listSources(scope: IConstruct, source: PythonSource): FileList {
   const assemblies = scope.node.scopes.filter(Stage.isStage).map(({ outdir }) => path.resolve(outdir));
 
   const isOmitted = (file: string): boolean => {
-    if (!readStats(file)?.isDirectory())
+    if (!readStats(file)?.isDirectory()) {
       return patterns.ignores(file) || (file === requirements && !file.endsWith('.toml'));
+    }
     const isOfTool = TOOL_MARKERS.some((marker) => readStats(path.join(file, marker))?.isFile());
     return patterns.completelyIgnores(file) || assemblies.includes(file) || isOfTool;
   };

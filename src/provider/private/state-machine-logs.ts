@@ -112,8 +112,9 @@ function allowLogsAndTraces(stateMachine: sfn.StateMachine): iam.ManagedPolicy {
  * name ends in that of the policy, which CloudFormation generates anew whenever it creates the two.
  */
 function nameLogGroup(policy: iam.ManagedPolicy): string {
-  if (!usesPrecreatedRoles(policy))
+  if (!usesPrecreatedRoles(policy)) {
     return LOG_GROUP_PREFIX + Fn.select(1, Fn.split(':policy/', policy.managedPolicyArn));
+  }
   // The template has no policy, so the name is unique only to the stack's ID.
   const stackUuid = Fn.select(2, Fn.split('/', Aws.STACK_ID));
   return `${LOG_GROUP_PREFIX}${Aws.STACK_NAME}-${policy.node.addr.slice(2, 10)}-${stackUuid}`;

@@ -78,8 +78,9 @@ const inspectedStacks = new WeakSet<Stack>();
 function protectFromIncludes(stack: Stack): void {
   if (inspectedStacks.has(stack)) return;
   inspectedStacks.add(stack);
-  if (!stack.node.findAll().some((construct) => CfnElement.isCfnElement(construct) && 'getResource' in construct))
+  if (!stack.node.findAll().some((construct) => CfnElement.isCfnElement(construct) && 'getResource' in construct)) {
     return;
+  }
 
   let { metadata } = stack.templateOptions;
   Object.defineProperty(stack.templateOptions, 'metadata', {

@@ -35,8 +35,9 @@ export interface Selection {
 export function selectFiles(scope: Construct, props: BucketFolderProps, assets: readonly Asset[]): Selection {
   const { path: source, exclude = [], headers = [] } = props;
   // If the CDK skips bundling because the stack is not selected, an asset is the input of its build.
-  if (props.assets !== undefined && !Stack.of(scope).bundlingRequired)
+  if (props.assets !== undefined && !Stack.of(scope).bundlingRequired) {
     return { files: new Set(), exclude: props.exclude };
+  }
 
   const isExcluded = createExcludeTest([...exclude, ...SYSTEM_FILES], compileGlob);
   const staged = assets

@@ -81,8 +81,9 @@ async function playSteps(tested: Case, stack: Deployable, first: Synthesized): P
 
 function judgeLogs(logs: readonly (readonly string[])[] | undefined): void {
   if (logs?.length === 0) throw new Error('logs: No state machine has a log group.');
-  if (logs?.flat().some((line) => maskResponseUrls(line) !== line))
+  if (logs?.flat().some((line) => maskResponseUrls(line) !== line)) {
     throw new Error("logs: A state machine's log has a ResponseURL.");
+  }
 }
 
 function findModelledSeconds({ template }: Synthesized): number | undefined {

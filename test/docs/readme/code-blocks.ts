@@ -15,8 +15,9 @@ export function parseCodeBlocks(markdown: string): readonly CodeBlock[] {
 /** Returns the file name from a block's first line, such as "// test/stack.test.ts". */
 export function parseFileName(block: CodeBlock): string {
   const name = /^\/\/ ([\w./-]+\.ts)\b/.exec(block.code)?.[1];
-  if (name === undefined)
+  if (name === undefined) {
     throw new Error(`The first line of this code block must be a comment with its file name:\n${block.code}`);
+  }
   return name;
 }
 

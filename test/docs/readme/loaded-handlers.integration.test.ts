@@ -42,8 +42,9 @@ beforeAll(() => {
     for (const [, name = ''] of code.matchAll(/ from '(.*)'/g)) {
       const module = path.join(file, '..', name);
       // A reader writes the modules that no page shows.
-      if (name.startsWith('./') && !exists(module) && !exists(`${module}.ts`))
+      if (name.startsWith('./') && !exists(module) && !exists(`${module}.ts`)) {
         project.write(`${module}/index.js`, EMPTY);
+      }
       // The repository lacks some clients, and the others take a second each to bundle.
       if (name.startsWith('@aws-sdk/')) project.write(`guide/node_modules/${name}/index.js`, UNLOADABLE);
     }

@@ -105,8 +105,9 @@ beforeAll(async () => {
   project.write('lib/database-user.node-test.ts', WITH_NODE_RUNNER);
   project.write('lib/plain.ts', WITHOUT_RUNNER);
   project.write('synth.cjs', SYNTH);
-  for (const args of [[TSC, '-p', '.'], ['synth.cjs']])
+  for (const args of [[TSC, '-p', '.'], ['synth.cjs']]) {
     expect(await project.run(args)).toMatchObject({ status: 0, stdout: '' });
+  }
   // The compiler and the CDK read all of aws-cdk-lib, on a machine that may be busy.
 }, 180_000);
 
@@ -121,10 +122,11 @@ function writeCodeBlocks(document: string): void {
   for (const [index, block] of blocks.entries()) {
     // The README and the tutorial each have a `lib/app-stack.ts`. check.md has the test of the README's handler.
     const app = document === 'README.md' || block.code.startsWith('// test/tenant.test.ts') ? 'readme' : '.';
-    if (block.language === 'mts' || (block.language === 'ts' && block.code.startsWith('//')))
+    if (block.language === 'mts' || (block.language === 'ts' && block.code.startsWith('//'))) {
       project.write(path.join(app, toProjectPath(parseFileName(block))), block.code);
-    else if (block.language === 'ts')
+    } else if (block.language === 'ts') {
       project.write(`lib/${path.basename(document)}-${index}.ts`, wrapInFixture(FIXTURE, block.code));
+    }
   }
 }
 

@@ -277,8 +277,9 @@ test("the counterparts of BucketDeployment's sources and functions in moving-fro
       'tokens.yaml': ObjectSource.json({ motto: new CfnParameter(scope, 'Motto', { default: motto }).valueAsString }),
       'site.zip': ObjectSource.asset(folder),
     };
-    for (const [name, source] of Object.entries(sources))
+    for (const [name, source] of Object.entries(sources)) {
       new BucketObject(scope, name, { bucket, key: `counterparts/${name}`, source });
+    }
     const files = { bucket, path: folder };
     new BucketFolder(scope, 'Small', { ...files, prefix: 'counterparts/small/', memorySize: 512 });
     new BucketFolder(scope, 'Big', { ...files, prefix: 'counterparts/big/', memorySize: 2048, functionId: 'Big' });

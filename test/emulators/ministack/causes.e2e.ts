@@ -172,8 +172,9 @@ describe('stacks of two accounts, whose calls create the same name', () => {
 
   test('get a hint, and the failed stage deploys from the folder that it names', async () => {
     const assembly = synthesize((app) => {
-      for (const [index, env] of ENVIRONMENTS.entries())
+      for (const [index, env] of ENVIRONMENTS.entries()) {
         addSecret(new Stack(new Stage(app, `Stage${index}`, { env }), 'Shop'), 'in-stages');
+      }
     });
 
     const { code, stdout } = await runCli(['deploy', assembly, ...aState(), ...ENDPOINT]);

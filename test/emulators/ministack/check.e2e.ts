@@ -133,8 +133,9 @@ test("a deployed stack's resources are unchanged after a check, which stops if i
     );
     const { events } = succeeded(await deployed.deploy().finally(async () => deployed.close()));
     const getId = (id: string) => events.find((one) => one.logicalId === id && one.physicalId)?.physicalId ?? '';
-    if ('Bucket' in Resources)
+    if ('Bucket' in Resources) {
       await s3.send(new PutObjectCommand({ Bucket: getId('Bucket'), Key: 'data', Body: 'old' }));
+    }
     const readAll = async () =>
       Promise.all([listStacks(prefix), ...chosen.map(async ({ kind: [id, { read }] }) => read(getId(id)))]);
     const before = await readAll();

@@ -36,12 +36,13 @@ test("100 objects, and 200 resources with their own permissions, use at most hal
   const app = anApp();
   const stack = new Stack(app, 'ManyGrants');
   const bucket = new s3.Bucket(stack, 'Bucket');
-  for (let n = 0; n < 100; n += 1)
+  for (let n = 0; n < 100; n += 1) {
     new BucketObject(stack, `Object${n}`, {
       bucket,
       key: `config/service-${n}.json`,
       source: ObjectSource.json({ n }),
     });
+  }
   const provider = aProvider(stack);
   for (let n = 0; n < 200; n += 1) {
     const user = new TypedCustomResource(stack, `User${n}`, { provider, resourceType: 'Custom::User' });

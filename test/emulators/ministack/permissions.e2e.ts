@@ -54,8 +54,9 @@ beforeAll(async () => {
   engine = await AuthorizingEngine.start();
   dynamodb = new DynamoDB({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS });
   const blocks = parseCodeBlocks(readFileSync(join(__dirname, '../../../README.md'), 'utf8'));
-  for (const name of ['lib/tenant.contract.ts', 'lib/tenant.handler.ts'])
+  for (const name of ['lib/tenant.contract.ts', 'lib/tenant.handler.ts']) {
     project.write(name, blocks.find(({ code }) => code.startsWith(`// ${name}`))?.code ?? '');
+  }
   project.write('handler/tenant.py', PYTHON_HANDLER);
 });
 

@@ -150,8 +150,9 @@ testEditedProps<AwsCallProps>({
       onDelete: remove(name),
       ...props,
     });
-    for (const path of Object.keys(props.outputs ?? {}))
+    for (const path of Object.keys(props.outputs ?? {})) {
       new CfnOutput(stack, `${name}Output`, { value: call.getAttString(path) });
+    }
   },
 
   observe: async (name) => (await Promise.all(REGIONS.map(async (region) => listRows(name, region)))).flat(),

@@ -322,8 +322,9 @@ describe('with identity', () => {
     succeeded(await resource.create(aSecret(['blue'])));
 
     const { reason } = await resource.update(aSecret(['prod', 'blue']));
-    for (const identity of [['blue'], ['', 'blue'], ['prod', 'blue']])
+    for (const identity of [['blue'], ['', 'blue'], ['prod', 'blue']]) {
       succeeded(await resource.update(aSecret(identity)));
+    }
 
     expect([reason, [...things]]).toEqual([expect.stringContaining('deploy the previous version'), [own('prod-blue')]]);
   });

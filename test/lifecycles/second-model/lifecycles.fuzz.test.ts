@@ -313,5 +313,6 @@ test(`${SECOND_LIFECYCLE ?? `${SECOND_LIFECYCLES} lifecycles`}: nothing is lost,
   if (SECOND_LIFECYCLE === undefined) tally.check();
 }, 3_600_000);
 
-if (Number(SECOND_LIFECYCLES) >= REACHING_LIFECYCLES)
+if (Number(SECOND_LIFECYCLES) >= REACHING_LIFECYCLES) {
   test('the tests above reach the rules of the planner', () => checkReach(unreached, OUT_OF_REACH));
+}

@@ -277,8 +277,9 @@ export class Stack {
       return { properties, retain, physicalId };
     }
     if (Status === 'FAILED') {
-      if (before && physicalId !== before.physicalId)
+      if (before && physicalId !== before.physicalId) {
         throw new Wrong(`A failed Update gave ${name} another ID: ${physicalId}`);
+      }
       return { properties, retain, physicalId, hasFailed: true, thing: before?.thing };
     }
     const thing = this.world.find(physicalId);

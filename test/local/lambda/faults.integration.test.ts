@@ -130,8 +130,9 @@ describe('processes', () => {
     host.putFunction(definition);
 
     const running = host.invoke(definition.functionArn, {});
-    while (!host.logs(definition.functionName).some(({ message }) => message.includes('up')))
+    while (!host.logs(definition.functionName).some(({ message }) => message.includes('up'))) {
       await new Promise((resolve) => setTimeout(resolve, 10));
+    }
     expect(host.kill(definition.functionName)).toBe(1);
 
     expect((await running).payload).toMatchObject({

@@ -101,8 +101,9 @@ describe('environments', () => {
       PGHOST: 'local',
       AWS_ENDPOINT_URL: 'http://127.0.0.1:1',
     });
-    for (const name of ['SECRET_OF_THE_PARENT', 'NODE_OPTIONS', 'NODE_ENV', 'JEST_WORKER_ID', 'HOME'])
+    for (const name of ['SECRET_OF_THE_PARENT', 'NODE_OPTIONS', 'NODE_ENV', 'JEST_WORKER_ID', 'HOME']) {
       expect(payload).not.toHaveProperty(name);
+    }
   });
 });
 

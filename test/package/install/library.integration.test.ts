@@ -46,8 +46,9 @@ beforeAll(() => {
   createProject(library, 'library', ['--save-bundle', tarball]);
   createProject(app, 'app', [tarball, pack(library)]);
   rmSync(library, { recursive: true });
-  for (const name of ['aws-cdk-lib', 'constructs', '@aws-sdk'])
+  for (const name of ['aws-cdk-lib', 'constructs', '@aws-sdk']) {
     symlinkSync(join(ROOT, 'node_modules', name), join(app, 'node_modules', name));
+  }
   execFileSync(process.execPath, ['app.cjs'], { cwd: app, stdio: 'pipe' });
 }, 180_000);
 

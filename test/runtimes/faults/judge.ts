@@ -99,17 +99,19 @@ function checkId(
   ) {
     return id === event.PhysicalResourceId ? undefined : `${summary} is not the request's`;
   }
-  if (physicalId !== undefined && id !== physicalId)
+  if (physicalId !== undefined && id !== physicalId) {
     return event.RequestType === 'Create'
       ? `${summary}: the created thing is orphaned`
       : `${summary} means a replacement`;
+  }
   // Only a failed Create may use a placeholder ID, to report that nothing was created.
   if (
     !failed &&
     (PLACEHOLDERS.includes(id) ||
       parsePlaceholderId(id, String(event.StackId), String(event.LogicalResourceId)) !== undefined)
-  )
+  ) {
     return `${summary} identifies nothing`;
+  }
   return undefined;
 }
 

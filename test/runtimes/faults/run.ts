@@ -47,9 +47,11 @@ async function main(): Promise<boolean> {
   const reasons = new Set(cells.flatMap((cell) => ('noCase' in cell ? cell.noCase : [])));
   for (const reason of reasons) process.stdout.write(`${NO_CASE} ${reason}\n`);
   for (const { title, cells: columnCells } of columns) {
-    for (const [{ name }, cell] of columnCells)
-      if ('verdict' in cell && !cell.verdict.passed)
+    for (const [{ name }, cell] of columnCells) {
+      if ('verdict' in cell && !cell.verdict.passed) {
         process.stdout.write(`✗ ${name}, ${title}: ${cell.verdict.reason}\n`);
+      }
+    }
   }
   const verdicts = cells.flatMap((cell) => ('verdict' in cell ? cell.verdict : []));
   const passed = verdicts.filter((verdict) => verdict.passed).length;

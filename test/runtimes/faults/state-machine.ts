@@ -30,12 +30,13 @@ export class StateMachine {
         const name = functionArn.split(':')[6] ?? '';
         const left = this.remainingThrottles.get(name) ?? 0;
         this.remainingThrottles.set(name, left - 1);
-        if (left > 0)
+        if (left > 0) {
           return {
             payload: { errorType: 'Lambda.TooManyRequestsException', errorMessage: 'Rate Exceeded.' },
             functionError: 'Unhandled',
             logs: [],
           };
+        }
         return host.invoke(functionArn, payload);
       },
     });

@@ -33,8 +33,9 @@ test('--inspect runs a Python function without waiting, and names LocalResource 
     const stack = new Stack(app, 'Shop');
     const handler = ProviderHandler.fromPython(join(aFolder({ 'topic.py': HANDLER }), 'topic.py'));
     const provider = new ResourceProvider(stack, 'Provider', { handler });
-    for (const id of ['Orders', 'Sales'])
+    for (const id of ['Orders', 'Sales']) {
       new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::Topic' });
+    }
   });
   const server = createServer();
   await listenOnLoopback(server);

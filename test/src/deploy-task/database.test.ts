@@ -301,8 +301,9 @@ test.each(['environment', 'a blueprint'])('a DATABASE_URL from %s is rejected, b
   const stack = aStack();
   const environment = { DATABASE_URL: 'postgresql://other' };
   const inject = (props: lambda.FunctionProps) => ({ ...props, environment: { ...environment, ...props.environment } });
-  if (origin !== 'environment')
+  if (origin !== 'environment') {
     PropertyInjectors.of(stack).add({ constructUniqueId: lambda.Function.PROPERTY_INJECTION_ID, inject });
+  }
 
   aTask(stack, { ...connect(anInstance(stack)), ...(origin === 'environment' && { environment }) });
 

@@ -39,9 +39,9 @@ function createApp(layout = 'Network Data Shop', first: readonly string[] = []) 
   const declare = (direction: 'Ingress' | 'Egress', stack: Stack): void => {
     const [from, to] = [clients.securityGroupId, servers.securityGroupId];
     const port = { ipProtocol: 'tcp', fromPort: 5432, toPort: 5432 };
-    if (direction === 'Ingress')
+    if (direction === 'Ingress') {
       new ec2.CfnSecurityGroupIngress(stack, 'In', { ...port, groupId: to, sourceSecurityGroupId: from });
-    else new ec2.CfnSecurityGroupEgress(stack, 'Out', { ...port, groupId: from, destinationSecurityGroupId: to });
+    } else new ec2.CfnSecurityGroupEgress(stack, 'Out', { ...port, groupId: from, destinationSecurityGroupId: to });
   };
   /** Synthesizes the app, which fails for a cycle, and lists the rules that the jobs have added. */
   const listAdded = (): string[] =>

@@ -126,8 +126,9 @@ describe('fromEntry', () => {
   test('the bundle contains no local paths, even if it is not minified', () => {
     const folder = aProject({ 'user.ts': `import './other';\n${SOURCE}`, 'other.ts': 'console.log(__filename);' });
 
-    for (const minify of [true, false])
+    for (const minify of [true, false]) {
       expect(readBundle(fromEntry(path.join(folder, 'user'), { minify }))).not.toContain(folder);
+    }
   });
 
   test('keeps the names of functions and classes', () => {

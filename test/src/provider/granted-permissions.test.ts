@@ -87,8 +87,9 @@ describe('the permissions of many resources', () => {
   test('become one statement if they differ only in their resources', () => {
     const stack = aStack();
     const provider = aProvider(stack);
-    for (const name of ['bob', 'alice'])
+    for (const name of ['bob', 'alice']) {
       aUser(stack, provider, name).grantPrincipal.addToPrincipalPolicy(connectAs(name));
+    }
 
     expect(theOne(stack, POLICY)[1].PolicyDocument.Statement).toEqual([
       {
@@ -143,15 +144,17 @@ describe('the permissions of many resources', () => {
   test('fit within role and stack quotas for 100 objects and 200 resources with their own permissions', () => {
     const stack = aStack();
     const bucket = new s3.Bucket(stack, 'Bucket');
-    for (let n = 0; n < 100; n += 1)
+    for (let n = 0; n < 100; n += 1) {
       new BucketObject(stack, `Object${n}`, {
         bucket,
         key: `config/service-${n}.json`,
         source: ObjectSource.json({ n }),
       });
+    }
     const provider = aProvider(stack);
-    for (let n = 0; n < 200; n += 1)
+    for (let n = 0; n < 200; n += 1) {
       aUser(stack, provider, `User${n}`).grantPrincipal.addToPrincipalPolicy(connectAs(`user-${n}`));
+    }
 
     const resources = Object.values(getResources(stack));
     const policies = resources.filter(({ Type }) => Type === POLICY);

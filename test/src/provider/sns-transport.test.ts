@@ -150,8 +150,9 @@ describe('a topic that the provider creates', () => {
     const stack = aStackWith({ publishers: [] });
 
     expect(allowed(theOne(stack, POLICY)[1].PolicyDocument)).toEqual([]);
-    for (const pattern of [/^Provider/, /^CustomResourceKitResponder/])
+    for (const pattern of [/^Provider/, /^CustomResourceKitResponder/]) {
       expect(readEnvironment(stack, pattern)).not.toHaveProperty('CUSTOM_RESOURCE_KIT_SENDERS');
+    }
   });
 });
 
@@ -186,8 +187,9 @@ describe('publishers', () => {
     const stack = aStack();
     aStackWith({ encryptionKey: aKey(stack), publishers: [ORGANIZATION] }, stack);
 
-    for (const pattern of [/^Provider/, /^CustomResourceKitResponder/])
+    for (const pattern of [/^Provider/, /^CustomResourceKitResponder/]) {
       expect(readEnvironment(stack, pattern)).toMatchObject({ CUSTOM_RESOURCE_KIT_SENDERS: 'foreign' });
+    }
   });
 
   test('with the AWS managed key are an error, whoever created the topic', () => {
@@ -428,8 +430,9 @@ test('a key of another region is an error', () => {
 test('two providers can subscribe to one topic, but the second causes a warning, because both get every request', () => {
   const stack = aStack();
   const topic = new sns.Topic(stack, 'Given');
-  for (const id of ['First', 'Second'])
+  for (const id of ['First', 'Second']) {
     new ResourceProvider(stack, id, { handler: aHandler(), transport: ProviderTransport.snsTopic({ topic }) });
+  }
 
   expect(listTypes(stack).filter((type) => type === 'AWS::SNS::Subscription')).toHaveLength(2);
   Annotations.fromStack(stack).hasNoWarning('/Stack/First', Match.anyValue());

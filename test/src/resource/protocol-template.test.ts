@@ -107,7 +107,8 @@ describe('ResourceType', () => {
       renderType(longest),
       renderType('AWS::CloudFormation::CustomResource'),
     ]).toEqual(['Custom::A_b@c-9', longest, 'AWS::CloudFormation::CustomResource']);
-    for (const wrong of [`${longest}x`, 'Custom::a/b', 'AWS::CloudFormation::Stack'])
+    for (const wrong of [`${longest}x`, 'Custom::a/b', 'AWS::CloudFormation::Stack']) {
       expect(() => renderType(wrong)).toThrow();
+    }
   });
 });

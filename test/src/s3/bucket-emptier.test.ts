@@ -19,8 +19,9 @@ import { aStack, listDependsOn, captureMessage, getResources, theOne } from '../
 const aBucket = (stack: Stack, props: s3.BucketProps = {}) =>
   new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY, ...props });
 const override = (stack: Stack, policy: string) => {
-  for (const resource of stack.node.findAll().filter((construct) => construct instanceof s3.CfnBucket))
+  for (const resource of stack.node.findAll().filter((construct) => construct instanceof s3.CfnBucket)) {
     resource.addOverride(policy, 'Retain');
+  }
 };
 const imported = (stack: Stack) => s3.Bucket.fromBucketName(stack, 'Exports', 'exports');
 

@@ -90,8 +90,9 @@ export async function startResponseServer(): Promise<ResponseServer> {
       return puts.map((put) => JSON.parse(put.body));
     },
     get response(): ResponseBody {
-      if (puts.length !== 1)
+      if (puts.length !== 1) {
         throw new Error(`expected one PUT, got ${puts.length}: ${puts.map((put) => put.body).join('\n')}`);
+      }
       return JSON.parse(puts[0]?.body ?? '');
     },
     reply(...next) {

@@ -38,8 +38,9 @@ export async function expectRunnableProvider(
     updatesBackFromReplacement: false,
     create: async (request) => {
       const isInStack = `${request.stack.stackName}-`.startsWith(`${stack.stackName}-`);
-      if (isInStack && request.logicalId === logicalId)
+      if (isInStack && request.logicalId === logicalId) {
         target ??= { token: String(request.properties.ServiceToken), topics };
+      }
       return standIn.create(request);
     },
     update: async (request) => standIn.update(request),

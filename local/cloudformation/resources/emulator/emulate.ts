@@ -100,8 +100,9 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
   });
   if (ref !== undefined) return complete(emulation, emulator, { before, ref, deploy });
 
-  if ('physicalId' in request && oldId !== undefined)
+  if ('physicalId' in request && oldId !== undefined) {
     return { standIn: `The emulator has skipped the update, so "${oldId}" keeps its old properties.` };
+  }
 
   // The stack holds nothing. If it is older than this request, only a new one shows whether the type is skipped.
   await stack.delete();

@@ -29,11 +29,12 @@ export function parseIntrinsicCall(value: ValueObject, path: string): { name: st
   const argument = name === undefined ? undefined : value[name];
   if (name === undefined || argument === undefined) return undefined;
 
-  if (keys.length > 1)
+  if (keys.length > 1) {
     throw new TemplateError(
       path,
       `Template format error: ${name} must be the only key of its object, got [${keys.join(', ')}]`,
     );
+  }
   return { name, argument };
 }
 

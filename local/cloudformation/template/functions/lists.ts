@@ -9,11 +9,12 @@ const select: Intrinsic = (argument, call) => {
 
   const position = Number(evaluateString(index, call, { message, at: '/0' }));
   const member = evaluateList(list, call, { message, at: '/1' })[position];
-  if (member === undefined)
+  if (member === undefined) {
     throw new TemplateError(
       call.path,
       `Template error: Fn::Select cannot select nonexistent value at index ${position}`,
     );
+  }
   return member;
 };
 
@@ -50,8 +51,9 @@ const cidr: Intrinsic = (argument, call) => {
     Number(evaluateString(count, call, { message, at: '/1' })),
     bits === undefined ? undefined : Number(evaluateString(bits, call, { message, at: '/2' })),
   );
-  if (blocks === undefined)
+  if (blocks === undefined) {
     throw new TemplateError(call.path, `Template error: Fn::Cidr cannot allocate the requested blocks from ${given}`);
+  }
   return blocks;
 };
 

@@ -3,8 +3,9 @@ import { parseArguments, Intrinsic, evaluateString } from './intrinsic';
 import { isList, isObject, toMembers, NO_VALUE, TemplateError, Value } from '../value';
 
 const ref: Intrinsic = (argument, call) => {
-  if (typeof argument !== 'string')
+  if (typeof argument !== 'string') {
     throw new TemplateError(call.path, 'Template format error: Every Ref must be a string');
+  }
   return call.scope.ref(argument, call.path);
 };
 

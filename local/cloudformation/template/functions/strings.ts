@@ -85,8 +85,9 @@ const base64: Intrinsic = (argument, call) =>
 
 const toJsonString: Intrinsic = (argument, call) => {
   const value = call.evaluate(argument);
-  if (value === NO_VALUE || isScalar(value))
+  if (value === NO_VALUE || isScalar(value)) {
     throw new TemplateError(call.path, 'Template error: Fn::ToJsonString requires an object or a list');
+  }
   return JSON.stringify(stringify(value));
 };
 

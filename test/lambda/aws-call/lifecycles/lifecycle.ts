@@ -54,10 +54,11 @@ export async function play(lifecycle: Lifecycle, counts: Counts, exceptions: Exc
     }
     if (construct !== 'AwsCustomResource') {
       count('deployments');
-      if (our.deleted.length > 0)
+      if (our.deleted.length > 0) {
         count(
           undoesMigration ? 'the rollback of a migration deletes a declared thing' : 'AwsCall deletes a declared thing',
         );
+      }
       if (their.deleted.length > 0) count('AwsCustomResource deletes a declared thing');
       if (our.status === 'stuck') count('AwsCall is stuck');
       if (their.status === 'stuck') count('AwsCustomResource is stuck');

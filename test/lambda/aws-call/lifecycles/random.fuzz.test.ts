@@ -83,8 +83,9 @@ test(
       { numRuns: LIFECYCLES, seed: SEED, unbiased: true },
     );
 
-    if (process.env.CALL_COUNTS)
+    if (process.env.CALL_COUNTS) {
       process.stderr.write(`${JSON.stringify(Object.fromEntries([...counts].sort()), null, 2)}\n`);
+    }
     tally.check();
     expect(counts.get('migrations')).toBeGreaterThan(0);
     expect(counts.get('AwsCustomResource deletes a declared thing')).toBeGreaterThan(0);
@@ -99,8 +100,9 @@ test.each(Object.entries(RARE))('the same holds in a lifecycle that reaches %s',
   expect(unreached).not.toContain(rule);
 });
 
-if (LIFECYCLES >= REACHING_LIFECYCLES)
+if (LIFECYCLES >= REACHING_LIFECYCLES) {
   test('those lifecycles reach the rules of the planner', () => checkReach(unreached, OUT_OF_REACH));
+}
 
 test('the lifecycles deploy the properties that the constructs put in their templates', () => {
   const stack = new Stack(new App(), 'Stack');

@@ -151,8 +151,9 @@ async function playRestricted(drawn: Scenario): Promise<ReadonlySet<Exception>> 
   }
   lifecycle.close();
   const { problems, endings } = lifecycle;
-  if (problems.length > 0)
+  if (problems.length > 0) {
     throw new Error(`${problems.join('; ')} (${endings}) in ${JSON.stringify({ ...scenario, steps: played })}`);
+  }
   return lifecycle.exceptions;
 }
 
@@ -203,5 +204,6 @@ test('in those lifecycles, no exception passes its ceiling', () => {
   reverseTally.check();
 });
 
-if (LIFECYCLES >= REACHING_LIFECYCLES)
+if (LIFECYCLES >= REACHING_LIFECYCLES) {
   test('they reach the rules of the planner', () => checkReach(unreached, OUT_OF_REACH));
+}

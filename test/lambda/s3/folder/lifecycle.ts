@@ -139,8 +139,9 @@ export class Lifecycle {
           (logicalId === 'Sibling'
             ? this.step?.fault !== 'sibling fails'
             : this.step?.fault !== 'parallel sibling fails')
-        )
+        ) {
           return undefined;
+        }
         if (logicalId === 'Parallel') await setTimeout((this.step?.moment ?? 0) ** 2);
         return 'ordered';
       },

@@ -94,8 +94,9 @@ describe('a handler that the check cannot see', () => {
       if (event.RequestType === 'Create' && state !== 'missing') throw new Error('orders already exists');
       if (event.RequestType === 'Create') state = 'created';
       if (event.RequestType === 'Delete' && state === 'created') state = 'missing';
-      if (event.RequestType === 'Update' && event.OldResourceProperties.days !== event.ResourceProperties.days)
+      if (event.RequestType === 'Update' && event.OldResourceProperties.days !== event.ResourceProperties.days) {
         state = 'changed';
+      }
     });
 
     expect(await check(handler, { examples: DAYS, skip: skipAllBut('update', 'rollback') })).toMatchObject({

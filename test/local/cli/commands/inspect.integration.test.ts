@@ -41,8 +41,9 @@ beforeAll(() => {
   );
   const app = new App({ outdir: join(project, 'cdk.out') });
   const addResources = (stack: Stack, provider: ResourceProvider, names: readonly string[]): void => {
-    for (const name of names)
+    for (const name of names) {
       new TypedCustomResource(stack, name, { provider, resourceType: 'Custom::Thing', properties: { name } });
+    }
   };
   const users = new Stack(app, 'Users');
   const user = ProviderHandler.fromEntry(join(project, 'lib/user.ts'), { minify: false });

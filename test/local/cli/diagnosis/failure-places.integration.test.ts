@@ -53,8 +53,9 @@ describe('in Node.js', () => {
       ['loading.js', ['loading']],
     ] as const) {
       const provider = new ResourceProvider(stack, file, { handler: ProviderHandler.fromEntry(join(folder, file)) });
-      for (const how of ways)
+      for (const how of ways) {
         new TypedCustomResource(stack, how, { provider, resourceType: 'Custom::Shelf', properties: { how } });
+      }
     }
     const code = lambda.Code.fromInline(INLINE);
     const inline = new lambda.Function(stack, 'Function', {

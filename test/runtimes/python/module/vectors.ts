@@ -89,8 +89,9 @@ const ERRORS = [
 
 async function main(): Promise<void> {
   const creates = [];
-  for (const id of [undefined, 'bob', '5'])
+  for (const id of [undefined, 'bob', '5']) {
     for (const replaceOn of [[], ['key'], ['key', 'other']]) creates.push(...(await playCreates(id, replaceOn)));
+  }
   const expiries = [aSignedUrl, anOldSignedUrl].flatMap((sign) =>
     [{}, { ServiceTimeout: '90' }].map((ResourceProperties) => {
       const event = aCreate({ ResponseURL: sign(ORIGIN, Date.UTC(2026, 0, 31, 23, 59, 58)), ResourceProperties });

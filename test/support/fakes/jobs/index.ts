@@ -33,8 +33,9 @@ export class JobServices extends Ledger {
       ...createStepFunctions(this, place),
     };
     // All functions have their latest code.
-    if (READS_FUNCTION.test(action))
+    if (READS_FUNCTION.test(action)) {
       return { raw: JSON.stringify({ State: 'Active', LastUpdateStatus: 'Successful' }) };
+    }
     const serve = actions[action];
     if (serve === undefined) return { error: 'UnknownOperationException', message: action };
     try {

@@ -30,8 +30,9 @@ export const handler = defineHandler({
     record(`poll ${requestType} ${looks}`);
     if (!existsSync(file(id))) throw new Error(`domain ${id} is gone`);
     if (looks < Number(readFileSync(file(id), 'utf8'))) {
-      if (requestType !== 'Delete' && Number(properties.ThrowsAt) === looks)
+      if (requestType !== 'Delete' && Number(properties.ThrowsAt) === looks) {
         throw new Error('the domain is misconfigured');
+      }
       if (
         requestType !== 'Delete' &&
         Number(properties.DiesAt) === looks &&

@@ -1,0 +1,144 @@
+/** The handler for a REST API in docs/write/handlers.md, and that page's advice, over real HTTP. */
+import { aResource, InProcessStack } from './in-process-stack';
+import { loadHandler, loadModule, readSample } from './samples';
+import { UserProject } from './user-project';
+import { checkHandler } from '../../../local';
+import { HttpService, type ServiceRequest, type ServiceResponse } from '../../support/fakes/http-service';
+
+const PAGE = 'write/handlers.md';
+const HANDLER = readSample(PAGE, 'monitor.handler.ts');
+const SHOP = { region: 'eu', url: 'https://example.com' };
+
+class MonitorApi extends HttpService {
+  readonly monitors = new Map<number, ServiceRequest['body']>();
+  /** The responses to the next requests, whatever they are. */
+  outage: ServiceResponse[] = [];
+  storesNotes = true;
+  private readonly idsByKey = new Map<unknown, number>();
+  private lastId = 1000;
+  private revision = 0;
+
+  protected respond({ method, url, headers, body }: ServiceRequest): ServiceResponse {
+    const failure = this.outage.shift();
+    if (failure !== undefined) return failure;
+    if (method === 'POST') return this.save(this.assignId(headers['idempotency-key']), body);
+    if (url.pathname === '/monitors') return { status: 200, body: [...this.monitors.values()] };
+
+    const id = Number(url.pathname.replace('/monitors/', ''));
+    const monitor = this.monitors.get(id);
+    if (monitor === undefined) return { status: 404, body: { error: 'not found' } };
+    if (method === 'GET') return { status: 200, body: monitor };
+    if (method === 'PUT') return body.region === monitor.region ? this.save(id, body) : { status: 422 };
+
+    this.monitors.delete(id);
+    return { status: 204 };
+  }
+
+  private assignId(key: unknown): number {
+    const id = this.idsByKey.get(key) ?? (this.lastId += 1);
+    if (key !== undefined) this.idsByKey.set(key, id);
+    return id;
+  }
+
+  private save(id: number, { note, ...settings }: ServiceRequest['body']): ServiceResponse {
+    const monitor = {
+      ...settings,
+      ...(this.storesNotes && { note }),
+      id,
+      statusPage: `https://status.example.com/${id}`,
+      revision: (this.revision += 1),
+      updatedAt: new Date().toISOString(),
+      lastIncident: null,
+      links: [{ rel: 'self', href: `/monitors/${id}` }],
+    };
+    this.monitors.set(id, monitor);
+    return { status: 200, body: monitor };
+  }
+}
+
+const project = new UserProject();
+let api: MonitorApi;
+
+beforeEach(async () => {
+  api = await new MonitorApi().start();
+  process.env.API_URL = api.url;
+});
+afterEach(async () => api.close());
+afterAll(() => project.remove());
+
+const load = (code: string) =>
+  loadHandler(code, { './monitor.contract': loadModule(readSample(PAGE, 'monitor.contract.ts')) });
+
+const aMonitor = (change = {}) => ({ Monitor: aResource({ ...SHOP, ...change }, { Type: 'Custom::Monitor' }) });
+
+async function aDeployedStack(code = HANDLER): Promise<InProcessStack> {
+  const stack = new InProcessStack(load(code));
+  expect(await stack.deploy(aMonitor())).toBe('CREATE_COMPLETE');
+  return stack;
+}
+
+test("the handler passes every rule of the page's check, which runs as printed", async () => {
+  for (const file of ['monitor.contract.ts', 'monitor.handler.ts', 'monitor.check.ts'])
+    project.write(file, readSample(PAGE, file).replace('http://127.0.0.1:8080', api.url));
+
+  const result = await project.run([require.resolve('tsx/cli'), 'monitor.check.ts']);
+
+  expect(result).toMatchObject({ status: 0, stdout: 'Checked 15 of 15 rules.\n' });
+  expect(api.monitors.size).toBe(0);
+});
+
+test('the next Update creates a monitor that was deleted manually', async () => {
+  const stack = await aDeployedStack();
+  api.monitors.clear();
+
+  expect(await stack.deploy(aMonitor({ seconds: 5 }))).toBe('UPDATE_COMPLETE');
+
+  expect([...api.monitors.values()]).toMatchObject([{ id: 1002, seconds: 5 }]);
+});
+
+describe('an outage during update and read', () => {
+  test.each([{ status: 503 }, { status: 429 }, { status: 401 }, { status: 200, isLost: true }])(
+    'with %j fails the deployment, and keeps the monitor',
+    async (failure) => {
+      const stack = await aDeployedStack();
+      api.outage = [failure, failure];
+
+      expect(await stack.deploy(aMonitor({ seconds: 5 }))).toBe('UPDATE_ROLLBACK_COMPLETE');
+
+      expect([...api.monitors.values()]).toMatchObject([{ id: 1001, seconds: 60 }]);
+    },
+  );
+
+  test('deletes a monitor without a mark if read ignores every error', async () => {
+    api.storesNotes = false;
+    const stack = await aDeployedStack(HANDLER.replace('.catch(ignore404)', '.catch(() => undefined)'));
+    api.outage = [{ status: 503 }, { status: 503 }];
+
+    expect(await stack.deploy(aMonitor({ seconds: 5 }))).toBe('UPDATE_COMPLETE');
+
+    expect([...api.monitors.keys()]).toEqual([1002]);
+  });
+});
+
+const WITH_KEY = HANDLER.replace('owns, signal', 'owns, signal, idempotencyToken')
+  .replace("'/monitors', signal, body", "$&, { 'idempotency-key': idempotencyToken }")
+  .replace('body?: object', '$&, more = {}')
+  .replace("'application/json'", '$&, ...more');
+
+test.each([
+  ['with', WITH_KEY, ['interrupted-create']],
+  ['without', HANDLER, ['repeated-create', 'interrupted-create']],
+])('without a mark, and %s an idempotency key, only the rules that the page skips break', async (_, code, rules) => {
+  api.storesNotes = false;
+
+  const check = checkHandler(load(code), {
+    examples: [SHOP, { ...SHOP, seconds: 5 }, { ...SHOP, region: 'us' }],
+    observe: (id) => api.monitors.get(Number(id)),
+    allowAwsCredentials: true,
+  });
+
+  await expect(check).rejects.toHaveProperty(
+    'result.broken',
+    rules.map((rule) => expect.objectContaining({ rule })),
+  );
+});

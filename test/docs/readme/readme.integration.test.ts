@@ -24,8 +24,9 @@ const FIXTURE = readFileSync(path.join(ROOT, 'rosetta', 'default.ts-fixture'), '
 /** The modules that the sample handlers import, and that their readers would write. */
 const USER_MODULES = {
   'oauth-api.ts': `
-    type Client = { readonly clientId: string; readonly clientSecret: string };
-    export declare function createClient(properties: { readonly redirectUri: string }): Promise<Client>;
+    type Client = { readonly clientId: string; readonly clientSecret: string; readonly description: string };
+    export declare function listClients(): Promise<Client[]>;
+    export declare function createClient(properties: { readonly redirectUri: string }, description: string): Promise<Client>;
     export declare function updateClient(clientId: string, properties: { readonly redirectUri: string }): Promise<Client>;
     export declare function findClient(clientId: string): Promise<Client | undefined>;
     export declare function grant(clientId: string, scope: string): Promise<void>;

@@ -40,8 +40,8 @@ const USER_MODULES = {
     export declare function putRecord(name: string, record: DnsRecord): Promise<void>;
     export declare function deleteRecord(name: string): Promise<void>;`,
   'restored-databases.ts': `
-    export declare function restore(id: string, snapshot: string): Promise<void>;
-    export declare function find(id: string): Promise<{ readonly status: string; readonly host: string } | undefined>;
+    export declare function restore(id: string, snapshot: string, size: number): Promise<void>;
+    export declare function find(id: string): Promise<{ readonly status: string; readonly host: string; readonly size: number } | undefined>;
     export declare function resize(id: string, size: number): Promise<void>;
     export declare function drop(id: string): Promise<void>;`,
 };

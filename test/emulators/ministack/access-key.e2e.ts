@@ -5,6 +5,7 @@ import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { Stack } from 'aws-cdk-lib';
 import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import { AuthorizingEngine, ROOT_CREDENTIALS } from './support/authorizing-engine';
+import { checkHandler } from '../../../local';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { aResource, InProcessStack, loadSample, readPage } from '../../docs/readme/in-process-stack';
 import { UserProject } from '../../docs/readme/user-project';
@@ -102,16 +103,29 @@ test('with the listed grants and --deliver-twice, the key survives a rollback, i
 
 const key = (generation = 1) => ({ Key: aResource({ user, generation }) });
 
-async function aStack(): Promise<InProcessStack> {
+function loadHandler() {
   // `new` returns the object that its function returns.
   const giving = (client: object) =>
     function () {
       return client;
     };
-  const stack = new InProcessStack(loadSample(PAGE, FILE, { IAM: giving(iam), SecretsManager: giving(secrets) }));
+  return loadSample(PAGE, FILE, { IAM: giving(iam), SecretsManager: giving(secrets) });
+}
+
+async function aStack(): Promise<InProcessStack> {
+  const stack = new InProcessStack(loadHandler());
   await stack.deploy({});
   return stack;
 }
+
+test('the handler passes every rule of the check, and leaves no key', async () => {
+  const examples = [1, 2].map((generation) => ({ user, generation }));
+
+  const { skipped } = await checkHandler(loadHandler(), { examples, allowAwsCredentials: true, onReport: () => {} });
+
+  expect(skipped).toEqual([]);
+  expect(await listKeys()).toEqual({ active: [], stored: [] });
+});
 
 test('a stored key that no longer exists is replaced by increasing generation', async () => {
   const stack = await aStack();

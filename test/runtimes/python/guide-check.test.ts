@@ -17,6 +17,14 @@ const BLOCKS = ['python-handlers.md', 'polling.md'].flatMap((page) =>
 
 const CASES = [
   {
+    what: 'whose stack chooses the name',
+    file: 'topic.py',
+    service: 'broker.py',
+    output: 'url',
+    properties: { name: 'orders', retention_days: 30 },
+    examples: [{ retention_days: null }, { name: 'sales' }],
+  },
+  {
     what: 'whose service assigns IDs',
     file: 'oauth_client.py',
     service: 'oauth.py',

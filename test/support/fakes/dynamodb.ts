@@ -14,7 +14,8 @@ export class DynamoDb extends HttpService {
     const item = this.items.get(key);
     const action = String(headers['x-amz-target']).split('.')[1];
     if (action === 'CreateTable') return { status: 200, body: {} };
-    if (action === 'GetItem') return { status: 200, body: { Item: item } };
+    // An application adds attributes that the handler does not need.
+    if (action === 'GetItem') return { status: 200, body: { Item: item && { ...item, lastLogin: { NULL: true } } } };
     if (action === 'PutItem') this.items.set(key, given);
     else this.items.delete(key);
     return { status: 200, body: {} };

@@ -6,6 +6,9 @@ import uuid
 from pathlib import Path
 from typing import Any
 
+# Like a real service, it returns fields that no handler needs, and that cannot be outputs.
+EXTRAS = {"expires_at": None, "links": [{"rel": "docs"}]}
+
 
 def locate(thing_id: str) -> Path:
     return Path(os.environ["FOLDER"], thing_id)
@@ -17,7 +20,7 @@ def find(thing_id: str) -> Any:
 
 def create(thing_id: str, **members: object) -> None:
     with locate(thing_id).open("x") as file:
-        json.dump(members, file)
+        json.dump(members | EXTRAS, file)
 
 
 def configure(thing_id: str, **members: object) -> None:

@@ -1,0 +1,150 @@
+/** The TypeScript handlers of docs/write pass the check as printed. handler-list.test.ts names the tests of the others. */
+import { randomUUID } from 'node:crypto';
+import { loadHandler, loadModule, readSample } from './samples';
+import { checkHandler, type CheckHandlerOptions, type LambdaFunction } from '../../../local';
+import { HttpService, type ServiceRequest, type ServiceResponse } from '../../support/fakes/http-service';
+import { watchPromises } from '../../support/promise-watch';
+
+watchPromises();
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** A service's things. Like real ones, they have fields that no handler needs, and that cannot be outputs. */
+class Things extends Map<string, Fields> {
+  put(id: string, fields: Fields): Fields {
+    const extras = { updatedAt: new Date().toISOString(), expiresAt: null, links: [{ rel: 'docs' }] };
+    const thing = { ...this.get(id), ...fields, ...extras };
+    this.set(id, thing);
+    return thing;
+  }
+
+  change(id: string, fields: Fields): Fields {
+    if (!this.has(id)) throw new Error(`${id} was not found.`);
+    return this.put(id, fields);
+  }
+}
+
+const things = new Things();
+const find = async (id: string) => things.get(id);
+const remove = async (id: string) => ({ deleted: things.delete(id), requestId: randomUUID() });
+
+beforeEach(() => things.clear());
+
+/** Rejects if the handler breaks a rule. Returns the rules that did not apply. */
+async function check(handler: LambdaFunction, options: CheckHandlerOptions): Promise<string[]> {
+  const { skipped } = await checkHandler(handler, { allowAwsCredentials: true, onReport: () => {}, ...options });
+  return skipped.map(({ rule }) => rule);
+}
+
+test.each([
+  ['sessions.handler.ts', 'write/handlers.md'],
+  ['cache.handler.ts', 'write/contracts-and-outputs.md'],
+])('%s passes the check', async (file, page) => {
+  const handler = loadHandler(readSample(page, file), {
+    './cache.contract': loadModule(readSample('write/contracts-and-outputs.md', 'cache.contract.ts')),
+    './cache-api': {
+      putCache: async (name: string, megabytes: number) => {
+        return things.put(name, { megabytes, host: `${name}.example.com`, port: 6379 });
+      },
+      deleteCache: remove,
+    },
+  });
+
+  const skipped = await check(handler, {
+    examples: [{ megabytes: 64 }, { megabytes: 512 }],
+    observe: (id) => [...things].find(([name]) => name.endsWith(id.slice(-17)))?.[1],
+  });
+
+  expect(skipped).toEqual(['read']);
+});
+
+test('dns-record.handler.ts passes the check', async () => {
+  const handler = loadHandler(readSample('write/replacement-and-ownership.md', 'dns-record.handler.ts'), {
+    './dns-api': {
+      findRecord: find,
+      putRecord: async (name: string, record: Fields) => things.put(name, record),
+      deleteRecord: remove,
+    },
+  });
+  const www = { name: 'www', value: '192.0.2.1' };
+  const examples = [www, { ...www, value: '192.0.2.2' }, { ...www, name: 'shop' }];
+
+  expect(await check(handler, { examples, observe: find })).toEqual([]);
+});
+
+test('oauth-client.handler.ts passes the check', async () => {
+  const handler = loadHandler(readSample('write/replacement-and-ownership.md', 'oauth-client.handler.ts'), {
+    './oauth-client.contract': loadModule(readSample('write/secrets.md', 'oauth-client.contract.ts')),
+    './oauth-api': {
+      listClients: async () => [...things.values()],
+      findClient: find,
+      createClient: async (settings: Fields, description: string) => {
+        const clientId = randomUUID();
+        return things.put(clientId, { ...settings, description, clientId, clientSecret: randomUUID() });
+      },
+      updateClient: async (id: string, settings: Fields) => things.change(id, settings),
+      grant: async (id: string, scope: string) => things.change(id, { scope }),
+      deleteClient: remove,
+    },
+  });
+  const examples = [{ redirectUri: 'https://example.com' }, { redirectUri: 'https://example.org' }];
+
+  expect(await check(handler, { examples, observe: find })).toEqual([]);
+});
+
+test('restored-database.handler.ts passes the check', async () => {
+  const handler = loadHandler(readSample('write/polling.md', 'restored-database.handler.ts'), {
+    './restored-databases': {
+      // The work ends after one lookup.
+      find: async (id: string) => {
+        const database = things.get(id);
+        if (database) things.change(id, { status: 'available' });
+        return database;
+      },
+      restore: async (id: string, snapshot: string, size = 10) =>
+        things.put(id, { snapshot, size, status: 'restoring', host: `${id}.example.com` }),
+      resize: async (id: string, size: number) => things.change(id, { size, status: 'resizing' }),
+      drop: remove,
+    },
+  });
+  const monday = { snapshot: 'monday', size: 20 };
+  const examples = [monday, { ...monday, size: 40 }, { ...monday, snapshot: 'friday' }];
+
+  expect(await check(handler, { examples, observe: find })).toEqual([]);
+});
+
+describe('with only apply', () => {
+  class Shop extends HttpService {
+    protected respond({ url, body }: ServiceRequest): ServiceResponse {
+      return { status: 200, headers: { etag: randomUUID() }, body: things.put(url.pathname, body) };
+    }
+  }
+  const shop = new Shop();
+  beforeAll(async () => shop.start());
+  afterAll(async () => shop.close());
+  // The check announces that it cannot delete anything.
+  beforeEach(() => jest.spyOn(console, 'warn').mockReturnValue());
+
+  test('settings.handler.ts passes the check', async () => {
+    const handler = loadHandler(readSample('write/handlers.md', 'settings.handler.ts'));
+    const examples = ['dark', 'light'].map((theme) => ({ url: `${shop.url}/settings`, settings: { theme } }));
+
+    const skipped = await check(handler, { examples, observe: async () => find('/settings') });
+
+    expect(skipped).not.toContain('update');
+  });
+
+  test('ping.handler.ts passes the check', async () => {
+    class SecretsManager {
+      getSecretValue = async () => ({ Name: 'shop/token', SecretString: 's3cr3t', CreatedDate: new Date() });
+    }
+    const handler = loadHandler(readSample('write/secrets.md', 'ping.handler.ts'), {
+      '@aws-sdk/client-secrets-manager': { SecretsManager },
+    });
+    const examples = ['ping', 'pong'].map((path) => ({ url: `${shop.url}/${path}`, tokenSecret: 'shop/token' }));
+
+    await check(handler, { examples });
+
+    expect([...things.keys()]).toEqual(['/ping', '/pong']);
+  });
+});

@@ -1,0 +1,48 @@
+/** A page cannot gain a complete handler that no test checks. */
+import { readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { parseCodeBlocks } from './code-blocks';
+
+const ROOT = path.join(__dirname, '..', '..', '..');
+
+/** Each handler's page and first line, and the file in test/ that runs the check on it. */
+const CHECKED_BY = {
+  'README.md: // lib/tenant.handler.ts': 'docs/readme/quick-start.integration.test.ts',
+  'getting-started.md: // database-user.handler.ts': 'docs/readme/readme.integration.test.ts',
+  'getting-started-python.md: # handler/index.py': 'package/consumers/python/tests/test_first_resource.py',
+  'contracts-and-outputs.md: // cache.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'handlers.md: // settings.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'handlers.md: // sessions.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'handlers.md: // monitor.handler.ts': 'docs/readme/rest-handler.integration.test.ts',
+  'polling.md: // restored-database.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'polling.md: # search_index.py': 'runtimes/python/guide-check.test.ts',
+  'python-handlers.md: # topic.py': 'runtimes/python/guide-check.test.ts',
+  'python-handlers.md: # oauth_client.py': 'runtimes/python/guide-check.test.ts',
+  'replacement-and-ownership.md: // dns-record.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'replacement-and-ownership.md: // oauth-client.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'secrets.md: // ping.handler.ts': 'docs/readme/checked-handlers.integration.test.ts',
+  'secret-shown-once.md: // access-key.handler.ts': 'emulators/ministack/access-key.e2e.ts',
+  // excerpts.test.ts compares this page with the example that is checked.
+  'restored-setting.md: handler = Handler(Retention, replace_on=["log_group_name"])':
+    'emulators/moto/log-retention.moto.ts',
+};
+
+const read = (file: string): string => readFileSync(path.join(ROOT, file), 'utf8');
+
+test('each complete handler in the README, the tutorials, docs/write and the recipes is listed with its test', () => {
+  const pages = readdirSync(path.join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((page) => /^(?:write|recipes|start.getting-started).*\.md$/.test(page))
+    .map((page) => `docs/${page}`);
+
+  const handlers = ['README.md', ...pages].flatMap((page) =>
+    parseCodeBlocks(read(page))
+      .filter(({ code }) => /\b(?:defineHandlers?|Handler)[(<[]/.test(code))
+      .map(({ code }) => `${path.basename(page)}: ${code.split('\n')[0]}`),
+  );
+
+  expect(handlers.sort()).toEqual(Object.keys(CHECKED_BY).sort());
+});
+
+test.each([...new Set(Object.values(CHECKED_BY))])('test/%s runs the check', (file) => {
+  expect(read(`test/${file}`)).toMatch(/checkHandler\(|['"]check['"]/);
+});

@@ -1,4 +1,4 @@
-/** An ordinary Lambda function. It applies the SQL files that the database lacks, in the order of their names. */
+/** An ordinary Lambda function. It applies the pending SQL files, in the order of their names. */
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { Client } from 'pg';

@@ -1,4 +1,4 @@
-/** Checks the handler against the emulator at AWS_ENDPOINT_URL, with two tables and two files of its own. */
+/** Checks the handler against the emulator at AWS_ENDPOINT_URL, with its own two tables and two files. */
 import { CreateTableCommand, DynamoDBClient, ScanCommand } from '@aws-sdk/client-dynamodb';
 import { CreateBucketCommand, PutObjectCommand, S3Client } from '@aws-sdk/client-s3';
 import { handler } from './handler';

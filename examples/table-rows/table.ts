@@ -8,7 +8,7 @@ import type { ResourceRequest } from 'cdk-custom-resource-kit/runtime';
 // By default, a number that JavaScript cannot hold would fail the scan, even in another owner's row.
 const dynamodb = DynamoDBDocumentClient.from(new DynamoDBClient(), { unmarshallOptions: { wrapNumbers: Number } });
 
-/** BatchWriteItem takes no conditions, so each row is a call of its own. */
+/** BatchWriteItem takes no conditions, so each row needs its own call. */
 const PARALLEL_CALLS = 25;
 
 type Item = Readonly<Record<string, unknown>>;

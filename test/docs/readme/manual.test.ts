@@ -116,7 +116,7 @@ describe('the guide', () => {
       new Set([read('test/emulators/ministack/requirements.txt').trim()]),
     );
     // BIND_HOST does not apply to its listeners for IoT and SFTP, which start if their packages are installed.
-    expect(find(/^(?:AUTH=true )?((?:\w+=\S+ )*)ministack$/gm)).toEqual(
+    expect(find(/^(?:AUTH=true |GATEWAY_PORT=\d+ )?((?:\w+=\S+ )*)ministack$/gm)).toEqual(
       new Set(['BIND_HOST=127.0.0.1 IOT_MTLS_ENABLED=0 SFTP_ENABLED=0 ']),
     );
   });

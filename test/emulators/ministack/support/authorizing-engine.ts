@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import * as path from 'node:path';
 import { eventually } from './engine';
 
-const ENGINE = path.join(__dirname, '../.venv/bin/ministack');
+export const ENGINE = path.join(__dirname, '../.venv/bin/ministack');
 
 /** The credentials that the engine treats as the account's root user. */
 export const ROOT_CREDENTIALS = { accessKeyId: 'test', secretAccessKey: 'test' };
@@ -45,7 +45,7 @@ export class AuthorizingEngine {
   }
 }
 
-async function findFreePort(): Promise<number> {
+export async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();

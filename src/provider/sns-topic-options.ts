@@ -11,6 +11,9 @@ export interface SnsTopicOptions {
    * enforce TLS and to encrypt messages at rest. Messages that are not CloudFormation requests fail in the function and
    * change nothing.
    *
+   * If other accounts can publish to it, also set `publishers`, at least to your own account. Only that restricts
+   * responses to CloudFormation's hosts. It rewrites the topic's policy, unless the topic is imported.
+   *
    * Use one provider per topic, because every subscriber receives every request. A subscriber that only reads, such as
    * an audit log, is fine, but it sees the `ResponseURL`.
    *

@@ -65,6 +65,8 @@ export interface SharedFunctionOptions {
    * The execution role. Lambda must be able to assume it. The permissions that the function needs are attached to it.
    * The responder keeps its own role.
    *
+   * Functions that share a role also share its quota of 10 managed policies, even across stacks.
+   *
    * @default - each function has its own role
    */
   readonly role?: iam.IRole;

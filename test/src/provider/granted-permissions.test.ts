@@ -172,7 +172,7 @@ describe('the permissions of many resources', () => {
 
     expect(captureMessage(() => getResources(stack))).toBe(
       'Stack/Provider: The permissions of these resources do not fit into the policies of one role. Grant what many resources need once, ' +
-        'for example with a common prefix in the ARN. Or move some resources to a second provider, which for a ready-made resource means setting functionId.',
+        'for example with a common prefix in the ARN. Or move some resources to a second provider with its own role, which for a ready-made resource means setting functionId.',
     );
   });
 

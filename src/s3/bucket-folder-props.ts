@@ -91,7 +91,8 @@ export interface BucketFolderProps extends SharedFunctionProps {
    *
    * A prefix with a token is checked at deployment. Without the slash, a new folder fails, and an update logs a warning.
    *
-   * Changing the prefix replaces the folder. The old files are deleted after the whole stack has updated.
+   * Changing the prefix replaces the folder. The old files are deleted after the whole stack has updated. If it changes
+   * through a token, such as a stack parameter, the function loses access to them first, and they are orphaned.
    *
    * @default - the files are at the root of the bucket
    */

@@ -12,6 +12,7 @@ import { measureBucketEmptier } from './figures/bucket-emptier';
 import { measureBucketFolder } from './figures/bucket-folder';
 import { measureBucketObject } from './figures/bucket-object';
 import { measureDeployment } from './figures/deployment';
+import { measureHandlers } from './figures/handlers';
 import { measureLatency } from './figures/latency';
 import { measurePython } from './figures/python';
 import { measureResources } from './figures/resources';
@@ -30,6 +31,7 @@ const GROUPS: Readonly<Record<string, Measure>> = {
   deployment: measureDeployment,
   synth: measureSynth,
   bundling: measureBundling,
+  handlers: measureHandlers,
   latency: measureLatency,
   calls: measureAwsCall,
   objects: measureBucketObject,

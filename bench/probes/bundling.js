@@ -1,10 +1,9 @@
-// Measures the CPU time of an app with ten stacks that use one handler, on Linux. The shell's `times` also counts
-// child processes.
-const { execFileSync } = require('node:child_process');
+// Measures the CPU time of an app with ten stacks that use one handler.
 const { mkdtempSync } = require('node:fs');
 const { join } = require('node:path');
+const { printCpuTime } = require('./cpu-time');
 
-const [kind, selection, compiled, folder, isChild] = process.argv.slice(2);
+const [kind, selection, compiled, folder] = process.argv.slice(2);
 const STACKS = 10;
 const ROOT = join(__dirname, '..', '..');
 const ENTRY = join(
@@ -45,28 +44,6 @@ function synthesize() {
     new CustomResource(stack, 'Resource', { serviceToken: kinds[kind](stack) });
   }
   app.synth();
-  // `times` misses the service of esbuild, which is still running.
-  const esbuild = require.cache[require.resolve('esbuild')];
-  if (esbuild !== undefined) console.log(`esbuild ${measureChildren()}`);
 }
 
-/** Returns the CPU time of the children that are still running, in ms. Linux counts it in hundredths of a second. */
-function measureChildren() {
-  const { readdirSync, readFileSync } = require('node:fs');
-  const pids = readdirSync('/proc/self/task').flatMap((task) =>
-    readFileSync(`/proc/self/task/${task}/children`, 'utf8').split(' ').filter(Boolean),
-  );
-  const fields = pids.map((pid) => readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' '));
-  return fields.reduce((sum, one) => sum + (Number(one[11]) + Number(one[12])) * 10, 0);
-}
-
-function measure() {
-  const command = ['-c', '"$@" && times', 'bash', process.execPath, __filename, ...process.argv.slice(2), 'child'];
-  const env = { ...process.env, CDK_VALIDATION: 'false' };
-  const output = execFileSync('bash', command, { cwd: ROOT, env, encoding: 'utf8', stdio: 'pipe' });
-  const seconds = [...output.matchAll(/(\d+)m([\d.,]+)s/g)].map(([, m, s]) => m * 60 + Number(s.replace(',', '.')));
-  return seconds.reduce((sum, one) => sum + one * 1000, Number(/^esbuild (\d+)/m.exec(output)?.[1] ?? 0));
-}
-
-if (isChild) synthesize();
-else console.log(measure());
+printCpuTime(synthesize, ROOT);

@@ -116,7 +116,7 @@ const OPTION_NAMES: readonly string[] = [
  * the handler.
  *
  * @param handler the function that Lambda calls. For aws-cdk-lib's `Provider`, pass `{ onEvent, isComplete }`
- * @throws if the check has seen a bug, or could not check the handler. The error lists each broken rule or missing thing
+ * @throws if the check found a bug, or could not check the handler. The error lists each broken rule or missing thing
  * with its requests and the fix, and what the check may have left. Its `result` holds the same as data, with the
  * `verdict`, unless an existing thing or a failing `observe` has stopped the check before it saw a bug
  */

@@ -14,12 +14,12 @@ interface CommandHelp {
 
 const SUCCEEDED = '0  The command succeeded.';
 const INVALID = '2  An argument or a file is invalid.';
-const INTERRUPTED = '130  Ctrl+C or another signal has ended it.';
+const INTERRUPTED = '130  Ctrl+C or another signal interrupted it.';
 
 const OVERVIEW_EXIT_CODES = [
   SUCCEEDED,
   '1  The stack failed, even if it rolled back, the invoked function failed or responded with FAILED,',
-  '   or check has seen a bug.',
+  '   or check found a bug.',
   `${INVALID} No resource was changed.`,
   '   Or check could not check the handler. Its output names what is missing, and what it may have left.',
   INTERRUPTED,
@@ -30,7 +30,7 @@ const REQUIRED_STATE = ['The file that deploy --state wrote. Required.'];
 /** The options of the commands for a stack that exists. */
 const AFTER_DEPLOY: CommandHelp['options'] = {
   state: REQUIRED_STATE,
-  endpoint: ['Use the AWS emulator at this URL. Default: that of the state file.'],
+  endpoint: ['Use the AWS emulator at this URL. Default: the one in the state file.'],
   region: ['Has no effect, because a stack keeps the region that it was deployed to.'],
   account: ['Has no effect, because a stack keeps the account that it was deployed to.'],
   'install-sdk': OPTIONS['install-sdk'].help.slice(0, 2),
@@ -66,8 +66,8 @@ const HELP: Readonly<Record<CommandName, CommandHelp>> = {
   list: { exitCodes: [SUCCEEDED, INVALID], options: { state: REQUIRED_STATE } },
   check: {
     exitCodes: [
-      '0  The check has seen no bug.',
-      '1  The check has seen a bug.',
+      '0  The check found no bug.',
+      '1  The check found a bug.',
       `${INVALID} Or the handler could not be checked: the output names what is`,
       '   missing, and what the check may have left.',
       INTERRUPTED,
@@ -93,7 +93,7 @@ const HELP: Readonly<Record<CommandName, CommandHelp>> = {
       ],
       endpoint: [
         "Send the function's calls to an AWS emulator, such as http://127.0.0.1:4566.",
-        'Default: that of the state file. Without one, its calls to AWS fail immediately.',
+        'Default: the one in the state file. Without one, its calls to AWS fail immediately.',
       ],
       'install-sdk': OPTIONS['install-sdk'].help.slice(0, 2),
     },

@@ -28,9 +28,7 @@ for (const stream of [process.stdout, process.stderr]) {
 }
 process.once('beforeExit', () => {
   if (outputError === undefined) return;
-  process.stderr.write(
-    `${PROGRAM}: The command ran to its end, but its output is incomplete (${outputError.message}).\n`,
-  );
+  process.stderr.write(`${PROGRAM}: The command finished, but its output is incomplete (${outputError.message}).\n`);
   process.exitCode ||= ExitCode.FAILED;
 });
 

@@ -11,7 +11,7 @@ const MISSING_ACTION_PATTERNS = [
   String.raw`Function not found: /\d{4}-`,
 ];
 
-const USE_OWN_SERVER = "To send that service's calls to a server of yours, pass --env {variable}=URL.";
+const USE_OWN_SERVER = "To send that service's calls to your own server, pass --env {variable}=URL.";
 
 /** The scripts in a function's process read these from `CUSTOM_RESOURCE_KIT_PHRASES`. */
 export const PROCESS_PHRASES = {
@@ -20,10 +20,13 @@ export const PROCESS_PHRASES = {
   notInCode: "is not in the function's code.",
   /** Each pattern matches the body of ministack's response for what it lacks, both in JavaScript and in Python. */
   emulatorGaps: [
-    { pattern: 'Unsupported service: ', message: `The emulator lacks the service {service}. ${USE_OWN_SERVER}` },
+    {
+      pattern: 'Unsupported service: ',
+      message: `The emulator does not support the service {service}. ${USE_OWN_SERVER}`,
+    },
     {
       pattern: MISSING_ACTION_PATTERNS.join('|'),
-      message: `The emulator lacks an action of the service {service}. ${USE_OWN_SERVER}`,
+      message: `The emulator does not support an action of the service {service}. ${USE_OWN_SERVER}`,
     },
   ],
 } as const;

@@ -44,7 +44,7 @@ test.each([
   [
     'has no CloudFormation',
     '<Error><Code>NoSuchBucket</Code></Error>',
-    'The emulator has failed for this resource, or does not emulate CloudFormation.',
+    'The emulator failed on this resource, or does not emulate CloudFormation.',
   ],
   ['passes on the error of a service', '{"__type":"InUse","message":"It exists."}', 'It exists.'],
   ['rejects a resource', TAKEN, 'the name "a" is taken'],

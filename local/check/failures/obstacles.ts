@@ -40,18 +40,18 @@ export class Blocked extends Inconclusive {
 }
 
 export const NO_CREATE: Lack = {
-  problem: 'The Create fails. The test service may lack something, or the handler may reject these examples.',
+  problem: 'The Create fails. The test service may be missing something, or the handler may reject these examples.',
   remedy: 'supply what the error asks for, such as a running service, a variable or a property',
 };
 
 export const STOPPED: Lack = {
-  problem: 'The test service has failed a request. It may have stopped, be overloaded, or have reached a quota.',
+  problem: 'The test service failed a request. It may have stopped, be overloaded, or have reached a quota.',
   remedy:
-    'restart the test service, or let it accept about 50 Creates. If the same request fails again, look for the cause in the handler, or in what a Delete has left',
+    'restart the test service, or let it accept about 50 Creates. If the same request fails again, look for the cause in the handler, or in what a Delete did not remove',
 };
 
 const MISSING: Lack = {
-  problem: 'The handler has not found something that it needs, such as a table or a bucket.',
+  problem: 'The handler did not find something that it needs, such as a table or a bucket.',
   remedy: 'create what the error names in the test service, or correct that name',
 };
 

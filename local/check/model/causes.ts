@@ -19,7 +19,7 @@ interface CauseDefinition {
  */
 export const CAUSES = {
   'lost-in-update': { harm: 'loses data', title: 'An Update or its rollback deletes the thing that is in use.' },
-  recreated: { harm: 'loses data', title: 'A repeated Create deletes the thing that it has created.' },
+  recreated: { harm: 'loses data', title: 'A repeated Create deletes the thing that it created.' },
   'deleted-in-rollback': {
     harm: 'loses data',
     title: 'A Create fails because the thing exists, and its rollback then deletes that thing.',
@@ -33,7 +33,7 @@ export const CAUSES = {
   'delete-fails': { harm: 'gets a stack stuck', title: 'The thing cannot be deleted.' },
   'delete-needs-thing': { harm: 'gets a stack stuck', title: 'A Delete fails if the thing does not exist.' },
   'update-fails': { harm: 'gets a stack stuck', title: 'An Update or its rollback fails.' },
-  'retry-fails': { harm: 'gets a stack stuck', title: 'A repeated Create fails on the thing that it has created.' },
+  'retry-fails': { harm: 'gets a stack stuck', title: 'A repeated Create fails on the thing that it created.' },
   'wrong-read': { harm: 'gets a stack stuck', title: '`read` does not report whether the thing exists.' },
   'missing-await': { harm: 'ignores a change', title: 'A request succeeds before its work is done.' },
   'ignored-change': {
@@ -42,7 +42,7 @@ export const CAUSES = {
   },
   'wrong-outputs': {
     harm: 'ignores a change',
-    title: 'An Update returns other outputs than a Create.',
+    title: 'An Update returns different outputs than a Create.',
     symptomOf: ['ignored-change'],
   },
   'unnoticed-loss': {

@@ -97,8 +97,8 @@ export class EarlierValues {
     if (this.hasFailedLook || !created.some((look) => listSteadyChanges(look).length > 0)) return undefined;
 
     const unrestored = [...new Set(this.aftermaths.flatMap(listChanges))];
-    if (unrestored.length === 0) return 'Each Delete has restored the setting, as far as observe shows it.';
-    return `Each Delete has restored the setting, except for what differs after each Create: ${unrestored.join(', ')}.`;
+    if (unrestored.length === 0) return 'Each Delete restored the setting, as far as observe shows it.';
+    return `Each Delete restored the setting, except for what differs after each Create: ${unrestored.join(', ')}.`;
   }
 
   /** A property's value may also find another thing, which the example only refers to. */

@@ -52,7 +52,7 @@ export class ObserveCommand {
     if (reading === 'stopped') {
       // Node.js sends this signal at the timeout.
       const limit = run.end === 'SIGTERM' ? `. It has ${TIMEOUT_MS / 1000} seconds` : '';
-      throw new CommandFailure(this.quote(`The command of --observe was stopped${limit}`));
+      throw new CommandFailure(this.quote(`The --observe command was stopped${limit}`));
     }
     if (reading === 'invalid' || (this.isProven && isNew(run))) throw this.describeInvalid();
     if (reading === 'unclear') this.knownMisses.add(summarizeFailure(run, values));
@@ -85,7 +85,7 @@ export class ObserveCommand {
   /** @returns why the misses so far may as well come from a broken command. It may contain secrets */
   describeDoubt(): string | undefined {
     if (this.readings.has('absent') || !this.readings.has('unclear')) return undefined;
-    return this.quote('The command of --observe fails without saying "not found"');
+    return this.quote('The --observe command fails without saying "not found"');
   }
 
   /** @throws unless the miss of a thing that has just been created is the handler's fault */
@@ -93,9 +93,9 @@ export class ObserveCommand {
     if (this.readings.has('thing') && readRun(this.last) === 'absent') return;
     throw new CommandFailure(
       [
-        this.quote(`The Create of ${thing} succeeded, but the command of --observe does not show it`),
+        this.quote(`The Create of ${thing} succeeded, but the --observe command does not show it`),
         ...(logged === '' ? [] : [logged]),
-        'Try the command on a thing that exists. If it works, the Create has created nothing, or has returned another ID.',
+        'Try the command on a thing that exists. If it works, the Create created nothing or returned a different ID.',
         'If the thing existed before, the Create may have overwritten it.',
       ].join('\n'),
     );
@@ -113,8 +113,8 @@ export class ObserveCommand {
 
   private describeInvalid(): InvalidCommand {
     const fix =
-      'Correct the command. If this is how it reports a missing thing, let it print nothing and succeed instead.';
-    return new InvalidCommand(`${this.quote('The check cannot run the command of --observe')}\n${fix}`);
+      'Correct the command. If this is how it reports a missing thing, make it print nothing and succeed instead.';
+    return new InvalidCommand(`${this.quote('The check cannot run the --observe command')}\n${fix}`);
   }
 
   private quote(problem: string): string {

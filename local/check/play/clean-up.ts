@@ -9,7 +9,7 @@ import { describeExample } from '../values/example-values';
 
 export const STAYS = 'It still exists after its Delete succeeded.';
 export const AFTER_REJECTION =
-  'The check has deliberately requested a name that was taken, and that request has failed. ' +
+  'The check deliberately requested a name that was taken, and that request failed. ' +
   'If the handler had created something by then, such as a role for the thing, that may still exist.';
 const SPARED = 'The check sent no Delete, because the thing may have existed before.';
 

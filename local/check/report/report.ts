@@ -29,7 +29,7 @@ export function formatResult(
     formatHeadline(result),
     ...findings.map(formatFinding),
     ...obstacles.map(formatObstacle),
-    formatList('The check has left these things. Delete them manually, unless they existed before:', leftovers),
+    formatList('The check did not delete these things. Delete them manually, unless they existed before:', leftovers),
     formatList('Warnings:', warnings),
     formatList(
       'Skipped:',

@@ -9,7 +9,7 @@ import { Survey, thingsStay } from '../play/survey';
 import { Difference, keepsChanging, listDifferences, Snapshot } from '../values/compare';
 
 const LOST_IN_FAILURE =
-  'An Update has failed, and the thing was gone afterwards. Reject a change before you delete or change anything.';
+  'An Update failed, and the thing was gone afterwards. Reject a change before you delete or change anything.';
 
 export type Change = readonly [from: Example, to: Example];
 
@@ -57,7 +57,7 @@ async function expectUpdated(survey: Survey, [from, to]: Change): Promise<void> 
 
     if (updated.physicalId === created.physicalId) {
       // `observe` goes by the properties, and finds the thing only with the old ones.
-      if (await scenario.remains(created)) scenario.fail('ignored-change', `The thing is still that of ${from.label}.`);
+      if (await scenario.remains(created)) scenario.fail('ignored-change', `The thing still matches ${from.label}.`);
       scenario.fail('lost-in-update', `The thing ${quote(updated)} is gone.`);
     }
     return scenario.fail(
@@ -77,7 +77,7 @@ function describeRejectionFix({ subject }: Survey): string {
   return (
     'Support this change, or replace the thing. If users must not make it, reject it only if it differs from the real ' +
     'thing, so that the rollback succeeds, as docs/recipes/rejected-change.md shows. Then move that example to a ' +
-    `check of its own, with ${subject.formatSkip('update')}.`
+    `separate check, with ${subject.formatSkip('update')}.`
   );
 }
 

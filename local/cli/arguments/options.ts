@@ -58,9 +58,9 @@ export const OPTIONS = {
   },
   'install-sdk': {
     help: [
-      'If a function lacks an AWS SDK client or boto3, install that in a cache outside',
+      'If a function needs an AWS SDK client or boto3, install it in a cache outside',
       'your project, without asking. Default: ask in a terminal, or else fail.',
-      'Without it, a helper resource of aws-cdk-lib that lacks one is a stand-in.',
+      'Without it, an aws-cdk-lib helper whose client is missing is a stand-in.',
     ],
   },
   inspect: {
@@ -128,7 +128,7 @@ export const OPTIONS = {
   observe: {
     value: 'COMMAND',
     help: [
-      'Look at things with this shell command. It gets $PHYSICAL_ID and $PROPERTIES,',
+      'Look up things with this shell command. It gets $PHYSICAL_ID and $PROPERTIES,',
       'and prints the thing as JSON. No output or "not found" means that it is gone.',
       'On Windows, the shell is cmd.exe, so write %PHYSICAL_ID%.',
     ],
@@ -145,7 +145,7 @@ export const OPTIONS = {
   ignore: { value: 'NAME', repeatable: true, help: ['Do not compare this output or observed field. Repeatable.'] },
   'delete-dependencies': {
     help: [
-      'Finally send a Delete to the custom resources that the checked one depends on.',
+      'At the end, send a Delete to the custom resources that the checked one depends on.',
       'Use it only if their things did not exist before.',
     ],
   },
@@ -164,7 +164,7 @@ export const OPTIONS = {
     help: [
       'For a handler file: direct if it responds itself, provider if it runs behind',
       "aws-cdk-lib's Provider, or relay for a RelayProvider.",
-      'Default: what its source shows.',
+      'Default: detected from its source.',
     ],
   },
   'is-complete': {
@@ -176,7 +176,7 @@ export const OPTIONS = {
   },
   'resource-type': {
     value: 'TYPE',
-    help: ["For a handler file: the requests' ResourceType. Default: that of its contract,", 'or Custom::Resource.'],
+    help: ["For a handler file: the requests' ResourceType. Default: its contract's type,", 'or Custom::Resource.'],
   },
   verbose: { help: ['Print every event, not only failures, retained and custom resources.'] },
   logs: { help: ["Print the functions' logs."] },

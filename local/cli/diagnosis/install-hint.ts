@@ -17,10 +17,10 @@ export function findInstallHint(events: readonly StackEvent[], hasState: boolean
   }
   if (names.size === 0) return undefined;
 
-  const lines = ['Functions need packages that Lambda provides, and this machine lacks. Install them:'];
+  const lines = ['Functions need packages that Lambda provides, but that are not installed locally. Install them:'];
   lines.push(...listInstallCommands([...names]).map((command) => `  ${command}`));
   // A function prefers the Python of its runtime's version to that of the active virtual environment.
-  if (names.has(BOTO3)) lines.push('If you have several Pythons, pass the one that has boto3 with --python.');
+  if (names.has(BOTO3)) lines.push('If you have several Python versions, pass the one that has boto3 with --python.');
   lines.push(`Or pass --install-sdk, which installs ${[...names].sort().join(', ')} outside your project.`);
   if (hasStandIns && hasState) lines.push('To replace the stand-ins, run destroy first, and then deploy again.');
   return lines.join('\n');

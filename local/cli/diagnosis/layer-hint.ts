@@ -5,7 +5,7 @@ import { Layer } from '../../lambda/layers';
 
 export const MISSING_FILE = /\bENOENT\b|No such file or directory|Cannot find (module|package) '|No module named/;
 
-const INSTALL = 'with npm, or with pip in the Python of --python';
+const INSTALL = 'with npm, or with pip in the Python that you pass with --python';
 
 /** A reason does not always name its function. So a hint applies if the function has logged the same missing name. */
 export class LayerHints {
@@ -40,7 +40,7 @@ function describeLayers(layers: readonly Layer[]): string {
   const notLoaded = layers.filter(({ folder }) => folder === undefined).map(({ arn }) => arn);
   if (notLoaded.length > 0) {
     return (
-      `A layer is not loaded unless it is an asset of the app, so the function lacks ${notLoaded.join(' and ')}. ` +
+      `A layer is not loaded unless it is an asset of the app, so the function runs without ${notLoaded.join(' and ')}. ` +
       `Install its packages ${INSTALL}.`
     );
   }

@@ -79,7 +79,7 @@ function findStuckStackHint({ status }: StackResult, { state }: HintOptions): st
 function findChangedIdHint(result: StackResult): string | undefined {
   if (result.reason === SERVICE_TOKEN_CHANGED) return SERVICE_TOKEN_HINT;
   if (mayBeFailedRename(result)) {
-    return 'If you have renamed the construct, keep its old logical ID with overrideLogicalId.';
+    return 'If you renamed the construct, keep its old logical ID with overrideLogicalId.';
   }
   return undefined;
 }
@@ -102,7 +102,7 @@ function findSuccessHint(
   }
 
   if (wasHandlerCalled(result) || watch || status === 'DELETE_COMPLETE') return findRenameHint(events, settled);
-  if (events.length === 0) return 'If you have changed the app, run cdk synth first.';
+  if (events.length === 0) return 'If you changed the app, run cdk synth first.';
   if (status !== 'UPDATE_COMPLETE') return undefined;
   return 'Handlers run only if a property changes. Use deploy --watch to run them after every change.';
 }

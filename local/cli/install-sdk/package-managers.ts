@@ -42,7 +42,7 @@ export async function installWithNpm(name: string, folder: string): Promise<void
 
   // A setting such as `dry-run` would otherwise leave an empty folder in the cache for good.
   if (!existsSync(join(folder, 'node_modules', name))) {
-    throw new Error('npm has installed nothing. Check its settings.');
+    throw new Error('npm installed nothing. Check its settings.');
   }
 }
 

@@ -34,7 +34,7 @@ export function watchSecondResponses(lambda: LambdaHost, store: ResponseStore): 
 
     reported.add(token);
     return (
-      `The handler has responded itself, and its Provider has sent a second response with ${difference}. ` +
+      `The handler responded itself, and its Provider sent a second response with ${difference}. ` +
       `On AWS, CloudFormation may read either. ${FIX}`
     );
   };

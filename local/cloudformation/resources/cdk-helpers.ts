@@ -56,7 +56,7 @@ const EKS_CLUSTER = { target: 'AWS::EKS::Cluster', service: 'EKS' };
 const KUBECTL = {
   ...EKS_CLUSTER,
   property: 'ClusterName',
-  obstacle: 'It would run the kubectl or Helm of this machine, which may reach a real cluster.',
+  obstacle: 'It would run your local kubectl or Helm, which may reach a real cluster.',
 };
 
 const HELPERS: ReadonlyMap<string, Helper> = new Map(
@@ -218,7 +218,7 @@ class HelperProvider implements ResourceProvider {
       const exist = await Promise.all(targets.map(async (target) => this.exists(target, request.stack, emulator)));
       return targets.length === 0 || exist.includes(true)
         ? undefined
-        : `It acts on ${names}, which the emulator lacks.`;
+        : `It acts on ${names}, which is not in the emulator.`;
     }
 
     if ('AWS_ENDPOINT_URL' in environment || `AWS_ENDPOINT_URL_${helper.service}` in environment) return undefined;

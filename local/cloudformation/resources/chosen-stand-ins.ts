@@ -94,7 +94,7 @@ export class ChosenStandInProvider implements ResourceProvider {
     const isSkipped = request.createFailed === true && this.isNamed(request) && this.settings.strict !== true;
     if (!isSkipped) return this.real.delete(request);
 
-    const note = 'No Delete was sent, because of --stand-in. Anything that the failed Create has created remains.';
+    const note = 'No Delete was sent, because of --stand-in. Anything that the failed Create created remains.';
     return { ...deleted, note };
   }
 

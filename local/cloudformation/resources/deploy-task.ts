@@ -88,7 +88,7 @@ export class DeployTaskProvider implements ResourceProvider {
     if (typeof stateMachineArn === 'string') return this.checkStateMachine(stateMachineArn);
     const service = SERVICES.get(kind);
     if (service === undefined || service.variable in (this.settings.environment ?? {})) return undefined;
-    return `${service.jobs} are not simulated. To send them to a server of yours, pass --env ${service.variable}=URL.`;
+    return `${service.jobs} are not simulated. To send them to your own server, pass --env ${service.variable}=URL.`;
   }
 
   private checkFunction(name: string): string | undefined {

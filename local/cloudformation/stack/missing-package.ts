@@ -26,7 +26,7 @@ export function explainSkippedDelete(
   if (!failedCreates.some((event) => findMissingPackage(event.reason ?? '') === name)) return undefined;
 
   return (
-    `${LOCAL_PREFIX}The Delete of "${physicalId}" was skipped, because this machine lacks ${name}. ` +
-    'Anything that the failed Create has created remains.'
+    `${LOCAL_PREFIX}The Delete of "${physicalId}" was skipped, because ${name} is not installed locally. ` +
+    'Anything that the failed Create created remains.'
   );
 }

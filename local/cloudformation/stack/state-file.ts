@@ -168,7 +168,7 @@ export function lockStateFile(file: string, warn: (message: string) => void): ()
     rmSync(lock, { force: true });
     warn(
       `Process ${String(holder.process)} died while it was using "${file}". ` +
-        'The file may lack its last changes, so things that it created may be orphaned.',
+        'The file may be missing its last changes, so things that it created may be orphaned.',
     );
   }
 

@@ -85,7 +85,7 @@ export class Inspector {
   public reportIfUnused(): void {
     if (this.hasWaited || this.isReleased) return;
     this.log(
-      'No function has waited for a debugger. --inspect applies to Node.js functions with a source map, as from ' +
+      'No function waited for a debugger. --inspect applies to Node.js functions with a source map, as from ' +
         'ProviderHandler.fromEntry, and none of them ran. For other functions and ready-made resources, read the logs, ' +
         'which a deployment shows with --logs.',
     );
@@ -123,7 +123,7 @@ export async function findPortProblem(port: number): Promise<string | undefined>
   const server = createServer((socket) => socket.destroy());
   return new Promise((resolve) => {
     server.once('error', (error) =>
-      resolve(`Cannot use port ${port} (${getErrorMessage(error)}). Pass another one, also to your debugger.`),
+      resolve(`Cannot use port ${port} (${getErrorMessage(error)}). Pass another one, and use it in your debugger.`),
     );
     server.listen(port, '127.0.0.1', () => server.close(() => resolve(undefined)));
   });

@@ -91,7 +91,7 @@ export class SourceLinker {
 
     const file = project.find(source.path, source.content);
     if (file === undefined) {
-      const fix = 'If it is yours, run this command in the folder from which that path leads to it.';
+      const fix = 'If it is yours, run this command in the folder that the path is relative to.';
       this.warn(`Breakpoints in "${source.path}" do not work, because no single file matches that path. ${fix}`);
       return source;
     }

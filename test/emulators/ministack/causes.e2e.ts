@@ -66,7 +66,9 @@ def handler(event, context):
     stdin: '{}',
   });
 
-  expect(stdout).toMatch(/The emulator lacks an action of the service ec2\. .* --env AWS_ENDPOINT_URL_EC2=URL/);
+  expect(stdout).toMatch(
+    /The emulator does not support an action of the service ec2\. .* --env AWS_ENDPOINT_URL_EC2=URL/,
+  );
 });
 
 test('the rollback of a replaced table has no rows, and one note below the replacement names the engine', async () => {
@@ -83,7 +85,7 @@ test('the rollback of a replaced table has no rows, and one note below the repla
   const output = await deploy('lost-b', '--force-rollback');
 
   expect(output).toMatch(
-    /here: The emulator has deleted the old resource with its data.*\n +replaced "lost-a" with "lost-b"/,
+    /here: The emulator deleted the old resource with its data.*\n +replaced "lost-a" with "lost-b"/,
   );
   expect(output.match(/here:/g)).toHaveLength(1);
   expect(output).toContain('the forced rollback succeeded');
@@ -111,7 +113,7 @@ test.each([
 
   const output = await deploy('key', {}, '--force-rollback');
 
-  expect(output.match(/here: .{41}/g)).toEqual(['here: The emulator has deleted the old resource']);
+  expect(output.match(/here: .{41}/g)).toEqual(['here: The emulator deleted the old resource']);
   expect((await dynamoDb.scan({ TableName })).Count).toBe(0);
 });
 
@@ -127,7 +129,7 @@ test('after the rollback of a bucket that was given a name, the stack has the ne
   };
   const [, oldName] = /Named.Name = (.*)/.exec(await deploy()) ?? [];
 
-  expect(await deploy('given-name', '--force-rollback')).toContain('The emulator has deleted the old resource');
+  expect(await deploy('given-name', '--force-rollback')).toContain('The emulator deleted the old resource');
 
   const names = (await s3.send(new ListBucketsCommand())).Buckets?.map(({ Name }) => Name);
   expect(names).not.toContain(oldName);

@@ -106,7 +106,9 @@ test.each([
     const output = await run(`${invoke} || true`);
     const variable = 'AWS_ENDPOINT_URL_SERVICE_CATALOG';
 
-    expect(output).toMatch(new RegExp(`The emulator lacks the service service-catalog.* pass --env ${variable}=URL`));
+    expect(output).toMatch(
+      new RegExp(`The emulator does not support the service service-catalog.* pass --env ${variable}=URL`),
+    );
     await run(`${invoke} --env ${variable}=http://${formatAddress(server)}`).finally(() => server.close());
   },
 );

@@ -28,7 +28,7 @@ const ROLLED_BACK = {
   Count: 0,
   notes: expect.arrayContaining([
     expect.stringContaining('stand-in'),
-    expect.stringContaining('has created the retained resource again'),
+    expect.stringContaining('recreated the retained resource'),
   ]),
 };
 

@@ -108,7 +108,7 @@ test('after SIGKILL, only the next command warns that things may be orphaned', a
 
   expect(next.stderr).toBe(
     `warning: Process ${child.pid} died while it was using "${state}". ` +
-      'The file may lack its last changes, so things that it created may be orphaned.\n',
+      'The file may be missing its last changes, so things that it created may be orphaned.\n',
   );
   expect([next.code, later.stderr]).toEqual([0, '']);
 });

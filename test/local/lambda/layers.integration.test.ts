@@ -108,7 +108,7 @@ test.each([
   [
     'is not an asset',
     withForeign,
-    `A layer is not loaded unless it is an asset of the app, so the function lacks ${FOREIGN}.`,
+    `A layer is not loaded unless it is an asset of the app, so the function runs without ${FOREIGN}.`,
   ],
   [
     'has a package that does not load here',

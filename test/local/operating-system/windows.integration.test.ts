@@ -67,7 +67,7 @@ test('a function has its own TEMP and TMP, the time zone UTC, and UTF-8 for Pyth
   expect(payload).toMatchObject({ TEMP: own, TMP: own, TZ: 'UTC', PYTHONUTF8: '1' });
 });
 
-describe('the command of --observe', () => {
+describe('the --observe command', () => {
   const parse = (command: string) => parseCommandLine(['check', 'cdk.out', '--observe', command]);
 
   test('is rejected if cmd.exe would not expand its variable', () => {

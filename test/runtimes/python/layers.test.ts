@@ -122,7 +122,7 @@ test("an installed package takes the place of a layer's, if that layer has nativ
 test('the hint names a layer that is not an asset', async () => {
   const arn = 'arn:aws:lambda:us-east-1:111122223333:layer:tools:7';
 
-  expect(await deploy('greeting', {}, arn)).toContain(`is an asset of the app, so the function lacks ${arn}.`);
+  expect(await deploy('greeting', {}, arn)).toContain(`is an asset of the app, so the function runs without ${arn}.`);
 });
 
 test.each(['greeting', 'requests'])(

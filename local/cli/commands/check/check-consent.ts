@@ -53,7 +53,7 @@ export class Consent {
     screen.showStatus('');
     const reply = await io.ask(mask(`${notice}\nContinue? [y/N] `), this.signal);
     this.signal.throwIfAborted();
-    if (!isYes(reply)) throw new Error('The check was cancelled. To run it without a question, pass --yes.');
+    if (!isYes(reply)) throw new Error('The check was cancelled. To run it without a prompt, pass --yes.');
 
     this.agreed.add(key);
   }

@@ -30,7 +30,7 @@ const NO_RESPONSE = new RegExp(`${ENDED_WITHOUT_RESPONSE}|${NO_RESPONSE_RECEIVED
 
 /** A file that only mentions a library such as `cfnresponse` is taken for one that responds itself. */
 const STYLE_HINT =
-  "The handler has returned an object, and sent no response. If it runs behind aws-cdk-lib's Provider, pass --style provider.";
+  "The handler returned an object but sent no response. If it runs behind aws-cdk-lib's Provider, pass --style provider.";
 
 export async function checkFile(command: CheckCommand, options: HandlerFileOptions, io: Io): Promise<ExitCode> {
   const recognized = recognizeHandler(options);

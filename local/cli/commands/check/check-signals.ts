@@ -10,7 +10,7 @@ import { ExitCode } from '../../usage-error';
 export function abortOnSignals(interrupted: AbortController, io: Io): () => void {
   const interrupt = (): void => {
     if (interrupted.signal.aborted) process.exit(ExitCode.INTERRUPTED);
-    io.stderr.write('Deleting what the check has created. Press Ctrl+C again to exit immediately.\n');
+    io.stderr.write('Deleting what the check created. Press Ctrl+C again to exit immediately.\n');
     interrupted.abort(new Error('The check was interrupted.'));
   };
   // A CI job that is cancelled or times out gets SIGTERM, possibly twice: on its own, and with its process group.

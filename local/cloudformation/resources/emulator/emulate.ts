@@ -101,7 +101,7 @@ async function put(emulation: Emulation, emulator: Emulator, before: Outputs | u
   if (ref !== undefined) return complete(emulation, emulator, { before, ref, deploy });
 
   if ('physicalId' in request && oldId !== undefined) {
-    return { standIn: `The emulator has skipped the update, so "${oldId}" keeps its old properties.` };
+    return { standIn: `The emulator skipped the update, so "${oldId}" keeps its old properties.` };
   }
 
   // The stack holds nothing. If it is older than this request, only a new one shows whether the type is skipped.
@@ -136,7 +136,7 @@ async function complete(
   const reasons = [
     isReplaced &&
       isInPlace &&
-      `The emulator has replaced "${oldId}" with a new resource. CloudFormation may update it in place.`,
+      `The emulator replaced "${oldId}" with a new resource. CloudFormation may update it in place.`,
     newId === undefined && "The emulator does not return the resource's ID.",
     missing.length > 0 && `The emulator does not return the attributes [${missing.join(', ')}].`,
   ];

@@ -161,7 +161,7 @@ function readError(response: string): string {
   // moto passes on the error of the resource's own service, in that service's format.
   const { message } = toRecord(tryParseJson(response));
   if (typeof message === 'string') return message;
-  return 'The emulator has failed for this resource, or does not emulate CloudFormation.';
+  return 'The emulator failed on this resource, or does not emulate CloudFormation.';
 }
 
 function parseOutputs(description: string): Outputs {

@@ -68,7 +68,7 @@ export class Emulator {
     if (findPhysicalId(outputs) !== thing.physicalId) return;
     if (outputs?.Ref === undefined) {
       await stack.delete();
-      throw new EmulatorRejection('It has lost track of the resource, in an update that it skipped.');
+      throw new EmulatorRejection('It lost track of the resource in an update that it skipped.');
     }
 
     await deleteWithManagedPolicies(

@@ -14,9 +14,9 @@ const HOLDS_DATA = new RegExp(
 );
 
 const OLD_IS_DELETED =
-  'The emulator has deleted the old resource with its data. AWS keeps it at least until the cleanup, for a rollback.';
+  'The emulator deleted the old resource with its data. AWS keeps it at least until the cleanup, for a rollback.';
 const RETAINED_IS_EMPTY =
-  'The emulator has created the retained resource again, which may have deleted its data. AWS keeps that.';
+  'The emulator recreated the retained resource, which may have deleted its data. AWS keeps that.';
 
 /**
  * ministack replaces a table without a name for these properties, but generates the same name again. It rejects that

@@ -46,7 +46,7 @@ export function createAssumeRole(
 
     const accessKeyId = readElement(response, 'AccessKeyId');
     if (accessKeyId === undefined) {
-      const cause = `the emulator lacks its role, or does not let it assume that role: ${roleArn}`;
+      const cause = `the emulator does not have its role, or does not let it assume that role: ${roleArn}`;
       if (!unrestricted.has(functionArn)) warn(`${functionName} runs unrestricted, because ${cause}`);
       unrestricted.add(functionArn);
       return {};

@@ -130,7 +130,7 @@ function explainFallback({ executable, platform }: Python, lambda: Platform, fou
   const { stdout } = spawnSync(executable, args, { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS });
   const missing = (stdout ?? '').split(/\s+/).filter((requirement) => requirement !== '');
 
-  const fix = ` That environment lacks the deployed versions. In a virtual environment, run: pip install ${missing.join(' ')}`;
+  const fix = ` That environment does not have the deployed versions. In a virtual environment, run: pip install ${missing.join(' ')}`;
   return (
     `Its packages were compiled for ${describePlatform(lambda)}, and do not load in ${describePlatform(platform)}. ` +
     `It uses the packages of ${executable} instead.${missing.length === 0 ? '' : fix}`

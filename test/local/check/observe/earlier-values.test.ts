@@ -12,7 +12,7 @@ interface Habits {
 }
 
 const EXAMPLES = ['ON', 'OPTIONAL'].map((mfa) => ({ poolId: 'pool-1', mfa }));
-const RESTORED = 'Each Delete has restored the setting';
+const RESTORED = 'Each Delete restored the setting';
 
 let pool: { mfa: string; version: number; modified: string };
 beforeEach(() => {

@@ -68,7 +68,7 @@ test.each([
 ])('%s stops the check before its first request', async (_name, shell) => {
   writeFileSync(join(folder, 'note'), 'precious');
 
-  await expect(check(shell)).rejects.toThrow(/cannot run the command of --observe|--observe was stopped/);
+  await expect(check(shell)).rejects.toThrow(/cannot run the --observe command|--observe was stopped/);
 
   expect(readFileSync(join(folder, 'note'), 'utf8')).toBe('precious');
 });

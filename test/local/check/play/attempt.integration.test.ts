@@ -121,7 +121,7 @@ describe('a handler that the check cannot see', () => {
 
     expect(result).toMatchObject({ verdict: 'bug', rules: ['repeated-delete'], obstacles: [expect.anything()] });
     expect(result.report).toContain(
-      'NOT CHECKED: The test service has failed a request. It may have stopped, be overloaded, or have reached a quota.',
+      'NOT CHECKED: The test service failed a request. It may have stopped, be overloaded, or have reached a quota.',
     );
     // Only the control of each example follows the failed Update, besides the cleanup.
     expect(requests.slice(requests.lastIndexOf('Update')).filter((type) => type !== 'Delete')).toEqual([

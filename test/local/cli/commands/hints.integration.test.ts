@@ -14,7 +14,7 @@ test('a deployment that calls no handler explains why', async () => {
   const printedFor = async (app: string) => (await runCli(['deploy', app, '--state', state])).stdout;
 
   expect(await printedFor(anApp())).toContain(`hint: This is a new stack, because ${state} had no stack to update.\n`);
-  expect(await printedFor(anApp())).toContain('hint: If you have changed the app, run cdk synth first.\n');
+  expect(await printedFor(anApp())).toContain('hint: If you changed the app, run cdk synth first.\n');
   expect(await printedFor(anApp({}, { Queue: { Type: 'AWS::SQS::Queue' } }))).toContain(
     'hint: Handlers run only if a property changes. Use deploy --watch to run them after every change.\n',
   );

@@ -115,7 +115,7 @@ test('deploy and destroy stop in a .ts file for each resource in turn, and resum
   expect([first, deleted.sort()]).toEqual(['ann', ['ann', 'bob']]);
   expect(minutesLeft).toBeGreaterThan(58);
   expect(deployed).toEqual({ code: 0, output: expect.stringContaining(`listening on ws://127.0.0.1:${port}/`) });
-  expect(deployed.output).not.toMatch(/"warn"|waiting:|No function has waited|has changed/);
+  expect(deployed.output).not.toMatch(/"warn"|waiting:|No function waited|has changed/);
   expect((await destroying.finished).code).toBe(0);
 });
 
@@ -177,7 +177,7 @@ test('a stack without a source map deploys without waiting, and a message names 
   const { code, stdout } = await runCli(['deploy', anApp(), '--inspect', String(port), '--logs']);
 
   expect(code).toBe(0);
-  expect(stdout).toMatch(/RequestType: 'Create'.*No function has waited for a debugger\..*--logs/s);
+  expect(stdout).toMatch(/RequestType: 'Create'.*No function waited for a debugger\..*--logs/s);
 });
 
 test('a failure cancels the requests that wait for their turn', async () => {

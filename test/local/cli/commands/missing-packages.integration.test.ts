@@ -96,7 +96,7 @@ describe('a helper of aws-cdk-lib', () => {
     expect(stdout).toContain('here: Using a stand-in. It needs @aws-sdk/client-s3, which Lambda provides.');
     expect(stdout.match(/Install them/g)).toHaveLength(1);
     expect(lastHint).toBe(
-      'hint: Functions need packages that Lambda provides, and this machine lacks. Install them:\n' +
+      'hint: Functions need packages that Lambda provides, but that are not installed locally. Install them:\n' +
         '  npm install --save-dev @aws-sdk/client-cloudwatch-logs @aws-sdk/client-iam @aws-sdk/client-s3\n' +
         'Or pass --install-sdk, which installs @aws-sdk/client-cloudwatch-logs, @aws-sdk/client-iam, @aws-sdk/client-s3 outside your project.\n' +
         'To replace the stand-ins, run destroy first, and then deploy again.\n',

@@ -38,7 +38,7 @@ test('the output names the service, and the variable that sends its calls elsewh
   const { stdout } = await deploy(emulator);
   const [, variable] = /pass --env (\w+)=URL/.exec(stdout) ?? [];
 
-  expect(stdout).toContain('warning: The emulator lacks the service cloudwatch-logs.');
+  expect(stdout).toContain('warning: The emulator does not support the service cloudwatch-logs.');
   expect((await deploy(emulator, `${variable}=${await serve(200, {})}`)).code).toBe(0);
 });
 
@@ -58,7 +58,9 @@ test.each([
   const { stdout } = await deploy(emulator);
   const [, variable] = /pass --env (\w+)=URL/.exec(stdout) ?? [];
 
-  expect(stdout.match(/warning: The emulator lacks an action of the service cloudwatch-logs/g)).toHaveLength(1);
+  expect(stdout.match(/warning: The emulator does not support an action of the service cloudwatch-logs/g)).toHaveLength(
+    1,
+  );
   expect((await deploy(emulator, `${variable}=${await serve(200, {})}`)).code).toBe(0);
 });
 

@@ -230,7 +230,7 @@ test('with --json, there is no question, and the output has only records', async
 
 test.each([
   ['a wrong token', (settings: string) => settings.replace(TOKEN, 'other'), 'E401'],
-  ['a dry run', (settings: string) => `${settings}dry-run=true`, 'npm has installed nothing'],
+  ['a dry run', (settings: string) => `${settings}dry-run=true`, 'npm installed nothing'],
 ])('after %s, the output has the cause and the hint, and a later command installs', async (_, edit, cause) => {
   const deploy = ['deploy', oneResource(needing(SNS)), '--install-sdk'];
   fs.writeFileSync(join(project, '.npmrc'), edit(listSettings()));

@@ -66,7 +66,9 @@ test("EKS's helpers that run kubectl or Helm are stand-ins, even with an endpoin
     const { status, events } = await cloudFormation.deploy();
 
     expect(status).toBe('CREATE_COMPLETE');
-    expect(events.filter(({ reason }) => reason?.includes('stand-in. It would run the kubectl'))).toHaveLength(4);
+    expect(events.filter(({ reason }) => reason?.includes('stand-in. It would run your local kubectl'))).toHaveLength(
+      4,
+    );
     expect((await cloudFormation.destroy()).status).toBe('DELETE_COMPLETE');
   } finally {
     await cloudFormation.close();

@@ -38,8 +38,8 @@ test('the rollback skips the Delete of a Create that has missed the same package
   expect(await local.deploy()).toMatchObject({ status: 'ROLLBACK_COMPLETE' });
   const [skipped] = listSkipped();
   expect(skipped?.reason).toBe(
-    `here: The Delete of "${skipped?.physicalId}" was skipped, because this machine lacks @aws-sdk/client-ses. ` +
-      'Anything that the failed Create has created remains.',
+    `here: The Delete of "${skipped?.physicalId}" was skipped, because @aws-sdk/client-ses is not installed locally. ` +
+      'Anything that the failed Create created remains.',
   );
 });
 

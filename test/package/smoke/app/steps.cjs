@@ -129,7 +129,7 @@ test('check runs a Python file with the module for handlers that the package con
 
 test('check reports a missing program, instead of a missing thing', () => {
   for (const command of ['no-such-program', 'echo note | no-such-program']) {
-    assert.match(check(2, 'node', command), /cannot run the command of --observe/);
+    assert.match(check(2, 'node', command), /cannot run the --observe command/);
   }
 });
 

@@ -2,7 +2,7 @@
 
 /** sdk.cjs copies this function's source to another thread, so it must refer to nothing else. */
 function describeMissing(name) {
-  return `Cannot find module '${name}'. Lambda provides it, but this machine lacks it. Run npm install --save-dev ${name}`;
+  return `Cannot find module '${name}'. Lambda provides it, but it is not installed locally. Run npm install --save-dev ${name}`;
 }
 exports.describeMissing = describeMissing;
 

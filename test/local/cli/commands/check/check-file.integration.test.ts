@@ -95,7 +95,7 @@ test.each([
     isImpatient,
   });
 
-  expect(stderr).toContain('Deleting what the check has created.');
+  expect(stderr).toContain('Deleting what the check created.');
   expect([code, readdirSync(folder)]).toEqual([130, []]);
 });
 

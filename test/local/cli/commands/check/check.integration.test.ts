@@ -200,7 +200,7 @@ test("a handler behind aws-cdk-lib's Provider passes", async () => {
 test.each([
   [
     'no-such-command',
-    /cannot run the command of --observe \(exit code 127\).*\n.*no-such-command.*\nCorrect the command/,
+    /cannot run the --observe command \(exit code 127\).*\n.*no-such-command.*\nCorrect the command/,
     [],
   ],
   [

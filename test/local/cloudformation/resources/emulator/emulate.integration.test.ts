@@ -84,7 +84,7 @@ test('an update that the emulator turns into a replacement is named, and the cle
   const result = await deploy(TABLE, { Size: 2 });
 
   expect(result.outputs).toEqual({ Ref: 'orders++' });
-  expect(listNotes(result)).toEqual([expect.stringMatching(/stand-in.*has replaced "orders\+"/)]);
+  expect(listNotes(result)).toEqual([expect.stringMatching(/stand-in.*emulator replaced "orders\+"/)]);
   expect([...stacks.keys()]).toEqual(['Shop-It']);
 });
 
@@ -97,7 +97,7 @@ test.each([TABLE, 'AWS::DynamoDB::GlobalTable'])(
     const result = await deploy(type, { TableName: 'b' });
 
     expect(result.status).toBe('UPDATE_COMPLETE');
-    expect(listNotes(result)).toEqual([expect.stringMatching(/^here: The emulator has deleted the old resource/)]);
+    expect(listNotes(result)).toEqual([expect.stringMatching(/^here: The emulator deleted the old resource/)]);
   },
 );
 

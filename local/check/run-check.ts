@@ -113,7 +113,7 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
   const survey = await takeSurvey({
     ...check,
     findings,
-    sight: {},
+    visibility: {},
     baselines: new Map(),
     cleared: new Set(),
     proven: new Set(),
@@ -188,8 +188,8 @@ function describeCoverage(findings: Findings, survey: Survey | undefined): strin
 }
 
 function describeBlindSpot(survey: Survey): string | undefined {
-  const { sight, findings } = survey;
-  if (sight.existence === 'observe' || sight.existence === 'read') return undefined;
+  const { visibility, findings } = survey;
+  if (visibility.existence === 'observe' || visibility.existence === 'read') return undefined;
   const ids = `The handler returned the IDs ${findings.listIds()}.`;
   if (thingsStay(survey)) return `Whatever the check has created or changed stays. ${ids}`;
   return `The check cannot know whether it has left a thing, or deleted one that existed before. ${ids}`;

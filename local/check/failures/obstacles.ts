@@ -20,7 +20,7 @@ import { Example } from '../model/subject';
 import { listScalars } from '../values/shown-values';
 
 /** What is missing, and how to supply it. */
-export interface Lack {
+export interface MissingPrerequisite {
   readonly problem: string;
   /** An imperative in lower case. */
   readonly remedy: string;
@@ -32,30 +32,30 @@ export interface Lack {
 export class Blocked extends Inconclusive {
   /** @param step the request, with its response */
   constructor(
-    public readonly lack: Lack,
+    public readonly lack: MissingPrerequisite,
     public readonly step: string,
   ) {
     super(lack.problem, lack.remedy);
   }
 }
 
-export const NO_CREATE: Lack = {
+export const NO_CREATE: MissingPrerequisite = {
   problem: 'The Create fails. The test service may be missing something, or the handler may reject these examples.',
   remedy: 'supply what the error asks for, such as a running service, a variable or a property',
 };
 
-export const STOPPED: Lack = {
+export const STOPPED: MissingPrerequisite = {
   problem: 'The test service failed a request. It may have stopped, be overloaded, or have reached a quota.',
   remedy:
     'restart the test service, or let it accept about 50 Creates. If the same request fails again, look for the cause in the handler, or in what a Delete did not remove',
 };
 
-const MISSING: Lack = {
+const MISSING: MissingPrerequisite = {
   problem: 'The handler did not find something that it needs, such as a table or a bucket.',
   remedy: 'create what the error names in the test service, or correct that name',
 };
 
-const UNREACHABLE: Lack = {
+const UNREACHABLE: MissingPrerequisite = {
   problem: 'The handler cannot connect to a server that it needs.',
   remedy: 'start that server, or correct its address',
 };
@@ -79,7 +79,7 @@ const QUOTA = /quota|limit|maximum|too many|exceed/i;
 const TAKEN =
   /already|exists|EEXIST|taken|in ?use|duplicate|unique|conflict|\b409\b|own(?:ed|er|s)\b|belongs|another|for deletion/i;
 
-const LOCAL_GAPS: readonly (readonly [string, Lack])[] = [
+const LOCAL_GAPS: readonly (readonly [string, MissingPrerequisite])[] = [
   [
     PROCESS_PHRASES.noEmulator,
     { problem: 'The handler calls AWS, and has no emulator.', remedy: 'start an emulator, and use --endpoint' },
@@ -91,7 +91,7 @@ const LOCAL_GAPS: readonly (readonly [string, Lack])[] = [
 ];
 
 /** @returns what AWS has and the local environment lacks, if the reason shows that */
-export function findGap(reason: string): Lack | undefined {
+export function findGap(reason: string): MissingPrerequisite | undefined {
   const name = findMissingPackage(reason);
   if (name !== undefined) return describePackageGap(name);
 
@@ -102,7 +102,7 @@ export function findGap(reason: string): Lack | undefined {
   return lack && { ...lack, isGap: true };
 }
 
-function describePackageGap(name: string): Lack {
+function describePackageGap(name: string): MissingPrerequisite {
   const [command] = listInstallCommands([name]);
   return {
     problem: `Lambda provides ${name}, but it is not installed locally.`,
@@ -111,7 +111,7 @@ function describePackageGap(name: string): Lack {
   };
 }
 
-export function findMissing(reason: string): Lack | undefined {
+export function findMissing(reason: string): MissingPrerequisite | undefined {
   if (NOT_RUNNING.test(reason)) return UNREACHABLE;
   return NOT_FOUND.test(reason) ? MISSING : undefined;
 }
@@ -131,7 +131,7 @@ export function toServiceWords(reason: string, examples: readonly Example[]): st
   return misleading.reduce((rest, [, value]) => rest.replaceAll(value, ''), reason.replace(/calling the \w+/g, ''));
 }
 
-/** Without sight, only these words show that a Delete has succeeded and left the thing. */
+/** Without visibility, only these words show that a Delete has succeeded and left the thing. */
 export function isNameTaken(reason: string): boolean {
   return TAKEN.test(reason);
 }

@@ -42,6 +42,6 @@ const PHRASES: Readonly<Record<string, Readonly<Record<HandlerApi, string>>>> = 
 };
 
 /** @param advice only the check's own words, never a handler's message or a value */
-export function wordAdvice(advice: string, api: HandlerApi): string {
+export function formatAdvice(advice: string, api: HandlerApi): string {
   return advice.replace(/\{([\w ]+)\}/g, (placeholder, name: string) => PHRASES[name]?.[api] ?? placeholder);
 }

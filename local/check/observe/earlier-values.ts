@@ -13,12 +13,12 @@ import { listPossibleIds } from '../values/example-values';
 const FIX = 'To restore it, save its earlier value before the first change, as docs/recipes/restored-setting.md shows.';
 
 /** What `observe` shows under one ID. */
-interface Look extends Snapshot {
+interface Lookup extends Snapshot {
   readonly example: Example;
 }
 
 /** A setting after the Deletes of a scenario. */
-interface Aftermath extends Look {
+interface Aftermath extends Lookup {
   readonly steps: readonly string[];
 }
 
@@ -31,7 +31,7 @@ interface Seen {
 export class EarlierValues {
   /** Looks at the thing of each example. Call it before the first request. */
   static async record(observe: Observe, examples: readonly Example[], unusedId: string): Promise<EarlierValues> {
-    const looks: Look[] = [];
+    const looks: Lookup[] = [];
     for (const example of examples) {
       for (const id of listPossibleIds(example, unusedId)) {
         const look = await tryLook(observe, example, id);
@@ -49,7 +49,7 @@ export class EarlierValues {
 
   private constructor(
     private readonly observe: Observe,
-    private readonly earlier: readonly Look[],
+    private readonly earlier: readonly Lookup[],
     private readonly unusedId: string,
   ) {}
 
@@ -75,14 +75,14 @@ export class EarlierValues {
    * @returns the report's line, if the examples have visibly changed it, and each scenario has restored it
    */
   judge({ baselines, findings }: Seen, ignore: readonly string[]): string | undefined {
-    const listChanges = ({ example, id, state }: Look): readonly string[] => {
+    const listChanges = ({ example, id, state }: Lookup): readonly string[] => {
       const earlier = this.findEarlier(example, id);
       return earlier && baselines.has(example) ? listChangedFields(earlier.state, state, ignore) : [];
     };
 
     // What differs between two Creates, such as a version number, may be impossible to restore.
     const varying = [...baselines.values()].flatMap(([one, other]) => listChangedFields(one?.state, other?.state));
-    const listSteadyChanges = (look: Look): string[] => listChanges(look).filter((field) => !varying.includes(field));
+    const listSteadyChanges = (look: Lookup): string[] => listChanges(look).filter((field) => !varying.includes(field));
 
     const changed = this.aftermaths.find((aftermath) => listSteadyChanges(aftermath).length > 0);
     if (changed !== undefined) {
@@ -102,7 +102,7 @@ export class EarlierValues {
   }
 
   /** A property's value may also find another thing, which the example only refers to. */
-  private findEarlier(example: Example, id: string): Look | undefined {
+  private findEarlier(example: Example, id: string): Lookup | undefined {
     return this.earlier.find((look) => look.example === example && [id, this.unusedId].includes(look.id));
   }
 }
@@ -113,7 +113,7 @@ function listChangedFields(before: unknown, after: unknown, ignore: readonly str
 }
 
 /** @returns undefined if the look has failed. A service may reject an ID that does not have its format */
-async function tryLook(observe: Observe, example: Example, id: string): Promise<Look | undefined> {
+async function tryLook(observe: Observe, example: Example, id: string): Promise<Lookup | undefined> {
   try {
     const found: unknown = await Reflect.apply(observe, undefined, [id, example.properties]);
     return { example, id, state: isThing(found) ? copyAsJson(found) : undefined };

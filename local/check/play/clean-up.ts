@@ -25,7 +25,7 @@ export interface Entry {
 
 /** A thing that a failed request may have created without reporting it. */
 export interface Suspect extends Thing {
-  /** What has shown it, if the survey has not chosen a sight yet. */
+  /** What has shown it, if the survey has not determined the visibility yet. */
   readonly seenBy?: 'observe' | 'read';
 }
 
@@ -78,7 +78,7 @@ export class CleanUp {
       }
     }
 
-    // Without sight, only a Delete that succeeded suggests that the next scenario starts clean.
+    // Without visibility, only a Delete that succeeded suggests that the next scenario starts clean.
     if (!scenario.hasDeleted) for (const { thing } of reasons.keys()) context.unclean.add(thing.example);
   }
 

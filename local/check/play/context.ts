@@ -8,7 +8,7 @@ import { Findings } from '../report/findings';
 import { Snapshot } from '../values/compare';
 
 /** How the check sees things. The survey chooses the best that works. */
-export interface Sight {
+export interface Visibility {
   /** What reports the state of a thing. */
   readonly state?: 'observe' | 'read';
   /** What shows whether a thing exists. With `update`, an Update without changes fails only if the thing is gone. */
@@ -27,7 +27,7 @@ export interface CheckContext {
   readonly subject: Subject;
   readonly examples: readonly Example[];
   readonly findings: Findings;
-  readonly sight: Sight;
+  readonly visibility: Visibility;
   /** Two direct creations of each example that the survey has reached. */
   readonly baselines: ReadonlyMap<Example, readonly Snapshot[]>;
   /** The examples whose things did not exist before the check, so that it may delete them. */

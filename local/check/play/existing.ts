@@ -30,14 +30,14 @@ import { listCandidates, listPossibleIds } from '../values/example-values';
 interface Finder {
   /** Whether it also finds a thing without an ownership mark. */
   readonly isComplete: boolean;
-  /** Why looks of a command have failed. */
+  /** Why the command's lookups failed. */
   readonly failures?: readonly InvalidCommand[];
   /** @returns undefined if the look has failed, which does not show that the ID is free */
   finds(id: string): Promise<boolean | undefined>;
 }
 
 /** What the check has seen of an example before its first request. */
-export interface Look extends Finder {
+export interface Lookup extends Finder {
   /** The IDs that find a thing. Only the Create would show which of them names the example's thing. */
   readonly taken: readonly string[];
   readonly free: readonly string[];
@@ -62,7 +62,7 @@ export class ExistingThings {
 
   private constructor(
     private readonly context: CheckContext,
-    private readonly looks: ReadonlyMap<Example, Look>,
+    private readonly looks: ReadonlyMap<Example, Lookup>,
   ) {}
 
   /** Follows the table at the top of this file. */
@@ -116,8 +116,8 @@ export class ExistingThings {
 }
 
 /** @throws if the thing of an example exists */
-async function lookForAll(context: CheckContext, examples: readonly Example[]): Promise<ReadonlyMap<Example, Look>> {
-  const looks = new Map<Example, Look>();
+async function lookForAll(context: CheckContext, examples: readonly Example[]): Promise<ReadonlyMap<Example, Lookup>> {
+  const looks = new Map<Example, Lookup>();
   const search = context.command?.search.bind(context.command) ?? context.observe;
   // A setting always exists, and its author has declared that the check may change it.
   const isSetting = context.subject.neverDeletes || context.findings.isDecided('delete');
@@ -143,7 +143,7 @@ export async function lookFor(
   resource: Pick<Resource, 'LogicalResourceId'>,
   finder: Finder,
   ownIds: readonly string[] = [],
-): Promise<Look> {
+): Promise<Lookup> {
   const unusedId = getUnusedId(resource);
   const ids = listPossibleIds({ properties }, unusedId, ownIds);
   const exists = new Map<string, boolean | undefined>();
@@ -160,13 +160,13 @@ export async function lookFor(
 }
 
 /** Whether the looks have worked, at least for the example's name. */
-export function isRuledOut({ properties }: Pick<Example, 'properties'>, look: Look | undefined): boolean {
+export function isRuledOut({ properties }: Pick<Example, 'properties'>, look: Lookup | undefined): boolean {
   if (look === undefined || look.free.length === 0) return false;
   return listCandidates(properties).every(({ value, isName }) => !isName || look.free.includes(value));
 }
 
 /** @returns an ID that found nothing and now finds a thing, which proves that the check has created it */
-export async function findAppeared({ free, finds, isComplete }: Look, id: string): Promise<string | undefined> {
+export async function findAppeared({ free, finds, isComplete }: Lookup, id: string): Promise<string | undefined> {
   if (!isComplete) return undefined;
   for (const candidate of free.includes(id) ? [id] : free) if (await finds(candidate)) return candidate;
   return undefined;

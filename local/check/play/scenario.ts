@@ -154,13 +154,13 @@ export class Scenario {
 
   /** @returns undefined if the check cannot see things */
   async exists(thing: Thing): Promise<boolean | undefined> {
-    const { existence } = this.context.sight;
+    const { existence } = this.context.visibility;
     if (existence === 'update') return (await this.update(thing, thing.example, 'to see whether it exists')).ok;
     return existence && (await this.look(thing, existence)) !== undefined;
   }
 
   async capture(thing: Thing & Pick<Result, 'response'>): Promise<Snapshot> {
-    const { state } = this.context.sight;
+    const { state } = this.context.visibility;
     const id = stripIdSuffix(thing.physicalId);
     return { id, response: thing.response, state: state && (await this.look(thing, state)) };
   }
@@ -212,7 +212,7 @@ export class Scenario {
   }
 
   /** Like `exists`, but it sends no Update and does not throw. */
-  async remains(thing: Thing, existence = this.context.sight.existence): Promise<boolean | undefined> {
+  async remains(thing: Thing, existence = this.context.visibility.existence): Promise<boolean | undefined> {
     if (existence === undefined || existence === 'update') return undefined;
     return this.look(thing, existence).then((found) => found !== undefined, noop);
   }

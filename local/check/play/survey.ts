@@ -6,7 +6,7 @@
  */
 import { attempt, Ending, recordEnding, tryOptionalStep } from './attempt';
 import { STAYS } from './clean-up';
-import { CheckContext, Sight } from './context';
+import { CheckContext, Visibility } from './context';
 import { ExistingThings, getUnusedId } from './existing';
 import { play, Result, Scenario } from './scenario';
 import { inNewStack, inOtherStack } from './stacks';
@@ -27,7 +27,7 @@ export interface Survey extends CheckContext {
   readonly ignore: readonly string[];
 }
 
-type Seen = Pick<Survey, 'sight' | 'blindness'>;
+type Seen = Pick<Survey, 'visibility' | 'blindness'>;
 
 /** One example's turn in the survey. */
 interface Turn extends CheckContext {
@@ -148,7 +148,7 @@ async function chooseSight(turn: Turn): Promise<Seen> {
       const reason = turn.earlier?.isSetting(created) ? ALWAYS_EXISTS : KEPT;
       if (reason === KEPT) findings.warn(`${KEPT.message} What the check has created stays.`);
       findings.decide('read', reason);
-      return { sight: { state }, blindness: reason };
+      return { visibility: { state }, blindness: reason };
     }
 
     const steps = [...scenario.steps];
@@ -176,8 +176,8 @@ async function chooseSight(turn: Turn): Promise<Seen> {
     else if (readAfter) reject('read still finds the thing.', steps);
     else findings.decide('read', 'passed');
 
-    const sight: Sight = { state: isReadUsable ? state : undefined, existence };
-    return { sight, blindness: existence === undefined ? blindness : undefined };
+    const visibility: Visibility = { state: isReadUsable ? state : undefined, existence };
+    return { visibility, blindness: existence === undefined ? blindness : undefined };
   });
 }
 

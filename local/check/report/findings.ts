@@ -3,7 +3,7 @@ import { decideVerdict } from './verdict';
 import { MISSING_AWAIT, RECEIVED } from '../../../lambda/shared/phrases';
 import { isRecord } from '../../shared/json';
 import { Blocked } from '../failures/obstacles';
-import { HandlerApi, wordAdvice } from '../model/advice';
+import { HandlerApi, formatAdvice } from '../model/advice';
 import { CAUSES, groupByCause } from '../model/causes';
 import { BrokenRule, CheckResult, Finding, Obstacle } from '../model/result';
 import { Inconclusive, RULE_NAMES, RuleName, RULES, Violation } from '../model/rule-book';
@@ -67,7 +67,7 @@ export class Findings {
       (breach) => breach.rule === rule && breach.cause === cause && breach.label === label,
     );
     if (isKnown || this.verdicts.get(rule) instanceof Inconclusive) return;
-    this.breaches.push({ rule, cause, message, steps, fix: wordAdvice(fix, this.api), label, during: this.playing });
+    this.breaches.push({ rule, cause, message, steps, fix: formatAdvice(fix, this.api), label, during: this.playing });
   }
 
   countViolations(): number {
@@ -145,7 +145,7 @@ export class Findings {
     if (!this.leftovers.has(id)) this.leftovers.set(id, reason);
   }
 
-  /** Without sight, a Delete may also have failed because another one had already removed the thing. */
+  /** Without visibility, a Delete may also have failed because another one had already removed the thing. */
   addPossibleLeftover(id: string, reason: string): void {
     if (!this.leftovers.has(id)) this.warn(`${id} may not be deleted: ${reason}`);
   }
@@ -156,7 +156,7 @@ export class Findings {
 
   /** Warns with words that are all the check's own. */
   advise(advice: string): void {
-    this.warn(wordAdvice(advice, this.api));
+    this.warn(formatAdvice(advice, this.api));
   }
 
   /** Looks for the runtime's warning of a missing `await`, and returns whether there is one. */

@@ -105,8 +105,8 @@ async function listKeptIds(survey: Survey, scenario: Scenario, wanted: Thing): P
 
 /** If the ID stays, CloudFormation sends no Delete with the old properties, so they must not name another thing. */
 async function expectNoOrphan(survey: Survey, [from, to]: Change): Promise<void> {
-  const { blindness, sight, findings } = survey;
-  if (blindness !== undefined || sight.existence === 'update' || findings.isBroken('delete')) return;
+  const { blindness, visibility, findings } = survey;
+  if (blindness !== undefined || visibility.existence === 'update' || findings.isBroken('delete')) return;
 
   await play(survey, async (scenario) => {
     const created = await scenario.given(from);
@@ -190,8 +190,8 @@ function describeUnseenChanges({ subject }: Survey): Inconclusive {
 }
 
 /** An Update has nothing to do for a property that matters only while the thing is created or deleted. */
-function affectsThing({ sight, baselines }: Survey, [from, to]: Change): boolean {
-  if (sight.state !== 'observe') return true;
+function affectsThing({ visibility, baselines }: Survey, [from, to]: Change): boolean {
+  if (visibility.state !== 'observe') return true;
   const differs = (one: Example, other: Example): boolean =>
     (baselines.get(other) ?? []).some((actual) => listDifferences(baselines.get(one) ?? [], actual, false).length > 0);
   return differs(from, to) || differs(to, from);

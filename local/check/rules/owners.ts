@@ -71,7 +71,7 @@ async function checkRejectedCreate(survey: Survey): Promise<void> {
     if (rejected.ok) return;
 
     await scenario.delete(rejected, 'rollback');
-    // Without sight, the handler itself shows whether the name is still taken.
+    // Without visibility, the handler itself shows whether the name is still taken.
     const isKept = (await scenario.exists(existing)) ?? !(await scenario.create(example, 'once more', other)).ok;
     if (!isKept) scenario.fail('deleted-in-rollback', `The existing thing ${quote(existing)} is gone.`, ROLLBACK_FIX);
   });

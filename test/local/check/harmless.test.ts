@@ -183,7 +183,7 @@ describe('if observe needs an ID that is derived from the name, and the handler 
   });
 });
 
-test('without sight, a failed Create gets no Delete, and the report says what may be left', async () => {
+test('without visibility, a failed Create gets no Delete, and the report says what may be left', async () => {
   const keys = withOrders();
 
   const { verdict, report } = await check(createNameHandler(keys, { isStrict: true }), { examples: ORDERS });
@@ -218,7 +218,7 @@ test('a thing that a failed Create has left is named if no Delete removes it', a
   expect(leftovers).toEqual([expect.stringContaining('examples[0] (name "orders"')]);
 });
 
-test('without sight, the report says that the check cannot know what it has left, and names the IDs', async () => {
+test('without visibility, the report says that the check cannot know what it has left, and names the IDs', async () => {
   const { report } = await check(createNameHandler(new Map()), { examples: ORDERS });
 
   expect(report).toMatch(/cannot know whether it has left a thing.*"orders"/);

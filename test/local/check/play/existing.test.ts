@@ -2,7 +2,7 @@
 import { defineHandler, type PhysicalResourceRequest } from '../../../../lambda/runtime';
 import type { LambdaFunction } from '../../../../local';
 import { CommandFailure } from '../../../../local/check/observe/observe-command';
-import { findAppeared, findByObserve, lookFor, type Look } from '../../../../local/check/play/existing';
+import { findAppeared, findByObserve, lookFor, type Lookup } from '../../../../local/check/play/existing';
 import { fails } from '../../../support/recording-handler';
 import { createNameHandler, type Things } from '../support/in-memory';
 import { createPlainHandler } from '../support/plain';
@@ -11,7 +11,7 @@ import { check, skipAllBut } from '../support/run';
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 const UNUSED = 'Resource-0000000000000000';
 
-const lookWith = async (properties: object, observe: (id: string) => unknown): Promise<Look> =>
+const lookWith = async (properties: object, observe: (id: string) => unknown): Promise<Lookup> =>
   lookFor({ properties }, { LogicalResourceId: 'Resource' }, findByObserve(observe, { properties }));
 
 describe('before the first Create', () => {
@@ -51,7 +51,7 @@ describe('before the first Create', () => {
 });
 
 describe('the thing "a" has appeared', () => {
-  test.each<[string, Partial<Look>, string, boolean]>([
+  test.each<[string, Partial<Lookup>, string, boolean]>([
     ['if its ID was free, and now finds it', { free: ['a'] }, 'a', true],
     ['if its ID is new, and a free one now finds it', { free: ['b', 'c'] }, 'c', true],
     ['not if only another free ID than its own finds a thing', { free: ['a', 'b'] }, 'b', false],

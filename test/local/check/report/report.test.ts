@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { defineHandler } from '../../../../lambda/runtime';
 import type { CustomResourceRequest, LambdaContext } from '../../../../local';
 import { findEmulatorGap, shortenReason } from '../../../../local/check/failures/reasons';
-import { wordAdvice } from '../../../../local/check/model/advice';
+import { formatAdvice } from '../../../../local/check/model/advice';
 import { RULES } from '../../../../local/check/model/rule-book';
 import { listDifferences } from '../../../../local/check/values/compare';
 import { createFlagHandler, createNaiveHandler, createNameHandler, type Things } from '../support/in-memory';
@@ -150,7 +150,7 @@ describe('a fix names only APIs that the handler has', () => {
     ['custom_resource_kit', [false, true]],
     ['plain', [false, false]],
   ] as const)('in the rule book: %s', (api, expected) => {
-    const advice = wordAdvice(fixes.join('\n'), api);
+    const advice = formatAdvice(fixes.join('\n'), api);
 
     expect([TYPESCRIPT.test(advice), PYTHON.test(advice)]).toEqual(expected);
     expect(advice).not.toContain('{');

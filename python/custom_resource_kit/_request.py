@@ -59,7 +59,7 @@ class Request(Generic[P]):
     changed: tuple[str, ...]
     """The names of the properties that an Update changes."""
     physical_resource_id: str
-    """The thing's ID. For a new thing, it is the default ID, which you can use as the thing's name."""
+    """The thing's ID. For a new thing, it is the default ID, which may be too long as a name."""
     default_physical_resource_id: str
     """`<logical id>-<16 hexadecimal digits>`, from the stack ID, the logical ID and the `replace_on` values."""
     idempotency_token: str

@@ -1,5 +1,5 @@
 /** The handler for a REST API in docs/write/handlers.md, and that page's advice, over real HTTP. */
-import { aResource, InProcessStack } from './in-process-stack';
+import { aResource, InProcessStack, readPage } from './in-process-stack';
 import { loadHandler, loadModule, readSample } from './samples';
 import { UserProject } from './user-project';
 import { checkHandler } from '../../../local';
@@ -24,7 +24,9 @@ class MonitorApi extends HttpService {
     if (method === 'POST') return this.save(this.assignId(headers['idempotency-key']), body);
     if (url.pathname === '/monitors') return { status: 200, body: [...this.monitors.values()] };
 
-    const id = Number(url.pathname.replace('/monitors/', ''));
+    if (url.pathname === '/eu') return { status: 200, body: { name: 'Europe' } };
+
+    const id = Number(url.pathname.replace(/^.*\/monitors\//, ''));
     const monitor = this.monitors.get(id);
     if (monitor === undefined) return { status: 404, body: { error: 'not found' } };
     if (method === 'GET') return { status: 200, body: monitor };
@@ -78,8 +80,9 @@ async function aDeployedStack(code = HANDLER): Promise<InProcessStack> {
 }
 
 test("the handler passes every rule of the page's check, which runs as printed", async () => {
-  for (const file of ['monitor.contract.ts', 'monitor.handler.ts', 'monitor.check.ts'])
+  for (const file of ['monitor.contract.ts', 'monitor.handler.ts', 'monitor.check.ts']) {
     project.write(file, readSample(PAGE, file).replace('http://127.0.0.1:8080', api.url));
+  }
 
   const result = await project.run([require.resolve('tsx/cli'), 'monitor.check.ts']);
 
@@ -109,6 +112,17 @@ describe('an outage during update and read', () => {
     },
   );
 
+  test('that also fails the rollback keeps the monitor, and the rollback can be continued', async () => {
+    const stack = await aDeployedStack();
+    api.outage = Array.from({ length: 100 }, () => ({ status: 503 }));
+    expect(await stack.deploy(aMonitor({ seconds: 5 }))).toBe('UPDATE_ROLLBACK_FAILED');
+
+    api.outage = [];
+
+    expect(await stack.cloud.continueUpdateRollback()).toMatchObject({ status: 'UPDATE_ROLLBACK_COMPLETE' });
+    expect([...api.monitors.values()]).toMatchObject([{ id: 1001, seconds: 60 }]);
+  });
+
   test('deletes a monitor without a mark if read ignores every error', async () => {
     api.storesNotes = false;
     const stack = await aDeployedStack(HANDLER.replace('.catch(ignore404)', '.catch(() => undefined)'));
@@ -118,6 +132,19 @@ describe('an outage during update and read', () => {
 
     expect([...api.monitors.keys()]).toEqual([1002]);
   });
+});
+
+test("a handler whose IDs include a parent passes the check with the page's guard", async () => {
+  const guard = /begin `read` and `observe` with `(.+?)`/.exec(readPage(PAGE))?.[1];
+  const withParent = HANDLER.replace('String(saved.id)', "saved.region + '/monitors/' + saved.id");
+  const unguarded = withParent.replaceAll('/monitors/${id}', '/${id}');
+  const guarded = unguarded.replace('const found', `${guard} const found`);
+  const examples = [SHOP, { ...SHOP, seconds: 5 }, { ...SHOP, region: 'us' }];
+  const options = { examples, allowAwsCredentials: true, onReport: () => {} };
+
+  await expect(checkHandler(load(unguarded), options)).rejects.toThrow('The thing "eu" of examples[0] already exists');
+  await expect(checkHandler(load(guarded), options)).resolves.toMatchObject({ verdict: 'no-bug' });
+  expect(api.monitors.size).toBe(0);
 });
 
 const WITH_KEY = HANDLER.replace('owns, signal', 'owns, signal, idempotencyToken')

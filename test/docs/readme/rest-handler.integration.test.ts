@@ -147,6 +147,25 @@ test("a handler whose IDs include a parent passes the check with the page's guar
   expect(api.monitors.size).toBe(0);
 });
 
+test("a handler that treats a monitor without its mark as a 404 keeps another owner's monitor with the same ID", async () => {
+  const callOwn = `async function callOwn(owns, method, path, signal, body) {
+    const { note } = await call('GET', path, signal);
+    if (!owns(note)) throw Object.assign(new Error('not found'), { status: 404 });
+    return call(method, path, signal, body);
+  }`;
+  const withOwns = HANDLER.replaceAll('physicalResourceId: id,', '$& owns,');
+  const stack = await aDeployedStack(
+    withOwns.replace(/call\((?='\w+', `\/monitors\/\$\{id)/g, 'callOwn(owns, ') + callOwn,
+  );
+  const foreign = { ...SHOP, id: 1001, note: 'another team' };
+  api.monitors.set(1001, foreign);
+
+  expect(await stack.deploy(aMonitor({ seconds: 5 }))).toBe('UPDATE_COMPLETE');
+  await stack.cloud.destroy();
+
+  expect([...api.monitors.values()]).toEqual([foreign]);
+});
+
 const WITH_KEY = HANDLER.replace('owns, signal', 'owns, signal, idempotencyToken')
   .replace("'/monitors', signal, body", "$&, { 'idempotency-key': idempotencyToken }")
   .replace('body?: object', '$&, more = {}')

@@ -50,6 +50,17 @@ test.each([
   expect(await listTables()).toEqual(expected);
 });
 
+test('a retained table whose name is truncated survives a replacement', async () => {
+  const stack = new InProcessStack(load(WHOLE.replace('apply:', "replaceOn: ['megabytes'], read: () => ({}), apply:")));
+  const retained = { DeletionPolicy: 'Retain', UpdateReplacePolicy: 'Retain' };
+  await stack.deploy(aTable(256));
+  await stack.deploy({ [LOGICAL_ID]: aResource({ megabytes: 256 }, retained) });
+
+  expect(await stack.deploy({ [LOGICAL_ID]: aResource({ megabytes: 512 }, retained) })).toBe('UPDATE_COMPLETE');
+
+  expect(await listTables()).toEqual([LOGICAL_ID]);
+});
+
 test('a deployed handler that begins to shorten its names orphans its table', async () => {
   const stack = new InProcessStack(load(WHOLE));
   await stack.deploy(aTable(256));

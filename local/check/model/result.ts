@@ -7,7 +7,7 @@ export type Verdict = 'bug' | 'no-bug' | 'unchecked';
 
 /** What `checkHandler` found. */
 export interface CheckResult {
-  /** Whether the check found a bug, has seen none, or could not check the handler. */
+  /** Whether the check found a bug, found none, or could not check the handler. */
   readonly verdict: Verdict;
   /** The rules that hold. */
   readonly passed: readonly RuleName[];

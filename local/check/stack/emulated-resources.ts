@@ -74,7 +74,9 @@ export class EmulatedResources {
         await this.emulator.remove({ ...resource, physicalId });
       } catch (error) {
         const fix = `Delete the emulator's stack ${deriveStackName(resource)}.`;
-        left.push(`The check has left ${resource.logicalId} (${resource.type}): ${getErrorMessage(error)} ${fix}`);
+        left.push(
+          `The check could not delete ${resource.logicalId} (${resource.type}): ${getErrorMessage(error)} ${fix}`,
+        );
       }
     }
 

@@ -218,7 +218,7 @@ class HelperProvider implements ResourceProvider {
       const exist = await Promise.all(targets.map(async (target) => this.exists(target, request.stack, emulator)));
       return targets.length === 0 || exist.includes(true)
         ? undefined
-        : `It acts on ${names}, which is not in the emulator.`;
+        : `It acts on ${names}, which the emulator does not have.`;
     }
 
     if ('AWS_ENDPOINT_URL' in environment || `AWS_ENDPOINT_URL_${helper.service}` in environment) return undefined;

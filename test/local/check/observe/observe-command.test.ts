@@ -68,7 +68,7 @@ test.each([
 ])('%s stops the check before its first request', async (_name, shell) => {
   writeFileSync(join(folder, 'note'), 'precious');
 
-  await expect(check(shell)).rejects.toThrow(/cannot run the --observe command|--observe was stopped/);
+  await expect(check(shell)).rejects.toThrow(/cannot run the --observe command|--observe command was stopped/);
 
   expect(readFileSync(join(folder, 'note'), 'utf8')).toBe('precious');
 });
@@ -122,7 +122,7 @@ test.each([
   ['has a query without a result', 'echo null'],
   ['looks in the wrong place', 'cat "$FOLDER/elsewhere/$PHYSICAL_ID"'],
 ])('a command that %s yields no finding, and the thing gets no Delete', async (_name, shell) => {
-  await expect(check(shell)).rejects.toThrow(/--observe does not show it[^]*Not deleted: "note"/);
+  await expect(check(shell)).rejects.toThrow(/--observe command does not show it[^]*Not deleted: "note"/);
   expect(readdirSync(folder)).toEqual(['note']);
 });
 
@@ -166,7 +166,7 @@ test('a command that Ctrl+C has stopped ends the check without a result, even af
     interrupted.abort(new Error('The check was interrupted.'));
   };
 
-  await expect(check(shell, misbehave, 'repeated-delete')).rejects.toThrow('--observe was stopped');
+  await expect(check(shell, misbehave, 'repeated-delete')).rejects.toThrow('--observe command was stopped');
 });
 
 test('if a Create succeeds without a thing, the error shows what the handler has logged', async () => {

@@ -205,7 +205,7 @@ test.each([
   ],
   [
     'echo "$PROPERTIES" >&2; false',
-    /--observe does not show it.*\n.*The command printed: .*"Password":"\*+"[^]*Not deleted: /,
+    /--observe command does not show it.*\n.*The command printed: .*"Password":"\*+"[^]*Not deleted: /,
     ['base'],
   ],
 ])(

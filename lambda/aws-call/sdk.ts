@@ -1,7 +1,8 @@
 /** The AWS SDK that Lambda provides. */
 import { createRequire } from 'node:module';
 import { ServicePackage } from '../../src/aws-call/model/service-package';
-import { NOT_IN_SDK, ONLY_MISSING_LOCALLY } from '../shared/phrases';
+import { NOT_IN_SDK } from '../../src/wire/aws-call';
+import { ONLY_MISSING_LOCALLY } from '../shared/packaging-fixes';
 import { toRecord } from '../shared/values';
 
 /** A client of some service. */

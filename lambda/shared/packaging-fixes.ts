@@ -4,6 +4,9 @@
  */
 import { joinSentences } from './reason';
 
+/** Marks the error of local/lambda/runtimes/node/sdk/missing.cjs, which already has the cause and the fix. */
+export const ONLY_MISSING_LOCALLY = 'Lambda provides it';
+
 /** The folders of temporary files, layers and file systems are not the function's code, except in a local deployment. */
 const MISSING_FILE = /ENOENT: no such file or directory, \w+ '(?![/](?:tmp|opt|mnt)[/](?![^']*(?:lambda-|asset[.])))/;
 const MISSING_DRIZZLE_FOLDER = /Can't find meta[/]_journal[.]json/;

@@ -136,3 +136,5 @@ export const MAP_ENTRIES = 'MAP:ENTRIES:';
 /** These precede the service in the reason for an unknown name. local/ recognizes them, also from earlier bundles. */
 export const UNKNOWN_ACTION = 'is not an operation of';
 export const UNKNOWN_WAITER = 'is not a waiter of';
+/** Likewise, this precedes a client or an action that the function does not find in the AWS SDK. */
+export const NOT_IN_SDK = 'Cannot find';

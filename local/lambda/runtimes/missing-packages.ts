@@ -6,8 +6,8 @@
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { NOT_IN_SDK, ONLY_MISSING_LOCALLY } from '../../../lambda/shared/phrases';
-import { UNKNOWN_ACTION, UNKNOWN_WAITER } from '../../../src/wire/aws-call';
+import { ONLY_MISSING_LOCALLY } from '../../../lambda/shared/packaging-fixes';
+import { NOT_IN_SDK, UNKNOWN_ACTION, UNKNOWN_WAITER } from '../../../src/wire/aws-call';
 
 export const BOTO3 = 'boto3';
 const LAMBDA_CLIENT = '@aws-sdk/client-lambda';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
-import { ONLY_MISSING_LOCALLY } from '../../../lambda/shared/phrases';
+import { ONLY_MISSING_LOCALLY } from '../../../lambda/shared/packaging-fixes';
 import { RESPONSE_SENT } from '../../../local/shared/phrases';
 
 function read(file: string): string {

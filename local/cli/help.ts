@@ -93,7 +93,7 @@ const HELP: Readonly<Record<CommandName, CommandHelp>> = {
       ],
       endpoint: [
         "Send the function's calls to an AWS emulator, such as http://127.0.0.1:4566.",
-        'Default: the one in the state file. Without one, its calls to AWS fail immediately.',
+        "Default: the state file's. Without one, its calls to AWS fail immediately.",
       ],
       'install-sdk': OPTIONS['install-sdk'].help.slice(0, 2),
     },

@@ -145,7 +145,7 @@ export const OPTIONS = {
   ignore: { value: 'NAME', repeatable: true, help: ['Do not compare this output or observed field. Repeatable.'] },
   'delete-dependencies': {
     help: [
-      'At the end, send a Delete to the custom resources that the checked one depends on.',
+      'Also send a Delete to the custom resources that the checked one depends on.',
       'Use it only if their things did not exist before.',
     ],
   },

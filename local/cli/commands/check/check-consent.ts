@@ -26,8 +26,8 @@ export class Consent {
     const { file, stackName, logicalId } = found;
     throw new Error(
       `According to ${file}, ${logicalId} of ${stackName} is deployed, and the check could overwrite and delete its thing.\n` +
-        'Use a second, empty emulator or test service, and pass --yes. ' +
-        `Or, if the stack retains nothing, run destroy with --state ${file} first.`,
+        `If the stack retains nothing, run destroy with --state ${file} first. ` +
+        'Otherwise, use a second, empty emulator or test service, and pass --yes.',
     );
   }
 

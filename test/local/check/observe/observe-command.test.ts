@@ -132,7 +132,7 @@ test.each([SHOW, SHOW_OR_SHRUG])('a command that breaks halfway stops the check,
     if (RequestType === 'Update') writeFileSync(join(folder, 'outage'), '');
   };
 
-  await expect(check(shell, breakAtUpdate)).rejects.toThrow(/cannot run the command[^]*Service Unavailable/);
+  await expect(check(shell, breakAtUpdate)).rejects.toThrow(/cannot run the --observe command[^]*Service Unavailable/);
   expect(readdirSync(folder)).toEqual(['outage']);
 });
 
@@ -241,7 +241,7 @@ describe('a command that rejects every guessed ID as too short', () => {
     ['cannot execute a program', `{ ${shell}; } | "$FOLDER"`],
     ['passes an empty value', shell.replace(error, `${error}\nInvalid length for parameter user, value: 0`)],
   ])('still stops the check if it also %s', async (_name, broken) => {
-    await expect(check(broken, assignId)).rejects.toThrow('cannot run the command');
+    await expect(check(broken, assignId)).rejects.toThrow('cannot run the --observe command');
 
     expect(readdirSync(folder)).toEqual([]);
   });

@@ -113,7 +113,7 @@ test.each([
 
   const output = await deploy('key', {}, '--force-rollback');
 
-  expect(output.match(/here: .{41}/g)).toEqual(['here: The emulator deleted the old resource']);
+  expect(output.match(/here: .{37}/g)).toEqual(['here: The emulator deleted the old resource']);
   expect((await dynamoDb.scan({ TableName })).Count).toBe(0);
 });
 

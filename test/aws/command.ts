@@ -3,13 +3,14 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
-import { CloudFormationClient, DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
-import { DynamoDBClient, ListTablesCommand } from '@aws-sdk/client-dynamodb';
-import { IAMClient, ListRolesCommand } from '@aws-sdk/client-iam';
-import { LambdaClient, ListFunctionsCommand } from '@aws-sdk/client-lambda';
+import { CloudFormationClient, paginateDescribeStacks } from '@aws-sdk/client-cloudformation';
+import { DynamoDBClient, paginateListTables } from '@aws-sdk/client-dynamodb';
+import { IAMClient, paginateListRoles } from '@aws-sdk/client-iam';
+import { LambdaClient, paginateListFunctions } from '@aws-sdk/client-lambda';
 import { ListBucketsCommand, S3Client } from '@aws-sdk/client-s3';
 import { eventually } from '../emulators/ministack/support/engine';
 import { logGroups } from '../emulators/ministack/support/logs';
+import { readPages } from '../emulators/ministack/support/pages';
 
 export const ENDPOINT = process.env.AWS_ENDPOINT_URL ?? '';
 
@@ -63,18 +64,20 @@ export function start(...args: string[]) {
 
 /** The names of all resources in the engine that belong to this run. */
 export async function listResourceNames(run: string): Promise<readonly string[]> {
-  const { Stacks = [] } = await new CloudFormationClient().send(new DescribeStacksCommand({}));
+  const stackPages = await readPages(paginateDescribeStacks({ client: new CloudFormationClient() }, {}));
+  const functionPages = await readPages(paginateListFunctions({ client: new LambdaClient() }, {}));
+  const rolePages = await readPages(paginateListRoles({ client: new IAMClient() }, {}));
+  const tablePages = await readPages(paginateListTables({ client: new DynamoDBClient() }, {}));
   const { Buckets = [] } = await new S3Client().send(new ListBucketsCommand({}));
-  const { Functions = [] } = await new LambdaClient().send(new ListFunctionsCommand({}));
-  const { Roles = [] } = await new IAMClient().send(new ListRolesCommand({}));
-  const { TableNames = [] } = await new DynamoDBClient().send(new ListTablesCommand({}));
-  const existing = Stacks.filter(({ StackStatus }) => StackStatus !== 'DELETE_COMPLETE');
+
+  const stacks = stackPages.flatMap(({ Stacks = [] }) => Stacks);
+  const existing = stacks.filter(({ StackStatus }) => StackStatus !== 'DELETE_COMPLETE');
   const names = [
     ...existing.map(({ StackName }) => StackName),
     ...Buckets.map(({ Name }) => Name),
-    ...Functions.map(({ FunctionName }) => FunctionName),
-    ...Roles.map(({ RoleName }) => RoleName),
-    ...TableNames,
+    ...functionPages.flatMap(({ Functions = [] }) => Functions.map(({ FunctionName }) => FunctionName)),
+    ...rolePages.flatMap(({ Roles = [] }) => Roles.map(({ RoleName }) => RoleName)),
+    ...tablePages.flatMap(({ TableNames = [] }) => TableNames),
     ...(await logGroups()),
   ];
   return names.filter((name) => name !== undefined).filter((name) => name.includes(run));

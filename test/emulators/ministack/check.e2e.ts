@@ -4,7 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
+import { paginateDescribeStacks } from '@aws-sdk/client-cloudformation';
 import { CloudWatchLogsClient, DescribeLogGroupsCommand } from '@aws-sdk/client-cloudwatch-logs';
 import { DescribeTableCommand, DynamoDBClient } from '@aws-sdk/client-dynamodb';
 import { GetRoleCommand, IAMClient } from '@aws-sdk/client-iam';
@@ -16,6 +16,7 @@ import { LogRetention } from 'aws-cdk-lib/aws-logs';
 import { Queue } from 'aws-cdk-lib/aws-sqs';
 import * as fc from 'fast-check';
 import { cloudFormation, s3 } from './support/engine';
+import { readPages } from './support/pages';
 import { installClients } from './support/sdk-clients';
 import { LocalCloudFormation, succeeded } from '../../../local';
 import { findTakenName } from '../../../local/cloudformation/resources/emulator/emulated-names';
@@ -106,8 +107,9 @@ function createApp(stackName: string, resources: object, properties: object = {}
 }
 
 async function listStacks(prefix: string): Promise<readonly unknown[]> {
-  const { Stacks = [] } = await cloudFormation.send(new DescribeStacksCommand({}));
-  return Stacks.filter(
+  const pages = await readPages(paginateDescribeStacks({ client: cloudFormation }, {}));
+  const stacks = pages.flatMap(({ Stacks = [] }) => Stacks);
+  return stacks.filter(
     ({ StackName, StackStatus }) => StackName?.startsWith(prefix) && StackStatus !== 'DELETE_COMPLETE',
   );
 }

@@ -7,12 +7,13 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
+import { paginateDescribeStacks } from '@aws-sdk/client-cloudformation';
 import { GetObjectCommand, ListBucketsCommand } from '@aws-sdk/client-s3';
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { CfnOutput, Stack } from 'aws-cdk-lib';
 import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
 import { cloudFormation, s3 } from './support/engine';
+import { readPages } from './support/pages';
 import { installClients } from './support/sdk-clients';
 import { WebsiteStack } from '../../../examples/website/stack';
 import { AWS_CALLS, OWN_CODE } from '../../local/custom-resources/cases';
@@ -70,8 +71,9 @@ test('a stack with all of them is created, updated and destroyed, and only what 
   expect(await runCli('deploy')).toContainEqual(aResult('Everything', 'UPDATE_COMPLETE'));
 
   expect(await runCli('destroy')).toContainEqual(aResult('Everything', 'DELETE_COMPLETE'));
-  const { Stacks = [] } = await cloudFormation.send(new DescribeStacksCommand({}));
-  const remaining = Stacks.map(({ StackName = '' }) => StackName).filter((name) => name.startsWith('Everything-'));
+  const pages = await readPages(paginateDescribeStacks({ client: cloudFormation }, {}));
+  const stacks = pages.flatMap(({ Stacks = [] }) => Stacks);
+  const remaining = stacks.map(({ StackName = '' }) => StackName).filter((name) => name.startsWith('Everything-'));
   // The template of aws-cdk-lib retains log groups.
   expect(remaining.filter((name) => !name.includes('LogGroup'))).toEqual([]);
 });

@@ -1,0 +1,6 @@
+/** All suites share one engine, so a list of its resources can have several pages. */
+export async function readPages<Page>(paginator: AsyncIterable<Page>): Promise<Page[]> {
+  const pages: Page[] = [];
+  for await (const page of paginator) pages.push(page);
+  return pages;
+}

@@ -99,6 +99,14 @@ test('the next Update creates a monitor that was deleted manually', async () => 
   expect([...api.monitors.values()]).toMatchObject([{ id: 1002, seconds: 5 }]);
 });
 
+test('a new logical ID replaces the monitor', async () => {
+  const stack = await aDeployedStack();
+
+  expect(await stack.deploy({ Renamed: aMonitor().Monitor })).toBe('UPDATE_COMPLETE');
+
+  expect([...api.monitors.keys()]).toEqual([1002]);
+});
+
 describe('an outage during update and read', () => {
   test.each([{ status: 503 }, { status: 429 }, { status: 401 }, { status: 200, isLost: true }])(
     'with %j fails the deployment, and keeps the monitor',

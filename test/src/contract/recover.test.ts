@@ -1,4 +1,4 @@
-/** Properties that the schema rejects keep their defaults, with each schema library. */
+/** Properties that the schema rejects keep their defaults and conversions, with each schema library. */
 import * as v from 'valibot';
 import * as z from 'zod';
 import * as mini from 'zod/mini';
@@ -54,10 +54,85 @@ describe.each<[string, StandardSchema]>([
   });
 });
 
-test('a given value is not transformed', async () => {
-  expect(await read(ZOD.extend({ name: z.string().toLowerCase() }), { name: 'Bob' })).toEqual({
-    name: 'Bob',
-    keep: true,
+test('only the handler gets a converted value, so no ID changes', async () => {
+  const stack = { name: 'Bob', drop: 'false' };
+  const schema = ZOD.extend({ name: z.string().toLowerCase(), drop: z.stringbool() });
+
+  const { given, valid, lasting } = await readProperties(schema, stack);
+
+  expect({ given, valid, lasting }).toEqual({
+    given: stack,
+    valid: { name: 'bob', drop: false, keep: true },
+    lasting: stack,
+  });
+});
+
+test('an invalid value is not converted halfway', async () => {
+  const port = z.string().transform(Number).pipe(z.number().max(99));
+
+  expect(await read(ZOD.extend({ port }), { port: '0443' })).toEqual({ port: '0443', keep: true });
+});
+
+test('an invalid list has its valid elements converted', async () => {
+  const hosts = z.array(z.string().toLowerCase().min(2)).min(3);
+
+  expect(await read(z.object({ hosts }), { hosts: ['WWW', 'X'] })).toEqual({ hosts: ['www', 'X'] });
+});
+
+test('the transformation of a list or an object is skipped, but its members are converted', async () => {
+  const hosts = z.array(z.string().toLowerCase()).transform((list) => new Set(list));
+  const schema = ZOD.extend({ hosts }).transform(({ keep }) => ({ drop: !keep }));
+
+  expect(await read(schema, { hosts: ['WWW'] })).toEqual({ hosts: ['www'], keep: true });
+});
+
+describe('a discriminated union', () => {
+  const DATABASE = z.object({
+    engine: z.literal('postgres'),
+    name: z.string().min(5),
+    drop: z.boolean().default(false),
+  });
+  const CACHE = z.object({ engine: z.literal('redis'), name: z.string(), drop: z.boolean().default(true) });
+  const STORE = z.discriminatedUnion('engine', [DATABASE, CACHE]);
+  const toVariant = (engine: v.GenericSchema<string | undefined>, drop: boolean) =>
+    v.object({ engine, team: v.string(), drop: v.optional(v.boolean(), drop) });
+
+  test('has the defaults of its alternative, even if that now rejects a value', async () => {
+    expect(await read(STORE, { engine: 'postgres', name: 'a' })).toEqual({
+      engine: 'postgres',
+      name: 'a',
+      drop: false,
+    });
+  });
+
+  test.each([{ name: 'a' }, { engine: 'mysql', name: 'a' }])('has no defaults for %j', async (given) => {
+    expect(await read(STORE, given)).toEqual(given);
+  });
+
+  test('has no defaults if several alternatives accept the discriminator', async () => {
+    const schema = v.variant('engine', [toVariant(v.string(), true), toVariant(v.literal('postgres'), false)]);
+
+    expect(await read(schema, { engine: 'postgres' })).toEqual({ engine: 'postgres' });
+  });
+
+  test('selects the alternative that declares its discriminator optional, if that is omitted', async () => {
+    const postgres = v.object({ ...VALIBOT.entries, engine: v.optional(v.literal('postgres'), 'postgres') });
+    const schema = v.variant('engine', [toVariant(v.literal('redis'), true), postgres]);
+
+    expect(await read(schema, {})).toEqual({ engine: 'postgres', keep: true });
+  });
+
+  test('is selected by each discriminator if it is nested', async () => {
+    const toTier = (tier: string, days: number) =>
+      DATABASE.extend({ tier: z.literal(tier), days: z.number().default(days) }).transform((value) => value);
+    const tiers = z.discriminatedUnion('tier', [toTier('test', 1), toTier('live', 30)]);
+    const given = { engine: 'postgres', tier: 'live' };
+
+    expect(await read(z.discriminatedUnion('engine', [CACHE, tiers]), given)).toEqual({
+      ...given,
+      drop: false,
+      days: 30,
+    });
   });
 });
 

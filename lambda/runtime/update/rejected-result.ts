@@ -1,24 +1,37 @@
 /**
  * Builds the response to an Update of the current thing. A result that the runtime rejects would be rejected again in
- * the rollback, although the method has then restored the thing. python/custom_resource_kit/_update.py has the same rule.
+ * the rollback, although the method has then restored the thing. python/custom_resource_kit/_update.py has the same
+ * rule, except for the row with a contract.
  *
  * | if the result is rejected, and                            | the Update                                |
  * |-----------------------------------------------------------|-------------------------------------------|
  * | the work may be unfinished                                | fails                                     |
  * | this execution environment has not seen the reverse fail  | fails, and may be a rollback all the same |
+ * | it has, and `read` returns the outputs of a contract      | succeeds with those, and warns            |
  * | it has                                                    | succeeds without outputs, and warns       |
  */
 import { hasFailed, type UpdateNote } from './last-updates';
-import { describeRejectedResult, describeRollbackWithoutOutputs } from './reasons';
+import { describeRejectedResult, describeRollbackWithoutOutputs, describeRollbackWithReadOutputs } from './reasons';
 import { stripIdSuffix } from '../../../src/wire';
 import { hasRoutineIdChanges } from '../../../src/wire/routine-ids';
 import type { Response } from '../../shared/protocol/response';
 import { failWith, formatError, joinSentences } from '../../shared/reason';
+import { toRecord } from '../../shared/values';
+import { parsePhysicalId } from '../things/thing';
 import type { Work } from '../work/create';
-import { mayBeUnfinished } from '../work/result';
+import type { HandlerDefinition } from '../work/definition';
+import { mayBeSecret, mayBeUnfinished } from '../work/result';
 
 /** A method has finished its work on the current thing, but its result is invalid. */
-export class RejectedResult extends Error {}
+export class RejectedResult extends Error {
+  /** @param isSecret whether the result has asked to mask its outputs */
+  constructor(
+    message: string,
+    readonly isSecret: boolean,
+  ) {
+    super(message);
+  }
+}
 
 /** @throws a `RejectedResult`, unless the work may be unfinished */
 export function respondToChange({ context, outcome }: Work, physicalId: string, returned: unknown): Response {
@@ -30,16 +43,45 @@ export function respondToChange({ context, outcome }: Work, physicalId: string, 
     const { PhysicalResourceId, ResourceType } = context.request;
     const isOtherThing = physicalId !== PhysicalResourceId && !hasRoutineIdChanges(ResourceType);
     const notes = isOtherThing ? [`The old ID stays, so "${stripIdSuffix(physicalId)}" may be orphaned.`] : [];
-    throw new RejectedResult(joinSentences([formatError(error), ...notes]));
+    throw new RejectedResult(joinSentences([formatError(error), ...notes]), mayBeSecret(returned));
   }
 }
 
-export function failUnlessRollback({ context, outcome }: Work, note: UpdateNote, error: RejectedResult): Response {
+export async function failUnlessRollback(work: Work, note: UpdateNote, error: RejectedResult): Promise<Response> {
+  const { request, definition, log } = work.context;
+  const hasOtherSource = canReadOutputs(definition);
   if (note.reverses === undefined || !hasFailed(note.reverses)) {
     note.record('updating');
-    failWith(describeRejectedResult(context.request.LogicalResourceId, error));
+    failWith(describeRejectedResult(request.LogicalResourceId, error, { losesOutputs: !hasOtherSource }));
   }
 
-  context.log.warn(describeRollbackWithoutOutputs(error));
-  return outcome.doneWithoutOutputs();
+  const response = hasOtherSource ? await tryToReadOutputs(work, error) : undefined;
+  log.warn(response ? describeRollbackWithReadOutputs(error) : describeRollbackWithoutOutputs(error));
+  return response ?? work.outcome.doneWithoutOutputs();
+}
+
+/** Without a contract, nothing declares which outputs are secret, so `read` could reveal one. */
+function canReadOutputs({ contract, handlers }: HandlerDefinition): boolean {
+  return contract !== undefined && handlers.read !== undefined;
+}
+
+/**
+ * A response replaces all outputs. Without them, each later deployment that reads one fails, until this resource gets
+ * another Update.
+ */
+async function tryToReadOutputs(work: Work, rejected: RejectedResult): Promise<Response | undefined> {
+  const { request, definition, signal, log } = work.context;
+  const { id, physicalId } = parsePhysicalId(request.PhysicalResourceId);
+
+  try {
+    signal.throwIfAborted();
+    const found = await definition.handlers.read?.({ ...work.resolved.methodRequest, physicalResourceId: id });
+    const { outputs } = toRecord(found);
+    if (outputs === undefined) return undefined;
+
+    return work.outcome.done(physicalId, { outputs, noEcho: rejected.isSecret || mayBeSecret(found) });
+  } catch (error) {
+    log.warn(`read failed, too: ${formatError(error)}`, { error });
+    return undefined;
+  }
 }

@@ -47,6 +47,12 @@ export function mayBeUnfinished(returned: unknown): boolean {
   return 'pending' in fields || 'Pending' in fields || fields.IsComplete === false || fields.Status === 'FAILED';
 }
 
+/** Whether a result, which may be invalid, tries to mask its outputs. `NoEcho` is the field's name in aws-cdk-lib. */
+export function mayBeSecret(returned: unknown): boolean {
+  const { noEcho, NoEcho } = toRecord(returned);
+  return Boolean(noEcho) || Boolean(NoEcho);
+}
+
 /**
  * Finds the ID in a method's result, even if the result is invalid, because a thing exists under that ID.
  *

@@ -1,5 +1,5 @@
 /** Reads the reason of a failed request. */
-import { IN_A_ROLLBACK } from '../../../lambda/shared/phrases';
+import { IN_A_ROLLBACK, OUTPUTS_MAY_BE_LOST } from '../../../lambda/shared/phrases';
 import { describeSkip } from '../../../lambda/shared/reason';
 import { stripBoilerplate } from '../../cloudformation/protocol/messages';
 
@@ -11,7 +11,7 @@ const NOISE = [
   /^ +File ".*", line \d+.*(?:\n {4}.*)*/gm,
   /(?<=\S) *See the details in CloudWatch Log Stream: \S+/g,
   // The check has no stack whose rollback the user could continue.
-  new RegExp(` ${IN_A_ROLLBACK} ${describeSkip('\\w+')}`, 'g'),
+  new RegExp(`(?: ${OUTPUTS_MAY_BE_LOST})? ${IN_A_ROLLBACK} ${describeSkip('\\w+')}`, 'g'),
 ];
 
 /** How the AWS SDKs report an action that an emulator lacks. A handler's own "not implemented" matches none of them. */

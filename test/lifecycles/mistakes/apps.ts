@@ -33,6 +33,8 @@ export interface Hooks {
   readonly deletesSlowly?: true;
   /** Whether the function has a reserved concurrency of 0, which the provider's own prop rejects. */
   readonly isThrottled?: true;
+  /** Whether the TypeScript handler has no `read`. In Python, `update` requires one. */
+  readonly lacksRead?: true;
   readonly contractType?: string;
   readonly provider?: Partial<ResourceProviderProps>;
   /** Replaces the resource's properties. */
@@ -42,7 +44,7 @@ export interface Hooks {
 }
 
 function writeTypeScript(options: Hooks): ProviderHandler {
-  const { load, prepare, result, polls, deletesSlowly, contractType = 'Custom::Hook' } = options;
+  const { load, prepare, result, polls, deletesSlowly, lacksRead, contractType = 'Custom::Hook' } = options;
   const code = `
     import fs from 'node:fs';
     import { defineResource } from 'cdk-custom-resource-kit/contract';
@@ -53,6 +55,7 @@ function writeTypeScript(options: Hooks): ProviderHandler {
     const contract = defineResource({ resourceType: '${contractType}', properties, outputs: { id: 'string' } });
     const file = (id) => process.env.THINGS + '/' + id;
     const report = ({ physicalResourceId: id }) => (${result?.typescript ?? '{ outputs: { id } }'});
+    const read = ({ physicalResourceId: id }) => (fs.existsSync(file(id)) ? { outputs: { id } } : undefined);
     const remove = ({ physicalResourceId: id }) => fs.rmSync(file(id), { force: true });
     const hook = defineHandler(contract, {
       async create({ properties, requestId, retryWhileDenied }) {
@@ -67,7 +70,7 @@ function writeTypeScript(options: Hooks): ProviderHandler {
         return ${polls ? "{ pending: 'working' }" : 'report(request)'};
       },
       ${polls ? 'poll: report,' : ''}
-      read: ({ physicalResourceId: id }) => (fs.existsSync(file(id)) ? { outputs: { id } } : undefined),
+      ${lacksRead ? '' : 'read,'}
       ${deletesSlowly ? "delete: () => ({ pending: 'deleting' }), poll: remove" : 'delete: remove'},
       deleteUnknown: ({ properties }) => fs.rmSync(file(properties.name.trim()), { force: true }),
     });
@@ -125,6 +128,14 @@ export function hooks(value: string, options: Hooks = {}): Declare {
     });
     if (options.isThrottled) throttle(provider);
     addResources(place, provider, value, options);
+  };
+}
+
+/** Adds a resource that has nothing to do with the others. */
+export function withBanner(declare: Declare): Declare {
+  return (place) => {
+    declare(place);
+    new aws_ssm.StringParameter(place.stack, 'Banner', { stringValue: 'Sale' });
   };
 }
 

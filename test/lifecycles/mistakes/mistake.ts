@@ -36,6 +36,8 @@ export interface Mistake {
   readonly unblock?: (cloud: LocalCloudFormation) => void;
   /** What differs with three resources. */
   readonly withThree?: Pick<Mistake, 'status' | 'limit' | 'unblock'>;
+  /** A deployment that changes none of the resources, and must succeed afterwards in that language. */
+  readonly unrelated?: Partial<Record<Language, Declare>>;
   /** A deployment that follows the advice, after which each thing has the value `fixed`. */
   readonly fix?: Declare;
   /** Whether the things outlast their stack. */

@@ -66,6 +66,9 @@ async function play(mistake: Mistake, names: string[], language: Language, lambd
     if (names.length > 1) expect(log.join('\n')).toMatch(mistake.log ?? '');
     if (mistake.secret) expect(JSON.stringify([cloud.events, log])).not.toContain(mistake.secret);
 
+    const unrelated = mistake.unrelated?.[language];
+    if (unrelated) succeeded(await deploy(unrelated));
+
     if (mistake.fix) {
       succeeded(await deploy(mistake.fix));
       expectThings('fixed');

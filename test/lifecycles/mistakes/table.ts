@@ -1,6 +1,6 @@
 /** The mistakes that the library rejects. play.ts takes each through its rollback and the deletion of its stack. */
 import { Duration } from 'aws-cdk-lib';
-import { builds, containers, functionJobs, hooks, relayedWithoutAlias, secrets, type Hooks } from './apps';
+import { builds, containers, functionJobs, hooks, relayedWithoutAlias, secrets, withBanner, type Hooks } from './apps';
 import type { Mistake } from './mistake';
 import type { LocalCloudFormation } from '../../../local';
 
@@ -12,6 +12,8 @@ const ONE_ENVIRONMENT = { reservedConcurrentExecutions: 1 };
 const MALFORMED = { typescript: '{ id, active: true }', python: '{"id": id, "active": True}' };
 const FORGOTTEN_PACKAGE = { typescript: "module['require'].call(module, 'forgotten');", python: 'import forgotten' };
 
+const WITHOUT_READ: Hooks = { result: MALFORMED, provider: ONE_ENVIRONMENT, lacksRead: true };
+
 function rejectResult(name: string, reason: RegExp, options: Hooks): Mistake {
   const app = { ...options, provider: ONE_ENVIRONMENT };
   return {
@@ -20,8 +22,10 @@ function rejectResult(name: string, reason: RegExp, options: Hooks): Mistake {
     steps: [hooks('old', app), hooks('new', app)],
     status: 'UPDATE_ROLLBACK_COMPLETE',
     reason,
-    log: /rolled back, but has no outputs/,
+    log: /The resource is rolled back, (and has the outputs that read returned|but has no outputs)/,
     value: 'old',
+    // Only a contract lets the rollback use the outputs of `read`.
+    unrelated: { typescript: withBanner(hooks('old', app)) },
   };
 }
 
@@ -35,6 +39,16 @@ const RESULTS: readonly Mistake[] = [
     value: 'new',
   },
   { ...rejectResult('a malformed result', /must return/, { result: MALFORMED }), fix: hooks('fixed') },
+  {
+    name: 'without read, a fix with a changed property restores the outputs that the rollback has erased',
+    steps: [hooks('old', WITHOUT_READ), hooks('new', WITHOUT_READ)],
+    status: 'UPDATE_ROLLBACK_COMPLETE',
+    reason:
+      /The rollback may erase the resource's outputs, so deploy your fix together with a change to its properties/,
+    log: /rolled back, but has no outputs/,
+    value: 'old',
+    fix: hooks('fixed'),
+  },
   rejectResult('a malformed result of poll', /must return/, { result: MALFORMED, polls: true }),
   rejectResult('a missing output', /id: expected string, got nothing/, { result: { typescript: '{}' } }),
   rejectResult('a mistyped or unsendable output', /got Set|unsupported value of type set/, {

@@ -1,5 +1,8 @@
 /** The edges of the rule. ../../../lifecycles/mistakes plays it in whole stacks. */
-import { aRecordingHandler, useRequests } from '../../../support/recording-handler';
+import * as z from 'zod';
+import { defineResource } from '../../../../src/contract';
+import { aRecordingHandler, fails, useRequests } from '../../../support/recording-handler';
+import { aHandler, aRuntime } from '../../../support/runtime';
 
 const requests = useRequests();
 
@@ -27,4 +30,69 @@ test('the reason names the new ID of a rejected result', async () => {
   await handle(requests.update({ size: '1' }, { size: '2' }));
 
   expect(requests.server.response.Reason).toContain('The old ID stays, so "u-2" may be orphaned.');
+});
+
+describe('the rollback of a rejected result', () => {
+  const OUTPUTS = { host: 'db.example', password: 'hunter2' };
+  const DEFINITION = {
+    resourceType: 'Custom::DatabaseUser',
+    properties: z.object({ size: z.string() }),
+    outputs: { host: 'string', password: 'string' },
+  } as const;
+  const CONTRACT = defineResource(DEFINITION);
+
+  /** Sends an Update and its rollback, and returns the log. */
+  async function rollBack(contract: typeof CONTRACT | undefined, result: object, read: (request: any) => unknown) {
+    const definition = { contract, handlers: aHandler({ update: () => result, read }) };
+    const runtime = aRuntime({}, { findDefinition: () => definition });
+    const PhysicalResourceId = 'db-1~~51ab33cd';
+
+    await runtime.handle(requests.update({ size: '1' }, { size: '2' }, { PhysicalResourceId }));
+    await runtime.handle(requests.update({ size: '2' }, { size: '1' }, { PhysicalResourceId }));
+
+    expect(requests.server.responses).toMatchObject([
+      { Status: 'FAILED', PhysicalResourceId },
+      { Status: 'SUCCESS', PhysicalResourceId },
+    ]);
+    return runtime.text;
+  }
+
+  test('responds with the declared outputs that read has for the restored thing', async () => {
+    const read = jest.fn(() => ({ outputs: { ...OUTPUTS, etag: '7' }, properties: { size: '1' } }));
+
+    await rollBack(CONTRACT, { outputs: {} }, read);
+
+    const [update, rollback] = requests.server.responses;
+    expect(read.mock.calls).toMatchObject([[{ physicalResourceId: 'db-1', properties: { size: '1' } }]]);
+    expect(update?.Reason).toMatch(/password: expected string, got nothing\. If this is a rollback/);
+    expect(rollback?.Data).toEqual(OUTPUTS);
+    expect(rollback?.NoEcho).toBeFalsy();
+  });
+
+  test.each([
+    ['the contract', defineResource({ ...DEFINITION, secretOutputs: ['password'] }), {}, {}],
+    ['read', CONTRACT, {}, { noEcho: true }],
+    ['the rejected result', CONTRACT, { noEcho: true }, {}],
+    ['a malformed result', CONTRACT, { noEcho: true, active: true }, {}],
+    ['a result in the form of aws-cdk-lib', CONTRACT, { NoEcho: true }, {}],
+  ])('is masked if %s says so', async (_source, contract, result, found) => {
+    const log = await rollBack(contract, result, () => ({ outputs: OUTPUTS, ...found }));
+
+    expect(requests.server.responses[1]).toMatchObject({ Data: OUTPUTS, NoEcho: true });
+    expect(log).not.toContain('hunter2');
+  });
+
+  test.each([
+    ['read throws', CONTRACT, fails('The service is down.')],
+    ['read finds nothing', CONTRACT, () => undefined],
+    ['read returns no outputs', CONTRACT, () => ({})],
+    ['read omits an output', CONTRACT, () => ({ outputs: { host: 'db.example' } })],
+    ["read's outputs are too large", CONTRACT, () => ({ outputs: { ...OUTPUTS, host: 'a'.repeat(5_000) } })],
+    ['no contract declares the secrets', undefined, () => ({ outputs: OUTPUTS })],
+  ])('has no outputs if %s', async (_case, contract, read) => {
+    const log = await rollBack(contract, { active: true }, read);
+
+    expect(requests.server.responses[1]?.Data).toBeUndefined();
+    expect(log).toContain('has no outputs until its next Update');
+  });
 });

@@ -8,7 +8,7 @@ import { Operation } from './operation';
 import { NOTHING_CREATED } from '../../../src/wire';
 import { INTERRUPTED } from '../../shared/phrases';
 import type { Timetable } from '../../shared/protocol/deadline';
-import { SERVICE_TIMEOUT, describePollTimeout } from '../../shared/protocol/poll';
+import { describePollTimeout } from '../../shared/protocol/poll';
 import { expectRequest, type CustomResourceRequest, type ReceivedRequest } from '../../shared/protocol/request';
 import { buildFailedResponse, describeInvocationLog, type Response } from '../../shared/protocol/response';
 import { publishError } from '../../shared/publish-error';
@@ -130,16 +130,24 @@ async function runUntilDeadline(context: Omit<RequestContext, 'signal'>, invocat
   }
 }
 
+/**
+ * A provider's short `serviceTimeout` or `totalTimeout` is also the default of its `timeout`, and synthesis rejects a
+ * longer `timeout` (src/provider/private/times.ts). So each fix names all the limits that must grow together.
+ */
+const FUNCTION_TIMEOUT_FIX =
+  "Increase the provider's timeout, and any shorter serviceTimeout or totalTimeout. Or look for a call that never " +
+  'finishes, as in a VPC without a route or a security group rule for it.';
+const SERVICE_TIMEOUT_FIX =
+  "Increase the provider's serviceTimeout or totalTimeout, and the resource's serviceTimeout if it has one. " +
+  'For a ready-made resource, increase its timeout.';
+
 function describeTimeout(request: CustomResourceRequest, timetable: Timetable, now: number): string {
   const { RequestType: requestType, poll } = request;
   const { receivedAt, waitingTime, responseDueAt, invocationEndsAt } = timetable;
   const timedOut = `${requestType} timed out after ${formatDuration(now - receivedAt)}.`;
-  const fix =
-    "Increase the provider's timeout, or look for a call that never finishes, " +
-    'as in a VPC without a route or a security group rule for it.';
 
-  if (responseDueAt === invocationEndsAt) return `${timedOut} ${fix}`;
+  if (responseDueAt === invocationEndsAt) return `${timedOut} ${FUNCTION_TIMEOUT_FIX}`;
   // CloudFormation has been waiting since the first invocation, not since this poll.
   if (poll) return describePollTimeout({ requestType, pending: poll.Pending, time: waitingTime, now });
-  return `${timedOut} Increase ${SERVICE_TIMEOUT}.`;
+  return `${timedOut} ${SERVICE_TIMEOUT_FIX}`;
 }

@@ -179,7 +179,7 @@ describe('deadline', () => {
     expect(signal?.aborted).toBe(true);
     expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: UNKNOWN });
     expect(server.response.Reason).toMatch(
-      /^Create timed out after \d+\.\d s\. Increase the provider's timeout, or look for a call that never finishes, as in a VPC without a route or a security group rule for it\. \(log group /,
+      /^Create timed out after \d+\.\d s\. Increase the provider's timeout, and any shorter serviceTimeout or totalTimeout\. Or look for a call that never finishes, as in a VPC without a route or a security group rule for it\. \(log group /,
     );
   });
 
@@ -195,7 +195,7 @@ describe('deadline', () => {
     );
 
     expect(server.response.Reason).toMatch(
-      /^Create timed out after 0\.0 s\. Increase the resource's serviceTimeout \(for an AwsCall, its timeout\)\. \(log group /,
+      /^Create timed out after 0\.0 s\. Increase the provider's serviceTimeout or totalTimeout, and the resource's serviceTimeout if it has one\. For a ready-made resource, increase its timeout\. \(log group /,
     );
   });
 

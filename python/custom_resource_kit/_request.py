@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -11,6 +10,7 @@ from typing import Any, Generic, TypeVar
 from ._denied import retry_while_denied
 from ._event import RequestType
 from ._secrets import register_secret
+from ._wire import matches_mark, shorten_mark
 
 P = TypeVar("P")
 T = TypeVar("T")
@@ -79,10 +79,19 @@ class Request(Generic[P]):
         """The resource's ownership mark. Store it on the thing, in a tag or a comment, and test it with `owns`."""
         return f"{self.stack_id}/{self.logical_resource_id}"
 
+    @property
+    def short_owner(self) -> str:
+        """The ownership mark as 32 hexadecimal digits, for a field that is short or allows few characters.
+
+        If deployed things have `owner`, keep storing that. A rollback can restore code from before 0.9.0, whose `owns`
+        does not know the short mark.
+        """
+        return shorten_mark(self.owner)
+
     def owns(self, mark: object) -> bool:
-        """Whether an ownership mark is this resource's. That includes an earlier stack with the same name."""
+        """Whether a mark, in either form, is this resource's. That includes an earlier stack with the same name."""
         self._tested_marks.append(mark)
-        return isinstance(mark, str) and _strip_stack_uuid(mark) == _strip_stack_uuid(self.owner)
+        return matches_mark(mark, self.owner)
 
     def checkpoint(self, physical_resource_id: str) -> str:
         """Records that you have just created a thing, and returns its ID. If a later step fails, it is deleted.
@@ -106,8 +115,3 @@ class Request(Generic[P]):
         if not self._may_retry:
             return call()
         return retry_while_denied(call, self.deadline.timestamp(), is_local=self._is_local)
-
-
-def _strip_stack_uuid(mark: str) -> str:
-    """Converts `…stack/shop/<uuid>/User` to `…stack/shop/User`. Two stacks with one name never exist at once."""
-    return re.sub(r"[^/]+/(?=[^/]+$)", "", mark)

@@ -23,6 +23,7 @@ MAX_RESPONSE_BYTES = 4096
 _RESERVED_PROPERTIES = ("ServiceToken", "ServiceTimeout", "PropertyTypes", "OutputNames")
 _NUMBER = re.compile(r"[+-]?[0-9]+(\.[0-9]+)?([eE][+-]?[0-9]+)?")
 _MAX_EXACT_FLOAT = 2**53
+_SHORT_MARK_LENGTH = 32
 
 
 def restore_properties(sent: Mapping[str, object]) -> dict[str, object]:
@@ -133,3 +134,19 @@ def split_physical_id(physical_id: str) -> tuple[str, str | None]:
         return match[1], match[2]
     default_id = re.fullmatch(r"[A-Za-z0-9]+-([0-9a-f]{8})[0-9a-f]{8}", physical_id)
     return physical_id, default_id[1] if default_id else None
+
+
+def shorten_mark(mark: str) -> str:
+    return hash_parts(_strip_stack_uuid(mark))[:_SHORT_MARK_LENGTH]
+
+
+def matches_mark(stored: object, mark: str) -> bool:
+    """Whether a stored value is this ownership mark, in either form."""
+    if not isinstance(stored, str):
+        return False
+    return _strip_stack_uuid(stored) == _strip_stack_uuid(mark) or stored == shorten_mark(mark)
+
+
+def _strip_stack_uuid(mark: str) -> str:
+    """Converts `…stack/shop/<uuid>/User` to `…stack/shop/User`. Two stacks with one name never exist at once."""
+    return re.sub(r"[^/]+/(?=[^/]+$)", "", mark)

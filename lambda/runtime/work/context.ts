@@ -4,13 +4,14 @@ import type { Issue } from '../../../src/contract';
 import { formatIssue } from '../../../src/contract/issues';
 import { skipValidation } from '../../../src/contract/validate';
 import { sha256 } from '../../../src/wire/hash';
+import { formatMark, matchesMark, shortenMark } from '../../../src/wire/ownership-mark';
 import { stripReservedProperties, restoreProperties } from '../../../src/wire/property-types';
 import { LAST_ATTEMPT_MS, PROPAGATION_MS, retryWhileDenied } from '../../shared/denied';
 import type { WaitingTime } from '../../shared/protocol/poll';
 import type { CustomResourceRequest } from '../../shared/protocol/request';
 import { failWith, joinSentences } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
-import { describeType, isNonEmptyString, toRecord } from '../../shared/values';
+import { describeType, toRecord } from '../../shared/values';
 import { listChangedNames, listDifferences, computeIdentity, type Difference, type Identity } from '../things/identity';
 import type { AddedMembers, Awaitable, Logger, ResourceRequest } from '../types';
 import type { LastUpdates } from '../update/last-updates';
@@ -75,7 +76,7 @@ export async function resolveProperties(
   // A retried deployment has the same RequestId (https://github.com/aws/aws-cdk/issues/35957), but a different
   // ResponseURL. With the same token, a service would repeat the failure of the first attempt.
   const tokenSource = [StackId, RequestId, LogicalResourceId, ResponseURL].join('|');
-  const owner = `${StackId}/${LogicalResourceId}`;
+  const owner = formatMark({ stackId: StackId, logicalId: LogicalResourceId });
   const methodRequest = {
     requestType: RequestType,
     requestId: RequestId,
@@ -88,7 +89,8 @@ export async function resolveProperties(
     issues: [...properties.issues, ...oldProperties.issues],
     defaultPhysicalResourceId: wanted.defaultId,
     owner,
-    owns: (mark: unknown) => isNonEmptyString(mark) && stripStackUuid(mark) === stripStackUuid(owner),
+    shortOwner: shortenMark(owner),
+    owns: (mark: unknown) => matchesMark(mark, owner),
     idempotencyToken: sha256(tokenSource).slice(0, TOKEN_LENGTH),
     sentAt: new Date(waitingTime.sentAt),
     mask: <T>(secret: T) => registerSecret(secret, context),
@@ -143,13 +145,4 @@ function describeIssues(request: CustomResourceRequest, issues: readonly Issue[]
   const details = issues.map(formatIssue).join('; ');
   const message = `The properties of ${request.ResourceType} do not match its contract: ${details}`;
   return request.RequestType === 'Update' ? joinSentences([message, ROLLBACK_ADVICE]) : message;
-}
-
-/**
- * Converts `…stack/shop/<uuid>/User` to `…stack/shop/User`.
- *
- * Two stacks with the same name never exist at once, so the mark of an earlier stack belongs to this resource.
- */
-function stripStackUuid(owner: string): string {
-  return owner.replace(/[^/]+[/](?=[^/]+$)/, '');
 }

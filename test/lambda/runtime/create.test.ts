@@ -299,6 +299,25 @@ describe('the request object', () => {
     ).toEqual(Array(6).fill(false));
   });
 
+  test('has a short ownership mark, whose format is frozen', async () => {
+    const { shortOwner } = await seen(create());
+
+    // printf arn:aws:cloudformation:eu-west-1:123456789012:stack/shop/User | sha256sum | head -c 32
+    expect(shortOwner).toBe('6a45b9e006576d9a4d8ae59400bde6b6');
+  });
+
+  test.each([
+    ['an earlier stack with the same name', true, { StackId: STACK_ID.replace('0f1e', '1111') }],
+    ['another stack', false, { StackId: STACK_ID.replace('shop', 'blog') }],
+    ['another Region', false, { StackId: STACK_ID.replace('eu-west-1', 'eu-west-2') }],
+    ['another resource', false, { LogicalResourceId: 'User2' }],
+  ])('owns the short mark of %s: %s', async (_case, isOwn, address) => {
+    const { owns } = await seen(create());
+    const { shortOwner } = await seen({ ...create(), ...address });
+
+    expect(owns(shortOwner)).toBe(isOwn);
+  });
+
   test('restores numbers, booleans and null to their types in the stack', async () => {
     const { properties } = await seen(
       create({ count: '5', on: 'false', note: 'null', PropertyTypes: '{"count":0,"on":false,"note":null}' }),

@@ -24,7 +24,7 @@ def play_create(vector: dict[str, Any]) -> dict[str, Any]:
     @handler.apply
     def apply(request: Request[Any]) -> Result:
         seen.update(properties=request.properties, owner=request.owner, idempotencyToken=request.idempotency_token)
-        seen.update(owns=[request.owns(mark) for mark in VECTORS["marks"]])
+        seen.update(shortOwner=request.short_owner, owns=[request.owns(mark) for mark in VECTORS["marks"]])
         return Result(physical_resource_id=vector.get("id"))
 
     handler.delete(lambda _: None)
@@ -37,7 +37,8 @@ def test_a_create_has_the_same_properties_id_mark_and_token(monkeypatch: pytest.
     monkeypatch.setattr("custom_resource_kit._operation.interrupt_at", contextlib.nullcontext)
     assert len(VECTORS["creates"]) > 500
     for vector in VECTORS["creates"]:
-        expected = {name: vector[name] for name in ("physicalId", "properties", "owner", "owns", "idempotencyToken")}
+        names = ("physicalId", "properties", "owner", "shortOwner", "owns", "idempotencyToken")
+        expected = {name: vector[name] for name in names}
 
         # In Python, True equals 1. JSON tells them apart, and reading it as JavaScript does makes 1e20 equal 10**20.
         actual, wanted = (json.loads(json.dumps(one), parse_int=float) for one in (play_create(vector), expected))

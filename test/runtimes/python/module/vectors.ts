@@ -14,6 +14,7 @@ import {
   parsePlaceholderId,
   UNKNOWN,
 } from '../../../../src/wire';
+import { shortenMark } from '../../../../src/wire/ownership-mark';
 import { encodePropertyTypes } from '../../../../src/wire/property-types';
 import { RETURNED_IDS } from '../../../lambda/runtime/update/returned-ids';
 import { SEED } from '../../../support/fuzz';
@@ -39,13 +40,14 @@ const PROPERTIES = [
 
 const MARKS = [STACK_ID, STACK_ID.replace('0f1e', '1111'), STACK_ID.replace('shop', 'blog'), '']
   .flatMap((stackId) => [LOGICAL_ID, 'User2', ''].map((logicalId) => `${stackId}/${logicalId}`))
+  .flatMap((mark) => [mark, shortenMark(mark)])
   .concat('');
 
 /** Sends a Create for each value through the whole runtime. */
 async function playCreates(id: string | undefined, replaceOn: string[]): Promise<object[]> {
   let [seen, physicalId] = [{}, ''];
-  const create = ({ properties, owner, owns, idempotencyToken }: ResourceRequest) => {
-    seen = { properties, owner, owns: MARKS.map(owns), idempotencyToken };
+  const create = ({ properties, owner, shortOwner, owns, idempotencyToken }: ResourceRequest) => {
+    seen = { properties, owner, shortOwner, owns: MARKS.map(owns), idempotencyToken };
     return { physicalResourceId: id };
   };
   const put = async (_url: string, { body }: { readonly body: string }) => {

@@ -117,7 +117,8 @@ const SHAPES: Case[] = [
   ...['z.object', 'z.strictObject', 'zm.object', 'z3.object', 'v.object', 'type'].map(
     (name): Case => [`accepts ${name}({})`, construct(`${name}({})`, '')],
   ),
-  ['rejects a property of an empty schema', construct('z.object({})', "«name»: 'bob'"), "'name'"],
+  ['rejects a property of an empty schema, except in zod 4', construct('v.object({})', "«name»: 'bob'"), "'name'"],
+  ['still checks the common props of an empty schema', construct('z.object({})', '«serviceTimeout»: 5'), 'Duration'],
   ...['z.any()', 'z.record(z.string(), z.any())', 'z.looseObject({})', 'z3.object({ name: z3.any() })'].map(
     (schema): Case => [`does not take ${schema} for empty`, construct(schema, "name: 'bob'")],
   ),
@@ -148,8 +149,8 @@ const SHAPES: Case[] = [
     'function choose<Input>(contract: Contract<Input, Input, {}>, Other: Class<Input, {}>) { let Thing = defineConstruct(contract); Thing = Other; return Thing; }',
   ],
   [
-    'accepts defineConstruct inside a callback',
-    `for (const Thing of [defineResource({ resourceType: 'Custom::Thing', properties: ${TUPLE} })].map((contract) => defineConstruct(contract))) new Thing(stack, 'Thing', { provider, pair: ['a', 1] });`,
+    'accepts defineConstruct as a callback',
+    `for (const Thing of [defineResource({ resourceType: 'Custom::Thing', properties: ${TUPLE} })].map(defineConstruct)) new Thing(stack, 'Thing', { provider, pair: ['a', 1] });`,
   ],
   ['accepts JSON with tokens', construct(JSON_VALUE, "value: { list: [1, null, token, ['a']] }")],
   ['rejects a value that is not JSON', construct(JSON_VALUE, '«value»: 1n')],

@@ -24,14 +24,21 @@ export function misuse(where: Where, message: string, cause?: unknown): Error {
 }
 
 /**
- * Spells the name of a prop or method in the app's language. Only Python differs by more than the first letter.
- *
  * jsii reports the language in `JSII_AGENT`:
  * https://github.com/aws/jsii/blob/main/packages/%40jsii/python-runtime/src/jsii/_kernel/providers/process.py
  */
+export function isPythonApp(): boolean {
+  return process.env.JSII_AGENT?.startsWith('Python/') === true;
+}
+
+/** Spells the name of a prop or method in the app's language. Only Python differs by more than the first letter. */
 export function spellName(name: string): string {
-  const isPython = process.env.JSII_AGENT?.startsWith('Python/') === true;
-  return isPython ? name.replace(/(?<!^)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`) : name;
+  return isPythonApp() ? name.replace(/(?<!^)[A-Z]/g, (letter) => `_${letter.toLowerCase()}`) : name;
+}
+
+/** Spells every name in a text, which must not quote the app's own keys, values or paths, or a handler's code. */
+export function spellNames(text: string): string {
+  return text.replace(/\b[a-z]+[A-Z]\w+/g, spellName);
 }
 
 /** The type that a value must have. JavaScript and Python have no compiler to check it. */
@@ -54,7 +61,7 @@ export function checkIs<Value>(
 }
 
 function createValueError(where: Where, { name, allowed, fix }: Omit<Expected, 'member'>, actual: string): Error {
-  return misuse(where, `${spellName(name)} must be ${allowed}, but it is ${actual}. ${toSentence(fix)}`);
+  return misuse(where, `${spellName(name)} must be ${allowed}, but it is ${actual}. ${toSentence(spellNames(fix))}`);
 }
 
 function toSentence(clause: string): string {

@@ -3,6 +3,7 @@ import { builtinModules } from 'module';
 import { posix, resolve } from 'path';
 import { ImportRecord, Metafile } from './esbuild';
 import { isOptionalImport, locatePackage, toPackageName } from './packages';
+import { spellName } from '../../private/checks';
 import { NamedFile } from '../shared/asset-files';
 
 /** Packages that only run during synthesis. They are never bundled, because that would take a minute. */
@@ -73,7 +74,7 @@ export function findMissingModules(
 export function describeMissingModule(name: string): string {
   return (
     `The external module ${JSON.stringify(name)} is not in the Lambda runtime, and the function has no ` +
-    'layers. Remove it from externalModules to bundle it, or add a layer that provides it.'
+    `layers. Remove it from ${spellName('externalModules')} to bundle it, or add a layer that provides it.`
   );
 }
 

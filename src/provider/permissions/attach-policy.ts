@@ -2,7 +2,7 @@
 import { Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
-import { misuse } from '../../private/checks';
+import { misuse, spellNames } from '../../private/checks';
 import { addWarning } from '../../private/warnings';
 
 /** A function's role. It is undefined if the function was imported without it. */
@@ -41,7 +41,7 @@ export function attachPolicy(
         'true.'
       : 'The role cannot be modified, so policies cannot be attached to it. Import it with mutable: true, or add ' +
         'this policy to it and set roleHasPermissions: true.';
-  throw misuse(provider, `${message}\n${document}`);
+  throw misuse(provider, `${spellNames(message)}\n${document}`);
 }
 
 /** Attaches a policy to a role. An immutable role ignores it. */

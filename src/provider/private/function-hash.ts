@@ -16,6 +16,7 @@ import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { toMembers } from '../../contract/values';
 import { excludeLibraryCode } from '../../packaging/shared/built-code';
+import { spellName } from '../../private/checks';
 import { isIntrinsic } from '../../private/secrets';
 import { findReferencedResources, resolveKeepingReferences } from '../../private/template-graph';
 import { addWarning } from '../../private/warnings';
@@ -242,7 +243,7 @@ class CodeDigest {
       'codeChangeNotDetected',
       `The function's code depends on ${targets.map(({ node }) => node.path).join(' and ')}, whose value is secret ` +
         `or belongs to another stack than ${this.consumer.node.path}. A change of that value does not update the ` +
-        "resources that use the code's hash. Define them in the same stack, and do not set noEcho.",
+        `resources that use the code's hash. Define them in the same stack, and do not set ${spellName('noEcho')}.`,
     );
   }
 }

@@ -1,7 +1,7 @@
 /** Rejects Lambda function options that this library controls, or that are props of the provider. */
 import { IConstruct } from 'constructs';
 import { CONTROLLED } from './controlled-options';
-import { misuse } from '../../private/checks';
+import { misuse, spellNames } from '../../private/checks';
 import type { ResourceProviderProps } from '../resource-provider-props';
 
 /** The options that are props of the provider, which validates them and supplies defaults. */
@@ -34,11 +34,12 @@ const PROPS = [
 export function checkFunctionOptions(scope: IConstruct, { functionOptions = {} }: ResourceProviderProps): void {
   for (const [name, value] of Object.entries(functionOptions)) {
     if (value === undefined) continue;
-    if (PROPS.includes(name)) {
-      throw misuse(scope, `functionOptions must not contain ${name}. Set it directly on the provider instead.`);
-    }
+
+    const problem = spellNames(`functionOptions must not contain ${name}`);
+    if (PROPS.includes(name)) throw misuse(scope, `${problem}. Set it directly on the provider instead.`);
+
     const reason = CONTROLLED[name];
     if (reason === undefined) continue;
-    throw misuse(scope, `functionOptions must not contain ${name}, because ${reason}. Remove it.`);
+    throw misuse(scope, `${problem}, because ${reason}. Remove it.`);
   }
 }

@@ -10,7 +10,7 @@ import { applyFunctionBlueprint, FUNCTION_ID, OUTSIDE_VPC } from './blueprints';
 import { checkEnvironmentSize } from './checks';
 import { noteOtherLogGroup } from './log-access';
 import { isTraced } from './role';
-import { misuse } from '../../private/checks';
+import { misuse, spellNames } from '../../private/checks';
 import { acknowledgeDefaultRuntime } from '../../private/default-runtime';
 import { DELIVERY_RETURN, DELIVERY_VARIABLE } from '../../wire';
 import { ResourceProviderProps } from '../resource-provider-props';
@@ -154,6 +154,6 @@ export function readCodeHash(handlerFunction: lambda.Function): string {
   if (asset instanceof Asset) return asset.assetHash;
   throw misuse(
     handlerFunction,
-    "The function's code is not an asset. Use ProviderHandler.fromEntry or ProviderHandler.fromAsset.",
+    spellNames("The function's code is not an asset. Use ProviderHandler.fromEntry or ProviderHandler.fromAsset."),
   );
 }

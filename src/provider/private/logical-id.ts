@@ -3,7 +3,7 @@
  */
 import { CfnElement, CfnResource, Stack } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
-import { misuse } from '../../private/checks';
+import { misuse, spellName } from '../../private/checks';
 import { keepsTemplateOfFirstVersion } from '../../private/compat/first-version';
 import { MAX_LOGICAL_ID } from '../../private/quotas';
 
@@ -16,10 +16,11 @@ const LOGICAL_ID = new RegExp(`^[A-Za-z0-9]{1,${MAX_LOGICAL_ID - 'Async'.length}
  * @param tokenOwner the function or topic whose ARN is the `ServiceToken`, or undefined if the author passed the topic
  */
 export function adoptLogicalId(provider: Construct, tokenOwner: IConstruct | undefined, logicalId: string): void {
+  const prop = spellName('serviceTokenLogicalId');
   if (!LOGICAL_ID.test(logicalId)) {
     throw misuse(
       provider,
-      `serviceTokenLogicalId must be letters and digits, but it is ${JSON.stringify(logicalId)}. Copy the ` +
+      `${prop} must be letters and digits, but it is ${JSON.stringify(logicalId)}. Copy the ` +
         "logical ID that the resources' ServiceToken refers to in the deployed template.",
     );
   }
@@ -28,8 +29,7 @@ export function adoptLogicalId(provider: Construct, tokenOwner: IConstruct | und
   if (!CfnResource.isCfnResource(resource)) {
     throw misuse(
       provider,
-      "serviceTokenLogicalId cannot be combined with your own topic. Remove it: the topic's ARN remains the " +
-        'ServiceToken.',
+      `${prop} cannot be combined with your own topic. Remove it: the topic's ARN remains the ServiceToken.`,
     );
   }
 
@@ -45,8 +45,8 @@ function validateUniqueId(logicalId: string, own: CfnResource): string[] {
     .filter((other) => CfnElement.isCfnElement(other) && stack.resolve(other.logicalId) === logicalId)
     .map(
       ({ node }) =>
-        `serviceTokenLogicalId is ${JSON.stringify(logicalId)}, but ${node.path} still uses that logical ID. ` +
-        'Remove that construct from the app.',
+        `${spellName('serviceTokenLogicalId')} is ${JSON.stringify(logicalId)}, but ${node.path} still uses that ` +
+        'logical ID. Remove that construct from the app.',
     );
 }
 

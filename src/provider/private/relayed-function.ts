@@ -3,7 +3,7 @@ import { Duration, Stack, Token } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { IConstruct } from 'constructs';
 import { SETTINGS_ID } from './function';
-import { areKnownToDiffer, checkIs, misuse } from '../../private/checks';
+import { areKnownToDiffer, checkIs, misuse, spellName, spellNames } from '../../private/checks';
 
 /** Lambda's default. @see https://docs.aws.amazon.com/lambda/latest/dg/configuration-timeout.html */
 const DEFAULT_LAMBDA_TIMEOUT = Duration.seconds(3);
@@ -21,8 +21,9 @@ export function checkOwnSettings(scope: IConstruct, handler: lambda.IFunction): 
   if (handler.node.tryFindChild(SETTINGS_ID) === undefined) return;
   throw misuse(
     scope,
-    `withoutAlias requires a function without asynchronous settings, but ${handler.node.path} has them. ` +
-      'Remove its onSuccess, onFailure, retryAttempts and maxEventAge, and use it for only one provider.',
+    `${spellName('withoutAlias')} requires a function without asynchronous settings, ` +
+      `but ${handler.node.path} has them. ` +
+      spellNames('Remove its onSuccess, onFailure, retryAttempts and maxEventAge, and use it for only one provider.'),
   );
 }
 
@@ -51,7 +52,7 @@ export function checkRelayedFunction(scope: IConstruct, handler: lambda.IFunctio
     throw misuse(
       scope,
       `handler must be in the stack's ${key} (${own}), but it is in ${actual}. Create the provider in a stack ` +
-        `in ${actual}, and import it by its serviceToken in the stacks that can use it.`,
+        `in ${actual}, and import it by its ${spellName('serviceToken')} in the stacks that can use it.`,
     );
   }
 }

@@ -7,7 +7,7 @@
 import { Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { compareLocations, IF_INSTALLED_TWICE } from './copies';
-import { misuse } from '../../private/checks';
+import { misuse, spellName } from '../../private/checks';
 import type { ResourceProviderProps } from '../resource-provider-props';
 
 /** Throws unless a later call of `getOrCreate` asks for the provider that the first one has created. */
@@ -16,7 +16,7 @@ export function checkSameProps(
   provider: Construct,
   { first, given }: Record<'first' | 'given', ResourceProviderProps>,
 ): void {
-  const different = listDifferences(first, given, ['initialPolicy']);
+  const different = listDifferences(first, given, ['initialPolicy']).map(spellName);
   if (different.length === 0) return;
 
   const [existing, requested] = [first, given].map(({ handler }) => handler?._location);
@@ -25,7 +25,7 @@ export function checkSameProps(
   throw misuse(
     scope,
     `The shared provider ${provider.node.path} was created with a different ${different.join(' and ')}. ${fix} the ` +
-      'same props in every call, or use a different uniqueId to create a separate provider.',
+      `same props in every call, or use a different ${spellName('uniqueId')} to create a separate provider.`,
   );
 }
 

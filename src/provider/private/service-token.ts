@@ -73,7 +73,7 @@ function warn(scope: IConstruct): void {
   addWarning(
     scope,
     'serviceTokenMayChange',
-    'serviceToken is only known at deployment. If its value changes, every resource that uses it fails to ' +
-      'update with "Modifying service token is not allowed". Pass a literal ARN.',
+    `${spellName('serviceToken')} is only known at deployment. If its value changes, every resource that uses it ` +
+      'fails to update with "Modifying service token is not allowed". Pass a literal ARN.',
   );
 }

@@ -7,7 +7,7 @@ import * as sns from 'aws-cdk-lib/aws-sns';
 import { Construct, IConstruct } from 'constructs';
 import { protectWhileReferenced } from './service-token';
 import { TransportConfig } from './transport-config';
-import { areKnownToDiffer, checkPattern, misuse } from '../../private/checks';
+import { areKnownToDiffer, checkPattern, misuse, spellName, spellNames } from '../../private/checks';
 import { addWarning } from '../../private/warnings';
 import { SENDERS_FOREIGN, SENDERS_VARIABLE } from '../../wire';
 import { getOrCreateResponder } from '../responder';
@@ -85,7 +85,7 @@ function checkOptions(scope: Construct, { topic, encryptionKey }: SnsTopicOption
 
   const { region } = Stack.of(scope);
   const describeWrongRegion = (option: string, resource: IResource, arn: string): string =>
-    `${option} must be in the stack's region (${region}), but ${describeResource(resource, arn)} is in ` +
+    `${spellName(option)} must be in the stack's region (${region}), but ${describeResource(resource, arn)} is in ` +
     `${resource.env.region}.`;
   if (encryptionKey !== undefined && areKnownToDiffer(encryptionKey.env.region, region)) {
     throw misuse(
@@ -97,7 +97,7 @@ function checkOptions(scope: Construct, { topic, encryptionKey }: SnsTopicOption
 
   if (topic === undefined) return;
   if (encryptionKey !== undefined) {
-    throw misuse(scope, 'encryptionKey cannot be combined with topic. Set the key on the topic instead.');
+    throw misuse(scope, spellNames('encryptionKey cannot be combined with topic. Set the key on the topic instead.'));
   }
   if (topic.fifo) {
     throw misuse(
@@ -133,7 +133,8 @@ function checkSharedKey(scope: Construct, topic: sns.ITopic, key?: kms.IKey): vo
   throw misuse(
     scope,
     'publishers requires a key that other accounts can use, but the topic uses the AWS managed key ' +
-      `${AWS_MANAGED_KEY}. Pass a customer managed key as encryptionKey, or encrypt your own topic with one.`,
+      `${AWS_MANAGED_KEY}. Pass a customer managed key as ${spellName('encryptionKey')}, or encrypt your own topic ` +
+      'with one.',
   );
 }
 

@@ -6,6 +6,7 @@ import { Stack } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { DefinedHandler, LACKS_TOTAL_TIMEOUT } from '../../packaging/node/findings';
 import { findKnownHandlers } from '../../packaging/node/known-handlers';
+import { spellNames } from '../../private/checks';
 import { addWarning } from '../../private/warnings';
 
 export function warnOfUnfitHandler(resource: IConstruct, provider: IConstruct, resourceType: string): void {
@@ -34,5 +35,6 @@ function findProblem(handlers: readonly DefinedHandler[], resourceType: string):
   }
 
   // The load itself reports this for a single handler.
-  return own.isCombined && own.lacksTotalTimeout ? `the handler of ${resourceType} ${LACKS_TOTAL_TIMEOUT}` : undefined;
+  if (!own.isCombined || !own.lacksTotalTimeout) return undefined;
+  return `the handler of ${resourceType} ${spellNames(LACKS_TOTAL_TIMEOUT)}`;
 }

@@ -2,6 +2,7 @@
 import { Duration, Size, Token } from 'aws-cdk-lib';
 import { Construct, IConstruct } from 'constructs';
 import { isPlain, describeType } from '../../contract/values';
+import { isPythonApp, spellNames } from '../../private/checks';
 import { isIntrinsic, isSecret, SECRET_MESSAGE } from '../../private/secrets';
 
 /** The location of a value. */
@@ -77,6 +78,7 @@ function formatRejection(path: string, actual: string, fix: string): string {
 }
 
 function describeRejectedType(value: unknown): string {
+  if (value === undefined && isPythonApp()) return 'None';
   if (typeof value === 'number' && Number.isInteger(value)) return `${value}, which has lost precision`;
   const type = describeType(value);
   const hasNoArticle = value === undefined || value === null || typeof value === 'number' || type.startsWith('a ');
@@ -90,8 +92,9 @@ function suggestFix(value: unknown): string {
   if (typeof value === 'bigint' || Number.isInteger(value)) return 'Pass it as a string.';
   if (typeof value === 'number') return 'Pass a finite number or a string.';
   if (typeof value !== 'object') return 'Pass data instead.';
-  if (value instanceof Duration) return 'Pass .toSeconds().';
-  if (value instanceof Size) return 'Pass .toMebibytes().';
+  if (value instanceof Duration) return spellNames('Pass .toSeconds().');
+  if (value instanceof Size) return spellNames('Pass .toMebibytes().');
+  if (value instanceof Date && isPythonApp()) return 'Pass .isoformat().';
   if (value instanceof Date) return 'Pass .toISOString(), and declare it as a string in any contract.';
   if (value instanceof Map) return 'Pass Object.fromEntries(map).';
   if (value instanceof Set) return 'Pass [...set].';

@@ -6,7 +6,7 @@ import { CfnDeletionPolicy, Stack, Token } from 'aws-cdk-lib';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import { Construct } from 'constructs';
 import { BUCKET } from './object-checks';
-import { checkIs, misuse } from '../../private/checks';
+import { checkIs, misuse, spellName, spellNames } from '../../private/checks';
 import { resolveResource } from '../../private/template-graph';
 import type { BucketEmptierProps } from '../bucket-emptier-props';
 
@@ -35,21 +35,25 @@ export function findOwnBucket(
   }
 
   if (importedBucketName === undefined) return resource;
-  throw misuse(scope, 'importedBucketName is only for imported buckets, but this bucket is in the stack. Remove it.');
+  throw misuse(
+    scope,
+    spellNames('importedBucketName is only for imported buckets, but this bucket is in the stack. Remove it.'),
+  );
 }
 
 function checkImported(scope: Construct, bucketName: string, confirmedName: string | undefined): void {
+  const prop = spellName('importedBucketName');
   if (confirmedName === undefined) {
     throw misuse(
       scope,
-      'An imported bucket requires importedBucketName. Set it to the name of the bucket to confirm that all of its ' +
+      `An imported bucket requires ${prop}. Set it to the name of the bucket to confirm that all of its ` +
         'objects may be deleted.',
     );
   }
   if (confirmedName !== bucketName && !Token.isUnresolved(confirmedName) && !Token.isUnresolved(bucketName)) {
     throw misuse(
       scope,
-      `importedBucketName must be the bucket's name, ${JSON.stringify(bucketName)}, but it is ` +
+      `${prop} must be the bucket's name, ${JSON.stringify(bucketName)}, but it is ` +
         `${JSON.stringify(confirmedName)}. Correct one of them.`,
     );
   }
@@ -76,7 +80,7 @@ export function validateRemovalPolicy(bucket: s3.CfnBucket): string[] {
 
   const policy = typeof kept === 'string' ? kept : JSON.stringify(kept);
   return [
-    `bucket must have removalPolicy DESTROY to be emptied, but its policy is ${policy}. Set DESTROY, or remove the ` +
-      'emptier. If you also want to replace the bucket, do that in a later deployment.',
+    `bucket must have ${spellName('removalPolicy')} DESTROY to be emptied, but its policy is ${policy}. Set DESTROY, ` +
+      'or remove the emptier. If you also want to replace the bucket, do that in a later deployment.',
   ];
 }

@@ -76,7 +76,7 @@ function checkRule(scope: Construct, rule: FolderHeaders, name: string): void {
   }
 
   const set = HEADERS.filter((header) => rule[header] !== undefined);
-  const fix = `Set one of ${HEADERS.join(', ')}.`;
+  const fix = `Set one of ${HEADERS.map(spellName).join(', ')}.`;
   if (set.length === 0) throw misuse(scope, `${name} has no header. ${fix}`);
-  for (const header of set) checkHeader(scope, `${name}.${header}`, rule[header]);
+  for (const header of set) checkHeader(scope, `${name}.${spellName(header)}`, rule[header]);
 }

@@ -56,8 +56,8 @@ export function checkObjectProps(scope: Construct, props: BucketObjectProps): vo
 
   for (const name of SYSTEM_METADATA) {
     const value = props[name];
-    if (value === '') throw misuse(scope, `${name} cannot be an empty string. Omit it instead.`);
-    if (value !== undefined) checkHeader(scope, name, value);
+    if (value === '') throw misuse(scope, `${spellName(name)} cannot be an empty string. Omit it instead.`);
+    if (value !== undefined) checkHeader(scope, spellName(name), value);
   }
   checkMetadata(scope, props.metadata ?? {});
   checkTags(scope, props.tags ?? {});
@@ -126,7 +126,7 @@ function checkHeaders(scope: Construct, props: BucketObjectProps): void {
   const system = joinLiterals(SYSTEM_METADATA.map((name) => props[name]));
   if (system.length > MAX_SYSTEM_METADATA_BYTES) {
     const size = `${system.length} bytes, but the limit is ${MAX_SYSTEM_METADATA_BYTES}`;
-    throw misuse(scope, `${SYSTEM_METADATA.join(', ')} total ${size}. Shorten them.`);
+    throw misuse(scope, `${SYSTEM_METADATA.map(spellName).join(', ')} total ${size}. Shorten them.`);
   }
 
   const metadata = joinLiterals(Object.entries(props.metadata ?? {}).flat());

@@ -15,6 +15,7 @@ import { bindContainer } from './private/container-job';
 import { bindFunction, bindStateMachine } from './private/execution-job';
 import { bindHandler } from './private/handler-job';
 import { ProviderHandler } from '../packaging/provider-handler';
+import { warnOfLostTokens } from '../private/lost-tokens';
 
 /** What a `DeployTask` runs. It must be in the same account and region as the task. */
 export class Job {
@@ -30,7 +31,7 @@ export class Job {
    * @param handler the code, such as `ProviderHandler.fromEntry('lib/migrate.ts', { files: ['migrations'] })`
    */
   public static fromHandler(handler: ProviderHandler, options: HandlerJobOptions = {}): Job {
-    return new Job('lambda', (where) => bindHandler(where, handler, options));
+    return new Job('lambda', options, (where) => bindHandler(where, handler, options));
   }
 
   /**
@@ -44,7 +45,7 @@ export class Job {
    * @param fn the function, or one of its aliases or versions
    */
   public static lambdaFunction(fn: lambda.IFunction, options: LambdaFunctionJobOptions = {}): Job {
-    return new Job('lambda', (where) => bindFunction(where, fn, options));
+    return new Job('lambda', options, (where) => bindFunction(where, fn, options));
   }
 
   /**
@@ -55,7 +56,7 @@ export class Job {
    * Limits: it has no outputs.
    */
   public static ecsTask(options: EcsTaskJobOptions): Job {
-    return new Job('ecs', (where) => bindContainer(where, options));
+    return new Job('ecs', options, (where) => bindContainer(where, options));
   }
 
   /**
@@ -67,7 +68,7 @@ export class Job {
    * @param project a project that can be started on its own, so not a `PipelineProject`
    */
   public static codeBuild(project: codebuild.IProject, options: CodeBuildJobOptions = {}): Job {
-    return new Job('codebuild', (where) => bindBuild(where, project, options));
+    return new Job('codebuild', options, (where) => bindBuild(where, project, options));
   }
 
   /**
@@ -79,7 +80,7 @@ export class Job {
    * @param stateMachine a Standard workflow
    */
   public static stateMachine(stateMachine: sfn.IStateMachine, options: StateMachineJobOptions = {}): Job {
-    return new Job('states', (where) => bindStateMachine(where, stateMachine, options));
+    return new Job('states', options, (where) => bindStateMachine(where, stateMachine, options));
   }
 
   /** The service that runs the job, as it appears in ARNs: `lambda`, `ecs`, `codebuild` or `states`. */
@@ -87,6 +88,7 @@ export class Job {
 
   private constructor(
     service: string,
+    private readonly options: object,
     private readonly bind: (where: JobScope) => BoundJob,
   ) {
     this.service = service;
@@ -94,6 +96,7 @@ export class Job {
 
   /** @internal */
   public _bind(where: JobScope): BoundJob {
+    warnOfLostTokens(where.task, this.options, `${where.prop}.`);
     return this.bind(where);
   }
 }

@@ -5,6 +5,7 @@ import { checkWithInstalledSdk } from './installed-sdk';
 import { isPlain, toMembers } from '../../contract/values';
 import { misuse, spellName } from '../../private/checks';
 import { warnOfJsonBytes } from '../../private/json-bytes';
+import { warnOfLostTokens } from '../../private/lost-tokens';
 import { BINARY_PREFIX, MAP_ENTRIES, SentCheck, SentCreate, SentLook } from '../../wire/aws-call';
 import { AwsChangeCall, AwsStateCall } from '../aws-api-call';
 import { joinWords, normalizeAction, normalizeService } from '../model/names';
@@ -33,6 +34,7 @@ export function renderCall(scope: Construct, where: string, call: AnyCall): Sent
   const problem = findProblem(sent) ?? checkWithInstalledSdk(sent)[0];
   if (problem !== undefined) throw misuse(scope, `${where}.${problem}`);
   warnOfJsonBytes(scope, `${where}.parameters`, call.parameters, 'In Go, pass string(bytes)');
+  warnOfLostTokens(scope, { ...others, physicalResourceId: physicalResourceId?.id }, `${where}.`);
 
   return { ...sent, parameters: sent.parameters && toMembers(mapDeeply(sent.parameters, encodeTokenKeys)) };
 }

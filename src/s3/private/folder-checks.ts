@@ -6,6 +6,7 @@ import { Construct } from 'constructs';
 import { checkDistribution } from './distribution';
 import { BUCKET, checkHeader } from './object-checks';
 import { checkIs, Expected, misuse, spellName } from '../../private/checks';
+import { warnOfLostTokens } from '../../private/lost-tokens';
 import { findPrefixProblem } from '../../wire/s3';
 import type { BucketFolderProps, FolderHeaders } from '../bucket-folder-props';
 
@@ -32,6 +33,7 @@ export function checkFolderProps(scope: Construct, props: BucketFolderProps): vo
   }
   checkPrefix(scope, prefix);
   headers.forEach((rule, index) => checkRule(scope, rule, `headers[${index}]`));
+  warnOfLostTokens(scope, { prefix, distributionPaths: props.distributionPaths });
 }
 
 function checkAsset(scope: Construct, asset: Asset): void {
@@ -79,4 +81,5 @@ function checkRule(scope: Construct, rule: FolderHeaders, name: string): void {
   const fix = `Set one of ${HEADERS.map(spellName).join(', ')}.`;
   if (set.length === 0) throw misuse(scope, `${name} has no header. ${fix}`);
   for (const header of set) checkHeader(scope, `${name}.${spellName(header)}`, rule[header]);
+  warnOfLostTokens(scope, rule, `${name}.`);
 }

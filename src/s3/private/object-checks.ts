@@ -3,6 +3,7 @@ import { Token } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { checkDistribution } from './distribution';
 import { checkIs, Expected, misuse, Range, spellName } from '../../private/checks';
+import { warnOfLostTokens } from '../../private/lost-tokens';
 import {
   MAX_HEADER_BYTES,
   MAX_KEY_BYTES,
@@ -63,6 +64,7 @@ export function checkObjectProps(scope: Construct, props: BucketObjectProps): vo
   checkTags(scope, props.tags ?? {});
   checkHeaders(scope, props);
   checkDistribution(scope, props);
+  warnOfLostTokens(scope, props);
 }
 
 function checkKey(scope: Construct, key = ''): void {

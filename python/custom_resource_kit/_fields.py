@@ -75,7 +75,7 @@ class Renamer:
         kind = unwrap(kind)
         origin, arguments = typing.get_origin(kind), typing.get_args(kind)
         if getattr(kind, "__pydantic_root_model__", False):
-            return self.rename(_find_annotation(kind, "root"), value, path)
+            return self.rename(find_annotation(kind, "root"), value, path)
         if origin in (typing.Union, types.UnionType):
             return self._rename_union(arguments, value, path)
         if isinstance(value, list) and arguments:
@@ -117,7 +117,7 @@ class Renamer:
         renamed = {key: given[key] for key in (unmatched if extra == "forbid" else given)}
         for name, (expected, key) in matches.items():
             renamer = dataclasses.replace(self, is_read_raw=self.is_read_raw or _reads_field_raw(kind, name))
-            member = renamer.rename(_find_annotation(kind, name), given[key], f"{path}.{key}")
+            member = renamer.rename(find_annotation(kind, name), given[key], f"{path}.{key}")
             renamed[key if extra == "forbid" and self.is_read_raw else expected] = member
         return renamed
 
@@ -144,7 +144,7 @@ def _list_raw_validators(kind: Any, *groups: str) -> list[Any]:
 
 def _has_other_literal(kind: Any, given: dict[str, object]) -> bool:
     for name, key in match_fields(kind, given).items():
-        hint = unwrap(_find_annotation(kind, name))
+        hint = unwrap(find_annotation(kind, name))
         allowed = [getattr(one, "value", one) for one in typing.get_args(hint)]
         if key is not None and typing.get_origin(hint) is typing.Literal and given[key] not in allowed:
             return True
@@ -165,7 +165,7 @@ def _match_names(
 
     :param config: pydantic's settings, or None if pydantic does not parse the type, so that no alias applies
     """
-    accepted = {name: _list_accepted_names(kind, name, config) for name in list_field_names(kind) or []}
+    accepted = {name: list_accepted_names(kind, name, config) for name in list_field_names(kind) or []}
     taken = {one for names in accepted.values() for one in names}
     matches: dict[str, tuple[str, str] | None] = {}
     for name, names in accepted.items():
@@ -174,7 +174,7 @@ def _match_names(
     return matches
 
 
-def _list_accepted_names(kind: Any, name: str, config: Mapping[str, object] | None) -> list[str]:
+def list_accepted_names(kind: Any, name: str, config: Mapping[str, object] | None) -> list[str]:
     if config is None or (alias := _find_alias(kind, name)) is None:
         return [name]
     # An `AliasChoices` lists strings and `AliasPath`s, each of which begins with the name of a property.
@@ -194,7 +194,7 @@ def _find_alias(kind: Any, name: str) -> Any:
     return next((alias for one in candidates if (alias := getattr(one, "validation_alias", None))), None)
 
 
-def _find_annotation(kind: Any, name: str) -> Any:
+def find_annotation(kind: Any, name: str) -> Any:
     alias = _find_alias(kind, name)
     # With an `AliasPath`, the field's type is only that of a part of the property.
     if any(hasattr(one, "path") for one in getattr(alias, "choices", [alias])):

@@ -74,7 +74,7 @@ class Parser:
         attempts = []
         for option in options:
             if option is not types.NoneType or value is None:
-                parser = Parser()
+                parser = type(self)()
                 attempts.append((parser, parser.parse(option, value, path), option is not type(value)))
         best, parsed, _ = min(attempts, key=lambda one: (len(one[0].issues), len(one[0].ignored), one[2]))
         self.issues += best.issues
@@ -109,7 +109,7 @@ class Parser:
         for name, key in keys.items():
             if key is not None:
                 members[name] = self.parse(hints[name], value[key], f"{path}.{key}")
-            elif _is_required(kind, name, hints[name]):
+            elif is_required(kind, name, hints[name]):
                 members[name] = None
                 # jsii omits None from a dict, so a missing value stands for it.
                 if not _allows_none(hints[name]):
@@ -131,8 +131,12 @@ class Parser:
         return record
 
     def _reject(self, expected: str, value: object, path: str) -> object:
-        self.issues.append(f"{path} must be {expected}, but is {_KINDS.get(type(value), 'None')}")
+        self.issues.append(f"{path} must be {expected}, but is {describe_type(value)}")
         return value
+
+
+def describe_type(value: object) -> str:
+    return "None" if value is None else _KINDS.get(type(value), f"of type {type(value).__name__}")
 
 
 def _parse_key(kind: Any, name: str) -> object:
@@ -146,7 +150,7 @@ def _parse_key(kind: Any, name: str) -> object:
     return key if str(convert_to_json(key)) == name else name
 
 
-def _is_required(kind: Any, name: str, hint: object) -> bool:
+def is_required(kind: Any, name: str, hint: object) -> bool:
     if dataclasses.is_dataclass(kind):
         return any(one.name == name and one.default is one.default_factory for one in dataclasses.fields(kind))
     # With `from __future__ import annotations`, `__required_keys__` ignores Required and NotRequired.

@@ -1,9 +1,9 @@
-/** Copies the module for Python handlers to assets/python, without its helpers for tests, and the wrapper of jobs. */
+/** Copies the module for Python handlers to assets/python, without its parts for apps and tests, and the jobs' wrapper. */
 import { cpSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
 const ROOT = join(__dirname, '..', '..');
-const OMITTED = /^(?:__pycache__|py\.typed|_?testing(?:\.py)?)$/;
+const OMITTED = /^(?:__pycache__|py\.typed|_?cdk\w*\.py|_?testing(?:\.py)?)$/;
 
 rmSync(join(ROOT, 'assets', 'python'), { recursive: true, force: true });
 cpSync(join(ROOT, 'python', 'custom_resource_kit'), join(ROOT, 'assets', 'python', 'custom_resource_kit'), {

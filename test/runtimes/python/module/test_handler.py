@@ -6,7 +6,7 @@ import signal
 import time
 from dataclasses import dataclass
 from datetime import datetime, timezone
-from importlib import metadata
+from importlib import import_module, metadata
 from pathlib import Path
 from typing import Any
 
@@ -526,3 +526,8 @@ def test_the_rollback_of_a_value_that_was_merely_stated_does_not_replace_a_moved
     undone = handler(an_event("Update", omitted, OldResourceProperties=stated, PhysicalResourceId="db-1"), CONTEXT)
 
     assert (deployed["PhysicalResourceId"], undone["PhysicalResourceId"], created) == ("db-1", "db-1", [])
+
+
+def test_only_define_construct_needs_the_cdk_and_its_error_names_the_package() -> None:
+    with pytest.raises(ModuleNotFoundError, match="Install the package cdk-custom-resource-kit in your app's"):
+        import_module("custom_resource_kit.cdk")

@@ -48,7 +48,7 @@ def test_the_first_resource_is_created_replaced_checked_and_destroyed_as_printed
     assert {deploy(): 32} == measure_passwords()
 
     app = tmp_path / "app.py"
-    app.write_text(app.read_text().replace('"size": 24', '"size": 30'))
+    app.write_text(app.read_text().replace("size=24", "size=30"))
     name = deploy()
     assert {name: 40} == measure_passwords()
     # The check would start this script dozens of times.

@@ -1,0 +1,86 @@
+"""Reads the outputs of a construct from its handler's class. Only cdk.py imports this file."""
+
+from __future__ import annotations
+
+import types
+import typing
+from collections.abc import Iterable, Sequence
+from typing import Any, NamedTuple
+
+from cdk_custom_resource_kit import OutputType, TypedCustomResource
+
+from ._fields import find_annotation, unwrap
+from ._properties import is_required
+
+_SCALARS = {str: OutputType.STRING, int: OutputType.NUMBER, float: OutputType.NUMBER, bool: OutputType.BOOLEAN}
+
+_GETTERS = {
+    OutputType.STRING: "get_att_string",
+    OutputType.NUMBER: "get_att_number",
+    OutputType.BOOLEAN: "get_att_boolean",
+    OutputType.STRING_LIST: "get_att_string_list",
+}
+
+
+class Output(NamedTuple):
+    type: OutputType
+    is_optional: bool
+
+
+def list_outputs(kind: type, names: Iterable[str]) -> dict[str, Output]:
+    return {name: _read_output(kind, name) for name in names}
+
+
+def _read_output(kind: type, name: str) -> Output:
+    annotation = find_annotation(kind, name)
+    hint = unwrap(annotation)
+    is_union = typing.get_origin(hint) in (typing.Union, types.UnionType)
+    options = typing.get_args(hint) if is_union else (hint,)
+
+    found = {_find_type(unwrap(option)) for option in options if option is not types.NoneType}
+    output_type = found.pop() if len(found) == 1 else None
+    if output_type is None:
+        raise TypeError(
+            f"The output {kind.__name__}.{name} must be a str, int, float, bool or list[str], but is {hint}. "
+            "Declare one of those, and give each member of a nested value its own output."
+        )
+
+    is_omittable = hasattr(kind, "__required_keys__") and not is_required(kind, name, annotation)
+    return Output(output_type, is_optional=is_omittable or types.NoneType in options)
+
+
+def _find_type(hint: Any) -> OutputType | None:
+    origin, arguments = typing.get_origin(hint), typing.get_args(hint)
+    if origin is typing.Literal:
+        return _SCALARS.get(type(arguments[0]))
+    if origin in (list, Sequence):
+        return OutputType.STRING_LIST if [unwrap(element) for element in arguments] == [str] else None
+    return _SCALARS.get(hint)
+
+
+class OutputTokens:
+    """Stands for an instance of the handler's class. Each required output is an attribute, and an item."""
+
+    def __init__(self, resource: TypedCustomResource, outputs: dict[str, Output]) -> None:
+        self.__path = resource.node.path
+        self.__outputs = outputs
+        for name, output in outputs.items():
+            if not output.is_optional:
+                setattr(self, name, getattr(resource, _GETTERS[output.type])(name))
+
+    def __getitem__(self, name: str) -> object:
+        return getattr(self, name)
+
+    def __getattr__(self, name: str) -> typing.NoReturn:
+        """Python calls this only for a name that is not a required output."""
+        # `copy` asks for such names before the object has any attribute.
+        if name.startswith("_"):
+            raise AttributeError(name)
+
+        if (output := self.__outputs.get(name)) is not None:
+            raise AttributeError(
+                f"{self.__path}: The output {name} is optional, and CloudFormation fails a stack that reads a missing "
+                f'output. If you know that it exists, read it with {_GETTERS[output.type]}("{name}").'
+            )
+        declared = ", ".join(self.__outputs) or "none"
+        raise AttributeError(f"{self.__path}: The output {name} is not declared. The declared outputs are: {declared}.")

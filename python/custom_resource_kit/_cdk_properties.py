@@ -1,0 +1,148 @@
+"""Converts a construct's arguments to the properties in its template, and validates them. Only cdk.py imports this."""
+
+from __future__ import annotations
+
+import dataclasses
+import enum
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from aws_cdk import Aws, Token
+
+from ._fields import Renamer, is_model, list_accepted_names, list_field_names, match_fields
+from ._properties import Parser, convert_to_json, describe_type, is_required
+
+_NUMBER_TOKEN_IN_STRING = re.compile(r"-1\.\d{10,16}e\+289")
+"""The CDK resolves this form, but `Token.is_unresolved` does not report it."""
+
+_INTRINSIC = re.compile(r"Ref|Fn::.+")
+
+_VALIDATOR_ERRORS = ("value_error", "assertion_error")
+"""The types of the errors that an author's validators raise: https://docs.pydantic.dev/latest/errors/validation_errors/"""
+
+
+def prepare_properties(
+    kind: type, given: Mapping[str, object], tags_property: str | None
+) -> tuple[dict[str, object], list[str]]:
+    """Returns the properties for the template, and the issues that the handler would find or silently ignore."""
+    converter = _Converter()
+    properties = converter.convert_record(kind, given, "properties")
+    if converter.issues:
+        return properties, converter.issues
+
+    # Aspects add the tags later, so they are as unknown as a token.
+    tags = {} if tags_property is None else {tags_property: Aws.NO_VALUE}
+    parser = _ParserOfTokens()
+    parser.parse(kind, {**properties, **tags})
+    return properties, [*(f"{path} is not declared" for path in parser.ignored), *parser.issues]
+
+
+class _Converter:
+    """Converts values to JSON, in which the handler finds them again. Tokens stay as they are."""
+
+    def __init__(self) -> None:
+        self.issues: list[str] = []
+
+    def convert_record(self, kind: Any, members: Mapping[str, object], path: str) -> dict[str, object]:
+        fields = {key: name for name, key in match_fields(kind, members).items()}
+        converted = {}
+        for key, member in members.items():
+            if member is not None:
+                converted[key] = self._convert(member, f"{path}.{key}")
+            elif key not in fields:
+                self.issues.append(f"{path}.{key} is not declared")
+            elif not _is_none_if_omitted(kind, fields[key]):
+                self.issues.append(f"{path}.{key} is None, which jsii omits (pass a value, or make None its default)")
+        return converted
+
+    def _convert(self, value: Any, path: str) -> object:
+        kind = type(value)
+        if isinstance(value, enum.Enum):
+            return value.value
+        if isinstance(value, (list, tuple)):
+            return [self._convert(element, f"{path}[{index}]") for index, element in enumerate(value)]
+        if isinstance(value, Mapping):
+            members = {str(convert_to_json(key)): member for key, member in value.items()}
+            return {key: self._convert(member, f"{path}.{key}") for key, member in members.items()}
+        if getattr(kind, "__pydantic_root_model__", False):
+            return self._convert(value.root, path)
+        if is_model(kind) or dataclasses.is_dataclass(kind):
+            return self.convert_record(kind, _list_members(value), path)
+
+        if not (value is None or isinstance(value, (str, int, float)) or _is_jsii_object(value)):
+            self.issues.append(f"{path} is {describe_type(value)}, which is not JSON (pass a string or a list)")
+        return value
+
+
+def _list_members(record: Any) -> dict[str, object]:
+    """Returns the fields under the names that their class accepts, and the extra members of a model."""
+    kind = type(record)
+    config = kind.model_config if is_model(kind) else None
+    names = list_field_names(kind) or []
+    fields = {list_accepted_names(kind, name, config)[0]: getattr(record, name) for name in names}
+    return {**fields, **(getattr(record, "model_extra", None) or {})}
+
+
+def _is_none_if_omitted(kind: Any, name: str) -> bool:
+    if is_model(kind):
+        return kind.model_fields[name].default is None
+    if dataclasses.is_dataclass(kind):
+        return is_required(kind, name, None) or kind.__dataclass_fields__[name].default is None
+    return True
+
+
+class _ParserOfTokens(Parser):
+    """Accepts any token. The validators of a class that contains one wait for the deployment."""
+
+    def parse(self, kind: Any, value: Any, path: str = "properties") -> Any:
+        return value if _is_token(value) else super().parse(kind, value, path)
+
+    def _construct(self, kind: Any, members: dict[str, object], path: str) -> object:
+        return members if _contains_token(members) else super()._construct(kind, members, path)
+
+    def _parse_model(self, kind: Any, given: dict[str, object], path: str) -> object:
+        if not _contains_token(given):
+            return super()._parse_model(kind, given, path)
+
+        for name, key in match_fields(kind, given).items():
+            if key is None and kind.model_fields[name].is_required():
+                self.issues.append(f"{path}.{name} is missing")
+
+        renamed = Renamer(self.ignored).rename(kind, given, path)
+        literals = {key: member for key, member in renamed.items() if not _contains_token(member)}
+        for error in _list_type_errors(kind, literals):
+            self.issues.append(f"{'.'.join(map(str, (path, *error['loc'])))}: {error['msg']}")
+        return given
+
+
+def _list_type_errors(kind: Any, literals: dict[str, object]) -> list[Any]:
+    """Validates some of a model's fields. An error that may be due to the absence of the others does not count."""
+    try:
+        kind.model_validate(literals)
+    except Exception as failure:
+        errors = failure.errors() if hasattr(failure, "errors") else []
+        own = [error for error in errors if error["loc"] and error["type"] not in _VALIDATOR_ERRORS]
+        return [error for error in own if error["type"] != "missing" or len(error["loc"]) > 1]
+    return []
+
+
+def _is_token(value: object) -> bool:
+    if isinstance(value, dict):
+        return len(value) == 1 and _INTRINSIC.fullmatch(next(iter(value))) is not None
+    if isinstance(value, list):
+        # A list token is a list of one string.
+        return len(value) == 1 and isinstance(value[0], str) and Token.is_unresolved(value)
+    if isinstance(value, str) and _NUMBER_TOKEN_IN_STRING.search(value):
+        return True
+    return (isinstance(value, (str, int, float)) or _is_jsii_object(value)) and Token.is_unresolved(value)
+
+
+def _contains_token(value: object) -> bool:
+    members = value.values() if isinstance(value, dict) else value if isinstance(value, (list, tuple)) else ()
+    return _is_token(value) or any(_contains_token(member) for member in members)
+
+
+def _is_jsii_object(value: object) -> bool:
+    """Whether a value comes from the CDK, or implements one of its interfaces, such as `IResolvable`."""
+    return hasattr(value, "__jsii_ref__") or hasattr(value, "__jsii_ifaces__")

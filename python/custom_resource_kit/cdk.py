@@ -1,0 +1,136 @@
+"""Turns a handler's classes into a construct. Only an app imports this file, and no function contains it."""
+
+from __future__ import annotations
+
+import types
+import typing
+from collections.abc import Callable
+from typing import Any, ClassVar, Generic, NamedTuple, ParamSpec, TypeVar, overload
+
+try:
+    from aws_cdk import Duration, RemovalPolicy
+    from cdk_custom_resource_kit import IResourceProvider, TypedCustomResource
+    from constructs import Construct
+except ModuleNotFoundError as error:
+    raise ModuleNotFoundError(
+        "custom_resource_kit.cdk needs the constructs. Install the package cdk-custom-resource-kit in your app's "
+        "environment, from the same source as cdk-custom-resource-kit-handler.",
+        name=error.name,
+    ) from error
+
+from ._cdk_outputs import Output, OutputTokens, list_outputs
+from ._cdk_properties import prepare_properties
+from ._fields import list_field_names
+
+__all__ = ["Resource", "define_construct"]
+
+P = ParamSpec("P")
+Outputs = TypeVar("Outputs")
+
+_COMMON_PARAMETERS = ("provider", "removal_policy", "service_timeout")
+
+
+class _Declaration(NamedTuple):
+    resource_type: str
+    properties: Any
+    outputs: dict[str, Output]
+    tags_property: str | None
+
+
+class Resource(TypedCustomResource, Generic[P, Outputs]):
+    """The base of the classes that `define_construct` returns. To annotate one, write `Resource[..., MyOutputs]`."""
+
+    outputs: Outputs
+    """Each member is a token. Read an optional output with `get_att_string` or a similar method instead."""
+
+    _declaration: ClassVar[_Declaration]
+
+    def __init__(
+        self,
+        scope: Construct,
+        id: str,
+        /,
+        # Python allows no keyword-only parameter beside a ParamSpec: https://peps.python.org/pep-0612/#id2
+        provider: IResourceProvider,
+        removal_policy: RemovalPolicy | None = None,
+        service_timeout: Duration | None = None,
+        *positional: P.args,
+        **given: P.kwargs,
+    ) -> None:
+        resource_type, kind, outputs, tags_property = self._declaration
+        path = f"{scope.node.path}/{id}"
+        if positional or not isinstance(removal_policy, (RemovalPolicy, types.NoneType)):
+            raise TypeError(f"{path}: Pass each property by name, and a RemovalPolicy as removal_policy.")
+
+        properties, issues = prepare_properties(kind, given, tags_property)
+        if issues:
+            raise TypeError(
+                f"{path}: The properties of {resource_type} are invalid: {'; '.join(issues)}. "
+                f"{kind.__name__} declares {', '.join(list_field_names(kind) or ['no fields'])}."
+            )
+
+        super().__init__(
+            scope,
+            id,
+            provider=provider,
+            resource_type=resource_type,
+            properties=properties,
+            outputs={name: output.type for name, output in outputs.items()},
+            tags_property=tags_property,
+            removal_policy=removal_policy,
+            service_timeout=service_timeout,
+        )
+        self.outputs = typing.cast("Outputs", OutputTokens(self, outputs))
+
+
+@overload
+def define_construct(
+    resource_type: str,
+    properties: Callable[P, object],
+    *,
+    tags_property: str | None = None,
+) -> type[Resource[P, object]]: ...
+@overload
+def define_construct(
+    resource_type: str,
+    properties: Callable[P, object],
+    outputs: type[Outputs],
+    *,
+    tags_property: str | None = None,
+) -> type[Resource[P, Outputs]]: ...
+def define_construct(
+    resource_type: str,
+    properties: Callable[P, object],
+    outputs: type | None = None,
+    *,
+    tags_property: str | None = None,
+) -> type[Resource[P, Any]]:
+    """Returns the construct for a handler's classes, each of which is a dataclass, a TypedDict or a pydantic 2 model.
+
+        Tenant = define_construct("Custom::Tenant", TenantProperties, TenantOutputs)
+        acme = Tenant(stack, "Acme", provider=provider, name="acme")
+        acme.outputs.tenant_id
+
+    It takes the fields of `properties` by name, plus `provider`, `removal_policy` and `service_timeout`. Any property
+    may be a token. Synthesis fails for one that is misspelled, missing or mistyped. The template has only those that
+    you pass, because the handler applies the defaults.
+
+    :param properties: the class that you pass to `Handler`
+    :param outputs: the class that the handler returns as `outputs`. A field can be a `str`, `int`, `float`, `bool` or
+        `list[str]`, and is optional with `| None`
+    :param tags_property: the field that receives the tags of `Tags.of(scope)`, as a `dict[str, str]`
+    """
+    fields = _list_fields("properties", properties)
+    if taken := [name for name in fields if name in _COMMON_PARAMETERS]:
+        raise TypeError(f"{taken[0]} is a parameter of the construct of {resource_type}. Rename that property.")
+
+    declared = {} if outputs is None else list_outputs(outputs, _list_fields("outputs", outputs))
+    members = {"_declaration": _Declaration(resource_type, properties, declared, tags_property)}
+    return types.new_class(resource_type.rpartition("::")[2], (Resource,), exec_body=lambda body: body.update(members))
+
+
+def _list_fields(parameter: str, kind: object) -> list[str]:
+    fields = list_field_names(kind) if isinstance(kind, type) else None
+    if fields is None:
+        raise TypeError(f"The {parameter} must be a dataclass, a TypedDict or a pydantic 2 model, but are {kind}.")
+    return fields

@@ -1,0 +1,397 @@
+"""What `define_construct` writes into the template, and what it rejects during synthesis."""
+
+import enum
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field, make_dataclass
+from datetime import date
+from typing import Annotated, Literal, TypedDict
+
+import jsii
+import pytest
+from aws_cdk import App, CfnParameter, Duration, Fn, IResolvable, RemovalPolicy, Stack, Tags, Token
+from aws_cdk.assertions import Annotations, Match, Template
+from cdk_custom_resource_kit import OutputType, ResourceProvider, TypedCustomResource
+from custom_resource_kit import Handler
+from custom_resource_kit.cdk import define_construct
+from custom_resource_kit.testing import LocalResource
+from pydantic import BaseModel, ConfigDict, Field, RootModel, SecretStr, field_validator, model_validator
+
+VALIDATED = []
+"""Every value that a validator has seen."""
+
+
+@dataclass
+class Rule:
+    port: int
+    protocol: str = "tcp"
+
+
+@dataclass
+class Tenant:
+    name: str
+    seats: int = 5
+    deletion_protection: bool = False
+    quota: int | None = None
+    days: int | None = 7
+    hosts: list[str] = field(default_factory=list)
+    rules: list[Rule] = field(default_factory=list)
+    tags: dict[str, str] = field(default_factory=dict)
+
+    def __post_init__(self):
+        VALIDATED.append(repr(self))
+        if self.seats == 0:
+            raise ValueError("seats must not be 0")
+
+
+class TenantModel(BaseModel):
+    name: str
+    seats: int = 5
+    deletion_protection: bool = False
+    quota: int | None = None
+    days: int | None = 7
+    hosts: list[str] = []
+    rules: list[Rule] = []
+    tags: dict[str, str] = {}
+
+    @field_validator("*", mode="before")
+    @classmethod
+    def record(cls, value):
+        VALIDATED.append(repr(value))
+        return value
+
+    @model_validator(mode="after")
+    def check_seats(self):
+        if self.seats == 0:
+            raise ValueError("seats must not be 0")
+        return self
+
+
+@dataclass
+class Outputs:
+    tenant_id: str
+    note: str | None = None
+
+
+@jsii.implements(IResolvable)
+class OwnToken:
+    @property
+    def creation_stack(self):
+        return []
+
+    def resolve(self, context):
+        return "own"
+
+
+each_kind = pytest.mark.parametrize("kind", [Tenant, TenantModel])
+
+
+def import_provider(stack):
+    return stack.node.try_find_child("Provider") or ResourceProvider.from_service_token(
+        stack, "Provider", "arn:aws:lambda:us-east-1:123456789012:function:provider"
+    )
+
+
+def add(stack, kind, outputs=Outputs, tags_property=None, **given):
+    construct = define_construct("Custom::Tenant", kind, outputs, tags_property=tags_property)
+    return construct(stack, "Acme", provider=import_provider(stack), **given)
+
+
+def read_properties(stack):
+    properties = Template.from_stack(stack).to_json()["Resources"]["Acme"]["Properties"]
+    return {
+        name: value for name, value in properties.items() if not re.match("Service|PropertyTypes|OutputNames", name)
+    }
+
+
+def receive(kind, properties):
+    """Returns what a handler gets for the properties of a template."""
+    handler, received = Handler(kind), []
+    handler.apply(lambda request: received.append(request.properties))
+    LocalResource(handler).create(properties)
+    return received[0]
+
+
+TOKENS = {
+    "none": lambda parameter: {"name": "acme", "seats": 9, "rules": [{"port": 80}]},
+    "a string": lambda parameter: {"name": f"{parameter('String').value_as_string}-test"},
+    "a number": lambda parameter: {"name": "acme", "seats": parameter("Number").value_as_number},
+    "a number in a union": lambda parameter: {"name": "acme", "quota": parameter("Number").value_as_number},
+    "a number in a string": lambda parameter: {"name": f"acme-{parameter('Number').value_as_number}"},
+    "a list": lambda parameter: {"name": "acme", "hosts": parameter("CommaDelimitedList").value_as_list},
+    "an element": lambda parameter: {"name": "acme", "hosts": ["www", parameter("String").value_as_string]},
+    "a nested member": lambda parameter: {"name": "acme", "rules": [{"port": parameter("Number").value_as_number}]},
+    "a reference": lambda parameter: {"name": "acme", "deletion_protection": parameter("String").value},
+    "a condition": lambda parameter: {"name": "acme", "rules": Fn.condition_if("IsLive", [{"port": 443}], [])},
+    "an import": lambda parameter: {"name": "acme", "seats": Fn.import_value("Seats")},
+    "an intrinsic function": lambda parameter: {"name": {"Ref": "AWS::StackName"}},
+    "an IResolvable in Python": lambda parameter: {"name": OwnToken()},
+}
+
+
+@each_kind
+@pytest.mark.parametrize("token", TOKENS)
+def test_the_template_equals_that_of_a_typed_custom_resource_and_no_validator_sees_a_token(kind, token):
+    common = {"removal_policy": RemovalPolicy.RETAIN, "service_timeout": Duration.minutes(20)}
+    VALIDATED.clear()
+
+    def synthesize(declare):
+        stack = Stack(App(), "Shop")
+        declare(stack, TOKENS[token](lambda type: CfnParameter(stack, "Value", type=type)))
+        return Template.from_stack(stack).to_json()
+
+    defined = synthesize(lambda stack, properties: add(stack, kind, **properties, **common))
+    plain = synthesize(
+        lambda stack, properties: TypedCustomResource(
+            stack,
+            "Acme",
+            provider=import_provider(stack),
+            resource_type="Custom::Tenant",
+            properties=properties,
+            outputs={"tenant_id": OutputType.STRING, "note": OutputType.STRING},
+            **common,
+        )
+    )
+
+    assert defined == plain
+    assert not re.search(r"Token\[|e\+289| at 0x|Ref", "".join(VALIDATED))
+
+
+@each_kind
+@pytest.mark.parametrize("other", [{}, {"days": Token.as_number(Fn.import_value("Days"))}], ids=["literal", "token"])
+@pytest.mark.parametrize(
+    ("given", "issue"),
+    [
+        ({"name": "a", "delete_protection": True}, "properties.delete_protection is not declared"),
+        ({"name": "a", "qouta": None}, "properties.qouta is not declared"),
+        ({"name": "a", "rules": [{"port": 80, "protcol": "udp"}]}, r"properties.rules\[0\].protcol is not declared"),
+        ({}, "properties.name( is missing|: Field required)"),
+        ({"name": "a", "rules": [{}]}, r"properties.rules.0.+port( is missing|: Field required)"),
+        ({"name": "a", "seats": "five"}, "properties.seats.* (whole number|valid integer)"),
+        ({"name": 5}, "properties.name.* string"),
+        ({"name": "a", "hosts": "www"}, "properties.hosts.* list"),
+        ({"name": Duration.days(1)}, "properties.name.* string"),
+        ({"name": date(2027, 1, 1)}, "properties.name is of type date, which is not JSON"),
+        ({"name": "a", "hosts": {"www"}}, "properties.hosts is of type set, which is not JSON"),
+        ({"name": SecretStr("hunter2")}, "properties.name is of type SecretStr, which is not JSON"),
+    ],
+)
+def test_a_wrong_property_fails_with_the_path_of_the_construct(stack, kind, other, given, issue):
+    with pytest.raises(TypeError, match=f"^Shop/Acme: The properties of Custom::Tenant are invalid: {issue}"):
+        add(stack, kind, **given, **other)
+
+
+def test_the_error_lists_the_declared_properties(stack):
+    with pytest.raises(TypeError) as failure:
+        add(stack, Rule, port=80, protcol="udp")
+
+    assert str(failure.value) == (
+        "Shop/Acme: The properties of Custom::Tenant are invalid: properties.protcol is not declared. "
+        "Rule declares port, protocol."
+    )
+
+
+@each_kind
+def test_a_validator_checks_literals_during_synthesis(stack, kind):
+    with pytest.raises(TypeError, match="seats must not be 0"):
+        add(stack, kind, name="acme", seats=0)
+
+
+def test_a_validator_that_needs_the_value_of_a_token_waits_for_the_deployment(stack):
+    class Range(BaseModel):
+        low: int = 100
+        high: int
+
+        @field_validator("high")
+        @classmethod
+        def check(cls, high, info):
+            assert high >= info.data["low"]
+            return high
+
+    add(stack, Range, low=Token.as_number(Fn.import_value("Low")), high=5)
+
+    assert read_properties(stack) == {"low": {"Fn::ImportValue": "Low"}, "high": 5}
+
+
+@each_kind
+def test_none_is_omitted_unless_the_handler_would_get_another_value(stack, kind):
+    with pytest.raises(TypeError, match=r"properties\.days is None, which jsii omits"):
+        add(stack, kind, name="acme", days=None)
+
+    add(stack, kind, name="acme", quota=None)
+
+    assert read_properties(stack) == {"name": "acme"}
+
+
+class Tier(enum.Enum):
+    FREE = "free"
+
+
+class Contact(BaseModel):
+    model_config = ConfigDict(extra="allow")
+
+    kind: str = Field(alias="type")
+    phone: str | None = None
+
+
+class Account(BaseModel):
+    tier: Tier
+    limits: dict[Tier, int]
+    zones: tuple[str, ...]
+    rule: Rule
+    contact: Contact
+    names: RootModel[list[str]]
+
+
+def test_the_handler_gets_enums_tuples_and_nested_classes_as_they_were_passed(stack):
+    given = {
+        "tier": Tier.FREE,
+        "limits": {Tier.FREE: 1},
+        "zones": ("a", "b"),
+        "rule": Rule(80),
+        "contact": Contact(type="mail", address="a@example.org"),
+        "names": RootModel[list[str]](["ann"]),
+    }
+
+    add(stack, Account, **given)
+
+    assert receive(Account, read_properties(stack)) == Account(**given)
+
+
+@each_kind
+def test_the_tags_of_the_scope_are_merged_with_the_given_ones(stack, kind):
+    add(stack, kind, tags_property="tags", name="acme", tags={"tier": "free"})
+    Tags.of(stack).add("team", "sales")
+
+    assert read_properties(stack) == {"name": "acme", "tags": {"tier": "free", "team": "sales"}}
+
+
+def test_a_tags_property_must_be_a_field(stack):
+    with pytest.raises(TypeError, match=r"properties\.labels is not declared"):
+        add(stack, Tenant, tags_property="labels", name="acme")
+
+
+def test_a_property_can_be_named_id_or_scope(stack):
+    add(stack, make_dataclass("Grant", [("id", str), ("scope", str)]), id="7", scope="read")
+
+    assert read_properties(stack) == {"id": "7", "scope": "read"}
+
+
+def test_a_property_cannot_be_passed_by_position(stack):
+    with pytest.raises(TypeError, match=r"^Shop/Acme: Pass each property by name"):
+        define_construct("Custom::Tenant", Tenant)(stack, "Acme", import_provider(stack), "acme")
+
+
+def test_a_subclass_can_supply_the_provider(stack):
+    class FreeTenant(define_construct("Custom::Tenant", Tenant, Outputs)):
+        def __init__(self, scope, id, *, name):
+            super().__init__(scope, id, provider=import_provider(scope), name=name, seats=1)
+
+    tenant = FreeTenant(stack, "Acme", name="acme")
+
+    assert read_properties(stack) == {"name": "acme", "seats": 1}
+    assert stack.resolve(tenant.outputs.tenant_id) == {"Fn::GetAtt": ["Acme", "tenant_id"]}
+
+
+@pytest.mark.parametrize(
+    ("hint", "getter"),
+    [
+        (str, "get_att_string"),
+        (Literal["on", "off"], "get_att_string"),
+        (int, "get_att_number"),
+        (int | float, "get_att_number"),
+        (Annotated[int, Field(gt=0)], "get_att_number"),
+        (bool, "get_att_boolean"),
+        (list[str], "get_att_string_list"),
+        (Sequence[str], "get_att_string_list"),
+    ],
+)
+@pytest.mark.parametrize("form", ["dataclass", "model", "TypedDict"])
+def test_an_output_is_a_token_of_its_type(stack, form, hint, getter):
+    outputs = {
+        "dataclass": lambda: make_dataclass("Outputs", [("value", hint)]),
+        "model": lambda: type("Outputs", (BaseModel,), {"__annotations__": {"value": hint}}),
+        "TypedDict": lambda: TypedDict("Outputs", {"value": hint}),  # noqa: UP013
+    }[form]()
+
+    resource = add(stack, Rule, outputs, port=80)
+
+    token = resource.outputs["value"] if form == "TypedDict" else resource.outputs.value
+    assert type(token) is type(getattr(resource, getter)("value"))
+    assert stack.resolve(token) == {"Fn::GetAtt": ["Acme", "value"]}
+
+
+class OmittableOutputs(TypedDict, total=False):
+    note: str
+
+
+@pytest.mark.parametrize("outputs", [Outputs, OmittableOutputs])
+def test_an_optional_output_is_read_by_name_as_the_error_advises(stack, outputs):
+    resource = add(stack, Rule, outputs, port=80)
+
+    with pytest.raises(AttributeError, match=r'^Shop/Acme: The output note is optional.* get_att_string\("note"\)'):
+        _ = resource.outputs.note
+
+    assert stack.resolve(resource.get_att_string("note")) == {"Fn::GetAtt": ["Acme", "note"]}
+
+
+def test_a_misspelled_output_fails_with_the_declared_ones(stack):
+    with pytest.raises(AttributeError, match=r"^Shop/Acme: The output id is not declared.*: tenant_id, note\.$"):
+        _ = add(stack, Rule, port=80).outputs.id
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ([dict], "The properties must be a dataclass"),
+        ([Rule(80)], "The properties must be a dataclass"),
+        ([Rule, dict], "The outputs must be a dataclass"),
+        ([make_dataclass("Dns", [("provider", str)])], "provider is a parameter of the construct of Custom::Tenant"),
+        ([Rule, make_dataclass("Found", [("rule", Rule)])], r"The output Found\.rule must be a str"),
+        ([Rule, make_dataclass("Found", [("ports", list[int])])], r"The output Found\.ports must be a str"),
+        ([Rule, make_dataclass("Found", [("id", int | str)])], r"The output Found\.id must be a str"),
+    ],
+)
+def test_classes_that_cannot_become_a_construct_are_rejected(arguments, message):
+    with pytest.raises(TypeError, match=message):
+        define_construct("Custom::Tenant", *arguments)
+
+
+@pytest.mark.parametrize(
+    ("deployed", "changing", "keeping"),
+    [
+        ({"Name": "acme"}, {"name": "acme"}, {"Name": "acme"}),
+        (
+            {"name": "a", "rules": [{"port": 80}]},
+            {"name": "a", "rules": [Rule(80)]},
+            {"name": "a", "rules": [{"port": 80}]},
+        ),
+    ],
+)
+def test_a_deployed_stack_keeps_its_properties_if_it_passes_them_as_before(deployed, changing, keeping):
+    def synthesize(given):
+        stack = Stack(App(), "Shop")
+        add(stack, Tenant, **given)
+        return read_properties(stack)
+
+    def is_replaced(given):
+        handler = Handler(Tenant, replace_on="all")
+        handler.apply(lambda request: None)
+        handler.delete(lambda request: None)
+        resource = LocalResource(handler)
+        resource.create(deployed)
+        before = resource.physical_resource_id
+        resource.update(synthesize(given))
+        return resource.physical_resource_id != before
+
+    assert synthesize(keeping) == deployed
+    assert (is_replaced(changing), is_replaced(keeping)) == (True, False)
+
+
+@pytest.mark.parametrize(
+    ("write", "warnings"), [(lambda token: f"{token}/x", 1), (lambda token: f"{token.to_string()}/x", 0)]
+)
+def test_a_token_in_an_f_string_gets_a_warning_until_it_has_to_string(stack, write, warnings):
+    add(stack, Tenant, name=write(CfnParameter(stack, "Url").value))
+
+    assert len(Annotations.from_stack(stack).find_warning("*", Match.string_like_regexp("tokenIsLost"))) == warnings

@@ -18,6 +18,9 @@ export async function recoverValues(schema: unknown, given: unknown): Promise<un
   if (!isStandardSchema(schema)) return given;
   // `z.coerce.string()` would turn a missing value into "undefined".
   if (given === undefined && readZodDefinition(schema).coerce) return given;
+  // If an object has gained a required property, `catch` would replace all of its deployed values.
+  if (typeof given === 'object' && given !== null && hasFallback(schema))
+    return recoverParts(schema, given).catch(() => given);
 
   try {
     const result = await schema['~standard'].validate(given);
@@ -87,8 +90,8 @@ async function selectAlternatives(schema: unknown, given: Members, discriminator
 async function findDefault({ value: schema, default: fallback }: Member): Promise<unknown> {
   if (fallback === undefined || !isStandardSchema(schema)) return recoverValues(schema, undefined);
 
-  // ArkType's default is an input, which the member's schema may still convert, as from "false" to false.
-  const result = await schema['~standard'].validate(typeof fallback === 'function' ? fallback() : fallback);
+  // This default is an input, which the member's schema may still convert, as from "false" to false.
+  const result = await schema['~standard'].validate(typeof fallback === 'function' ? await fallback() : fallback);
   return result.issues === undefined ? result.value : undefined;
 }
 
@@ -99,6 +102,11 @@ function findInnerSchema(schema: unknown): unknown {
   // The inner schema of zod 3's `preprocess` describes another value than the given one.
   if (toMembers(zod.effect).type === 'preprocess') return undefined;
   return wrapped ?? zod.innerType ?? zod.schema ?? zod.in ?? findArkInput(ark);
+}
+
+/** Recognizes zod's `catch` and Valibot's `fallback`. */
+function hasFallback(schema: unknown): boolean {
+  return readZodDefinition(schema).catchValue !== undefined || toMembers(schema).fallback !== undefined;
 }
 
 /** ArkType 2 keeps the input of `narrow` and `pipe` apart. In ArkType 3, it is the first of their steps. */
@@ -124,7 +132,7 @@ function readZodDefinition(schema: unknown): Members {
   return toMembers(def ?? _def);
 }
 
-/** A member as ArkType lists it. In the other libraries, the default is a part of the member's schema. */
+/** A member as ArkType lists it. Most schemas of the other libraries supply their own default for `undefined`. */
 interface Member {
   readonly key: string;
   readonly value: unknown;
@@ -135,7 +143,12 @@ interface Member {
 function listMembers(schema: unknown): readonly Member[] {
   const { shape, entries, props } = toMembers(schema);
   if (Array.isArray(props)) return props;
-  return Object.entries(toMembers(shape ?? entries)).map(([key, value]) => ({ key, value }));
+
+  return Object.entries(toMembers(shape ?? entries)).map(([key, value]) => {
+    // Valibot's `exactOptional` rejects `undefined`.
+    const { type, default: fallback } = toMembers(value);
+    return type === 'exact_optional' ? { key, value, default: fallback } : { key, value };
+  });
 }
 
 /** Whether the schema's output has every given member and element, at any depth. */

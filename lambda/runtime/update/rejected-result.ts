@@ -60,9 +60,12 @@ export async function failUnlessRollback(work: Work, note: UpdateNote, error: Re
   return response ?? work.outcome.doneWithoutOutputs();
 }
 
-/** Without a contract, nothing declares which outputs are secret, so `read` could reveal one. */
+/**
+ * Without a contract, nothing declares which outputs are secret, so `read` could reveal one. With `update: 'replace'`,
+ * the rejected result is that of `read`.
+ */
 function canReadOutputs({ contract, handlers }: HandlerDefinition): boolean {
-  return contract !== undefined && handlers.read !== undefined;
+  return contract !== undefined && handlers.read !== undefined && handlers.update !== 'replace';
 }
 
 /**
@@ -70,18 +73,34 @@ function canReadOutputs({ contract, handlers }: HandlerDefinition): boolean {
  * another Update.
  */
 async function tryToReadOutputs(work: Work, rejected: RejectedResult): Promise<Response | undefined> {
-  const { request, definition, signal, log } = work.context;
-  const { id, physicalId } = parsePhysicalId(request.PhysicalResourceId);
+  const { request, log } = work.context;
 
   try {
-    signal.throwIfAborted();
-    const found = await definition.handlers.read?.({ ...work.resolved.methodRequest, physicalResourceId: id });
+    const found = await readInTime(work);
     const { outputs } = toRecord(found);
     if (outputs === undefined) return undefined;
 
-    return work.outcome.done(physicalId, { outputs, noEcho: rejected.isSecret || mayBeSecret(found) });
+    return work.outcome.done(request.PhysicalResourceId, { outputs, noEcho: rejected.isSecret || mayBeSecret(found) });
   } catch (error) {
     log.warn(`read failed, too: ${formatError(error)}`, { error });
     return undefined;
+  }
+}
+
+/** A `read` that hangs must not fail the rollback, so it gets half of the remaining time. */
+async function readInTime({ context, resolved }: Work): Promise<unknown> {
+  const { request, definition, signal, deadline, now } = context;
+  signal.throwIfAborted();
+
+  let timer: NodeJS.Timeout | undefined;
+  const timeUp = new Promise<never>((_resolve, reject) => {
+    timer = setTimeout(() => reject(new Error('It did not finish in time.')), (deadline.getTime() - now()) / 2);
+  });
+
+  try {
+    const physicalResourceId = parsePhysicalId(request.PhysicalResourceId).id;
+    return await Promise.race([definition.handlers.read?.({ ...resolved.methodRequest, physicalResourceId }), timeUp]);
+  } finally {
+    clearTimeout(timer);
   }
 }

@@ -47,10 +47,9 @@ export function mayBeUnfinished(returned: unknown): boolean {
   return 'pending' in fields || 'Pending' in fields || fields.IsComplete === false || fields.Status === 'FAILED';
 }
 
-/** Whether a result, which may be invalid, tries to mask its outputs. `NoEcho` is the field's name in aws-cdk-lib. */
+/** Whether a result, which may be invalid, tries to mask its outputs, in any spelling of `noEcho`. */
 export function mayBeSecret(returned: unknown): boolean {
-  const { noEcho, NoEcho } = toRecord(returned);
-  return Boolean(noEcho) || Boolean(NoEcho);
+  return Object.entries(toRecord(returned)).some(([name, value]) => /^no_?echo$/i.test(name) && Boolean(value));
 }
 
 /**

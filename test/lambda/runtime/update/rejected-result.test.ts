@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { defineResource } from '../../../../src/contract';
 import { aRecordingHandler, fails, useRequests } from '../../../support/recording-handler';
+import { aContext } from '../../../support/requests';
 import { aHandler, aRuntime } from '../../../support/runtime';
 
 const requests = useRequests();
@@ -48,7 +49,7 @@ describe('the rollback of a rejected result', () => {
     const PhysicalResourceId = 'db-1~~51ab33cd';
 
     await runtime.handle(requests.update({ size: '1' }, { size: '2' }, { PhysicalResourceId }));
-    await runtime.handle(requests.update({ size: '2' }, { size: '1' }, { PhysicalResourceId }));
+    await runtime.handle(requests.update({ size: '2' }, { size: '1' }, { PhysicalResourceId }), aContext(4_000));
 
     expect(requests.server.responses).toMatchObject([
       { Status: 'FAILED', PhysicalResourceId },
@@ -69,12 +70,21 @@ describe('the rollback of a rejected result', () => {
     expect(rollback?.NoEcho).toBeFalsy();
   });
 
+  test("is announced to erase the outputs if the result is read's own", async () => {
+    const definition = { contract: CONTRACT, handlers: aHandler({ update: 'replace', read: () => ({ outputs: {} }) }) };
+
+    await aRuntime({}, { findDefinition: () => definition }).handle(requests.update({ size: '1' }, { size: '1' }));
+
+    expect(requests.server.response.Reason).toContain("The rollback may erase the resource's outputs");
+  });
+
   test.each([
     ['the contract', defineResource({ ...DEFINITION, secretOutputs: ['password'] }), {}, {}],
     ['read', CONTRACT, {}, { noEcho: true }],
     ['the rejected result', CONTRACT, { noEcho: true }, {}],
     ['a malformed result', CONTRACT, { noEcho: true, active: true }, {}],
     ['a result in the form of aws-cdk-lib', CONTRACT, { NoEcho: true }, {}],
+    ['a misspelled result', CONTRACT, { no_echo: true }, {}],
   ])('is masked if %s says so', async (_source, contract, result, found) => {
     const log = await rollBack(contract, result, () => ({ outputs: OUTPUTS, ...found }));
 
@@ -84,6 +94,7 @@ describe('the rollback of a rejected result', () => {
 
   test.each([
     ['read throws', CONTRACT, fails('The service is down.')],
+    ['read hangs', CONTRACT, async () => new Promise(() => {})],
     ['read finds nothing', CONTRACT, () => undefined],
     ['read returns no outputs', CONTRACT, () => ({})],
     ['read omits an output', CONTRACT, () => ({ outputs: { host: 'db.example' } })],

@@ -15,6 +15,9 @@ log = logging.getLogger("custom_resource_kit")
 
 _MAX_MESSAGE_LENGTH = 4096  # The responder truncates further, but it needs a result that fits in Lambda's record.
 
+# The shortest of these limits sets the deadline, and synthesis rejects a timeout that exceeds one of the others.
+_TIMEOUT_FIX = "Increase the provider's timeout, and any shorter service timeout or total timeout."
+
 # No other field is logged, because the errors of HTTP clients carry the request, with its credentials.
 _FIELDS = ("code", "status", "status_code", "statusCode", "detail", "hint")
 
@@ -40,8 +43,10 @@ def report_failure(error: BaseException, functions: Iterable[Callable[..., objec
     trace = mask_secrets("".join(traceback.format_exception(error)))
     log.error("%s", trace + _describe_fields(error) + _describe_fields(error.__cause__))
 
-    message = str(error) if isinstance(error, DeadlineExceeded) else f"{type(error).__name__}: {error}"
-    return mask_secrets(message).rstrip(": \n")[:_MAX_MESSAGE_LENGTH] + _describe_line(error, functions)
+    is_timeout = isinstance(error, DeadlineExceeded)
+    message = str(error) if is_timeout else f"{type(error).__name__}: {error}"
+    reason = mask_secrets(message).rstrip(": \n")[:_MAX_MESSAGE_LENGTH] + _describe_line(error, functions)
+    return f"{reason}. {_TIMEOUT_FIX}" if is_timeout else reason
 
 
 def read_scalar(error: BaseException | None, name: str) -> str | float | None:

@@ -57,7 +57,9 @@ describe.each(['serviceTimeout', 'totalTimeout'])("if the provider's short %s ha
   });
 });
 
-test("if the resource's own serviceTimeout is short, the reason advises increasing that, too", async () => {
-  expect(await create({ serviceTimeout: SHORT }, SHORT)).toContain("and the resource's serviceTimeout if it has one");
-  expect(await create({ serviceTimeout: LONG }, LONG)).toBe('SUCCESS');
+test("if timeout and the resource's own serviceTimeout are as short, the reason advises increasing those, too", async () => {
+  expect(await create({ serviceTimeout: SHORT, timeout: SHORT }, SHORT)).toContain(
+    "and its timeout or the resource's serviceTimeout if you have set one as short",
+  );
+  expect(await create({ serviceTimeout: LONG, timeout: LONG }, LONG)).toBe('SUCCESS');
 });

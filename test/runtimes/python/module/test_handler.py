@@ -94,7 +94,8 @@ class TestHang:
 
         # The wrapper is in another file, like the decorator of a library.
         handler = a_handler(deleted, apply=functools.singledispatch(apply))
-        with pytest.raises(DeploymentFailed, match=r"^Timed out after .* \(in apply, test_handler.py:\d+\)$"):
+        advice = "Increase the provider's timeout, and any shorter service timeout or total timeout"
+        with pytest.raises(DeploymentFailed, match=rf"^Timed out .* \(in apply, test_handler.py:\d+\)\. {advice}\.$"):
             LocalResource(handler, timeout=0.5).create()
 
         assert deleted == ["a"]

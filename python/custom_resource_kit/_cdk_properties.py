@@ -13,13 +13,16 @@ from aws_cdk import Aws, Token
 from ._fields import Renamer, is_model, list_accepted_names, list_field_names, match_fields
 from ._properties import Parser, convert_to_json, describe_type, is_required
 
-_NUMBER_TOKEN_IN_STRING = re.compile(r"-1\.\d{10,16}e\+289")
-"""The CDK resolves this form, but `Token.is_unresolved` does not report it."""
+_PLACEHOLDER = re.compile(r"-1\.\d{10,16}e\+289|\{\{resolve:|dummy-value-for-")
+"""What `Token.is_unresolved` misses in a string: a number token, a dynamic reference, and a lookup's first result."""
+
+_MANGLED_TOKEN = re.compile(r"\$\{(?:token|TOKEN)\[[\w.:-]+\.\d+\]\}")
+"""A string token after `lower()` or `upper()`, which the CDK no longer recognizes."""
 
 _INTRINSIC = re.compile(r"Ref|Fn::.+")
 
 _VALIDATOR_ERRORS = ("value_error", "assertion_error")
-"""The types of the errors that an author's validators raise: https://docs.pydantic.dev/latest/errors/validation_errors/"""
+"""What a validator's `ValueError` and `assert` become: https://docs.pydantic.dev/latest/errors/validation_errors/"""
 
 
 def prepare_properties(
@@ -58,8 +61,10 @@ class _Converter:
 
     def _convert(self, value: Any, path: str) -> object:
         kind = type(value)
+        if _is_jsii_object(value):
+            return value
         if isinstance(value, enum.Enum):
-            return value.value
+            return self._convert(value.value, path)
         if isinstance(value, (list, tuple)):
             return [self._convert(element, f"{path}[{index}]") for index, element in enumerate(value)]
         if isinstance(value, Mapping):
@@ -68,20 +73,41 @@ class _Converter:
         if getattr(kind, "__pydantic_root_model__", False):
             return self._convert(value.root, path)
         if is_model(kind) or dataclasses.is_dataclass(kind):
-            return self.convert_record(kind, _list_members(value), path)
+            return self._convert_instance(value, path)
 
-        if not (value is None or isinstance(value, (str, int, float)) or _is_jsii_object(value)):
-            self.issues.append(f"{path} is {describe_type(value)}, which is not JSON (pass a string or a list)")
+        if problem := _find_problem(value):
+            self.issues.append(f"{path} {problem}")
         return value
 
+    def _convert_instance(self, record: Any, path: str) -> dict[str, object]:
+        """The instance has run its validators, and the handler runs them again."""
+        kind = type(record)
+        fields = {key: getattr(record, name) for name, key in list_property_names(kind).items()}
+        converted = self.convert_record(kind, {**fields, **(getattr(record, "model_extra", None) or {})}, path)
+        if self.issues or _contains_token(converted):
+            return converted
 
-def _list_members(record: Any) -> dict[str, object]:
-    """Returns the fields under the names that their class accepts, and the extra members of a model."""
-    kind = type(record)
+        parser = Parser()
+        received = parser.parse(kind, converted)
+        if not parser.issues and convert_to_json(received) != convert_to_json(record):
+            self.issues.append(f"{path} would change when the handler validates it again (pass a dict)")
+        return converted
+
+
+def _find_problem(scalar: object) -> str | None:
+    if scalar is None:
+        return "is None, which jsii cannot send (remove it)"
+    if not isinstance(scalar, (str, int, float)):
+        return f"is {describe_type(scalar)}, which is not JSON (pass a string or a list)"
+    if isinstance(scalar, str) and _MANGLED_TOKEN.search(scalar):
+        return "has a token whose case was changed (if a nested class does that, pass a dict)"
+    return None
+
+
+def list_property_names(kind: Any) -> dict[str, str]:
+    """Returns the name under which a class accepts each of its fields, which may be an alias."""
     config = kind.model_config if is_model(kind) else None
-    names = list_field_names(kind) or []
-    fields = {list_accepted_names(kind, name, config)[0]: getattr(record, name) for name in names}
-    return {**fields, **(getattr(record, "model_extra", None) or {})}
+    return {name: list_accepted_names(kind, name, config)[0] for name in list_field_names(kind) or []}
 
 
 def _is_none_if_omitted(kind: Any, name: str) -> bool:
@@ -117,13 +143,14 @@ class _ParserOfTokens(Parser):
 
 
 def _list_type_errors(kind: Any, literals: dict[str, object]) -> list[Any]:
-    """Validates some of a model's fields. An error that may be due to the absence of the others does not count."""
+    """Validates some of a model's fields. Only pydantic's own errors count, because a validator may need the others."""
     try:
         kind.model_validate(literals)
     except Exception as failure:
         errors = failure.errors() if hasattr(failure, "errors") else []
-        own = [error for error in errors if error["loc"] and error["type"] not in _VALIDATOR_ERRORS]
-        return [error for error in own if error["type"] != "missing" or len(error["loc"]) > 1]
+        # A `PydanticCustomError` has no URL.
+        built_in = [error for error in errors if "url" in error and error["type"] not in _VALIDATOR_ERRORS]
+        return [error for error in built_in if error["loc"] and error["loc"][0] in literals]
     return []
 
 
@@ -133,7 +160,7 @@ def _is_token(value: object) -> bool:
     if isinstance(value, list):
         # A list token is a list of one string.
         return len(value) == 1 and isinstance(value[0], str) and Token.is_unresolved(value)
-    if isinstance(value, str) and _NUMBER_TOKEN_IN_STRING.search(value):
+    if isinstance(value, str) and _PLACEHOLDER.search(value):
         return True
     return (isinstance(value, (str, int, float)) or _is_jsii_object(value)) and Token.is_unresolved(value)
 
@@ -145,4 +172,4 @@ def _contains_token(value: object) -> bool:
 
 def _is_jsii_object(value: object) -> bool:
     """Whether a value comes from the CDK, or implements one of its interfaces, such as `IResolvable`."""
-    return hasattr(value, "__jsii_ref__") or hasattr(value, "__jsii_ifaces__")
+    return any(hasattr(value, name) for name in ("__jsii_ref__", "__jsii_type__", "__jsii_ifaces__"))

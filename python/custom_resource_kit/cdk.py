@@ -19,7 +19,7 @@ except ModuleNotFoundError as error:
     ) from error
 
 from ._cdk_outputs import Output, OutputTokens, list_outputs
-from ._cdk_properties import prepare_properties
+from ._cdk_properties import list_property_names, prepare_properties
 from ._fields import list_field_names
 
 __all__ = ["Resource", "define_construct"]
@@ -50,7 +50,8 @@ class Resource(TypedCustomResource, Generic[P, Outputs]):
         scope: Construct,
         id: str,
         /,
-        # Python allows no keyword-only parameter beside a ParamSpec: https://peps.python.org/pep-0612/#id2
+        # A ParamSpec allows no keyword-only parameter, but mypy and pyright let callers pass these by name:
+        # https://peps.python.org/pep-0612/#concatenating-keyword-parameters
         provider: IResourceProvider,
         removal_policy: RemovalPolicy | None = None,
         service_timeout: Duration | None = None,
@@ -66,7 +67,7 @@ class Resource(TypedCustomResource, Generic[P, Outputs]):
         if issues:
             raise TypeError(
                 f"{path}: The properties of {resource_type} are invalid: {'; '.join(issues)}. "
-                f"{kind.__name__} declares {', '.join(list_field_names(kind) or ['no fields'])}."
+                f"{kind.__name__} declares {', '.join(list_property_names(kind).values()) or 'no fields'}."
             )
 
         super().__init__(

@@ -9,13 +9,14 @@ from typing import Annotated, Literal, TypedDict
 
 import jsii
 import pytest
-from aws_cdk import App, CfnParameter, Duration, Fn, IResolvable, RemovalPolicy, Stack, Tags, Token
+from aws_cdk import App, CfnParameter, CfnTag, Duration, Fn, IResolvable, RemovalPolicy, Stack, Tags, Token
 from aws_cdk.assertions import Annotations, Match, Template
 from cdk_custom_resource_kit import OutputType, ResourceProvider, TypedCustomResource
 from custom_resource_kit import Handler
 from custom_resource_kit.cdk import define_construct
 from custom_resource_kit.testing import LocalResource
 from pydantic import BaseModel, ConfigDict, Field, RootModel, SecretStr, field_validator, model_validator
+from pydantic_core import PydanticCustomError
 
 VALIDATED = []
 """Every value that a validator has seen."""
@@ -124,6 +125,8 @@ TOKENS = {
     "a reference": lambda parameter: {"name": "acme", "deletion_protection": parameter("String").value},
     "a condition": lambda parameter: {"name": "acme", "rules": Fn.condition_if("IsLive", [{"port": 443}], [])},
     "an import": lambda parameter: {"name": "acme", "seats": Fn.import_value("Seats")},
+    "a dynamic reference": lambda parameter: {"name": "acme", "seats": "{{resolve:ssm:/seats}}"},
+    "a lookup": lambda parameter: {"name": "acme", "seats": "dummy-value-for-/seats"},
     "an intrinsic function": lambda parameter: {"name": {"Ref": "AWS::StackName"}},
     "an IResolvable in Python": lambda parameter: {"name": OwnToken()},
 }
@@ -168,6 +171,7 @@ def test_the_template_equals_that_of_a_typed_custom_resource_and_no_validator_se
         ({}, "properties.name( is missing|: Field required)"),
         ({"name": "a", "rules": [{}]}, r"properties.rules.0.+port( is missing|: Field required)"),
         ({"name": "a", "seats": "five"}, "properties.seats.* (whole number|valid integer)"),
+        ({"name": "a", "rules": [{"port": 80, "protocol": None}]}, r"properties.rules\[0\].protocol is None"),
         ({"name": 5}, "properties.name.* string"),
         ({"name": "a", "hosts": "www"}, "properties.hosts.* list"),
         ({"name": Duration.days(1)}, "properties.name.* string"),
@@ -181,13 +185,17 @@ def test_a_wrong_property_fails_with_the_path_of_the_construct(stack, kind, othe
         add(stack, kind, **given, **other)
 
 
-def test_the_error_lists_the_declared_properties(stack):
+def test_the_error_lists_the_names_that_the_class_accepts(stack):
+    class Listener(BaseModel):
+        port: int
+        kind: str = Field("tcp", alias="protocol")
+
     with pytest.raises(TypeError) as failure:
-        add(stack, Rule, port=80, protcol="udp")
+        add(stack, Listener, port=80, protcol="udp")
 
     assert str(failure.value) == (
         "Shop/Acme: The properties of Custom::Tenant are invalid: properties.protcol is not declared. "
-        "Rule declares port, protocol."
+        "Listener declares port, protocol."
     )
 
 
@@ -197,15 +205,18 @@ def test_a_validator_checks_literals_during_synthesis(stack, kind):
         add(stack, kind, name="acme", seats=0)
 
 
-def test_a_validator_that_needs_the_value_of_a_token_waits_for_the_deployment(stack):
+@pytest.mark.parametrize("error", [ValueError("too low"), PydanticCustomError("range", "too low"), KeyError("low")])
+def test_a_validator_that_needs_the_value_of_a_token_waits_for_the_deployment(stack, error):
     class Range(BaseModel):
         low: int = 100
         high: int
+        label: str = Field(default_factory=lambda fields: f"from {fields['low']}")
 
         @field_validator("high")
         @classmethod
         def check(cls, high, info):
-            assert high >= info.data["low"]
+            if high < info.data["low"]:
+                raise error
             return high
 
     add(stack, Range, low=Token.as_number(Fn.import_value("Low")), high=5)
@@ -256,6 +267,35 @@ def test_the_handler_gets_enums_tuples_and_nested_classes_as_they_were_passed(st
     add(stack, Account, **given)
 
     assert receive(Account, read_properties(stack)) == Account(**given)
+
+
+@dataclass
+class Host:
+    name: str
+
+    def __post_init__(self):
+        self.name = f"{self.name.lower()}.example"
+
+
+@pytest.mark.parametrize(
+    ("name", "issue"),
+    [("WWW", "host would change when the handler validates it again"), (Fn.ref("Host"), "host.name has a token whose")],
+)
+def test_a_nested_class_that_changes_its_values_is_rejected_and_a_dict_works(stack, name, issue):
+    kind = make_dataclass("Site", [("host", Host)])
+
+    with pytest.raises(TypeError, match=f"{issue}.*pass a dict"):
+        add(stack, kind, host=Host(name))
+
+    add(stack, kind, host={"name": name})
+
+    assert read_properties(stack) == {"host": {"name": stack.resolve(name)}}
+
+
+def test_an_enum_or_a_struct_of_the_cdk_is_written_as_jsii_writes_it(stack):
+    add(stack, make_dataclass("Free", [("value", object)]), value=[RemovalPolicy.RETAIN, CfnTag(key="a", value="b")])
+
+    assert read_properties(stack) == {"value": ["retain", {"key": "a", "value": "b"}]}
 
 
 @each_kind

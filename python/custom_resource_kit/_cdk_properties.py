@@ -125,7 +125,8 @@ class _ParserOfTokens(Parser):
         return value if _is_token(value) else super().parse(kind, value, path)
 
     def _construct(self, kind: Any, members: dict[str, object], path: str) -> object:
-        return members if _contains_token(members) else super()._construct(kind, members, path)
+        has_token = _contains_token(convert_to_json(members))
+        return members if has_token else super()._construct(kind, members, path)
 
     def _parse_model(self, kind: Any, given: dict[str, object], path: str) -> object:
         if not _contains_token(given):

@@ -269,6 +269,40 @@ def test_the_handler_gets_enums_tuples_and_nested_classes_as_they_were_passed(st
     assert receive(Account, read_properties(stack)) == Account(**given)
 
 
+class Level(enum.IntEnum):
+    LOW = 1
+
+
+@pytest.mark.parametrize(
+    ("hint", "value"), [(Level, Level.LOW), (dict[int, str], {404: "gone"}), (dict[Tier, int], {Tier.FREE: 1})]
+)
+def test_a_dataclass_gets_an_int_enum_and_keys_that_are_no_strings(stack, hint, value):
+    kind = make_dataclass("Page", [("value", hint)])
+
+    add(stack, kind, value=value)
+
+    assert receive(kind, read_properties(stack)) == kind(value)
+
+
+def test_a_misspelled_member_of_an_optional_discriminated_union_is_found(stack):
+    class Queue(BaseModel):
+        kind: Literal["queue"]
+        encrypted: bool = False
+
+    class Topic(BaseModel):
+        kind: Literal["topic"]
+
+    class Alarm(BaseModel):
+        target: Annotated[Queue | Topic, Field(discriminator="kind")] | None = None
+
+    with pytest.raises(TypeError, match=r"properties\.target\.encrpyted is not declared"):
+        add(stack, Alarm, target={"kind": "queue", "encrpyted": True})
+
+    add(stack, Alarm, target={"kind": "queue", "Encrypted": True})
+
+    assert receive(Alarm, read_properties(stack)).target.encrypted
+
+
 @dataclass
 class Host:
     name: str

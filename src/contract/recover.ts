@@ -18,9 +18,6 @@ export async function recoverValues(schema: unknown, given: unknown): Promise<un
   if (!isStandardSchema(schema)) return given;
   // `z.coerce.string()` would turn a missing value into "undefined".
   if (given === undefined && readZodDefinition(schema).coerce) return given;
-  // If an object has gained a required property, `catch` would replace all of its deployed values.
-  if (typeof given === 'object' && given !== null && hasFallback(schema))
-    return recoverParts(schema, given).catch(() => given);
 
   try {
     const result = await schema['~standard'].validate(given);
@@ -102,11 +99,6 @@ function findInnerSchema(schema: unknown): unknown {
   // The inner schema of zod 3's `preprocess` describes another value than the given one.
   if (toMembers(zod.effect).type === 'preprocess') return undefined;
   return wrapped ?? zod.innerType ?? zod.schema ?? zod.in ?? findArkInput(ark);
-}
-
-/** Recognizes zod's `catch` and Valibot's `fallback`. */
-function hasFallback(schema: unknown): boolean {
-  return readZodDefinition(schema).catchValue !== undefined || toMembers(schema).fallback !== undefined;
 }
 
 /** ArkType 2 keeps the input of `narrow` and `pipe` apart. In ArkType 3, it is the first of their steps. */

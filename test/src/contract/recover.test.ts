@@ -86,14 +86,6 @@ test('the transformation of a list or an object is skipped, but its members are 
   expect(await read(schema, { hosts: ['WWW'] })).toEqual({ hosts: ['www'], keep: true });
 });
 
-test.each<[string, StandardSchema]>([
-  ['zod 4', ZOD.extend({ one: ZOD.catch({ team: '', keep: true }) })],
-  ['zod 3', ZOD_3.extend({ one: ZOD_3.catch({ team: '', keep: true }) })],
-  ['Valibot', v.object({ ...VALIBOT.entries, one: v.fallback(VALIBOT, { team: '', keep: true }) })],
-])("an object's fallback in %s does not replace its deployed values", async (_library, schema) => {
-  expect(await read(schema, { one: { keep: false } })).toEqual({ one: { keep: false }, keep: true });
-});
-
 test("Valibot's exactOptional keeps its default", async () => {
   const optional = { keep: v.exactOptional(v.boolean(), true), note: v.exactOptional(v.string()) };
 

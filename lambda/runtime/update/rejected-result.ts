@@ -49,23 +49,22 @@ export function respondToChange({ context, outcome }: Work, physicalId: string, 
 
 export async function failUnlessRollback(work: Work, note: UpdateNote, error: RejectedResult): Promise<Response> {
   const { request, definition, log } = work.context;
-  const hasOtherSource = canReadOutputs(definition);
+  const canRead = canReadOutputs(definition);
   if (note.reverses === undefined || !hasFailed(note.reverses)) {
     note.record('updating');
-    failWith(describeRejectedResult(request.LogicalResourceId, error, { losesOutputs: !hasOtherSource }));
+    // With `update: 'replace'`, the rejected result is that of `read`.
+    const losesOutputs = !canRead || definition.handlers.update === 'replace';
+    failWith(describeRejectedResult(request.LogicalResourceId, error, { losesOutputs }));
   }
 
-  const response = hasOtherSource ? await tryToReadOutputs(work, error) : undefined;
+  const response = canRead ? await tryToReadOutputs(work, error) : undefined;
   log.warn(response ? describeRollbackWithReadOutputs(error) : describeRollbackWithoutOutputs(error));
   return response ?? work.outcome.doneWithoutOutputs();
 }
 
-/**
- * Without a contract, nothing declares which outputs are secret, so `read` could reveal one. With `update: 'replace'`,
- * the rejected result is that of `read`.
- */
+/** Without a contract, nothing declares which outputs are secret, so `read` could reveal one. */
 function canReadOutputs({ contract, handlers }: HandlerDefinition): boolean {
-  return contract !== undefined && handlers.read !== undefined && handlers.update !== 'replace';
+  return contract !== undefined && handlers.read !== undefined;
 }
 
 /**

@@ -138,8 +138,8 @@ const FUNCTION_TIMEOUT_FIX =
   "Increase the provider's timeout, and any shorter serviceTimeout or totalTimeout. Or look for a call that never " +
   'finishes, as in a VPC without a route or a security group rule for it.';
 const SERVICE_TIMEOUT_FIX =
-  "Increase the provider's serviceTimeout or totalTimeout, and its timeout or the resource's serviceTimeout if you " +
-  'have set one as short. For a ready-made resource, increase its timeout.';
+  "Increase the provider's serviceTimeout or totalTimeout, and its timeout or the resource's serviceTimeout if that " +
+  'is equally short. For a ready-made resource, increase its timeout.';
 
 function describeTimeout(request: CustomResourceRequest, timetable: Timetable, now: number): string {
   const { RequestType: requestType, poll } = request;

@@ -195,7 +195,7 @@ describe('deadline', () => {
     );
 
     expect(server.response.Reason).toMatch(
-      /^Create timed out after 0\.0 s\. Increase the provider's serviceTimeout or totalTimeout, and its timeout or the resource's serviceTimeout if you have set one as short\. For a ready-made resource, increase its timeout\. \(log group /,
+      /^Create timed out after 0\.0 s\. Increase the provider's serviceTimeout or totalTimeout, and its timeout or the resource's serviceTimeout if that is equally short\. For a ready-made resource, increase its timeout\. \(log group /,
     );
   });
 

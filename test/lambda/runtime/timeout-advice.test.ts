@@ -59,7 +59,7 @@ describe.each(['serviceTimeout', 'totalTimeout'])("if the provider's short %s ha
 
 test("if timeout and the resource's own serviceTimeout are as short, the reason advises increasing those, too", async () => {
   expect(await create({ serviceTimeout: SHORT, timeout: SHORT }, SHORT)).toContain(
-    "and its timeout or the resource's serviceTimeout if you have set one as short",
+    "and its timeout or the resource's serviceTimeout if that is equally short",
   );
   expect(await create({ serviceTimeout: LONG, timeout: LONG }, LONG)).toBe('SUCCESS');
 });

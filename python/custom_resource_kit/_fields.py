@@ -153,9 +153,6 @@ def _has_other_literal(kind: Any, given: dict[str, object]) -> bool:
 
 def _may_hold(kind: Any, value: object) -> bool:
     origin = typing.get_origin(kind) or kind
-    if origin in (typing.Union, types.UnionType):
-        return any(_may_hold(unwrap(option), value) for option in typing.get_args(kind))
-
     is_mapping = list_field_names(kind) is not None or (isinstance(origin, type) and issubclass(origin, Mapping))
     is_sequence = origin is not typing.Literal and bool(typing.get_args(kind)) and not is_mapping
     return is_mapping if isinstance(value, dict) else is_sequence

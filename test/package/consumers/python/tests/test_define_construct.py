@@ -284,25 +284,6 @@ def test_a_dataclass_gets_an_int_enum_and_keys_that_are_no_strings(stack, hint, 
     assert receive(kind, read_properties(stack)) == kind(value)
 
 
-def test_a_misspelled_member_of_an_optional_discriminated_union_is_found(stack):
-    class Queue(BaseModel):
-        kind: Literal["queue"]
-        encrypted: bool = False
-
-    class Topic(BaseModel):
-        kind: Literal["topic"]
-
-    class Alarm(BaseModel):
-        target: Annotated[Queue | Topic, Field(discriminator="kind")] | None = None
-
-    with pytest.raises(TypeError, match=r"properties\.target\.encrpyted is not declared"):
-        add(stack, Alarm, target={"kind": "queue", "encrpyted": True})
-
-    add(stack, Alarm, target={"kind": "queue", "Encrypted": True})
-
-    assert receive(Alarm, read_properties(stack)).target.encrypted
-
-
 @dataclass
 class Host:
     name: str

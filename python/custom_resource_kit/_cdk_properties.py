@@ -89,8 +89,13 @@ class _Converter:
 
         parser = Parser()
         received = parser.parse(kind, converted)
-        if not parser.issues and convert_to_json(received) != convert_to_json(record):
-            self.issues.append(f"{path} would change when the handler validates it again (pass a dict)")
+        if parser.issues:
+            return converted
+
+        # pydantic has not validated the defaults, so only the fields that were set can be compared.
+        for name in sorted(record.model_fields_set) if is_model(kind) else fields:
+            if convert_to_json(getattr(received, name)) != convert_to_json(getattr(record, name)):
+                self.issues.append(f"{path}.{name} would change when the handler parses it again (pass a dict)")
         return converted
 
 

@@ -15,7 +15,7 @@ from cdk_custom_resource_kit import OutputType, ResourceProvider, TypedCustomRes
 from custom_resource_kit import Handler
 from custom_resource_kit.cdk import define_construct
 from custom_resource_kit.testing import LocalResource
-from pydantic import BaseModel, ConfigDict, Field, RootModel, SecretStr, field_validator, model_validator
+from pydantic import BaseModel, ConfigDict, Field, HttpUrl, RootModel, SecretStr, field_validator, model_validator
 from pydantic_core import PydanticCustomError
 
 VALIDATED = []
@@ -243,6 +243,7 @@ class Contact(BaseModel):
 
     kind: str = Field(alias="type")
     phone: str | None = None
+    site: HttpUrl = "https://example.org"
 
 
 class Account(BaseModel):
@@ -266,6 +267,7 @@ def test_the_handler_gets_enums_tuples_and_nested_classes_as_they_were_passed(st
 
     add(stack, Account, **given)
 
+    given["contact"].site = HttpUrl("https://example.org")
     assert receive(Account, read_properties(stack)) == Account(**given)
 
 
@@ -294,7 +296,10 @@ class Host:
 
 @pytest.mark.parametrize(
     ("name", "issue"),
-    [("WWW", "host would change when the handler validates it again"), (Fn.ref("Host"), "host.name has a token whose")],
+    [
+        ("WWW", "host.name would change when the handler parses it again"),
+        (Fn.ref("Host"), "host.name has a token whose"),
+    ],
 )
 def test_a_nested_class_that_changes_its_values_is_rejected_and_a_dict_works(stack, name, issue):
     kind = make_dataclass("Site", [("host", Host)])

@@ -28,21 +28,22 @@ function load(source: string) {
 async function rollBackRename(source: string) {
   const { records, handler } = load(source);
   succeeded(await new LocalResource(handler, { logicalResourceId: 'Old' }).create(WWW));
+  const before = records.get('www');
   const renamed = new LocalResource(handler, { logicalResourceId: 'New' });
   const { status, reason } = await renamed.create(WWW);
   if (status === 'SUCCESS') await renamed.delete();
-  return { reason, record: records.get('www') };
+  return { reason, before, record: records.get('www') };
 }
 
 test('a construct rename that is rolled back keeps the record and its owner', async () => {
-  expect(await rollBackRename(PRINTED)).toEqual({
-    reason: expect.stringContaining('The record www belongs to another owner.'),
-    record: { value: WWW.value, comment: expect.stringMatching(/\/Old$/) },
-  });
+  const { reason, before, record } = await rollBackRename(PRINTED);
+
+  expect(reason).toContain('The record www belongs to another owner.');
+  expect(record).toEqual({ value: WWW.value, comment: before?.comment });
 });
 
 test('it deletes the record if apply overwrites the mark', async () => {
-  expect(await rollBackRename(WITHOUT_REJECTION)).toEqual({ reason: undefined, record: undefined });
+  expect(await rollBackRename(WITHOUT_REJECTION)).toMatchObject({ reason: undefined, record: undefined });
 });
 
 test('checkHandler accepts the handler, and reports the one that overwrites the mark', async () => {

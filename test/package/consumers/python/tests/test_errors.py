@@ -43,7 +43,7 @@ def test_a_property_that_cannot_be_sent(stack, provider):
             stack, "Wait", provider=provider, resource_type="Custom::Wait", properties={"for": Duration.minutes(1)}
         )
 
-    assert_message(error, "Shop/Wait", "properties.for", "Duration", "toSeconds()")
+    assert_message(error, "Shop/Wait", "properties.for", "Duration", "to_seconds()")
 
 
 def test_a_function_where_a_provider_belongs(stack):

@@ -39,6 +39,7 @@ test('a construct rename that is rolled back keeps the record and its owner', as
   const { reason, before, record } = await rollBackRename(PRINTED);
 
   expect(reason).toContain('The record www belongs to another owner.');
+  expect(before?.comment).toMatch(/^[0-9a-f]{32}$/);
   expect(record).toEqual({ value: WWW.value, comment: before?.comment });
 });
 

@@ -78,6 +78,18 @@ describe('the rollback of a rejected result', () => {
     expect(requests.server.response.Reason).toContain("The rollback may erase the resource's outputs");
   });
 
+  test("keeps the valid outputs of read's own malformed result", async () => {
+    const read = () => ({ outputs: OUTPUTS, active: true });
+    const definition = { contract: CONTRACT, handlers: aHandler({ update: 'replace', read }) };
+    const runtime = aRuntime({}, { findDefinition: () => definition });
+
+    // The contract ignores `note`, so nothing is replaced.
+    await runtime.handle(requests.update({ size: '1' }, { size: '1', note: 'new' }));
+    await runtime.handle(requests.update({ size: '1', note: 'new' }, { size: '1' }));
+
+    expect(requests.server.responses).toMatchObject([{ Status: 'FAILED' }, { Status: 'SUCCESS', Data: OUTPUTS }]);
+  });
+
   test.each([
     ['the contract', defineResource({ ...DEFINITION, secretOutputs: ['password'] }), {}, {}],
     ['read', CONTRACT, {}, { noEcho: true }],

@@ -10,7 +10,7 @@ import { isCustomResource } from '../events/stack-event';
 import { describeFailedResources, USER_INITIATED } from '../protocol/messages';
 import { Phase } from '../resources/resource-provider';
 import { sortByDependencies, inParallel } from '../template/dependency-graph';
-import { DeletionPolicy } from '../template/template';
+import { DeletionPolicy } from '../template/policies';
 
 /** @returns the reason for the failure, or undefined if the stack was deleted */
 export async function deleteStack(

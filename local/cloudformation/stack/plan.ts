@@ -10,6 +10,7 @@ import { sortByDependencies, Dependencies } from '../template/dependency-graph';
 import { evaluate, SUPPORTED_FUNCTIONS, unsupported } from '../template/evaluate';
 import { parseIntrinsicCall } from '../template/functions/intrinsic';
 import { ParameterValues, resolveParameters } from '../template/parameters';
+import { evaluatePolicies, Policies } from '../template/policies';
 import { listCalls, FunctionCall, Reference, listReferences } from '../template/references';
 import { Scope } from '../template/scope';
 import { OutputDefinition, parseTemplate, ResourceDefinition, Template } from '../template/template';
@@ -17,7 +18,7 @@ import { PSEUDO_PARAMETERS, StackIdentity, createTemplateScope, unresolved } fro
 import { isList, isObject, isSameValue, TemplateError, Value } from '../template/value';
 
 /** A resource's definition, together with what the rest of the template implies for it. */
-export interface PlannedResource extends Omit<ResourceDefinition, 'dependsOn'> {
+export interface PlannedResource extends Omit<ResourceDefinition, 'dependsOn' | keyof Policies>, Policies {
   /** The logical IDs of its dependencies, including those that its properties refer to. */
   readonly dependsOn: ReadonlySet<string>;
   /** Names of the attributes that other resources and outputs read. */
@@ -92,6 +93,7 @@ export function createPlan(stack: StackIdentity, source: PlanSource, before?: Pl
       id,
       {
         ...definition,
+        ...evaluatePolicies(definition, scope),
         folder,
         dependsOn: listDependencies(definition, inResources.get(id)?.flatMap(listReferences) ?? [], names),
         attributesRead: [...new Set(references.flatMap(({ name, attribute = [] }) => (name === id ? attribute : [])))],

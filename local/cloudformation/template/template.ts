@@ -2,17 +2,15 @@
 import { isList, isObject, TemplateError, toValueObject, Value, ValueObject } from './value';
 import { RESOURCE_TYPE } from '../../../src/wire';
 
-/** https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-attribute-deletionpolicy.html */
-export type DeletionPolicy = 'Delete' | 'Retain' | 'RetainExceptOnCreate' | 'Snapshot';
-
 export interface ResourceDefinition {
   readonly logicalId: string;
   readonly type: string;
   readonly properties: ValueObject;
   readonly dependsOn: readonly string[];
   readonly condition?: string;
-  readonly deletionPolicy: DeletionPolicy;
-  readonly updateReplacePolicy: DeletionPolicy;
+  /** A policy may be a function of parameters, conditions and mappings, so the plan evaluates it. */
+  readonly deletionPolicy?: Value;
+  readonly updateReplacePolicy?: Value;
 }
 
 export interface ParameterDefinition {
@@ -90,8 +88,8 @@ function parseResource(logicalId: string, definition: ValueObject, path: string)
     properties: readObject(definition, 'Properties', path),
     dependsOn: dependsOn(definition, path),
     condition: readString(definition, 'Condition', path),
-    deletionPolicy: readPolicy(definition, 'DeletionPolicy', path),
-    updateReplacePolicy: readPolicy(definition, 'UpdateReplacePolicy', path),
+    deletionPolicy: definition.DeletionPolicy,
+    updateReplacePolicy: definition.UpdateReplacePolicy,
   };
 }
 
@@ -129,23 +127,6 @@ function dependsOn({ DependsOn: given = [] }: ValueObject, path: string): readon
   if (members.every((member) => typeof member === 'string')) return members;
   const message = 'Template format error: Every DependsOn value must be a string or a list of strings';
   throw new TemplateError(`${path}/DependsOn`, message);
-}
-
-function readPolicy(
-  definition: ValueObject,
-  key: 'DeletionPolicy' | 'UpdateReplacePolicy',
-  path: string,
-): DeletionPolicy {
-  const value = readString(definition, key, path) ?? 'Delete';
-  switch (value) {
-    case 'Delete':
-    case 'Retain':
-    case 'RetainExceptOnCreate':
-    case 'Snapshot':
-      return value;
-    default:
-      throw new TemplateError(`${path}/${key}`, `Template format error: Unrecognized ${key} ${value}`);
-  }
 }
 
 function readString(definition: ValueObject, key: string, path: string): string | undefined {

@@ -4,6 +4,7 @@
  * https://docs.aws.amazon.com/sns/latest/api/API_Publish.html
  */
 import { getErrorMessage } from '../shared/json';
+import { findUrlSuffix } from '../shared/partitions';
 
 /** SNS's limit for the size of a message. */
 const MAX_MESSAGE_BYTES = 262_144;
@@ -228,7 +229,7 @@ export function* policyForLambda(): Generator<number, void> {
 function buildNotification(delivery: TopicDelivery, subject: string, publishedAt: Date): object {
   const { topicArn, subscriptionArn, messageId, message } = delivery;
   const [, partition = 'aws', , region = ''] = topicArn.split(':');
-  const endpoint = `https://sns.${region}.amazonaws.com${partition === 'aws-cn' ? '.cn' : ''}`;
+  const endpoint = `https://sns.${region}.${findUrlSuffix(partition)}`;
 
   return {
     Records: [

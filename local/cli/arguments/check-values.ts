@@ -71,7 +71,7 @@ export function environment(args: readonly string[], endpoint?: string): Readonl
 }
 
 export function region(name: string | undefined): string | undefined {
-  if (name === undefined || /^[a-z]{2}(-[a-z]+)+-\d+$/.test(name)) return name;
+  if (name === undefined || /^([a-z]{2}|eusc)(-[a-z]+)+-\d+$/.test(name)) return name;
   return reject('region', 'must be the name of a region, such as eu-west-1', name);
 }
 

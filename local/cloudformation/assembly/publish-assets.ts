@@ -7,8 +7,8 @@ import { join, resolve } from 'node:path';
 import { listPublishedFiles, type AssemblyStack, type PublishedFile } from './cloud-assembly';
 import { zipFolder } from './zip-folder';
 import { toRecord } from '../../shared/json';
+import { findPartition } from '../../shared/partitions';
 import { describeMissingEmulator } from '../resources/emulator/emulator-url';
-import { partition } from '../template/template-scope';
 
 export interface Destination {
   /** The emulator's URL. */
@@ -70,7 +70,7 @@ async function publish(file: PublishedFile, directory: string, to: Destination):
   const bucket = file.bucketName
     .replaceAll('${AWS::AccountId}', to.accountId)
     .replaceAll('${AWS::Region}', region)
-    .replaceAll('${AWS::Partition}', partition(region));
+    .replaceAll('${AWS::Partition}', findPartition(region));
   const object = `${bucket}/${file.objectKey.split('/').map(encodeURIComponent).join('/')}`;
 
   // The key is a hash of the content.

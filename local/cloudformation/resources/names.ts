@@ -1,5 +1,6 @@
 /** Names and ARNs of AWS resources, in the forms that CloudFormation and the services generate. */
-import { partition, StackIdentity } from '../template/template-scope';
+import { readPartition } from '../../shared/partitions';
+import { StackIdentity } from '../template/template-scope';
 import { ValueObject } from '../template/value';
 
 /** The maximum name length of functions, roles and most other resources. */
@@ -51,13 +52,13 @@ export function toRef(type: string, name: string, stack: StackIdentity): string 
   return Object.hasOwn(REF_IS_ARN, type) ? arn(type, name, stack) : name;
 }
 
-export function arn(type: string, name: string, { region, accountId }: StackIdentity): string {
+export function arn(type: string, name: string, { stackId, region, accountId }: StackIdentity): string {
   if (name.startsWith('arn:')) return name;
   const [, service = 'service', kind = 'Resource'] = type.split('::');
   const resource = ARN_RESOURCES[type] ?? `${kind.charAt(0).toLowerCase()}${kind.slice(1)}/`;
   const place = service === 'S3' ? ':' : `${service === 'IAM' ? '' : region}:${accountId}`;
   const serviceName = service === 'StepFunctions' ? 'states' : service.toLowerCase();
-  return `arn:${partition(region)}:${serviceName}:${place}:${resource}${name}`;
+  return `arn:${readPartition(stackId)}:${serviceName}:${place}:${resource}${name}`;
 }
 
 /**

@@ -14,10 +14,11 @@ import { checkSkipped, rollBackUpdate } from './roll-back-update';
 import { createPlanWithSsm } from './ssm-parameters';
 import { isPaused, createStackState, StackState } from './stack-state';
 import { updateStack } from './update-stack';
+import { findPartition } from '../../shared/partitions';
 import { AssemblyStack } from '../assembly/cloud-assembly';
 import { STACK_TYPE, StackEvent } from '../events/stack-event';
 import { USER_INITIATED } from '../protocol/messages';
-import { partition, StackIdentity } from '../template/template-scope';
+import { StackIdentity } from '../template/template-scope';
 
 /** The desired state of a stack. */
 export interface StackSource extends PlanSource, Pick<AssemblyStack, 'stackName' | 'region' | 'accountId'> {
@@ -199,7 +200,7 @@ export class StackEngine {
       region,
       accountId,
       appAccountId: source.accountId ?? accountId,
-      stackId: `arn:${partition(region)}:cloudformation:${region}:${accountId}:stack/${stackName}/${this.settings.ids.uuid()}`,
+      stackId: `arn:${findPartition(region)}:cloudformation:${region}:${accountId}:stack/${stackName}/${this.settings.ids.uuid()}`,
     };
   }
 

@@ -8,6 +8,7 @@ import { ParameterValues } from './parameters';
 import { Scope } from './scope';
 import { Template } from './template';
 import { toMembers, NO_VALUE, NoValue, TemplateError, Value } from './value';
+import { findUrlSuffix, readPartition } from '../../shared/partitions';
 
 /** The values that identify a stack. */
 export interface StackIdentity {
@@ -46,15 +47,9 @@ export const PSEUDO_PARAMETERS = new Map<string, (stack: StackIdentity) => Value
   ['AWS::AccountId', ({ accountId }) => accountId],
   ['AWS::NotificationARNs', () => []],
   ['AWS::NoValue', () => NO_VALUE],
-  ['AWS::Partition', ({ region }) => partition(region)],
+  ['AWS::Partition', ({ stackId }) => readPartition(stackId)],
   ['AWS::Region', ({ region }) => region],
   ['AWS::StackId', ({ stackId }) => stackId],
   ['AWS::StackName', ({ stackName }) => stackName],
-  ['AWS::URLSuffix', ({ region }) => (partition(region) === 'aws-cn' ? 'amazonaws.com.cn' : 'amazonaws.com')],
+  ['AWS::URLSuffix', ({ stackId }) => findUrlSuffix(readPartition(stackId))],
 ]);
-
-/** https://docs.aws.amazon.com/whitepapers/latest/aws-fault-isolation-boundaries/partitions.html */
-export function partition(region: string): string {
-  if (region.startsWith('cn-')) return 'aws-cn';
-  return region.startsWith('us-gov-') ? 'aws-us-gov' : 'aws';
-}

@@ -47,8 +47,8 @@ export interface StackEventPrinterOptions {
 }
 
 /**
- * Prints one event at a time: its time, status, type, logical ID and duration. Below it are the reason, and the
- * physical IDs of a replacement or a Delete.
+ * Prints one event at a time: its time, status, type, logical ID and duration, and whether it is part of a rollback.
+ * Below it are the reason, and the physical IDs of a replacement or a Delete.
  *
  *     new LocalCloudFormation(assembly, { onEvent: (event) => printer.print(event) })
  */
@@ -59,6 +59,8 @@ export class StackEventPrinter {
   private readonly replacements = new Replacements();
   /** The physical ID of each resource after its last Create or Update. */
   private readonly currentIds = new Map<string, string | undefined>();
+  /** The ID of the stack that is rolling back. Operations run one at a time, so other stacks are nested in it. */
+  private rollingBack: string | undefined;
 
   constructor(
     private readonly output: EventOutput,
@@ -68,6 +70,7 @@ export class StackEventPrinter {
   }
 
   print(event: StackEvent): void {
+    this.observeRollback(event);
     const line = this.line(event);
     const replacement = this.replacements.observe(event);
     const keptId = this.observeKeptId(event);
@@ -76,6 +79,11 @@ export class StackEventPrinter {
     if (replacement === undefined && this.options.verbose !== true && (isRoutine || !isNotable(event))) return;
     const ids = replacement ?? describeDeletedThing(event, keptId);
     this.output.write(ids === undefined ? `${line}\n` : `${line}\n${INDENT}${ids}\n`);
+  }
+
+  private observeRollback({ stackId, physicalId, status }: StackEvent): void {
+    if (physicalId !== stackId || stackId !== (this.rollingBack ?? stackId)) return;
+    this.rollingBack = /ROLLBACK_.*IN_PROGRESS$/.test(status) ? stackId : undefined;
   }
 
   /** @returns the resource's physical ID, if the event is about another one */
@@ -92,7 +100,10 @@ export class StackEventPrinter {
   private line(event: StackEvent): string {
     const time = event.timestamp.toISOString().slice(11, 19);
     const status = this.paint(event.status, event.status.padEnd(STATUS_WIDTH));
-    const head = `${time} | ${status} | ${event.type.padEnd(TYPE_WIDTH)} | ${event.logicalId}${this.formatDuration(event)}`;
+    // In a rollback, a resource has the same statuses as in the deployment.
+    const note = this.rollingBack === undefined || event.status.includes('ROLLBACK') ? '' : ' [rollback]';
+    const subject = `${event.logicalId}${this.formatDuration(event)}${note}`;
+    const head = `${time} | ${status} | ${event.type.padEnd(TYPE_WIDTH)} | ${subject}`;
     if (event.reason === undefined) return head;
 
     const reason = this.options.verbose === true ? event.reason : stripBoilerplate(event.reason);

@@ -1,6 +1,7 @@
 import { StackEvent } from '../../../../local/cloudformation/events/stack-event';
 import { renderEvents, StackEventPrinter } from '../../../../local/cloudformation/events/stack-event-printer';
 import { NOTHING_CREATED } from '../../../../src/wire';
+import { aTemplate, aThing, ScriptedCloud } from '../../support/scripted-cloud';
 
 function anEvent(seconds: number, overrides: Partial<StackEvent>): StackEvent {
   return {
@@ -128,5 +129,41 @@ describe('colors', () => {
     expect(printed(false)).toBe(renderEvents(EVENTS));
     process.env.NO_COLOR = '1';
     expect(printed(true)).toBe(renderEvents(EVENTS));
+  });
+});
+
+describe('a rollback', () => {
+  /** Formats each line of a custom resource as `LogicalId STATUS`, with its mark. */
+  const listLines = ({ events }: ScriptedCloud): readonly string[] =>
+    [...renderEvents(events, { verbose: false }).matchAll(/\| (\w+) +\| Custom::Thing +\| (\w+) \(.* s\)(.*)/g)].map(
+      ([, status, logicalId, mark]) => `${logicalId} ${status}${mark}`,
+    );
+
+  test('marks the lines of its resources, also in its cleanup, and those of no other deployment', async () => {
+    const cloud = new ScriptedCloud();
+    await cloud.deploy(aTemplate({ Seats: 10 }));
+    cloud.forcesRollback = true;
+    await cloud.deploy(aTemplate({ Seats: 20 }, { Added: aThing({}, { DependsOn: 'Thing' }) }));
+    await cloud.destroy();
+
+    expect(listLines(cloud)).toEqual([
+      'Thing CREATE_COMPLETE',
+      'Thing UPDATE_COMPLETE',
+      'Added CREATE_COMPLETE',
+      'Thing UPDATE_COMPLETE [rollback]',
+      'Added DELETE_COMPLETE [rollback]',
+      'Thing DELETE_COMPLETE',
+    ]);
+  });
+
+  test('marks the resources of a nested stack that it deletes', async () => {
+    const cloud = new ScriptedCloud();
+    const Child = { Type: 'AWS::CloudFormation::Stack', Properties: { TemplateURL: 'https://assets/child.json' } };
+    const template = { Resources: { First: aThing(), Child: { ...Child, DependsOn: 'First' } } };
+    cloud.forcesRollback = true;
+
+    await cloud.deploy(template, {}, 'Demo', {}, { child: aTemplate() });
+
+    expect(listLines(cloud).slice(2)).toEqual(['Thing DELETE_COMPLETE [rollback]', 'First DELETE_COMPLETE [rollback]']);
   });
 });

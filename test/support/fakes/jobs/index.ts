@@ -9,7 +9,7 @@ import { createCodeBuild } from './codebuild';
 import { createEcs } from './ecs';
 import { Ledger, ServiceError } from './ledger';
 import { createStepFunctions } from './step-functions';
-import { partition } from '../../../../local/cloudformation/template/template-scope';
+import { findPartition } from '../../../../local/shared/partitions';
 import type { RawResponse, SimulatedCall, SimulatedError } from '../simulated-aws';
 
 export type { Course, FakeJob, Start } from './ledger';
@@ -23,7 +23,7 @@ export class JobServices extends Ledger {
   }
 
   respond({ action, parameters, region }: SimulatedCall): RawResponse | SimulatedError {
-    const prefix = `arn:${partition(region)}`;
+    const prefix = `arn:${findPartition(region)}`;
     const place = {
       formatArn: (service: string, id: string) => `${prefix}:${service}:${region}:${this.account}:${id}`,
     };

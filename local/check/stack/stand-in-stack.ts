@@ -79,10 +79,13 @@ function listNeeded(dependencies: Dependencies, logicalId: string): ReadonlySet<
  * @param all the app's stacks, each after its dependencies
  */
 export function listWithExporters(stack: AssemblyStack, all: readonly AssemblyStack[]): readonly AssemblyStack[] {
-  const position = all.findIndex(({ stackName }) => stackName === stack.stackName);
+  const position = all.findIndex(({ uniqueName }) => uniqueName === stack.uniqueName);
   const needed = [stack];
 
   for (const earlier of all.slice(0, position).reverse()) {
+    // Of the stages that use one name, the nearest is the stack's own.
+    if (needed.some(({ stackName }) => stackName === earlier.stackName)) continue;
+
     const templates = JSON.stringify(needed.map(readTemplate));
     const outputs = Object.values(toRecord(toRecord(readTemplate(earlier)).Outputs));
     const names = outputs.flatMap((output) => toRecord(toRecord(output).Export).Name ?? []);

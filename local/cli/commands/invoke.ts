@@ -24,7 +24,12 @@ export async function invoke(command: InvokeCommand, io: Io): Promise<ExitCode> 
   const event = await readEvent(command.event, io);
 
   const screen = new Screen(io.stdout);
-  const report = await invokeFunction({ ...command, stack: stack.stackName, parameters }, event, screen, io);
+  const report = await invokeFunction(
+    { ...command, stack: command.stack ?? stack.stackName, parameters },
+    event,
+    screen,
+    io,
+  );
   screen.write(command.json ? `${toMaskedJson({ record: 'result', ...report })}\n` : formatReport(report));
   return toExitCode(report);
 }

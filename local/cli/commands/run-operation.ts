@@ -1,24 +1,17 @@
 /** Runs an operation on stacks: opens a local CloudFormation, prints its events, and always closes it again. */
-import { existsSync } from 'node:fs';
 import { openSession, Session } from '../session';
-import { distributeParameters } from './stack-parameters';
-import { AssemblyStack } from '../../cloudformation/assembly/cloud-assembly';
+import { Selected, selectStacks } from './select-stacks';
 import { StackResult } from '../../cloudformation/stack/descriptions';
 import { lockStateFile } from '../../cloudformation/stack/state-file';
 import { LocalCloudFormation } from '../../local-cloudformation';
-import { DeployOptions } from '../../local-cloudformation-options';
 import { getErrorMessage } from '../../shared/json';
-import { checkStandIns } from '../arguments/check-stand-ins';
 import { OperationCommand } from '../arguments/command-line';
 import { Interruptions } from '../interruptions';
-import { checkStateExists, listDeployedStacks, loadStack, loadStacks, asUsageError } from '../open-cloudformation';
+import { checkStateExists, listDeployedStacks, loadStacks, asUsageError } from '../open-cloudformation';
 import { describeUnreachedStacks } from '../output/forced-rollback';
 import { Io } from '../output/screen';
 import { ExitCode, LateError, UsageError } from '../usage-error';
 import { WatchedApp } from '../watched-app';
-
-/** A stack to work on. Only a deployment has parameters. */
-type Selected = Pick<AssemblyStack, 'stackName'> & Pick<DeployOptions, 'parameters'>;
 
 type Work = (
   cloudFormation: LocalCloudFormation,
@@ -90,14 +83,15 @@ async function runExclusively(
 
 /** Works on one stack after another, until one fails or is cancelled. */
 async function runStacks(session: Session, work: Work, interruptions: Interruptions): Promise<ExitCode> {
-  const { operation, cloudFormation, monitor } = session;
+  const { operation, cloudFormation, monitor, io } = session;
   // Select the stacks on every run, because a change to the app may add some.
-  const stacks = await selectStacks(operation);
+  const { stacks, warnings = [] } = await selectStacks(operation);
+  for (const warning of warnings) io.stderr.write(`warning: ${warning}\n`);
 
-  for (const [index, { stackName, parameters }] of stacks.entries()) {
+  for (const [index, { uniqueName, parameters }] of stacks.entries()) {
     // Otherwise, memory would grow with the number of stacks.
     if (index > 0) cloudFormation.lambda.endIdleEnvironments();
-    const result = await interruptions.runCancellable(async () => work(cloudFormation, stackName, parameters));
+    const result = await interruptions.runCancellable(async () => work(cloudFormation, uniqueName, parameters));
 
     // Save after a failure, too, so that the next command can continue from it.
     if (operation.state !== undefined) await cloudFormation.save(operation.state);
@@ -115,25 +109,6 @@ async function runStacks(session: Session, work: Work, interruptions: Interrupti
 function warnOfUnreachedStacks(stacks: readonly Selected[], { operation, io }: Session): void {
   if (operation.command !== 'deploy' || !operation.forceRollback || stacks.length === 0) return;
 
-  const names = stacks.map(({ stackName }) => stackName);
+  const names = stacks.map(({ uniqueName }) => uniqueName);
   io.stderr.write(`${describeUnreachedStacks(names)}\n`);
-}
-
-/** Selects the named stack, or else all stacks of the app in the order that the command needs. */
-async function selectStacks(operation: OperationCommand): Promise<readonly Selected[]> {
-  const { command, assembly, stack, state } = operation;
-  if (command === 'deploy') {
-    const stacks = await loadStacks(assembly, stack);
-    const earlier = state !== undefined && existsSync(state) ? await listDeployedStacks(state) : [];
-    checkStandIns(operation.settings.standIns, stacks, earlier);
-    return distributeParameters(operation.parameters, stacks, earlier);
-  }
-
-  const deployed = stack === undefined || state === undefined ? [] : await listDeployedStacks(state);
-  const named = deployed.filter(({ stackName }) => stackName === stack);
-  if (named.length > 0) return named;
-
-  // --retain-resources applies to a single stack.
-  const isForAll = command === 'destroy' && operation.retainResources.length === 0;
-  return isForAll ? [...(await loadStacks(assembly, stack))].reverse() : [await loadStack(assembly, stack)];
 }

@@ -21,7 +21,7 @@ export function distributeParameters(
   given: Parameters,
   stacks: readonly AssemblyStack[],
   deployed: readonly StackState[] = [],
-): readonly { readonly stackName: string; readonly parameters: Parameters }[] {
+): readonly { readonly uniqueName: string; readonly parameters: Parameters }[] {
   const unused = new Set(Object.keys(given));
   const shares = stacks.map((stack) => {
     const { parameters: declared } = parseTemplate(readTemplate(stack));
@@ -35,27 +35,27 @@ export function distributeParameters(
       if (value !== undefined) own.set(name, value);
       unused.delete(key);
     }
-    return { stackName: stack.stackName, declared, own: Object.fromEntries(own) };
+    return { ...stack, declared, own: Object.fromEntries(own) };
   });
 
   if (unused.size > 0) {
-    const known = shares.flatMap(({ stackName, declared }) =>
-      [...declared.keys()].map((name) => `${stackName}:${name}`),
+    const known = shares.flatMap(({ uniqueName, declared }) =>
+      [...declared.keys()].map((name) => `${uniqueName}:${name}`),
     );
     const fix = `The selected stacks have [${known.join(', ')}].`;
     throw new UsageError(`Parameters: [${[...unused].join(', ')}] do not exist in the template. ${fix}`);
   }
 
-  for (const { stackName, declared, own } of shares) {
+  for (const { stackName, uniqueName, declared, own } of shares) {
     const stack = deployed.find((candidate) => candidate.stackName === stackName);
     const earlier = Object.entries((stack?.update?.plan ?? stack?.plan)?.givenParameters ?? {});
     try {
       resolveParameters(declared, { ...Object.fromEntries(earlier.filter(([name]) => declared.has(name))), ...own });
     } catch (cause) {
-      const fix = `Pass --parameters ${stackName}:NAME=VALUE.`;
-      throw new UsageError(`${stackName}: ${getErrorMessage(cause)}. ${fix}`, undefined, { cause });
+      const fix = `Pass --parameters ${uniqueName}:NAME=VALUE.`;
+      throw new UsageError(`${uniqueName}: ${getErrorMessage(cause)}. ${fix}`, undefined, { cause });
     }
   }
 
-  return shares.map(({ stackName, own }) => ({ stackName, parameters: own }));
+  return shares.map(({ uniqueName, own }) => ({ uniqueName, parameters: own }));
 }

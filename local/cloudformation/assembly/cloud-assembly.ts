@@ -24,6 +24,8 @@ export class AssemblyFolder {
 
 export interface AssemblyStack {
   readonly stackName: string;
+  /** Selects this stack and no other: `stackName`, or the construct path if several stacks have that name. */
+  readonly uniqueName: string;
   /** The stack's other names: its artifact ID and its construct path. */
   readonly aliases: readonly string[];
   readonly templateFile: string;
@@ -39,7 +41,18 @@ export interface AssemblyStack {
  * @throws if the folder is not a cloud assembly
  */
 export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
-  const { directory } = new AssemblyFolder(assembly);
+  const stacks = parseStacks(new AssemblyFolder(assembly).directory);
+
+  return stacks.map((stack) => {
+    const { stackName, aliases } = stack;
+    const isShared = stacks.some((other) => other !== stack && other.stackName === stackName);
+    return { ...stack, uniqueName: isShared ? (aliases.at(-1) ?? stackName) : stackName };
+  });
+}
+
+type ParsedStack = Omit<AssemblyStack, 'uniqueName'>;
+
+function parseStacks(directory: string): readonly ParsedStack[] {
   const artifacts = readArtifacts(directory);
   const dependencies = new Map(
     [...artifacts].map(([id, { dependencies: given }]) => [
@@ -53,27 +66,46 @@ export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
     if (artifact.type === 'aws:cloudformation:stack') return [parseStack(id, artifact, directory)];
     if (artifact.type !== 'cdk:cloud-assembly') return [];
     const { directoryName = `assembly-${id}` } = toRecord(artifact.properties);
-    return readStacks(join(directory, String(directoryName)));
+    return parseStacks(join(directory, String(directoryName)));
   });
 }
 
 /** @param stackName may be omitted if the assembly contains only one stack */
 export function findStack(assembly: CloudAssembly, stackName: string | undefined): AssemblyStack {
-  const stacks = readStacks(assembly);
-  const names = stacks.map((stack) => stack.stackName).join(', ');
+  return matchStacks(readStacks(assembly), stackName)[0];
+}
 
-  if (stackName === undefined) {
+/**
+ * Lists the stacks that a name can mean. There are several only for a `stackName` that they share.
+ *
+ * @throws if there is none
+ */
+export function matchStacks(
+  stacks: readonly AssemblyStack[],
+  name: string | undefined,
+): readonly [AssemblyStack, ...AssemblyStack[]] {
+  const names = stacks.map(({ uniqueName }) => uniqueName).join(', ');
+
+  if (name === undefined) {
     const [only, ...others] = stacks;
     if (only === undefined) throw new Error('The cloud assembly contains no stacks. Add a stack to the app.');
     if (others.length > 0) throw new Error(`The cloud assembly contains several stacks. Specify one of [${names}].`);
-    return only;
+    return [only];
   }
 
-  const found = stacks.find((stack) => stack.stackName === stackName || stack.aliases.includes(stackName));
-  if (found === undefined) {
-    throw new Error(`The cloud assembly has no stack named "${stackName}". Specify one of [${names}].`);
+  const exact = stacks.find(({ uniqueName }) => uniqueName === name);
+  if (exact !== undefined) return [exact];
+
+  const [first, ...others] = stacks.filter(({ stackName, aliases }) => stackName === name || aliases.includes(name));
+  if (first === undefined) {
+    throw new Error(`The cloud assembly has no stack named "${name}". Specify one of [${names}].`);
   }
-  return found;
+  return [first, ...others];
+}
+
+/** Whether the folder still has an assembly. A deployed stack can be deleted without one. */
+export function hasManifest(assembly: CloudAssembly): boolean {
+  return existsSync(join(new AssemblyFolder(assembly).directory, 'manifest.json'));
 }
 
 /** Transforms that leave the resources unchanged, or that are simulated. Any other rewrites the template on AWS. */
@@ -114,15 +146,14 @@ type Artifact = Readonly<Record<string, unknown>>;
 
 /** Returns the artifacts in the assembly's manifest, by ID. */
 function readArtifacts(directory: string): ReadonlyMap<string, Artifact> {
-  const file = join(directory, 'manifest.json');
-  if (!existsSync(file)) {
+  if (!hasManifest(directory)) {
     throw new Error(`"${directory}" contains no manifest.json. Specify the folder that cdk synth writes.`);
   }
-  const { artifacts } = toRecord(readJson(file));
+  const { artifacts } = toRecord(readJson(join(directory, 'manifest.json')));
   return new Map(Object.entries(toRecord(artifacts)).map(([id, artifact]) => [id, toRecord(artifact)]));
 }
 
-function parseStack(id: string, artifact: Artifact, directory: string): AssemblyStack {
+function parseStack(id: string, artifact: Artifact, directory: string): ParsedStack {
   const properties = toRecord(artifact.properties);
   const templateFile = asString(properties.templateFile);
   if (templateFile === undefined) {

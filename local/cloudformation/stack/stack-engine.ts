@@ -67,6 +67,7 @@ export class StackEngine {
     const options = toRunOptions(source);
     checkUpdate(stack, options.disableRollback);
     if (stack.appAccountId !== undefined) stack.appAccountId = source.accountId ?? stack.accountId;
+    stack.appEnvironment = { accountId: source.accountId, region: source.region };
 
     const lastPlan = stack.update?.plan ?? stack.plan;
     const plan = await createPlanWithSsm(stack, source, this.settings, lastPlan);
@@ -185,8 +186,11 @@ export class StackEngine {
   private async create(source: StackSource, failed?: StackState): Promise<StackResult> {
     const identity = this.createIdentity(source);
     const stack = createStackState(identity, await createPlanWithSsm(identity, source, this.settings));
+    stack.appEnvironment = { accountId: source.accountId, region: source.region };
+
     const deletion = failed && (await this.destroy(failed.stackName));
     if (deletion?.failed === true) return deletion;
+
     this.stacks.set(stack.stackName, stack);
     const creation = await this.run(stack, createStack, toRunOptions(source));
     return { ...creation, events: [...(deletion?.events ?? []), ...creation.events] };

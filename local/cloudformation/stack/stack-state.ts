@@ -38,8 +38,16 @@ export interface UnfinishedUpdate {
   readonly retriesCreation?: true;
 }
 
+/** The `env` of a stack in the app. An environment-agnostic stack has neither member. */
+export interface AppEnvironment {
+  readonly accountId?: string;
+  readonly region?: string;
+}
+
 export interface StackState extends StackIdentity {
   appAccountId?: string;
+  /** That of the latest deployment. Nested stacks have none, and versions before 0.9.0 did not save it. */
+  appEnvironment?: AppEnvironment;
   status: StackStatus;
   statusReason?: string;
   /** The plan that the resources were deployed from. */

@@ -42,11 +42,11 @@ async function deploy(context: PreparedCheck, deployed: string[]): Promise<Found
   const { command, cloudFormation, stack, standIns, emulated, hidden } = context;
   const stacks = listWithExporters(stack, await loadStacks(command.assembly));
 
-  for (const { stackName, parameters } of distributeParameters(command.parameters, stacks)) {
-    const { failed, reason = '' } = await cloudFormation.deploy(stackName, { parameters });
-    deployed.push(stackName);
+  for (const { uniqueName, parameters } of distributeParameters(command.parameters, stacks)) {
+    const { failed, reason = '' } = await cloudFormation.deploy(uniqueName, { parameters });
+    deployed.push(uniqueName);
     const problem = emulated?.obstacle ?? (failed ? stripBoilerplate(reason) : undefined);
-    if (problem !== undefined) throw new UsageError(`Cannot set up ${stackName}: ${hidden.mask(problem)}`, 'check');
+    if (problem !== undefined) throw new UsageError(`Cannot set up ${uniqueName}: ${hidden.mask(problem)}`, 'check');
   }
 
   if (standIns.found !== undefined) return standIns.found;

@@ -51,8 +51,8 @@ export async function expectRunnableProvider(
   const settings = { ...command.settings, emulator: undefined, standInsOnly: true, intercept };
   const rehearsal = new LocalCloudFormation(command.assembly, settings);
   try {
-    for (const { stackName, parameters } of stacks) {
-      if ((await rehearsal.deploy(stackName, { parameters, rollback: false })).failed) break;
+    for (const { uniqueName, parameters } of stacks) {
+      if ((await rehearsal.deploy(uniqueName, { parameters, rollback: false })).failed) break;
     }
 
     const reason = target && findObstacle(target, rehearsal.lambda, command.settings.emulator !== undefined);

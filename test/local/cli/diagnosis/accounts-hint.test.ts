@@ -5,6 +5,7 @@ import { StackEvent } from '../../../../local/cloudformation/events/stack-event'
 
 const aStack = (stage: string, accountId: string) => ({
   stackName: `${stage}-Shop`,
+  uniqueName: `${stage}-Shop`,
   aliases: [],
   templateFile: 'Shop.template.json',
   directory: resolve('cdk.out', `assembly-${stage}`),

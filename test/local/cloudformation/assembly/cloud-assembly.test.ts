@@ -34,6 +34,7 @@ test('finds stacks by name, artifact ID and construct path, including in stages'
   expect(findStack(directory, 'One').stackName).toBe('Named');
   expect(findStack(directory, 'Two')).toEqual({
     stackName: 'Two',
+    uniqueName: 'Two',
     aliases: ['Two', 'Two'],
     templateFile: 'Two.template.json',
     directory: join(directory, 'assembly-Stage'),

@@ -34,6 +34,11 @@ const PHRASES: Readonly<Record<string, Readonly<Record<HandlerApi, string>>>> = 
     custom_resource_kit: '`request.idempotency_token`',
     plain: "the event's RequestId",
   },
+  'notice the loss': {
+    defineHandler: 'Add `read`, and return undefined for a missing thing',
+    custom_resource_kit: 'Add `@handler.read`, and return None for a missing thing',
+    plain: 'On Update, create a missing thing again',
+  },
   'remove the orphan': {
     defineHandler: 'Only deleteUnknown can remove it',
     custom_resource_kit: 'Only `@handler.delete_unknown` can remove it',

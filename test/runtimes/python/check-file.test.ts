@@ -132,3 +132,53 @@ test.each([
   },
   110_000,
 );
+
+const WITH_UPDATE = `
+import os
+import notes
+from custom_resource_kit import Handler, Result
+handler = Handler()
+
+def exists(request):
+    return request.physical_resource_id in os.listdir(os.environ["FOLDER"])
+
+@handler.create
+def create(request):
+    return Result(physical_resource_id=notes.write(request.properties))
+
+@handler.update
+def update(request):
+    if not exists(request):
+        raise LookupError("404")
+    notes.write(request.properties)
+
+@handler.delete
+def delete(request):
+    notes.remove(request.physical_resource_id)
+`;
+
+const READ = `
+@handler.read
+def read(request):
+    return Result() if exists(request) else None
+`;
+
+test('the warning of a stuck rollback after a manual deletion ends with the `read` that it advises', async () => {
+  const checkMissingThing = async (source: string): Promise<string> => {
+    const file = writeFiles({ 'index.py': source, 'notes.py': NOTES });
+    const notes = join(dirname(file), 'notes');
+    mkdirSync(notes);
+
+    const { code, stdout, stderr } = await runCli([
+      ...['check', file, '--python', PYTHON, '--env', `FOLDER=${notes}`, '--observe', 'cat "$FOLDER/$PHYSICAL_ID"'],
+      ...['--example', '{"Name":"note","Config":{"Text":"a"}}', '--example', '{"Config.Text":"b"}'],
+      ...Object.keys(skipAllBut('missing-thing') ?? {}).map((rule) => `--skip=${rule}=to save time`),
+    ]);
+
+    expect({ code, stdout, stderr }).toMatchObject({ code: 0 });
+    return (stdout + stderr).replace(/\s+/g, ' ');
+  };
+
+  expect(await checkMissingThing(WITH_UPDATE)).toContain('UPDATE_ROLLBACK_FAILED. Add `@handler.read`');
+  expect(await checkMissingThing(WITH_UPDATE + READ)).not.toContain('UPDATE_ROLLBACK_FAILED');
+}, 110_000);

@@ -1,6 +1,7 @@
-/** Follows the check's fix for a property that must never change. */
+/** Follows the check's advice for a property that must never change, and for a thing that was deleted manually. */
 import { defineHandler } from '../../../../lambda/runtime';
-import { check } from '../support/run';
+import { createPlainHandler } from '../support/plain';
+import { check, skipAllBut } from '../support/run';
 
 const EXAMPLES = [{ algorithm: 'rsa' }, { algorithm: 'ed25519' }];
 const REJECTED = { update: 'the algorithm is permanent' };
@@ -46,4 +47,62 @@ test('with that opt-out, a handler that deletes the thing before it fails gets a
   expect((await checkKeys('the real key', REJECTED, true)).warnings).toContainEqual(
     expect.stringContaining('was gone'),
   );
+});
+
+describe('the rollback after a manual deletion', () => {
+  const STUCK = 'The stack is then stuck in UPDATE_ROLLBACK_FAILED.';
+  const hooks = new Map<string, unknown>();
+  const options = {
+    examples: [{ url: 'https://example.com' }, { url: 'https://example.org' }],
+    observe: (id: string) => hooks.get(id),
+    skip: skipAllBut('update', 'failed-update', 'missing-thing'),
+  };
+  let created = 0;
+
+  function createHook({ url }: Readonly<Record<string, unknown>>): string {
+    const id = `hook-${++created}`;
+    hooks.set(id, { url });
+    return id;
+  }
+
+  function updateHook(id: string, { url }: Readonly<Record<string, unknown>>): void {
+    if (!hooks.has(id)) throw new Error('404');
+    hooks.set(id, { url });
+  }
+
+  const defineHooks = (hasRead: boolean) =>
+    defineHandler({
+      create: async ({ properties }) => ({ physicalResourceId: createHook(properties) }),
+      update: async ({ physicalResourceId, properties }) => updateHook(physicalResourceId, properties),
+      delete: async ({ physicalResourceId }) => hooks.delete(physicalResourceId),
+      ...(hasRead && { read: async ({ physicalResourceId }) => (hooks.has(physicalResourceId) ? {} : undefined) }),
+    });
+
+  const writeHooks = (createsAgain: boolean) =>
+    createPlainHandler((event) => {
+      if (event.RequestType === 'Delete') return void hooks.delete(event.PhysicalResourceId);
+      if (event.RequestType === 'Create' || (createsAgain && !hooks.has(event.PhysicalResourceId))) {
+        return { PhysicalResourceId: createHook(event.ResourceProperties) };
+      }
+      return updateHook(event.PhysicalResourceId, event.ResourceProperties);
+    });
+
+  test.each([
+    ['defineHandler', defineHooks, 'Add `read`, and return undefined for a missing thing.'],
+    ['no library', writeHooks, 'On Update, create a missing thing again.'],
+  ])('gets a warning if it fails, until a handler with %s follows the advice', async (_, createHandler, advice) => {
+    const stuck = await check(createHandler(false), options);
+    const fixed = await check(createHandler(true), options);
+
+    expect(stuck.warnings).toContainEqual(expect.stringContaining(`${STUCK} ${advice}`));
+    expect(fixed.report).not.toContain(STUCK);
+    for (const { verdict, passed } of [stuck, fixed]) {
+      expect([verdict, passed]).toEqual(['no-bug', expect.arrayContaining(['missing-thing'])]);
+    }
+    expect([...hooks]).toEqual([]);
+  });
+
+  test('is not blamed on the deletion if every rollback fails', async () => {
+    expect((await checkKeys('the old properties')).report).not.toContain('deletes the thing manually');
+  });
 });

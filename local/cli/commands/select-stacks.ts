@@ -19,32 +19,31 @@ export interface Selection {
 
 /** Selects the named stack, or else all stacks of the app in the order that the command needs. */
 export async function selectStacks(operation: OperationCommand): Promise<Selection> {
-  const { command, assembly, stack: name, state } = operation;
-  const deployed = state !== undefined && existsSync(state) ? await listDeployedStacks(state) : [];
-  if (command === 'deploy') return selectForDeployment(operation, deployed);
+  const { command, assembly, stack: name } = operation;
+  if (command === 'deploy') return selectForDeployment(operation);
 
-  // The app may no longer have this stack.
-  const named = deployed.find(({ stackName }) => stackName === name);
-  if (named !== undefined) return { stacks: [{ uniqueName: named.stackName }] };
+  if (name !== undefined) {
+    // The app may no longer have a stack that is deployed.
+    const isDeployed = (await listSavedStacks(operation)).some(({ stackName }) => stackName === name);
+    return { stacks: [isDeployed ? { uniqueName: name } : await loadStack(assembly, name)] };
+  }
 
   // --retain-resources applies to a single stack.
-  const isForAll = command === 'destroy' && name === undefined && operation.retainResources.length === 0;
-  if (!isForAll) return { stacks: [await loadStack(assembly, name)] };
+  if (command !== 'destroy' || operation.retainResources.length > 0) return { stacks: [await loadStack(assembly)] };
 
   const all = await loadStacks(assembly);
+  const deployed = await listSavedStacks(operation);
   const stacks = await asUsageError('--state', () =>
     all.filter((stack) => selectByStackName(stack, all, deployed) === stack),
   );
   return { stacks: stacks.reverse() };
 }
 
-async function selectForDeployment(
-  operation: OperationCommand & { readonly command: 'deploy' },
-  deployed: readonly StackState[],
-): Promise<Selection> {
+async function selectForDeployment(operation: OperationCommand & { readonly command: 'deploy' }): Promise<Selection> {
   const { assembly, stack: name } = operation;
   const listed = await loadStacks(assembly, name);
   const all = await loadStacks(assembly);
+  const deployed = await listSavedStacks(operation);
 
   const isFirstOfName = (stack: AssemblyStack): boolean =>
     listed.find(({ stackName }) => stackName === stack.stackName) === stack;
@@ -64,4 +63,8 @@ function describeSkippedStack({ stackName, uniqueName }: AssemblyStack): string 
     `${uniqueName} is skipped, because an earlier stack is also named "${stackName}". ` +
     `To deploy it, pass ${uniqueName}, and give it its own --state.`
   );
+}
+
+async function listSavedStacks({ state }: OperationCommand): Promise<readonly StackState[]> {
+  return state !== undefined && existsSync(state) ? listDeployedStacks(state) : [];
 }

@@ -26,10 +26,13 @@ export interface Thing {
   /** Overrides the function's ARN, for example with that of an alias. */
   readonly ServiceToken?: unknown;
   readonly DependsOn?: string;
+  /** A policy retains nothing in the account, because a thing is only an ID. */
+  readonly DeletionPolicy?: 'Retain';
+  readonly UpdateReplacePolicy?: 'Retain';
 }
 
 /** By logical ID. */
-type Things = Readonly<Record<string, Thing>>;
+export type Things = Readonly<Record<string, Thing>>;
 
 /** A request to the resource `Thing`. */
 export interface Received {
@@ -187,14 +190,18 @@ export class ProbeStack {
 function buildTemplate(things: Things, version: string): string {
   const common = { ServiceToken: { 'Fn::GetAtt': ['Function', 'Arn'] }, ServiceTimeout: SERVICE_TIMEOUT };
   const needsRecords = Object.values(things).some(({ Throws }) => Throws !== undefined);
-  const resources = Object.entries(things).map(([id, { DependsOn = [], ...properties }]) => [
-    id,
-    {
-      Type: 'Custom::Probe',
-      DependsOn: [needsRecords ? 'Destination' : [], DependsOn].flat(),
-      Properties: { ...common, ...properties },
-    },
-  ]);
+  const resources = Object.entries(things).map(
+    ([id, { DependsOn = [], DeletionPolicy, UpdateReplacePolicy, ...properties }]) => [
+      id,
+      {
+        Type: 'Custom::Probe',
+        DependsOn: [needsRecords ? 'Destination' : [], DependsOn].flat(),
+        DeletionPolicy,
+        UpdateReplacePolicy,
+        Properties: { ...common, ...properties },
+      },
+    ],
+  );
   const outputs = Object.keys(things).map((id) => [id, { Value: { 'Fn::GetAtt': [id, 'Report'] } }]);
   return JSON.stringify({
     Parameters: { Block: { Type: 'String', Default: 'x'.repeat(BLOCK) } },

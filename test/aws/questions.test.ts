@@ -127,6 +127,28 @@ test.each([
 );
 
 test.each([
+  [['Plain', 'Deletion'], 'replace'],
+  [['Plain', 'Replace'], 'deletion'],
+  [['Plain'], 'either'],
+  [['Plain', 'Deletion', 'Replace'], 'neither'],
+  [[], undefined],
+])('a rollback that deletes the new things of %j is read as %s', async (deleted, reading) => {
+  const deploy = async () => ({ StackName: '', CreationTime: new Date(), StackStatus: undefined });
+  const events: ProbeStack['events'] = async () =>
+    ['Plain', 'Deletion', 'Replace'].map((LogicalResourceId) => ({
+      StackId: '',
+      StackName: '',
+      EventId: '',
+      Timestamp: new Date(),
+      LogicalResourceId,
+      PhysicalResourceId: 'two after one',
+      ResourceStatus: deleted.some((id) => id === LogicalResourceId) ? 'DELETE_IN_PROGRESS' : 'DELETE_SKIPPED',
+    }));
+
+  expect(await read('rollbackRetention', { deploy, events })).toBe(reading);
+});
+
+test.each([
   ['task-code-express', 'UPDATE_COMPLETE', ['1', '2'], '', 'new'],
   ['task-code-express', 'UPDATE_COMPLETE', ['1', '1'], '', 'old'],
   ['task-new-id-express', 'UPDATE_FAILED', ['1', '2'], 'Replacement is not supported', 'rejected'],

@@ -1,5 +1,5 @@
 /** What a rollback sends, and what a deployment without rollback and its retry send. */
-import type { ProbeStack, Received } from './probe';
+import type { ProbeStack, Received, Things } from './probe';
 import { type Answer, GAPS, type Question } from './question';
 import { DEFAULT_VARIANTS } from '../../local/cloudformation/protocol/variants';
 
@@ -43,6 +43,20 @@ export const ROLLBACK_QUESTIONS: readonly Question[] = [
       const { to } = received.find(({ type, id }) => type === 'Delete' && id === NEW_ID) ?? {};
       return { did: list(received), reading: to && { one: 'old', two: 'new' }[to] };
     },
+  },
+  {
+    id: 'rollbackRetention',
+    question: 'Which policy keeps the new thing when a replacement is rolled back?',
+    readings: {
+      replace: 'UpdateReplacePolicy',
+      deletion: 'DeletionPolicy',
+      either: 'each of them',
+      neither: 'neither',
+    },
+    // The manual advises `RemovalPolicy.RETAIN`, which sets both, for going back to a retained thing.
+    refutedBy: ['neither'],
+    local: 'replace',
+    ask: rollBackRetainedThings,
   },
   {
     id: 'rollbackOutputs',
@@ -139,6 +153,27 @@ async function rollBackReplacement(stack: ProbeStack) {
   return stable;
 }
 
+/** `Plain` has no policy and is replaced last, so its Delete shows that all three were replaced and rolled back. */
+async function rollBackRetainedThings(stack: ProbeStack): Promise<Answer> {
+  const buildThings = (Id: string): Things => ({
+    Replace: { Id, UpdateReplacePolicy: 'Retain' },
+    Deletion: { Id, DeletionPolicy: 'Retain', DependsOn: 'Replace' },
+    Plain: { Id, DependsOn: 'Deletion' },
+  });
+  await stack.deploy(buildThings('one'));
+  await stack.deploy({ ...buildThings('two'), Next: { Fails: 'Create', DependsOn: 'Plain' } });
+
+  const events = await stack.events();
+  const deleted = events
+    .filter((event) => event.ResourceStatus === 'DELETE_IN_PROGRESS' && event.PhysicalResourceId === NEW_ID)
+    .map(({ LogicalResourceId }) => LogicalResourceId);
+  if (!deleted.includes('Plain')) return { did: 'sent no Delete for the new thing that has no policy' };
+
+  const did = `deleted the new thing of ${deleted.join(', ')}`;
+  if (deleted.includes('Replace')) return { did, reading: deleted.includes('Deletion') ? 'neither' : 'deletion' };
+  return { did, reading: deleted.includes('Deletion') ? 'replace' : 'either' };
+}
+
 /** A reverse Update returns an ID that ends with the ID of its request, so the events show that. */
 async function readRollback(
   stack: ProbeStack,
@@ -166,7 +201,7 @@ async function retryUpdate(stack: ProbeStack): Promise<readonly Received[]> {
 }
 
 /** @throws if the stack was rolled back anyway, as by an engine that ignores the option */
-async function pause(stack: ProbeStack, things: Parameters<ProbeStack['deploy']>[0]): Promise<void> {
+async function pause(stack: ProbeStack, things: Things): Promise<void> {
   const { StackStatus } = await stack.deploy(things, WITHOUT_ROLLBACK);
   if (StackStatus === 'CREATE_FAILED' || StackStatus === 'UPDATE_FAILED') return;
   throw new Error(`The deployment without rollback ended in ${StackStatus}.`);

@@ -25,6 +25,7 @@ export interface Thing {
   readonly Filler?: unknown;
   /** Overrides the function's ARN, for example with that of an alias. */
   readonly ServiceToken?: unknown;
+  readonly ServiceTimeout?: string;
   readonly DependsOn?: string;
   /** A policy retains nothing in the account, because a thing is only an ID. */
   readonly DeletionPolicy?: 'Retain';
@@ -53,6 +54,8 @@ interface Report {
   readonly received: readonly Received[];
   /** The `version` of the deployment that configured the function. */
   readonly version: string;
+  /** The lifetime of the `ResponseURL`, if it is signed. The URL itself is a bearer secret, so it is never reported. */
+  readonly urlSeconds?: number;
 }
 
 interface ProbeOptions {
@@ -61,11 +64,24 @@ interface ProbeOptions {
   readonly version?: string;
 }
 
-/** The function's code. It is inlined in the template, so it may have at most 4,096 characters. */
+/**
+ * The function's code. It is inlined in the template, so it may have at most 4,096 characters.
+ *
+ * In a signed URL, `X-Amz-Expires` is a duration, and the older `Expires` is a time since 1970. Both are in seconds.
+ *
+ * @see https://docs.aws.amazon.com/AmazonS3/latest/API/sigv4-query-string-auth.html
+ * @see https://docs.aws.amazon.com/AmazonS3/latest/API/RESTAuthentication.html
+ */
 const CODE = `
 const statuses = [];
 const received = [];
 const pause = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+
+function readUrlSeconds(url) {
+  const query = new URL(url).searchParams;
+  if (query.has('X-Amz-Expires')) return Number(query.get('X-Amz-Expires'));
+  if (query.has('Expires')) return Math.round(Number(query.get('Expires')) - Date.now() / 1000);
+}
 
 exports.handler = async (event) => {
   const { requestPayload: request = event } = event;
@@ -74,6 +90,7 @@ exports.handler = async (event) => {
   const isDelete = RequestType === 'Delete';
   const hasData = !isDelete && !(OmitsData && RequestType === 'Update');
   const from = request.OldResourceProperties?.Id;
+  const urlSeconds = readUrlSeconds(request.ResponseURL);
   if (LogicalResourceId === 'Thing') received.push({ type: RequestType, id: old, from, to: Id });
   if (Throws && !isDelete && request === event) throw new Error('as requested');
   if (!isDelete) await pause(Seconds);
@@ -84,7 +101,7 @@ exports.handler = async (event) => {
       Reason: JSON.stringify({ RequestId }),
       PhysicalResourceId: old === undefined ? Id : isDelete || KeepsId ? old : Id + ' after ' + old,
       RequestId, StackId, LogicalResourceId,
-      Data: hasData ? { Report: JSON.stringify({ Value, statuses, received, version: process.env.VERSION }) } : undefined,
+      Data: hasData ? { Report: JSON.stringify({ Value, statuses, received, version: process.env.VERSION, urlSeconds }) } : undefined,
     });
     return (await fetch(request.ResponseURL, { method: 'PUT', headers, body: Buffer.from(body) })).status;
   };

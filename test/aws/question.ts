@@ -41,6 +41,7 @@ export const GAPS = {
   retries: 'The engine cannot update a stack that has failed without rollback',
   rotation: 'The engine rotates no secrets',
   runtimes: "The engine does not run Lambda's runtimes",
+  signatures: 'The engine does not sign a ResponseURL',
 } as const;
 
 /**

@@ -100,6 +100,41 @@ test.each([
   expect(await read('latestAlias', { deploy, firstFailure: async () => failure })).toBe(reading);
 });
 
+describe('a long ServiceTimeout', () => {
+  const deploy = async () => ({ StackName: '', CreationTime: new Date(), StackStatus: undefined });
+  const deployed = { deploy, hasCreated: async () => true };
+
+  test.each([
+    [7200, 'expires'],
+    [14_397, 'lasts'],
+    [undefined, undefined],
+  ])('with a URL for %s seconds is read as %s', async (urlSeconds, reading) => {
+    const probe = async () => ({ urlSeconds, statuses: [], received: [], version: '' });
+
+    expect(await read('longServiceTimeout', { ...deployed, probe })).toBe(reading);
+  });
+
+  test.each([
+    ['Thing: ServiceTimeout is out of range', 'rejected'],
+    ['ValidationError: Template error', 'rejected'],
+    ['Thing: Rate exceeded', undefined],
+    ['run-longServiceTimeout: no reason', undefined],
+  ])('that fails with "%s" is read as %s', async (failure, reading) => {
+    const probe = jest.fn().mockRejectedValue(new Error(failure));
+
+    expect(await read('longServiceTimeout', { ...deployed, probe })).toBe(reading);
+  });
+
+  test('is not deployed if the function does not respond', async () => {
+    const probe = jest.fn();
+
+    const reading = await read('longServiceTimeout', { deploy, hasCreated: async () => false, probe });
+
+    expect(reading).toBeUndefined();
+    expect(probe).not.toHaveBeenCalled();
+  });
+});
+
 test.each([
   [{ status: 'UPDATE_IN_PROGRESS' }, 'unreported'],
   [{ error: 'AccessDenied' }, undefined],

@@ -13,6 +13,12 @@ import { SERVICE_QUESTIONS } from './service-questions';
 import { TASK_QUESTIONS } from './task-questions';
 import { DEFAULT_VARIANTS } from '../../local/cloudformation/protocol/variants';
 
+/** The limit according to a second-hand report: docs/internals/open-assumptions.md#a-longer-servicetimeout. */
+const LONG_TIMEOUT_SECONDS = 14_400;
+
+/** `Expires` shows only the time that remains when the request arrives. */
+const DELIVERY_SECONDS = 60;
+
 export const QUESTIONS: readonly Question[] = [
   ...ROLLBACK_QUESTIONS,
   ...CLEANUP_QUESTIONS,
@@ -85,6 +91,16 @@ export const QUESTIONS: readonly Question[] = [
       } = await respondThreeTimes(stack);
       return { did, reading: second !== 412 ? 'moot' : third === 412 ? 'stored' : 'gone' };
     },
+  },
+  {
+    id: 'longServiceTimeout',
+    question: 'May ServiceTimeout be 14,400 seconds, and how long does the ResponseURL then live?',
+    readings: { rejected: 'no', expires: 'yes, but the URL expires earlier', lasts: 'yes, and the URL lives as long' },
+    // The library allows only 3,600 seconds.
+    refutedBy: [],
+    local: 'rejected',
+    engineLacks: GAPS.signatures,
+    ask: probeLongTimeout,
   },
   {
     id: 'latestAlias',
@@ -163,6 +179,24 @@ async function respondThreeTimes(stack: ProbeStack) {
     throw new Error('Lambda ran the second request in another execution environment. Try again.');
   }
   return { did: `replied ${statuses.join(', ')}`, statuses };
+}
+
+async function probeLongTimeout(stack: ProbeStack): Promise<Answer> {
+  // A function that cannot respond would block the stack for four hours, which is longer than the cleanup waits.
+  await stack.deploy({ Short: {} });
+  if (!(await stack.hasCreated('Short'))) return { did: await stack.firstFailure() };
+
+  try {
+    const { urlSeconds } = await stack.probe({ ServiceTimeout: String(LONG_TIMEOUT_SECONDS) });
+    if (urlSeconds === undefined) return { did: 'accepted it, and sent a URL without an expiry' };
+
+    const lasts = urlSeconds >= LONG_TIMEOUT_SECONDS - DELIVERY_SECONDS;
+    return { did: `accepted it, and sent a URL for ${urlSeconds} seconds`, reading: lasts ? 'lasts' : 'expires' };
+  } catch (error) {
+    // The resource may fail, or CloudFormation may reject the template before it deploys anything.
+    const did = String(error);
+    return { did, reading: /\bServiceTimeout|validation/i.test(did) ? 'rejected' : undefined };
+  }
 }
 
 /** Denies the keys that match one, two and four "?". 𠮷 is one character, two UTF-16 units and four bytes. */

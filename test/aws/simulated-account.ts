@@ -1,7 +1,7 @@
 /** The simulator stands in for the account. */
 import type { Stack, StackEvent } from '@aws-sdk/client-cloudformation';
 import { Account, type DeployOptions } from './account';
-import { LocalCloudFormation, Variants } from '../../local';
+import { LocalCloudFormation, type LocalCloudFormationOptions } from '../../local';
 import { writeAssembly } from '../local/support/mini-assembly';
 
 export class SimulatedAccount extends Account {
@@ -9,7 +9,7 @@ export class SimulatedAccount extends Account {
   readonly deployments: DeployOptions[] = [];
   private cloud: LocalCloudFormation | undefined;
 
-  constructor(private readonly variants: Partial<Variants>) {
+  constructor(private readonly options: LocalCloudFormationOptions) {
     super(new AbortController().signal);
   }
 
@@ -18,7 +18,7 @@ export class SimulatedAccount extends Account {
     this.deployments.push(options);
     const assembly = writeAssembly({ stacks: { [name]: { template: JSON.parse(template) } } });
     // One environment: on AWS, seconds pass between requests, so the first one is free again.
-    this.cloud ??= new LocalCloudFormation(assembly, { ...this.variants, lambda: { maximumConcurrency: 1 } });
+    this.cloud ??= new LocalCloudFormation(assembly, { ...this.options, lambda: { maximumConcurrency: 1 } });
     const { status, outputs } = await this.cloud.deploy(name, { assembly, rollback });
     const Outputs = Object.entries(outputs).map(([OutputKey, OutputValue]) => ({ OutputKey, OutputValue }));
     return { StackName: name, CreationTime: new Date(), StackStatus: status, Outputs };

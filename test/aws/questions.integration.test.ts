@@ -1,0 +1,34 @@
+/** The question about a long `ServiceTimeout` must recognize what is simulated. */
+import { ProbeStack } from './probe';
+import { QUESTIONS } from './questions';
+import { SimulatedAccount } from './simulated-account';
+
+const TIMEOUT_MS = 30_000;
+
+test(
+  'a rejected ServiceTimeout is an answer, and its stack can be deleted',
+  async () => {
+    const account = new SimulatedAccount({});
+    const stack = new ProbeStack(account, 'run', 'id');
+    const question = QUESTIONS.find(({ id }) => id === 'longServiceTimeout');
+
+    const answer = await question?.ask(stack, '');
+    await account.deleteStack(stack.name).finally(async () => account.close());
+
+    expect(answer).toMatchObject({ reading: 'rejected' });
+  },
+  TIMEOUT_MS,
+);
+
+test.each(['v4', 'v2'] as const)(
+  'a probe reports the lifetime of a %s URL, but not the URL',
+  async (responseUrlSignature) => {
+    const account = new SimulatedAccount({ responseUrlSignature });
+
+    const report = await new ProbeStack(account, 'run', 'id').probe({}).finally(async () => account.close());
+
+    expect(report.urlSeconds).toBeCloseTo(7200, -2);
+    expect(JSON.stringify(report)).not.toMatch(/http|Signature/);
+  },
+  TIMEOUT_MS,
+);

@@ -1,9 +1,18 @@
 /** The hint for a function with layers that lacks a module or a file. In Lambda, a layer may provide that. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { FunctionDefinition } from '../../lambda/function-definition';
 import { LogLine } from '../../lambda/invocation';
 import { Layer } from '../../lambda/layers';
 
 export const MISSING_FILE = /\bENOENT\b|No such file or directory|Cannot find (module|package) '|No module named/;
+
+/** Captures the path below `/opt` in the error of an ES import. On Windows, it has a drive and backslashes. */
+const FAILED_IMPORT = /Cannot find module '(?:[A-Za-z]:)?[\\/]+opt[\\/]+([^']+)' imported from/;
+
+/** Only `.mjs` handlers get the hooks of lambda/runtimes/node/sdk.cjs. */
+const IMPORT_HINT =
+  'Locally, an ES import below /opt needs an .mjs handler. Make the handler an ES module with that extension.';
 
 const INSTALL = 'with npm, or with pip in the Python that you pass with --python';
 
@@ -18,7 +27,9 @@ export class LayerHints {
     const name = findMissingName(message);
     if (name === undefined) return;
     const layers = this.findDefinition(functionName)?.listLayers?.();
-    if (layers !== undefined) this.hints.set(name, describeLayers(layers));
+    if (layers === undefined) return;
+
+    this.hints.set(name, importsLayerFile(message, layers) ? IMPORT_HINT : describeLayers(layers));
   }
 
   find(reason = ''): string | undefined {
@@ -34,6 +45,13 @@ function findMissingName(message: string): string | undefined {
   const [, name = ''] = /^.*?'(.+?)'/.exec(message.slice(start)) ?? [];
   // In a log entry of JSON, each backslash of a Windows path is doubled.
   return name.replaceAll('\\', '');
+}
+
+/** Whether an ES import has failed for a file that a layer has, and that Lambda would find. */
+function importsLayerFile(message: string, layers: readonly Layer[]): boolean {
+  const path = FAILED_IMPORT.exec(message)?.[1];
+  if (path === undefined) return false;
+  return layers.some(({ folder }) => folder !== undefined && existsSync(join(folder, path)));
 }
 
 function describeLayers(layers: readonly Layer[]): string {

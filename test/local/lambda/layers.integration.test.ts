@@ -145,3 +145,36 @@ test("NODE_PATH supplies a layer's folder that Lambda does not search by default
 
   expect(await deploy(app, '--env', `NODE_PATH=${folder}`)).toContain('Word = hello');
 });
+
+describe('an ES import below /opt', () => {
+  const FILE = '/opt/nodejs/greeting.js';
+  const HINT = 'Locally, an ES import below /opt needs an .mjs handler.';
+  const IMPORT = `import { word } from '${FILE}'; export const handler = ${HANDLER};`;
+  const LATE_IMPORT = `async () => ({ Data: { word: (await import('${FILE}')).word } })`;
+  const layers = withFiles({ 'nodejs/greeting.js': exporting('hello') });
+
+  test.each<[string, Files, Files]>([
+    [
+      'a .js handler of a package with "type": "module"',
+      { 'package.json': '{ "type": "module" }', 'index.js': IMPORT },
+      { 'package.json': '{ "type": "module" }', 'index.mjs': IMPORT },
+    ],
+    [
+      'a CommonJS handler',
+      { 'index.js': `exports.handler = ${LATE_IMPORT};` },
+      { 'index.mjs': `export const handler = ${LATE_IMPORT};` },
+    ],
+  ])('in %s gets the hint to use an .mjs handler, which fixes it', async (_, code, fixed) => {
+    const output = await deploy(synthesize(code, layers));
+
+    expect(output).toContain(HINT);
+    expect(await deploy(synthesize(fixed, layers))).toContain('Word = hello');
+  });
+
+  test('of a file that no layer has gets the hint to add it', async () => {
+    const output = await deploy(synthesize(importing('/opt/nodejs/other.js'), layers));
+
+    expect(output).toContain('Add a missing package to the asset or a layer.');
+    expect(output).not.toContain(HINT);
+  });
+});

@@ -20,6 +20,9 @@ import { LOCAL_STACKS_VARIABLE } from '../src/wire/deploy-task';
 /** https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html, and API_GetFunction(Configuration).html */
 const FUNCTION_PATH = /^\/2015-03-31\/functions\/([^/?]+)(\/invocations|\/configuration)?(?:\?Qualifier=([^&]+))?$/;
 
+/** https://docs.aws.amazon.com/lambda/latest/api/API_ListTags.html */
+const TAGS_PATH = /^\/2017-03-31\/tags\/([^/?]+)$/;
+
 /** The start of every path that names a function. The actions for tags name it by its ARN. */
 const ANY_FUNCTION_PATH = /^\/[\d-]+\/(?:functions|tags)\/([^/?]+)/;
 
@@ -118,8 +121,8 @@ export class AwsEndpoint {
     if (name === undefined || this.options.lambda.findFunction(name) === undefined) return;
     const message =
       `Cannot serve ${method} ${decodeURIComponent(url)}. The function exists only in the simulator, where only ` +
-      'Invoke, GetFunction and GetFunctionConfiguration work. For other calls, create a function in an emulator, ' +
-      'and use its name.';
+      'Invoke, GetFunction, GetFunctionConfiguration and ListTags work. For other calls, create a function in an ' +
+      'emulator, and use its name.';
     throw Object.assign(new Error(message), { name: 'ResourceNotFoundException' });
   }
 
@@ -142,6 +145,9 @@ export class AwsEndpoint {
     const xml = this.options.queryStacks?.(new URLSearchParams(body));
     if (xml !== undefined) return { headers: { 'Content-Type': 'text/xml' }, body: Buffer.from(xml) };
 
+    const tagged = method === 'GET' ? TAGS_PATH.exec(url)?.[1] : undefined;
+    if (tagged !== undefined) return this.listTags(decodeURIComponent(tagged));
+
     const [, name = '', suffix, qualifier = ''] = FUNCTION_PATH.exec(url) ?? [];
     const named = decodeURIComponent(qualifier === '' ? name : `${name}:${qualifier}`);
     const functionArn = lambda.findFunction(named);
@@ -162,6 +168,12 @@ export class AwsEndpoint {
 
     const { payload, functionError } = await lambda.invoke(functionArn, event);
     return { headers: functionError && { 'X-Amz-Function-Error': functionError }, body: payload };
+  }
+
+  /** @returns undefined if the function is not local */
+  private listTags(functionArn: string): HttpResponse | undefined {
+    const definition = this.options.lambda.findDefinition(functionArn);
+    return definition && { body: { Tags: definition.tags ?? {} } };
   }
 
   private async forward({ url = '', method = '', headers }: IncomingMessage, body: Buffer): Promise<HttpResponse> {

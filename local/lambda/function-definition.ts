@@ -64,6 +64,13 @@ export interface FunctionDefinition {
    */
   readonly configuration?: Readonly<Record<string, unknown>>;
 
+  /**
+   * What `ListTags` returns.
+   *
+   * @internal
+   */
+  readonly tags?: Readonly<Record<string, string>>;
+
   /** The value of `context.logGroupName`. */
   readonly logGroupName: string;
 

@@ -1,4 +1,7 @@
 /** What a handler learns from Lambda's API about a local function. */
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Lambda } from '@aws-sdk/client-lambda';
 import { startEmulator } from './support/fake-emulator';
 import { writeAssembly } from './support/mini-assembly';
@@ -15,15 +18,23 @@ const DECLARED = {
   Environment: { Variables: { STAGE: 'beta' } },
 };
 
-async function withApi(test: (lambda: Lambda, forwarded: readonly string[]) => Promise<void>): Promise<void> {
-  const Properties = { ...DECLARED, Timeout: '30', Layers: ['arn:layer'], Code: { ZipFile: '' } };
+function writeApi(others: object = {}): string {
+  const Properties = { ...DECLARED, Timeout: '30', Layers: ['arn:layer'], Code: { ZipFile: '' }, ...others };
   const template = { Resources: { Api: { Type: 'AWS::Lambda::Function', Properties } } };
-  const { url, others } = await startEmulator();
-  const cloudFormation = new LocalCloudFormation(writeAssembly({ stacks: { Shop: { template } } }), { emulator: url });
-  await cloudFormation.deploy();
-  const endpoint = cloudFormation.lambda.findDefinition('api')?.environment.AWS_ENDPOINT_URL_LAMBDA;
+  return writeAssembly({ stacks: { Shop: { template } } });
+}
+
+function createClient({ lambda }: LocalCloudFormation): Lambda {
+  const endpoint = lambda.findDefinition('api')?.environment.AWS_ENDPOINT_URL_LAMBDA;
   if (endpoint === undefined) throw new Error('The function has no endpoint.');
-  const lambda = new Lambda({ endpoint, region: 'us-east-1', credentials: { accessKeyId: 'a', secretAccessKey: 'b' } });
+  return new Lambda({ endpoint, region: 'us-east-1', credentials: { accessKeyId: 'a', secretAccessKey: 'b' } });
+}
+
+async function withApi(test: (lambda: Lambda, forwarded: readonly string[]) => Promise<void>): Promise<void> {
+  const { url, others } = await startEmulator();
+  const cloudFormation = new LocalCloudFormation(writeApi(), { emulator: url });
+  await cloudFormation.deploy();
+  const lambda = createClient(cloudFormation);
   await test(lambda, others).finally(async () => {
     lambda.destroy();
     await cloudFormation.close();
@@ -49,7 +60,7 @@ test("a change of a local function fails with the reason, and one of the emulato
     await expect(change('api')).rejects.toMatchObject({
       name: 'ResourceNotFoundException',
       message: expect.stringContaining(
-        'exists only in the simulator, where only Invoke, GetFunction and GetFunctionConfiguration work',
+        'exists only in the simulator, where only Invoke, GetFunction, GetFunctionConfiguration and ListTags work',
       ),
     });
     // The fake's response is not Lambda's.
@@ -61,7 +72,6 @@ test("a change of a local function fails with the reason, and one of the emulato
 
 test.each<[string, (lambda: Lambda) => Promise<unknown>]>([
   ['TagResource', async (lambda) => lambda.tagResource({ Resource: ARN, Tags: { tenant: 'blue' } })],
-  ['ListTags', async (lambda) => lambda.listTags({ Resource: ARN })],
   ['CreateEventSourceMapping', async (lambda) => lambda.createEventSourceMapping({ FunctionName: 'api' })],
 ])('%s, whose path does not begin with the function, also fails with the reason', async (_, call) => {
   await withApi(async (lambda) => {
@@ -75,5 +85,50 @@ test("CreateFunction is forwarded, even with a local function's name in its body
     await lambda.createFunction({ FunctionName: 'api', Role: 'created', Code: {} }).catch(() => undefined);
 
     expect(forwarded.filter((body) => body.includes('"Role":"created"'))).toHaveLength(1);
+  });
+});
+
+// `TestLambdaTag` in https://github.com/localstack/localstack/blob/main/tests/aws/services/lambda_/test_lambda_api.py
+describe('ListTags', () => {
+  const opened: LocalCloudFormation[] = [];
+  afterEach(async () => Promise.all(opened.splice(0).map(async (each) => each.close())));
+
+  async function deploy(assembly: string): Promise<LocalCloudFormation> {
+    const cloudFormation = new LocalCloudFormation(assembly);
+    opened.push(cloudFormation);
+    await cloudFormation.deploy();
+    return cloudFormation;
+  }
+
+  async function listTags(cloudFormation: LocalCloudFormation, Resource = ARN): Promise<unknown> {
+    const lambda = createClient(cloudFormation);
+    const { Tags } = await lambda.listTags({ Resource }).finally(() => lambda.destroy());
+    return Tags;
+  }
+
+  test("returns the template's tags as strings, and follows an update", async () => {
+    const Tags = [{ Key: 'stack', Value: { Ref: 'AWS::StackName' } }, { Key: 'tier', Value: 1 }, { Key: 'flag' }];
+    const cloudFormation = await deploy(writeApi({ Tags }));
+    expect(await listTags(cloudFormation)).toEqual({ stack: 'Shop', tier: '1', flag: '' });
+
+    await cloudFormation.deploy('Shop', { assembly: writeApi() });
+    expect(await listTags(cloudFormation)).toEqual({});
+  });
+
+  test('returns the tags of a function from a saved state', async () => {
+    const file = join(mkdtempSync(join(tmpdir(), 'state-')), 'local.json');
+    const saved = await deploy(writeApi({ Tags: [{ Key: 'tenant', Value: 'blue' }] }));
+    await saved.save(file);
+
+    const loaded = await LocalCloudFormation.load(file);
+    opened.push(loaded);
+
+    expect(await listTags(loaded)).toEqual({ tenant: 'blue' });
+  });
+
+  test('fails for a function that does not exist', async () => {
+    const cloudFormation = await deploy(writeApi());
+
+    await expect(listTags(cloudFormation, `${ARN}-other`)).rejects.toMatchObject({ name: 'ResourceNotFoundException' });
   });
 });

@@ -18,7 +18,8 @@ import { arn, findGivenName } from '../names';
 import { ResourceRequest, ResourceUpdate, Success } from '../resource-provider';
 import { describeOtherOwner, findOtherOwner, findOwnerOfName, recordOwner } from './state-file-owner';
 import { sha256 } from '../../../../src/wire/hash';
-import { isList, toMembers, Value, ValueObject } from '../../template/value';
+import { Value, ValueObject } from '../../template/value';
+import { readTags } from '../tags';
 
 /** Separates the members of a list attribute, because outputs must be strings. */
 const SEPARATOR = '\n';
@@ -185,10 +186,4 @@ async function updateTags(request: ResourceRequest | ResourceUpdate, id: string,
   const removed = Object.keys(oldTags).filter((key) => !Object.hasOwn(tags, key));
   if (Object.keys(tags).length > 0) await emulator.tag(arn(type, id, stack), stack.region, tags);
   if (removed.length > 0) await emulator.untag(arn(type, id, stack), stack.region, removed);
-}
-
-/** Reads the `Tags` of most types, which are a list. */
-function readTags({ Tags: given = [] }: ValueObject): Record<string, string> {
-  const tags = (isList(given) ? given : []).map(toMembers);
-  return Object.fromEntries(tags.map(({ Key: key, Value: value }) => [String(key), String(value)]));
 }

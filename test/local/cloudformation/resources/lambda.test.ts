@@ -54,6 +54,7 @@ describe('AWS::Lambda::Function', () => {
       timeoutSeconds: 900,
       memorySizeMb: 256,
       configuration: expect.objectContaining({ Timeout: 900, MemorySize: 256 }),
+      tags: {},
       logGroupName: '/custom/logs',
       network: { routes: {} },
     });

@@ -47,6 +47,9 @@ export interface AwsEndpointOptions {
    */
   readonly queryStacks?: (query: URLSearchParams) => string | undefined;
 
+  /** Called with the result of each `Invoke`. For the type `Event`, it is called only with a failure. */
+  readonly onInvoked?: (functionArn: string, event: unknown, failure?: string) => void;
+
   /** Whether functions call AWS itself, so that their queries to CloudFormation are about real stacks. */
   readonly callsAws?: boolean;
 
@@ -161,12 +164,18 @@ export class AwsEndpoint {
     if (suffix !== '/invocations') return method === 'GET' ? described : undefined;
 
     const event: unknown = body === '' ? {} : JSON.parse(body);
-    if (headers['x-amz-invocation-type'] === 'Event') {
-      lambda.invokeAsync(functionArn, event);
+    return this.invoke(functionArn, event, headers['x-amz-invocation-type'] === 'Event');
+  }
+
+  private async invoke(functionArn: string, event: unknown, isAsync: boolean): Promise<HttpResponse> {
+    const { lambda, onInvoked } = this.options;
+    if (isAsync) {
+      lambda.invokeAsync(functionArn, event, (reason) => onInvoked?.(functionArn, event, reason));
       return { status: 202 };
     }
 
     const { payload, functionError } = await lambda.invoke(functionArn, event);
+    onInvoked?.(functionArn, event, functionError && String(toRecord(payload).errorMessage));
     return { headers: functionError && { 'X-Amz-Function-Error': functionError }, body: payload };
   }
 

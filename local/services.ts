@@ -14,6 +14,7 @@ import { StackEngine } from './cloudformation/stack/stack-engine';
 import { withInspectedProviders } from './inspected-provider';
 import { Network } from './lambda/function-definition';
 import { LambdaHost } from './lambda/lambda-host';
+import { MissedPackages } from './lambda/missed-packages';
 import { LocalCloudFormationOptions } from './local-cloudformation-options';
 import { findPendingWork, StepFunctions } from './step-functions/step-functions';
 import { ResponseStore } from './store/response-store';
@@ -24,6 +25,7 @@ export interface Services {
   readonly store: ResponseStore;
   readonly aws: AwsEndpoint;
   readonly emulator?: Emulator;
+  readonly missedPackages: MissedPackages;
 }
 
 /** The parts that exist before the services start. */
@@ -66,6 +68,7 @@ export async function startServices(
     lambda.assumeRole = createAssumeRole(emulator, log, options.onFirstRole);
   }
 
+  const missedPackages = new MissedPackages(async (name) => lambda.installPackage(name), log);
   const aws = await AwsEndpoint.start({
     lambda,
     stepFunctions,
@@ -73,6 +76,8 @@ export async function startServices(
     // The S3 constructs query their stack, which is local if their bucket is.
     callsAws: 'AWS_ACCESS_KEY_ID' in environment && !('AWS_ENDPOINT_URL_S3' in environment),
     queryStacks: (query) => respondToQuery(query, engine.save()),
+    // The warning's advice is about a deployed stack, which `invoke` and the check do not have.
+    onInvoked: options.standInsOnly ? undefined : (...invocation) => missedPackages.observe(...invocation),
   });
 
   const variants = selectVariants(options);
@@ -121,7 +126,7 @@ export async function startServices(
     onEvent: options.onEvent,
   });
 
-  return { engine, store, aws, emulator };
+  return { engine, store, aws, emulator, missedPackages };
 }
 
 /**

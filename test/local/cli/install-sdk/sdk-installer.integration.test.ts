@@ -1,10 +1,14 @@
 /** The real npm installs small stand-ins for AWS's packages, from a registry on loopback that requires a token. */
-import { execSync } from 'node:child_process';
+import { exec, execSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { Stack } from 'aws-cdk-lib';
+import { promisify } from 'node:util';
+import { CustomResource, Duration, Stack } from 'aws-cdk-lib';
+import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { LogRetention, RetentionDays } from 'aws-cdk-lib/aws-logs';
+import * as cr from 'aws-cdk-lib/custom-resources';
+import { Trigger } from 'aws-cdk-lib/triggers';
 import { LocalCloudFormation } from '../../../../local';
 import { run } from '../../../../local/cli/run';
 import { formatAddress, listenOnLoopback } from '../../../../local/shared/loopback';
@@ -368,4 +372,105 @@ test.each([
 
   expect(without).toMatchObject({ code: 2, stderr: expect.stringContaining('pass --install-sdk') });
   expect(await runCli([...check, '--install-sdk'])).toMatchObject({ code: 0 });
+});
+
+describe('a function that another function invokes, and that lacks a client', () => {
+  const WARNING = `warning: seed failed without ${SNS}, which Lambda provides.`;
+  type AddCaller = (stack: Stack, seed: lambda.Function) => unknown;
+
+  const ignoringErrors: AddCaller = (stack, { functionName: FunctionName, functionArn }) =>
+    new cr.AwsCustomResource(stack, 'Run', {
+      onCreate: {
+        ...{ service: 'Lambda', action: 'invoke', parameters: { FunctionName } },
+        physicalResourceId: cr.PhysicalResourceId.of('seed'),
+      },
+      policy: cr.AwsCustomResourcePolicy.fromSdkCalls({ resources: [functionArn] }),
+      installLatestAwsSdk: false,
+    });
+
+  /** The function writes its client's release to the file `seeded`. */
+  function synthesize(addCaller: AddCaller) {
+    const seeded = join(temporaryFolder(), 'seeded');
+    const app = anApp({ outdir: temporaryFolder() });
+    const stack = new Stack(app, 'Shop');
+    const code = `const { release } = require('${SNS}');
+      exports.handler = async () => require('fs').writeFileSync(process.env.SEEDED, release);`;
+    const seed = new lambda.Function(stack, 'Seed', {
+      functionName: 'seed',
+      runtime: lambda.Runtime.NODEJS_22_X,
+      handler: 'index.handler',
+      code: lambda.Code.fromInline(code),
+      environment: { SEEDED: seeded },
+      timeout: Duration.seconds(30),
+    });
+    addCaller(stack, seed);
+    return { seeded, words: [app.synth().directory, '--state', join(temporaryFolder(), 'local.json')] };
+  }
+
+  test('has it with --install-sdk once the stack is destroyed and deployed again, and no caller waits for the download', async () => {
+    const { seeded, words } = synthesize(ignoringErrors);
+
+    const first = await runCli(['deploy', ...words, '--install-sdk']);
+    expect(first.stdout).toMatch(new RegExp(`CREATE_COMPLETE.*Run.*Installing ${SNS}.*${WARNING}`, 's'));
+    expect(first.stdout).toContain('The package is now installed. Destroy the stack, and deploy it again.');
+    expect(fs.existsSync(seeded)).toBe(false);
+
+    await runCli(['destroy', ...words]);
+    const second = await runCli(['deploy', ...words, '--install-sdk']);
+    expect(second).toMatchObject({ code: 0, stdout: expect.not.stringContaining('warning:') });
+    expect(fs.readFileSync(seeded, 'utf8')).toBe('3.1.0');
+  });
+
+  test("has it without --install-sdk after the warning's command, once the stack is destroyed and deployed again", async () => {
+    const { seeded, words } = synthesize(ignoringErrors);
+
+    const { stdout } = await runCli(['deploy', ...words]);
+    expect(stdout).toContain(WARNING);
+    expect(downloads).toEqual([]);
+
+    const [, command = ''] = /destroy the stack, and deploy it again\. To install it, run: (.*)/.exec(stdout) ?? [];
+    // The scripts of this registry's releases fail.
+    await promisify(exec)(`${command} --ignore-scripts --no-audit`, { cwd: project, env: process.env });
+    await runCli(['destroy', ...words]);
+    await runCli(['deploy', ...words]);
+    expect(fs.readFileSync(seeded, 'utf8')).toBe('3.1.0');
+  });
+
+  test('is named to a test of LocalCloudFormation, also after an asynchronous invocation', async () => {
+    const { words } = synthesize(() => undefined);
+    const messages: string[] = [];
+    const log = ({ message }: { message: string }) => messages.push(message);
+    const cloudFormation = new LocalCloudFormation(String(words[0]), { lambda: { log } });
+
+    try {
+      await cloudFormation.deploy();
+      const endpoint = cloudFormation.lambda.findDefinition('seed')?.environment.AWS_ENDPOINT_URL_LAMBDA;
+      const headers = { 'X-Amz-Invocation-Type': 'Event' };
+      await fetch(`${endpoint}/2015-03-31/functions/seed/invocations`, { method: 'POST', headers });
+      await cloudFormation.lambda.idle();
+      await cloudFormation.destroy();
+    } finally {
+      await cloudFormation.close();
+    }
+
+    expect(messages).toContainEqual(expect.stringContaining(WARNING));
+  });
+
+  test.each<[string, AddCaller]>([
+    ['a Trigger', (stack, handler) => new Trigger(stack, 'Run', { handler })],
+    [
+      'a Provider',
+      (stack, onEventHandler) => {
+        const { serviceToken } = new cr.Provider(stack, 'Provider', { onEventHandler });
+        return new CustomResource(stack, 'Run', { serviceToken });
+      },
+    ],
+  ])('has it at once and gets no warning if its caller is %s, which passes the error on', async (_, addCaller) => {
+    const { seeded, words } = synthesize(addCaller);
+
+    const result = await runCli(['deploy', ...words, '--install-sdk']);
+
+    expect(result).toMatchObject({ code: 0, stdout: expect.not.stringContaining('warning:') });
+    expect(fs.readFileSync(seeded, 'utf8')).toBe('3.1.0');
+  });
 });

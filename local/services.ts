@@ -9,6 +9,7 @@ import { selectVariants } from './cloudformation/protocol/variants';
 import { Emulator } from './cloudformation/resources/emulator/emulator';
 import { createAssumeRole } from './cloudformation/resources/emulator/role-credentials';
 import { createRegistry } from './cloudformation/resources/registry';
+import { SecretVariables } from './cloudformation/resources/secret-variables';
 import { respondToQuery } from './cloudformation/stack/queries';
 import { StackEngine } from './cloudformation/stack/stack-engine';
 import { withInspectedProviders } from './inspected-provider';
@@ -68,11 +69,17 @@ export async function startServices(
     lambda.assumeRole = createAssumeRole(emulator, log, options.onFirstRole);
   }
 
+  // Without a state file, `invoke` has no `emulator`, because it must create nothing there. Its function still uses it.
+  const emulatorUrl = options.emulator ?? environment.AWS_ENDPOINT_URL;
+  const secretSource = emulatorUrl === undefined ? undefined : new Emulator(emulatorUrl, closing);
+  const secrets = new SecretVariables({ emulator: secretSource, overrides: environment, log });
+  lambda.resolveSecrets = async (definition) => secrets.resolve(definition);
+
   const missedPackages = new MissedPackages(async (name) => lambda.installPackage(name), log);
   const aws = await AwsEndpoint.start({
     lambda,
     stepFunctions,
-    emulator: options.emulator ?? environment.AWS_ENDPOINT_URL,
+    emulator: emulatorUrl,
     // The S3 constructs query their stack, which is local if their bucket is.
     callsAws: 'AWS_ACCESS_KEY_ID' in environment && !('AWS_ENDPOINT_URL_S3' in environment),
     queryStacks: (query) => respondToQuery(query, engine.save()),
@@ -89,6 +96,8 @@ export async function startServices(
     installsForHelpers: options.installsForHelpers,
     stateMachines: stepFunctions,
     code,
+    // `invoke` and the check print no events.
+    secrets: options.standInsOnly ? undefined : secrets,
     topics: options.topics ?? {},
     openResponse: async () => remote?.openResponse() ?? store.open({ signature }),
     openHandle: () => store.open(),

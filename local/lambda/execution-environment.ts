@@ -17,12 +17,16 @@ import { Programs } from './runtimes/programs';
 /** Returns the environment variables with the credentials of a function's role, or none. */
 export type AssumeRole = (definition: FunctionDefinition) => Promise<Readonly<Record<string, string>>>;
 
+/** Returns those of a function's environment variables that refer to secrets, with their values. */
+export type ResolveSecrets = (definition: FunctionDefinition) => Promise<Readonly<Record<string, string>>>;
+
 /** The dependencies that all execution environments of a host share. */
 export interface EnvironmentDependencies {
   readonly programs: Programs;
   readonly inspector?: Inspector;
   readonly environment: Readonly<Record<string, string>>;
   readonly assumeRole: AssumeRole;
+  readonly resolveSecrets: ResolveSecrets;
   readonly processes: Processes;
   readonly onLog: (line: LogLine) => void;
 }
@@ -57,7 +61,9 @@ export class ExecutionEnvironment {
     dependencies: EnvironmentDependencies,
     temporaryFolder: string,
   ): Promise<ExecutionEnvironment> {
-    const environment = { ...(await dependencies.assumeRole(definition)), ...dependencies.environment };
+    const secrets = await dependencies.resolveSecrets(definition);
+    const credentials = await dependencies.assumeRole(definition);
+    const environment = { ...secrets, ...credentials, ...dependencies.environment };
 
     const start = async (inspectPort?: number): Promise<ExecutionEnvironment> => {
       const api = await RuntimeApi.start();

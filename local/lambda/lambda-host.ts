@@ -6,7 +6,7 @@ import { AsyncEvent, OnRetry } from './async-invocation';
 import { AttemptReport } from './attempt';
 import { CodeCopies } from './code-copies';
 import { EventQueue } from './event-queue';
-import { AssumeRole, EnvironmentDependencies } from './execution-environment';
+import { AssumeRole, EnvironmentDependencies, ResolveSecrets } from './execution-environment';
 import {
   AsyncInvokeConfiguration,
   checkAsyncConfiguration,
@@ -38,6 +38,8 @@ export class LambdaHost {
    * @internal
    */
   public assumeRole: AssumeRole | undefined;
+  /** @internal */
+  public resolveSecrets: ResolveSecrets | undefined;
   private readonly runners = new Map<string, FunctionRunner>();
   private readonly queue: EventQueue;
   private readonly activity = new Activity();
@@ -65,6 +67,7 @@ export class LambdaHost {
       inspector: this.inspector,
       environment: options.environment ?? {},
       assumeRole: async (definition) => this.assumeRole?.(definition) ?? {},
+      resolveSecrets: async (definition) => this.resolveSecrets?.(definition) ?? {},
       processes,
       onLog: (line) => {
         this.lines.push(line);

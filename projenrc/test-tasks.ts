@@ -30,6 +30,12 @@ function addEverydayTests(project: awscdk.AwsCdkConstructLibrary): void {
       { exec: 'jest --selectProjects=unit --ci --onlyChanged', receiveArgs: true, env: OFFLINE },
     ],
   });
+  project.addTask('test:watch', { description: 'Run jest in watch mode', exec: 'jest --watch' });
+  project.addTask('test:update', {
+    description: 'Update jest snapshots',
+    steps: [{ exec: 'jest --updateSnapshot --ci', receiveArgs: true }],
+  });
+
   project.addTask('test:integration', {
     description: 'The suites that wait for real time, start many processes, or play random lifecycles',
     env: { NODE_OPTIONS: ROOMY },

@@ -22,7 +22,7 @@ files=$(tar -tzf "$tarball")
 for wanted in package/.jsii package/assets/s3/index.js package/assets/responder/index.js package/assets/runtime/index.js package/assets/contract/index.mjs package/assets/python/custom_resource_kit/__init__.py package/lib/index.js package/README.md package/API.md package/docs/README.md package/LICENSE; do
   grep -qx "$wanted" <<<"$files" || { echo "The tarball does not contain $wanted."; exit 1; }
 done
-unwanted=$(grep -E '^package/(src|lambda|local|python|rosetta|test|examples|demo|bench|scripts|\.ci|\.projen)|\.png$|^package/lib-node/lambda/runtime/.*\.js$' <<<"$files" || true)
+unwanted=$(grep -E '^package/(src|lambda|local|python|rosetta|test|examples|demo|bench|scripts|\.ci|\.projen|jest\.|eslint\.)|\.png$|^package/lib-node/lambda/runtime/.*\.js$' <<<"$files" || true)
 [ -z "$unwanted" ] || { echo "The tarball contains files that must not be published:"; echo "$unwanted"; exit 1; }
 
 # check_readme FILE: only scripts/build/registry-readme.ts writes links to the tag.

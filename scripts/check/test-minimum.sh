@@ -16,4 +16,4 @@ cp -r scripts/minimum/node_modules/. "$work/node_modules"
 cp scripts/minimum/consumer.cjs "$work"
 (cd "$work" && node consumer.cjs)
 
-npx jest --ci --config scripts/minimum/jest.json "$@"
+npx jest --ci --config scripts/minimum/jest.suite.cjs "$@"

@@ -4,4 +4,4 @@
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 scripts/install.mjs test/docs/migrations/packages
-npx jest --ci --config test/docs/migrations/jest.config.json "$@"
+npx jest --ci --config test/docs/migrations/jest.suite.cjs "$@"

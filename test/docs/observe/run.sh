@@ -21,4 +21,4 @@ unset VIRTUAL_ENV
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 
 cd "$here/../../.."
-PATH=$venv/bin:$PATH TEST_PYTHON=$venv/bin/python npx jest --ci --runInBand --config "$here/jest.config.json" "$@"
+PATH=$venv/bin:$PATH TEST_PYTHON=$venv/bin/python npx jest --ci --runInBand --config "$here/jest.suite.cjs" "$@"

@@ -73,7 +73,7 @@ PYTHON
 
 cd "$root"
 # The embedded database uses dynamic imports. The flag is an argument because functions would inherit NODE_OPTIONS.
-node --experimental-vm-modules --no-warnings node_modules/jest/bin/jest.js --ci --runInBand --config "$here/jest.config.json" "$@" </dev/null &
+node --experimental-vm-modules --no-warnings node_modules/jest/bin/jest.js --ci --runInBand --config "$here/jest.suite.cjs" "$@" </dev/null &
 tests=$!
 status=0
 wait "$tests" || status=$?

@@ -17,4 +17,4 @@ export AWS_CONFIG_FILE=/dev/null AWS_SHARED_CREDENTIALS_FILE=/dev/null AWS_EC2_M
 export AWS_REGION=us-east-1 AWS_ACCESS_KEY_ID=test AWS_SECRET_ACCESS_KEY=test NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 
 cd "$here/../../.."
-TEST_PYTHON=$venv/bin/python npx jest --ci --runInBand --config "$here/jest.config.json" "$@"
+TEST_PYTHON=$venv/bin/python npx jest --ci --runInBand --config "$here/jest.suite.cjs" "$@"

@@ -19,4 +19,4 @@ python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' || fail "python3 m
 cd "$root"
 export TEST_PYTHON=$venv/bin/python
 # The embedded database uses dynamic imports. The flag is an argument because functions would inherit NODE_OPTIONS.
-node --experimental-vm-modules --no-warnings node_modules/jest/bin/jest.js --ci --config "$here/jest.config.json" "$@"
+node --experimental-vm-modules --no-warnings node_modules/jest/bin/jest.js --ci --config "$here/jest.suite.cjs" "$@"

@@ -1,0 +1,20 @@
+const { createJestConfig } = require('../../test/support/setup/config');
+
+module.exports = createJestConfig({
+  roots: ['<rootDir>/test'],
+  testMatch: [
+    '<rootDir>/test/lambda/{runtime,contract,deploy-task,s3/folder}/**/*.test.ts',
+    '<rootDir>/test/{local/check,lifecycles/scenarios}/**/*.test.ts',
+  ],
+  testPathIgnorePatterns: [
+    '\\.(integration|fuzz)\\.test\\.ts$',
+    '/runtime/(channels|forgotten-await)\\.test\\.ts$',
+    '/contract/types\\.test\\.ts$',
+  ],
+  moduleNameMapper: { '/assets/s3/index\\.js$': '<rootDir>/lambda/s3/index.ts' },
+  testEnvironment: './scripts/mutation/environment.cjs',
+  inProcess: true,
+  // test/support/setup/worker.js would load the mapped file without the transform.
+  sharedCdk: false,
+  testTimeout: 20_000,
+});

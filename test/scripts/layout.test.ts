@@ -1,6 +1,6 @@
 /** The lint rules that hold the layout's import directions. A pattern that ESLint misreads would reject nothing. */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 
@@ -68,8 +68,8 @@ const IMPORTS: readonly (readonly [string, string, boolean])[] = [
 
 test('the linter rejects each import against the layout, and no other', () => {
   const project = mkdtempSync(path.join(tmpdir(), 'layout-'));
-  for (const file of ['.eslintrc.json', 'eslint.config.mjs', 'package.json']) {
-    copyFileSync(path.join(ROOT, file), path.join(project, file));
+  for (const file of ['eslint.config.mjs', 'scripts/check/import-rules.mjs', 'package.json']) {
+    cpSync(path.join(ROOT, file), path.join(project, file));
   }
   symlinkSync(path.join(ROOT, 'node_modules'), path.join(project, 'node_modules'));
   const files = IMPORTS.map(([folder, specifier], index) => {

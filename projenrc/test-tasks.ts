@@ -43,7 +43,7 @@ function addEverydayTests(project: awscdk.AwsCdkConstructLibrary): void {
       { spawn: 'build:all' },
       {
         // They wait a third of their time, so there is one more worker than cores.
-        exec: 'jest --ci --selectProjects=integration --selectProjects=fuzz --maxWorkers=$(node -p "String(os.availableParallelism() + 1)")',
+        exec: 'scripts/check/plain-path.sh npx jest --ci --selectProjects=integration --selectProjects=fuzz --maxWorkers=$(node -p "String(os.availableParallelism() + 1)")',
         receiveArgs: true,
         env: OFFLINE,
       },

@@ -1,15 +1,14 @@
 /** Starts moto with the Python of `TEST_PYTHON`, which a suite's run.sh sets. */
-import { spawn } from 'node:child_process';
-import { createInterface } from 'node:readline';
+import { startEmulator } from './emulator-process';
 
-/** It prints its port, and ends with its input, so that it cannot outlive the test. */
+/** It prints its address, and ends with its input, so that it cannot outlive the test. */
 const SERVER = `
 import logging, sys
 from moto.server import ThreadedMotoServer
 logging.disable()
 server = ThreadedMotoServer("127.0.0.1", 0, verbose=False)
 server.start()
-print(server.get_host_and_port()[1], flush=True)
+print("Running on http://127.0.0.1:%d" % server.get_host_and_port()[1], flush=True)
 sys.stdin.read()
 `;
 
@@ -19,8 +18,9 @@ export interface Moto {
 }
 
 export async function startMoto(): Promise<Moto> {
-  const server = spawn(process.env.TEST_PYTHON ?? 'python3', ['-c', SERVER], { stdio: ['pipe', 'pipe', 'inherit'] });
-  const { value: port } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
-  if (port === undefined) throw new Error("moto has not started. Use the suite's run.sh.");
-  return { endpoint: `http://127.0.0.1:${port}`, stop: () => void server.kill() };
+  const program = process.env.TEST_PYTHON;
+  if (program === undefined) throw new Error("TEST_PYTHON is not set. Use the suite's run.sh.");
+
+  const moto = await startEmulator(() => ({ name: 'moto', program, args: ['-c', SERVER] }));
+  return { endpoint: moto.endpoint, stop: () => void moto.stop() };
 }

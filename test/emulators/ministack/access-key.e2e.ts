@@ -4,7 +4,7 @@ import { IAM } from '@aws-sdk/client-iam';
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { Stack } from 'aws-cdk-lib';
 import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
-import { AuthorizingEngine, ROOT_CREDENTIALS } from './support/authorizing-engine';
+import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './support/authorizing-engine';
 import { checkHandler } from '../../../local';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { aResource, InProcessStack, loadSample, readPage } from '../../docs/readme/in-process-stack';
@@ -24,7 +24,7 @@ let users = 0;
 let user: string;
 
 beforeAll(async () => {
-  engine = await AuthorizingEngine.start();
+  engine = await startAuthorizingEngine();
   iam = new IAM({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS });
   secrets = new SecretsManager({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS });
 });

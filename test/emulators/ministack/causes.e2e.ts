@@ -9,7 +9,7 @@ import { AttributeType, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { DatabaseInstance } from 'aws-cdk-lib/aws-rds';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
-import { AuthorizingEngine } from './support/authorizing-engine';
+import { startAuthorizingEngine } from './support/authorizing-engine';
 import { s3 } from './support/engine';
 import { MigrationStack } from '../../../examples/migration/stack';
 import { synthesize } from '../../examples/support';
@@ -184,7 +184,7 @@ describe('stacks of two accounts, whose calls create the same name', () => {
     expect(code).toBe(1);
     expect(stdout.match(/222222222222, 333333333333, but share the emulator's account/g)).toHaveLength(1);
     const [, folder = ''] = /To deploy one stage, pass (\S+) instead/.exec(stdout) ?? [];
-    const restarted = await AuthorizingEngine.start();
+    const restarted = await startAuthorizingEngine();
     const words = ['deploy', folder, ...aState(), '--endpoint', restarted.endpoint];
     expect((await runCli(words).finally(async () => restarted.stop())).stdout).toMatch(
       /^Stage1-Shop: CREATE_COMPLETE/m,

@@ -7,7 +7,7 @@ import { RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Table } from 'aws-cdk-lib/aws-dynamodb';
 import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
-import { AuthorizingEngine, ROOT_CREDENTIALS } from './support/authorizing-engine';
+import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './support/authorizing-engine';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
 import * as kit from 'cdk-custom-resource-kit';
@@ -23,7 +23,7 @@ const JOB = `exports.handler = async ({ id }) => {
 const project = new UserProject();
 let engine: AuthorizingEngine;
 beforeAll(async () => {
-  engine = await AuthorizingEngine.start();
+  engine = await startAuthorizingEngine();
   project.write('job.js', JOB);
 });
 afterAll(async () => {

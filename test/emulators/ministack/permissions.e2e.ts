@@ -6,7 +6,7 @@ import { CustomResource, Duration, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import { type IGrantable, Role } from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { AuthorizingEngine, ROOT_CREDENTIALS } from './support/authorizing-engine';
+import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './support/authorizing-engine';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
@@ -51,7 +51,7 @@ let dynamodb: DynamoDB;
 let stacks = 0;
 
 beforeAll(async () => {
-  engine = await AuthorizingEngine.start();
+  engine = await startAuthorizingEngine();
   dynamodb = new DynamoDB({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS });
   const blocks = parseCodeBlocks(readFileSync(join(__dirname, '../../../README.md'), 'utf8'));
   for (const name of ['lib/tenant.contract.ts', 'lib/tenant.handler.ts']) {

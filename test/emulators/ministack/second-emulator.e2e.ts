@@ -1,15 +1,14 @@
 /** Follows "Check an app" in docs/test/check.md, for an app that was deployed to the first emulator. */
 import assert from 'node:assert';
-import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CustomResource, Duration, Stack } from 'aws-cdk-lib';
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { ENGINE, findFreePort } from './support/authorizing-engine';
-import { eventually } from './support/engine';
+import { startMinistack } from './support/ministack';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize } from '../../examples/support';
+import type { EmulatorProcess } from '../../support/emulator-process';
 
 const ROOT = join(__dirname, '../../..');
 const HANDLER = `exports.handler = (event, context) => {
@@ -19,21 +18,20 @@ const HANDLER = `exports.handler = (event, context) => {
 const project = new UserProject();
 const first = process.env.AWS_ENDPOINT_URL ?? '';
 let second: string;
-let emulator: ChildProcess | undefined;
+let emulator: EmulatorProcess | undefined;
 
 beforeAll(async () => {
   const page = readFileSync(join(ROOT, 'docs/test/check.md'), 'utf8');
-  const variables = /^(.*4567.*) ministack$/m.exec(page)?.[1];
-  assert(variables !== undefined);
+  const assignments = /^GATEWAY_PORT=4567 (.*) ministack$/m.exec(page)?.[1];
+  assert(assignments !== undefined);
 
-  const port = await findFreePort();
-  second = `http://127.0.0.1:${port}`;
-  emulator = spawn('env', [...variables.replace('4567', String(port)).split(' '), ENGINE], { stdio: 'ignore' });
-  await eventually(async () => fetch(`${second}/_ministack/health`).catch(() => undefined));
+  const variables = Object.fromEntries(assignments.split(' ').map((assignment) => assignment.split('=')));
+  emulator = await startMinistack(variables);
+  second = emulator.endpoint;
 });
 
-afterAll(() => {
-  emulator?.kill();
+afterAll(async () => {
+  await emulator?.stop();
   project.remove();
 });
 

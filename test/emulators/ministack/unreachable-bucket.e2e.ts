@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { S3 } from '@aws-sdk/client-s3';
 import { Stack } from 'aws-cdk-lib';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
-import { AuthorizingEngine, ROOT_CREDENTIALS } from './support/authorizing-engine';
+import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './support/authorizing-engine';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
 import { BucketFolder, BucketObject, ObjectSource } from 'cdk-custom-resource-kit';
@@ -12,7 +12,7 @@ import type { LocalCloudFormation } from 'cdk-custom-resource-kit/local';
 const project = new UserProject();
 let engine: AuthorizingEngine;
 beforeAll(async () => {
-  engine = await AuthorizingEngine.start();
+  engine = await startAuthorizingEngine();
   project.write('site/index.html', 'hello');
 });
 afterAll(async () => {

@@ -27,7 +27,7 @@ import {
 } from '@aws-sdk/client-s3';
 import { App, CfnResource, DefaultStackSynthesizer, Stack } from 'aws-cdk-lib';
 import type { IDependable } from 'constructs';
-import { AuthorizingEngine, ROOT_CREDENTIALS } from './authorizing-engine';
+import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './authorizing-engine';
 import { toRecord } from '../../../../lambda/shared/values';
 import { LocalCloudFormation, type StackResult } from '../../../../local';
 import type { FailureRule, ResourceOperation } from '../../../../local/cloudformation/resources/aws-resource';
@@ -45,7 +45,7 @@ export const nothingFails: FailureRule = () => undefined;
 
 export class ObjectLab {
   static async start(): Promise<ObjectLab> {
-    const engine = await AuthorizingEngine.start();
+    const engine = await startAuthorizingEngine();
     const client = { endpoint: engine.endpoint, region: REGION, credentials: ROOT_CREDENTIALS };
     const iam = new IAMClient(client);
     await iam.send(new CreateUserCommand({ UserName: USER }));

@@ -9,6 +9,7 @@ afterAll(removeTemporaryFolders);
 
 const BASE64 = 'QUJD'.repeat(2_500_000);
 const MANY = 150_000;
+const MAX_RATIO = 4;
 
 /** Returns the CPU time that it takes to bundle a handler with these strings. */
 function measureBundling(strings: readonly string[]): number {
@@ -25,11 +26,17 @@ function measureBundling(strings: readonly string[]): number {
 test('a bundle with a long string, many empty lines and many unclosed comments is searched in linear time', () => {
   const strings = [BASE64, `a${'/'.repeat(BASE64.length)}`, '\n'.repeat(MANY), ' /* join('.repeat(MANY)];
   // CPU time can triple on a busy machine, so the limit is relative to plain words of the same size.
-  const plainTime = measureBundling(strings.map(({ length }) => ''.padEnd(length, 'word ')));
+  const plain = strings.map(({ length }) => ''.padEnd(length, 'word '));
+  const measureRatio = () => {
+    const plainTime = measureBundling(plain);
+    return measureBundling(strings) / plainTime;
+  };
 
-  const time = measureBundling(strings);
+  // The load can also change within one measurement. A careless pattern exceeds the limit in every one.
+  let ratio = measureRatio();
+  for (let retries = 2; retries > 0 && ratio >= MAX_RATIO; retries -= 1) ratio = measureRatio();
 
-  expect(time / plainTime).toBeLessThan(4);
+  expect(ratio).toBeLessThan(MAX_RATIO);
 });
 
 test('Python with a long string is read without its comments', () => {

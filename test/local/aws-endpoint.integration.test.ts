@@ -137,11 +137,13 @@ test("an execution is described with its output, or with its function's error", 
     return sfn.describeExecution({ executionArn });
   };
 
+  const startedAt = Date.now();
   const [succeeded, failed] = [await run('{"c":3}'), await run('{"fail":true}')];
 
   expect(succeeded).toMatchObject({ status: 'SUCCEEDED', input: '{"c":3}', stateMachineArn });
   expect(JSON.parse(succeeded.output ?? '')).toMatchObject({ event: { c: 3 } });
-  expect(Math.abs(Date.now() - Number(succeeded.stopDate))).toBeLessThan(60_000);
+  expect(Number(succeeded.stopDate)).toBeGreaterThanOrEqual(startedAt);
+  expect(Number(succeeded.stopDate)).toBeLessThanOrEqual(Date.now());
   expect(failed).toMatchObject({
     status: 'FAILED',
     error: 'Error',

@@ -152,10 +152,14 @@ test('the third poll in a row that dies fails the Create with the cause, and the
 });
 
 test("an operation that stays pending fails before CloudFormation's timeout, and reports its pending value", async () => {
-  const provider = { timeout: Duration.seconds(3), totalTimeout: Duration.seconds(8) };
-  const result = await aStack({ Looks: 1e9 }, { provider, pauseScale: 0.2 }).deploy();
+  // Polling ends 30 seconds before CloudFormation's wait. The Create is backdated, so that it gets there in 5 seconds.
+  const provider = { totalTimeout: Duration.minutes(10) };
+  const isCreating = () => !fs.existsSync(path.join(world, 'journal'));
+  const clock = { now: () => new Date(Date.now() - (isCreating() ? 565_000 : 0)) };
 
-  expect(result.reason).toMatch(/[4-8]\.\d s.*{"looks":\d+}.*totalTimeout/);
+  const result = await aStack({ Looks: 1e9 }, { provider, clock, pauseScale: 0.2 }).deploy();
+
+  expect(result.reason).toMatch(/Create timed out after .*, pending {"looks":\d+}.*totalTimeout/);
   expect(result.status).toBe('ROLLBACK_COMPLETE');
 });
 

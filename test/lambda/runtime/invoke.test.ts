@@ -275,10 +275,11 @@ describe('deadline', () => {
   test('a context without a remaining time does not shorten the deadline', async () => {
     let deadline: Date | undefined;
     const { handle } = aRuntime({ create: (request) => void (deadline = request.deadline) });
+    const before = Date.now();
 
     await handle(aCreate({ ResponseURL: server.url }), {});
 
-    expect(deadline?.getTime()).toBeGreaterThan(Date.now() + 800_000);
+    expect(deadline?.getTime()).toBeGreaterThan(before + 800_000);
   });
 });
 

@@ -9,6 +9,8 @@ import { aRuntime } from '../../support/runtime';
 
 const DENIED = { __type: 'AccessDeniedException', message: 'User: x is not authorized to perform: states:List' };
 
+afterEach(() => void jest.useRealTimers());
+
 /** Deploys a handler whose call gets these errors, and then succeeds. */
 async function deploy(errors: readonly object[]) {
   let calls = 0;
@@ -40,13 +42,13 @@ test('a denied call is repeated until it is allowed', async () => {
 });
 
 test('a lasting denial fails with its error, and a unit test does not wait for the pauses', async () => {
-  const startedAt = Date.now();
+  // No timer fires, so a pause would never end.
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
 
   const { reason, calls } = await deploy(Array(100).fill(DENIED));
 
   expect(reason).toContain(DENIED.message);
   expect(calls).toBe(14);
-  expect(Date.now() - startedAt).toBeLessThan(15_000);
 });
 
 test.each([

@@ -7,7 +7,6 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { aFunction, aHost } from './fixture';
-import { toRecord } from '../../../lambda/shared/values';
 
 const ECHO = 'exports.handler = async (event) => event;';
 const FAIL = 'exports.handler = async () => { throw new Error("no"); };';
@@ -30,23 +29,21 @@ describe('environments', () => {
   test('background work is frozen, and resumes in the next invocation', async () => {
     const { host } = aHost();
     const definition = aFunction(`
-      let ticks = 0;
+      const ticks = [];
       exports.handler = async ({ first }) => {
-        if (first) { setInterval(() => (ticks += 1), 5); return ticks; }
-        const before = ticks;
-        await new Promise((resolve) => setTimeout(resolve, 100));
-        return { before, after: ticks };
+        if (first) { ticks.push(Date.now()); setInterval(() => ticks.push(Date.now()), 5); return; }
+        for (const { length } = ticks; ticks.length === length; ) await new Promise((resolve) => setTimeout(resolve, 5));
+        return Math.max(...ticks.slice(1).map((tick, index) => tick - ticks[index]));
       };`);
     host.putFunction(definition);
     await host.invoke(definition.functionArn, { first: true });
     await new Promise((resolve) => setTimeout(resolve, 500));
-    const { payload } = await host.invoke(definition.functionArn, {});
 
-    // Half a second unfrozen would have been a hundred ticks.
-    expect(payload).toEqual({ before: expect.any(Number), after: expect.any(Number) });
-    const { before, after } = toRecord(payload);
-    expect(before).toBeLessThan(20);
-    expect(after).toBeGreaterThan(Number(before));
+    // It responds only after another tick.
+    const { payload: longestGapMs } = await host.invoke(definition.functionArn, {});
+
+    // Fewer than twenty ticks fit in the rest of the half second. A busy machine can only lengthen the gap.
+    expect(longestGapMs).toBeGreaterThan(400);
   });
 
   test('concurrent events run in separate environments', async () => {

@@ -113,7 +113,7 @@ test.each([
 
   const output = await deploy('key', {}, '--force-rollback');
 
-  expect(output.match(/here: .{37}/g)).toEqual(['here: The emulator deleted the old resource']);
+  expect(output.match(/here: .*/g)).toEqual([expect.stringContaining('here: The emulator deleted the old resource')]);
   expect((await dynamoDb.scan({ TableName })).Count).toBe(0);
 });
 
@@ -182,6 +182,7 @@ describe('stacks of two accounts, whose calls create the same name', () => {
     const { code, stdout } = await runCli(['deploy', assembly, ...aState(), ...ENDPOINT]);
 
     expect(code).toBe(1);
+    expect(stdout).toMatch(/CREATE_FAILED.*already exists/s);
     expect(stdout.match(/222222222222, 333333333333, but share the emulator's account/g)).toHaveLength(1);
     const [, folder = ''] = /To deploy one stage, pass (\S+) instead/.exec(stdout) ?? [];
     const restarted = await startAuthorizingEngine();

@@ -7,11 +7,12 @@ import {
   GetPolicyVersionCommand,
   IAMClient,
   ListAttachedRolePoliciesCommand,
-  ListRolesCommand,
+  paginateListRoles,
 } from '@aws-sdk/client-iam';
 import { Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as s3 from 'aws-cdk-lib/aws-s3';
+import { readPages } from './support/pages';
 import { LocalCloudFormation, succeeded } from '../../../local';
 import { BucketObject, ObjectSource, TypedCustomResource } from '../../../src';
 import { anApp, aProvider } from '../../src/support';
@@ -56,8 +57,8 @@ test("100 objects, and 200 resources with their own permissions, use at most hal
   try {
     succeeded(await cloudFormation.deploy());
 
-    const { Roles = [] } = await client.send(new ListRolesCommand({}));
-    const own = Roles.filter(({ RoleName }) => RoleName?.includes('ManyGrants'));
+    const pages = await readPages(paginateListRoles({ client }, {}));
+    const own = pages.flatMap(({ Roles = [] }) => Roles).filter(({ RoleName }) => RoleName?.includes('ManyGrants'));
     const policies = await Promise.all(own.map(async ({ RoleName = '' }) => listPolicies(RoleName)));
     expect(policies.flat().join()).toContain('user-199');
     expect(policies.flat().join()).toContain('config/service-99.json');

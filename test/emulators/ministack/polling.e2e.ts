@@ -5,10 +5,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
+import { DescribeStackResourcesCommand } from '@aws-sdk/client-cloudformation';
 import { InvokeCommand } from '@aws-sdk/client-lambda';
 import { SFN } from '@aws-sdk/client-sfn';
 import { app, bootstrapOnce, cdk } from './support/cdk';
-import { eventually, lambda, outputs } from './support/engine';
+import { cloudFormation, eventually, lambda, outputs } from './support/engine';
 import { readResponse, createStore, signResponseUrl } from './support/responses';
 
 const STACK_ID = 'arn:aws:cloudformation:us-east-1:000000000000:stack/Polling/00000000-0000-0000-0000-000000000000';
@@ -72,10 +73,13 @@ async function create(key: string, mode?: string): Promise<void> {
 
 /** Waits for the polling execution to end. There must be exactly one, named after the resource and the request type. */
 async function waitForExecution(key: string) {
-  const { stateMachines: [machine] = [] } = await stepFunctions.listStateMachines({});
+  const { StackResources = [] } = await cloudFormation.send(
+    new DescribeStackResourcesCommand({ StackName: 'Polling' }),
+  );
+  const machine = StackResources.find(({ ResourceType }) => ResourceType === 'AWS::StepFunctions::StateMachine');
   return eventually(async () => {
     const { executions = [] } = await stepFunctions.listExecutions({
-      stateMachineArn: machine?.stateMachineArn,
+      stateMachineArn: machine?.PhysicalResourceId,
     });
     const described = await Promise.all(
       executions.map(async ({ executionArn }) => stepFunctions.describeExecution({ executionArn })),

@@ -51,7 +51,9 @@ afterEach(async () => autoScaling.deleteAutoScalingGroup(GROUP));
 async function describeServices(): Promise<object> {
   const { InstanceRefreshes: refreshes } = await autoScaling.describeInstanceRefreshes(GROUP);
   const { ServiceSetting: setting } = await ssm.getServiceSetting(SETTING);
-  const { SecretList: secrets = [] } = await secretsManager.listSecrets();
+  const { SecretList: secrets = [] } = await secretsManager.listSecrets({
+    Filters: [{ Key: 'name', Values: ['password'] }],
+  });
   const { AccountAliases: aliases } = await iam.listAccountAliases();
   return {
     attachments: [...attachments.values()],

@@ -1,5 +1,5 @@
 /** Turns a request into a job for sync.ts. */
-import { findHeir, overwrittenOwner, type HeirRule } from './heir';
+import { findNextOwner, overwrittenOwner, type NextOwnerRule } from './next-owner';
 import type { Writer } from './objects';
 import { planFiles, planRemoval, planUndo, type Removal } from './plan';
 import { listAssets, type Release, type Releases, type Version } from './release';
@@ -59,7 +59,7 @@ export async function planDeployment(
 
   const outdated = [...(previous?.files.keys() ?? [])].filter((name) => !release.files.has(name));
   const overwritten = old?.overwrite === true ? outdated : [];
-  const getHeir = searchOnce(context, prefix, overwritten, overwrittenOwner(id, stack));
+  const getNextOwner = searchOnce(context, prefix, overwritten, overwrittenOwner(id, stack));
 
   return {
     s3Context,
@@ -83,7 +83,7 @@ export async function planDeployment(
         prune,
         keepPrevious,
       });
-      return removal === 'undo' ? planUndo(found, await getHeir()) : removal;
+      return removal === 'undo' ? planUndo(found, await getNextOwner()) : removal;
     },
   };
 }
@@ -99,7 +99,7 @@ export async function planDeletion(request: FolderRequest, context: Context, kep
 
   // In an Update, this cleans up after a failed replacement. If in doubt, the file may be live.
   const isUndo = async (): Promise<boolean> => requestType !== 'Delete' || (await stack.isRollback()) !== false;
-  const getHeir = searchOnce(context, prefix, outdated, createDeletionHeirRule(request, context, isUndo));
+  const getNextOwner = searchOnce(context, prefix, outdated, createDeletionNextOwnerRule(request, context, isUndo));
 
   return {
     s3Context,
@@ -110,25 +110,25 @@ export async function planDeletion(request: FolderRequest, context: Context, kep
     mayHaveLeftovers: true,
     decide: async (_name, found): Promise<Removal> => {
       if (keptUntil !== undefined && found.turn <= keptUntil) return 'keep';
-      const heir = await getHeir();
+      const nextOwner = await getNextOwner();
       if (found.takeover !== undefined && (await isUndo())) return 'undo';
-      return heir === undefined ? 'delete' : { heir };
+      return nextOwner === undefined ? 'delete' : { nextOwner };
     },
   };
 }
 
 /**
- * | the deletion                                                  | the heir              |
+ * | the deletion                                                  | the next owner        |
  * |---------------------------------------------------------------|-----------------------|
  * | completes a rename of a folder that keeps outdated files      | the renamed folder    |
  * | undoes what `overwrite` did to an owner outside the stack     | that owner            |
  * | any other                                                     | none                  |
  */
-function createDeletionHeirRule(
+function createDeletionNextOwnerRule(
   { properties, stackId }: FolderRequest,
   { id, stack }: Context,
   isUndo: () => Promise<boolean>,
-): HeirRule {
+): NextOwnerRule {
   const { bucketName, prefix, overwrite = false, prune = true, keepPrevious = true } = properties;
   return async (found, s3Context) => {
     const { owner, takeover, turn } = found;
@@ -149,15 +149,15 @@ function createDeletionHeirRule(
   };
 }
 
-/** Returns a function that searches for the heir when it is first called. */
+/** Returns a function that searches for the next owner when it is first called. */
 function searchOnce(
   { s3Context, signal }: Context,
   prefix: string,
   names: readonly string[],
-  rule: HeirRule,
+  rule: NextOwnerRule,
 ): () => Promise<string | undefined> {
   let search: Promise<string | undefined> | undefined;
-  return async () => (search ??= findHeir({ ...s3Context, signal }, prefix, names, rule));
+  return async () => (search ??= findNextOwner({ ...s3Context, signal }, prefix, names, rule));
 }
 
 /** Reads a release that the request can do without, so that a lost or broken asset never blocks the stack. */

@@ -176,7 +176,7 @@ export async function removeObject(
     }
 
     const command = new DeleteObjectCommand({ Bucket: bucket, Key: key, IfMatch: eTag });
-    if (typeof removal === 'object') await handOver(s3Context, eTag, removal.heir);
+    if (typeof removal === 'object') await handOver(s3Context, eTag, removal.nextOwner);
     else await retryWhileDenied('delete', s3Context, async () => s3.send(command, { abortSignal: signal }));
     if (takeover?.hasBackup === true) await discardBackup(s3Context);
     return 'removed';

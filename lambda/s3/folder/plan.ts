@@ -110,9 +110,9 @@ export function planRemoval(facts: RemovalFacts): Removal {
   return !facts.prune || (facts.keepPrevious && facts.isPrevious) ? 'keep' : 'delete';
 }
 
-/** See heir.ts for the last one. */
-export type Removal = 'undo' | 'delete' | 'keep' | { readonly heir: string };
+/** See next-owner.ts for the last one. */
+export type Removal = 'undo' | 'delete' | 'keep' | { readonly nextOwner: string };
 
-/** Undoes the write of a file: it goes back to its former owner, or else to the heir, if there is one. */
-export const planUndo = ({ takeover }: Ownership, heir: string | undefined): Removal =>
-  takeover === undefined && heir !== undefined ? { heir } : 'undo';
+/** Undoes the write of a file: it goes back to its former owner, or else to the next owner, if there is one. */
+export const planUndo = ({ takeover }: Ownership, nextOwner: string | undefined): Removal =>
+  takeover === undefined && nextOwner !== undefined ? { nextOwner } : 'undo';

@@ -15,8 +15,8 @@
  *    It waits, and looks again.
  */
 import { withReaders } from './archive';
-import { findHeir, overwrittenOwner } from './heir';
 import { listFolder, type Listing } from './listing';
+import { findNextOwner, overwrittenOwner } from './next-owner';
 import { look, removeObject, SupersededError, writeFile, type RemovalOutcome, type Writer } from './objects';
 import { planUndo, type FileStep, type Found, type Removal } from './plan';
 import { BACKUP_SUFFIX, NO_OWNER } from '../../../src/wire/s3';
@@ -223,14 +223,14 @@ export class Sync {
 
   private async withdraw(): Promise<void> {
     const { s3Context, prefix, writer } = this.job;
-    const heir = writer.overwrite
-      ? await findHeir(s3Context, prefix, this.added, overwrittenOwner(writer.id, writer.stack))
+    const nextOwner = writer.overwrite
+      ? await findNextOwner(s3Context, prefix, this.added, overwrittenOwner(writer.id, writer.stack))
       : undefined;
 
     await visitExpected(s3Context, this.added, async (name) => {
       const outcome = await removeObject(this.locate(name, s3Context.signal), writer, async (found) => {
         const isAdded = found.turn === writer.turn && found.addedAfter === writer.previousRevision;
-        return isAdded ? planUndo(found, heir) : 'keep';
+        return isAdded ? planUndo(found, nextOwner) : 'keep';
       });
       return outcome !== 'missing';
     });

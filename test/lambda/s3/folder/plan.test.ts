@@ -106,10 +106,10 @@ describe("a folder's object that is not in the release", () => {
 
 describe('an undone file', () => {
   test.each<[string, Ownership, string | undefined, Removal]>([
-    ['goes back to its former owner, even if there is an heir', takenFrom('Former'), 'Heir', 'undo'],
-    ['goes to the heir if it had no former owner', FOREIGN, 'Heir', { heir: 'Heir' }],
+    ['goes back to its former owner, even if there is a next owner', takenFrom('Former'), 'NextOwner', 'undo'],
+    ['goes to the next owner if it had no former owner', FOREIGN, 'NextOwner', { nextOwner: 'NextOwner' }],
     ['is deleted if there is neither', FOREIGN, undefined, 'undo'],
-  ])('%s', (_rule, object, heir, removal) => {
-    expect(planUndo(object, heir)).toEqual(removal);
+  ])('%s', (_rule, object, nextOwner, removal) => {
+    expect(planUndo(object, nextOwner)).toEqual(removal);
   });
 });

@@ -1,5 +1,5 @@
 /**
- * Finds the *heir* of a folder's files: an owner whose pages may still load them. The folder hands the files
+ * Finds the *next owner* of a folder's files: an owner whose pages may still load them. The folder hands the files
  * over to it instead of deleting them.
  */
 import { look } from './objects';
@@ -9,25 +9,25 @@ import { retryTransient } from '../shared/retry-transient';
 import type { StackView } from '../shared/stack-view';
 import { visitExpected } from '../shared/visit-expected';
 
-/** Returns the heir, if this object shows one. */
-export type HeirRule = (found: Found, s3Context: ObjectContext) => Promise<string | undefined>;
+/** Returns the next owner, if this object shows one. */
+export type NextOwnerRule = (found: Found, s3Context: ObjectContext) => Promise<string | undefined>;
 
-export async function findHeir(
+export async function findNextOwner(
   s3Context: S3Context,
   prefix: string,
   names: readonly string[],
-  rule: HeirRule,
+  rule: NextOwnerRule,
 ): Promise<string | undefined> {
-  let heir: string | undefined;
+  let nextOwner: string | undefined;
   await visitExpected(s3Context, names, async (name) => {
-    if (heir !== undefined) return true;
+    if (nextOwner !== undefined) return true;
     const object = { ...s3Context, key: `${prefix}${name}` };
     const found = await retryTransient(object, async () => look(object));
     const shown = found && (await rule(found, object));
-    heir ??= shown;
-    return found !== undefined || heir !== undefined;
+    nextOwner ??= shown;
+    return found !== undefined || nextOwner !== undefined;
   });
-  return heir;
+  return nextOwner;
 }
 
 /**
@@ -35,7 +35,7 @@ export async function findHeir(
  * content when the takeover is undone. This includes objects that a cancelled request has yet to replace.
  */
 export const overwrittenOwner =
-  (id: string, stack: StackView): HeirRule =>
+  (id: string, stack: StackView): NextOwnerRule =>
   async (found, s3Context) => {
     const { owner, takeover } = found;
     const other = owner === id ? takeover?.from : owner;

@@ -2,7 +2,7 @@
 import type { Container, RunTaskRequest, RunTaskResponse, Task } from '@aws-sdk/client-ecs';
 import { CLIENT_CONFIG, loadSdk, type Job } from './job';
 import { findConsoleHost, linkLog, quoteJob, readRegion } from './reason';
-import { classifyPlacement, classifyStoppedTask, Declined } from './setbacks';
+import { classifyPlacement, classifyStoppedTask, Declined } from './transient-failures';
 import type { SentContainer, SentLog } from '../../src/wire/deploy-task';
 import type { Logger } from '../runtime';
 import { formatError, joinSentences } from '../shared/reason';
@@ -60,7 +60,7 @@ export function createContainerJob(job: SentContainer, essentialSidecars: readon
         status: 'failed',
         link,
         cause: lines === '' ? cause : `${cause}: ${lines}`,
-        setback: classifyStoppedTask(task),
+        transientFailure: classifyStoppedTask(task),
       };
     },
 

@@ -6,7 +6,7 @@
 import type { DescribeExecutionOutput } from '@aws-sdk/client-sfn';
 import { CLIENT_CONFIG, loadSdk, type Job, type JobState } from './job';
 import { linkConsole, linkLog, quoteJob, readRegion } from './reason';
-import { classifyInvocation } from './setbacks';
+import { classifyInvocation } from './transient-failures';
 import type { SentExecution } from '../../src/wire/deploy-task';
 import { appendCauses } from '../shared/lambda-error';
 import { appendPackagingFix } from '../shared/packaging-fixes';
@@ -54,8 +54,8 @@ export function createExecutionJob({ stateMachineArn, functionArn, input = {}, s
         // The app's own state machine may have done anything before one of its invocations was rejected.
         if (functionArn === undefined) return state;
         if (state.status === 'failed') {
-          const setback = classifyInvocation(execution.error, execution.cause);
-          return { ...state, cause: appendPackagingFix(state.cause), setback };
+          const transientFailure = classifyInvocation(execution.error, execution.cause);
+          return { ...state, cause: appendPackagingFix(state.cause), transientFailure };
         }
         return state.status === 'succeeded' ? { ...state, result: toRecord(state.result).Payload } : state;
       } catch (error) {

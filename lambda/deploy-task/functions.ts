@@ -8,7 +8,7 @@
  */
 import type { FunctionConfiguration } from '@aws-sdk/client-lambda';
 import { CLIENT_CONFIG, loadSdk } from './job';
-import { StillUpdating } from './setbacks';
+import { StillUpdating } from './transient-failures';
 import type { SentTask } from '../../src/wire/deploy-task';
 import { retryWhileDenied } from '../shared/denied';
 import { isExpressMode, type StackQuery } from '../shared/stack-phase';

@@ -1,6 +1,6 @@
 /** What a `DeployTask` needs from each service that runs jobs. */
 import { createRequire } from 'node:module';
-import type { Setback } from './setbacks';
+import type { TransientFailure } from './transient-failures';
 
 export interface Job {
   /** How messages name the job, such as `The build`. */
@@ -24,8 +24,13 @@ export type JobState =
   | { readonly status: 'missing' }
   | { readonly status: 'running'; readonly link: string }
   | { readonly status: 'succeeded'; readonly link: string; readonly result?: unknown }
-  /** With a `setback`, nothing has run. */
-  | { readonly status: 'failed'; readonly link: string; readonly cause: string; readonly setback?: Setback };
+  /** With a `transientFailure`, nothing has run. */
+  | {
+      readonly status: 'failed';
+      readonly link: string;
+      readonly cause: string;
+      readonly transientFailure?: TransientFailure;
+    };
 
 /** The packages of the AWS SDK that jobs use. Only their types are imported, because Lambda provides them. */
 interface Packages {

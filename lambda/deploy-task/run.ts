@@ -7,7 +7,7 @@ import type { Job, JobState } from './job';
 import { pickOutputs } from './outputs';
 import { computeRunId } from './plan';
 import { checkResult, describeSuspectResult } from './result';
-import { classifyStartError, Declined, type Setback } from './setbacks';
+import { classifyStartError, Declined, type TransientFailure } from './transient-failures';
 import { MAX_SERVICE_TIMEOUT_SECONDS } from '../../src/wire';
 import { STOP_RESERVE_SECONDS, type SentTask } from '../../src/wire/deploy-task';
 import { sha256 } from '../../src/wire/hash';
@@ -124,21 +124,26 @@ export class Run {
       log.info(`${name} has started.`, { job });
       return { pending: { job, token, delayMs: isDelayed ? this.#elapsedMs : undefined } };
     } catch (cause) {
-      const setback = classifyStartError(cause);
-      if (setback === undefined || !this.#canWait(setback)) {
-        throw new Error(`${name} could not be started${setback?.fix ? `. ${setback.fix}` : ''}`, { cause });
+      const transientFailure = classifyStartError(cause);
+      if (transientFailure === undefined || !this.#canWait(transientFailure)) {
+        throw new Error(`${name} could not be started${transientFailure?.fix ? `. ${transientFailure.fix}` : ''}`, {
+          cause,
+        });
       }
 
       log.warn(`${name} cannot start yet. The next poll tries again.`, { error: cause });
       // After any other error, the same token keeps a start whose response was lost from being repeated.
       return {
-        pending: { waitingFor: setback.waitingFor, token: cause instanceof Declined ? renewToken(token) : token },
+        pending: {
+          waitingFor: transientFailure.waitingFor,
+          token: cause instanceof Declined ? renewToken(token) : token,
+        },
       };
     }
   }
 
-  #canWait(setback: Setback): boolean {
-    return !this.#isOverdue && this.#elapsedMs < setback.patienceMs;
+  #canWait(transientFailure: TransientFailure): boolean {
+    return !this.#isOverdue && this.#elapsedMs < transientFailure.maxWaitMs;
   }
 
   /** @throws if the job has failed, or is overdue */
@@ -155,7 +160,7 @@ export class Run {
     };
 
     if (state.status === 'failed') {
-      if (state.setback === undefined || !this.#canWait(state.setback)) return fail(state.cause);
+      if (state.transientFailure === undefined || !this.#canWait(state.transientFailure)) return fail(state.cause);
       this.request.log.warn(`${name} is started again, because nothing has run.`, { cause: state.cause });
       return this.#tryStart(true, renewToken(token));
     }

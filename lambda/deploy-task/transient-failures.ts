@@ -1,17 +1,17 @@
 /**
  * Decides which failures are tried again. Nothing here has an effect.
  *
- * A failure is a *setback* if AWS says to retry it, and the job cannot have run. Every other failure is final.
+ * A failure is *transient* if AWS says to retry it, and the job cannot have run. Every other failure is final.
  */
 import type { Task } from '@aws-sdk/client-ecs';
 import { isThrottled, isServerErrorOrReset } from '../shared/aws/errors';
 import { toRecord } from '../shared/values';
 
-export interface Setback {
+export interface TransientFailure {
   /** Shown while the deployment waits. */
   readonly waitingFor: string;
   /** How long after CloudFormation's request another attempt may start. */
-  readonly patienceMs: number;
+  readonly maxWaitMs: number;
   /** What to do if the wait does not help. */
   readonly fix?: string;
 }
@@ -19,23 +19,23 @@ export interface Setback {
 const MINUTE_MS = 60_000;
 
 /** The instances of a new cluster register minutes after their Auto Scaling group is complete. */
-const INSTANCE: Setback = {
+const INSTANCE: TransientFailure = {
   waitingFor: 'an instance',
-  patienceMs: 10 * MINUTE_MS,
+  maxWaitMs: 10 * MINUTE_MS,
   fix: 'Add capacity to the cluster, or set capacityProviderStrategies so that it scales out',
 };
-const CAPACITY: Setback = { waitingFor: 'capacity', patienceMs: 10 * MINUTE_MS };
+const CAPACITY: TransientFailure = { waitingFor: 'capacity', maxWaitMs: 10 * MINUTE_MS };
 /** An idle function in a VPC takes minutes to become active: https://github.com/aws/aws-cdk/pull/20922 */
-const FUNCTION: Setback = { waitingFor: 'the function', patienceMs: 10 * MINUTE_MS };
-const PERMISSION: Setback = { waitingFor: 'a new permission', patienceMs: 3 * MINUTE_MS };
+const FUNCTION: TransientFailure = { waitingFor: 'the function', maxWaitMs: 10 * MINUTE_MS };
+const PERMISSION: TransientFailure = { waitingFor: 'a new permission', maxWaitMs: 3 * MINUTE_MS };
 /** The call may have started the job, so it is repeated only within the five minutes of a build's idempotency token. */
-const SERVICE: Setback = { waitingFor: 'the service', patienceMs: 4 * MINUTE_MS };
+const SERVICE: TransientFailure = { waitingFor: 'the service', maxWaitMs: 4 * MINUTE_MS };
 
 /** A start that the service has accepted and declined. It would repeat that response for the same token. */
 export class Declined extends Error {
   constructor(
     message: string,
-    readonly setback: Setback | undefined,
+    readonly transientFailure: TransientFailure | undefined,
   ) {
     super(message);
   }
@@ -45,8 +45,8 @@ export class Declined extends Error {
 export class StillUpdating extends Error {}
 
 /** Classifies an error of `RunTask`, `StartBuild` or `StartExecution`. Denials have already been retried. */
-export function classifyStartError(error: unknown): Setback | undefined {
-  if (error instanceof Declined) return error.setback;
+export function classifyStartError(error: unknown): TransientFailure | undefined {
+  if (error instanceof Declined) return error.transientFailure;
   if (error instanceof StillUpdating) return FUNCTION;
   const { name, message } = toRecord(error);
   if (/No Container Instances were found/i.test(String(message))) return INSTANCE;
@@ -64,7 +64,7 @@ const NO_CAPACITY = /Capacity is unavailable|reached the limit on the number of|
  *
  * @see https://docs.aws.amazon.com/AmazonECS/latest/developerguide/api_failures_messages.html
  */
-export function classifyPlacement(reasons: string): Setback | undefined {
+export function classifyPlacement(reasons: string): TransientFailure | undefined {
   if (/\bAGENT\b|\bRESOURCE:|EMPTY CAPACITY PROVIDER/.test(reasons)) return INSTANCE;
   return NO_CAPACITY.test(reasons) ? CAPACITY : undefined;
 }
@@ -77,7 +77,7 @@ const START_FAULT =
   /InternalError|Unexpected EC2 error|Timeout waiting for network interface|Throttling|Rate exceeded|too ?many ?requests/i;
 
 /** @see https://docs.aws.amazon.com/AmazonECS/latest/developerguide/stopped-task-error-codes.html */
-export function classifyStoppedTask(task: Task): Setback | undefined {
+export function classifyStoppedTask(task: Task): TransientFailure | undefined {
   const { stopCode, stoppedReason = '', startedAt, containers = [] } = task;
   // Any container may have changed something, also one that only prepares the job.
   if (startedAt !== undefined || containers.some(({ exitCode }) => exitCode !== undefined)) return undefined;
@@ -96,7 +96,7 @@ export function classifyStoppedTask(task: Task): Setback | undefined {
  *
  * @see https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html#API_Invoke_Errors
  */
-const INVOKE_ERRORS: ReadonlyMap<unknown, Setback> = new Map(
+const INVOKE_ERRORS: ReadonlyMap<unknown, TransientFailure> = new Map(
   Object.entries({
     CodeArtifactUserDeletedException: FUNCTION,
     CodeArtifactUserPendingException: FUNCTION,
@@ -124,7 +124,7 @@ const INVOKE_ERRORS: ReadonlyMap<unknown, Setback> = new Map(
 const UNASSUMED_ROLE = /^The principal states\.\S+ is not authorized to assume/;
 
 /** Classifies the failure of the execution that invokes a function. */
-export function classifyInvocation(error = '', cause = ''): Setback | undefined {
+export function classifyInvocation(error = '', cause = ''): TransientFailure | undefined {
   // The invoker's role is new in the first deployment.
   if (error === 'States.TaskFailed' && UNASSUMED_ROLE.test(cause)) return PERMISSION;
   // The cause of the function's own error is JSON, whatever its name. Without a name, it is a sentence and then JSON.

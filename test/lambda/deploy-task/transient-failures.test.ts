@@ -10,8 +10,8 @@ import {
   classifyPlacement,
   classifyStartError,
   classifyStoppedTask,
-  type Setback,
-} from '../../../lambda/deploy-task/setbacks';
+  type TransientFailure,
+} from '../../../lambda/deploy-task/transient-failures';
 import type { SentJob } from '../../../src/wire/deploy-task';
 import type { Course } from '../../support/fakes/jobs';
 
@@ -146,7 +146,8 @@ const failToStart = (stoppedReason: string, task: ecs.Task = {}): Course =>
   stopEarly({ stopCode: 'TaskFailedToStart', stoppedReason, ...task });
 const ENI_TIMEOUT = 'Timeout waiting for network interface provisioning to complete.';
 
-const toVerdict = (setback: Setback | undefined): keyof Verdicts => (setback === undefined ? 'final' : 'retried');
+const toVerdict = (transientFailure: TransientFailure | undefined): keyof Verdicts =>
+  transientFailure === undefined ? 'final' : 'retried';
 const judgeTask = ({ task, failures = [] }: Course): keyof Verdicts =>
   toVerdict(task ? classifyStoppedTask(task) : classifyPlacement(failures.map(({ reason }) => reason).join()));
 

@@ -90,7 +90,7 @@ function checkHolding(other: Remaining, calls: SentCalls, run: Run): Holding {
   const shared = fits ? (calls.identity ?? []) : [];
   const known = new Map([...revealExpressions(other.properties.identity, shared), ...other.known]);
   const { identity, delete: remove } = restoreProperties(evaluate(other.properties, known));
-  const isSameIdentity = isSameValue(garble(identity, shared), garble(calls.identity, shared));
+  const isSameIdentity = isSameValue(replaceNonAscii(identity, shared), replaceNonAscii(calls.identity, shared));
   if (identity !== undefined && calls.identity !== undefined && !isSameIdentity) return 'no';
 
   const theirId = toThingId(stripIdSuffix(other.physicalId));
@@ -102,8 +102,8 @@ function checkHolding(other: Remaining, calls: SentCalls, run: Run): Holding {
 
   // Without a value in `identity`, calls that differ only in an ARN are an ordinary list.
   if (!isSameIdentity || (calls.identity ?? []).length === 0) return 'no';
-  const ours = garbleAll(calls.delete);
-  return isSame(assumeUnknownValues(garbleAll(remove), ours), ours) ? 'probably' : 'no';
+  const ours = replaceAllNonAscii(calls.delete);
+  return isSame(assumeUnknownValues(replaceAllNonAscii(remove), ours), ours) ? 'probably' : 'no';
 }
 
 /** @returns undefined if the call is invalid */
@@ -113,7 +113,7 @@ function toRequest(remove: unknown, run: Run, shared: readonly unknown[]): SentC
   const call = parseOldCalls({ delete: { service, action, parameters, region, assumedRoleArn } }).delete;
   // Only a `waitFor` can refer to a field, so such a request can never be sent.
   if (call === undefined || listReferencedFields(call).length > 0) return undefined;
-  return { ...call, parameters: toRecord(garble(fill(call.parameters, run), shared)) };
+  return { ...call, parameters: toRecord(replaceNonAscii(fill(call.parameters, run), shared)) };
 }
 
 /** Gives the expressions in a template's `identity`, such as an `Fn::GetAtt` or a dynamic reference, their values. */
@@ -131,7 +131,7 @@ function revealExpressions(identity: unknown, values: readonly unknown[]): Expre
  *
  * @see https://github.com/aws-cloudformation/cloudformation-coverage-roadmap/issues/814
  */
-function garble(value: unknown, strings: readonly unknown[]): unknown {
+function replaceNonAscii(value: unknown, strings: readonly unknown[]): unknown {
   const json = strings
     .map((part) => JSON.stringify(String(part)).slice(1, -1))
     .sort((one, other) => other.length - one.length)
@@ -140,7 +140,7 @@ function garble(value: unknown, strings: readonly unknown[]): unknown {
 }
 
 /** Values that are equal afterwards may still differ, so this can only raise a doubt. */
-function garbleAll(value: unknown): unknown {
+function replaceAllNonAscii(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value ?? null).replace(BEYOND_ASCII, '?'));
 }
 

@@ -9,7 +9,7 @@ const PAUSE_MS = 1_000;
 /** The step ends this long before the function, so that its error becomes the reason, and not Lambda's timeout. */
 const RESERVE_MS = 2_000;
 
-export interface Patience {
+export interface RetryPolicy {
   readonly longestMs: number;
   /** When the function times out. */
   readonly deadline: number;
@@ -17,14 +17,14 @@ export interface Patience {
 }
 
 /** @throws the error of the last attempt */
-export async function keepTrying<T>(attempt: (signal: AbortSignal) => Promise<T>, patience: Patience): Promise<T> {
-  const end = Math.min(Date.now() + patience.longestMs, patience.deadline - RESERVE_MS);
+export async function keepTrying<T>(attempt: (signal: AbortSignal) => Promise<T>, policy: RetryPolicy): Promise<T> {
+  const end = Math.min(Date.now() + policy.longestMs, policy.deadline - RESERVE_MS);
   const limitAttempt = (): AbortSignal =>
     AbortSignal.timeout(Math.round(Math.max(PAUSE_MS, Math.min(ATTEMPT_MS, end - Date.now()))));
   return retry(async () => attempt(limitAttempt()), {
     firstPauseMs: PAUSE_MS,
     signal: new AbortController().signal,
     sleep: async (ms) => delay(ms),
-    choosePause: ({ error }) => (patience.shouldRetry(error) && Date.now() + PAUSE_MS < end ? PAUSE_MS : undefined),
+    choosePause: ({ error }) => (policy.shouldRetry(error) && Date.now() + PAUSE_MS < end ? PAUSE_MS : undefined),
   });
 }

@@ -29,9 +29,9 @@ const SSL_REQUEST = Buffer.from('0000000804d2162f', 'hex');
 export async function waitForDatabase(address: Address, deadline: number): Promise<void> {
   // The errors of the network have a code, and so has a timeout.
   const hasCode = (error: unknown): boolean => toRecord(error).code !== undefined;
-  const patience = { longestMs: LONGEST_WAIT_MS, deadline, shouldRetry: hasCode };
+  const policy = { longestMs: LONGEST_WAIT_MS, deadline, shouldRetry: hasCode };
 
-  await keepTrying(async (signal) => probe(address, signal), patience).catch((cause: unknown) => {
+  await keepTrying(async (signal) => probe(address, signal), policy).catch((cause: unknown) => {
     const { name, message } = toRecord(cause);
     throw new Error(
       `Cannot connect to the database at ${address.host}:${address.port} (${name === 'AbortError' ? 'timed out' : message}). ` +

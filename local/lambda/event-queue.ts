@@ -70,8 +70,8 @@ export class EventQueue {
 
       // A missing module will still be missing in two minutes, so a retry is pointless.
       const reason = describe(end('RetriesExhausted'));
-      const isHopeless = report.errorType === 'Runtime.ImportModuleError' || findMissingPackage(reason) !== undefined;
-      const isLast = isHopeless || attempt > this.getConfiguration(event).maximumRetryAttempts;
+      const isPermanent = report.errorType === 'Runtime.ImportModuleError' || findMissingPackage(reason) !== undefined;
+      const isLast = isPermanent || attempt > this.getConfiguration(event).maximumRetryAttempts;
       if (isLast) return this.settle(event, end('RetriesExhausted'));
 
       const delayMs = retryDelaysMs[attempt - 1] ?? retryDelaysMs.at(-1) ?? 0;

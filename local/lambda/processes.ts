@@ -2,7 +2,7 @@
  * Owns a host's child processes and their temporary folders, and cleans them up however this process exits.
  *
  * A frozen child cannot notice that its parent is gone, and SIGKILL gives the parent no time to clean up. So a small
- * program, the keeper, reads the list of children from a pipe and kills them when the pipe closes.
+ * program, the watchdog, reads the list of children from a pipe and kills them when the pipe closes.
  */
 import { ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { getOperatingSystem } from '../operating-system';
 
 export class Processes {
   private readonly running = new Set<FunctionProcess>();
-  private keeper: ChildProcess | undefined;
+  private watchdog: ChildProcess | undefined;
   private folder: string | undefined;
   private closed = false;
 
@@ -24,12 +24,12 @@ export class Processes {
     this.open();
     const started = new FunctionProcess(settings);
     this.running.add(started);
-    this.updateKeeper();
+    this.updateWatchdog();
 
     void started.ended.then(() => {
       // The PID may now be reused by another process.
       this.running.delete(started);
-      this.updateKeeper();
+      this.updateWatchdog();
     });
     return started;
   }
@@ -48,20 +48,20 @@ export class Processes {
     this.closed = true;
     await Promise.all([...this.running].map(async (process) => process.kill()));
     if (this.folder !== undefined) await removeFolder(this.folder);
-    this.keeper?.stdin?.end();
-    this.keeper = undefined;
+    this.watchdog?.stdin?.end();
+    this.watchdog = undefined;
   }
 
   /** @returns the parent of the environments' folders. Its path is short, because socket paths have a length limit. */
   private open(): string {
     if (this.closed) throw new Error('The Lambda host is closed.');
     this.folder ??= mkdtempSync(resolve(tmpdir(), 'lambda-'));
-    this.keeper ??= startKeeper(this.folder);
+    this.watchdog ??= startWatchdog(this.folder);
     return this.folder;
   }
 
-  private updateKeeper(): void {
-    this.keeper?.stdin?.write(`${[...this.running].flatMap(({ pid }) => pid ?? []).join(' ')}\n`);
+  private updateWatchdog(): void {
+    this.watchdog?.stdin?.write(`${[...this.running].flatMap(({ pid }) => pid ?? []).join(' ')}\n`);
   }
 }
 
@@ -70,17 +70,17 @@ export async function removeFolder(folder: string): Promise<void> {
   await rm(folder, { recursive: true, force: true }).catch(() => undefined);
 }
 
-function startKeeper(folder: string): ChildProcess {
-  // The keeper has its own process group, so that Ctrl+C does not stop it before it has cleaned up. It gets no
+function startWatchdog(folder: string): ChildProcess {
+  // The watchdog has its own process group, so that Ctrl+C does not stop it before it has cleaned up. It gets no
   // environment variables, because `TMOUT` would make it kill the children early.
   // Windows cannot remove the working directory of a process, so it does not keep the project's.
   const options = { detached: true, env: {}, cwd: dirname(folder) };
-  const { command, args } = getOperatingSystem().keeper;
-  const keeper = spawn(command, [...args, folder], { ...options, stdio: ['pipe', 'ignore', 'ignore'] });
+  const { command, args } = getOperatingSystem().watchdog;
+  const watchdog = spawn(command, [...args, folder], { ...options, stdio: ['pipe', 'ignore', 'ignore'] });
 
-  keeper.unref();
-  if (keeper.stdin instanceof Socket) keeper.stdin.unref();
+  watchdog.unref();
+  if (watchdog.stdin instanceof Socket) watchdog.stdin.unref();
   // On a machine without a shell, only `close` ends the children.
-  for (const emitter of [keeper, keeper.stdin]) emitter.on('error', () => undefined);
-  return keeper;
+  for (const emitter of [watchdog, watchdog.stdin]) emitter.on('error', () => undefined);
+  return watchdog;
 }

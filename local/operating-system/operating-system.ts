@@ -18,7 +18,7 @@ export interface OperatingSystem {
    * The program that cleans up after a host's process has ended. Each line of its input lists the PIDs of all
    * functions. When the input ends, it kills them, and removes the folder that is appended to its arguments.
    */
-  readonly keeper: Command;
+  readonly watchdog: Command;
 
   /** The folder of a Python virtual environment that has its programs. */
   readonly venvPrograms: string;

@@ -3,7 +3,7 @@ import { ChildProcess, spawn } from 'node:child_process';
 import { OperatingSystem } from './operating-system';
 import { isRecord } from '../shared/json';
 
-const KEEPER = `trap '' INT TERM HUP
+const WATCHDOG = `trap '' INT TERM HUP
 pids=
 while read -r line; do pids=$line; done
 for pid in $pids; do kill -s KILL -- "-$pid"; done
@@ -13,7 +13,7 @@ export const POSIX: OperatingSystem = {
   // In its own process group, it can be frozen, resumed and killed with its children, and Ctrl+C does not reach it.
   functionOptions: { detached: true, stdio: ['ignore', 'pipe', 'pipe'] },
   preloads: { node: [], python: [] },
-  keeper: { command: '/bin/sh', args: ['-c', KEEPER, 'keeper'] },
+  watchdog: { command: '/bin/sh', args: ['-c', WATCHDOG, 'watchdog'] },
   venvPrograms: 'bin',
   startsScripts: true,
   linuxArchitecture: process.platform === 'linux' ? process.arch.replace('x64', 'x86_64') : undefined,

@@ -18,7 +18,7 @@ interface Lookup extends Snapshot {
 }
 
 /** A setting after the Deletes of a scenario. */
-interface Aftermath extends Lookup {
+interface FinalLookup extends Lookup {
   readonly steps: readonly string[];
 }
 
@@ -44,7 +44,7 @@ export class EarlierValues {
     return new EarlierValues(observe, looks, unusedId);
   }
 
-  private readonly aftermaths: Aftermath[] = [];
+  private readonly finalLookups: FinalLookup[] = [];
   private hasFailedLook = false;
 
   private constructor(
@@ -65,7 +65,7 @@ export class EarlierValues {
     for (const { example, id } of new Set(looks)) {
       const look = await tryLook(this.observe, example, id);
       if (look === undefined) this.hasFailedLook = true;
-      else this.aftermaths.push({ ...look, steps });
+      else this.finalLookups.push({ ...look, steps });
     }
   }
 
@@ -84,7 +84,7 @@ export class EarlierValues {
     const varying = [...baselines.values()].flatMap(([one, other]) => listChangedFields(one?.state, other?.state));
     const listSteadyChanges = (look: Lookup): string[] => listChanges(look).filter((field) => !varying.includes(field));
 
-    const changed = this.aftermaths.find((aftermath) => listSteadyChanges(aftermath).length > 0);
+    const changed = this.finalLookups.find((finalLookup) => listSteadyChanges(finalLookup).length > 0);
     if (changed !== undefined) {
       const steps = changed.steps.map((step, index) => `${index + 1}. ${step}`);
       // The check has not written the earlier value, so it cannot know whether that is secret.
@@ -96,7 +96,7 @@ export class EarlierValues {
     const created = [...baselines].flatMap(([example, direct]) => direct.map((snapshot) => ({ ...snapshot, example })));
     if (this.hasFailedLook || !created.some((look) => listSteadyChanges(look).length > 0)) return undefined;
 
-    const unrestored = [...new Set(this.aftermaths.flatMap(listChanges))];
+    const unrestored = [...new Set(this.finalLookups.flatMap(listChanges))];
     if (unrestored.length === 0) return 'Each Delete restored the setting, as far as observe shows it.';
     return `Each Delete restored the setting, except for what differs after each Create: ${unrestored.join(', ')}.`;
   }

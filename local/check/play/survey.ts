@@ -20,14 +20,14 @@ export interface Survey extends CheckContext {
   /** The examples that can be created and deleted. */
   readonly examples: readonly [Example, ...Example[]];
   /** The reason to skip the rules that depend on whether a thing exists. Undefined if the check can see that. */
-  readonly blindness?: Inconclusive;
+  readonly skipReason?: Inconclusive;
   /** Whether the author has opted out of `ownership`, which covers every scenario with a second owner. */
   readonly sharesThings: boolean;
   /** The names of outputs and fields that are not compared. */
   readonly ignore: readonly string[];
 }
 
-type Seen = Pick<Survey, 'visibility' | 'blindness'>;
+type Seen = Pick<Survey, 'visibility' | 'skipReason'>;
 
 /** One example's turn in the survey. */
 interface Turn extends CheckContext {
@@ -47,12 +47,12 @@ const FIX_READ_OR_DELETE = 'Remove the thing in delete, and return undefined fro
 const CANNOT_RECREATE = 'The thing cannot be created again after a Delete.';
 
 /** Whether things are meant to exist after their Delete. */
-export function thingsStay({ blindness }: Seen): boolean {
-  return blindness === KEPT || blindness === ALWAYS_EXISTS;
+export function thingsStay({ skipReason }: Seen): boolean {
+  return skipReason === KEPT || skipReason === ALWAYS_EXISTS;
 }
 
 /** @returns the reason to skip the other rules, if no example can be created and deleted */
-export async function takeSurvey(start: Omit<Survey, 'blindness'>): Promise<Survey | Inconclusive> {
+export async function takeSurvey(start: Omit<Survey, 'skipReason'>): Promise<Survey | Inconclusive> {
   const { findings, examples } = start;
   const existing = await ExistingThings.expectNone(start, examples);
 
@@ -64,7 +64,7 @@ export async function takeSurvey(start: Omit<Survey, 'blindness'>): Promise<Surv
     const turn = { ...start, example, existing, baselines, everCreated };
     const ending = await attempt(turn, async () => {
       const isFirst = seen === undefined;
-      seen ??= await chooseSight(turn);
+      seen ??= await chooseVisibility(turn);
       baselines.set(example, await createTwice({ ...turn, ...seen }, isFirst));
     });
     if (ending === undefined) continue;
@@ -86,7 +86,7 @@ export async function takeSurvey(start: Omit<Survey, 'blindness'>): Promise<Surv
   if (stopped !== undefined) return stopped;
   if (seen === undefined || first === undefined) return obstacle ?? KEPT;
 
-  findings.decide('delete', seen.blindness ?? 'passed');
+  findings.decide('delete', seen.skipReason ?? 'passed');
   const unused = examples.filter((example) => !baselines.has(example)).map(({ label }) => label);
   if (unused.length > 0) findings.warn(`The other rules were checked without ${unused.join(' and ')}.`);
   return { ...start, ...seen, baselines, examples: [first, ...others] };
@@ -97,7 +97,7 @@ function blameService(ending: Ending): Ending {
   return ending instanceof Violation ? new Blocked(NO_CREATE, ending.steps.join('\n')) : ending;
 }
 
-/** @param isFirst whether `chooseSight` has already created and deleted this example */
+/** @param isFirst whether `chooseVisibility` has already created and deleted this example */
 async function createTwice(turn: Turn & Seen, isFirst: boolean): Promise<readonly Snapshot[]> {
   const { example } = turn;
   return play(turn, async (scenario) => {
@@ -120,7 +120,7 @@ async function createTwice(turn: Turn & Seen, isFirst: boolean): Promise<readonl
 }
 
 /** Tries `observe`, `read` and an Update, in this order. Each must find a new thing, and none after its Delete. */
-async function chooseSight(turn: Turn): Promise<Seen> {
+async function chooseVisibility(turn: Turn): Promise<Seen> {
   const { subject, observe, findings, example } = turn;
   return play(turn, async (scenario): Promise<Seen> => {
     const { resource } = scenario;
@@ -148,7 +148,7 @@ async function chooseSight(turn: Turn): Promise<Seen> {
       const reason = turn.earlier?.isSetting(created) ? ALWAYS_EXISTS : KEPT;
       if (reason === KEPT) findings.warn(`${KEPT.message} What the check has created stays.`);
       findings.decide('read', reason);
-      return { visibility: { state }, blindness: reason };
+      return { visibility: { state }, skipReason: reason };
     }
 
     const steps = [...scenario.steps];
@@ -159,7 +159,7 @@ async function chooseSight(turn: Turn): Promise<Seen> {
       !isSeen || LOG_STREAM.test(created.physicalId) ? await tryOptionalStep(async () => tryUpdate(turn)) : undefined;
     const existence = isSeen ? state : byUpdate;
     const unseen = new Inconclusive('The check cannot see a thing.', `use ${subject.nameOption('observe')}`);
-    const blindness = subject.lacksDelete ? KEPT : unseen;
+    const skipReason = subject.lacksDelete ? KEPT : unseen;
 
     const reject = (problem: string, shown: readonly string[]): void => {
       const gap = findGap(problem);
@@ -171,13 +171,13 @@ async function chooseSight(turn: Turn): Promise<Seen> {
       findings.decide('read', new Inconclusive('The check has no `read` method to call.'));
     } else if (typeof readBefore === 'string') reject(readBefore, stepsBefore);
     else if (typeof readAfter === 'string') reject(readAfter, steps);
-    else if (existence === undefined) findings.decide('read', blindness);
+    else if (existence === undefined) findings.decide('read', skipReason);
     else if (!readBefore) reject('read does not find the new thing.', stepsBefore);
     else if (readAfter) reject('read still finds the thing.', steps);
     else findings.decide('read', 'passed');
 
     const visibility: Visibility = { state: isReadUsable ? state : undefined, existence };
-    return { visibility, blindness: existence === undefined ? blindness : undefined };
+    return { visibility, skipReason: existence === undefined ? skipReason : undefined };
   });
 }
 

@@ -109,8 +109,8 @@ async function listKeptIds(survey: Survey, scenario: Scenario, wanted: Thing): P
 
 /** If the ID stays, CloudFormation sends no Delete with the old properties, so they must not name another thing. */
 async function expectNoOrphan(survey: Survey, [from, to]: Change): Promise<void> {
-  const { blindness, visibility, findings } = survey;
-  if (blindness !== undefined || visibility.existence === 'update' || findings.isBroken('delete')) return;
+  const { skipReason, visibility, findings } = survey;
+  if (skipReason !== undefined || visibility.existence === 'update' || findings.isBroken('delete')) return;
 
   await play(survey, async (scenario) => {
     const created = await scenario.given(from);
@@ -158,7 +158,7 @@ export function checkFailedUpdate(survey: Survey): Runs {
 
       if (restored.ok && restored.physicalId !== created.physicalId) {
         const exists = await scenario.exists(created);
-        if (survey.blindness !== undefined) throw survey.blindness;
+        if (survey.skipReason !== undefined) throw survey.skipReason;
         const problem = `The rollback returned a new ID, so the original ${quote(created)} is deleted.`;
         if (!exists) scenario.fail('lost-in-update', problem);
       }
@@ -169,7 +169,7 @@ export function checkFailedUpdate(survey: Survey): Runs {
 
 /** The handler's own Delete stands in for someone who deletes the thing manually. */
 export function checkMissingThing(survey: Survey): Runs {
-  if (survey.blindness !== undefined) return survey.blindness;
+  if (survey.skipReason !== undefined) return survey.skipReason;
 
   const all = listChanges(survey);
   const seen = all.filter((change) => affectsThing(survey, change));

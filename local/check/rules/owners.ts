@@ -14,11 +14,11 @@ const ROLLBACK_FIX =
   '{On Delete}, succeed without deleting anything for that ID, or if the thing has another ownership mark.';
 
 export function checkOwnership(survey: Survey): Runs {
-  const { blindness } = survey;
-  if (blindness !== undefined && thingsStay(survey)) return blindness;
+  const { skipReason } = survey;
+  if (skipReason !== undefined && thingsStay(survey)) return skipReason;
 
   const rejected: Run = { play: async () => checkRejectedCreate(survey) };
-  if (blindness !== undefined) return [rejected, { play: async () => Promise.reject(blindness) }];
+  if (skipReason !== undefined) return [rejected, { play: async () => Promise.reject(skipReason) }];
 
   const [example] = survey.examples;
   const rename = (resource: Resource): Resource => ({ ...resource, LogicalResourceId: 'OtherResource' });
@@ -79,7 +79,7 @@ async function checkRejectedCreate(survey: Survey): Promise<void> {
 
 /** A Delete is delivered again, or a stack is deleted long after its thing was deleted manually. */
 export async function checkLateDelete(survey: Survey): Promise<void> {
-  if (survey.blindness !== undefined) throw survey.blindness;
+  if (survey.skipReason !== undefined) throw survey.skipReason;
   const [example] = survey.examples;
   await play(survey, async (scenario) => {
     const old = await scenario.given(example);

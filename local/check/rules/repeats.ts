@@ -50,7 +50,7 @@ export async function checkCancelledCreate(survey: Survey): Promise<void> {
   };
 
   await play(survey, cancel);
-  if (survey.blindness !== undefined || survey.sharesThings) return;
+  if (survey.skipReason !== undefined || survey.sharesThings) return;
 
   await play(survey, async (scenario) => {
     const other = await scenario.given(example, 'in another stack', inOtherStack(scenario.resource));
@@ -76,7 +76,7 @@ export async function checkRecreatedStack(survey: Survey): Promise<void> {
   await play(survey, async (scenario) => {
     const note = 'in a new stack with the same name';
     const [lost, retried] = await interruptAndRetry(survey, scenario, note, inNewStack(scenario.resource));
-    const isReported = survey.findings.isBroken('interrupted-create') || survey.blindness !== undefined;
+    const isReported = survey.findings.isBroken('interrupted-create') || survey.skipReason !== undefined;
     if (isReported || !(await isOrphaned(survey, scenario, lost, retried))) return;
     const fix = isDefaultId(lost.physicalId) ? '{remove the orphan}' : 'Adopt it by an ownership mark';
     survey.findings.advise(`If a stack's first Create is interrupted, its thing may be orphaned. ${fix}.`);
@@ -104,7 +104,7 @@ async function interruptAndRetry(
 /** Two IDs may name one thing, so a thing is orphaned only if it outlives the one that CloudFormation deletes. */
 async function isOrphaned(survey: Survey, scenario: Scenario, unknown: Thing, known: Thing): Promise<boolean> {
   if (unknown.physicalId === known.physicalId) return false;
-  if (survey.blindness !== undefined) throw survey.blindness;
+  if (survey.skipReason !== undefined) throw survey.skipReason;
   await scenario.delete(known, 'the stack is deleted');
   return (await scenario.exists(unknown)) === true;
 }

@@ -14,14 +14,14 @@ import { OperatingSystem } from '../operating-system';
 const THAW_FD = 3;
 
 /** The functions end by themselves, but their folders stay locked for a moment. */
-const KEEPER = `process.stdin.resume().on('close', () =>
+const WATCHDOG = `process.stdin.resume().on('close', () =>
   fs.promises.rm(process.argv[1], { recursive: true, force: true, maxRetries: 5 }))`;
 
 export const WINDOWS: OperatingSystem = {
   // A detached child would not be in the job object. A hidden one has its own console, which Ctrl+C does not reach.
   functionOptions: { windowsHide: true, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] },
   preloads: { node: [join(__dirname, 'freeze.cjs')], python: [join(__dirname, 'prepare.py')] },
-  keeper: { command: process.execPath, args: ['-e', KEEPER] },
+  watchdog: { command: process.execPath, args: ['-e', WATCHDOG] },
   venvPrograms: 'Scripts',
   startsScripts: false,
   createEnvironment: (temporaryFolder) => ({

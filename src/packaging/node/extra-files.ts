@@ -7,7 +7,7 @@ import { IConstruct } from 'constructs';
 import { ExtraFiles } from './layout';
 import { describeValue, misuse } from '../../private/checks';
 import { MAX_UNZIPPED_CODE_BYTES } from '../../private/quotas';
-import { contains, isLitter, listFiles, LocalFile, readFile, toName } from '../shared/asset-files';
+import { contains, isJunkFile, listFiles, LocalFile, readFile, toName } from '../shared/asset-files';
 
 /**
  * Reads the listed files, and the files in the listed folders, in the order of their names. Follows symbolic links.
@@ -62,7 +62,7 @@ function listItem(scope: IConstruct, folder: string, given: unknown): string[] {
     throw misuse(scope, `${item}, which shares no folder with the entry in ${folder}. Copy it into your project.`);
   }
 
-  const found = [...listFiles(scope, location, isLitter).values()];
+  const found = [...listFiles(scope, location, isJunkFile).values()];
   if (found.length > 0) return found;
   // The CDK CLI zips only files, so the folder would be missing in Lambda.
   throw misuse(scope, `${item}, but ${location} has no files. Add one, such as .gitkeep, or remove the item.`);

@@ -13,7 +13,7 @@ import type { PackageChoice } from './package-versions';
 import { findPackage, isBare, Package, toPackageName } from './packages';
 import { describeValue, misuse, spellName } from '../../private/checks';
 import { MAX_UNZIPPED_CODE_BYTES } from '../../private/quotas';
-import { isLitter, listFiles, LocalFile, readFile } from '../shared/asset-files';
+import { isJunkFile, listFiles, LocalFile, readFile } from '../shared/asset-files';
 
 export function checkNodeModules(scope: IConstruct, names: readonly string[] = []): void {
   const option = spellName('nodeModules');
@@ -135,7 +135,7 @@ class PackageTree {
     // Another package may load files from its docs/, but this library's manual is only for readers.
     const manual = found.name === 'cdk-custom-resource-kit' ? ['docs', 'API.md'] : [];
     const omitted = ['node_modules', ...manual].map((name) => path.join(folder, name));
-    const isOmitted = (file: string): boolean => isLitter(file) || omitted.includes(file);
+    const isOmitted = (file: string): boolean => isJunkFile(file) || omitted.includes(file);
     return [...listFiles(this.scope, folder, isOmitted)].map(([name, file]) => readFile([`${location}/${name}`, file]));
   }
 

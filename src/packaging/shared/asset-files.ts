@@ -37,14 +37,14 @@ export interface FolderEntry {
 export const SYSTEM_FILES: readonly string[] = ['.DS_Store', '._*', 'Thumbs.db', 'desktop.ini'];
 
 /** What editors, operating systems and tools leave in a folder. It differs between machines, and would change the hash. */
-const LITTER = [
+const JUNK_FILES = [
   /^(?:\.DS_Store|\._.*|Thumbs\.db|[Dd]esktop\.ini|.*:Zone\.Identifier)$/s,
   /^(?:.*~|\..*\.sw[a-p]|\.#.*|#.*#|\.idea|\.vscode)$/s,
   /^(?:\.git|__pycache__|cdk\.out)$/,
 ];
 
-export function isLitter(file: string): boolean {
-  return LITTER.some((pattern) => pattern.test(path.basename(file)));
+export function isJunkFile(file: string): boolean {
+  return JUNK_FILES.some((pattern) => pattern.test(path.basename(file)));
 }
 
 /**

@@ -44,13 +44,13 @@ describe('without signals', () => {
     expect(seen).toMatchObject([{ outcome: 'timeout' }]);
   });
 
-  test("the keeper removes the host's folder when its input ends", async () => {
+  test("the watchdog removes the host's folder when its input ends", async () => {
     const folder = createFolder();
-    const { command, args } = getOperatingSystem().keeper;
-    const keeper = spawn(command, [...args, folder]);
+    const { command, args } = getOperatingSystem().watchdog;
+    const watchdog = spawn(command, [...args, folder]);
 
-    keeper.stdin.end('123\n');
-    await once(keeper, 'exit');
+    watchdog.stdin.end('123\n');
+    await once(watchdog, 'exit');
 
     expect(existsSync(folder)).toBe(false);
   });

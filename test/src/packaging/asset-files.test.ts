@@ -99,7 +99,7 @@ test("an app has the same template and modes under umask 077, with Finder's file
     'prebuilt/index.js': '',
     'site/img/a.png': '',
   };
-  const litter = ['sql', 'python', 'site/img'].flatMap((folder) => [`${folder}/.DS_Store`, `${folder}/._a`]);
+  const junk = ['sql', 'python', 'site/img'].flatMap((folder) => [`${folder}/.DS_Store`, `${folder}/._a`]);
   function synthesize(umask: number, more: readonly string[]) {
     const before = process.umask(umask);
     try {
@@ -120,7 +120,7 @@ test("an app has the same template and modes under umask 077, with Finder's file
     }
   }
 
-  const strict = synthesize(0o077, litter);
+  const strict = synthesize(0o077, junk);
 
   expect(strict).toEqual(synthesize(0o022, []));
   expect(new Set(Object.values(strict.modes))).toEqual(new Set(['644', '755']));

@@ -94,12 +94,12 @@ describe('the hash', () => {
     expect(new Set(lists.map((files) => provide(project, files).handlerHash)).size).toBe(1);
   });
 
-  test('does not depend on litter, empty folders, modes or the names of the folders above the entry', () => {
-    const litter = ['.DS_Store', '._1.sql', 'Thumbs.db', '1.sql~', '.1.sql.swp', '#1.sql#', '.git/HEAD'];
+  test('does not depend on junk files, empty folders, modes or the names of the folders above the entry', () => {
+    const junk = ['.DS_Store', '._1.sql', 'Thumbs.db', '1.sql~', '.1.sql.swp', '#1.sql#', '.git/HEAD'];
     const project = aFolder({
       'clone/migrate.mjs': PROJECT[ENTRY],
       'db/1.sql': 'one',
-      ...Object.fromEntries(litter.map((name) => [`db/${name}`, 'litter'])),
+      ...Object.fromEntries(junk.map((name) => [`db/${name}`, 'junk'])),
     });
     fs.symlinkSync('user@host.123', path.join(project, 'db/.#1.sql'));
     fs.mkdirSync(path.join(project, 'db/empty'));

@@ -64,8 +64,8 @@ describe('the asset', () => {
   });
 
   test('has the same hash in another checkout, whatever tools have left there', () => {
-    const litter = ['.env', '.git/HEAD', '__pycache__/a.pyc', 'env/pyvenv.cfg', 'env/a.py', 'cdk.out/a', 'index.py~'];
-    const used = anEntry(Object.fromEntries(litter.map((name) => [name, 'x'])));
+    const junk = ['.env', '.git/HEAD', '__pycache__/a.pyc', 'env/pyvenv.cfg', 'env/a.py', 'cdk.out/a', 'index.py~'];
+    const used = anEntry(Object.fromEntries(junk.map((name) => [name, 'x'])));
     fs.chmodSync(used, 0o600);
 
     expect(aProvider(used).handlerHash).toBe(aProvider(anEntry()).handlerHash);

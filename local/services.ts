@@ -11,7 +11,7 @@ import { createAssumeRole } from './cloudformation/resources/emulator/role-crede
 import { createRegistry } from './cloudformation/resources/registry';
 import { SecretVariables } from './cloudformation/resources/secret-variables';
 import { respondToQuery } from './cloudformation/stack/queries';
-import { StackEngine } from './cloudformation/stack/stack-engine';
+import { StackSimulator } from './cloudformation/stack/stack-simulator';
 import { withInspectedProviders } from './inspected-provider';
 import { Network } from './lambda/function-definition';
 import { LambdaHost } from './lambda/lambda-host';
@@ -22,7 +22,7 @@ import { ResponseStore } from './store/response-store';
 
 /** The services that run until the `LocalCloudFormation` is closed. */
 export interface Services {
-  readonly engine: StackEngine;
+  readonly simulator: StackSimulator;
   readonly store: ResponseStore;
   readonly aws: AwsEndpoint;
   readonly emulator?: Emulator;
@@ -82,7 +82,7 @@ export async function startServices(
     emulator: emulatorUrl,
     // The S3 constructs query their stack, which is local if their bucket is.
     callsAws: 'AWS_ACCESS_KEY_ID' in environment && !('AWS_ENDPOINT_URL_S3' in environment),
-    queryStacks: (query) => respondToQuery(query, engine.save()),
+    queryStacks: (query) => respondToQuery(query, simulator.save()),
     // The warning's advice is about a deployed stack, which `invoke` and the check do not have.
     onInvoked: options.standInsOnly ? undefined : (...invocation) => missedPackages.observe(...invocation),
   });
@@ -123,7 +123,7 @@ export async function startServices(
   const emulatedAccountId = await emulator?.accountId();
   // The emulator's resources belong to its account, so that account overrides the stack's.
   const { region, accountId = emulatedAccountId, updateUnchanged } = options;
-  const engine: StackEngine = new StackEngine({
+  const simulator: StackSimulator = new StackSimulator({
     ...shared,
     registry: lambda.inspector === undefined ? registry : withInspectedProviders(registry, lambda.inspector),
     region,
@@ -135,7 +135,7 @@ export async function startServices(
     onEvent: options.onEvent,
   });
 
-  return { engine, store, aws, emulator, missedPackages };
+  return { simulator, store, aws, emulator, missedPackages };
 }
 
 /**

@@ -5,7 +5,7 @@ import { FUNCTION_TYPE } from './functions';
 import { AssemblyFolder, HARMLESS_TRANSFORM, SAM_TRANSFORM } from '../../cloudformation/assembly/cloud-assembly';
 import { isCustomResource } from '../../cloudformation/events/stack-event';
 import { createPlan, Plan } from '../../cloudformation/stack/plan';
-import { DEFAULT_ACCOUNT_ID, DEFAULT_REGION } from '../../cloudformation/stack/stack-engine';
+import { DEFAULT_ACCOUNT_ID, DEFAULT_REGION } from '../../cloudformation/stack/stack-simulator';
 import { isList, isObject, TemplateError, toMembers, Value, ValueObject } from '../../cloudformation/template/value';
 import { CheckCommand } from '../arguments/command-line';
 

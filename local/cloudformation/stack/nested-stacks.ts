@@ -31,7 +31,7 @@ import { stringifyScalar } from '../template/stringify';
 import { StackIdentity } from '../template/template-scope';
 import { isObject, isScalar, UnavailableValueError, ValueObject } from '../template/value';
 
-/** What nested stacks need from the engine during one operation on a root stack. */
+/** What nested stacks need from the simulator during one operation on a root stack. */
 export interface NestedStackSettings extends SsmSource {
   /** Every stack, by name. */
   readonly stacks: Map<string, StackState>;

@@ -29,7 +29,7 @@ import { stringify } from '../template/stringify';
 import { isSameValue } from '../template/value';
 
 /** Settings that apply to every stack. */
-export interface StackEngineSettings extends Settings, Pick<SsmSource, 'ssmParameter'> {
+export interface StackSimulatorSettings extends Settings, Pick<SsmSource, 'ssmParameter'> {
   readonly registry: Registry;
   /** Overrides the stack's own region. */
   readonly region?: string;
@@ -43,8 +43,8 @@ export interface StackEngineSettings extends Settings, Pick<SsmSource, 'ssmParam
   onEvent?(event: StackEvent): void;
 }
 
-export interface OperationSettings extends StackEngineSettings, SsmSource {
-  /** Rejects when the engine closes. */
+export interface OperationSettings extends StackSimulatorSettings, SsmSource {
+  /** Rejects when the simulator closes. */
   readonly closed: Promise<never>;
   /** See `without-rollback.ts`. */
   readonly disableRollback?: boolean;
@@ -236,7 +236,7 @@ export class StackOperation {
     return this.settings.registry(type).returnsOnlyAttributesRead === true && attributesRead.some(isNew);
   }
 
-  /** An operation only ever waits for providers, so this is where it ends when the engine closes. */
+  /** An operation only ever waits for providers, so this is where it ends when the simulator closes. */
   private async unlessClosed(outcome: Promise<Outcome>): Promise<Outcome> {
     return Promise.race([this.settings.closed, outcome]);
   }

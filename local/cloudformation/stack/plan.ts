@@ -151,7 +151,7 @@ function checkReferences(
   }
 }
 
-/** Rejects functions that this engine does not support, even in a branch that is not taken. */
+/** Rejects functions that this simulator does not support, even in a branch that is not taken. */
 function checkFunctions(value: Value, path: string): void {
   if (isList(value)) return value.forEach((member, index) => checkFunctions(member, `${path}/${index}`));
   if (!isObject(value)) return;

@@ -15,7 +15,7 @@ const FUNCTIONS: ReadonlyMap<string, Intrinsic> = new Map([...lookupFunctions, .
 /** The functions that are allowed only in the Conditions section. */
 const CONDITION_FUNCTIONS = ['Fn::Equals', 'Fn::And', 'Fn::Or', 'Fn::Not'];
 
-/** Every function that this engine evaluates, including the condition functions. */
+/** Every function that this simulator evaluates, including the condition functions. */
 export const SUPPORTED_FUNCTIONS: readonly string[] = [...FUNCTIONS.keys(), ...CONDITION_FUNCTIONS];
 
 export function unsupported(name: string, path: string): never {

@@ -11,7 +11,7 @@ import type {
   ResourceRequest,
 } from '../../../local/cloudformation/resources/resource-provider';
 import type { StackResult } from '../../../local/cloudformation/stack/descriptions';
-import { StackEngine } from '../../../local/cloudformation/stack/stack-engine';
+import { StackSimulator } from '../../../local/cloudformation/stack/stack-simulator';
 import { InProcessFunction } from '../../../local/in-process/in-process-function';
 import { SERVICE_TOKEN, toSentProperties } from '../../../local/in-process/raw-events';
 import { KEPT_OUTPUT_TYPE } from '../../../src/wire/aws-call';
@@ -31,7 +31,7 @@ export interface Deployment {
 }
 
 export class TaskStack {
-  readonly #engine: StackEngine;
+  readonly #simulator: StackSimulator;
   readonly #invocations: Promise<unknown>[] = [];
   #deployments = 0;
   #failSibling: Promise<unknown> | undefined;
@@ -62,8 +62,11 @@ export class TaskStack {
       onSettled: () => this.#onSettled?.(),
     });
     const sibling = this.#createSibling();
-    this.#engine = new StackEngine({ ...shared, registry: (type) => (type === SIBLING_TYPE ? sibling : provider) });
-    world.readStackStatus = () => this.#engine.describe(NAME).status;
+    this.#simulator = new StackSimulator({
+      ...shared,
+      registry: (type) => (type === SIBLING_TYPE ? sibling : provider),
+    });
+    world.readStackStatus = () => this.#simulator.describe(NAME).status;
   }
 
   async deploy(deployment: Deployment): Promise<StackResult> {
@@ -83,16 +86,16 @@ export class TaskStack {
         };
       });
     }
-    const deployed = this.#engine.deploy({ stackName: NAME, template, folder: new AssemblyFolder('.'), rollback });
+    const deployed = this.#simulator.deploy({ stackName: NAME, template, folder: new AssemblyFolder('.'), rollback });
     return this.#finish(deployed);
   }
 
   async rollBack(): Promise<StackResult> {
-    return this.#finish(this.#engine.rollback(NAME));
+    return this.#finish(this.#simulator.rollback(NAME));
   }
 
   async destroy(): Promise<StackResult> {
-    return this.#finish(this.#engine.destroy(NAME));
+    return this.#finish(this.#simulator.destroy(NAME));
   }
 
   async #finish(operation: Promise<StackResult>): Promise<StackResult> {

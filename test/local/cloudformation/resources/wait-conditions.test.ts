@@ -20,7 +20,7 @@ test('a wait condition completes after enough signals, and a repeated signal cou
   const cloud = new ScriptedCloud();
   for (const UniqueId of ['a', 'a']) signal(cloud, { UniqueId, Data: 'first' });
   const deployment = cloud.deploy(template({ Count: 2, Timeout: '600' }));
-  // The engine uses no timer before the wait starts, so the condition has counted the first signals by now.
+  // The simulator uses no timer before the wait starts, so the condition has counted the first signals by now.
   await new Promise(setImmediate);
 
   signal(cloud, { UniqueId: 'b', Data: 'second' });

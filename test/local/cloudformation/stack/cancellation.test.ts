@@ -131,7 +131,7 @@ test('when another resource fails during an Update, the reverse Update follows a
 });
 
 describe('with requestsInFlight: wait', () => {
-  /** Resolves when the engine has nothing left to do but wait. */
+  /** Resolves when the simulator has nothing left to do but wait. */
   const settled = async (): Promise<void> => new Promise(setImmediate);
 
   test('a Create that succeeds is complete, and the rollback deletes it by its own ID', async () => {

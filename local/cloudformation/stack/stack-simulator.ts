@@ -7,7 +7,7 @@ import { createStack, rollBackCreation } from './create-stack';
 import { deleteStack, Retains, retainsByPolicy } from './delete-stack';
 import { checkUpdate, describe, toStackResult, StackDescription, StackResult } from './descriptions';
 import { NestedStackProvider, NestedStackSettings } from './nested-stacks';
-import { OperationSettings, StackEngineSettings, StackOperation } from './operation';
+import { OperationSettings, StackSimulatorSettings, StackOperation } from './operation';
 import { findExportConflict } from './outputs';
 import { checkChangedTypes, isSamePlan, PlanSource } from './plan';
 import { checkSkipped, rollBackUpdate } from './roll-back-update';
@@ -38,17 +38,17 @@ type Work = (operation: StackOperation) => Promise<string | undefined>;
 type RunOptions = Partial<Pick<NestedStackSettings, 'skipped' | 'disableRollback'>> &
   Pick<StackSource, 'forceRollback'>;
 
-export class StackEngine {
+export class StackSimulator {
   private readonly stacks = new Map<string, StackState>();
   private readonly settings: OperationSettings & { readonly stacks: Map<string, StackState> };
 
-  constructor(settings: StackEngineSettings) {
+  constructor(settings: StackSimulatorSettings) {
     const closed = new Promise<never>((_, reject) => {
       settings.closing.addEventListener('abort', () =>
         reject(new Error('LocalCloudFormation was closed during an operation.')),
       );
     });
-    // The engine may close while no operation awaits this promise.
+    // The simulator may close while no operation awaits this promise.
     closed.catch(() => undefined);
     this.settings = { ...settings, closed, stacks: this.stacks };
   }

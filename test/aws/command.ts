@@ -8,7 +8,7 @@ import { DynamoDBClient, paginateListTables } from '@aws-sdk/client-dynamodb';
 import { IAMClient, paginateListRoles } from '@aws-sdk/client-iam';
 import { LambdaClient, paginateListFunctions } from '@aws-sdk/client-lambda';
 import { ListBucketsCommand, S3Client } from '@aws-sdk/client-s3';
-import { eventually } from '../emulators/ministack/support/engine';
+import { eventually } from '../emulators/ministack/support/emulator';
 import { logGroups } from '../emulators/ministack/support/logs';
 import { readPages } from '../emulators/ministack/support/pages';
 

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import * as path from 'node:path';
 import { ENDPOINT, listResourceNames, start, workspace } from './command';
-import { eventually } from '../emulators/ministack/support/engine';
+import { eventually } from '../emulators/ministack/support/emulator';
 
 const runs: string[] = [];
 afterAll(() => {

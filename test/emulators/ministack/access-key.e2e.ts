@@ -1,10 +1,10 @@
-/** The handler of docs/recipes/secret-shown-once.md whose secret is its ownership mark, with the engine's IAM. */
+/** The handler of docs/recipes/secret-shown-once.md whose secret is its ownership mark, with the emulator's IAM. */
 import { join } from 'node:path';
 import { IAM } from '@aws-sdk/client-iam';
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { Stack } from 'aws-cdk-lib';
 import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
-import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './support/authorizing-engine';
+import { type AuthorizingEmulator, ROOT_CREDENTIALS, startAuthorizingEmulator } from './support/authorizing-emulator';
 import { checkHandler } from '../../../local';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { aResource, InProcessStack, loadSample, readPage } from '../../docs/readme/in-process-stack';
@@ -17,16 +17,16 @@ const PAGE = 'recipes/secret-shown-once.md';
 const FILE = 'access-key.handler.ts';
 
 const project = new UserProject();
-let engine: AuthorizingEngine;
+let emulator: AuthorizingEmulator;
 let iam: IAM;
 let secrets: SecretsManager;
 let users = 0;
 let user: string;
 
 beforeAll(async () => {
-  engine = await startAuthorizingEngine();
-  iam = new IAM({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS });
-  secrets = new SecretsManager({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS });
+  emulator = await startAuthorizingEmulator();
+  iam = new IAM({ endpoint: emulator.endpoint, credentials: ROOT_CREDENTIALS });
+  secrets = new SecretsManager({ endpoint: emulator.endpoint, credentials: ROOT_CREDENTIALS });
 });
 
 beforeEach(async () => {
@@ -37,7 +37,7 @@ beforeEach(async () => {
 afterEach(() => jest.restoreAllMocks());
 
 afterAll(async () => {
-  await engine.stop();
+  await emulator.stop();
   project.remove();
 });
 
@@ -80,7 +80,7 @@ test('with the listed grants and --deliver-twice, the key survives a rollback, i
       });
     }),
   );
-  const options = ['--state', join(project.folder, 'local.json'), '--endpoint', engine.endpoint, '--deliver-twice'];
+  const options = ['--state', join(project.folder, 'local.json'), '--endpoint', emulator.endpoint, '--deliver-twice'];
   const run = async (...words: string[]): Promise<string> => {
     const { stdout, stderr } = await runCli([...words, ...options]);
     return stdout + stderr;

@@ -138,7 +138,7 @@ describe('create', () => {
     expect(status).toBe('CREATE_COMPLETE');
     expect(head).toMatchObject({ ContentType: 'image/png', ContentLength: bytes.length });
     expect(await lab.bytes(bucketName, 'image.png')).toEqual(bytes);
-    // The engine computes no checksum when it copies, whatever it is asked for.
+    // The emulator computes no checksum when it copies, whatever it is asked for.
     expect(outputs).toMatchObject({
       Objectsize: '70000',
       ObjectchecksumSha256: '',

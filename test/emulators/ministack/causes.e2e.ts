@@ -1,4 +1,4 @@
-/** Where the engine differs from AWS, the CLI's output names that, and its advice works. */
+/** Where the emulator differs from AWS, the CLI's output names that, and its advice works. */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,8 +9,8 @@ import { AttributeType, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { DatabaseInstance } from 'aws-cdk-lib/aws-rds';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
 import { BucketDeployment, Source } from 'aws-cdk-lib/aws-s3-deployment';
-import { startAuthorizingEngine } from './support/authorizing-engine';
-import { s3 } from './support/engine';
+import { startAuthorizingEmulator } from './support/authorizing-emulator';
+import { s3 } from './support/emulator';
 import { MigrationStack } from '../../../examples/migration/stack';
 import { synthesize } from '../../examples/support';
 import { runCli } from '../../local/cli/support/run-cli';
@@ -25,7 +25,7 @@ const aState = (): readonly string[] => ['--state', join(mkdtempSync(join(tmpdir
 test.each([
   ['with', ENDPOINT],
   ['without', []],
-])('%s the engine, the migration of a database with a rotated secret runs', async (_, endpoint) => {
+])('%s the emulator, the migration of a database with a rotated secret runs', async (_, endpoint) => {
   const assembly = synthesize((app) => {
     const stack = new MigrationStack(app, 'Rotated', {
       entry: join(__dirname, '../../../examples/migration/handler.ts'),
@@ -59,7 +59,7 @@ exports.handler = () => new EC2().enableSnapshotBlockPublicAccess({ State: 'bloc
 def handler(event, context):
     Session().create_client("ec2").enable_snapshot_block_public_access(State="block-all-sharing")`,
   ],
-])('in %s, an action that the engine lacks is named', async (Runtime, code) => {
+])('in %s, an action that the emulator lacks is named', async (Runtime, code) => {
   const words = ['invoke', oneResource(code, { Runtime, MemorySize: 512 }), 'Demo', 'Handler', '--event', '-'];
 
   const { stdout } = await runCli([...words, ...ENDPOINT, '--python', join(__dirname, '.venv/bin/python')], {
@@ -71,7 +71,7 @@ def handler(event, context):
   );
 });
 
-test('the rollback of a replaced table has no rows, and one note below the replacement names the engine', async () => {
+test('the rollback of a replaced table has no rows, and one note below the replacement names the emulator', async () => {
   const state = aState();
   const deploy = async (tableName: string, ...options: readonly string[]) => {
     const props = { partitionKey: { name: 'id', type: AttributeType.STRING }, removalPolicy: RemovalPolicy.DESTROY };
@@ -185,7 +185,7 @@ describe('stacks of two accounts, whose calls create the same name', () => {
     expect(stdout).toMatch(/CREATE_FAILED.*already exists/s);
     expect(stdout.match(/222222222222, 333333333333, but share the emulator's account/g)).toHaveLength(1);
     const [, folder = ''] = /To deploy one stage, pass (\S+) instead/.exec(stdout) ?? [];
-    const restarted = await startAuthorizingEngine();
+    const restarted = await startAuthorizingEmulator();
     const words = ['deploy', folder, ...aState(), '--endpoint', restarted.endpoint];
     expect((await runCli(words).finally(async () => restarted.stop())).stdout).toMatch(
       /^Stage1-Shop: CREATE_COMPLETE/m,

@@ -1,4 +1,4 @@
-/** Runs the CLI's `check` against the engine: beside resources that exist, and with aws-cdk-lib's own handlers. */
+/** Runs the CLI's `check` against the emulator: beside resources that exist, and with aws-cdk-lib's own handlers. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ import { App, CfnOutput, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { LogRetention } from 'aws-cdk-lib/aws-logs';
 import { Queue } from 'aws-cdk-lib/aws-sqs';
 import * as fc from 'fast-check';
-import { cloudFormation, s3 } from './support/engine';
+import { cloudFormation, s3 } from './support/emulator';
 import { readPages } from './support/pages';
 import { installClients } from './support/sdk-clients';
 import { LocalCloudFormation, succeeded } from '../../../local';

@@ -1,5 +1,5 @@
 /**
- * Deploys custom resources that call AWS with this package's CLI. Functions run locally, and the engine provides
+ * Deploys custom resources that call AWS with this package's CLI. Functions run locally, and the emulator provides
  * everything else.
  */
 import { execFile } from 'node:child_process';
@@ -12,7 +12,7 @@ import { GetObjectCommand, ListBucketsCommand } from '@aws-sdk/client-s3';
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { CfnOutput, Stack } from 'aws-cdk-lib';
 import { AwsCustomResource, AwsCustomResourcePolicy, PhysicalResourceId } from 'aws-cdk-lib/custom-resources';
-import { cloudFormation, s3 } from './support/engine';
+import { cloudFormation, s3 } from './support/emulator';
 import { readPages } from './support/pages';
 import { installClients } from './support/sdk-clients';
 import { WebsiteStack } from '../../../examples/website/stack';

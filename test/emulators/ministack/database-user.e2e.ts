@@ -1,12 +1,12 @@
 /**
- * Runs the example's whole lifecycle with the real CDK CLI on the engine. Each test continues from the previous one.
+ * Runs the example's whole lifecycle with the real CDK CLI on the emulator. Each test continues from the previous one.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { DescribeStackResourcesCommand } from '@aws-sdk/client-cloudformation';
 import { app, cdk } from './support/cdk';
-import { cloudFormation, describeStack, events, outputs, reasons, statuses } from './support/engine';
+import { cloudFormation, describeStack, events, outputs, reasons, statuses } from './support/emulator';
 import { EmbeddedDatabase } from '../../support/fakes/embedded-database';
 
 const STACK = 'DatabaseUser';
@@ -38,7 +38,7 @@ async function run(
   });
 }
 
-/** Deploys the stack, and reads the outcome from the engine. */
+/** Deploys the stack, and reads the outcome from the emulator. */
 async function deploy(context: Readonly<Record<string, string>>, exitStatus?: number) {
   await run(['deploy', '--require-approval', 'never'], context, exitStatus);
   return { status: (await describeStack(STACK)).StackStatus, events: await events(STACK) };

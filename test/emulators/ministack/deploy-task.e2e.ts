@@ -2,10 +2,10 @@
  * Takes the four kinds of `DeployTask` through the lifecycle of one stack, with the bundle that ships. Each test
  * continues with the stack of the one before.
  *
- * - local/ serves CloudFormation and runs the library's functions, because the engine cannot deliver pending responses.
- * - The engine runs the jobs' function and state machines.
- * - Without Docker, the engine's builds succeed at once. So test/support/fakes/jobs serves their failure and timeout.
- * - Without Docker, the engine's tasks never end. So test/support/fakes/jobs serves ECS and its logs, except for the
+ * - local/ serves CloudFormation and runs the library's functions, because the emulator cannot deliver pending responses.
+ * - The emulator runs the jobs' function and state machines.
+ * - Without Docker, the emulator's builds succeed at once. So test/support/fakes/jobs serves their failure and timeout.
+ * - Without Docker, the emulator's tasks never end. So test/support/fakes/jobs serves ECS and its logs, except for the
  *   timeout.
  * - support/job-permissions.ts checks each call against the stack's policies.
  */
@@ -118,7 +118,7 @@ test('a timeout stops each job', async () => {
   });
   expect([result.status, listStarts()]).toEqual(['UPDATE_ROLLBACK_COMPLETE', eachKind('hang')]);
   expect(listCalls(/^Stop/)).toHaveLength(4);
-  // The engine changes the status of a stopped execution if its function fails later, so the history counts.
+  // The emulator changes the status of a stopped execution if its function fails later, so the history counts.
   for (const { parameters } of listCalls(/^StopExecution/)) {
     const { events } = await new SFN().getExecutionHistory({ executionArn: parameters.executionArn });
     expect(events).toContainEqual(expect.objectContaining({ type: 'ExecutionAborted' }));

@@ -1,11 +1,11 @@
-/** Runs handlers that cannot respond, with the shipped bundles and the engine's Lambda, destinations and S3. */
+/** Runs handlers that cannot respond, with the shipped bundles and the emulator's Lambda, destinations and S3. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { InvokeCommand, type InvocationType } from '@aws-sdk/client-lambda';
 import { app, bootstrapOnce, cdk } from './support/cdk';
-import { describeStack, eventually, events, lambda, outputs, reasons } from './support/engine';
+import { describeStack, eventually, events, lambda, outputs, reasons } from './support/emulator';
 import { logLines } from './support/logs';
 import { readResponse, createStore, signResponseUrl } from './support/responses';
 
@@ -56,7 +56,7 @@ async function sendRequest(functionName: string | undefined, key: string, option
   return eventually(async () => readResponse(key));
 }
 
-/** An invocation record as Lambda sends it to a destination. The engine's own records are incomplete. */
+/** An invocation record as Lambda sends it to a destination. The emulator's own records are incomplete. */
 function aRecord(requestPayload: unknown, condition: 'Success' | 'RetriesExhausted', responsePayload: unknown) {
   return {
     version: '1.0',
@@ -108,7 +108,7 @@ test('when the process exits, the responder responds', async () => {
 
   expect(response).toEqual({
     Status: 'FAILED',
-    // The engine reports neither the exit status nor Runtime.ExitError.
+    // The emulator reports neither the exit status nor Runtime.ExitError.
     Reason: expect.stringMatching(/Worker process died.*Runtime\.HandlerError.*log group/is),
     PhysicalResourceId: 'cdk-custom-resource-kit::unknown',
     RequestId: 'request-exit',
@@ -134,7 +134,7 @@ test('when the code fails to load, the responder responds', async () => {
 
   expect(response).toEqual({
     Status: 'FAILED',
-    // The engine reports no stack trace, which would show that the handler never ran.
+    // The emulator reports no stack trace, which would show that the handler never ran.
     Reason: expect.stringMatching(
       /Worker init failed: environment variable NOWHERE is not set.*RuntimeError.*log group/is,
     ),
@@ -205,7 +205,7 @@ test('no log contains a response URL', async () => {
   ).toEqual([]);
 });
 
-test("the engine's CloudFormation invokes without destinations, so there a process that exits leaves the resource waiting", async () => {
+test("the emulator's CloudFormation invokes without destinations, so there a process that exits leaves the resource waiting", async () => {
   await cdk(
     [
       'deploy',

@@ -7,7 +7,7 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { CloudWatchLogs } from '@aws-sdk/client-cloudwatch-logs';
 import { GetBucketNotificationConfigurationCommand, HeadBucketCommand, PutObjectCommand } from '@aws-sdk/client-s3';
-import { s3 } from './support/engine';
+import { s3 } from './support/emulator';
 import { installClients } from './support/sdk-clients';
 import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { oneResource } from '../../local/support/one-resource';
@@ -92,12 +92,12 @@ test.each([
   ],
   ['python3.13', 'import boto3\ndef handler(event, context):\n    boto3.client("servicecatalog").list_portfolios()'],
 ])(
-  'in %s, a service that the engine lacks is named, with the variable that reaches another server',
+  'in %s, a service that the emulator lacks is named, with the variable that reaches another server',
   async (Runtime, ZipFile) => {
     await installClients(app, ['service-catalog']);
     await run('pip install boto3');
     writeFileSync(join(app, 'event.json'), '{}');
-    // The engine's first response for such a service takes several seconds.
+    // The emulator's first response for such a service takes several seconds.
     const assembly = oneResource(ZipFile, { Runtime, Timeout: 120, MemorySize: 512 });
     const invoke = `npx --no cdk-custom-resource-kit invoke "${assembly}" Demo Handler --event event.json --endpoint "$AWS_ENDPOINT_URL" --python .venv/bin/python`;
     const server = createServer((request, response) => request.resume().on('end', () => response.end('{}')));

@@ -1,5 +1,5 @@
 /**
- * Checks the policies that IAM receives for many resources. The engine resolves every ARN, whereas synthesis only knows
+ * Checks the policies that IAM receives for many resources. The emulator resolves every ARN, whereas synthesis only knows
  * each one's maximum length.
  */
 import {

@@ -1,4 +1,4 @@
-/** Deploys examples/oauth-client. Its function runs locally, Auth0 is a fake, and its secrets are in the engine. */
+/** Deploys examples/oauth-client. Its function runs locally, Auth0 is a fake, and its secrets are in the emulator. */
 import { SecretsManager } from '@aws-sdk/client-secrets-manager';
 import { ShopStack } from '../../../examples/oauth-client/stack';
 import { synthesize, withCloudFormation } from '../../examples/support';

@@ -1,4 +1,4 @@
-/** Deploys common constructs with this package's CLI. Functions run locally, and the engine has everything else. */
+/** Deploys common constructs with this package's CLI. Functions run locally, and the emulator has everything else. */
 import { join } from 'node:path';
 import { ALL_MISSING, playLifecycle, predict } from '../ordinary-stack/lifecycle';
 

@@ -1,4 +1,4 @@
-/** The ready-made resources work with only their own grants, in an engine that enforces permissions. */
+/** The ready-made resources work with only their own grants, in an emulator that enforces permissions. */
 import { join } from 'node:path';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { IAM } from '@aws-sdk/client-iam';
@@ -7,7 +7,7 @@ import { RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { Table } from 'aws-cdk-lib/aws-dynamodb';
 import { PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
-import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './support/authorizing-engine';
+import { type AuthorizingEmulator, ROOT_CREDENTIALS, startAuthorizingEmulator } from './support/authorizing-emulator';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
 import * as kit from 'cdk-custom-resource-kit';
@@ -21,13 +21,13 @@ const JOB = `exports.handler = async ({ id }) => {
 };`;
 
 const project = new UserProject();
-let engine: AuthorizingEngine;
+let emulator: AuthorizingEmulator;
 beforeAll(async () => {
-  engine = await startAuthorizingEngine();
+  emulator = await startAuthorizingEmulator();
   project.write('job.js', JOB);
 });
 afterAll(async () => {
-  await engine.stop();
+  await emulator.stop();
   project.remove();
 });
 
@@ -61,7 +61,7 @@ function synthesizeShop(version: number, suffix = ''): string {
 }
 
 test('each is created, updated, rolled back, renamed and destroyed, and no call is denied', async () => {
-  const client = { endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS };
+  const client = { endpoint: emulator.endpoint, credentials: ROOT_CREDENTIALS };
   const [dynamodb, iam, s3] = [new DynamoDB(client), new IAM(client), new S3({ ...client, forcePathStyle: true })];
   await dynamodb.createTable({
     TableName: TABLE,
@@ -88,10 +88,10 @@ test('each is created, updated, rolled back, renamed and destroyed, and no call 
     return { status, failures: [], things: [...jobs, `setting ${version}`, ...objects] };
   };
   const log: string[] = [];
-  // The engine deletes a bucket that is not empty, so the test looks into each one just before.
+  // The emulator deletes a bucket that is not empty, so the test looks into each one just before.
   const lastObjects: Record<string, string[]> = {};
   const options: LocalCloudFormationOptions = {
-    emulator: engine.endpoint,
+    emulator: emulator.endpoint,
     lambda: { log: ({ message }) => log.push(message) },
     failures: async ({ operation, type, properties }) => {
       const name = String(properties.BucketName);
@@ -130,21 +130,21 @@ test('each is created, updated, rolled back, renamed and destroyed, and no call 
 });
 
 test('an AwsCall that is denied a second action succeeds once that is granted to its grantPrincipal', async () => {
-  const s3 = new S3({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS, forcePathStyle: true });
+  const s3 = new S3({ endpoint: emulator.endpoint, credentials: ROOT_CREDENTIALS, forcePathStyle: true });
   const object = { Bucket: 'archive', Key: 'report' };
   await s3.createBucket({ Bucket: object.Bucket });
   await s3.putObject({ ...object, Body: 'old' });
   const synthesizeCall = (actions?: string[]): string =>
     synthesize((app) => {
       const call = new kit.AwsCall(new Stack(app, 'Archive'), 'Purge', {
-        // The engine does not check iam:PassRole, but this parameter requires a second action, too.
+        // The emulator does not check iam:PassRole, but this parameter requires a second action, too.
         onCreate: { service: 'S3', action: 'deleteObject', parameters: { ...object, BypassGovernanceRetention: true } },
         resources: ['*'],
       });
       if (actions) call.grantPrincipal.addToPrincipalPolicy(new PolicyStatement({ actions, resources: ['*'] }));
     });
 
-  await withCloudFormation(synthesizeCall(), { emulator: engine.endpoint }, async (local) => {
+  await withCloudFormation(synthesizeCall(), { emulator: emulator.endpoint }, async (local) => {
     const { reason = '' } = await local.deploy();
     const [, action = ''] = /grantPrincipal.*not authorized to perform: (\S+)/.exec(reason) ?? [];
     expect(action).toBe('s3:BypassGovernanceRetention');

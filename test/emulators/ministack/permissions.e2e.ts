@@ -1,4 +1,4 @@
-/** Local functions run with their own roles, in an engine that enforces permissions. */
+/** Local functions run with their own roles, in an emulator that enforces permissions. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
@@ -6,7 +6,7 @@ import { CustomResource, Duration, RemovalPolicy, Stack } from 'aws-cdk-lib';
 import { AttributeType, Table } from 'aws-cdk-lib/aws-dynamodb';
 import { type IGrantable, Role } from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './support/authorizing-engine';
+import { type AuthorizingEmulator, ROOT_CREDENTIALS, startAuthorizingEmulator } from './support/authorizing-emulator';
 import { parseCodeBlocks } from '../../docs/readme/code-blocks';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
@@ -16,7 +16,7 @@ import { ProviderHandler, ResourceProvider, TypedCustomResource } from 'cdk-cust
 
 const PYTHON = join(__dirname, '.venv/bin/python');
 
-/** The README's handler. The engine's environment has botocore, which is the core of boto3. */
+/** The README's handler. The emulator's environment has botocore, which is the core of boto3. */
 const PYTHON_HANDLER = `
 from dataclasses import dataclass
 from botocore.session import Session
@@ -46,13 +46,13 @@ def delete(request):
 type Grant = (table: Table, provider: IGrantable) => unknown;
 
 const project = new UserProject();
-let engine: AuthorizingEngine;
+let emulator: AuthorizingEmulator;
 let dynamodb: DynamoDB;
 let stacks = 0;
 
 beforeAll(async () => {
-  engine = await startAuthorizingEngine();
-  dynamodb = new DynamoDB({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS });
+  emulator = await startAuthorizingEmulator();
+  dynamodb = new DynamoDB({ endpoint: emulator.endpoint, credentials: ROOT_CREDENTIALS });
   const blocks = parseCodeBlocks(readFileSync(join(__dirname, '../../../README.md'), 'utf8'));
   for (const name of ['lib/tenant.contract.ts', 'lib/tenant.handler.ts']) {
     project.write(name, blocks.find(({ code }) => code.startsWith(`// ${name}`))?.code ?? '');
@@ -61,7 +61,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await engine.stop();
+  await emulator.stop();
   project.remove();
 });
 
@@ -82,7 +82,14 @@ function aTenantStack(createHandler: () => ProviderHandler, grant: Grant, roleAr
     const properties = { table: table.tableName, name: 'Acme', seats };
     new TypedCustomResource(stack, 'Acme', { provider, resourceType: 'Custom::Tenant', properties });
   };
-  const options = ['--state', join(project.folder, `${name}.json`), '--endpoint', engine.endpoint, '--python', PYTHON];
+  const options = [
+    '--state',
+    join(project.folder, `${name}.json`),
+    '--endpoint',
+    emulator.endpoint,
+    '--python',
+    PYTHON,
+  ];
   const assemblies = new Map<number, string>();
   return {
     run: async (command: string, seats: number, ...more: readonly string[]): Promise<string> => {
@@ -189,7 +196,7 @@ def handler(event, context):
     new CustomResource(stack, 'Thing', { serviceToken: functionArn });
   });
 
-  const { stdout } = await runCli(['deploy', assembly, '--endpoint', engine.endpoint, '--python', PYTHON]);
+  const { stdout } = await runCli(['deploy', assembly, '--endpoint', emulator.endpoint, '--python', PYTHON]);
 
   expect(stdout).toMatch(/^hint: The functions' logs report a denial of sqs:ListQueues[.] .* add --env /im);
 });
@@ -206,7 +213,7 @@ test('only a function with the grant can invoke another local function', async (
     addFunction(stack, 'Denied', lambda.Runtime.NODEJS_22_X, caller);
   });
 
-  await withCloudFormation(assembly, { emulator: engine.endpoint }, async (local) => {
+  await withCloudFormation(assembly, { emulator: emulator.endpoint }, async (local) => {
     await local.deploy();
     const invoke = async (name: string) =>
       (await local.lambda.invoke(local.lambda.findFunction(name) ?? '', {})).payload;
@@ -239,7 +246,7 @@ def handler(event, context):
   ],
 ])("with a role's keys, a function in %s cannot call the real AWS", async (name, runtime, code) => {
   const assembly = synthesize((app) => addFunction(new Stack(app, `Guard${name}`), name, runtime, code));
-  const options = { emulator: engine.endpoint, lambda: { python: PYTHON, environment: SEALED_NETWORK } };
+  const options = { emulator: emulator.endpoint, lambda: { python: PYTHON, environment: SEALED_NETWORK } };
 
   await withCloudFormation(assembly, options, async (local) => {
     await local.deploy();

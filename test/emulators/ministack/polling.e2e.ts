@@ -1,6 +1,6 @@
 /**
  * Tests work that takes longer than one invocation. The responder starts the stack's state machine with the AWS SDK,
- * and the engine's Step Functions runs it.
+ * and the emulator's Step Functions runs it.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +9,7 @@ import { DescribeStackResourcesCommand } from '@aws-sdk/client-cloudformation';
 import { InvokeCommand } from '@aws-sdk/client-lambda';
 import { SFN } from '@aws-sdk/client-sfn';
 import { app, bootstrapOnce, cdk } from './support/cdk';
-import { cloudFormation, eventually, lambda, outputs } from './support/engine';
+import { cloudFormation, eventually, lambda, outputs } from './support/emulator';
 import { readResponse, createStore, signResponseUrl } from './support/responses';
 
 const STACK_ID = 'arn:aws:cloudformation:us-east-1:000000000000:stack/Polling/00000000-0000-0000-0000-000000000000';
@@ -53,7 +53,7 @@ async function aRequest(key: string, mode?: string) {
 }
 
 /**
- * Sends a Create, then passes the invocation record to the responder, because the engine has no success destinations.
+ * Sends a Create, then passes the invocation record to the responder, because the emulator has no success destinations.
  */
 async function create(key: string, mode?: string): Promise<void> {
   const requestPayload = await aRequest(key, mode);

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the tests in this folder against the engine: ministack, in its own virtual environment, on a free port of
+# Runs the tests in this folder against the emulator: ministack, in its own virtual environment, on a free port of
 # 127.0.0.1. Arguments are passed to Jest. The script stops every process that it starts, and exits with Jest's status.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -46,7 +46,7 @@ export CDK_HOME=$workspace/cdk CDK_DISABLE_CLI_TELEMETRY=true
 export NO_PROXY=127.0.0.1,localhost no_proxy=127.0.0.1,localhost
 export TMPDIR=$workspace
 
-# Give the job its own process group, so that it can be stopped with its children: the engine, its functions and Jest.
+# Give the job its own process group, so that it can be stopped with its children: the emulator, its functions and Jest.
 set -m
 cd "$root"
 with_emulator=(node --import tsx "$here/support/with-emulator.ts")

@@ -1,4 +1,4 @@
-/** Version 2 of the AWS SDK ignores `AWS_ENDPOINT_URL`, and its calls still reach the engine. */
+/** Version 2 of the AWS SDK ignores `AWS_ENDPOINT_URL`, and its calls still reach the emulator. */
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -7,7 +7,7 @@ import { CreateBucketCommand, GetObjectCommand } from '@aws-sdk/client-s3';
 import { App, Duration, Stack } from 'aws-cdk-lib';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { buildSync } from 'esbuild';
-import { s3 } from './support/engine';
+import { s3 } from './support/emulator';
 import { formatAddress, listenOnLoopback } from '../../../local/shared/loopback';
 import { PROCESS_PHRASES } from '../../../local/shared/phrases';
 import { withCloudFormation } from '../../examples/support';
@@ -81,7 +81,7 @@ async function call(variables: Readonly<Record<string, string>>, event: object, 
   return result;
 }
 
-describe.each(['provided', 'bundled'])('a %s copy reaches the engine', (name) => {
+describe.each(['provided', 'bundled'])('a %s copy reaches the emulator', (name) => {
   test('with a bucket in the host name', async () => {
     const object = { Bucket: `sdk-v2-${name}`, Key: 'a folder/file.txt' };
     await s3.send(new CreateBucketCommand({ Bucket: object.Bucket }));
@@ -105,7 +105,7 @@ describe.each(['provided', 'bundled'])('a %s copy reaches the engine', (name) =>
   });
 });
 
-test('a call with a key other than test reaches the engine, too', async () => {
+test('a call with a key other than test reaches the emulator, too', async () => {
   expect(await call({ ...EMULATOR, ...OWN_KEY }, LIST_TABLES)).toHaveProperty('TableNames');
 });
 

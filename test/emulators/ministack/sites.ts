@@ -1,5 +1,5 @@
 /**
- * Deploys three builds of a real site to the engine, and compares every object after each step:
+ * Deploys three builds of a real site to the emulator, and compares every object after each step:
  * `tsx test/emulators/ministack/sites.ts BUILD1 BUILD2 BUILD3`.
  */
 import { deepStrictEqual } from 'node:assert';

@@ -1,6 +1,6 @@
 /**
- * Tests requests over SNS. `LocalCloudFormation` sends them, because the engine's CloudFormation does not accept a
- * topic. The engine provides the topic, the subscribed function, and the presigned S3 URL that receives the response.
+ * Tests requests over SNS. `LocalCloudFormation` sends them, because the emulator's CloudFormation does not accept a
+ * topic. The emulator provides the topic, the subscribed function, and the presigned S3 URL that receives the response.
  */
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { PublishCommand, SNSClient } from '@aws-sdk/client-sns';
 import { App, CfnOutput, Duration, Stack } from 'aws-cdk-lib';
 import { app, bootstrapOnce, cdk } from './support/cdk';
-import { eventually, outputs } from './support/engine';
+import { eventually, outputs } from './support/emulator';
 import { logLines } from './support/logs';
 import { readResponse, readResponseBody, createStore, signResponseUrl } from './support/responses';
 import { CustomResourceRequest, LocalCloudFormation, RemoteProviders, StackResult } from '../../../local';
@@ -25,14 +25,14 @@ const open: LocalCloudFormation[] = [];
 /** Every request that was published. */
 const requests: CustomResourceRequest[] = [];
 let workspace: string;
-let engine: Readonly<Record<string, string>>;
+let names: Readonly<Record<string, string>>;
 
 beforeAll(async () => {
   workspace = mkdtempSync(path.join(tmpdir(), 'e2e-'));
   await createStore();
   await bootstrapOnce();
   await cdk(['deploy', '--require-approval', 'never', ...app('sns', path.join(workspace, 'cdk.out'))]);
-  engine = await outputs('Sns');
+  names = await outputs('Sns');
 });
 
 afterEach(async () => {
@@ -90,7 +90,7 @@ interface ProviderOptions {
 /** Synthesizes an app that knows only the ARN of the provider's topic, as an app in another account would. */
 function synthesize(
   things: readonly Thing[],
-  { serviceToken = engine.Topic ?? '', serviceTimeout = Duration.seconds(60) }: ProviderOptions = {},
+  { serviceToken = names.Topic ?? '', serviceTimeout = Duration.seconds(60) }: ProviderOptions = {},
 ) {
   const consumer = new App();
   const stack = new Stack(consumer, 'Consumer', { env: { account: '111122223333', region: 'us-east-1' } });
@@ -131,10 +131,10 @@ function listReasons({ events }: StackResult): readonly string[] {
   return events.flatMap(({ status, reason }) => (status === 'CREATE_FAILED' && reason !== undefined ? [reason] : []));
 }
 
-// This test must run first, while the engine has only one process for the function. Only the process that handled a
+// This test must run first, while the emulator has only one process for the function. Only the process that handled a
 // request remembers its response.
 test('when a message is delivered again, the process that created the thing repeats its response without creating another', async () => {
-  /** The engine starts another process if the first one has responded but not yet returned. */
+  /** The emulator starts another process if the first one has responded but not yet returned. */
   const deliveries = 5;
   const request = {
     RequestType: 'Create',
@@ -142,17 +142,17 @@ test('when a message is delivered again, the process that created the thing repe
     StackId: 'arn:aws:cloudformation:us-east-1:111122223333:stack/Consumer/00000000-0000-0000-0000-000000000000',
     ResourceType: 'Custom::Thing',
     LogicalResourceId: 'Thing',
-    ResourceProperties: { ServiceToken: engine.Topic, name: 'twice', size: '1' },
+    ResourceProperties: { ServiceToken: names.Topic, name: 'twice', size: '1' },
   };
   const key = randomUUID();
   const message = { ...request, ResponseURL: await signResponseUrl(key) };
-  // The engine writes this line itself. It may hold back the function's last lines until the next invocation.
+  // The emulator writes this line itself. It may hold back the function's last lines until the next invocation.
   const countInvocations = async () =>
-    (await logLines(engine.FunctionLogs ?? '')).filter((line) => line.startsWith('REPORT RequestId')).length;
+    (await logLines(names.FunctionLogs ?? '')).filter((line) => line.startsWith('REPORT RequestId')).length;
   const responses: unknown[] = [];
 
   for (let delivery = 0; delivery <= deliveries; delivery += 1) {
-    await publish(engine.Topic ?? '', message);
+    await publish(names.Topic ?? '', message);
     await eventually(async () => ((await countInvocations()) > delivery ? true : undefined));
     responses.push(await readResponse(key));
   }
@@ -169,7 +169,7 @@ test('the function responds to a create, update, replacement and delete at a pre
 
   expect(await cloudFormation.deploy()).toMatchObject({
     status: 'CREATE_COMPLETE',
-    outputs: { Size0: '1', By0: engine.FunctionName },
+    outputs: { Size0: '1', By0: names.FunctionName },
   });
   expect(await cloudFormation.deploy('Consumer', { assembly: synthesize([{ name: 'one', size: 2 }]) })).toMatchObject({
     status: 'UPDATE_COMPLETE',
@@ -181,9 +181,9 @@ test('the function responds to a create, update, replacement and delete at a pre
   expect(await cloudFormation.destroy()).toMatchObject({ status: 'DELETE_COMPLETE' });
 
   expect(listRequests(start)).toEqual(['Create', 'Update one', 'Update one', 'Delete one', 'Delete two']);
-  // The engine writes the log when an invocation has ended, which is after its response.
+  // The emulator writes the log when an invocation has ended, which is after its response.
   const deleted = await eventually(async () => {
-    const lines = (await logLines(engine.FunctionLogs ?? '')).filter((line) => line.includes('"deleted"'));
+    const lines = (await logLines(names.FunctionLogs ?? '')).filter((line) => line.includes('"deleted"'));
     return lines.length >= 2 ? lines : undefined;
   });
   expect(deleted.map((line) => /"physicalResourceId":"(\w+)"/.exec(line)?.[1])).toEqual(['one', 'two']);
@@ -215,10 +215,10 @@ test('a handler that throws fails the stack with its reason, and the Delete of t
 test("when a process exits behind Lambda's event queue, the responder unwraps the SNS message and responds", async () => {
   const start = requests.length;
 
-  const result = await aCloudFormation([{ name: 'gone', mode: 'exit' }], { serviceToken: engine.Queued }).deploy();
+  const result = await aCloudFormation([{ name: 'gone', mode: 'exit' }], { serviceToken: names.Queued }).deploy();
 
   expect(result.status).toBe('ROLLBACK_COMPLETE');
-  // The engine reports neither the exit status nor Runtime.ExitError.
+  // The emulator reports neither the exit status nor Runtime.ExitError.
   expect(listReasons(result)).toEqual([
     expect.stringMatching(/Worker process died.*Runtime\.HandlerError.*log group/is),
   ]);
@@ -230,20 +230,20 @@ test('a response from an earlier attempt is eventually overwritten', async () =>
   const existing = { Status: 'SUCCESS', PhysicalResourceId: 'created' };
   await fetch(await signResponseUrl(key), { method: 'PUT', body: JSON.stringify(existing) });
 
-  await publish(engine.Queued ?? '', {
+  await publish(names.Queued ?? '', {
     RequestType: 'Create',
     RequestId: key,
     StackId: 'arn:aws:cloudformation:us-east-1:111122223333:stack/Consumer/00000000-0000-0000-0000-000000000000',
     ResourceType: 'Custom::Thing',
     LogicalResourceId: 'Thing',
     ResponseURL: await signResponseUrl(key),
-    ResourceProperties: { ServiceToken: engine.Queued, name: 'gone', mode: 'exit' },
+    ResourceProperties: { ServiceToken: names.Queued, name: 'gone', mode: 'exit' },
   });
 
   await eventually(async () => ((await readResponse(key))?.Status === 'FAILED' ? true : undefined));
 });
 
-test("the engine's SNS invokes without destinations, so there a process that exits leaves the resource waiting", async () => {
+test("the emulator's SNS invokes without destinations, so there a process that exits leaves the resource waiting", async () => {
   const result = await aCloudFormation([{ name: 'gone', mode: 'exit' }], {
     serviceTimeout: Duration.seconds(5),
   }).deploy();
@@ -256,7 +256,7 @@ test("the engine's SNS invokes without destinations, so there a process that exi
 
 test('no log contains a response URL', async () => {
   const lines = (
-    await Promise.all([engine.FunctionLogs, engine.ResponderLogs].map(async (group) => logLines(group ?? '')))
+    await Promise.all([names.FunctionLogs, names.ResponderLogs].map(async (group) => logLines(group ?? '')))
   ).flat();
 
   expect(lines.filter((line) => line.includes('"Status":"FAILED"'))).not.toEqual([]);

@@ -1,4 +1,4 @@
-/** Deploys and checks examples/table-rows. Its functions run locally, and its table and files are in the engine. */
+/** Deploys and checks examples/table-rows. Its functions run locally, and its table and files are in the emulator. */
 import assert from 'node:assert';
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -9,7 +9,7 @@ import { CreateBucketCommand, DeleteObjectCommand, PutObjectCommand } from '@aws
 import { DeleteCommand, DynamoDBDocumentClient, paginateScan, PutCommand } from '@aws-sdk/lib-dynamodb';
 import { CfnOutput } from 'aws-cdk-lib';
 import { Asset } from 'aws-cdk-lib/aws-s3-assets';
-import { s3 } from './support/engine';
+import { s3 } from './support/emulator';
 import { handler } from '../../../examples/table-rows/handler';
 import type { Row } from '../../../examples/table-rows/rows';
 import { PlansStack } from '../../../examples/table-rows/stack';

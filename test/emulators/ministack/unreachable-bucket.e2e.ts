@@ -3,25 +3,25 @@ import { join } from 'node:path';
 import { S3 } from '@aws-sdk/client-s3';
 import { Stack } from 'aws-cdk-lib';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
-import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './support/authorizing-engine';
+import { type AuthorizingEmulator, ROOT_CREDENTIALS, startAuthorizingEmulator } from './support/authorizing-emulator';
 import { UserProject } from '../../docs/readme/user-project';
 import { synthesize, withCloudFormation } from '../../examples/support';
 import { BucketFolder, BucketObject, ObjectSource } from 'cdk-custom-resource-kit';
 import type { LocalCloudFormation } from 'cdk-custom-resource-kit/local';
 
 const project = new UserProject();
-let engine: AuthorizingEngine;
+let emulator: AuthorizingEmulator;
 beforeAll(async () => {
-  engine = await startAuthorizingEngine();
+  emulator = await startAuthorizingEmulator();
   project.write('site/index.html', 'hello');
 });
 afterAll(async () => {
-  await engine.stop();
+  await emulator.stop();
   project.remove();
 });
 
 const connect = (region: string): S3 =>
-  new S3({ endpoint: engine.endpoint, credentials: ROOT_CREDENTIALS, region, forcePathStyle: true });
+  new S3({ endpoint: emulator.endpoint, credentials: ROOT_CREDENTIALS, region, forcePathStyle: true });
 
 /** The stack has the name of its bucket. */
 async function withSite(
@@ -35,7 +35,7 @@ async function withSite(
     new BucketFolder(stack, 'Pages', { bucket, path: join(project.folder, 'site') });
     new BucketObject(stack, 'Config', { bucket, key: 'config.json', source: ObjectSource.json({ theme: 'dark' }) });
   });
-  await withCloudFormation(assembly, { emulator: engine.endpoint }, test);
+  await withCloudFormation(assembly, { emulator: emulator.endpoint }, test);
 }
 
 test('if the bucket is in another region, the stack rolls back, and the reason names that region', async () => {

@@ -1,4 +1,4 @@
-/** Replaces and updates resources that the engine creates for the simulator. */
+/** Replaces and updates resources that the emulator creates for the simulator. */
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { ListObjectsV2Command, PutObjectCommand } from '@aws-sdk/client-s3';
 import { CfnOutput, Fn, RemovalPolicy, Stack } from 'aws-cdk-lib';
@@ -6,7 +6,7 @@ import { UserPool } from 'aws-cdk-lib/aws-cognito';
 import { AttributeType, Table, TableV2 } from 'aws-cdk-lib/aws-dynamodb';
 import { CfnVPC, CfnVPCEndpoint } from 'aws-cdk-lib/aws-ec2';
 import { Bucket } from 'aws-cdk-lib/aws-s3';
-import { s3 } from './support/engine';
+import { s3 } from './support/emulator';
 import { synthesize, withCloudFormation } from '../../examples/support';
 
 const dynamoDb = new DynamoDB();
@@ -21,7 +21,7 @@ const declare = (stackName: string, name: string) =>
   });
 
 const KEPT = { status: 'UPDATE_COMPLETE', KeyCount: 1, Count: 1, notes: [] };
-/** The engine cannot go back to a resource that it has retained. */
+/** The emulator cannot go back to a resource that it has retained. */
 const ROLLED_BACK = {
   status: 'UPDATE_ROLLBACK_COMPLETE',
   KeyCount: 1,

@@ -1,8 +1,8 @@
 /**
  * Deploys the five use cases of docs/ready-made/aws-call.md from apps in TypeScript and Python, which `run.sh` synthesizes.
- * `local/` simulates CloudFormation and Lambda, and the engine of test/emulators/ministack provides the services.
+ * `local/` simulates CloudFormation and Lambda, and the emulator of test/emulators/ministack provides the services.
  *
- * Only EC2 is a fake, because the engine has no transit gateways.
+ * Only EC2 is a fake, because the emulator has no transit gateways.
  */
 import { createRequire } from 'node:module';
 import * as path from 'node:path';
@@ -152,10 +152,10 @@ test('a first deployment that fails orphans none of the five', async () => {
 test.each(['typescript', 'python'])(
   "a lookup in %s passes the CIDRs of a VPC's subnets on as a list",
   async (language) => {
-    const engine = new (load('@aws-sdk/client-ec2').EC2)();
-    const { VpcId } = (await engine.createVpc({ CidrBlock: '10.7.0.0/16' })).Vpc;
+    const emulatedEc2 = new (load('@aws-sdk/client-ec2').EC2)();
+    const { VpcId } = (await emulatedEc2.createVpc({ CidrBlock: '10.7.0.0/16' })).Vpc;
     const cidrs = ['10.7.2.0/24', '10.7.1.0/24'];
-    for (const CidrBlock of cidrs) await engine.createSubnet({ VpcId, CidrBlock });
+    for (const CidrBlock of cidrs) await emulatedEc2.createSubnet({ VpcId, CidrBlock });
     const cloudFormation = new LocalCloudFormation(path.join(ASSEMBLIES, `${language}-calls/assembly-Lookups`), {
       emulator: process.env.AWS_ENDPOINT_URL,
       lambda: { environment: { NODE_PATH: CLIENTS } },
@@ -172,7 +172,7 @@ test.each(['typescript', 'python'])(
   },
 );
 
-test('the engine has no transit gateways, so the fake EC2 is still needed', async () => {
-  const engine = new (load('@aws-sdk/client-ec2').EC2)();
-  await expect(engine.describeTransitGatewayVpcAttachments()).rejects.toThrow('Unknown EC2 action');
+test('the emulator has no transit gateways, so the fake EC2 is still needed', async () => {
+  const emulatedEc2 = new (load('@aws-sdk/client-ec2').EC2)();
+  await expect(emulatedEc2.describeTransitGatewayVpcAttachments()).rejects.toThrow('Unknown EC2 action');
 });

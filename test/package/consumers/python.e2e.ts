@@ -5,7 +5,7 @@
 import * as path from 'node:path';
 import { DescribeStacksCommand } from '@aws-sdk/client-cloudformation';
 import { cdk } from '../../emulators/ministack/support/cdk';
-import { cloudFormation, describeStack, outputs } from '../../emulators/ministack/support/engine';
+import { cloudFormation, describeStack, outputs } from '../../emulators/ministack/support/emulator';
 
 const ASSEMBLY = path.join(__dirname, '../../../dist/consumers/assemblies/python');
 

@@ -35,7 +35,7 @@ export function defineJobs(app: App, { version, mode = 'succeed', hasSibling }: 
       outputs: hasOutputs ? { version: OutputType.STRING } : undefined,
     });
     if (hasOutputs) new CfnOutput(stack, `${id}Version`, { value: task.getAttString('version') });
-    // The test creates these state machines in the engine, under the same name.
+    // The test creates these state machines in the emulator, under the same name.
     for (const part of task.node.findAll().filter((one) => one instanceof sfn.CfnStateMachine)) {
       part.stateMachineName = `${id}${part.node.scope?.node.id}`;
     }

@@ -12,7 +12,7 @@ const provider = new ResourceProvider(stack, 'Slow', {
 });
 const responder = stack.node.findChild('CustomResourceKitResponder').node.findChild('Function');
 if (!(responder instanceof Function)) throw new Error(`${responder.node.path} is not a Lambda function.`);
-// Unlike Lambda's runtime, the engine's does not include the AWS SDK.
+// Unlike Lambda's runtime, the emulator's does not include the AWS SDK.
 responder.addEnvironment('NODE_PATH', path.join(__dirname, '../../../../node_modules'));
 
 new CfnOutput(stack, 'SlowArn', { value: provider.handlerFunction.functionArn });

@@ -1,5 +1,5 @@
 /**
- * A provider behind a topic. A second topic adds what the engine lacks: Lambda's event queue between SNS and the
+ * A provider behind a topic. A second topic adds what the emulator lacks: Lambda's event queue between SNS and the
  * function.
  */
 import * as path from 'node:path';

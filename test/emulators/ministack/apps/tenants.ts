@@ -29,7 +29,7 @@ if (FAILS) {
   new AwsCall(stack, 'Failing', { onCreate, resources: ['*'] }).node.addDependency(...calls);
 }
 
-// The engine's functions have only a few stand-ins for the AWS SDK that Lambda provides.
+// The emulator's functions have only a few stand-ins for the AWS SDK that Lambda provides.
 for (const fn of stack.node.findAll().filter((one) => one instanceof lambda.Function)) {
   fn.addEnvironment('NODE_PATH', path.join(__dirname, '../../../../node_modules'));
 }

@@ -1,7 +1,7 @@
-/** Runs the `cdk` CLI against the engine, in its own process. */
+/** Runs the `cdk` CLI against the emulator, in its own process. */
 import { execFile } from 'node:child_process';
 import * as path from 'node:path';
-import { describeStack } from './engine';
+import { describeStack } from './emulator';
 
 const ROOT = path.join(__dirname, '../../../..');
 const CDK = path.join(ROOT, 'test/emulators/ministack/cdk/node_modules/aws-cdk/bin/cdk');

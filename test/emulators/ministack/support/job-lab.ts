@@ -1,6 +1,6 @@
 /**
  * Deploys test/emulators/ministack/apps/deploy-task.ts. The calls of its functions pass through a gateway, which checks
- * them against the stack's policies, and forwards them to the engine or to the fakes.
+ * them against the stack's policies, and forwards them to the emulator or to the fakes.
  */
 import { once } from 'node:events';
 import { createServer, request as httpRequest, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -18,7 +18,7 @@ import { SimulatedAws } from '../../../support/fakes/simulated-aws';
 import { aZip } from '../../../support/fakes/zip';
 import { defineJobs, type Release } from '../apps/deploy-task';
 
-const ENGINE = process.env.AWS_ENDPOINT_URL ?? '';
+const EMULATOR = process.env.AWS_ENDPOINT_URL ?? '';
 const SERVICES = ['ECS', 'CODEBUILD', 'CLOUDWATCH_LOGS', 'SFN', 'CLOUDFORMATION'];
 
 /** The name of the library's own state machine, which the responder starts. */
@@ -39,7 +39,7 @@ export class JobLab {
   /** The calls of all operations. */
   readonly calls: Call[] = [];
   readonly denied: unknown[] = [];
-  /** The services that the fakes serve. The engine serves the others. */
+  /** The services that the fakes serve. The emulator serves the others. */
   faked: readonly Service[] = [];
 
   private readonly gateway = createServer((request, response) => {
@@ -64,7 +64,7 @@ export class JobLab {
     const assembly = app.synth();
     const endpoints = SERVICES.map((name) => [`AWS_ENDPOINT_URL_${name}`, `http://${formatAddress(this.gateway)}`]);
     this.deployed ??= new LocalCloudFormation(assembly, {
-      emulator: ENGINE,
+      emulator: EMULATOR,
       lambda: { environment: Object.fromEntries(endpoints) },
       // So that each of the jobs reports its own failure.
       requestsInFlight: 'wait',
@@ -72,7 +72,7 @@ export class JobLab {
       longestWaitSeconds: 60,
       failures: async (operation) => {
         this.permissions.apply(operation);
-        await this.copyToEngine(operation);
+        await this.copyToEmulator(operation);
         return operation.logicalId === 'Sibling' && operation.operation === 'Create' ? 'no capacity' : undefined;
       },
     });
@@ -87,7 +87,7 @@ export class JobLab {
   }
 
   /** local/ keeps functions and state machines to itself. Of the functions, only the job's has a name. */
-  private async copyToEngine({ operation, type, properties }: ResourceOperation): Promise<void> {
+  private async copyToEmulator({ operation, type, properties }: ResourceOperation): Promise<void> {
     const read = (property: string): string => String(properties[property]);
     const [name, definition, roleArn] = [read('StateMachineName'), read('DefinitionString'), read('RoleArn')];
     if (type === 'AWS::StepFunctions::StateMachine' && !POLLING.test(name)) {
@@ -124,7 +124,7 @@ export class JobLab {
       this.calls.push(call);
       this.denied.push(...this.permissions.listDenied(call));
     }
-    const remote = this.faked.some((one) => one === service) ? this.aws.endpoint : ENGINE;
+    const remote = this.faked.some((one) => one === service) ? this.aws.endpoint : EMULATOR;
     const url = isResponder || service === 'cloudformation' ? await this.findLocalEndpoint() : remote;
     const [reply] = await once(httpRequest(url, { method, headers }).end(body), 'response');
     reply.pipe(response.writeHead(reply.statusCode, reply.headers));

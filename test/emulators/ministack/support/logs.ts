@@ -1,4 +1,4 @@
-/** Reads the engine's CloudWatch Logs through its JSON protocol. */
+/** Reads the emulator's CloudWatch Logs through its JSON protocol. */
 
 /** Returns every line of a log group. */
 export async function logLines(logGroup: string): Promise<readonly string[]> {
@@ -14,7 +14,7 @@ export async function logGroups(): Promise<readonly string[]> {
   return body.logGroups.map(({ logGroupName }) => logGroupName);
 }
 
-/** Retries as the SDK does, because the engine fails if a group changes while it is listed. */
+/** Retries as the SDK does, because the emulator fails if a group changes while it is listed. */
 async function callApi(operation: string, input: object, retries = 5): Promise<unknown> {
   const response = await fetch(process.env.AWS_ENDPOINT_URL ?? '', {
     method: 'POST',

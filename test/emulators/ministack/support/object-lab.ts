@@ -1,5 +1,5 @@
 /**
- * Deploys stacks with buckets and objects. `local/` simulates CloudFormation and Lambda. S3 and IAM come from an engine
+ * Deploys stacks with buckets and objects. `local/` simulates CloudFormation and Lambda. S3 and IAM come from an emulator
  * that enforces the stack's own policies.
  */
 import { readFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ import {
 } from '@aws-sdk/client-s3';
 import { App, CfnResource, DefaultStackSynthesizer, Stack } from 'aws-cdk-lib';
 import type { IDependable } from 'constructs';
-import { type AuthorizingEngine, ROOT_CREDENTIALS, startAuthorizingEngine } from './authorizing-engine';
+import { type AuthorizingEmulator, ROOT_CREDENTIALS, startAuthorizingEmulator } from './authorizing-emulator';
 import { toRecord } from '../../../../lambda/shared/values';
 import { LocalCloudFormation, type StackResult } from '../../../../local';
 import type { FailureRule, ResourceOperation } from '../../../../local/cloudformation/resources/aws-resource';
@@ -45,13 +45,13 @@ export const nothingFails: FailureRule = () => undefined;
 
 export class ObjectLab {
   static async start(): Promise<ObjectLab> {
-    const engine = await startAuthorizingEngine();
-    const client = { endpoint: engine.endpoint, region: REGION, credentials: ROOT_CREDENTIALS };
+    const emulator = await startAuthorizingEmulator();
+    const client = { endpoint: emulator.endpoint, region: REGION, credentials: ROOT_CREDENTIALS };
     const iam = new IAMClient(client);
     await iam.send(new CreateUserCommand({ UserName: USER }));
     const { AccessKey } = await iam.send(new CreateAccessKeyCommand({ UserName: USER }));
-    const lab = new ObjectLab(engine, new S3Client({ ...client, forcePathStyle: true }), iam, {
-      AWS_ENDPOINT_URL: engine.endpoint,
+    const lab = new ObjectLab(emulator, new S3Client({ ...client, forcePathStyle: true }), iam, {
+      AWS_ENDPOINT_URL: emulator.endpoint,
       AWS_ACCESS_KEY_ID: AccessKey?.AccessKeyId ?? '',
       AWS_SECRET_ACCESS_KEY: AccessKey?.SecretAccessKey ?? '',
       AWS_SESSION_TOKEN: '',
@@ -76,14 +76,14 @@ export class ObjectLab {
   private late: (() => Promise<unknown>)[] = [];
 
   private constructor(
-    private readonly engine: AuthorizingEngine,
+    private readonly emulator: AuthorizingEmulator,
     readonly s3: S3Client,
     private readonly iam: IAMClient,
     private readonly environment: Readonly<Record<string, string>>,
   ) {}
 
   async stop(): Promise<void> {
-    await this.engine.stop();
+    await this.emulator.stop();
   }
 
   async createBucket(name: string, { versioned = false, locked = false } = {}): Promise<string> {
@@ -100,7 +100,7 @@ export class ObjectLab {
   asFunction(): S3Client {
     const { AWS_ACCESS_KEY_ID: accessKeyId = '', AWS_SECRET_ACCESS_KEY: secretAccessKey = '' } = this.environment;
     return new S3Client({
-      endpoint: this.engine.endpoint,
+      endpoint: this.emulator.endpoint,
       region: REGION,
       credentials: { accessKeyId, secretAccessKey },
       forcePathStyle: true,
@@ -113,7 +113,7 @@ export class ObjectLab {
     return new ObjectStack(this, `Objects${this.stacks}`, this.environment);
   }
 
-  /** Applies CloudFormation's operations on buckets and on the function's policies to the engine. */
+  /** Applies CloudFormation's operations on buckets and on the function's policies to the emulator. */
   async apply(operation: ResourceOperation): Promise<void> {
     if (operation.type === 'AWS::S3::Bucket') await this.applyBucket(operation);
     if (operation.type === 'AWS::IAM::ManagedPolicy') await this.applyPolicy(operation);

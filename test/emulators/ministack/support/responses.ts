@@ -1,8 +1,8 @@
-/** Stores responses as objects in the engine's S3, at URLs that are presigned as CloudFormation's are. */
+/** Stores responses as objects in the emulator's S3, at URLs that are presigned as CloudFormation's are. */
 import { randomUUID } from 'node:crypto';
 import { CreateBucketCommand, GetObjectCommand, NoSuchKey, PutObjectCommand } from '@aws-sdk/client-s3';
 import { getSignedUrl } from '@aws-sdk/s3-request-presigner';
-import { s3 } from './engine';
+import { s3 } from './emulator';
 
 const BUCKET = 'cloudformation-custom-resource-response-useast1';
 

@@ -1,6 +1,6 @@
-/** A custom resource that does not use this package, to show how the engine itself behaves. */
+/** A custom resource that does not use this package, to show how the emulator itself behaves. */
 import { CreateStackCommand, UpdateStackCommand } from '@aws-sdk/client-cloudformation';
-import { cloudFormation, settled } from '../support/engine';
+import { cloudFormation, settled } from '../support/emulator';
 
 /** The start of the probe's inline JavaScript. It defines `respond`, and responds to a Delete immediately. */
 const HEAD = `

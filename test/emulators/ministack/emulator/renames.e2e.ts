@@ -1,13 +1,13 @@
 /**
- * Renames an `AwsCall` with the real CDK CLI, on the engine's own CloudFormation, which lacks what keeps the thing. If
- * a new version of the engine keeps a row here, expect that instead. Each test continues from the last.
+ * Renames an `AwsCall` with the real CDK CLI, on the emulator's own CloudFormation, which lacks what keeps the thing. If
+ * a new version of the emulator keeps a row here, expect that instead. Each test continues from the last.
  */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { DynamoDB } from '@aws-sdk/client-dynamodb';
 import { app, bootstrapOnce, cdk } from '../support/cdk';
-import { describeStack, events, statuses } from '../support/engine';
+import { describeStack, events, statuses } from '../support/emulator';
 
 const outdir = mkdtempSync(path.join(tmpdir(), 'e2e-'));
 
@@ -19,7 +19,7 @@ async function deploy(TENANTS: string, FAILS = ''): Promise<unknown[]> {
   return [(await describeStack('Tenants')).StackStatus, ...Items.map(({ id }) => id?.S).sort()];
 }
 
-test('the engine reports no cleanup after an update, so a rename loses its row', async () => {
+test('the emulator reports no cleanup after an update, so a rename loses its row', async () => {
   await bootstrapOnce();
   expect(await deploy('Tenant=blue')).toEqual(['CREATE_COMPLETE', 'blue']);
 
@@ -28,7 +28,7 @@ test('the engine reports no cleanup after an update, so a rename loses its row',
   expect(statuses(await events('Tenants'), 'Tenants')).not.toContain('UPDATE_COMPLETE_CLEANUP_IN_PROGRESS');
 });
 
-test("the engine restores the template only after a rollback's cleanup, so that loses the row, too", async () => {
+test("the emulator restores the template only after a rollback's cleanup, so that loses the row, too", async () => {
   expect(await deploy('Customer=blue Renamed=red', 'yes')).toEqual(['UPDATE_ROLLBACK_COMPLETE']);
 
   expect(statuses(await events('Tenants'), 'Tenants')).toContain('UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS');

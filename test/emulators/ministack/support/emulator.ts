@@ -1,5 +1,5 @@
 /**
- * AWS SDK clients for the engine that `run.sh` started. The endpoint, region and credentials come from the environment.
+ * AWS SDK clients for the emulator that `run.sh` started. The endpoint, region and credentials come from the environment.
  */
 import {
   CloudFormationClient,

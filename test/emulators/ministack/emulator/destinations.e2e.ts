@@ -1,7 +1,7 @@
-/** Asserts how the engine's asynchronous invocation differs from Lambda's, so that an upgrade reveals any change. */
+/** Asserts how the emulator's asynchronous invocation differs from Lambda's, so that an upgrade reveals any change. */
 import { CreateStackCommand } from '@aws-sdk/client-cloudformation';
 import { InvokeCommand } from '@aws-sdk/client-lambda';
-import { cloudFormation, eventually, lambda, settled } from '../support/engine';
+import { cloudFormation, eventually, lambda, settled } from '../support/emulator';
 import { readResponse, createStore, signResponseUrl } from '../support/responses';
 
 const ROLE = 'arn:aws:iam::000000000000:role/destinations';

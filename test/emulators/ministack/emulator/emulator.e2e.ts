@@ -1,7 +1,7 @@
-/** Asserts how the engine differs from CloudFormation, so that an upgrade reveals any change. */
+/** Asserts how the emulator differs from CloudFormation, so that an upgrade reveals any change. */
 import { CreateStackCommand, DeleteStackCommand } from '@aws-sdk/client-cloudformation';
 import { createProbe, updateProbe, type Probe } from './probe';
-import { cloudFormation, describeStack, events, outputs, reasons, settled, statuses } from '../support/engine';
+import { cloudFormation, describeStack, events, outputs, reasons, settled, statuses } from '../support/emulator';
 
 let count = 0;
 async function probe(wanted: Probe) {
@@ -11,7 +11,7 @@ async function probe(wanted: Probe) {
   return { name, status, events: await events(name) };
 }
 
-test('the response URL is plain HTTP on the port of the engine and not signed', async () => {
+test('the response URL is plain HTTP on the port of the emulator and not signed', async () => {
   const { name, status } = await probe({ work: 'respond({ Data: { url: event.ResponseURL } });', outputs: ['url'] });
 
   expect(status).toBe('CREATE_COMPLETE');

@@ -2,7 +2,8 @@
  * Takes the four kinds of `DeployTask` through the lifecycle of one stack, with the bundle that ships. Each test
  * continues with the stack of the one before.
  *
- * - local/ serves CloudFormation and runs the library's functions, because the emulator cannot deliver pending responses.
+ * - local/ serves CloudFormation and runs the library's functions, because the emulator cannot deliver pending
+ *   responses.
  * - The emulator runs the jobs' function and state machines.
  * - Without Docker, the emulator's builds succeed at once. So test/support/fakes/jobs serves their failure and timeout.
  * - Without Docker, the emulator's tasks never end. So test/support/fakes/jobs serves ECS and its logs, except for the

@@ -1,6 +1,6 @@
 /**
- * Checks the policies that IAM receives for many resources. The emulator resolves every ARN, whereas synthesis only knows
- * each one's maximum length.
+ * Checks the policies that IAM receives for many resources. The emulator resolves every ARN, whereas synthesis only
+ * knows each one's maximum length.
  */
 import {
   GetPolicyCommand,

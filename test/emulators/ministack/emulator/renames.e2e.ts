@@ -1,6 +1,6 @@
 /**
- * Renames an `AwsCall` with the real CDK CLI, on the emulator's own CloudFormation, which lacks what keeps the thing. If
- * a new version of the emulator keeps a row here, expect that instead. Each test continues from the last.
+ * Renames an `AwsCall` with the real CDK CLI, on the emulator's own CloudFormation, which lacks what keeps the thing.
+ * If a new version of the emulator keeps a row here, expect that instead. Each test continues from the last.
  */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** A second emulator that checks signatures and permissions, so S3, IAM, STS and KMS behave as for a function's role. */
+/** A second emulator that checks signatures and permissions, so S3, IAM, STS and KMS behave as for a role. */
 import { ONE_LOCAL_PORT, startMinistack } from './ministack';
 import type { EmulatorProcess } from '../../../support/emulator-process';
 

@@ -1,6 +1,4 @@
-/**
- * AWS SDK clients for the emulator that `run.sh` started. The endpoint, region and credentials come from the environment.
- */
+/** AWS SDK clients for the emulator that `run.sh` started. The environment has the endpoint, region and credentials. */
 import {
   CloudFormationClient,
   DescribeStackEventsCommand,

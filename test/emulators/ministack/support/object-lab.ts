@@ -1,6 +1,6 @@
 /**
- * Deploys stacks with buckets and objects. `local/` simulates CloudFormation and Lambda. S3 and IAM come from an emulator
- * that enforces the stack's own policies.
+ * Deploys stacks with buckets and objects. `local/` simulates CloudFormation and Lambda. S3 and IAM come from an
+ * emulator that enforces the stack's own policies.
  */
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';

@@ -1,4 +1,4 @@
-/** The account under test, or an engine that emulates one. Deploys and deletes stacks, and reads their events. */
+/** The account under test, or an emulator of one. Deploys and deletes stacks, and reads their events. */
 import { devNull } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import * as cfn from '@aws-sdk/client-cloudformation';
@@ -18,7 +18,7 @@ export const STACK_TYPE = 'AWS::CloudFormation::Stack';
 const MAX_POLLS = 60;
 
 /** On an account, one request may take an hour. */
-const MAX_OPERATION_MINUTES = { account: 75, engine: 5 };
+const MAX_OPERATION_MINUTES = { account: 75, emulator: 5 };
 
 /** Returns the run that a stack, a bucket or a log group belongs to. That is also the name of the run's bucket. */
 export function parseRun(name: string): string | undefined {
@@ -58,10 +58,10 @@ export class Account {
   readonly s3 = new s3.S3Client();
   readonly cloudFormation = new cfn.CloudFormationClient({ maxAttempts: 10 });
   readonly logs = new CloudWatchLogsClient({ maxAttempts: 10 });
-  readonly isEngine = process.env.AWS_ENDPOINT_URL !== undefined;
-  /** An engine has no quotas. */
-  readonly inTurn = createTurns(this.isEngine ? Infinity : STACKS_AT_ONCE);
-  private readonly pauseMs = this.isEngine ? 300 : 5000;
+  readonly isEmulator = process.env.AWS_ENDPOINT_URL !== undefined;
+  /** An emulator has no quotas. */
+  readonly inTurn = createTurns(this.isEmulator ? Infinity : STACKS_AT_ONCE);
+  private readonly pauseMs = this.isEmulator ? 300 : 5000;
   /** By name. A deleted stack can be found only by its ID. */
   private readonly stackIds = new Map<string, string>();
   private expressStack: Promise<cfn.Stack> | undefined;
@@ -182,7 +182,7 @@ export class Account {
 
   /** Returns the stack once no operation is in progress, or undefined if it no longer exists. */
   private async waitUntilSettled(name: string, signal?: AbortSignal): Promise<cfn.Stack | undefined> {
-    const minutes = this.isEngine ? MAX_OPERATION_MINUTES.engine : MAX_OPERATION_MINUTES.account;
+    const minutes = this.isEmulator ? MAX_OPERATION_MINUTES.emulator : MAX_OPERATION_MINUTES.account;
     const deadline = Date.now() + minutes * 60_000;
     while (true) {
       await delay(this.pauseMs, undefined, { signal });

@@ -72,7 +72,7 @@ export const CLEANUP_QUESTIONS: readonly Question[] = SUBJECTS.flatMap(({ suffix
     // A renamed `AwsCall` would lose its thing.
     refutedBy: ['leaving', 'denied'],
     local: 'remaining',
-    engineLacks: GAPS.cleanup,
+    emulatorLacks: GAPS.cleanup,
     ask: async (stack) => judge(await watchCleanup(stack, isRollback), field),
   })),
 );

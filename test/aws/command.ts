@@ -1,4 +1,4 @@
-/** Runs `npm run test:aws` in a test, against the engine that `test/emulators/ministack/run.sh` started. */
+/** Runs `npm run test:aws` in a test, against the emulator that `test/emulators/ministack/run.sh` started. */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -43,7 +43,7 @@ export function start(...args: string[]) {
     AWS_REGION: 'eu-west-1',
     NODE_OPTIONS: `--require=${guard}`,
     ONLY: ENDPOINT,
-    // The engine's Python has botocore, as Lambda's does.
+    // The emulator's Python has botocore, as Lambda's does.
     PATH: [path.join(__dirname, '../emulators/ministack/.venv/bin'), process.env.PATH].join(path.delimiter),
     LOG: log,
   };
@@ -62,7 +62,7 @@ export function start(...args: string[]) {
   };
 }
 
-/** The names of all resources in the engine that belong to this run. */
+/** The names of all resources in the emulator that belong to this run. */
 export async function listResourceNames(run: string): Promise<readonly string[]> {
   const stackPages = await readPages(paginateDescribeStacks({ client: new CloudFormationClient() }, {}));
   const functionPages = await readPages(paginateListFunctions({ client: new LambdaClient() }, {}));

@@ -9,7 +9,7 @@ import { maskSignedUrls } from '../../lambda/shared/secrets';
 /** Lines reach CloudWatch Logs some seconds after they were written. */
 const DELIVERY_SECONDS = 15;
 
-/** An engine's URL has no signature, so only the name of its field shows what it is. */
+/** An emulator's URL has no signature, so only the name of its field shows what it is. */
 const NAMED_URL = /(ResponseURL\W+)http[^\s"'\\]+/g;
 
 export function maskResponseUrls(text: string): string {
@@ -25,7 +25,7 @@ export async function saveEvidence(account: Account, stackName: string, folder: 
   mkdirSync(folder, { recursive: true });
   save('events', [...events].sort((one, other) => Number(one.Timestamp) - Number(other.Timestamp)).map(formatEvent));
 
-  if (!account.isEngine) await account.wait(DELIVERY_SECONDS);
+  if (!account.isEmulator) await account.wait(DELIVERY_SECONDS);
   for (const group of new Set(events.flatMap(listLogGroups))) {
     const lines = await readLog(account, group);
     if (lines.length > 0) save(group.replace(/^\//, '').replace(/[^\w.-]/g, '-'), lines);

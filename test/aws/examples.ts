@@ -75,13 +75,13 @@ async function deployExample({ account, name }: ProbeStack, assembly: string): P
   return { did, reading: 'fails' };
 }
 
-/** An aspect for every app of a run. It retains the log groups, and points the functions at an engine. */
+/** An aspect for every app of a run. It retains the log groups, and points the functions at an emulator. */
 export function adaptToRun(node: IConstruct): void {
   // A rollback would delete the logs that explain it. The cleanup finds them by their generated names.
   if (node instanceof CfnLogGroup) node.addOverride('DeletionPolicy', 'Retain');
   const endpoint = process.env.AWS_ENDPOINT_URL;
   if (endpoint === undefined || !(node instanceof lambda.Function)) return;
   node.addEnvironment('AWS_ENDPOINT_URL', endpoint);
-  // An engine's Lambda does not include the AWS SDK.
+  // An emulator's Lambda does not include the AWS SDK.
   node.addEnvironment('NODE_PATH', path.join(ROOT, 'node_modules'));
 }

@@ -87,7 +87,7 @@ export const EXPRESS_QUESTIONS: readonly Question[] = [
   ...standard,
   id: `${standard.id}Express`,
   question: `In express mode: ${standard.question}`,
-  engineLacks: GAPS.express,
+  emulatorLacks: GAPS.express,
   ask: async (stack, workspace) => standard.ask(await stack.inExpressMode(), workspace),
 }));
 

@@ -19,8 +19,8 @@ export interface Question {
   readonly refutedBy: readonly string[];
   /** The reading that `local/` follows, or undefined if it does not simulate this behaviour. */
   readonly local?: string;
-  /** Why an engine cannot answer. */
-  readonly engineLacks?: (typeof GAPS)[keyof typeof GAPS];
+  /** Why an emulator cannot answer. */
+  readonly emulatorLacks?: (typeof GAPS)[keyof typeof GAPS];
   /** Its stack has this library's constructs, so their Deletes must succeed. */
   readonly usesLibrary?: true;
   /** Estimates for AWS. They default to those of a small stack. */
@@ -30,34 +30,34 @@ export interface Question {
   ask(stack: ProbeStack, workspace: string): Promise<Answer>;
 }
 
-/** test/emulators/ministack/README.md lists how the engine differs from AWS. */
+/** test/emulators/ministack/README.md lists how the emulator differs from AWS. */
 export const GAPS = {
-  cleanup: 'The engine reports no cleanup after an update, and restores the template only after that of a rollback',
-  concurrency: 'The engine creates one resource after the other',
-  containers: 'The engine runs no containers',
-  destinations: 'The engine calls no destinations for a custom resource',
-  express: 'The engine ignores express mode',
-  policies: 'The engine enforces no bucket policy',
-  retries: 'The engine cannot update a stack that has failed without rollback',
-  rotation: 'The engine rotates no secrets',
-  runtimes: "The engine does not run Lambda's runtimes",
-  signatures: 'The engine does not sign a ResponseURL',
+  cleanup: 'The emulator reports no cleanup after an update, and restores the template only after that of a rollback',
+  concurrency: 'The emulator creates one resource after the other',
+  containers: 'The emulator runs no containers',
+  destinations: 'The emulator calls no destinations for a custom resource',
+  express: 'The emulator ignores express mode',
+  policies: 'The emulator enforces no bucket policy',
+  retries: 'The emulator cannot update a stack that has failed without rollback',
+  rotation: 'The emulator rotates no secrets',
+  runtimes: "The emulator does not run Lambda's runtimes",
+  signatures: 'The emulator does not sign a ResponseURL',
 } as const;
 
 /**
  * | the answer                               | verdict |
  * |------------------------------------------|---------|
- * | is an engine's, which lacks what is asked | not run |
+ * | is an emulator's, which lacks what is asked | not run |
  * | has none of the question's readings      | FAILED  |
  * | has a reading that refutes the library   | FAILED  |
  * | has another reading                      | passed  |
  */
 export function judgeAnswer(
-  { id, readings, refutedBy, engineLacks }: Question,
+  { id, readings, refutedBy, emulatorLacks }: Question,
   { did, reading }: Answer,
-  { isEngine }: Pick<Account, 'isEngine'>,
+  { isEmulator }: Pick<Account, 'isEmulator'>,
 ): Verdict {
-  if (isEngine && engineLacks !== undefined) return { id, result: 'not run', note: `${engineLacks} (${did})` };
+  if (isEmulator && emulatorLacks !== undefined) return { id, result: 'not run', note: `${emulatorLacks} (${did})` };
   if (reading === undefined || !Object.hasOwn(readings, reading)) {
     return { id, result: 'FAILED', note: `Not answered: ${did}` };
   }

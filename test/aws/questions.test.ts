@@ -33,14 +33,14 @@ describe('a verdict', () => {
     ['another', 'an account', undefined, 'FAILED'],
     [undefined, 'an account', undefined, 'FAILED'],
     [undefined, 'an account', GAPS.express, 'FAILED'],
-    [undefined, 'an engine', undefined, 'FAILED'],
-    ['old', 'an engine', undefined, 'FAILED'],
-    [undefined, 'an engine', GAPS.express, 'not run'],
-  ])('for the reading %s from %s, with the gap %s, is %s', (reading, where, engineLacks, result) => {
+    [undefined, 'an emulator', undefined, 'FAILED'],
+    ['old', 'an emulator', undefined, 'FAILED'],
+    [undefined, 'an emulator', GAPS.express, 'not run'],
+  ])('for the reading %s from %s, with the gap %s, is %s', (reading, where, emulatorLacks, result) => {
     const verdict = judgeAnswer(
-      { ...question, engineLacks },
+      { ...question, emulatorLacks },
       { did: '', reading },
-      { isEngine: where === 'an engine' },
+      { isEmulator: where === 'an emulator' },
     );
 
     expect(verdict.result).toBe(result);

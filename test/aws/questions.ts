@@ -32,7 +32,7 @@ export const QUESTIONS: readonly Question[] = [
     readings: { cancel: 'no: its Delete has a generated ID', wait: 'yes: its Delete has the ID of the response' },
     refutedBy: [],
     local: DEFAULT_VARIANTS.requestsInFlight,
-    engineLacks: GAPS.concurrency,
+    emulatorLacks: GAPS.concurrency,
     ask: async (stack) => {
       await stack.deploy({ Slow: { Id: 'created', Seconds: '20' }, Other: { Fails: 'Create', Seconds: '5' } });
       const events = await stack.events();
@@ -51,7 +51,7 @@ export const QUESTIONS: readonly Question[] = [
     readings: { repeated: 'yes', new: 'no' },
     refutedBy: [],
     local: 'new',
-    engineLacks: GAPS.retries,
+    emulatorLacks: GAPS.retries,
     ask: async (stack) => {
       await stack.deploy({ Thing: { KeepsId: 'yes' } });
       const failing = { Thing: { KeepsId: 'yes', Fails: 'Update' } } as const;
@@ -99,7 +99,7 @@ export const QUESTIONS: readonly Question[] = [
     // The library allows only 3,600 seconds.
     refutedBy: [],
     local: 'rejected',
-    engineLacks: GAPS.signatures,
+    emulatorLacks: GAPS.signatures,
     ask: probeLongTimeout,
   },
   {
@@ -134,7 +134,7 @@ export const QUESTIONS: readonly Question[] = [
     question: 'What does one "?" of a policy stand for in a key such as 𠮷?',
     readings: { character: 'a character', unit: 'a UTF-16 unit', byte: 'a byte of UTF-8' },
     refutedBy: [],
-    engineLacks: GAPS.policies,
+    emulatorLacks: GAPS.policies,
     ask: probeWildcard,
   },
   {
@@ -144,7 +144,7 @@ export const QUESTIONS: readonly Question[] = [
     // The quotas count on 256 KB.
     refutedBy: [],
     local: 'cut',
-    engineLacks: GAPS.destinations,
+    emulatorLacks: GAPS.destinations,
     ask: async (stack) => {
       const Large = { Throws: 'yes', Filler: filler(300), DependsOn: 'Small' };
       await stack.deploy({ Small: { Throws: 'yes' }, Large });
@@ -220,7 +220,7 @@ async function probeWildcard({ account, run: Bucket }: ProbeStack): Promise<Answ
     for (const [reading, pattern] of patterns) {
       if (await isDenied(`${reading}/𠮷`)) return { did: `matched it with "${pattern}"`, reading };
     }
-    await account.wait(account.isEngine ? 0 : 1);
+    await account.wait(account.isEmulator ? 0 : 1);
   }
   return { did: 'matched it with no pattern' };
 }

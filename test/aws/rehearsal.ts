@@ -1,10 +1,10 @@
-/** The whole of `npm run test:aws` on the engine. It is too slow for the gate, so rehearse.sh runs it. */
+/** The whole of `npm run test:aws` on the emulator. It is too slow for the gate, so rehearse.sh runs it. */
 import { ENDPOINT, listResourceNames, start } from './command';
 
 const TIMEOUT_MS = 20 * 60_000;
 
 test(
-  'no part fails, nothing is orphaned, and only the engine is called',
+  'no part fails, nothing is orphaned, and only the emulator is called',
   async () => {
     const { run, ended, printed, connections } = start();
 

@@ -88,7 +88,7 @@ export const ROLLBACK_QUESTIONS: readonly Question[] = [
     readings: { reverted: 'yes', kept: 'no' },
     refutedBy: [],
     local: DEFAULT_VARIANTS.failedUpdateWithoutRollback,
-    engineLacks: GAPS.retries,
+    emulatorLacks: GAPS.retries,
     ask: async (stack) => {
       const received = await retryUpdate(stack);
       const isReverted = received.some(({ from, to }) => from === 'two' && to === 'one');
@@ -102,7 +102,7 @@ export const ROLLBACK_QUESTIONS: readonly Question[] = [
     // The planner would miss a change of `replaceOn` that the failed attempt has not carried out.
     refutedBy: ['failed'],
     local: 'stable',
-    engineLacks: GAPS.retries,
+    emulatorLacks: GAPS.retries,
     ask: async (stack) => {
       const received = await retryUpdate(stack);
       const { from } = received.find(({ to }) => to === 'three') ?? {};
@@ -115,7 +115,7 @@ export const ROLLBACK_QUESTIONS: readonly Question[] = [
     readings: { 'create-first': 'a Create, then a Delete', 'delete-first': 'a Delete, then a Create' },
     refutedBy: [],
     local: DEFAULT_VARIANTS.retriedCreate,
-    engineLacks: GAPS.retries,
+    emulatorLacks: GAPS.retries,
     ask: async (stack) => {
       const fixed = { Thing: { Id: 'two' } };
       await pause(stack, { Thing: { Id: 'one', Fails: 'Create' } });
@@ -200,7 +200,7 @@ async function retryUpdate(stack: ProbeStack): Promise<readonly Received[]> {
   return stack.received(fixed);
 }
 
-/** @throws if the stack was rolled back anyway, as by an engine that ignores the option */
+/** @throws if the stack was rolled back anyway, as by an emulator that ignores the option */
 async function pause(stack: ProbeStack, things: Things): Promise<void> {
   const { StackStatus } = await stack.deploy(things, WITHOUT_ROLLBACK);
   if (StackStatus === 'CREATE_FAILED' || StackStatus === 'UPDATE_FAILED') return;

@@ -29,7 +29,7 @@ test.concurrent('plays a case, an example and a question, names a gap, and conne
 
   expect(printed()).toMatch(/^\| provider \| passed \| \d+ s \| \d+ s \|/m);
   expect(printed()).toMatch(/^\| table-rows \| passed \| .* \| created its stack \| works: yes \|/m);
-  expect(printed()).toMatch(/^\| newDestinationExpress \| not run \| .* \| The engine ignores express mode/m);
+  expect(printed()).toMatch(/^\| newDestinationExpress \| not run \| .* \| The emulator ignores express mode/m);
   expect(readFileSync(pins, 'utf8')).toContain("  emptyValues: 'kept',\n");
   expect(connections()).toEqual(new Set([`run.ts ${ENDPOINT}`, `cdk ${ENDPOINT}`]));
   expect(await listResourceNames(await run())).toEqual([]);

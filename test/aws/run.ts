@@ -24,7 +24,7 @@ const FORWARDED_WITHIN_MS = 2000;
 
 const OPTIONS = {
   endpoint: { type: 'string' },
-  /** The file to write the answers to. By default, the answers of an engine are not saved. */
+  /** The file to write the answers to. By default, the answers of an emulator are not saved. */
   pins: { type: 'string' },
   skip: { type: 'string', multiple: true },
   only: { type: 'string', multiple: true },
@@ -54,7 +54,7 @@ async function main(): Promise<number> {
   }
   const { endpoint, yes = false, keep = false, pins = endpoint === undefined ? SEEN : undefined } = values;
   if (endpoint !== undefined) useOnly(endpoint);
-  // The run would skip what an engine lacks, and record the engine's answers as those of AWS.
+  // The run would skip what an emulator lacks, and record the emulator's answers as those of AWS.
   else if (process.env.AWS_ENDPOINT_URL !== undefined) {
     throw new Error('AWS_ENDPOINT_URL is set. Unset it to test an account, or pass its value as --endpoint.');
   }
@@ -63,7 +63,7 @@ async function main(): Promise<number> {
   const where = endpoint ?? `account ${await account.id()}, region ${await account.region()}`;
   const confirm = async (action: string) => {
     console.log(`${where}: ${action}`);
-    return yes || account.isEngine || askForConsent();
+    return yes || account.isEmulator || askForConsent();
   };
   if (values.clean === true) return cleanRuns(account, positionals, confirm);
 

@@ -36,7 +36,7 @@ export const RUNTIME_QUESTIONS: readonly Question[] = [
     question: `Does ${RDS_CERTIFICATES} have the root certificate of RDS on ${NODE_RUNTIMES.join(' and ')}?`,
     readings: { present: 'yes', missing: 'no' },
     refutedBy: ['missing'],
-    engineLacks: GAPS.runtimes,
+    emulatorLacks: GAPS.runtimes,
     ask: async (stack) => {
       for (const Runtime of NODE_RUNTIMES) {
         const invoke = await deployFunction(stack, { Runtime, Code: { ZipFile: READ_IN_NODE } });
@@ -53,7 +53,7 @@ export const RUNTIME_QUESTIONS: readonly Question[] = [
     readings: { runtime: RDS_CERTIFICATES, system: SYSTEM_CERTIFICATES, none: 'neither of the usual ones' },
     // A Python job does not verify the server.
     refutedBy: [],
-    engineLacks: GAPS.runtimes,
+    emulatorLacks: GAPS.runtimes,
     ask: async (stack) => {
       const invoke = await deployFunction(stack, { Runtime: PYTHON_RUNTIME, Code: { ZipFile: READ_IN_PYTHON } });
       for (const [reading, file] of Object.entries({ runtime: RDS_CERTIFICATES, system: SYSTEM_CERTIFICATES })) {
@@ -69,7 +69,7 @@ export const RUNTIME_QUESTIONS: readonly Question[] = [
     question: `Does a Lambda handler in a .cjs file find Lambda's AWS SDK on ${NODE_RUNTIMES.join(' and ')}?`,
     readings: { found: 'yes', missing: 'no' },
     refutedBy: ['missing'],
-    engineLacks: GAPS.runtimes,
+    emulatorLacks: GAPS.runtimes,
     ask: async (stack, workspace) => {
       // Code in a template always becomes index.js.
       const folder = mkdtempSync(path.join(workspace, 'wrapper-'));

@@ -29,7 +29,7 @@ export const SERVICE_QUESTIONS: readonly Question[] = [
     readings: { declined: 'yes', started: 'no: it starts the task' },
     // A request that is delivered twice could then run the job twice.
     refutedBy: ['started'],
-    engineLacks: GAPS.containers,
+    emulatorLacks: GAPS.containers,
     // One of the smallest instances, with its disk and a public address.
     minutes: 10,
     cents: 0.5,
@@ -41,7 +41,7 @@ export const SERVICE_QUESTIONS: readonly Question[] = [
     readings: { waits: 'yes', races: 'no: a job that depends on the schedule may read the old password' },
     // A task does not wait for a schedule by itself, and the manual does not advise that it should.
     refutedBy: [],
-    engineLacks: GAPS.rotation,
+    emulatorLacks: GAPS.rotation,
     ask: async (stack) => {
       const { SecretId } = await stack.deployTemplate(buildRotatedSecret());
       const client = new SecretsManager();

@@ -1,4 +1,4 @@
-/** Parts that fail on the engine: their verdicts, what is saved of them, and what stays. */
+/** Parts that fail on the emulator: their verdicts, what is saved of them, and what stays. */
 import { randomBytes } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
@@ -73,7 +73,7 @@ test.concurrent('the logs of a stack that was rolled back are saved without the 
   expect(await listResourceNames(run)).toEqual([]);
 });
 
-// The engine ignores a Delete that fails in a nested stack, so cleanup.test.ts covers that.
+// The emulator ignores a Delete that fails in a nested stack, so cleanup.test.ts covers that.
 test.concurrent('the events and logs of a nested stack are saved', async () => {
   const nested = aPart('outer', async (account, run) => nest(account, run, buildTemplate('')));
   const failing: Part['play'] = async (account, target) => {

@@ -23,14 +23,14 @@ export const TASK_QUESTIONS: readonly Question[] = [
     id: 'task-new-id',
     question: 'May a DeployTask return a new physical ID in a deployment without rollback?',
     ...NEW_ID,
-    engineLacks: GAPS.destinations,
+    emulatorLacks: GAPS.destinations,
     ask: async (stack, workspace) => readNewId(await deployTwice(stack, { workspace, express: false })),
   },
   {
     id: 'task-new-id-express',
     question: 'In express mode: May a DeployTask return a new physical ID?',
     ...NEW_ID,
-    engineLacks: GAPS.express,
+    emulatorLacks: GAPS.express,
     ask: async (stack, workspace) => readNewId(await deployTwice(stack, { workspace, express: true })),
   },
   {
@@ -40,7 +40,7 @@ export const TASK_QUESTIONS: readonly Question[] = [
     refutedBy: ['old', 'none'],
     local: 'new',
     usesLibrary: true,
-    engineLacks: GAPS.express,
+    emulatorLacks: GAPS.express,
     ask: async (stack, workspace) => {
       const { isCreated, runs, did } = await deployTwice(stack, { workspace, express: true });
       if (!isCreated) return { did };
@@ -55,7 +55,7 @@ export const TASK_QUESTIONS: readonly Question[] = [
     refutedBy: ['denied'],
     local: 'ready',
     usesLibrary: true,
-    engineLacks: GAPS.express,
+    emulatorLacks: GAPS.express,
     ask: async (stack, workspace) => {
       const { runs, did } = await deployTwice(stack, { workspace, express: true, tested: NEW_PERMISSION });
       return { did, reading: runs.includes('2') ? 'ready' : /s3:PutObject/.test(did) ? 'denied' : undefined };

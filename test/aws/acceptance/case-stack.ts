@@ -28,8 +28,8 @@ export interface Synthesized {
 }
 
 export class CaseStack {
-  /** What the engine lacks for this case. On AWS, nothing is lacking. */
-  readonly gap: Case['engineLacks'];
+  /** What the emulator lacks for this case. On AWS, nothing is lacking. */
+  readonly gap: Case['emulatorLacks'];
   private local: LocalCloudFormation | undefined;
   /** The number of events of the deployments so far. */
   private earlierEvents = 0;
@@ -39,7 +39,7 @@ export class CaseStack {
     private readonly tested: Case,
     private readonly target: Target,
   ) {
-    this.gap = process.env.AWS_ENDPOINT_URL === undefined ? undefined : tested.engineLacks;
+    this.gap = process.env.AWS_ENDPOINT_URL === undefined ? undefined : tested.emulatorLacks;
   }
 
   synth(version: Version): Synthesized {
@@ -104,7 +104,7 @@ export class CaseStack {
     return this.gap === undefined ? readStateMachineLogs(this.account, this.target.stackName) : undefined;
   }
 
-  /** The things, roles and buckets are still the engine's. */
+  /** The things, roles and buckets are still the emulator's. */
   private async deployLocally(assembly: string, { rollback }: DeployOptions): Promise<Deployed> {
     const { AWS_ENDPOINT_URL: emulator = '', AWS_ACCESS_KEY_ID = '', AWS_SECRET_ACCESS_KEY = '' } = process.env;
     const environment = { AWS_ENDPOINT_URL: emulator, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY };

@@ -40,19 +40,19 @@ export interface Case {
   /** Its state machines log and trace. On AWS, each must have logged, and no log may have a `ResponseURL`. */
   readonly logsStateMachines?: true;
   /** What an emulator lacks for this case. */
-  readonly engineLacks?: keyof typeof ENGINE_GAPS;
+  readonly emulatorLacks?: keyof typeof EMULATOR_GAPS;
   /** Declares the resources, and returns the one under test. */
   define(stack: Stack, place: Place): Construct;
 }
 
-/** test/emulators/ministack/README.md lists how the engine differs from AWS. */
-export const ENGINE_GAPS = {
-  destinations: 'The engine calls no destinations for a custom resource, so local/ plays CloudFormation and Lambda',
-  bucketTags: 'The engine creates buckets without their tags, so local/ plays CloudFormation and Lambda',
-  topics: 'The engine rejects an SNS topic as a ServiceToken, so local/ plays CloudFormation, SNS and Lambda',
+/** test/emulators/ministack/README.md lists how the emulator differs from AWS. */
+export const EMULATOR_GAPS = {
+  destinations: 'The emulator calls no destinations for a custom resource, so local/ plays CloudFormation and Lambda',
+  bucketTags: 'The emulator creates buckets without their tags, so local/ plays CloudFormation and Lambda',
+  topics: 'The emulator rejects an SNS topic as a ServiceToken, so local/ plays CloudFormation, SNS and Lambda',
   networks:
-    'The engine calls no destinations, so local/ plays CloudFormation and Lambda. Neither uses the VPC endpoint',
-  containers: 'The engine runs no containers, so the stack was only synthesized',
+    'The emulator calls no destinations, so local/ plays CloudFormation and Lambda. Neither uses the VPC endpoint',
+  containers: 'The emulator runs no containers, so the stack was only synthesized',
 } as const;
 
 /** A thing has the version that the stack declares. */

@@ -52,7 +52,7 @@ function declareTask(stack: Stack, job: Job, props: DeployTaskProps = {}): Deplo
   return new DeployTask(stack, 'Task', { job, timeout, ...props });
 }
 
-const CHEAP = { minutes: 7, cents: 0.2, expected: RUNS, engineLacks: 'destinations' } as const;
+const CHEAP = { minutes: 7, cents: 0.2, expected: RUNS, emulatorLacks: 'destinations' } as const;
 
 export const FUNCTION_JOB: Case = {
   id: 'job-function',
@@ -120,7 +120,7 @@ export const JOB_CASES: readonly Case[] = [
   {
     id: 'job-codebuild',
     // Three builds of a minute, at half a cent each: https://aws.amazon.com/codebuild/pricing/
-    ...{ minutes: 10, cents: 2, expected: RUNS, engineLacks: 'containers' },
+    ...{ minutes: 10, cents: 2, expected: RUNS, emulatorLacks: 'containers' },
     define: (stack, place) => {
       const phases = { build: { commands: [renderCommand(place)] } };
       const project = new codebuild.Project(stack, 'Project', {
@@ -133,7 +133,7 @@ export const JOB_CASES: readonly Case[] = [
   {
     id: 'job-ecs',
     // Three of the smallest tasks, for a minute each, with a public address: https://aws.amazon.com/fargate/pricing/
-    ...{ minutes: 15, cents: 0.5, expected: RUNS, engineLacks: 'containers' },
+    ...{ minutes: 15, cents: 0.5, expected: RUNS, emulatorLacks: 'containers' },
     define: (stack, place) => {
       const subnetType = ec2.SubnetType.PUBLIC;
       // A NAT gateway would cost more than all the rest.

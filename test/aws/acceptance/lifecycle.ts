@@ -1,6 +1,6 @@
 /** Takes a case through create, update, a forced rollback and delete, and judges each step by what exists. */
 import { isDeepStrictEqual } from 'node:util';
-import { type Case, ENGINE_GAPS, OUTPUT, type Step, type Version } from './case';
+import { type Case, EMULATOR_GAPS, OUTPUT, type Step, type Version } from './case';
 import type { CaseStack, Synthesized } from './case-stack';
 import { JOB_CASES } from './job-cases';
 import { RESOURCE_CASES } from './resource-cases';
@@ -13,7 +13,7 @@ export const CASES: readonly Case[] = [...RESOURCE_CASES, ...JOB_CASES];
 export interface Verdict {
   readonly id: string;
   readonly result: 'passed' | 'FAILED' | 'not run';
-  /** Why it failed, or what the engine could not do. */
+  /** Why it failed, or what the emulator could not do. */
   readonly note: string;
   /** The duration of the first deployment, if CloudFormation itself performed it. */
   readonly seconds?: number;
@@ -29,7 +29,7 @@ export type Deployable = Pick<
 /** A failed case keeps its stack, so that the caller can save its events and logs before the cleanup. */
 export async function playLifecycle(tested: Case, stack: Deployable): Promise<Verdict> {
   const { id } = tested;
-  const note = stack.gap === undefined ? '' : ENGINE_GAPS[stack.gap];
+  const note = stack.gap === undefined ? '' : EMULATOR_GAPS[stack.gap];
   try {
     const first = stack.synth('1');
     if (stack.gap === 'containers') return { id, result: 'not run', note };

@@ -73,7 +73,7 @@ export const RESOURCE_CASES: readonly Case[] = [
     ...CHEAP,
     expected: REPLACED,
     getsDataAfter: 'update',
-    engineLacks: 'topics',
+    emulatorLacks: 'topics',
     failsWith: /Version 3 is half created/,
     define: (stack, place) => {
       const provider = createProvider(stack, REPLACED_HANDLER, { transport: kit.ProviderTransport.snsTopic() });
@@ -87,7 +87,7 @@ export const RESOURCE_CASES: readonly Case[] = [
     // https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-properties-lambda-function-vpcconfig.html
     minutes: 30,
     hasOutput: true,
-    engineLacks: 'networks',
+    emulatorLacks: 'networks',
     define: (stack, place) => {
       // The handler reaches S3 through a gateway endpoint, which is free, unlike a NAT gateway.
       const vpc = new ec2.Vpc(stack, 'Vpc', {
@@ -101,7 +101,7 @@ export const RESOURCE_CASES: readonly Case[] = [
   {
     id: 'responder',
     ...CHEAP,
-    engineLacks: 'destinations',
+    emulatorLacks: 'destinations',
     // Without the responder, the reason would be that CloudFormation has received no response.
     failsWith: /Message returned: .*(?:Runtime\.|killed)/s,
     define: (stack, place) => {
@@ -115,13 +115,13 @@ export const RESOURCE_CASES: readonly Case[] = [
   {
     id: 'python',
     ...CHEAP,
-    engineLacks: 'destinations',
+    emulatorLacks: 'destinations',
     define: (stack, place) => declareThing(stack, place, { provider: createProvider(stack, PYTHON_HANDLER) }),
   },
   {
     id: 'relay',
     ...CHEAP,
-    engineLacks: 'destinations',
+    emulatorLacks: 'destinations',
     define: (stack, place) => {
       const handler = createFunction(stack, 'Function', RELAYED);
       const provider = new kit.RelayProvider(stack, 'Provider', { handler, totalTimeout: serviceTimeout });
@@ -131,7 +131,7 @@ export const RESOURCE_CASES: readonly Case[] = [
   {
     id: 'aws-call',
     ...CHEAP,
-    engineLacks: 'destinations',
+    emulatorLacks: 'destinations',
     define: (stack, { bucket, prefix, version }) => {
       const object = { Bucket: bucket.bucketName, Key: `${prefix}thing` };
       return new kit.AwsCall(stack, 'Thing', {
@@ -176,7 +176,7 @@ export const RESOURCE_CASES: readonly Case[] = [
     ...CHEAP,
     hasOwnBucket: true,
     getsDataAfter: 'create',
-    engineLacks: 'bucketTags',
+    emulatorLacks: 'bucketTags',
     expected: { create: [], update: [DATA], rollback: [DATA], delete: undefined },
     define: (stack, { version }) => {
       kit.ResourceProvider.configureSharedFunctions(stack, FOR_NEW_ACCOUNTS);

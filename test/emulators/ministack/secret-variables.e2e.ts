@@ -1,4 +1,4 @@
-/** A function's environment refers to secrets with the CDK's tokens. The function runs locally, and the engine has them. */
+/** A function's environment refers to secrets with the CDK's tokens. The function runs locally, and the emulator has them. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PutSecretValueCommand, CreateSecretCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';

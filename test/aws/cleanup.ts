@@ -56,7 +56,7 @@ export function splitRunsByAge(leftovers: readonly Leftover[], now: number) {
 export async function findLeftovers(account: Account, prefix: string): Promise<readonly Leftover[]> {
   const found: Leftover[] = [];
   const add = (kind: Leftover['kind'], name = '', createdAt?: number): void => {
-    // A state machine's log group, a function's default one, and each of an emulator has the generated name after a path.
+    // A state machine's log group, a function's default one, and an emulator's have the generated name after a path.
     const run = parseRun(name.replace(/^\/aws\/(?:\w+\/)+/, ''));
     if (run?.startsWith(prefix)) found.push({ kind, name, run, createdAt });
   };

@@ -13,6 +13,7 @@ import { Findings } from './report/findings';
 import { checkFailedUpdate, checkMissingThing, checkRollback, checkUpdate } from './rules/changes';
 import { checkLateDelete, checkOwnership } from './rules/owners';
 import * as repeats from './rules/repeats';
+import { warnOfStuckRollback } from './rules/stuck-rollback';
 
 export interface Check
   extends Pick<CheckContext, 'subject' | 'observe' | 'ownIds' | 'command' | 'announce' | 'signal'>,
@@ -119,6 +120,7 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
     proven: new Set(),
     unclean: new Set(),
     failedRequests: [],
+    failedWithoutThing: [],
     generated: new GeneratedOutputs(check.ignore),
     earlier: mayBeSetting ? await EarlierValues.record(observe, examples, getUnusedId(subject.resource)) : undefined,
     sharesThings: skip.ownership !== undefined,
@@ -141,6 +143,8 @@ async function checkRules(check: Check, findings: Findings): Promise<Survey | un
       return survey;
     }
   }
+
+  await warnOfStuckRollback(survey);
 
   if ('bun' in process.versions) {
     findings.decide('await', new Inconclusive('Bun cannot watch promises.', 'use Node.js'));

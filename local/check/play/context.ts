@@ -36,6 +36,8 @@ export interface CheckContext {
   readonly proven: Set<Example>;
   /** Every request or `read` that has failed so far. */
   readonly failedRequests: FailedRequest[];
+  /** The Updates that have failed after a manual deletion. */
+  readonly failedWithoutThing: (readonly [from: Example, to: Example])[];
   /** The examples whose thing an earlier scenario has left, so that no further one would start clean. */
   readonly unclean: Set<Example>;
   readonly generated: GeneratedOutputs;

@@ -81,16 +81,6 @@ export class Findings {
     );
   }
 
-  /** Runs a step that may only add warnings. */
-  async withoutViolations<T>(step: () => Promise<T>): Promise<T> {
-    const before = [...this.breaches];
-    try {
-      return await step();
-    } finally {
-      this.breaches = before;
-    }
-  }
-
   /** Requests that lack the same thing are one obstacle. */
   addObstacle({ message: problem, remedy = '', step }: Blocked): void {
     const steps = [...new Set(this.obstacles.get(problem)?.steps).add(step)];

@@ -11,10 +11,6 @@ import { Difference, keepsChanging, listDifferences, Snapshot } from '../values/
 const LOST_IN_FAILURE =
   'An Update failed, and the thing was gone afterwards. Reject a change before you delete or change anything.';
 
-const STUCK_AFTER_LOSS =
-  'If someone deletes the thing manually, the next Update fails, and so does its rollback. ' +
-  'The stack is then stuck in UPDATE_ROLLBACK_FAILED. {notice the loss}.';
-
 export type Change = readonly [from: Example, to: Example];
 
 /** CloudFormation sends no Update between equal examples. */
@@ -183,25 +179,10 @@ export function checkMissingThing(survey: Survey): Runs {
       if (updated.ok && (await scenario.exists(updated)) === false) {
         scenario.fail('unnoticed-loss', `The Update succeeded, but the thing ${quote(updated)} does not exist.`);
       }
-      if (!updated.ok) await warnOfStuckRollback(survey, scenario, created, to);
+      if (!updated.ok) survey.failedWithoutThing.push([from, to]);
     });
 
   return toRuns(survey, updateMissing, seen);
-}
-
-/** Plays the rollback of the Update that has failed for a missing thing. It loses nothing, so it breaks no rule. */
-async function warnOfStuckRollback(
-  { findings }: Survey,
-  scenario: Scenario,
-  missing: Thing,
-  to: Example,
-): Promise<void> {
-  // This rollback also fails while the thing exists, which has its own finding.
-  if (findings.isBroken('failed-update')) return;
-
-  const rollBack = async (): Promise<Result> => scenario.update(missing, missing.example, 'rollback', to);
-  const restored = await findings.withoutViolations(async () => tryOptionalStep(rollBack));
-  if (restored?.ok === false) findings.advise(STUCK_AFTER_LOSS);
 }
 
 function describeUnseenChanges({ subject }: Survey): Inconclusive {

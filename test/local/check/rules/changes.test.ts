@@ -102,6 +102,25 @@ describe('the rollback after a manual deletion', () => {
     expect([...hooks]).toEqual([]);
   });
 
+  test('hides no bug from the other rules if it orphans a thing', async () => {
+    const createUnique = (properties: Readonly<Record<string, unknown>>): string => {
+      if (JSON.stringify([...hooks.values()]).includes(String(properties.url))) throw new Error('The URL is taken.');
+      return createHook(properties);
+    };
+    // The Update creates the new hook before it misses the old one.
+    const handler = createPlainHandler((event) => {
+      if (event.RequestType === 'Delete') return void hooks.delete(event.PhysicalResourceId);
+      const PhysicalResourceId = createUnique(event.ResourceProperties);
+      if (event.RequestType === 'Update' && !hooks.has(event.PhysicalResourceId)) throw new Error('404');
+      return { PhysicalResourceId };
+    });
+
+    const result = await check(handler, { ...options, skip: skipAllBut('missing-thing', 'repeated-create') });
+    hooks.clear();
+
+    expect([result.verdict, result.rules]).toEqual(['bug', ['repeated-create']]);
+  });
+
   test('is not blamed on the deletion if every rollback fails', async () => {
     expect((await checkKeys('the old properties')).report).not.toContain('deletes the thing manually');
   });

@@ -25,6 +25,10 @@ export async function warnOfStuckRollback(survey: Survey): Promise<void> {
     await play({ ...survey, findings: own }, async (scenario) => {
       const created = await scenario.given(from);
       await scenario.givenDeleted(created, 'stands in for a manual deletion');
+      // The runtime recognizes a rollback by the Update that has failed before it.
+      const updated = await scenario.update(created, to);
+      if (updated.ok) return;
+
       const restored = await scenario.update(created, from, 'rollback', to);
       if (!restored.ok) findings.advise(STUCK_AFTER_LOSS);
     });

@@ -45,24 +45,37 @@ async function selectForDeployment(operation: OperationCommand & { readonly comm
   const all = await loadStacks(assembly);
   const deployed = await listSavedStacks(operation);
 
-  const isFirstOfName = (stack: AssemblyStack): boolean =>
-    listed.find(({ stackName }) => stackName === stack.stackName) === stack;
+  const skipped = findSkippedStacks(listed);
+  const kept = listed.filter((stack) => !skipped.has(stack));
   const stacks = await asUsageError('--state', () =>
-    listed.filter(isFirstOfName).map(({ uniqueName }) => selectStack(name ?? uniqueName, all, deployed)),
+    kept.map(({ uniqueName }) => selectStack(name ?? uniqueName, all, deployed)),
   );
   checkStandIns(operation.settings.standIns, stacks, deployed);
 
-  return {
-    stacks: distributeParameters(operation.parameters, stacks, deployed),
-    warnings: listed.filter((stack) => !isFirstOfName(stack)).map(describeSkippedStack),
-  };
+  return { stacks: distributeParameters(operation.parameters, stacks, deployed), warnings: [...skipped.values()] };
 }
 
-function describeSkippedStack({ stackName, uniqueName }: AssemblyStack): string {
-  return (
-    `${uniqueName} is skipped, because an earlier stack is also named "${stackName}". ` +
-    `To deploy it, pass ${uniqueName}, and give it its own --state.`
-  );
+/**
+ * A state has one stack of each name. A stack that depends on a skipped one would import the exports of another stage.
+ *
+ * @param stacks each after its dependencies
+ * @returns the warning for each stack to skip
+ */
+function findSkippedStacks(stacks: readonly AssemblyStack[]): ReadonlyMap<AssemblyStack, string> {
+  const skipped = new Map<AssemblyStack, string>();
+
+  for (const stack of stacks) {
+    const { stackName, uniqueName, dependencies } = stack;
+    const skip = (cause: string, fix: string): unknown =>
+      skipped.set(stack, `${uniqueName} is skipped, because ${cause}. To deploy it, pass ${uniqueName}, ${fix}.`);
+
+    const needed = [...skipped.keys()].find(({ aliases: [id] }) => dependencies.includes(id));
+    const isNameTaken = stacks.find((other) => other.stackName === stackName) !== stack;
+    if (needed !== undefined) skip(`it depends on ${needed.uniqueName}`, 'with the --state of that stack');
+    else if (isNameTaken) skip(`an earlier stack is also named "${stackName}"`, 'and give it its own --state');
+  }
+
+  return skipped;
 }
 
 async function listSavedStacks({ state }: OperationCommand): Promise<readonly StackState[]> {

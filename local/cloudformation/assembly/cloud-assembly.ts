@@ -26,8 +26,10 @@ export interface AssemblyStack {
   readonly stackName: string;
   /** Selects this stack and no other: `stackName`, or the construct path if several stacks have that name. */
   readonly uniqueName: string;
-  /** The stack's other names: its artifact ID and its construct path. */
-  readonly aliases: readonly string[];
+  /** The stack's other names. */
+  readonly aliases: readonly [artifactId: string, path: string];
+  /** The IDs of the artifacts that it depends on. */
+  readonly dependencies: readonly string[];
   readonly templateFile: string;
   /** The folder of the assembly that contains the stack. Each stage has its own. */
   readonly directory: string;
@@ -45,8 +47,9 @@ export function readStacks(assembly: CloudAssembly): readonly AssemblyStack[] {
 
   return stacks.map((stack) => {
     const { stackName, aliases } = stack;
+    const [, path] = aliases;
     const isShared = stacks.some((other) => other !== stack && other.stackName === stackName);
-    return { ...stack, uniqueName: isShared ? (aliases.at(-1) ?? stackName) : stackName };
+    return { ...stack, uniqueName: isShared ? path : stackName };
   });
 }
 
@@ -164,6 +167,7 @@ function parseStack(id: string, artifact: Artifact, directory: string): ParsedSt
   return {
     stackName: asString(properties.stackName) ?? id,
     aliases: [id, asString(artifact.displayName) ?? id],
+    dependencies: Array.isArray(artifact.dependencies) ? artifact.dependencies.map(String) : [],
     templateFile,
     directory,
     region: region === 'unknown-region' ? undefined : region,

@@ -1,17 +1,20 @@
 /**
- * Keeps a stack of the app from taking over the deployed stack of another account or Region.
+ * Keeps a stack of the app from taking over the deployed stack of another stage, account or Region.
  *
  * On AWS, each account and Region has its own stack names, so the stages of an app often use the same one. A state has
  * only one stack of each name. An update with the template of another stage would delete that stack's things.
  */
-import { AppEnvironment, StackState } from './stack-state';
+import { AppStack, StackState } from './stack-state';
 import { AssemblyStack, matchStacks } from '../assembly/cloud-assembly';
+
+/** What a stack without an account gets: by default, and in ministack. */
+const PLACEHOLDER_ACCOUNTS = ['123456789012', '000000000000'];
 
 /**
  * Returns the stack that a name means. Of several with that name, it is the first that fits the deployed one.
  *
  * @param all the stacks of the app
- * @throws if the app has no such stack, or the deployed stack of its name has another account or Region
+ * @throws if the app has no such stack, or the deployed stack of its name is another one
  */
 export function selectStack(
   name: string | undefined,
@@ -41,42 +44,61 @@ function chooseCandidate(
   if (saved === undefined) return first;
 
   const sameName = all.filter(({ stackName }) => stackName === saved.stackName);
-  const environment = saved.appEnvironment ?? inferEnvironment(saved, sameName) ?? first;
-  const selected = candidates.find((stack) => fits(stack, environment, sameName));
+  const source = saved.appStack ?? inferAppStack(saved, sameName);
+  const selected = candidates.find((stack) => fits(toAppStack(stack), source, sameName.map(toAppStack)));
   if (selected !== undefined) return selected;
 
   throw new Error(
-    `${first.uniqueName} has the environment ${formatEnvironment(first)}, but the deployed stack ` +
-      `"${saved.stackName}" has ${formatEnvironment(environment)}. ` +
-      'Use another state for it: another --state file, or another LocalCloudFormation.',
+    `The state has the stack "${saved.stackName}" from ${formatAppStack(source)}, and not from ` +
+      `${formatAppStack(toAppStack(first))}. Use another state: another --state file, or another LocalCloudFormation. ` +
+      'To update or destroy the deployed stack, pass its path, and keep its env.',
   );
 }
 
-/**
- * | the app has                                    | the stack fits                                             |
- * |------------------------------------------------|------------------------------------------------------------|
- * | a stack with exactly the deployed environment  | if it has that environment                                 |
- * | none, as after its `env` was added or removed  | unless both name an account or a Region, and those differ  |
- */
-function fits(stack: AssemblyStack, deployed: AppEnvironment, sameName: readonly AssemblyStack[]): boolean {
-  const isExact = ({ accountId, region }: AppEnvironment): boolean =>
-    accountId === deployed.accountId && region === deployed.region;
-  if (sameName.some(isExact)) return isExact(stack);
+export function toAppStack({
+  aliases,
+  accountId,
+  region,
+}: Partial<Pick<AssemblyStack, 'aliases' | 'accountId' | 'region'>>): AppStack {
+  return { path: aliases?.[1], accountId, region };
+}
 
+/**
+ * | if                                                         | the stack fits                  |
+ * |------------------------------------------------------------|---------------------------------|
+ * | it and the deployed one name different accounts or Regions | no                              |
+ * | the app still has the deployed construct path              | if it has that path             |
+ * | no other stack has its name                                | yes, because it has moved       |
+ * | several have                                               | if it has the deployed `env`    |
+ */
+function fits(stack: AppStack, deployed: AppStack, sameName: readonly AppStack[]): boolean {
   const differ = (one?: string, other?: string): boolean => one !== undefined && other !== undefined && one !== other;
-  return !differ(stack.accountId, deployed.accountId) && !differ(stack.region, deployed.region);
+  if (differ(stack.accountId, deployed.accountId) || differ(stack.region, deployed.region)) return false;
+
+  if (sameName.some(({ path }) => path === deployed.path)) return stack.path === deployed.path;
+  if (sameName.length === 1) return true;
+  return stack.accountId === deployed.accountId && stack.region === deployed.region;
 }
 
 /**
- * Versions before 0.9.0 saved only where a stack was deployed, which `--region`, `--account` or an emulator may have
- * decided. Of several stacks with one name, they deployed the first, unless they were given the folder of a stage.
+ * Versions before 0.9.0 saved neither the path nor the app's Region, which `--region` may have overridden. Of several
+ * stacks with one name, they deployed the first, unless they were given the folder of a stage.
  */
-function inferEnvironment(saved: StackState, sameName: readonly AssemblyStack[]): AppEnvironment | undefined {
-  const { accountId, appAccountId = accountId, region } = saved;
-  return sameName.find((stack) => stack.accountId === appAccountId && stack.region === region) ?? sameName[0];
+function inferAppStack({ appAccountId, region }: StackState, sameName: readonly AssemblyStack[]): AppStack {
+  const isKnown = appAccountId !== undefined && !PLACEHOLDER_ACCOUNTS.includes(appAccountId);
+  const possible = sameName.filter(
+    ({ accountId }) => !isKnown || accountId === undefined || accountId === appAccountId,
+  );
+
+  const stack = possible.find((one) => one.accountId === appAccountId && one.region === region) ?? possible[0];
+  return stack === undefined ? { accountId: appAccountId, region } : toAppStack(stack);
 }
 
-/** The format of the CDK's manifest. */
-function formatEnvironment({ accountId = 'unknown-account', region = 'unknown-region' }: AppEnvironment): string {
-  return `aws://${accountId}/${region}`;
+/** The environment has the format of the CDK's manifest. */
+function formatAppStack({
+  path = 'an app',
+  accountId = 'unknown-account',
+  region = 'unknown-region',
+}: AppStack): string {
+  return `${path} in aws://${accountId}/${region}`;
 }

@@ -11,6 +11,7 @@ import { OperationSettings, StackSimulatorSettings, StackOperation } from './ope
 import { findExportConflict } from './outputs';
 import { checkChangedTypes, isSamePlan, PlanSource } from './plan';
 import { checkSkipped, rollBackUpdate } from './roll-back-update';
+import { toAppStack } from './select-stack';
 import { createPlanWithSsm } from './ssm-parameters';
 import { isPaused, createStackState, StackState } from './stack-state';
 import { updateStack } from './update-stack';
@@ -22,6 +23,7 @@ import { StackIdentity } from '../template/template-scope';
 
 /** The desired state of a stack. */
 export interface StackSource extends PlanSource, Pick<AssemblyStack, 'stackName' | 'region' | 'accountId'> {
+  readonly aliases?: AssemblyStack['aliases'];
   /** @default true */
   readonly rollback?: boolean;
   /** @default false */
@@ -67,7 +69,7 @@ export class StackSimulator {
     const options = toRunOptions(source);
     checkUpdate(stack, options.disableRollback);
     if (stack.appAccountId !== undefined) stack.appAccountId = source.accountId ?? stack.accountId;
-    stack.appEnvironment = { accountId: source.accountId, region: source.region };
+    stack.appStack = toAppStack(source);
 
     const lastPlan = stack.update?.plan ?? stack.plan;
     const plan = await createPlanWithSsm(stack, source, this.settings, lastPlan);
@@ -186,7 +188,7 @@ export class StackSimulator {
   private async create(source: StackSource, failed?: StackState): Promise<StackResult> {
     const identity = this.createIdentity(source);
     const stack = createStackState(identity, await createPlanWithSsm(identity, source, this.settings));
-    stack.appEnvironment = { accountId: source.accountId, region: source.region };
+    stack.appStack = toAppStack(source);
 
     const deletion = failed && (await this.destroy(failed.stackName));
     if (deletion?.failed === true) return deletion;

@@ -38,8 +38,9 @@ export interface UnfinishedUpdate {
   readonly retriesCreation?: true;
 }
 
-/** The `env` of a stack in the app. An environment-agnostic stack has neither member. */
-export interface AppEnvironment {
+/** The construct path and the `env` of a stack in the app. */
+export interface AppStack {
+  readonly path?: string;
   readonly accountId?: string;
   readonly region?: string;
 }
@@ -47,7 +48,7 @@ export interface AppEnvironment {
 export interface StackState extends StackIdentity {
   appAccountId?: string;
   /** That of the latest deployment. Nested stacks have none, and versions before 0.9.0 did not save it. */
-  appEnvironment?: AppEnvironment;
+  appStack?: AppStack;
   status: StackStatus;
   statusReason?: string;
   /** The plan that the resources were deployed from. */

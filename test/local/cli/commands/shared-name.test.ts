@@ -51,6 +51,12 @@ async function expectConflict(state: string, ...words: readonly string[]): Promi
   expect(readFileSync(state, 'utf8')).toBe(before);
 }
 
+function rewriteAsBefore090(state: string): void {
+  const saved = readFileSync(state, 'utf8');
+  expect(saved).toContain('"appStack"');
+  writeFileSync(state, saved.replace(/,"appStack":\{.*?\}/, ''));
+}
+
 const assembly = synthesizeStages({ Dev: DEV, Prod: PROD });
 
 test.each([
@@ -59,6 +65,7 @@ test.each([
   ['accounts, which --account overrides', DEV, PROD, ['--account', '000000000000']],
   ['Regions, which --region overrides', DEV, { ...DEV, region: 'us-east-2' }, ['--region', 'eu-north-1']],
   ['environments, of which one is agnostic', {}, PROD, []],
+  ['construct paths alone', {}, {}, []],
 ])('with different %s, a stage gets its own template, and needs its own state', async (_, Dev, Prod, options) => {
   const app = synthesizeStages({ Dev, Prod });
   const [dev, prod] = [createStatePath(), createStatePath()];
@@ -72,15 +79,15 @@ test.each([
   await expectConflict(prod, 'deploy', app, ...options);
 });
 
-test('the error names both environments', async () => {
+test('the error names both stacks', async () => {
   const state = createStatePath();
   await expectSuccess('deploy', assembly, 'Dev/App', '--state', state);
 
   const { stderr } = await runCli(['deploy', assembly, 'Prod/App', '--state', state]);
 
   expect(stderr).toContain(
-    'Prod/App has the environment aws://444455556666/eu-west-1, but the deployed stack "shop" has ' +
-      'aws://111122223333/eu-west-1. Use another state for it: another --state file, or another LocalCloudFormation.',
+    'The state has the stack "shop" from Dev/App in aws://111122223333/eu-west-1, and not from Prod/App in ' +
+      'aws://444455556666/eu-west-1. Use another state: another --state file, or another LocalCloudFormation.',
   );
 });
 
@@ -109,6 +116,48 @@ test('deploying all skips the later stack, whose own state can be deployed and d
     await expectSuccess('destroy', assembly, '--state', state);
     expect(await expectSuccess('list', '--state', state)).toContain('no stacks');
   }
+});
+
+test('a stack that gets an env and a second stage stays with its own stage', async () => {
+  const state = createStatePath();
+  await expectSuccess('deploy', synthesizeStages({ Dev: {} }), '--state', state);
+
+  await expectConflict(state, 'deploy', assembly, 'Prod/App');
+
+  await expectSuccess('deploy', assembly, 'Dev/App', '--state', state);
+});
+
+test('a stack whose stage is renamed keeps its state, unless two stages could be meant', async () => {
+  const state = createStatePath();
+  await expectSuccess('deploy', synthesizeStages({ Test: {} }), '--state', state);
+
+  await expectConflict(state, 'deploy', assembly, 'Dev/App');
+
+  await expectSuccess('deploy', synthesizeStages({ Dev: DEV }), '--state', state);
+  await expectSuccess('deploy', synthesizeStages({ Prod: PROD, Beta: DEV }), 'Beta/App', '--state', state);
+});
+
+test("deploying all also skips a stack that would import another stage's exports", async () => {
+  const app = synthesize((scope) => {
+    for (const [name, env] of Object.entries({ Dev: DEV, Prod: PROD })) {
+      const stage = new Stage(scope, name, { env });
+      const data = new Stack(stage, 'Data', { stackName: 'data' });
+      const topic = new CfnResource(data, 'Topic', { type: 'AWS::SNS::Topic' });
+      const shop = new Stack(stage, 'App');
+      addResources(shop, name);
+      new CfnOutput(shop, 'Topic', { value: topic.ref });
+    }
+  });
+  const state = createStatePath();
+
+  const { code, stdout, stderr } = await runCli(['deploy', app]);
+
+  expect([code, stdout]).toEqual([0, expect.not.stringContaining('Prod-App')]);
+  expect(stderr).toContain(
+    'Prod-App is skipped, because it depends on Prod/Data. To deploy it, pass Prod-App, with the --state of that stack.',
+  );
+  await expectSuccess('deploy', app, 'Prod/Data', '--state', state);
+  expect(await expectSuccess('deploy', app, 'Prod-App', '--state', state)).toContain(PROD.account);
 });
 
 test('the shared name itself means the stack that is deployed', async () => {
@@ -140,12 +189,10 @@ test.each([
 ])('a state that an earlier version saved, %s, stays with its stage', async (_, options) => {
   const state = createStatePath();
   await expectSuccess('deploy', assembly, 'Dev/App', '--state', state, ...options);
-  const saved = readFileSync(state, 'utf8');
-  const asBefore090 = saved.replace(/,"appEnvironment":\{.*?\}/, '');
-  expect(asBefore090).not.toBe(saved);
-  writeFileSync(state, asBefore090);
+  rewriteAsBefore090(state);
 
   await expectConflict(state, 'deploy', assembly, 'Prod/App');
+  await expectConflict(state, 'destroy', join(assembly, 'assembly-Prod'));
 
   expect(await expectSuccess('deploy', assembly, 'Dev/App', '--state', state)).not.toContain('UPDATE');
   await expectSuccess('destroy', assembly, '--state', state);

@@ -6,7 +6,8 @@ import { StackEvent } from '../../../../local/cloudformation/events/stack-event'
 const aStack = (stage: string, accountId: string) => ({
   stackName: `${stage}-Shop`,
   uniqueName: `${stage}-Shop`,
-  aliases: [],
+  aliases: [`${stage}Shop`, `${stage}/Shop`] as const,
+  dependencies: [],
   templateFile: 'Shop.template.json',
   directory: resolve('cdk.out', `assembly-${stage}`),
   accountId,

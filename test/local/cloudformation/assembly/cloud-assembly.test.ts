@@ -36,6 +36,7 @@ test('finds stacks by name, artifact ID and construct path, including in stages'
     stackName: 'Two',
     uniqueName: 'Two',
     aliases: ['Two', 'Two'],
+    dependencies: [],
     templateFile: 'Two.template.json',
     directory: join(directory, 'assembly-Stage'),
     region: undefined,

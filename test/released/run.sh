@@ -61,14 +61,6 @@ store() {
   done
 }
 
-# compare_jsii FOLDER: compares the jsii API, which all languages share.
-compare_jsii() {
-  mkdir "$1/jsii"
-  cp "$1/api/jsii.json" "$1/jsii/.jsii"
-  cp "$kit/package.json" "$1/jsii"
-  "$root/scripts/tools/node_modules/.bin/jsii-diff" "$1/jsii" current
-}
-
 # check NAME COMMAND...
 check() {
   if "${@:2}"; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "✗ $1"; fi
@@ -80,18 +72,11 @@ if [ "${1:-}" = store ]; then
 fi
 
 "$root/scripts/install.mjs" scripts/tools
-# The package is marked experimental, but is held to the rules for a stable API. jsii-diff treats the stored assemblies
-# as stable, and would report the label itself as a breaking change.
-mkdir current
-cp "$kit/package.json" current
-node >current/.jsii -p "JSON.stringify(JSON.parse(fs.readFileSync('$kit/.jsii')), (name, value) => (
-  name === 'stability' && value === 'experimental' ? 'stable' : value))"
 check 'the programs compile' "$bin/tsc" --project .
+check "the TypeScript API and users' implementations" "$bin/tsx" compare-api.ts "$root/api" "$kit/.jsii" */api
+check 'the jsii API, which all languages share' node diff-jsii.cjs "$root/scripts/tools" "$kit" */api
 for folder in */api; do
   version=$(dirname "$folder")
-  check "$version: the TypeScript API and users' implementations" \
-    "$bin/tsx" compare-api.ts "$version/api" "$root/api" "$kit/.jsii"
-  check "$version: the jsii API" compare_jsii "$version"
   # Its stacks have the formats of the version before it.
   [ -f "$version/app.ts" ] || continue
   synth "$version" same LAST=two

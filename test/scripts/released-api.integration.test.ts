@@ -76,15 +76,18 @@ test.each<[string, Assembly, string[]]>([
   expect(compareAssemblies(anAssembly(), now)).toEqual(names.map((name) => `IProvider.${name}: required, and new`));
 });
 
-test('the command fails for each breaking change, except those in gone.txt and new members of results', () => {
+test('the command reports each breaking change with its version, except those in gone.txt and new members of results', () => {
   const folder = aFolder({
-    'before/local.d.ts.txt': `${REQUEST} export interface StackResult { a: 1 } export const old: 1;`,
-    'before/gone.txt': 'local old: gone | on purpose\n',
-    'before/jsii.json': JSON.stringify(anAssembly()),
+    '0.1.0/api/local.d.ts.txt': `${REQUEST} export interface StackResult { a: 1 } export const old: 1;`,
+    '0.1.0/api/gone.txt': 'local old: gone | on purpose\n',
+    '0.1.0/api/jsii.json': JSON.stringify(anAssembly()),
+    '0.2.0/api/local.d.ts.txt': 'export const old: 1;',
+    '0.2.0/api/jsii.json': JSON.stringify(WITH_ATTACH),
+    '0.3.0/api/jsii.json': JSON.stringify(WITH_ATTACH),
     'now/local.d.ts.txt': `${REQUEST.replace('}', '; b: 1 }')} export interface StackResult { a: 1; b: 1 }`,
     'now/jsii.json': JSON.stringify(WITH_ATTACH),
   });
-  const files = ['before', 'now', 'now/jsii.json'].map((name) => path.join(folder, name));
+  const files = ['now', 'now/jsii.json', '0.1.0/api', '0.2.0/api', '0.3.0/api'].map((name) => path.join(folder, name));
 
   const { status, stdout } = spawnSync(
     process.execPath,
@@ -92,8 +95,10 @@ test('the command fails for each breaking change, except those in gone.txt and n
     { encoding: 'utf8' },
   );
 
-  expect([status, stdout]).toEqual([
-    1,
-    '✗ local Request.b: required, and new\n✗ jsii IProvider.attach: required, and new\n',
+  expect(status).toBe(1);
+  expect(stdout.trimEnd().split('\n')).toEqual([
+    '✗ 0.1.0: local Request.b: required, and new',
+    '✗ 0.1.0: jsii IProvider.attach: required, and new',
+    '✗ 0.2.0: local old: gone',
   ]);
 });

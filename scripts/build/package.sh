@@ -12,9 +12,21 @@ tools=$root/scripts/tools/node_modules/.bin
 export PIP_COMPILE=false
 pacmak() { (cd "$stage" && "$tools/jsii-pacmak" --outdir "$root/dist" --rosetta-unknown-snippets fail "$@"); }
 
+has_dotnet() { command -v dotnet >/dev/null; }
+
+# generate LANGUAGE...: creates the tarball, and the source code of the languages that jsii-pacmak does not compile.
+# They share one run, because each run packs the folder and loads the assembly of aws-cdk-lib.
+generate() {
+  local targets=(js) language
+  for language in "$@"; do
+    if [ "$language" = python ]; then targets+=(python); fi
+    if [ "$language" = dotnet ] && ! has_dotnet; then targets+=(dotnet); fi
+  done
+  pacmak --code-only --targets "${targets[@]}"
+}
+
 package_python() {
-  # The wheel is built here, so that its command can start without jsii.
-  pacmak --targets python --code-only
+  # The wheel is built here, from the generated source code, so that its command can start without jsii.
   rm -rf "$stage-python"
   mv dist/python "$stage-python"
   # jsii declares it as a script, which Windows cannot start. For an entry point, pip creates a program on every system.
@@ -54,7 +66,7 @@ package_go() {
 }
 
 package_dotnet() {
-  if command -v dotnet >/dev/null; then pacmak --targets dotnet; else pacmak --targets dotnet --code-only; fi
+  if has_dotnet; then pacmak --targets dotnet; fi
 }
 
 [ -f "$stage/.jsii" ] && [ -f assets/runtime/index.js ] && [ -f lib-node/local/index.js ] || {
@@ -70,9 +82,7 @@ node --import tsx scripts/build/registry-readme.ts "$stage"
 cp -r rosetta "$stage"
 (cd "$stage" && "$tools/jsii-rosetta" extract --strict --directory .)
 
-pacmak --targets js
 [ $# -gt 0 ] || set -- python java go dotnet
-for language in "$@"; do
-  rm -rf "dist/${language:?}"
-  "package_$language"
-done
+for language in "$@"; do rm -rf "dist/${language:?}"; done
+generate "$@"
+for language in "$@"; do "package_$language"; done

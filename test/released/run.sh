@@ -11,6 +11,8 @@ root=$(cd "$here/../.." && pwd)
 work=$root/dist/released
 kit=$work/node_modules/cdk-custom-resource-kit
 bin=$root/node_modules/.bin
+# The tsx command starts a second process and a thread for ES modules, which these programs do not need.
+tsx=(node --require tsx/cjs)
 passed=0
 failed=0
 export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20
@@ -33,7 +35,7 @@ cd "$work"
 synth() {
   local context='{}'
   [ ! -f "$1/cdk.json" ] || context=$(node -p "JSON.stringify(require('./$1/cdk.json').context)")
-  env "${@:3}" CDK_OUTDIR="$work/$1/$2" CDK_CONTEXT_JSON="$context" "$bin/tsx" "$1/app.ts"
+  env "${@:3}" CDK_OUTDIR="$work/$1/$2" CDK_CONTEXT_JSON="$context" "${tsx[@]}" "$1/app.ts"
 }
 
 store() {
@@ -44,9 +46,9 @@ store() {
   if [ -f "$version/app.ts" ]; then
     mkdir -p "$version/deployed/things"
     synth "$version" deployed/assembly
-    "$bin/tsx" play.ts store "$version"
+    "${tsx[@]}" play.ts store "$version"
   fi
-  for scenario in "${@:2}"; do "$bin/tsx" "$scenario/play.ts" store "$version"; done
+  for scenario in "${@:2}"; do "${tsx[@]}" "$scenario/play.ts" store "$version"; done
   # Nothing reads these, and the assembly has the same code as the state file's folder.
   for deployed in "$version"/deployed* */deployed/"$version"*; do
     rm -rf "$deployed"/assembly/{cdk.out,{tree,validation-report,*.metadata}.json} "$deployed/state.json.code"
@@ -73,7 +75,7 @@ fi
 
 "$root/scripts/install.mjs" scripts/tools
 check 'the programs compile' "$bin/tsc" --project .
-check "the TypeScript API and users' implementations" "$bin/tsx" compare-api.ts "$root/api" "$kit/.jsii" */api
+check "the TypeScript API and users' implementations" "${tsx[@]}" compare-api.ts "$root/api" "$kit/.jsii" */api
 check 'the jsii API, which all languages share' node diff-jsii.cjs "$root/scripts/tools" "$kit" */api
 for folder in */api; do
   version=$(dirname "$folder")
@@ -82,10 +84,10 @@ for folder in */api; do
   synth "$version" same LAST=two
   synth "$version" crash LAST=two CRASH=yes
   synth "$version" changed LAST=two CONNECTIONS=9
-  check "$version: its stack can be upgraded" "$bin/tsx" play.ts "$version"
+  check "$version: its stack can be upgraded" "${tsx[@]}" play.ts "$version"
 done
 for scenario in */play.ts; do
-  check "$(dirname "$scenario")" "$bin/tsx" "$scenario"
+  check "$(dirname "$scenario")" "${tsx[@]}" "$scenario"
 done
 echo "$passed passed, $failed failed"
 [ "$failed" -eq 0 ]

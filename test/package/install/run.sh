@@ -78,11 +78,16 @@ add_from_git() {
 }
 
 # npm 12 rejects Git URLs and skips install scripts, unless they are allowed. It needs a current Node.js.
-use_npm12() {
-  cd "$(mktemp -d "$work/npm12-XXXXXX")"
+install_npm12() (
+  mkdir "$work/npm12-tool"
+  cd "$work/npm12-tool"
   echo '{ "dependencies": { "node": "24", "npm": "12" }, "allowScripts": { "node": true } }' >package.json
-  npm install || exit
-  PATH=$PWD/node_modules/.bin:$PATH
+  npm install --loglevel=error
+)
+
+use_npm12() {
+  PATH=$work/npm12-tool/node_modules/.bin:$PATH
+  [[ $(npm --version) == 12.* ]] || { echo 'npm 12 is not installed. The name of its case must start with npm12_.'; exit 1; }
 }
 
 # The README's command must build again, although the clone has an earlier build, as it does after a `git pull`.
@@ -228,9 +233,10 @@ try() {
   fi
 }
 
-# Run two cases at a time, because they mostly wait for downloads.
 [ $# -gt 0 ] || set -- npm_git npm12_git pnpm_git yarn_git npm12_readme npm_tarball npm_workspace pnpm_tarball yarn_tarball bun_tarball \
   npm12_no_scripts yarn1_new_build
+[[ $* != *npm12_* ]] || install_npm12
+# Run two cases at a time, because they mostly wait for downloads.
 for name in "$@"; do
   [ "$(jobs -rp | wc -l)" -lt 2 ] || wait -n
   try "$name" &

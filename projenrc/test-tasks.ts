@@ -70,7 +70,7 @@ function addFurtherTests(project: awscdk.AwsCdkConstructLibrary): void {
     steps: [{ spawn: 'build:all' }, { exec: 'test/runtimes/python/run.sh', receiveArgs: true }],
   });
   project.addTask('test:e2e', {
-    description: 'Deploys the examples to an independent engine, which the script installs, starts and stops',
+    description: 'Deploys the examples to an independent emulator, which the script installs, starts and stops',
     steps: [{ spawn: 'build:all' }, { exec: 'test/emulators/ministack/run.sh', receiveArgs: true }],
   });
   project.addTask('test:smoke', {

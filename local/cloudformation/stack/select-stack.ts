@@ -4,6 +4,7 @@
  * On AWS, each account and Region has its own stack names, so the stages of an app often use the same one. A state has
  * only one stack of each name. An update with the template of another stage would delete that stack's things.
  */
+import { basename } from 'node:path';
 import { AppStack, StackState } from './stack-state';
 import { AssemblyStack, matchStacks } from '../assembly/cloud-assembly';
 
@@ -81,14 +82,18 @@ function fits(stack: AppStack, deployed: AppStack, sameName: readonly AppStack[]
 }
 
 /**
- * Versions before 0.9.0 saved neither the path nor the app's Region, which `--region` may have overridden. Of several
- * stacks with one name, they deployed the first, unless they were given the folder of a stage.
+ * Versions before 0.9.0 saved neither the path nor the app's Region, which `--region` may have overridden. But they saved
+ * the folder of the template, and each stage has its own.
  */
-function inferAppStack({ appAccountId, region }: StackState, sameName: readonly AssemblyStack[]): AppStack {
+function inferAppStack({ appAccountId, region, plan }: StackState, sameName: readonly AssemblyStack[]): AppStack {
   const isKnown = appAccountId !== undefined && !PLACEHOLDER_ACCOUNTS.includes(appAccountId);
-  const possible = sameName.filter(
-    ({ accountId }) => !isKnown || accountId === undefined || accountId === appAccountId,
+  const ofAccount = sameName.filter(({ accountId = appAccountId }) => !isKnown || accountId === appAccountId);
+
+  const [resource] = plan.resources.values();
+  const ofStage = ofAccount.filter(
+    ({ directory }) => basename(directory) === basename(resource?.folder.directory ?? ''),
   );
+  const possible = ofStage.length > 0 ? ofStage : ofAccount;
 
   const stack = possible.find((one) => one.accountId === appAccountId && one.region === region) ?? possible[0];
   return stack === undefined ? { accountId: appAccountId, region } : toAppStack(stack);

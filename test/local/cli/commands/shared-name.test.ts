@@ -198,6 +198,17 @@ test.each([
   await expectSuccess('destroy', assembly, '--state', state);
 });
 
+test('such a state also stays with the second of two stages without an env', async () => {
+  const app = synthesizeStages({ Dev: {}, Prod: {} });
+  const state = createStatePath();
+  await expectSuccess('deploy', join(app, 'assembly-Prod'), '--state', state);
+  rewriteAsBefore090(state);
+
+  await expectConflict(state, 'deploy', app);
+
+  expect(await expectSuccess('deploy', app, 'Prod/App', '--state', state)).not.toContain('UPDATE');
+});
+
 test('LocalCloudFormation deploys the named stack, and rejects the other until that one is destroyed', async () => {
   const cloudFormation = new LocalCloudFormation(assembly);
   try {

@@ -20,6 +20,9 @@ async function main([program = '', ...args]: readonly string[]): Promise<void> {
   const [status] = await once(spawn(program, args, { env, stdio: 'inherit' }), 'exit');
 
   if (status !== 0) console.error(`--- the last output of ministack\n${emulator.readOutput()}`);
+
+  // The gate's CPU time includes only the processes that their parents have waited for.
+  await emulator.stop();
   process.exit(status ?? 1);
 }
 

@@ -4,7 +4,11 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { setTimeout as delay } from 'node:timers/promises';
 import { ONE_LOCAL_PORT, startMinistack } from './ministack';
+
+/** After that, `run.sh` kills it. */
+const MAX_STOP_MS = 10_000;
 
 const VARIABLES = {
   ...ONE_LOCAL_PORT,
@@ -22,7 +26,7 @@ async function main([program = '', ...args]: readonly string[]): Promise<void> {
   if (status !== 0) console.error(`--- the last output of ministack\n${emulator.readOutput()}`);
 
   // The gate's CPU time includes only the processes that their parents have waited for.
-  await emulator.stop();
+  await Promise.race([emulator.stop(), delay(MAX_STOP_MS)]);
   process.exit(status ?? 1);
 }
 

@@ -227,7 +227,7 @@ test('with --json, there is no question, and the output has only records', async
   const without = await runCli(deploy, 'y');
   const { stdout, stderr } = await runCli([...deploy, '--install-sdk']);
 
-  expect(without).toMatchObject({ code: 1, questions: 0 });
+  expect(without).toMatchObject({ code: 1, questions: 0, stdout: expect.stringContaining(SNS) });
   expect(records(stdout).at(-1)).toMatchObject({ status: 'CREATE_COMPLETE' });
   expect(stderr).toContain(`Installing ${SNS}`);
 });
@@ -252,11 +252,13 @@ test.each([
 });
 
 test.each([
-  ['a package of another publisher', needing('left-pad'), 'nodejs22.x'],
-  ['version 2 of the AWS SDK, in a runtime that lacks it', needing('aws-sdk'), 'nodejs22.x'],
-  ['a name in an error of the handler', "require('x. It needs left-pad, which Lambda provides');", 'nodejs22.x'],
-])('%s is not installed', async (_, code, Runtime) => {
-  expect(await runCli(['deploy', oneResource(code, { Runtime }), '--install-sdk'])).toMatchObject({ code: 1 });
+  ['a package of another publisher', needing('left-pad'), 'left-pad'],
+  ['version 2 of the AWS SDK, in a runtime that lacks it', needing('aws-sdk'), 'aws-sdk'],
+  ['a name in an error of the handler', "require('x. It needs left-pad, which Lambda provides');", 'x. It needs'],
+])('%s is not installed', async (_, code, name) => {
+  const result = await runCli(['deploy', oneResource(code, { Runtime: 'nodejs22.x' }), '--install-sdk']);
+
+  expect(result).toMatchObject({ code: 1, stdout: expect.stringContaining(`Cannot find module '${name}`) });
   expect(listFiles(caches)).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-/** The tests that need only Node.js. Each other suite has a script and a jest.suite.cjs, which Jest never looks for. */
+/** The tests that need only Node.js. A suite with its own script has a jest.suite.cjs, which Jest never looks for. */
 const { createJestConfig } = require('./test/support/setup/config');
 
 /**

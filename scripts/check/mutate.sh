@@ -6,8 +6,8 @@
 #   scripts/check/mutate.sh --mutate lambda/s3/folder/plan.ts    Stryker receives all arguments
 #   SAMPLE=4 scripts/check/mutate.sh                             every fourth mutant. The others count as errors
 #
-# scripts/mutation/jest.suite.cjs selects the suites. It omits the fuzzers, and the suites that start processes or need the
-# promise watch. It gives the tests of the S3 bundle its sources, because the bundle has no mutants.
+# scripts/mutation/jest.suite.cjs selects the suites. It omits the fuzzers, and the suites that start processes or
+# need the promise watch. It gives the tests of the S3 bundle its sources, because the bundle has no mutants.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 scripts/install.mjs scripts/mutation

@@ -242,5 +242,6 @@ test('the check warns of a handler that returns the client secret as an output, 
     onReport: () => undefined,
   });
 
-  expect(warnings).toEqual([expect.stringContaining('clientSecret')]);
+  // The second warning is for its missing `read`.
+  expect(warnings).toEqual([expect.stringContaining('clientSecret'), expect.stringContaining('Add `read`')]);
 });

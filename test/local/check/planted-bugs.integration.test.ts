@@ -34,8 +34,9 @@ describe.each([
     });
 
     expect(queue).toMatchObject({ broken: [], skipped: [], leftovers: [], warnings: [], report: '' });
-    expect(hook).toMatchObject({ broken: [], skipped: [{ rule: 'read' }], leftovers: [], warnings: [] });
-    expect(hook.report !== '').toBe((hook.caveat ?? AFTER_REJECTION) !== AFTER_REJECTION);
+    expect(hook).toMatchObject({ broken: [], skipped: [{ rule: 'read' }], leftovers: [] });
+    expect(hook.warnings).toEqual([expect.stringContaining('Add `read`')]);
+    expect((hook.caveat ?? AFTER_REJECTION) === AFTER_REJECTION).toBe(observes);
     expect([broker.queues.size, webhooks.hooks.size]).toEqual([0, 0]);
   });
 

@@ -2,7 +2,7 @@
  * Evaluates a resource's `DeletionPolicy` and `UpdateReplacePolicy`.
  *
  * The guide requires `AWS::LanguageExtensions` for a function there, but recordings from AWS show one without it:
- * https://github.com/localstack/localstack/blob/main/tests/aws/services/cloudformation/simulator/test_deletion_policy.py
+ * https://github.com/localstack/localstack/blob/main/tests/aws/services/cloudformation/engine/test_deletion_policy.py
  */
 import { evaluate } from './evaluate';
 import { Scope } from './scope';

@@ -1,6 +1,6 @@
 /**
  * The recordings are `test_deletion_policy.py` and `test_update_policy.py` in
- * https://github.com/localstack/localstack/tree/main/tests/aws/services/cloudformation/simulator
+ * https://github.com/localstack/localstack/tree/main/tests/aws/services/cloudformation/engine
  */
 import { aThing, ScriptedCloud } from '../../support/scripted-cloud';
 

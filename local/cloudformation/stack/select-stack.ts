@@ -82,8 +82,8 @@ function fits(stack: AppStack, deployed: AppStack, sameName: readonly AppStack[]
 }
 
 /**
- * Versions before 0.9.0 saved neither the path nor the app's Region, which `--region` may have overridden. But they saved
- * the folder of the template, and each stage has its own.
+ * Versions before 0.9.0 saved neither the path nor the app's Region, which `--region` may have overridden. But they
+ * saved the folder of the template, and each stage has its own.
  */
 function inferAppStack({ appAccountId, region, plan }: StackState, sameName: readonly AssemblyStack[]): AppStack {
   const isKnown = appAccountId !== undefined && !PLACEHOLDER_ACCOUNTS.includes(appAccountId);

@@ -2,7 +2,7 @@
  * Turns code that is built during synthesis, in any language, into an asset.
  *
  * `cdk ls`, `cdk destroy`, `--exclusively` and unit tests select only some stacks, or none (`aws:cdk:bundling-stacks`).
- * docs/internals/packaging.md#stacks-that-are-not-selected has the table of what is built then.
+ * docs/internals/packaging.md#stacks-that-are-not-selected explains what is built then.
  */
 import * as fs from 'fs';
 import * as path from 'path';

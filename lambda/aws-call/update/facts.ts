@@ -4,7 +4,7 @@ import type { SentCalls, SentCreate } from '../../../src/wire/aws-call';
 import type { Properties } from '../../runtime';
 import type { Table } from '../../shared/rules';
 
-/** Nothing in a planner has an effect: apply.ts carries out its decisions. docs/internals/aws-call.md lists the rules. */
+/** Nothing in a planner has an effect: apply.ts carries out its decisions. */
 export interface Planner {
   /** Do the new calls describe another thing? */
   readonly keepOrReplace: Table<Change, 'keep' | 'replace' | Failure>;

@@ -1,6 +1,4 @@
 /** Calls without `identity`. Each rule of their planner has a story that ends worse if the rule is taken out. */
-import { readFileSync } from 'node:fs';
-import * as path from 'node:path';
 import { PhysicalResourceId, PhysicalResourceIdReference } from 'aws-cdk-lib/custom-resources';
 import { Account, useFakeClients } from './services';
 import { BAD_SETTING, buildCalls, type Shape } from './shapes';
@@ -9,7 +7,6 @@ import { BLUE, GREEN, LARGE, secret, tell, testRules, UPDATES, UPSERT, type Stor
 import { listTables } from './tables';
 import { INFERRED } from '../../../../lambda/aws-call/inference/planner';
 import { FAIL_OR_SKIP } from '../../../../lambda/aws-call/update/common-rules';
-import { DECLARED } from '../../../../lambda/aws-call/update/declared';
 import type { AwsChangeCall } from '../../../../src';
 
 useFakeClients();
@@ -247,16 +244,6 @@ function toOtherRole(): Shape['props'] {
 }
 
 testRules(TABLES, STORIES);
-
-test('the manual lists the rules in their order', () => {
-  const page = readFileSync(path.join(__dirname, '../../../../docs/internals/aws-call.md'), 'utf8');
-  const names = [...listTables(DECLARED), ...TABLES].map(({ rules, otherwise }) =>
-    [...rules, otherwise].map(({ name }) => name),
-  );
-
-  const cells = page.match(/\| (?:`[a-z-]+`,? )+\|$/gm);
-  expect(cells?.map((cell) => cell.match(/[a-z-]+/g))).toEqual(names);
-});
 
 test.each<[string, Partial<Shape>[], string]>([
   [

@@ -10,7 +10,7 @@ const CONTEXT_KEY = 'cdk-custom-resource-kit:nodeRuntime';
 
 const SUPPORTED = /^nodejs[2-9]\d\.x$/;
 
-/** Returns the runtime from the context, such as `nodejs22.x`, or else the latest Node.js runtime in the region. */
+/** Returns the runtime from the context, such as `nodejs24.x`, or else the latest Node.js runtime in the region. */
 export function determineNodeRuntime(scope: Construct): lambda.Runtime {
   const name: unknown = scope.node.tryGetContext(CONTEXT_KEY);
   if (name === undefined) return markAsDefault(lambda.determineLatestNodeRuntime(scope));
@@ -21,7 +21,7 @@ export function determineNodeRuntime(scope: Construct): lambda.Runtime {
   throw misuse(
     scope,
     `The context value ${CONTEXT_KEY} must be nodejs20.x or later, but it is ${JSON.stringify(name)}. Use a ` +
-      'runtime name such as "nodejs22.x".',
+      'runtime name such as "nodejs24.x".',
   );
 }
 

@@ -1,9 +1,11 @@
-/** Follows the manual's advice on an emptier's scope, a vendor's topic, a shared role and a folder's prefix. */
+/** Follows the manual's advice on an emptier's scope, topics, a secret's key, a shared role and a folder's prefix. */
 import assert from 'node:assert';
 import * as cdk from 'aws-cdk-lib';
 import { Annotations, Match } from 'aws-cdk-lib/assertions';
 import * as iam from 'aws-cdk-lib/aws-iam';
+import { Key } from 'aws-cdk-lib/aws-kms';
 import * as s3 from 'aws-cdk-lib/aws-s3';
+import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { type ITopic, Topic } from 'aws-cdk-lib/aws-sns';
 import type { IDependable } from 'constructs';
 import { parseCodeBlocks } from './code-blocks';
@@ -15,6 +17,7 @@ import {
   aFolder,
   aHandler,
   anApp,
+  aProvider,
   aStack,
   getResources,
   listCreatedBefore,
@@ -126,6 +129,54 @@ describe("a provider on the vendor's topic restricts the responses of both funct
     expect(listOfType(stack, 'AWS::SNS::TopicPolicy')).toEqual([]);
     Annotations.fromStack(stack).hasNoWarning('*', Match.anyValue());
   });
+});
+
+describe("an SNS provider that is passed to another account's stack of the app", () => {
+  const CUSTOMER = '111122223333';
+
+  function resolveServiceToken(createOptions: (stack: cdk.Stack, key: Key) => kit.SnsTopicOptions): string {
+    const app = anApp();
+    const platform = new cdk.Stack(app, 'Platform', { env: { account: '444455556666', region: 'eu-west-1' } });
+    const shop = new cdk.Stack(app, 'Shop', { env: { account: CUSTOMER, region: 'eu-west-1' } });
+    const options = { ...createOptions(platform, new Key(platform, 'Key')), publishers: [CUSTOMER] };
+    const provider = aProvider(platform, { transport: kit.ProviderTransport.snsTopic(options) });
+    new kit.TypedCustomResource(shop, 'Bob', { provider, resourceType: 'Custom::DatabaseUser' });
+
+    const [, { ServiceToken }] = theOne(shop, 'Custom::DatabaseUser');
+    return JSON.stringify(ServiceToken);
+  }
+
+  test('fails synthesis with its own topic', () => {
+    expect(() => resolveServiceToken((_stack, encryptionKey) => ({ encryptionKey }))).toThrow('cross-environment');
+  });
+
+  test('works with a named topic', () => {
+    const token = resolveServiceToken((stack, masterKey) => ({
+      topic: new Topic(stack, 'Topic', { topicName: 'users', masterKey }),
+    }));
+
+    expect(token).toContain(':sns:eu-west-1:444455556666:users');
+  });
+});
+
+test.each([
+  ["is in the role's policies with grantDecrypt", true, 1],
+  ["is only in the key's policy otherwise", false, 0],
+])("the permission to decrypt a resource's secret %s", (_name, grantsDecrypt, count) => {
+  const stack = aStack();
+  const key = new Key(stack, 'Key');
+  const resource = new kit.TypedCustomResource(stack, 'Bob', {
+    provider: aProvider(stack),
+    resourceType: 'Custom::User',
+  });
+
+  new Secret(stack, 'Secret', { encryptionKey: key }).grantRead(resource);
+  if (grantsDecrypt) key.grantDecrypt(resource);
+
+  // CloudFormation deletes a resource before those that it depends on.
+  const deletedLater = listCreatedBefore(stack, 'Bob');
+  const policies = listOfType(stack, 'AWS::IAM::ManagedPolicy').filter(([id]) => deletedLater.includes(id));
+  expect(policies.filter((policy) => JSON.stringify(policy).includes('kms:Decrypt'))).toHaveLength(count);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** Tables of named rules, with which the planners decide an Update. The first rule that applies decides. */
 
 export interface Rule<Facts, Decision> {
-  /** The Update logs it, and docs/internals lists it. */
+  /** The Update logs it. */
   readonly name: string;
   /** @returns undefined if the rule does not apply */
   decide(facts: Facts): Decision | undefined;

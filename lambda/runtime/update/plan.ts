@@ -8,7 +8,7 @@
  * current thing really has. If they cannot find out, the Update fails: a guess never skips `create`, adopts a
  * thing or causes a Delete.
  *
- * In each table, the first rule that applies decides. docs/internals/planner.md lists the rules' names.
+ * In each table, the first rule that applies decides.
  */
 import { fail, ifFoundById, read, REPLACE, reuse, UPDATE } from './facts';
 import type { Facts, Replace, Rule, Step } from './facts';

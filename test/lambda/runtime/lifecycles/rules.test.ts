@@ -1,6 +1,4 @@
 /** Each rule of the planner earns its place: with the rule switched off, a whole stack ends worse. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { play, type Ending, type Scenario, type Step } from './lifecycle';
 import { AFTER_FAILED_UPDATE, REUSE_OR_CREATE, UPDATE_OR_REPLACE } from '../../../../lambda/runtime/update/plan';
 
@@ -94,12 +92,4 @@ test.each(RULES)('a stack ends worse without $name', async (rule) => {
 
   expect(withRule).toBe(SCENARIOS[rule.name]?.[2]);
   expect(OUTCOMES.indexOf(withoutRule)).toBeGreaterThan(OUTCOMES.indexOf(withRule));
-});
-
-test('docs/internals/planner.md lists the rules in the order in which they apply', () => {
-  const page = readFileSync(join(__dirname, '../../../../docs/internals/planner.md'), 'utf8');
-
-  const listed = page.match(/\| (?:`[a-z-]+`,? )+\|$/gm)?.map((cell) => cell.match(/[a-z-]+/g));
-
-  expect(listed).toEqual(TABLES.map(({ rules, otherwise }) => [...rules, otherwise].map(({ name }) => name)));
 });

@@ -99,7 +99,7 @@ test('every page that code, an error or a test names exists', () => {
 });
 
 describe('the guide', () => {
-  const guide = PAGES.filter((page) => !/^docs.(internals|reference|archive)/.test(page));
+  const guide = PAGES.filter((page) => !/^docs.(internals|reference)/.test(page));
 
   test('has one port for the emulator', () => {
     const ports = guide.flatMap((page) =>
@@ -122,11 +122,8 @@ describe('the guide', () => {
   });
 });
 
-test('the index links to every page, and leaves the archive to the page on upgrading', () => {
-  const listLinks = (page: string): string[] =>
-    listMatches(read(page), /\]\((.+?\.md)/g).map((link) => path.join(path.dirname(page), link));
-  const archived = listLinks('docs/operate/upgrading.md').filter((page) => page.includes('archive'));
-  const linked = [...listLinks('docs/README.md'), ...archived];
+test('the index links to every page', () => {
+  const linked = listMatches(read('docs/README.md'), /\]\((.+?\.md)/g).map((link) => path.join('docs', link));
 
   expect(PAGES.filter((page) => !page.endsWith('README.md') && !linked.includes(page))).toEqual([]);
 });
@@ -147,7 +144,7 @@ describe('the commands', () => {
   test('work in PowerShell, or their page links to the form for it', () => {
     const onlyInBash = /\\$|^ *[A-Z_]+=|\b(?:source|grep|export) /m;
     // comparison.md runs this repository's tests, which need Linux.
-    const pages = PAGES.filter((page) => !/comparison|upgrading-before-/.test(page));
+    const pages = PAGES.filter((page) => !page.includes('comparison'));
 
     const unexplained = pages
       .filter((page) => listMatches(read(page), /```sh\n([^`]*)```/g).some((block) => onlyInBash.test(block)))

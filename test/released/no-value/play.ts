@@ -1,6 +1,7 @@
 /**
  * Upgrades a stack whose lists got the wrong types after `Aws.NO_VALUE`, with and without the remedy of
- * docs/operate/upgrading.md. `play.ts store` deploys that stack, and needs 0.7.0, the last version with the fault.
+ * docs/operate/earlier-versions.md. `play.ts store` deploys that stack, and needs 0.7.0, the last version with
+ * the fault.
  */
 import { deepStrictEqual } from 'node:assert';
 import { once } from 'node:events';

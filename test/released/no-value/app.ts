@@ -52,7 +52,7 @@ export function synth(outdir: string, { kept, last = 'first' }: Variation = {}):
   return app.synth().directory;
 }
 
-/** The remedy of docs/operate/earlier-versions.md. */
+/** The remedy of docs/archive/earlier-versions.md. */
 function keepTypes(construct: Construct, kept: NonNullable<Variation['kept']>): void {
   const stack = Stack.of(construct);
   for (const resource of construct.node.findAll().filter(CfnResource.isCfnResource)) {

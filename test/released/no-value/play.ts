@@ -1,6 +1,6 @@
 /**
  * Upgrades a stack whose lists got the wrong types after `Aws.NO_VALUE`, with and without the remedy of
- * docs/operate/earlier-versions.md. `play.ts store` deploys that stack, and needs 0.7.0, the last version with
+ * docs/archive/earlier-versions.md. `play.ts store` deploys that stack, and needs 0.7.0, the last version with
  * the fault.
  */
 import { deepStrictEqual } from 'node:assert';

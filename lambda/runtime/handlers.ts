@@ -82,7 +82,7 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
     | ((request: Received<PhysicalResourceRequest<P, Name>, Supplied>) => Awaitable<NewResultOrPending<O, State>>);
   /**
    * Whether to call `create` when `update` throws and `read` does not find the thing, even if the new thing gets a
-   * different ID. CloudFormation then sends a Delete for the old ID.
+   * different ID. CloudFormation then sends a Delete for the old ID. The new thing has none of the old one's data.
    *
    * Set this only if `read` and `delete` look the thing up by `physicalResourceId`, and `read` throws when it cannot
    * determine whether the thing exists. Otherwise a failed update may delete a thing that is in use.

@@ -152,7 +152,7 @@ describe("an SNS provider that is passed to another account's stack of the app",
 
   test('works with a named topic', () => {
     const token = resolveServiceToken((stack, masterKey) => ({
-      topic: new Topic(stack, 'Topic', { topicName: 'users', masterKey }),
+      topic: new Topic(stack, 'Topic', { topicName: 'users', masterKey, enforceSSL: true }),
     }));
 
     expect(token).toContain(':sns:eu-west-1:444455556666:users');

@@ -103,8 +103,8 @@ const OPTION_NAMES: readonly string[] = [
 ];
 
 /**
- * Checks that a handler is safe: it sends the requests of updates, rollbacks, retries and duplicate deliveries, and
- * verifies that nothing is stuck, lost or orphaned. It works in any test runner.
+ * Looks for bugs in a handler: it sends the requests of updates, rollbacks, retries and duplicate deliveries, and
+ * reports what gets stuck, lost or orphaned. It works in any test runner.
  *
  *     test('the handler is safe', () => checkHandler(handler, {
  *       examples: [{ name: 'a', note: 'x' }, { name: 'a', days: 9 }, { name: 'b', days: 9 }],

@@ -45,7 +45,18 @@ test.concurrent.each(['SIGINT', 'SIGTERM'] as const)(
   },
 );
 
-test.concurrent('--clean spares a recent run, and prints the command that deletes it', async () => {
+test.concurrent.each([
+  // Clients would connect to AWS.
+  [['--endpoint', ''], '--endpoint must be an HTTP or HTTPS URL, but is "".'],
+  [['--clean', 'resource-kit-test-'], '--clean takes the whole name of a run'],
+])('%j is rejected', async (args, message) => {
+  const { ended, printed } = start(...args);
+
+  expect([await ended, printed()]).toEqual([1, expect.stringContaining(message)]);
+});
+
+// This runs alone. ministack pages its stacks by offset, so a listing can skip one while another test deletes its own.
+test('--clean spares a recent run, and prints the command that deletes it', async () => {
   const { run } = await interrupt('SIGKILL');
 
   const plain = start('--clean');
@@ -56,14 +67,4 @@ test.concurrent('--clean spares a recent run, and prints the command that delete
   const named = start('--clean', run);
   expect([await named.ended, named.printed()]).toEqual([0, expect.stringContaining(`stack ${run}-oldResponse`)]);
   expect(await listResourceNames(run)).toEqual([]);
-});
-
-test.concurrent.each([
-  // Clients would connect to AWS.
-  [['--endpoint', ''], '--endpoint must be an HTTP or HTTPS URL, but is "".'],
-  [['--clean', 'resource-kit-test-'], '--clean takes the whole name of a run'],
-])('%j is rejected', async (args, message) => {
-  const { ended, printed } = start(...args);
-
-  expect([await ended, printed()]).toEqual([1, expect.stringContaining(message)]);
 });

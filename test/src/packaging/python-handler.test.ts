@@ -7,7 +7,6 @@ import * as path from 'path';
 import { App, Stack, Token } from 'aws-cdk-lib';
 import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
-import { AwsSolutionsChecks } from 'cdk-nag';
 import {
   DeployTask,
   Job,
@@ -146,11 +145,10 @@ describe('the asset', () => {
 });
 
 describe('the function', () => {
-  test('runs Python 3.13 by default, which cdk-nag accepts', () => {
+  test('runs Python 3.13 by default', () => {
     const provider = aProvider(anEntry());
 
     expect(provider.handlerFunction.runtime.name).toBe('python3.13');
-    expect(new AwsSolutionsChecks().validateScope(provider.node.root).violations).toEqual([]);
   });
 
   test("takes the handler's runtime or the provider's", () => {

@@ -41,7 +41,9 @@ import {
   ResourceProvider,
 } from '../../../src';
 import { ACKNOWLEDGED_RULES } from '../../../src/private/acknowledge-rules';
-import { aHandler } from '../support';
+import { aFolder, aHandler, removeTemporaryFolders } from '../support';
+
+afterAll(removeTemporaryFolders);
 
 // Each release of aws-cdk-lib may list a runtime that is newer than its default. The constructor adds it to the list.
 new lambda.Runtime('nodejs98.x', lambda.RuntimeFamily.NODEJS);
@@ -61,6 +63,17 @@ function listFindings(...definitions: readonly ((app: App) => Stack)[]): string[
     violation.violatingResources.map((resource) => `${violation.ruleName} ${resource.constructPath}`),
   );
 }
+
+test('cdk-nag accepts a provider with the default version of Python', () => {
+  const folder = aFolder({ 'index.py': 'from custom_resource_kit import Handler\nhandler = Handler()\n' });
+  const python = (app: App): Stack => {
+    const stack = new Stack(app, 'Python');
+    new ResourceProvider(stack, 'Provider', { handler: ProviderHandler.fromPython(join(folder, 'index.py')) });
+    return stack;
+  };
+
+  expect(listFindings(python)).toEqual([]);
+});
 
 test('cdk-nag has no unacknowledged findings in any kind of provider, or in the ready-made resources', () => {
   expect(

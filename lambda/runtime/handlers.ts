@@ -119,6 +119,8 @@ export interface ResourceHandlers<P, O, Name extends string, State, Supplied = u
    * The runtime calls this method if the physical ID does not show the thing's `replaceOn` values, before a
    * replacement, and after `update` has thrown. It may pass an ID that does not exist.
    *
+   * A rollback can respond with its outputs, if the contract has no `secretOutputs`. So return only real values.
+   *
    * If it finds nothing before a replacement, the runtime treats the thing as new, and deletes it after a failure. That
    * does not apply if it has called `owns`, because the thing may only lack its mark. So test a mark with `owns`.
    *

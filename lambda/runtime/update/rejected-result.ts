@@ -7,7 +7,7 @@
  * |-----------------------------------------------------------|-------------------------------------------|
  * | the work may be unfinished                                | fails                                     |
  * | this execution environment has not seen the reverse fail  | fails, and may be a rollback all the same |
- * | it has, and `read` returns the outputs of a contract      | succeeds with those, and warns            |
+ * | it has, and `read` fulfills a contract without secrets    | succeeds with those, and warns            |
  * | it has                                                    | succeeds without outputs, and warns       |
  */
 import { hasFailed, type UpdateNote } from './last-updates';
@@ -62,9 +62,13 @@ export async function failUnlessRollback(work: Work, note: UpdateNote, error: Re
   return response ?? work.outcome.doneWithoutOutputs();
 }
 
-/** Without a contract, nothing declares which outputs are secret, so `read` could reveal one. */
+/**
+ * Without a contract, nothing declares which outputs are secret, so `read` could reveal one. And many services show a
+ * secret only once, so `read` may return a filler, which the next deployment would store in the secret's place.
+ */
 function canReadOutputs({ contract, handlers }: HandlerDefinition): boolean {
-  return contract !== undefined && handlers.read !== undefined;
+  if (contract === undefined || handlers.read === undefined) return false;
+  return (contract.secretOutputs ?? []).length === 0;
 }
 
 /**

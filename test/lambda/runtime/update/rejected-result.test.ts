@@ -70,6 +70,17 @@ describe('the rollback of a rejected result', () => {
     expect(rollback?.NoEcho).toBeFalsy();
   });
 
+  test('does not call read if the contract has a secret, which read may only know as a filler', async () => {
+    const read = jest.fn(() => ({ outputs: { ...OUTPUTS, password: 'shown-only-once' } }));
+
+    await rollBack(defineResource({ ...DEFINITION, secretOutputs: ['password'] }), { outputs: {} }, read);
+
+    const [update, rollback] = requests.server.responses;
+    expect(update?.Reason).toContain("The rollback may erase the resource's outputs");
+    expect(rollback?.Data).toBeUndefined();
+    expect(read).not.toHaveBeenCalled();
+  });
+
   test("is announced to erase the outputs if the result is read's own", async () => {
     const definition = { contract: CONTRACT, handlers: aHandler({ update: 'replace', read: () => ({ outputs: {} }) }) };
 
@@ -91,7 +102,6 @@ describe('the rollback of a rejected result', () => {
   });
 
   test.each([
-    ['the contract', defineResource({ ...DEFINITION, secretOutputs: ['password'] }), {}, {}],
     ['read', CONTRACT, {}, { noEcho: true }],
     ['the rejected result', CONTRACT, { noEcho: true }, {}],
     ['a malformed result', CONTRACT, { noEcho: true, active: true }, {}],

@@ -30,7 +30,7 @@ export function listSecretParts(secret: unknown, seen = new Set<unknown>()): rea
   return members.flatMap((member) => listSecretParts(member, seen));
 }
 
-/** Lists each value as it is, and as URLs, forms, JSON and failure reasons write it. */
+/** Lists each value as it is, and as URLs, forms, SQL, JSON, `inspect` and failure reasons write it. */
 export function listMaskedForms(values: readonly string[]): readonly string[] {
   const isLongEnough = (value: string): boolean => value.trim().length >= MIN_SECRET_LENGTH;
   const forms = values.filter(isLongEnough).flatMap((value) => {
@@ -38,11 +38,11 @@ export function listMaskedForms(values: readonly string[]): readonly string[] {
     const wellFormed = Buffer.from(value).toString();
     return [
       value,
+      ...listSqlForms(value),
       value.trim(),
       stripUnreadable(value),
       // A reason drops the period before a cause.
       value.replace(/[.]$/, ''),
-      JSON.stringify(value).slice(1, -1),
       encodeURI(wellFormed),
       encodeURIComponent(wellFormed),
       new URLSearchParams({ '': value }).toString().slice(1),
@@ -50,7 +50,39 @@ export function listMaskedForms(values: readonly string[]): readonly string[] {
     ];
   });
 
-  return [...new Set(forms.filter(isLongEnough))];
+  const printed = [...new Set(forms)].flatMap(listPrintedForms);
+  return [...new Set(printed.filter(isLongEnough))];
+}
+
+/** `CREATE USER` takes no parameters, and the errors of Knex and other libraries quote the whole statement. */
+function listSqlForms(value: string): readonly string[] {
+  const standard = value.replaceAll("'", "''");
+  const postgres = standard.replaceAll('\\', '\\\\');
+  const mysql = escapeAsJson(value).replaceAll("'", "\\'");
+  const numbered = [standard, postgres].map(numberPlaceholders);
+  return [standard, postgres, mysql, ...numbered];
+}
+
+/** For PostgreSQL, Knex turns each unescaped `?` into `$1`, `$2` and so on, even inside a literal. */
+function numberPlaceholders(literal: string): string {
+  let count = 0;
+  return literal.replace(/\\*\?/g, (match) => {
+    const isEscaped = match.length % 2 === 0;
+    if (isEscaped) return '?';
+    count += 1;
+    return `$${count}`;
+  });
+}
+
+/** `inspect` escapes as JSON does, but no `"`, and `'` only if the surrounding string has every kind of quote. */
+function listPrintedForms(value: string): readonly string[] {
+  const json = escapeAsJson(value);
+  const inspected = json.replaceAll('\\"', '"');
+  return [value, json, inspected, inspected.replaceAll("'", "\\'")];
+}
+
+function escapeAsJson(value: string): string {
+  return JSON.stringify(value).slice(1, -1);
 }
 
 function decodePercent(encoded: string): string {

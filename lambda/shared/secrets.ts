@@ -26,7 +26,7 @@ export function maskSignedUrls(message: string): string {
 const MAX_MESSAGE_LENGTH = 65_536;
 
 /** A handler may generate a secret in every request, and masking takes longer with each. */
-const MAX_REGISTERED_FORMS = 2_000;
+const MAX_REGISTERED_FORMS = 8_000;
 
 /** Outlives an invocation, because a handler may fetch a secret once, and keep it in a variable of its module. */
 export class RegisteredSecrets {

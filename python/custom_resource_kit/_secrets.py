@@ -9,8 +9,9 @@ from collections.abc import Iterator, Mapping
 from urllib.parse import quote, quote_plus, unquote
 
 _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
-_MAX_FORMS = 2000  # A handler may generate a secret in every request, and masking takes longer with each.
+_MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
+_MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
 _forms: dict[str, None] = {}
@@ -20,7 +21,7 @@ def register_secret(secret: object) -> None:
     for part in _list_parts(secret):
         encoded = part.encode(errors="replace")
         in_urls = (quote(encoded), quote(encoded, safe=""), quote_plus(encoded))
-        in_code = (json.dumps(part)[1:-1], repr(part)[1:-1], repr(encoded)[2:-1], part.replace("'", "''"))
+        in_code = [form for literal in _list_sql_forms(part) for form in _list_printed_forms(literal)]
         for form in (part, part.strip(), *in_urls, *in_code) if len(part.strip()) >= _MIN_SECRET_LENGTH else ():
             _forms.pop(form, None)
             _forms[form] = None
@@ -33,6 +34,24 @@ def mask_secrets(text: str) -> str:
     for form in sorted(_forms, key=len, reverse=True):
         text = text.replace(form, "***")
     return text
+
+
+def _list_sql_forms(value: str) -> set[str]:
+    """`CREATE USER` takes no parameters, and the errors of SQLAlchemy and other libraries quote the whole statement."""
+    standard = value.replace("'", "''")
+    postgres = standard.replace("\\", "\\\\")
+    mysql = value.translate(_MYSQL_ESCAPES)
+    literals = {value, standard, postgres, mysql}
+
+    # SQLAlchemy doubles each % for the drivers whose placeholders begin with one.
+    return literals | {literal.replace("%", "%%") for literal in literals}
+
+
+def _list_printed_forms(value: str) -> Iterator[str]:
+    encoded = value.encode(errors="replace")
+    yield from (value, json.dumps(value)[1:-1], repr(value)[1:-1], repr(encoded)[2:-1])
+    # repr escapes a single quote only if the surrounding string has a double quote.
+    yield from (repr(value + '"')[1:-2], repr(encoded + b'"')[2:-2])
 
 
 def _list_parts(secret: object) -> Iterator[str]:

@@ -13,14 +13,14 @@ import { removeTemporaryFolders } from '../../src/support';
 import { HttpService, type ServiceResponse } from '../../support/fakes/http-service';
 import { getPort } from '../../support/port';
 
-export const PASSWORD = 'p@ss/w:rd%41?#"\'é $';
+export const PASSWORD = 'p@ss/w:rd%41?#"\'é \\$';
 
 export interface Language {
   /** What follows the database's name in the URL, and `PGSSLMODE`. */
   readonly tls: readonly [query: string, mode: string];
   /**
    * Returns a command that invokes the wrapper, and prints its result. The author's module reads `DATABASE_URL` on
-   * import. Its handler returns that and `PGSSLMODE` as JSON, or throws an error with the URL and the password.
+   * import. Its handler returns that and `PGSSLMODE` as JSON, or throws an error with the URL and the password, also as SQL.
    */
   prepare(behavior: 'return' | 'throw', remainingMs: number): { command: string; args: string[]; cwd: string };
 }

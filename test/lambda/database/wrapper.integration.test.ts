@@ -15,7 +15,9 @@ function createCommand(files: Record<string, string>, remainingMs: number) {
 
 const BEHAVIORS = {
   return: 'return [url, process.env.PGSSLMODE]',
-  throw: `throw Object.assign(new TypeError('Invalid ' + url + ' with ' + decodeURIComponent(new URL(url).password)), { input: url })`,
+  throw: `const password = decodeURIComponent(new URL(url).password);
+    const sql = require(${JSON.stringify(require.resolve('pg'))}).escapeLiteral(password);
+    throw Object.assign(new TypeError('Invalid ' + url + ' with ' + password + sql), { input: url })`,
 };
 
 describeWrapper({

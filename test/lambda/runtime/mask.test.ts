@@ -69,7 +69,7 @@ test('a secret that the module has cached stays masked in a later invocation', a
 
 test('a process remembers a limited number of secrets, and keeps those that are registered again', () => {
   const secrets = new RegisteredSecrets();
-  const generate = (prefix: string) => Array.from({ length: 1_500 }, (_, index) => `${prefix}-${index}`);
+  const generate = (prefix: string) => Array.from({ length: 6_000 }, (_, index) => `${prefix}-${index}`);
 
   for (const secret of ['once', 'again', generate('old'), 'again', generate('new')]) secrets.add(secret);
 

@@ -7,7 +7,11 @@ import { aFolder, ROOT } from '../../src/support';
 
 const BEHAVIORS = {
   return: 'return [url, os.environ.get("PGSSLMODE")]',
-  throw: 'raise TypeError(f"Invalid {url} with {unquote(urlsplit(url).password)}") from ValueError(url)',
+  throw: [
+    'from psycopg.sql import quote',
+    'password = unquote(urlsplit(url).password)',
+    'raise TypeError(f"Invalid {url} with {password}{quote(password)}") from ValueError(url)',
+  ].join('; '),
 };
 
 describeWrapper({

@@ -1,0 +1,68 @@
+"""Random passwords in each supported quoting, and the errors of threads."""
+
+import json
+import random
+import string
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+from urllib.parse import quote, quote_plus
+
+import pytest
+from custom_resource_kit import Handler, Request
+from custom_resource_kit._secrets import mask_secrets, register_secret
+from custom_resource_kit.testing import DeploymentFailed, LocalResource
+from pymysql.converters import escape_string
+
+MARK = "k7Qm"  # Each password begins and ends with this, which no quoting changes.
+CHARACTERS = string.ascii_letters + string.punctuation + "'\"\\%\té " * 4
+
+
+def assert_masked(write: Callable[[str], str]) -> None:
+    generator = random.Random(1)
+    for _ in range(40):
+        password = MARK + "".join(generator.choices(CHARACTERS, k=generator.randrange(25))) + MARK
+        register_secret(password)
+
+        statement = write(password)
+        printed = [
+            statement,
+            json.dumps(statement),
+            repr(statement),
+            repr(f'"a" {statement}'),
+            repr(statement.encode()),
+        ]
+
+        assert MARK not in mask_secrets("\n".join(printed)), password
+
+
+@pytest.mark.parametrize("write", [str, quote, quote_plus, escape_string])
+def test_a_password_is_masked_in_urls_and_in_the_literals_of_pymysql(write: Callable[[str], str]) -> None:
+    assert_masked(write)
+
+
+@pytest.mark.parametrize("driver", ["postgresql+psycopg", "postgresql+asyncpg", "mysql+pymysql", "sqlite", "mssql"])
+def test_a_password_is_masked_in_the_literals_of_sqlalchemy(driver: str) -> None:
+    sqlalchemy = pytest.importorskip("sqlalchemy")
+    dialect = sqlalchemy.make_url(f"{driver}://").get_dialect()()
+
+    def write(password: str) -> str:
+        statement = sqlalchemy.text("create user ann password :password").bindparams(password=password)
+        return str(statement.compile(dialect=dialect, compile_kwargs={"literal_binds": True}))
+
+    assert_masked(write)
+
+
+def test_the_error_of_a_future_is_masked(caplog: pytest.LogCaptureFixture) -> None:
+    handler = Handler()
+
+    @handler.apply
+    def apply(request: Request[Any]) -> None:
+        with ThreadPoolExecutor() as pool:
+            pool.submit(int, request.mask("in-a-" + MARK)).result()
+
+    with pytest.raises(DeploymentFailed, match=r"invalid literal .*'\*{3}'"):
+        LocalResource(handler).create({})
+
+    assert "invalid literal" in caplog.text
+    assert MARK not in caplog.text

@@ -1,6 +1,7 @@
 /** Serializes any value as JSON, including values that `JSON.stringify` rejects. */
 
-type Replacer = (value: unknown, name: string) => unknown;
+/** @param original the member before its `toJSON` has converted it */
+type Replacer = (value: unknown, name: string, original: unknown) => unknown;
 
 /**
  * @param replacer returns the value to write for a member
@@ -18,7 +19,7 @@ export function stringifyAny(value: unknown, replacer: Replacer = (same) => same
     const member = original instanceof Error ? original : converted;
     if (typeof member === 'bigint') return String(member);
 
-    const written = replacer(member, name);
+    const written = replacer(member, name, original);
     if (typeof written !== 'object' || written === null) return written;
     if (ancestors.includes(written)) return '[circular]';
     ancestors.push(written);

@@ -1,6 +1,7 @@
 /** Writes the log as one JSON object per line, with `message` first and secrets masked. */
 import { stringifyAny } from './any-json';
 import { describeErrorFields } from './error-fields';
+import { omitRequests } from './http-objects';
 import { formatError } from './reason';
 import type { Secrets } from './secrets';
 import { applySourceMaps } from './source-map';
@@ -15,10 +16,19 @@ interface LogTarget {
 }
 
 export function createLogger({ write, secrets, requestId }: LogTarget): Logger {
-  const replacer = (value: unknown, name: string): unknown => {
+  const mask = (value: unknown, name: string): unknown => {
     if (secrets.isSecretName(name) && value !== undefined) return '***';
     const shown = value instanceof Error ? formatStack(value, secrets) : value;
     return typeof shown === 'string' ? secrets.mask(shown) : shown;
+  };
+
+  const replacer = (value: unknown, name: string, original: unknown): unknown => {
+    const masked = mask(value, name);
+    if (name !== 'error' || typeof masked !== 'object') return masked;
+
+    // What a method throws may be an HTTP client's response, instead of an `Error`.
+    const json = stringifyAny(original, (member, key, raw) => mask(omitRequests(member, key, raw), key));
+    return JSON.parse(json);
   };
 
   const at =

@@ -1,5 +1,6 @@
 /** Builds the failure reason that CloudFormation displays from any thrown value. */
 import { stringifyAny } from './any-json';
+import { omitRequests } from './http-objects';
 import { countJsonBytes, isRecord, isNonEmptyString } from './values';
 
 /** More causes would not help the reader. */
@@ -59,7 +60,7 @@ function describeThrown(thrown: unknown): string {
     if (hasContent(message)) return message + kind;
     // Some Node.js errors, such as ECONNREFUSED, have a code but no message.
     if (hasContent(code)) return code + kind;
-    return (thrown instanceof Error ? 'no message' : stringifyAny(thrown)) + kind;
+    return (thrown instanceof Error ? 'no message' : stringifyAny(thrown, omitRequests)) + kind;
   } catch {
     return 'an unreadable value was thrown';
   }

@@ -26,6 +26,7 @@ export interface RuntimeDependencies {
    * Ends the process before the invocation returns.
    *
    * @param result what the invocation would have returned
+   * @param allowExit restores `process.exit`
    */
-  endProcess(result: object, lambdaContext: unknown): Promise<void>;
+  endProcess(result: object, lambdaContext: unknown, allowExit: () => void): Promise<void>;
 }

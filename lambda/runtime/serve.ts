@@ -4,7 +4,7 @@
  */
 import type { RuntimeDependencies } from './dependencies';
 import { invoke } from './invoke';
-import { endProcess } from './process/crash';
+import { endProcess } from './process/end-process';
 import type { LambdaHandler } from './types';
 import { INSPECT } from '../shared/inspect';
 import { checkNodeVersion } from '../shared/node-version';

@@ -1,94 +1,125 @@
 /**
- * Detects uncaught exceptions and calls to `process.exit` while a request is being handled.
+ * Keeps the process alive after a crash during a request, so that the runtime can respond. It then ends the process
+ * itself (end-process.ts), because the process may be in any state.
  *
- * The runtime first responds to the request. It then ends the process, because the process may be in any state.
+ * | state       | when                                         | an uncaught error                   | `process.exit`         |
+ * |-------------|----------------------------------------------|-------------------------------------|------------------------|
+ * | `healthy`   | until the first crash                        | is a crash. Other listeners hear it | is a crash, and throws |
+ * | `notifying` | while listeners hear the first exception     | is dropped                          | does nothing           |
+ * | `crashed`   | afterwards                                   | is dropped                          | throws                 |
+ *
+ * An unhandled rejection is a crash wherever it would end the process: if it has Lambda's listener, or none.
+ *
+ * @see https://nodejs.org/api/process.html#event-uncaughtexception
  */
-import { ENDED_ERROR } from '../../../src/wire';
-import { toRecord } from '../../shared/values';
+import { replaceLambdaListener } from './lambda-listeners';
 
+const EXCEPTION = 'uncaughtException';
+/** Node.js emits this just before `EXCEPTION`. */
+const BEFORE_EXCEPTION = 'uncaughtExceptionMonitor';
 const REJECTION = 'unhandledRejection';
 
-export const PROCESS_ENDED =
-  'The runtime is ending the process, because the handler crashed or kept running after the response.';
-
-export interface CrashWatch {
+export class CrashWatch {
   /** Rejects with the first crash. */
   readonly crashed: Promise<never>;
-  hasCrashed(): boolean;
-  end(): void;
-}
+  #state: 'healthy' | 'notifying' | 'crashed' = 'healthy';
+  #reject?: (error: unknown) => void;
+  /** Each undoes one change to the process. */
+  readonly #undoSteps: Array<(() => void) | undefined> = [];
 
-/**
- * Without a listener, Node.js would end the process before the runtime could respond.
- *
- * @param onRejection receives the error of an unhandled rejection, before Lambda ends the process because of it
- */
-export function watchForCrash(onRejection: (error: unknown) => void): CrashWatch {
-  let hasCrashed = false;
-  let reject: (error: unknown) => void = () => {};
-  const crashed = new Promise<never>((_resolve, rejectCrashed) => {
-    reject = rejectCrashed;
-  });
-  // If the response has already been sent, nothing awaits this promise.
-  crashed.catch(() => {});
+  /** @param onTolerated receives the first unhandled rejection that is left to the author's own listener */
+  constructor(onTolerated: (error: unknown) => void) {
+    this.crashed = new Promise<never>((_resolve, reject) => {
+      this.#reject = reject;
+    });
+    // A crash may come before anything awaits this promise.
+    this.crashed.catch(() => {});
 
-  const listener = (error: unknown): void => {
-    hasCrashed = true;
-    reject(error);
-  };
-  process.on('uncaughtException', listener);
+    process.on(EXCEPTION, this.#recordCrash);
+    this.#undoSteps.push(() => process.off(EXCEPTION, this.#recordCrash));
+    if (!ownsProcess()) return;
 
-  const { exit } = process;
-  // In Lambda, the process belongs to the function. Elsewhere it may belong to a test runner.
-  if (process.env.AWS_LAMBDA_RUNTIME_API) {
-    // After an unhandled rejection, Lambda's own listener ends the process, and the responder responds. Our listener
-    // only logs. On its own it would hide the rejection, because Node.js treats a rejection with a listener as handled.
-    if (process.listenerCount(REJECTION) > 0) process.prependOnceListener(REJECTION, onRejection);
-    process.exit = (code) => {
-      if (hasCrashed) return exit.call(process, code);
-
-      const status = Number(code ?? process.exitCode ?? 0);
-      const error = new Error(
-        `The handler called process.exit with exit status ${status}. Return or throw instead of ending the process.`,
-      );
-      listener(error);
-      throw error;
-    };
+    this.#watchExceptions();
+    this.#watchRejections(onTolerated);
+    this.#watchExit();
   }
 
-  const end = (): void => {
-    process.off('uncaughtException', listener);
-    process.off(REJECTION, onRejection);
-    process.exit = exit;
+  hasCrashed(): boolean {
+    return this.#state !== 'healthy';
+  }
+
+  end(): void {
+    for (const undo of this.#undoSteps.splice(0)) undo?.();
+  }
+
+  #watchExceptions(): void {
+    this.#undoSteps.push(replaceLambdaListener(EXCEPTION, () => {}));
+
+    process.prependListener(BEFORE_EXCEPTION, this.#notifyListeners);
+    this.#undoSteps.push(() => process.off(BEFORE_EXCEPTION, this.#notifyListeners));
+  }
+
+  #watchRejections(onTolerated: (error: unknown) => void): void {
+    const restore = replaceLambdaListener(REJECTION, this.#recordCrash);
+    this.#undoSteps.push(restore);
+    // Without any listener, Node.js raises a rejection as an uncaught exception.
+    if (restore !== undefined || process.listenerCount(REJECTION) === 0) return;
+
+    process.prependOnceListener(REJECTION, onTolerated);
+    this.#undoSteps.push(() => process.off(REJECTION, onTolerated));
+  }
+
+  #watchExit(): void {
+    const { exit } = process;
+    Object.assign(process, { exit: this.#preventExit });
+    this.#undoSteps.push(() => Object.assign(process, { exit }));
+  }
+
+  readonly #recordCrash = (error: unknown): void => {
+    this.#state = 'crashed';
+    this.#reject?.(error);
+    if (!ownsProcess()) return;
+
+    // Other listeners hear no later error, because their own `process.exit` would cause one after another.
+    for (const event of [BEFORE_EXCEPTION, EXCEPTION, REJECTION]) process.removeAllListeners(event);
+    for (const event of [EXCEPTION, REJECTION]) process.on(event, this.#recordCrash);
   };
-  return { crashed, hasCrashed: () => hasCrashed, end };
+
+  /** Calls the other listeners in place of Node.js, which would end the process if one of them threw. */
+  readonly #notifyListeners = (error: Error, origin: NodeJS.UncaughtExceptionOrigin): void => {
+    const others = process.listeners(EXCEPTION).filter((listener) => listener !== this.#recordCrash);
+    this.#recordCrash(error);
+    // This lasts until Node.js has called the remaining monitors, and then `#recordCrash` for `EXCEPTION`.
+    this.#state = 'notifying';
+
+    for (const listener of others) {
+      try {
+        listener.call(process, error, origin);
+      } catch {
+        // Some libraries rethrow the error, which is already recorded.
+      }
+    }
+  };
+
+  /** Throws where it can, because the code after `process.exit` does not expect to run. */
+  readonly #preventExit = (code?: number | string | null): void => {
+    if (this.#state === 'notifying') return;
+
+    const status = Number(code ?? process.exitCode ?? 0);
+    const error = new Error(
+      `The handler called process.exit with exit status ${status}. Return or throw instead of ending the process.`,
+    );
+    this.#recordCrash(error);
+    throw error;
+  };
 }
 
-/** The timeout for the call to Lambda's Runtime API. It is generous, because the response is lost if the call fails. */
-const REPORT_MS = 3_000;
+/** Lets Node.js report unhandled rejections, which it does only when no callback of a promise is left to run. */
+export async function flushRejections(): Promise<void> {
+  if (ownsProcess()) await new Promise((resolve) => void setImmediate(resolve));
+}
 
-/**
- * Ends the process, so that code that is still running cannot interfere with another request.
- *
- * It first reports the invocation's result to Lambda as an error, as Lambda's own runtime does after an uncaught
- * exception. The invocation record therefore carries the result to the responder. Outside Lambda, this function does
- * nothing.
- *
- * @param result what the invocation would have returned
- * @see https://docs.aws.amazon.com/lambda/latest/dg/runtimes-api.html
- */
-export async function endProcess(result: object, lambdaContext: unknown): Promise<void> {
-  const { AWS_LAMBDA_RUNTIME_API: api } = process.env;
-  if (!api) return;
-
-  const { awsRequestId } = toRecord(lambdaContext);
-  await fetch(`http://${api}/2018-06-01/runtime/invocation/${String(awsRequestId)}/error`, {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ errorType: ENDED_ERROR, errorMessage: PROCESS_ENDED, ...result }),
-    signal: AbortSignal.timeout(REPORT_MS),
-  }).catch(() => {});
-
-  // The callback runs once the log has been flushed.
-  await new Promise(() => void process.stdout.write('', () => process.exit(1)));
+/** Outside Lambda, the process may belong to a test runner, with its own listeners and fake timers. */
+function ownsProcess(): boolean {
+  return Boolean(process.env.AWS_LAMBDA_RUNTIME_API);
 }

@@ -16,6 +16,8 @@ import { formatDuration, formatError } from '../../shared/reason';
 import type { Secrets } from '../../shared/secrets';
 import { formatErrorWithPlace } from '../../shared/trace';
 import type { RuntimeDependencies } from '../dependencies';
+import { flushRejections, type CrashWatch } from '../process/crash';
+import { waitForMethods } from '../process/end-process';
 import { runWithPromiseWatch } from '../process/open-promises';
 import type { Logger } from '../types';
 
@@ -33,33 +35,38 @@ export interface Invocation {
   readonly lambdaContext: unknown;
   readonly secrets: Secrets;
   readonly log: Logger;
-  /** Rejects if the handler crashes. */
-  readonly crashed: Promise<never>;
+  readonly crash: CrashWatch;
   /** Logs a warning that begins with the name of the handler's method. */
   warnOfMethod(predicate: string): void;
 }
 
 export interface Handled {
   readonly response: Response;
-  /** Set if the methods are still running after the request has failed. Resolves when they have finished. */
+  /** Set if the request has failed because the methods crashed or missed the deadline. */
+  readonly interruption?: Interruption;
+}
+
+interface Interruption {
+  readonly cause: unknown;
+  /** Set if the methods have not had their grace time yet. Resolves when they have finished. */
   readonly stillRunning?: Promise<unknown>;
 }
 
 /** Never rejects. */
 export async function handleRequest(invocation: Invocation, dependencies: RuntimeDependencies): Promise<Handled> {
   const { request, lambdaContext, secrets } = invocation;
-  let stillRunning: Promise<unknown> | undefined;
+  let interruption: Interruption | undefined;
 
   const work = async (): Promise<Response> => {
     expectRequest(request);
     const handled = await runOperation(request, invocation, dependencies);
-    ({ stillRunning } = handled);
+    ({ interruption } = handled);
     return handled.response;
   };
 
   try {
     const response = await dependencies.responseCache.getOrCompute(request, work);
-    return { response, stillRunning };
+    return { response, interruption };
   } catch (error) {
     const physicalId = request.PhysicalResourceId || NOTHING_CREATED;
     const message = formatError(error);
@@ -94,7 +101,7 @@ async function runOperation(
   const context = { request, definition, log, secrets, ...times, lambdaContext, lastUpdates, isLocal };
   const handled = await runUntilDeadline(context, invocation);
 
-  const hasFailedByItself = handled.response.Status === 'FAILED' && !handled.stillRunning;
+  const hasFailedByItself = handled.response.Status === 'FAILED' && !handled.interruption;
   // If little time is left, the delay shrinks in proportion.
   const pauseMs = Math.min(PAUSE_BEFORE_FAILURE_MS, (responseDueAt - now()) / 40);
   if (hasFailedByItself && !isInTest) await sleep(pauseMs);
@@ -103,7 +110,7 @@ async function runOperation(
 
 /** Runs the methods until they finish, miss the deadline or crash. In the last two cases, the request fails. */
 async function runUntilDeadline(context: Omit<RequestContext, 'signal'>, invocation: Invocation): Promise<Handled> {
-  const { timetable, crashed, warnOfMethod } = invocation;
+  const { timetable, crash, warnOfMethod } = invocation;
   const { request, deadline, log, now, isLocal } = context;
 
   const controller = new AbortController();
@@ -118,13 +125,21 @@ async function runUntilDeadline(context: Omit<RequestContext, 'signal'>, invocat
   });
 
   try {
-    return { response: await Promise.race([running, timeUp, crashed]) };
-  } catch (reason) {
-    log.error(`${request.RequestType} ${INTERRUPTED} ${formatErrorWithPlace(reason)}`, { error: reason });
-    publishError({ lambdaContext: context.lambdaContext, error: reason });
-    const response = operation.interrupt(reason);
-    controller.abort(reason);
-    return { response, stillRunning: Promise.allSettled([running]) };
+    const response = await Promise.race([running, timeUp, crash.crashed]);
+    // A promise that the method did not await may already be rejected.
+    if (response.Status !== 'FAILED') await Promise.race([flushRejections(), crash.crashed]);
+    return { response };
+  } catch (cause) {
+    log.error(`${request.RequestType} ${INTERRUPTED} ${formatErrorWithPlace(cause)}`, { error: cause });
+    publishError({ lambdaContext: context.lambdaContext, error: cause });
+    controller.abort(cause);
+
+    const stillRunning = operation.cleanUpAfter(running);
+    if (!crash.hasCrashed()) return { response: operation.interrupt(cause), interruption: { cause, stillRunning } };
+
+    // A method usually survives a crash. It may yet reach a checkpoint, and after the response it could undo the rollback.
+    await waitForMethods(stillRunning, timetable.responseDueAt, context);
+    return { response: operation.interrupt(cause), interruption: { cause } };
   } finally {
     clearTimeout(timer);
   }

@@ -222,14 +222,15 @@ export class Outcome {
    */
   async deleteLateThings(): Promise<void> {
     const { definition, log } = this.#context;
-    for (const created of this.#listUnreported(this.#respondedId)) {
+    for (const created of this.#listUnreported(this.#respondedId ?? this.#findFailureId())) {
       if (!created.isNew) {
         log.warn(describeSparedThing(getId(created), this.#strategy.cleanupFix));
         continue;
       }
 
       try {
-        await definition.handlers.delete(created.request);
+        const returned = await definition.handlers.delete(created.request);
+        if (!isPending(returned)) this.#created = this.#created.filter((other) => other !== created);
       } catch (error) {
         log.error(`"${getId(created)}" could not be deleted, and may be orphaned.`, {
           PhysicalResourceId: getId(created),
@@ -255,8 +256,12 @@ export class Outcome {
    * users the original thing (https://github.com/aws/aws-cdk/pull/19188).
    */
   #findFailureId(): string | undefined {
-    const { RequestType, PhysicalResourceId } = this.#context.request;
-    return RequestType === 'Create' ? this.#created.at(-1)?.physicalId : PhysicalResourceId;
+    const { request, signal } = this.#context;
+    if (request.RequestType !== 'Create') return request.PhysicalResourceId;
+
+    // After a crash, a returned ID proves nothing: the call that was not awaited may have failed with "already exists".
+    const own = signal.aborted ? this.#created.filter(({ isNew }) => isNew) : this.#created;
+    return own.at(-1)?.physicalId;
   }
 
   /** @param placeholderId the ID to use if a failed Create has not created a thing with a valid ID */

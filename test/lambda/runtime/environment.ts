@@ -43,10 +43,15 @@ export class Environment {
     });
     let interrupted: Response | undefined;
     this.interrupt = () => {
-      interrupted = operation.interrupt(new Error('timed out'));
       controller.abort();
+      interrupted = operation.interrupt(new Error('timed out'));
     };
-    return operation.run().catch((error: unknown) => interrupted ?? Promise.reject(error));
+
+    const running = operation.run();
+    return running.catch(async (error: unknown) => {
+      await operation.cleanUpAfter(running);
+      return interrupted ?? Promise.reject(error);
+    });
   }
 
   private noteAlert({ level, message }: Readonly<Record<string, string>>): void {

@@ -8,10 +8,10 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { buildSync } from 'esbuild';
-import { PROCESS_ENDED } from '../../../lambda/runtime/process/crash';
+import { PROCESS_ENDED } from '../../../lambda/runtime/process/end-process';
 import { UNKNOWN } from '../../../src/wire';
 import { listen, startResponseServer, type ResponseServer } from '../../support/fakes/response-server';
-import { aCreate, SIGNATURE } from '../../support/requests';
+import { aCreate, anUpdate, SIGNATURE } from '../../support/requests';
 
 /** Fires the runtime's long timers immediately, so that the deadline passes but the response has ample time. */
 const SKIP_WAITS = `
@@ -44,15 +44,17 @@ afterAll(async () => {
 beforeEach(() => server.clear());
 
 /** Invokes a handler once, like a Lambda runtime client that then waits for the next request. */
-async function invoke(create: string, client = '') {
+async function invoke(create: string, client = '', event = aCreate({ ResponseURL: server.url })) {
   writeFileSync(
     path.join(folder, 'host.js'),
     `
     const { defineHandler } = require('./runtime.js');
+    const sleep = require('timers/promises').setTimeout;
+    let replaceOn;
     ${client}
-    const handler = defineHandler({ create: ${create}, update() {}, delete() {} });
+    const handler = defineHandler({ create: ${create}, update() {}, delete: (r) => console.log('DELETED ' + r.physicalResourceId), replaceOn });
     const end = Date.now() + 60_000;
-    handler(${JSON.stringify(aCreate({ ResponseURL: server.url }))}, { getRemainingTimeInMillis: () => end - Date.now() }).then(
+    handler(${JSON.stringify(event)}, { getRemainingTimeInMillis: () => end - Date.now() }).then(
       (result) => { console.log('RESULT ' + JSON.stringify(result)); setTimeout(() => process.exit(0), 300); },
       (error) => { console.log('THROWN ' + error.message); process.exit(1); },
     );
@@ -97,7 +99,7 @@ test.each<[string, string, RegExp?]>([
     /^The handler called process\.exit with exit status 3\. Return or throw instead of ending the process\./,
   ],
   ['has an emitter that fails', 'async () => { new (require("events"))().emit("error", new Error("boom")); }'],
-])('a handler that %s fails immediately', async (_case, create, reason = /^boom/) => {
+])('a handler that %s fails without waiting for its timeout', async (_case, create, reason = /^boom/) => {
   const { log } = await invoke(create);
 
   expect(server.response).toMatchObject({ Status: 'FAILED', Reason: expect.stringMatching(reason) });
@@ -134,6 +136,119 @@ test("a crash after a checkpoint responds with the checkpoint's ID", async () =>
   );
 
   expect(server.response.PhysicalResourceId).toBe('bob');
+});
+
+test('a crashed method has its grace time before the response, which names a checkpoint in that time', async () => {
+  await invoke(`async (r) => {
+    Promise.reject(new Error("boom"));
+    await r.checkpoint(sleep(300), () => "bob");
+    await new Promise(() => {});
+  }`);
+
+  expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
+});
+
+describe.each([
+  ['as the method returns', ''],
+  ['during the method', 'await sleep(50);'],
+])('after a promise rejects %s', (_when, wait) => {
+  const ending = `Promise.reject(new Error("exists")); ${wait} return { physicalResourceId: "ann" };`;
+  const withCheckpoint = `async (r) => { await r.checkpoint(null, () => "ann"); ${ending} }`;
+
+  test("an ID without a checkpoint is named, but not deleted, because it may be another owner's", async () => {
+    const { log } = await invoke(`async () => { ${ending} }`);
+
+    expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: UNKNOWN });
+    expect(server.response.Reason).toContain('"ann" may be orphaned');
+    expect(log).not.toContain('DELETED');
+  });
+
+  test("a Create's thing is left to CloudFormation, which knows the removal policy", async () => {
+    const { log } = await invoke(withCheckpoint);
+
+    expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'ann' });
+    expect(log).not.toContain('DELETED');
+  });
+
+  test("a replacement's new thing is deleted, and the old one stays", async () => {
+    const names = { OldResourceProperties: { name: 'bob' }, ResourceProperties: { name: 'ann' } };
+
+    const { log } = await invoke(
+      withCheckpoint,
+      'replaceOn = ["name"]',
+      anUpdate({ ResponseURL: server.url, PhysicalResourceId: 'bob', ...names }),
+    );
+
+    expect(server.response).toMatchObject({ Status: 'FAILED', PhysicalResourceId: 'bob' });
+    expect(server.response.Reason).not.toContain('orphaned');
+    expect(log.match(/DELETED \w+/g)).toEqual(['DELETED ann']);
+  });
+});
+
+test('a crash after the response is decided only warns, masked, and ends the process', async () => {
+  const { status, log } = await invoke(
+    'async ({ mask }) => { setImmediate(() => setImmediate(() => { throw new Error(mask("hunter2")) })) }',
+  );
+
+  expect(server.response.Status).toBe('SUCCESS');
+  expect(log).toContain('The handler crashed after the response was decided: ***');
+  expect(status).toBe(1);
+});
+
+test('the code after a second process.exit does not run', async () => {
+  const { log } = await invoke(
+    'async () => { try { process.exit(0) } catch { process.exit(1) } console.log("WENT ON") }',
+  );
+
+  expect(server.response.Reason).toContain('exit status 0');
+  expect(log).not.toContain('WENT ON');
+});
+
+describe('other listeners', () => {
+  /** test/runtimes/faults has Amazon's own. */
+  const LAMBDA = `
+    const errorCallbacks = { uncaught: (error) => { console.log('LAMBDA ' + error.message); process.exit(129) } };
+    for (const event of ['uncaughtException', 'unhandledRejection']) process.on(event, (e) => errorCallbacks.uncaught(e));`;
+  const TOLERATE = 'process.removeAllListeners("unhandledRejection").on("unhandledRejection", () => {});';
+  const later = (code: string): string => `
+    const print = console.log;
+    console.log = (line) => { print(line); if (line.startsWith('RESULT')) setImmediate(() => { ${code} }) };`;
+
+  test.each([
+    ['uncaughtException', 'throw new Error("boom")'],
+    ['uncaughtExceptionMonitor', 'throw new Error("boom")'],
+    ['unhandledRejection', 'Promise.reject(new Error("boom"))'],
+  ])("a monitor of %s hears the first crash, and Lambda's listener none", async (event, crash) => {
+    const monitor = `process.on('${event}', (error) => console.log('HEARD ' + error.message));`;
+
+    const { log } = await invoke(
+      `async () => { setInterval(() => { ${crash} }, 1); await sleep(50) }`,
+      LAMBDA + monitor,
+    );
+
+    expect(server.response.Status).toBe('FAILED');
+    expect(log.match(/(HEARD|LAMBDA) \w+/g)).toEqual(['HEARD boom']);
+  });
+
+  test.each(['throw new Error("boom")', 'Promise.reject(new Error("boom"))'])(
+    "Lambda's listener is back between requests: %s",
+    async (crash) => {
+      const { status } = await invoke('async () => {}', LAMBDA + later(crash));
+
+      expect(status).toBe(129);
+    },
+  );
+
+  test.each([
+    ['as the code loads', TOLERATE, ''],
+    ['in a method', '', TOLERATE],
+  ])("a listener that replaces Lambda's %s tolerates rejections, also later", async (_when, atLoad, inMethod) => {
+    const reject = 'Promise.reject(new Error("boom"));';
+
+    const { status } = await invoke(`async () => { ${inMethod} ${reject} }`, LAMBDA + atLoad + later(reject));
+
+    expect([server.response.Status, status]).toEqual(['SUCCESS', 0]);
+  });
 });
 
 test('a handler that ignores its signal is ended with the process, after the response and the log are written', async () => {

@@ -265,13 +265,19 @@ function reportAndExit(error: unknown, label: string, status: number): void {
   report(label, error).then(exit, exit);
 }
 
-async function main(): Promise<void> {
-  patchConsole();
-  process.on('uncaughtException', (error) => reportAndExit(error, 'Uncaught Exception', EXIT_UNCAUGHT_EXCEPTION));
-  process.on('unhandledRejection', (reason) => {
+/** Lambda's listeners use this name, too, and lambda/runtime/process/lambda-listeners.ts recognizes them by it. */
+const errorCallbacks = {
+  uncaughtException: (error: unknown): void => reportAndExit(error, 'Uncaught Exception', EXIT_UNCAUGHT_EXCEPTION),
+  unhandledRejection: (reason: unknown): void => {
     const fault = new RuntimeFault('Runtime.UnhandledPromiseRejection', String(reason));
     reportAndExit(fault, 'Unhandled Promise Rejection', EXIT_UNHANDLED_REJECTION);
-  });
+  },
+};
+
+async function main(): Promise<void> {
+  patchConsole();
+  process.on('uncaughtException', (error) => errorCallbacks.uncaughtException(error));
+  process.on('unhandledRejection', (reason) => errorCallbacks.unhandledRejection(reason));
 
   const { LAMBDA_TASK_ROOT = '', _HANDLER = '' } = process.env;
   const handler = await loadHandler(LAMBDA_TASK_ROOT, _HANDLER).catch(async (error: unknown) => {

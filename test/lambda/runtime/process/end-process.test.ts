@@ -1,7 +1,7 @@
 /** Ending an invocation through Lambda's Runtime API, and then ending the process. */
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { endProcess } from '../../../../lambda/runtime/process/crash';
+import { endProcess } from '../../../../lambda/runtime/process/end-process';
 import { ENDED_ERROR } from '../../../../src/wire';
 import { listen } from '../../../support/fakes/response-server';
 
@@ -38,7 +38,7 @@ test('reports the result as an invocation error, and exits', async () => {
   process.env[API] = `127.0.0.1:${await listen(server)}`;
   const status = exit();
 
-  void endProcess({ answer: { Status: 'FAILED' } }, { awsRequestId: 'inv-1' });
+  void endProcess({ answer: { Status: 'FAILED' } }, { awsRequestId: 'inv-1' }, () => {});
 
   expect(await status).toBe(1);
   const [method, path, body = ''] = requests[0] ?? [];
@@ -57,12 +57,12 @@ test('exits even if the report fails, which leaves the failure to the responder'
   process.env[API] = `127.0.0.1:${await listen(server)}`;
   const status = exit();
 
-  void endProcess({ answered: true }, {});
+  void endProcess({ answered: true }, {}, () => {});
 
   expect(await status).toBe(1);
   server.close();
 });
 
 test('does nothing outside Lambda', async () => {
-  await expect(endProcess({ answered: true }, {})).resolves.toBeUndefined();
+  await expect(endProcess({ answered: true }, {}, () => {})).resolves.toBeUndefined();
 });

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
+import { MASKED_SECRET } from './scenario';
 import { buildCountedWork } from './work-module';
 
 const ROOT = join(__dirname, '..', '..', '..');
@@ -20,8 +21,8 @@ const BUNDLE: BuildOptions = {
 /** The author's code, wrapped in `defineHandler`. */
 const WITH_RUNTIME = `
   import { defineHandler } from ${JSON.stringify(join(ROOT, 'lambda', 'runtime'))};
-  const method = (requestType) => ({ physicalResourceId }) => work({ requestType, physicalResourceId });
-  const poll = (request) => work(request);
+  const method = (requestType) => (request) => work({ ...request, requestType, secret: request.mask(${JSON.stringify(MASKED_SECRET)}) });
+  const poll = (request) => method(request.requestType)(request);
   export const handler = defineHandler({ create: method('Create'), update: method('Update'), delete: method('Delete'), poll });`;
 
 /** The author's code as a plain Lambda function, without the runtime. */

@@ -1,12 +1,11 @@
 /** The columns of the fault matrix: how requests arrive, where the function runs, and on which version of Node.js. */
 import { deployKit, deployKitInVpc, deployRelay } from './kit-function';
-import type { Deploy } from './run-scenario';
+import type { Deploy, RunOptions } from './run-scenario';
 import type { Expectation, Scenario } from './scenario';
 import { NODE_MAJORS, nodeExecutable } from '../node-versions/node-versions';
 
-export interface Column {
+export interface Column extends RunOptions {
   readonly title: string;
-  readonly transport: 'lambda' | 'sns';
   readonly placement: 'direct' | 'VPC' | 'relay';
   readonly deploy: Deploy;
   readonly node: string;

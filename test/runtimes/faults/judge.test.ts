@@ -1,7 +1,7 @@
 /** The oracle of the fault matrix accepts correct responses, and describes each incorrect one. */
 import { judge } from './judge';
 import type { Observation, ObservedPut } from './observation';
-import { RAN, type Expectation, type Reply } from './scenario';
+import { MASKED_SECRET, RAN, type Expectation, type Reply } from './scenario';
 import { aCreate, anUpdate, type RequestEvent } from '../../support/requests';
 
 const URL = 'http://127.0.0.1/';
@@ -40,6 +40,8 @@ test('an expected response passes, and its time is reported', () => {
 });
 
 test.each<[string, Expectation, RequestEvent, ObservedPut[], Partial<Observation>]>([
+  ['the secret is in the log', SUCCESS, event, [aPut(event)], { log: MASKED_SECRET }],
+  ['the secret is in the reason', FAILED, event, [aPut(event, { Status: 'FAILED', Reason: MASKED_SECRET })], {}],
   ['no response', SUCCESS, event, [], {}],
   ['no response was accepted: 1 sent', SUCCESS, event, [aPut(event, {}, 503)], {}],
   ['FAILED', SUCCESS, event, [aPut(event, { Status: 'FAILED', Reason: 'no' })], {}],

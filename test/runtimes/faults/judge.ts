@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { listAccepted, RESPONSE_IS_READ_MS, parseBody, type Observation, type ObservedPut } from './observation';
-import { RAN, type Expectation, type Scenario } from './scenario';
+import { MASKED_SECRET, RAN, type Expectation, type Scenario } from './scenario';
 import { parsePlaceholderId, MAX_PHYSICAL_ID_BYTES, MAX_RESPONSE_BYTES } from '../../../src/wire';
 
 export interface Verdict {
@@ -32,13 +32,17 @@ export function judge(scenario: Scenario, seen: Observation): Verdict {
 }
 
 /** Checks for faults that no response can fix. */
-function checkConduct({ maxRuns = 1, secret }: Expectation, { event, log }: Observation): string | undefined {
+function checkConduct({ maxRuns = 1, secret }: Expectation, { event, log, puts }: Observation): string | undefined {
   const marker = maxRuns === 0 ? RAN : `${RAN} ${event.RequestType}`;
   const runs = log.split(marker).length - 1;
   if (runs > maxRuns) {
     return maxRuns === 0 ? "the author's code ran" : `the author's code ran ${runs} times`;
   }
-  if (secret !== undefined && log.includes(secret)) return 'the secret is in the log';
+
+  const secrets = secret === undefined ? [MASKED_SECRET] : [MASKED_SECRET, secret];
+  const reasons = puts.map(({ body }) => parseBody(body)?.Reason).join();
+  if (secrets.some((value) => log.includes(value))) return 'the secret is in the log';
+  if (secrets.some((value) => reasons.includes(value))) return 'the secret is in the reason';
   return undefined;
 }
 

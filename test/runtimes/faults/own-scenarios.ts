@@ -2,6 +2,7 @@
  * The rows of the fault matrix that other libraries are not compared on: the behaviour of Lambda and SNS, and the
  * effects of one request on the next.
  */
+import { CRASH_SCENARIOS } from './crash-scenarios';
 import type { Scenario } from './scenario';
 import { create, DATA, THING_ID, remove, removeAgain, TIMEOUT, update } from './scenarios';
 import { UNKNOWN } from '../../../src/wire';
@@ -306,6 +307,7 @@ const PENDING: Scenario[] = [
 
 export const OWN_SCENARIOS: readonly Scenario[] = [
   ...CRASHES,
+  ...CRASH_SCENARIOS,
   ...VALUES,
   ...QUEUE,
   ...AFTERWARDS,

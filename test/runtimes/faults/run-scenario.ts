@@ -12,6 +12,7 @@ import { startStore, type Store } from './store';
 import { WatchedHost } from './watched-host';
 import { parseFunctionArn } from '../../../local/lambda/function-definition';
 import type { LambdaHost } from '../../../local/lambda/lambda-host';
+import type { RuntimeClientName } from '../../../local/lambda/lambda-host-options';
 import { anOldSignedUrl, anSnsEvent, aSignedUrl, type RequestEvent } from '../../support/requests';
 
 /** The environment in which a library's functions are deployed. */
@@ -46,6 +47,8 @@ export interface RunOptions {
   readonly nodeMajor?: number;
   /** The interpreter that runs functions in Python. @default - the first on the PATH */
   readonly python?: string;
+  /** @default - Amazon's from Node.js 24 on, if it is installed */
+  readonly runtimeClient?: RuntimeClientName;
 }
 
 /**
@@ -109,8 +112,9 @@ function needsOwnHost({ faults, initTimeoutMs }: HostRequirements): boolean {
   return faults !== undefined || initTimeoutMs !== undefined;
 }
 
-function toHostOptions({ faults, initTimeoutMs }: HostRequirements, { node, python }: RunOptions) {
+function toHostOptions({ faults, initTimeoutMs }: HostRequirements, { node, python, runtimeClient }: RunOptions) {
   return {
+    ...(runtimeClient !== undefined && { runtimeClient }),
     ...(python !== undefined && { python }),
     ...(node !== undefined && { node }),
     ...(faults !== undefined && { faults }),

@@ -27,6 +27,8 @@ async function main(): Promise<boolean> {
       jobs: { type: 'string', default: DEFAULT_JOBS },
       only: { type: 'string', multiple: true },
       column: { type: 'string' },
+      // Requires Amazon's runtime client, also on Node.js 22.
+      amazon: { type: 'boolean' },
     },
   });
   const scenarios = [...SCENARIOS, ...OWN_SCENARIOS].filter(
@@ -35,6 +37,7 @@ async function main(): Promise<boolean> {
   const columns = await Promise.all(
     listColumns()
       .filter(({ title }) => title.includes(values.column ?? ''))
+      .map((column): Column => (values.amazon ? { ...column, runtimeClient: 'aws-lambda-ric' } : column))
       .map(async (column) => ({ ...column, cells: await runColumn(column, scenarios, Number(values.jobs)) })),
   );
 

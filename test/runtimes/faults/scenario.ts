@@ -11,6 +11,10 @@ export interface WorkRequest {
   readonly physicalResourceId?: string;
   /** In a poll, the value that the code returned as `pending`. */
   readonly pending?: number;
+  /** `MASKED_SECRET`, for errors to quote. Only this package's runtime passes this and the following members. */
+  readonly secret?: string;
+  readonly properties?: Readonly<Record<string, unknown>>;
+  readonly checkpoint?: (created: string, getId: (created: string) => string) => Promise<string>;
 }
 
 /** What the author's code returns, in this package's format. Adapters convert it for other libraries. */
@@ -47,7 +51,7 @@ export interface Expectation {
   readonly reason?: RegExp;
   /** How many times the author's code may be called for the request. @default 1 */
   readonly maxRuns?: 0 | 1 | 2;
-  /** A string that must not appear in any log. @default - none */
+  /** A string that must not appear in any log or reason, besides `MASKED_SECRET`. @default - none */
   readonly secret?: string;
   /**
    * Whether S3 rejects every PUT. Each attempt must still be correct, and the failure must be reported.
@@ -106,6 +110,9 @@ export interface Scenario {
    */
   readonly relayed?: Partial<Expectation> | string;
 }
+
+/** In every row, this package's handlers pass this to `mask`. */
+export const MASKED_SECRET = 'masked-k7Qm2xVb';
 
 export const DEFAULT_TIMEOUT_SECONDS = 10;
 

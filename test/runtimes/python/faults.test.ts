@@ -27,7 +27,7 @@ afterAll(async () => {
 
 /** What the module must do beyond the matrix's expectation, or in its place. */
 const EXPECTATIONS: Readonly<Record<string, Partial<Expectation>>> = {
-  'create throws Error': { physicalId: NOTHING_CREATED, reason: /no such subnet \(in throw, index\.py:\d+\)/ },
+  'create throws Error': { physicalId: NOTHING_CREATED, reason: /no such subnet\*{3} \(in throw, index\.py:\d+\)/ },
   'never resolves': { physicalId: UNKNOWN, reason: /Timed out .*index\.py:\d+/ },
   'module load error': { physicalId: NOTHING_CREATED, reason: /NO_SUCH_VARIABLE/ },
   "ServiceTimeout before the function's": { reason: /Timed out after [1-7]\./ },

@@ -1,5 +1,5 @@
 import type { Work } from '../scenario';
 
-export const work: Work = async () => {
-  throw new Error('no such subnet');
+export const work: Work = async ({ secret = '' }) => {
+  throw new Error(`no such subnet${secret}`);
 };

@@ -1,3 +1,3 @@
 import type { Work } from '../scenario';
 
-export const work: Work = async () => Promise.reject({ code: 'NoSuchSubnet' });
+export const work: Work = async ({ secret }) => Promise.reject({ code: 'NoSuchSubnet', secret });

@@ -1,3 +1,3 @@
 import type { Work } from '../scenario';
 
-export const work: Work = async () => Promise.reject('no such subnet');
+export const work: Work = async ({ secret = '' }) => Promise.reject(`no such subnet${secret}`);

@@ -17,12 +17,13 @@ if WORK == "module-missing":
 if WORK == "load-exits":
     os._exit(4)
 
+MASKED_SECRET = "masked-k7Qm2xVb"
 OK = Result(physical_resource_id="thing-1", outputs={"Arn": "arn:aws:thing:1"})
 PENDING = Result(physical_resource_id="thing-1", pending=1)
 
 
 def throw(suffix: str = "") -> NoReturn:
-    raise ValueError(f"no such subnet{suffix}")
+    raise ValueError(f"no such subnet{MASKED_SECRET}{suffix}")
 
 
 def block() -> NoReturn:
@@ -88,4 +89,5 @@ handler = Handler()
 @handler.poll
 def work(request: Request[Any]) -> Any:
     print("the author's code runs:", request.request_type if request.pending is None else "poll")
+    request.mask(MASKED_SECRET)
     return WORKS[WORK](request)

@@ -1,4 +1,4 @@
-/** What a job with a database assumes about the files of Lambda's runtimes. None of the questions needs a database. */
+/** What the library assumes about Lambda's runtimes. None of the questions needs a database. */
 import { X509Certificate } from 'node:crypto';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
@@ -7,6 +7,7 @@ import { PutObjectCommand } from '@aws-sdk/client-s3';
 import type { ProbeStack } from './probe';
 import { GAPS, type Question } from './question';
 import { buildFunction, buildRoleAndLogs } from './templates';
+import { LAMBDA_LISTENER } from '../../lambda/runtime/process/lambda-listeners';
 import { zipFolder } from '../../local/cloudformation/assembly/zip-folder';
 import { RDS_CERTIFICATES } from '../../src/deploy-task/private/database-job';
 import { DATABASE_WRAPPER } from '../../src/wire/deploy-task';
@@ -30,7 +31,31 @@ def handler(event, context):
 const LOAD_SDK = `const { createRequire } = require('node:module');
 exports.handler = async () => createRequire(__filename)('@aws-sdk/client-secrets-manager').SecretsManagerClient.name;`;
 
+/** Returns the source of each listener for `event.name`, as JSON. */
+const LIST_LISTENERS = 'exports.handler = async ({ name }) => JSON.stringify(process.listeners(name).map(String));';
+
+const askForListeners = (major: number): Question => ({
+  id: `crashListeners${major}`,
+  question: `Does nodejs${major}.x listen for uncaught errors?`,
+  readings: { none: 'no', recognized: 'yes, and the runtime suspends that', unknown: 'yes, in another way' },
+  refutedBy: ['unknown'],
+  emulatorLacks: GAPS.runtimes,
+  ask: async (stack) => {
+    const invoke = await deployFunction(stack, { Runtime: `nodejs${major}.x`, Code: { ZipFile: LIST_LISTENERS } });
+
+    let reading = 'none';
+    for (const name of ['uncaughtException', 'unhandledRejection']) {
+      const sources: string[] = JSON.parse(await invoke({ name }));
+      const isKnown = sources.length <= 1 && sources.every((source) => LAMBDA_LISTENER.test(source));
+      if (!isKnown) return { did: `has for ${name}: ${JSON.stringify(sources)}`, reading: 'unknown' };
+      if (sources.length > 0) reading = 'recognized';
+    }
+    return { did: reading === 'none' ? 'has no listeners' : 'has the known listeners', reading };
+  },
+});
+
 export const RUNTIME_QUESTIONS: readonly Question[] = [
+  ...[22, 24].map(askForListeners),
   {
     id: 'nodeCertificates',
     question: `Does ${RDS_CERTIFICATES} have the root certificate of RDS on ${NODE_RUNTIMES.join(' and ')}?`,

@@ -1,0 +1,53 @@
+"""Masks secrets in failure reasons and tracebacks."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+from collections.abc import Iterator, Mapping
+from urllib.parse import quote, quote_plus, unquote
+
+_MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable.
+_MAX_FORMS = 2000  # A handler may generate a secret in every request, and masking takes longer with each.
+_URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
+
+# They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
+_forms: dict[str, None] = {}
+
+
+def register_secret(secret: object) -> None:
+    for part in _list_parts(secret):
+        encoded = part.encode(errors="replace")
+        in_urls = (quote(encoded), quote(encoded, safe=""), quote_plus(encoded))
+        in_code = (json.dumps(part)[1:-1], repr(part)[1:-1], repr(encoded)[2:-1], part.replace("'", "''"))
+        for form in (part, part.strip(), *in_urls, *in_code) if len(part.strip()) >= _MIN_SECRET_LENGTH else ():
+            _forms.pop(form, None)
+            _forms[form] = None
+    for form in list(_forms)[:-_MAX_FORMS]:
+        del _forms[form]
+
+
+def mask_secrets(text: str) -> str:
+    # The longest comes first, because a shorter one may be a part of it.
+    for form in sorted(_forms, key=len, reverse=True):
+        text = text.replace(form, "***")
+    return text
+
+
+def _list_parts(secret: object) -> Iterator[str]:
+    """Lists the values in a secret that an error may quote on their own, such as the password in its JSON."""
+    if isinstance(secret, bytes):
+        secret = secret.decode(errors="replace")
+    if isinstance(secret, str):
+        yield secret
+        if url := _URL_PASSWORD.match(secret):
+            yield from (url[1], unquote(url[1]))
+        if secret.lstrip().startswith(("{", "[")):
+            with contextlib.suppress(ValueError):
+                yield from _list_parts(json.loads(secret))
+    elif isinstance(secret, (Mapping, list, tuple, set)):
+        for member in secret.values() if isinstance(secret, Mapping) else secret:
+            yield from _list_parts(member)
+    elif secret is not None and not isinstance(secret, bool):
+        yield str(secret)

@@ -25,7 +25,8 @@ export interface DatabaseServer {
 /** Its user is `admin`. */
 export async function startPostgres(): Promise<DatabaseServer> {
   // Debian keeps these programs off the PATH.
-  const version = existsSync('/usr/lib/postgresql') ? readdirSync('/usr/lib/postgresql').sort().at(-1) : undefined;
+  const versions = existsSync('/usr/lib/postgresql') ? readdirSync('/usr/lib/postgresql') : [];
+  const version = versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1);
   const bin = version === undefined ? '' : `/usr/lib/postgresql/${version}/bin/`;
   return start(
     { password: PASSWORD, hba: 'hostssl all all 127.0.0.1/32 scram-sha-256' },

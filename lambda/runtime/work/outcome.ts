@@ -222,6 +222,9 @@ export class Outcome {
    */
   async deleteLateThings(): Promise<void> {
     const { definition, log } = this.#context;
+    // The request's signal has fired. That must not stop a cleanup that precedes the response, and so the rollback.
+    const signal = this.#respondedId === undefined ? new AbortController().signal : this.#context.signal;
+
     for (const created of this.#listUnreported(this.#respondedId ?? this.#findFailureId())) {
       if (!created.isNew) {
         log.warn(describeSparedThing(getId(created), this.#strategy.cleanupFix));
@@ -229,7 +232,7 @@ export class Outcome {
       }
 
       try {
-        const returned = await definition.handlers.delete(created.request);
+        const returned = await definition.handlers.delete({ ...created.request, signal });
         if (!isPending(returned)) this.#created = this.#created.filter((other) => other !== created);
       } catch (error) {
         log.error(`"${getId(created)}" could not be deleted, and may be orphaned.`, {

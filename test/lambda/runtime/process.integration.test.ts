@@ -50,9 +50,10 @@ async function invoke(create: string, client = '', event = aCreate({ ResponseURL
     `
     const { defineHandler } = require('./runtime.js');
     const sleep = require('timers/promises').setTimeout;
+    const remove = (r) => r.retryWhileDenied(() => sleep(1, 'DELETED ' + r.physicalResourceId, { signal: r.signal }).then(console.log));
     let replaceOn;
     ${client}
-    const handler = defineHandler({ create: ${create}, update() {}, delete: (r) => console.log('DELETED ' + r.physicalResourceId), replaceOn });
+    const handler = defineHandler({ create: ${create}, update() {}, delete: remove, replaceOn });
     const end = Date.now() + 60_000;
     handler(${JSON.stringify(event)}, { getRemainingTimeInMillis: () => end - Date.now() }).then(
       (result) => { console.log('RESULT ' + JSON.stringify(result)); setTimeout(() => process.exit(0), 300); },

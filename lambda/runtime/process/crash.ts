@@ -87,6 +87,9 @@ export class CrashWatch {
 
   /** Calls the other listeners in place of Node.js, which would end the process if one of them threw. */
   readonly #notifyListeners = (error: Error, origin: NodeJS.UncaughtExceptionOrigin): void => {
+    // A domain handles this error, so Node.js does not emit `EXCEPTION`.
+    if (process.hasUncaughtExceptionCaptureCallback()) return;
+
     const others = process.listeners(EXCEPTION).filter((listener) => listener !== this.#recordCrash);
     this.#recordCrash(error);
     // This lasts until Node.js has called the remaining monitors, and then `#recordCrash` for `EXCEPTION`.

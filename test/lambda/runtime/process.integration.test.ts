@@ -205,6 +205,14 @@ test('the code after a second process.exit does not run', async () => {
   expect(log).not.toContain('WENT ON');
 });
 
+test('an error that a domain handles is no crash', async () => {
+  const { status } = await invoke(`() => new Promise((resolve) => {
+    require('domain').create().on('error', () => resolve()).run(() => setImmediate(() => { throw new Error('boom') }));
+  })`);
+
+  expect([server.response.Status, status]).toEqual(['SUCCESS', 0]);
+});
+
 describe('other listeners', () => {
   /** test/runtimes/faults has Amazon's own. */
   const LAMBDA = `

@@ -12,6 +12,7 @@
  *
  * @see https://nodejs.org/api/process.html#event-uncaughtexception
  */
+import { interceptExit } from './exit';
 import { replaceLambdaListener } from './lambda-listeners';
 
 const EXCEPTION = 'uncaughtException';
@@ -41,7 +42,7 @@ export class CrashWatch {
 
     this.#watchExceptions();
     this.#watchRejections(onTolerated);
-    this.#watchExit();
+    this.#undoSteps.push(interceptExit(this.#preventExit));
   }
 
   hasCrashed(): boolean {
@@ -67,12 +68,6 @@ export class CrashWatch {
 
     process.prependOnceListener(REJECTION, onTolerated);
     this.#undoSteps.push(() => process.off(REJECTION, onTolerated));
-  }
-
-  #watchExit(): void {
-    const { exit } = process;
-    Object.assign(process, { exit: this.#preventExit });
-    this.#undoSteps.push(() => Object.assign(process, { exit }));
   }
 
   readonly #recordCrash = (error: unknown): void => {

@@ -205,6 +205,17 @@ test('the code after a second process.exit does not run', async () => {
   expect(log).not.toContain('WENT ON');
 });
 
+test('exit is also intercepted if an ES module has imported it by name', async () => {
+  writeFileSync(
+    path.join(folder, 'script.mjs'),
+    'import { exit } from "node:process"; export const run = () => exit(3);',
+  );
+
+  await invoke('async () => run()', 'const { run } = require("./script.mjs");');
+
+  expect(server.response.Reason).toContain('exit status 3');
+});
+
 test('an error that a domain handles is no crash', async () => {
   const { status } = await invoke(`() => new Promise((resolve) => {
     require('domain').create().on('error', () => resolve()).run(() => setImmediate(() => { throw new Error('boom') }));
@@ -247,6 +258,12 @@ describe('other listeners', () => {
       expect(status).toBe(129);
     },
   );
+
+  test('a process.exit that a method has kept ends the process between requests', async () => {
+    const { status } = await invoke('async () => { globalThis.kept = process.exit }', LAMBDA + later('kept(5)'));
+
+    expect(status).toBe(5);
+  });
 
   test.each([
     ['as the code loads', TOLERATE, ''],

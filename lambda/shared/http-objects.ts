@@ -7,12 +7,15 @@ const STATUS_AND_BODY = ['status', 'statusCode', 'statusText', 'statusMessage', 
 /** An author may throw an object that only looks like a response. */
 const EXPLANATIONS = ['message', 'code', 'error', 'errors', 'detail'];
 
+const OMITTED = '[omitted]';
+
 /**
  * A replacer for `stringifyAny`. It reduces a response to its status and body, and omits requests and headers.
  *
  * @param original the member before its `toJSON`. Many clients have getters, which the result of that lacks
  */
 export function omitRequests(value: unknown, name: string, original: unknown): unknown {
+  if (name === 'rawHeaders') return OMITTED;
   if (!isRecord(original) || original instanceof Error) return value;
 
   const { status, statusCode, headers, method } = original;
@@ -20,7 +23,7 @@ export function omitRequests(value: unknown, name: string, original: unknown): u
   if (isResponse) return Object.fromEntries([...STATUS_AND_BODY, ...EXPLANATIONS].map((key) => [key, original[key]]));
 
   const isRequest = isRecord(headers) && typeof method === 'string';
-  return isRequest || isStream(original) || name === 'headers' ? '[omitted]' : value;
+  return isRequest || isStream(original) || name === 'headers' ? OMITTED : value;
 }
 
 /** A request of Node.js is a stream. So is an unread body, whose socket leads to the request. */

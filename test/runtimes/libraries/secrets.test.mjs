@@ -58,6 +58,7 @@ const OTHERS = {
   'the error as a cause': (cause) => new Error('The service denied it.', { cause }),
   'the error in an object': (error) => ({ step: 'register', error }),
   'a copy of the error': (error) => ({ ...error }),
+  'a copy of the response': ({ response }) => ({ ...response }),
   'the error as JSON': (error) => error.toJSON?.(),
   'the request as a cause': ({ request }) => new Error('The service denied it.', { cause: request }),
 };

@@ -53,6 +53,21 @@ def test_a_password_is_masked_in_the_literals_of_sqlalchemy(driver: str) -> None
     assert_masked(write)
 
 
+@pytest.mark.parametrize("middle", ["=:", "=:a'", "%:name%", "\\:", "!:one:"])
+def test_a_password_that_sqlalchemy_takes_apart_is_masked(middle: str) -> None:
+    sqlalchemy = pytest.importorskip("sqlalchemy")
+    mark = "Z" + middle.encode().hex()  # The pieces of an earlier password are still registered.
+    password = f"{mark}{middle}{mark}-"
+    register_secret(password)
+    literal = password.replace("'", "''")
+
+    engine = sqlalchemy.create_engine("sqlite://", poolclass=sqlalchemy.NullPool)
+    with engine.connect() as connection, pytest.raises(sqlalchemy.exc.StatementError, match=mark) as caught:
+        connection.execute(sqlalchemy.text(f"create user ann password '{literal}'"))
+
+    assert mark not in mask_secrets(str(caught.value))
+
+
 def test_the_error_of_a_future_is_masked(caplog: pytest.LogCaptureFixture) -> None:
     handler = Handler()
 

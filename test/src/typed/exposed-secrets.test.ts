@@ -60,8 +60,9 @@ test('synthesis warns of a secret output that another Region reads', () => {
   expect(listWarnings(shop)).toEqual([
     '/Shop/Key: The output "value" is secret, but a stack in us-east-1 reads it, so aws-cdk-lib copies it into an ' +
       'unencrypted SSM parameter. Store it in a Secret in this stack, with a secretName and with us-east-1 in ' +
-      'replicaRegions. Let the other stack depend on this one, and read that name with Secret.fromSecretNameV2. If ' +
-      'the parameter is already deployed, deploy the Secret first. Then change the other stack, deploy it with ' +
+      'replicaRegions. Let the other stack depend on this one, and read that name with Secret.fromSecretNameV2. The ' +
+      'name must not end in a hyphen and six characters. ' +
+      'If the parameter is already deployed, deploy the Secret first. Then change the other stack, deploy it with ' +
       '--exclusively, deploy this one again, and rotate the secret. [ack: cdk-custom-resource-kit:secretCrossesRegions]',
   ]);
 });

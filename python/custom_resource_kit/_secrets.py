@@ -12,6 +12,7 @@ _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable
 _MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
 _BIND_PARAMETER = re.compile(r"(?<![:\w\\]):(\w+)(?!:)|\\(?=:)")
+_EXCERPT = re.compile(r"^(LINE \d+: )(\.{3}.*|.*\.{3})$", re.MULTILINE)
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
@@ -31,10 +32,19 @@ def register_secret(secret: object) -> None:
 
 
 def mask_secrets(text: str) -> str:
+    text = _EXCERPT.sub(_mask_excerpt, text)
+
     # The longest comes first, because a shorter one may be a part of it.
     for form in sorted(_forms, key=len, reverse=True):
         text = text.replace(form, "***")
     return text
+
+
+def _mask_excerpt(match: re.Match[str]) -> str:
+    """libpq shortens the statement around a syntax error, so it may show only the start or the end of a secret."""
+    label, excerpt = match.groups()
+    has_secret = any(form[:_MIN_SECRET_LENGTH] in excerpt or form[-_MIN_SECRET_LENGTH:] in excerpt for form in _forms)
+    return f"{label}***" if has_secret else match[0]
 
 
 def _list_sql_forms(value: str) -> set[str]:

@@ -68,6 +68,20 @@ def test_a_password_that_sqlalchemy_takes_apart_is_masked(middle: str) -> None:
     assert mark not in mask_secrets(str(caught.value))
 
 
+@pytest.mark.parametrize(
+    ("excerpt", "shown"),
+    [
+        ("CREATE USER my-app WITH PASSWORD 'LaVaJjp9g8XuMbaN5fLM4wRd2x...", "***"),
+        ("...p9g8XuMbaN5fLM4wRd2xVb9TzL' VALID FOREVER", "***"),
+        ("CREATE TABLE my-app (...", "CREATE TABLE my-app (..."),
+    ],
+)
+def test_a_statement_that_libpq_has_cut_inside_a_password_is_masked(excerpt: str, shown: str) -> None:
+    register_secret("LaVaJjp9g8XuMbaN5fLM4wRd2xVb9TzL")
+
+    assert mask_secrets(f"syntax error\nLINE 1: {excerpt}\n   ^") == f"syntax error\nLINE 1: {shown}\n   ^"
+
+
 def test_the_error_of_a_future_is_masked(caplog: pytest.LogCaptureFixture) -> None:
     handler = Handler()
 

@@ -216,6 +216,15 @@ test('exit is also intercepted if an ES module has imported it by name', async (
   expect(server.response.Reason).toContain('exit status 3');
 });
 
+test.each([
+  ['a stream with an error listener', 'require("fs").createReadStream("missing").on("error", () => {})'],
+  ['a promise with a catch', 'Promise.reject(new Error("boom")).catch(() => {})'],
+])('the failure of %s is no crash', async (_case, code) => {
+  const { status } = await invoke(`async () => { ${code}; await sleep(50) }`);
+
+  expect([server.response.Status, status]).toEqual(['SUCCESS', 0]);
+});
+
 test('an error that a domain handles is no crash', async () => {
   const { status } = await invoke(`() => new Promise((resolve) => {
     require('domain').create().on('error', () => resolve()).run(() => setImmediate(() => { throw new Error('boom') }));

@@ -64,6 +64,8 @@ export class EventQueue {
         return this.host.log(`Event ${event.requestId} was dropped, because ${event.functionArn} was removed.`);
       }
 
+      // A function that has responded to a crash may still be ending when the rollback removes its configuration.
+      const { maximumRetryAttempts } = this.getConfiguration(event);
       const report = await this.host.run(runner, event, attempt);
       const end = (condition: End['condition']): End => ({ condition, invokeCount: attempt, report });
       if (report.outcome === 'success') return this.settle(event, end('Success'));
@@ -71,7 +73,7 @@ export class EventQueue {
       // A missing module will still be missing in two minutes, so a retry is pointless.
       const reason = describe(end('RetriesExhausted'));
       const isPermanent = report.errorType === 'Runtime.ImportModuleError' || findMissingPackage(reason) !== undefined;
-      const isLast = isPermanent || attempt > this.getConfiguration(event).maximumRetryAttempts;
+      const isLast = isPermanent || attempt > maximumRetryAttempts;
       if (isLast) return this.settle(event, end('RetriesExhausted'));
 
       const delayMs = retryDelaysMs[attempt - 1] ?? retryDelaysMs.at(-1) ?? 0;

@@ -304,6 +304,22 @@ describe('asynchronous invocation', () => {
       /^Event [0-9a-f-]{36} was dropped, because arn:aws:.*:\$LATEST was removed\.$/,
     );
   });
+
+  test('an event without retries gets none if its configuration is removed while it runs', async () => {
+    const definition = aFunction(FAIL);
+    const observe = jest.fn((): void => removing.host.removeAsyncConfiguration(definition.functionArn));
+    const removing = aHost({ retryDelaysMs: [10], observe });
+    removing.host.putFunction(definition);
+    removing.host.putAsyncConfiguration(definition.functionArn, {
+      maximumRetryAttempts: 0,
+      maximumEventAgeSeconds: 60,
+    });
+
+    removing.host.invokeAsync(definition.functionArn, {});
+    await removing.host.idle();
+
+    expect(observe).toHaveBeenCalledTimes(1);
+  });
 });
 
 describe('definitions', () => {

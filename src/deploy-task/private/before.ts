@@ -3,7 +3,7 @@ import { CfnResource, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { IConstruct } from 'constructs';
 import { BoundJob } from './bound-job';
-import type { TaskOrder } from './order';
+import { TaskOrder } from './task-order';
 import { toMembers } from '../../contract/values';
 import { DependencyGraph, listResources } from '../../private/dependency-graph';
 import { resolveResource } from '../../private/template-graph';

@@ -99,20 +99,6 @@ export function findReferencedResources(value: unknown, scope: IConstruct): CfnR
 }
 
 /**
- * Lists a resource's direct dependencies: the resources that it refers to, and those that the app declared with
- * `addDependency`, on the resource itself or on the node of an enclosing construct.
- */
-export function listDependencies(resource: CfnResource): CfnResource[] {
-  const inherited = resource.node.scopes
-    .flatMap((construct) => construct.node.dependencies)
-    .flatMap((construct) => construct.node.findAll());
-  const declared = [...resource.obtainDependencies(), ...inherited].filter((dependency) =>
-    CfnResource.isCfnResource(dependency),
-  );
-  return [...findReferencedResources(renderResource(resource), resource), ...declared];
-}
-
-/**
  * Returns a test for whether a resource's definition contains any of the values, as resolved in `stack`.
  *
  * It compares JSON, because the name of an imported role or security group is a literal, not a reference.
@@ -143,7 +129,7 @@ export function resolveKeepingReferences(
 }
 
 /** Returns `{ Resources: { <logical ID>: … } }`, with unresolved tokens. aws-cdk-lib has no public API for this. */
-function renderResource(resource: CfnResource): object {
+export function renderResource(resource: CfnResource): object {
   return resource._toCloudFormation();
 }
 

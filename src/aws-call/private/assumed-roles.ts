@@ -12,7 +12,7 @@
 import { CfnResource } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { listCalls } from './calls';
-import { addLateDependency, waitsFor } from '../../private/late-dependencies';
+import { addLateDependency, waitsInFinalOrder } from '../../private/dependencies';
 import { findReferencedResources, resolveResource } from '../../private/template-graph';
 import { AwsCallProps } from '../aws-call-props';
 
@@ -28,7 +28,7 @@ export function waitForAssumedRoles(resource: CfnResource, props: AwsCallProps):
       const earlier = findPolicies(resource, arns)
         // https://github.com/aws-cloudformation/cfn-lint/blob/main/docs/rules.md#E3005
         .filter((policy) => [undefined, resource.cfnOptions.condition].includes(policy.cfnOptions.condition))
-        .filter((policy) => !waitsFor(policy, resource));
+        .filter((policy) => !waitsInFinalOrder(policy, resource));
 
       for (const policy of earlier) addLateDependency(resource, policy);
       return [];

@@ -8,9 +8,8 @@
 import { CfnResource, Stack } from 'aws-cdk-lib';
 import * as autoscaling from 'aws-cdk-lib/aws-autoscaling';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
-import { listResources } from '../../private/dependency-graph';
+import { findRootStack, listResources } from '../../private/dependencies';
 import { findReferences, findResourceReferences, FoundReference } from '../../private/template-graph';
-import { findRootStack } from '../../provider/permissions/stack-queries';
 
 /** What a job runs on or with. The search follows references to these, and to nothing else, such as a bucket. */
 const INFRASTRUCTURE = new Set([

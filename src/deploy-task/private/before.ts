@@ -5,7 +5,7 @@ import { IConstruct } from 'constructs';
 import { BoundJob } from './bound-job';
 import { TaskOrder } from './task-order';
 import { toMembers } from '../../contract/values';
-import { DependencyGraph, listResources } from '../../private/dependency-graph';
+import { DependencyGraph, listResources } from '../../private/dependencies';
 import { resolveResource } from '../../private/template-graph';
 
 /** The parts of a construct in `before` that run the app's new version. */

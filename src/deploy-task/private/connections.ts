@@ -19,11 +19,15 @@ import { CfnResource, Stack, Stage } from 'aws-cdk-lib';
 import * as ec2 from 'aws-cdk-lib/aws-ec2';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
-import { collectEarlierStacks, isDeployedAfter } from './graph';
 import { coversPort, Direction, includes, listFormsOfPort, listIds, listRules } from './rules';
-import { DependencyGraph, listResources } from '../../private/dependency-graph';
+import {
+  collectEarlierStacks,
+  DependencyGraph,
+  findRootStack,
+  isDeployedAfter,
+  listResources,
+} from '../../private/dependencies';
 import { findReferencedResources } from '../../private/template-graph';
-import { findRootStack } from '../../provider/permissions/stack-queries';
 
 type CfnRule = ec2.CfnSecurityGroupIngress | ec2.CfnSecurityGroupEgress;
 

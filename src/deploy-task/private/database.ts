@@ -5,7 +5,7 @@ import type * as rds from 'aws-cdk-lib/aws-rds';
 import * as secretsmanager from 'aws-cdk-lib/aws-secretsmanager';
 import { Construct } from 'constructs';
 import { checkIs, misuse, spellName } from '../../private/checks';
-import { listResources } from '../../private/dependency-graph';
+import { listResources } from '../../private/dependencies';
 import { resolveResource } from '../../private/template-graph';
 import type { JobDatabaseOptions } from '../job-database-options';
 

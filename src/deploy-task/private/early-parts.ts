@@ -17,10 +17,9 @@ import { BoundJob } from './bound-job';
 import { findStarted, QUALIFIER } from './parts';
 import { TaskOrder } from './task-order';
 import { toMembers } from '../../contract/values';
-import { DependencyGraph, listResources } from '../../private/dependency-graph';
+import { DependencyGraph, isCustomResource, listResources } from '../../private/dependencies';
 import { findResourceReferences } from '../../private/template-graph';
 import { addWarning } from '../../private/warnings';
-import { isCustomResource } from '../../provider/permissions/custom-resource-dependencies';
 import { isOwnResponder } from '../../provider/responder';
 
 /** @param tasks all tasks of the root stack, which are already ordered */

@@ -13,12 +13,10 @@
  */
 import { CfnDeletionPolicy, CfnResource } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
-import { listDeployedWith } from './graph';
 import { spellName } from '../../private/checks';
-import { DependencyGraph } from '../../private/dependency-graph';
+import { DependencyGraph, findRootStack, listDeployedWith } from '../../private/dependencies';
 import { findResourceReferences } from '../../private/template-graph';
 import { addWarning } from '../../private/warnings';
-import { findRootStack } from '../../provider/permissions/stack-queries';
 import { BUCKET_EMPTIER_TYPE, BUCKET_FOLDER_TYPE, BUCKET_OBJECT_TYPE } from '../../wire/s3';
 
 const EMPTIERS: readonly string[] = [BUCKET_EMPTIER_TYPE, 'Custom::S3AutoDeleteObjects'];

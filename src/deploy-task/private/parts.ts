@@ -9,7 +9,8 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { IConstruct } from 'constructs';
 import { Needs } from './bound-job';
-import { findReferencedResources, listDependencies } from '../../private/template-graph';
+import { listDependencies } from '../../private/dependencies';
+import { findReferencedResources } from '../../private/template-graph';
 import { hashProperties } from '../../provider/private/function-hash';
 
 const FUNCTION = 'AWS::Lambda::Function';

@@ -10,7 +10,7 @@ import { Construct } from 'constructs';
 import { coversPort, includes, listIds, listRules } from './rules';
 import { toMembers } from '../../contract/values';
 import { spellName } from '../../private/checks';
-import { listResources } from '../../private/dependency-graph';
+import { listResources } from '../../private/dependencies';
 import { findReferencedResources, resolveKeepingReferences } from '../../private/template-graph';
 import { addWarning } from '../../private/warnings';
 

@@ -3,6 +3,7 @@ import { Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { IConstruct } from 'constructs';
 import { toMembers } from '../../contract/values';
+import { findRootStack } from '../../private/dependencies';
 
 /** @param actions such as `DescribeStacks` */
 export function allowStackQueries(actions: readonly string[], stacks: readonly Stack[]): iam.PolicyStatement {
@@ -16,12 +17,6 @@ export function allowStackQueries(actions: readonly string[], stacks: readonly S
 export function usesPrecreatedRoles(scope: IConstruct): boolean {
   const { preventSynthesis } = toMembers(scope.node.tryGetContext('@aws-cdk/iam:customizeRoles'));
   return preventSynthesis === true;
-}
-
-/** Returns the stack that is deployed on its own, with all that are nested in it. */
-export function findRootStack(construct: IConstruct): Stack {
-  const stack = Stack.of(construct);
-  return stack.nestedStackParent === undefined ? stack : findRootStack(stack.nestedStackParent);
 }
 
 /** CloudFormation generates the name of a nested stack, and begins it with the name of the root stack. */

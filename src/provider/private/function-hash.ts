@@ -17,10 +17,10 @@ import { IConstruct } from 'constructs';
 import { toMembers } from '../../contract/values';
 import { excludeLibraryCode } from '../../packaging/shared/built-code';
 import { spellName } from '../../private/checks';
+import { findRootStack } from '../../private/dependencies';
 import { isIntrinsic } from '../../private/secrets';
 import { findReferencedResources, resolveKeepingReferences } from '../../private/template-graph';
 import { addWarning } from '../../private/warnings';
-import { findRootStack } from '../permissions/stack-queries';
 
 /** Options for `hashFunctionCode`. */
 export interface FunctionHashOptions {

@@ -9,9 +9,9 @@ import * as iam from 'aws-cdk-lib/aws-iam';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as logs from 'aws-cdk-lib/aws-logs';
 import { Construct } from 'constructs';
+import { isKnownOnlyAfter } from '../../private/dependencies';
 import { whenComplete } from '../../private/when-complete';
 import { attachPolicy, GivenRole } from '../permissions/attach-policy';
-import { waitsFor } from '../permissions/custom-resource-dependencies';
 import { createInlinePolicy } from '../permissions/inline-policy';
 import {
   acknowledge,
@@ -141,7 +141,7 @@ class OwnRole extends iam.Role {
     if (!(resource instanceof iam.CfnRole)) return;
 
     const isAfterRole = (...some: iam.PolicyStatement[]): boolean =>
-      waitsFor(
+      isKnownOnlyAfter(
         resource,
         some.map((statement) => statement.toStatementJson()),
         this,

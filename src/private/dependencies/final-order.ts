@@ -1,7 +1,8 @@
 /** Adds dependencies during validation, which is the only time at which every other one is known. */
 import { CfnResource, Stack } from 'aws-cdk-lib';
-import { DependencyGraph, listResources } from './dependency-graph';
-import { listDependencies, resolveResource } from './template-graph';
+import { listDependencies, listResources } from './direct-dependencies';
+import { DependencyGraph } from './earlier-resources';
+import { resolveResource } from '../template-graph';
 
 /** The logical ID in a `Ref`, an `Fn::GetAtt` or a variable of `Fn::Sub`, as JSON. */
 const LOGICAL_ID = /(?<="Ref":"|"Fn::GetAtt":\[?"|\$\{)[A-Za-z\d]+/g;
@@ -10,7 +11,7 @@ const dependencies = new WeakMap<CfnResource, readonly CfnResource[]>();
 const resourcesById = new WeakMap<Stack, ReadonlyMap<string, CfnResource>>();
 
 /** Whether a resource waits for another, directly or not. Call it only during validation. */
-export function waitsFor(resource: CfnResource, other: CfnResource): boolean {
+export function waitsInFinalOrder(resource: CfnResource, other: CfnResource): boolean {
   return new DependencyGraph(listFinalDependencies).collect([resource]).has(other);
 }
 

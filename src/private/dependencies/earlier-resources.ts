@@ -1,14 +1,8 @@
 /** Determines which resources wait for which in a deployment. */
 import { CfnResource, CfnStack, Stack } from 'aws-cdk-lib';
-import { Dependable, IConstruct, IDependable } from 'constructs';
-import { listDependencies } from './template-graph';
-
-export function listResources(dependables: readonly IDependable[]): CfnResource[] {
-  return dependables
-    .flatMap((dependable): IConstruct[] => Dependable.of(dependable).dependencyRoots)
-    .flatMap((root) => root.node.findAll())
-    .filter((construct) => CfnResource.isCfnResource(construct));
-}
+import { IConstruct } from 'constructs';
+import { listDependencies, listResources } from './direct-dependencies';
+import { findReferencedResources } from '../template-graph';
 
 /** Caches the direct dependencies, so use a new instance whenever one has been added. */
 export class DependencyGraph {
@@ -43,6 +37,18 @@ export class DependencyGraph {
       (dependency) => dependency !== resource && this.direct.get(dependency)?.includes(resource),
     );
   }
+}
+
+/**
+ * Whether a value is only known after `awaited` has been created.
+ *
+ * @param scope where the value is used
+ */
+export function isKnownOnlyAfter(awaited: CfnResource, value: unknown, scope: IConstruct): boolean {
+  const needed = new Set(findReferencedResources(value, scope));
+  // The loop also visits the resources that it adds.
+  for (const resource of needed) for (const dependency of listDependencies(resource)) needed.add(dependency);
+  return needed.has(awaited);
 }
 
 /** A resource outside a nested stack can only wait for all of that stack, and so for what the stack waits for. */

@@ -1,9 +1,14 @@
 /** Determines which stacks of an app wait for which in a deployment. */
 import { CfnResource, Stack } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { DependencyGraph, listResources } from '../../private/dependency-graph';
-import { listDependencies } from '../../private/template-graph';
-import { findRootStack } from '../../provider/permissions/stack-queries';
+import { listDependencies, listResources } from './direct-dependencies';
+import { DependencyGraph } from './earlier-resources';
+
+/** Returns the stack that is deployed on its own, with all that are nested in it. */
+export function findRootStack(construct: IConstruct): Stack {
+  const stack = Stack.of(construct);
+  return stack.nestedStackParent === undefined ? stack : findRootStack(stack.nestedStackParent);
+}
 
 /** Returns the constructs of a root stack and its nested stacks. Any other stack in its scope is deployed on its own. */
 export function listDeployedWith(root: Stack): IConstruct[] {

@@ -1,7 +1,8 @@
 /** Finds the custom resources that must exist before a value is known, or before another resource can be created. */
 import { CfnResource } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
-import { findReferencedResources, listDependencies } from '../../private/template-graph';
+import { listDependencies } from './direct-dependencies';
+import { findReferencedResources } from '../template-graph';
 
 const CUSTOM_RESOURCE = /^(?:Custom::|AWS::CloudFormation::CustomResource$)/;
 
@@ -37,18 +38,6 @@ export class CustomResourceDependencies {
     const before = this.findForResource(resource);
     return isCustomResource(resource) ? new Set([...before, resource]) : before;
   }
-}
-
-/**
- * Whether a value is only known after `awaited` has been created.
- *
- * @param scope where the value is used
- */
-export function waitsFor(awaited: CfnResource, value: unknown, scope: IConstruct): boolean {
-  const needed = new Set(findReferencedResources(value, scope));
-  // The loop also visits the resources that it adds.
-  for (const resource of needed) for (const dependency of listDependencies(resource)) needed.add(dependency);
-  return needed.has(awaited);
 }
 
 function union(sets: readonly ReadonlySet<CfnResource>[]): ReadonlySet<CfnResource> {

@@ -52,6 +52,11 @@ export class ProviderPrincipal implements iam.IPrincipal {
     return this.role.principalAccount;
   }
 
+  /** A function's `grantInvoke`, `grantInvokeVersion` and `grantInvokeUrl` skip a principal whose string they know. */
+  public toString(): string {
+    return this.holder.scope.node.path;
+  }
+
   public addToPolicy(statement: iam.PolicyStatement): boolean {
     return this.addToPrincipalPolicy(statement).statementAdded;
   }

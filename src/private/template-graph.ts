@@ -99,6 +99,19 @@ export function findReferencedResources(value: unknown, scope: IConstruct): CfnR
 }
 
 /**
+ * Lists the paths of the other stacks that a value refers to. Until synthesis, such a reference resolves as it does in
+ * its own stack, so equal logical IDs look the same, and so does each `AWS::StackId`.
+ */
+export function listReferencedStacks(value: unknown, stack: Stack): string[] {
+  const resolver = new ReferenceCollector([]);
+  Tokenization.resolve(value, { scope: stack, resolver, preparing: true });
+
+  const stacks = new Set(resolver.targets.map((target) => Stack.of(target)));
+  stacks.delete(stack);
+  return [...stacks].map(({ node }) => node.path);
+}
+
+/**
  * Returns a test for whether a resource's definition contains any of the values, as resolved in `stack`.
  *
  * It compares JSON, because the name of an imported role or security group is a literal, not a reference.
@@ -135,12 +148,15 @@ export function renderResource(resource: CfnResource): object {
 
 class ReferenceCollector extends DefaultTokenResolver {
   public readonly found: FoundReference[] = [];
+  /** Unlike `found`, this includes the stack of a pseudo parameter. */
+  public readonly targets: IConstruct[] = [];
 
   constructor(private readonly conditions: readonly CfnCondition[]) {
     super(new StringConcat());
   }
 
   public override resolveToken(token: IResolvable, context: IResolveContext, postProcessor: IPostProcessor): unknown {
+    if (Reference.isReference(token)) this.targets.push(token.target);
     if (Reference.isReference(token) && CfnElement.isCfnElement(token.target)) {
       this.found.push({ path: context.documentPath, element: token.target, reference: token });
     }

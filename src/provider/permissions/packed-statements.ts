@@ -11,12 +11,13 @@
  *
  * When a policy is full, the remaining values go into the next policy, in a statement of the same shape.
  */
-import { Reference, Stack, Token, Tokenization } from 'aws-cdk-lib';
+import { Stack, Token } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { IConstruct } from 'constructs';
 import { estimateCharacters } from './characters';
 import { misuse } from '../../private/checks';
 import { MAX_MANAGED_POLICY_CHARACTERS } from '../../private/quotas';
+import { listReferencedStacks } from '../../private/template-graph';
 
 /** What older versions of aws-cdk-lib write for a resource that does not exist. */
 const NO_VALUE = JSON.stringify({ Ref: 'AWS::NoValue' });
@@ -88,8 +89,9 @@ function listShapes(scope: IConstruct, statements: readonly iam.PolicyStatement[
   const stack = Stack.of(scope);
   const shapes = new Map<string, StatementShape>();
   for (const { values, withValues } of statements.map(splitStatement)) {
-    const withoutValues: unknown = stack.resolve(withValues([]).toStatementJson());
-    const key = JSON.stringify(withoutValues);
+    const unresolvedShape: unknown = withValues([]).toStatementJson();
+    const withoutValues: unknown = stack.resolve(unresolvedShape);
+    const key = JSON.stringify(withoutValues) + listReferencedStacks(unresolvedShape, stack).join();
     const shape = shapes.get(key) ?? {
       withValues,
       characters: estimateCharacters(withoutValues),
@@ -101,7 +103,7 @@ function listShapes(scope: IConstruct, statements: readonly iam.PolicyStatement[
       const json = JSON.stringify(resolved);
       // Some aws-cdk-lib grants refer to resources that may not exist, such as the indexes of a table.
       if (json === undefined || json === NO_VALUE) continue;
-      shape.values.set(json + listOtherStacks(stack, unresolved).join(), {
+      shape.values.set(json + listReferencedStacks(unresolved, stack).join(), {
         unresolved,
         characters: estimateCharacters(resolved),
       });
@@ -110,15 +112,6 @@ function listShapes(scope: IConstruct, statements: readonly iam.PolicyStatement[
   }
 
   return sortByKey(shapes);
-}
-
-/** Until synthesis, a reference to another stack resolves as it does there: its `AWS::StackId` looks like this one's. */
-function listOtherStacks(stack: Stack, value: string): string[] {
-  return Tokenization.reverseString(value)
-    .tokens.filter((token) => Reference.isReference(token))
-    .map(({ target }) => Stack.of(target))
-    .filter((other) => other !== stack)
-    .map(({ node }) => node.path);
 }
 
 /**

@@ -8,13 +8,15 @@ import { findReferencedResources, renderResource } from '../template-graph';
  * `addDependency`, on the resource itself or on the node of an enclosing construct.
  */
 export function listDependencies(resource: CfnResource): CfnResource[] {
+  return [...findReferencedResources(renderResource(resource), resource), ...listDeclaredDependencies(resource)];
+}
+
+/** Lists only those from `addDependency`, for which nothing is rendered. */
+export function listDeclaredDependencies(resource: CfnResource): CfnResource[] {
   const inherited = resource.node.scopes
     .flatMap((construct) => construct.node.dependencies)
     .flatMap((construct) => construct.node.findAll());
-  const declared = [...resource.obtainDependencies(), ...inherited].filter((dependency) =>
-    CfnResource.isCfnResource(dependency),
-  );
-  return [...findReferencedResources(renderResource(resource), resource), ...declared];
+  return [...resource.obtainDependencies(), ...inherited].filter((dependency) => CfnResource.isCfnResource(dependency));
 }
 
 export function listResources(dependables: readonly IDependable[]): CfnResource[] {

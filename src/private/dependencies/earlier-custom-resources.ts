@@ -34,6 +34,11 @@ export class CustomResourceDependencies {
     return found;
   }
 
+  /** Lists the resources that the searches so far have rendered. */
+  public listRendered(): CfnResource[] {
+    return [...this.found.keys()];
+  }
+
   private findIncludingSelf(resource: CfnResource): ReadonlySet<CfnResource> {
     const before = this.findForResource(resource);
     return isCustomResource(resource) ? new Set([...before, resource]) : before;

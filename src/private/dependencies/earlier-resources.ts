@@ -52,7 +52,7 @@ export function isKnownOnlyAfter(awaited: CfnResource, value: unknown, scope: IC
 }
 
 /** A resource outside a nested stack can only wait for all of that stack, and so for what the stack waits for. */
-function widen(dependency: CfnResource, dependent: CfnResource): CfnResource[] {
+export function widen(dependency: CfnResource, dependent: IConstruct): CfnResource[] {
   const isOtherNestedStack = (scope: IConstruct): scope is Stack =>
     Stack.isStack(scope) && scope.nested && !dependent.node.scopes.includes(scope);
   // `Stack.addDependency` orders two nested stacks by their resources in the parent.

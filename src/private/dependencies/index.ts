@@ -18,6 +18,7 @@
  * | What does a resource name or declare?  | `listDependencies`           | that resource     | what is named     |
  * | Which resources does it wait for?      | `DependencyGraph`            | all it reaches    | everything        |
  * | Which custom resources?                | `CustomResourceDependencies` | all it reaches    | what is named     |
+ * | Which others, through a nested stack?  | `NestedStackDependencies`    | earlier resources | everything        |
  * | Does a value wait for a resource?      | `isKnownOnlyAfter`           | all it reaches    | what is named     |
  * | Which stacks does a stack wait for?    | `collectEarlierStacks`       | earlier resources | everything        |
  * | Does a resource follow a task?         | `isDeployedAfter`            | all it reaches    | everything        |
@@ -28,3 +29,4 @@ export { CustomResourceDependencies, isCustomResource } from './earlier-custom-r
 export { DependencyGraph, isKnownOnlyAfter } from './earlier-resources';
 export { collectEarlierStacks, findRootStack, isDeployedAfter, listDeployedWith } from './earlier-stacks';
 export { addLateDependency, waitsInFinalOrder } from './final-order';
+export { NestedStackDependencies } from './through-nested-stacks';

@@ -1,0 +1,42 @@
+/** Finds the custom resources that a value waits for only because a nested stack is deployed as a whole. */
+import { CfnResource, CfnStack } from 'aws-cdk-lib';
+import { IConstruct } from 'constructs';
+import { listDeclaredDependencies, listDependencies } from './direct-dependencies';
+import { CustomResourceDependencies, isCustomResource } from './earlier-custom-resources';
+import { DependencyGraph, widen } from './earlier-resources';
+import { findReferencedResources } from '../template-graph';
+
+/** Of a resource that the aspects have not visited, it sees only the declared dependencies, and no reference. */
+export class NestedStackDependencies {
+  /** Undefined if no value leads to a nested stack, as in most apps. */
+  private readonly graph?: DependencyGraph;
+
+  /**
+   * @param named has already searched all the values. Rendering its resources again changes nothing
+   * @param lastVisited the construct that the aspects have reached
+   */
+  constructor(
+    private readonly named: CustomResourceDependencies,
+    lastVisited: IConstruct,
+  ) {
+    const rendered = named.listRendered();
+    if (!rendered.some((resource) => resource.stack.nested || resource instanceof CfnStack)) return;
+
+    const all = lastVisited.node.root.node.findAll();
+    const visited = all.slice(0, all.indexOf(lastVisited) + 1);
+    const readable = new Set([...visited, ...rendered]);
+    this.graph = new DependencyGraph((resource) =>
+      readable.has(resource) ? listDependencies(resource) : listDeclaredDependencies(resource),
+    );
+  }
+
+  /** @param scope where the value is used */
+  public findForValue(value: unknown, scope: IConstruct): CfnResource[] {
+    if (this.graph === undefined) return [];
+
+    const direct = findReferencedResources(value, scope).flatMap((resource) => widen(resource, scope));
+    const awaited = [...this.graph.collect(direct)].filter(isCustomResource);
+    const known = this.named.findForValue(value, scope);
+    return awaited.filter((resource) => !known.has(resource));
+  }
+}

@@ -1,0 +1,117 @@
+/** A policy that names a part of a nested stack waits for all of it. `getResources` throws for a cycle. */
+import { AspectPriority, Aspects, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import * as ecs from 'aws-cdk-lib/aws-ecs';
+import * as s3 from 'aws-cdk-lib/aws-s3';
+import * as sqs from 'aws-cdk-lib/aws-sqs';
+import { aCall, formatPermission, Grantee, listPermissions } from './support';
+import { BucketEmptier, DeployTask, Job, ResourceProvider, TypedCustomResource } from '../../../src';
+import { aFunction } from '../deploy-task/support';
+import { aProvider, aStack, getResources, removeTemporaryFolders, theOne } from '../support';
+
+afterAll(removeTemporaryFolders);
+
+const aUser = (stack: Stack, id: string, provider: ResourceProvider): TypedCustomResource =>
+  new TypedCustomResource(stack, id, { provider, resourceType: 'Custom::User' });
+
+function aGrantedQueue(stack: Stack, grantee: Grantee): sqs.Queue {
+  const queue = new sqs.Queue(stack, 'Queue');
+  queue.grantPurge(grantee);
+  return queue;
+}
+
+function expectGrant({ queueArn }: sqs.Queue, grantee: Grantee): void {
+  expect(listPermissions(grantee)).toContain(formatPermission(grantee, 'sqs:PurgeQueue', queueArn));
+}
+
+function addMigration(stack: Stack, later: Stack): void {
+  new DeployTask(stack, 'Migrate', { job: Job.lambdaFunction(aFunction(stack)), before: [aFunction(later)] });
+}
+
+describe("a grant on a nested stack's queue forms no cycle", () => {
+  test.each<[string, (stack: Stack, nested: Stack) => void]>([
+    ["a task is before that stack's function", addMigration],
+    ['a task is before a stack within it', (stack, nested) => addMigration(stack, new NestedStack(nested, 'Inner'))],
+    [
+      'a task is before a stack that it depends on',
+      (stack, nested) => {
+        const sibling = new NestedStack(stack, 'Sibling');
+        nested.addDependency(sibling);
+        addMigration(stack, sibling);
+      },
+    ],
+    [
+      "that stack reads another call's output",
+      (stack, nested) => aFunction(nested, 'Fn', { description: aCall(stack, 'Lookup').getAttString('NextToken') }),
+    ],
+  ])('if %s', (_, addDependency) => {
+    const stack = aStack();
+    const nested = new NestedStack(stack, 'Api');
+    addDependency(stack, nested);
+    const call = aCall(stack, 'Announce');
+
+    expectGrant(aGrantedQueue(nested, call), call);
+  });
+
+  test('if that stack has a resource of the same provider', () => {
+    const stack = aStack();
+    const provider = aProvider(stack);
+    aGrantedQueue(stack, provider);
+    const nested = new NestedStack(stack, 'Api');
+    aUser(nested, 'Inner', provider);
+    const outer = aUser(stack, 'Outer', provider);
+
+    expectGrant(aGrantedQueue(nested, outer), outer);
+  });
+
+  test('if a later nested stack reads an output, and declares that dependency as the guide advises', () => {
+    const stack = aStack();
+    const lookup = aCall(stack, 'Lookup');
+    const call = aCall(stack, 'Announce');
+    const nested = new NestedStack(stack, 'Api');
+    aFunction(nested, 'Fn', { description: lookup.getAttString('NextToken') });
+    nested.node.addDependency(lookup);
+
+    expectGrant(aGrantedQueue(nested, call), call);
+  });
+});
+
+test('grants on nested stacks share a policy if the custom resources in them cannot wait for it', () => {
+  const stack = aStack();
+  const provider = aProvider(stack);
+  for (const id of ['East', 'West']) {
+    const nested = new NestedStack(stack, id);
+    new s3.Bucket(nested, 'Logs', { removalPolicy: RemovalPolicy.DESTROY, autoDeleteObjects: true });
+    const bucket = new s3.Bucket(nested, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY });
+    new BucketEmptier(nested, 'Emptier', { bucket });
+    bucket.grantRead(aUser(stack, `${id}User`, provider));
+  }
+
+  expect(Object.keys(getResources(stack)).filter((id) => id.includes('Rights'))).toHaveLength(1);
+});
+
+test("grants on nested stacks share policies if separate ones would exceed the role's quota", () => {
+  const stack = aStack();
+  const provider = aProvider(stack);
+  const outer = aUser(stack, 'Outer', provider);
+  const stacks = Array.from({ length: 25 }, (_, index) => new NestedStack(stack, `Site${index}`));
+  for (const nested of stacks) aUser(nested, 'Inner', provider);
+
+  const queues = stacks.map((nested) => aGrantedQueue(nested, outer));
+
+  for (const queue of queues) expectGrant(queue, outer);
+});
+
+test('a later nested stack keeps what an aspect adds to it', () => {
+  const stack = aStack();
+  const call = aCall(stack, 'Call');
+  const nested = new NestedStack(stack, 'Web');
+  aGrantedQueue(nested, call);
+  const image = ecs.ContainerImage.fromRegistry('web:1');
+  const definition = new ecs.FargateTaskDefinition(nested, 'Definition');
+  definition.addContainer('web', { image });
+
+  const visit = (node: unknown): unknown => node === definition && definition.addContainer('sidecar', { image });
+  Aspects.of(stack).add({ visit }, { priority: AspectPriority.MUTATING });
+
+  expect(theOne(nested, 'AWS::ECS::TaskDefinition')[1].ContainerDefinitions).toHaveLength(2);
+});

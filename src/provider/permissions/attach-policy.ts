@@ -12,11 +12,16 @@ export interface GivenRole {
   readonly roleHasPermissions?: boolean;
 }
 
-/** Attaches a policy to a role. If that is impossible, an error or warning shows the policy to add manually. */
+/**
+ * Attaches a policy to a role. If that is impossible, an error or warning shows the policy to add manually.
+ *
+ * @param shown what to show instead, if the role needs more than this policy
+ */
 export function attachPolicy(
   provider: Construct,
   policy: iam.Policy | iam.ManagedPolicy,
   { role, roleHasPermissions = false }: GivenRole,
+  shown = policy.document,
 ): void {
   attachIfMutable(policy, role);
   // A role that the app defines accepts any policy. With `Role.customizeRoles`, it is created outside the app, from an
@@ -24,7 +29,7 @@ export function attachPolicy(
   if (role instanceof iam.Role || isAttached(policy)) return;
 
   policy.node.scope?.node.tryRemoveChild(policy.node.id);
-  const document = JSON.stringify(Stack.of(policy).resolve(policy.document), undefined, 2);
+  const document = JSON.stringify(Stack.of(policy).resolve(shown), undefined, 2);
   if (roleHasPermissions) {
     addWarning(
       provider,

@@ -63,20 +63,23 @@ export function attachPermissions(provider: Construct, given: GivenRole, created
   const { handlerFunction, responder } = created;
   if (roleHasPermissions && !(role instanceof OwnRole)) return { forFunction: [], all: [] };
 
-  const addPolicy = (id: string, statements: iam.PolicyStatement[]): iam.Policy[] => {
-    if (statements.length === 0) return [];
-    const policy = createInlinePolicy(provider, id, { statements, role });
-    attachPolicy(provider, policy, given);
-    return [policy];
-  };
-
   const isMissing = (statement: iam.PolicyStatement): boolean => !(role instanceof OwnRole && role.has(statement));
   const forOptions = listForOptions(findKeyArn(handlerFunction), created).filter(isMissing);
   const forRequests = listForRequests({ logGroup: handlerFunction.logGroup, responder }).filter(isMissing);
+  const forNetwork = handlerFunction.isBoundToVpc ? [manageNetworkInterfaces()] : [];
+  // An immutable role fails at the first policy, and after the fix, `roleHasPermissions` skips both.
+  const needed = new iam.PolicyDocument({ statements: [...forRequests, ...forOptions, ...forNetwork] });
+
+  const addPolicy = (id: string, statements: iam.PolicyStatement[]): iam.Policy[] => {
+    if (statements.length === 0) return [];
+    const policy = createInlinePolicy(provider, id, { statements, role });
+    attachPolicy(provider, policy, given, needed);
+    return [policy];
+  };
 
   const general = addPolicy('Policy', [...forRequests, ...forOptions]);
   // This is a separate policy, because it must remain until Lambda has deleted the network interfaces.
-  const network = addPolicy('NetworkPolicy', handlerFunction.isBoundToVpc ? [manageNetworkInterfaces()] : []);
+  const network = addPolicy('NetworkPolicy', forNetwork);
   return { forFunction: [...(forOptions.length > 0 ? general : []), ...network], all: [...general, ...network] };
 }
 

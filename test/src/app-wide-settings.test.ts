@@ -15,9 +15,11 @@ import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import { SqsDestination } from 'aws-cdk-lib/aws-lambda-destinations';
 import * as logs from 'aws-cdk-lib/aws-logs';
+import * as sns from 'aws-cdk-lib/aws-sns';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
 import * as sfn from 'aws-cdk-lib/aws-stepfunctions';
 import { CustomResourceConfig } from 'aws-cdk-lib/custom-resources';
+import { aFunction } from './deploy-task/support';
 import {
   anApp,
   aProvider,
@@ -28,7 +30,7 @@ import {
   removeTemporaryFolders,
   theOne,
 } from './support';
-import { AwsCall, ResourceProvider } from '../../src';
+import { AwsCall, ProviderTransport, RelayProvider, ResourceProvider } from '../../src';
 import { DELIVERY_VARIABLE, STATE_MACHINE_VARIABLE } from '../../src/wire';
 
 afterAll(removeTemporaryFolders);
@@ -283,6 +285,39 @@ describe.each([true, false])('with aspect stabilization %s', (aspectStabilizatio
 
     expect(listWarnings([])).toEqual([GRANTS, POLICY, STATE_MACHINE]);
     expect(listWarnings([GRANTS, POLICY, STATE_MACHINE])).toEqual([]);
+  });
+});
+
+describe.each<[string, string, (stack: Stack) => unknown]>([
+  [
+    "a relay's alias",
+    'AWS::Lambda::Alias',
+    (stack) => new RelayProvider(stack, 'Provider', { handler: aFunction(stack) }),
+  ],
+  [
+    "the subscription to the app's topic",
+    'AWS::SNS::Subscription',
+    (stack) => aProvider(stack, { transport: ProviderTransport.snsTopic({ topic: new sns.Topic(stack, 'Topic') }) }),
+  ],
+])('%s', (_, type, addProvider) => {
+  test('is not retained by MissingRemovalPolicies', () => {
+    const stack = aStack();
+    addProvider(stack);
+    MissingRemovalPolicies.of(stack.node.root).retain();
+
+    Template.fromStack(stack).hasResource(type, { DeletionPolicy: 'Delete' });
+  });
+
+  test('is retained by RemovalPolicies with a warning, until its type is excluded', () => {
+    const listWarnings = (excludeResourceTypes: string[]): unknown[] => {
+      const stack = aStack();
+      addProvider(stack);
+      RemovalPolicies.of(stack.node.root).retain({ excludeResourceTypes });
+      return Annotations.fromStack(stack).findWarning('*', Match.stringLikeRegexp(`retains each ${type}`));
+    };
+
+    expect(listWarnings([])).toHaveLength(1);
+    expect(listWarnings([type])).toEqual([]);
   });
 });
 

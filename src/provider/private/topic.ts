@@ -5,6 +5,7 @@ import * as kms from 'aws-cdk-lib/aws-kms';
 import * as lambda from 'aws-cdk-lib/aws-lambda';
 import * as sns from 'aws-cdk-lib/aws-sns';
 import { Construct, IConstruct } from 'constructs';
+import { destroyOnRemoval } from './removal';
 import { protectWhileReferenced } from './service-token';
 import { TransportConfig } from './transport-config';
 import { areKnownToDiffer, checkPattern, misuse, spellName, spellNames } from '../../private/checks';
@@ -54,6 +55,10 @@ export function bindTopic(
     protocol: sns.SubscriptionProtocol.LAMBDA,
     endpoint: handlerFunction.functionArn,
   });
+  // The provider's own topic leaves the stack with its function, and then gets no more requests.
+  if (options.topic !== undefined) {
+    destroyOnRemoval(subscription, scope, 'A function that has left the stack then still responds to requests.');
+  }
 
   return {
     serviceToken: topic.topicArn,

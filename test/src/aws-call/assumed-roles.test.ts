@@ -1,11 +1,11 @@
 /** A call waits for the policies of the role that it assumes. `Template.fromStack` rejects a template with a cycle. */
-import { CfnCondition, CfnParameter, CfnResource, Fn, NestedStack, Stack } from 'aws-cdk-lib';
+import { CfnCondition, CfnParameter, CfnResource, Fn, Lazy, NestedStack, Stack } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
 import { AwsCall, DeployTask, Job } from '../../../src';
 import { getDefaultChild } from '../../support/default-child';
 import { aFunction } from '../deploy-task/support';
-import { aStack, listDependsOn, theOne } from '../support';
+import { aStack, getResources, listDependsOn, theOne } from '../support';
 
 const aRole = (stack: Stack, id = 'Writer'): iam.Role =>
   new iam.Role(stack, id, { assumedBy: new iam.AccountRootPrincipal() });
@@ -165,4 +165,19 @@ test("a call in a nested stack waits for the policy of its parent's role if it d
 
   const [nested] = theOne(stack, 'AWS::CloudFormation::Stack');
   expect(listDependsOn(stack, nested)).toContainEqual(expect.stringMatching(/^WriterDefaultPolicy/));
+});
+
+test('more calls do not render a policy more often', () => {
+  const countRenderings = (calls: number): number => {
+    const stack = aStack();
+    const role = aRole(stack);
+    const produce = jest.fn(() => '*');
+    aPolicy(stack, 'Policy', role, Lazy.uncachedString({ produce }));
+    for (let index = 0; index < calls; index += 1) aCall(stack, role, `Call${index}`);
+
+    getResources(stack);
+    return produce.mock.calls.length;
+  };
+
+  expect(countRenderings(10)).toBe(countRenderings(2));
 });

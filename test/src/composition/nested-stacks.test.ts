@@ -1,5 +1,15 @@
 /** A policy that names a part of a nested stack waits for all of it. `getResources` throws for a cycle. */
-import { AspectPriority, Aspects, NestedStack, RemovalPolicy, Stack } from 'aws-cdk-lib';
+import {
+  AspectPriority,
+  Aspects,
+  Aws,
+  CfnCondition,
+  CfnResource,
+  Fn,
+  NestedStack,
+  RemovalPolicy,
+  Stack,
+} from 'aws-cdk-lib';
 import * as ecs from 'aws-cdk-lib/aws-ecs';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
@@ -114,4 +124,21 @@ test('a later nested stack keeps what an aspect adds to it', () => {
   Aspects.of(stack).add({ visit }, { priority: AspectPriority.MUTATING });
 
   expect(theOne(nested, 'AWS::ECS::TaskDefinition')[1].ContainerDefinitions).toHaveLength(2);
+});
+
+test('the tag of a bucket that a nested stack reads has the condition that an aspect gives its later emptier', () => {
+  const stack = aStack();
+  const bucket = new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY });
+  const nested = new NestedStack(stack, 'Web');
+  aFunction(nested, 'Fn', { description: bucket.bucketName });
+  aGrantedQueue(nested, aCall(stack, 'Call'));
+  const condition = new CfnCondition(stack, 'Empties', { expression: Fn.conditionEquals(Aws.REGION, 'eu-west-1') });
+
+  Aspects.of(new BucketEmptier(stack, 'Emptier', { bucket })).add({
+    visit: (node) => {
+      if (CfnResource.isCfnResource(node)) node.cfnOptions.condition = condition;
+    },
+  });
+
+  expect(JSON.stringify(theOne(stack, 'AWS::S3::Bucket')[1].Tags)).toContain('Empties');
 });

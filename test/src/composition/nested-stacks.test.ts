@@ -142,3 +142,15 @@ test('the tag of a bucket that a nested stack reads has the condition that an as
 
   expect(JSON.stringify(theOne(stack, 'AWS::S3::Bucket')[1].Tags)).toContain('Empties');
 });
+
+test("a call in a nested stack can read the output of its parent's call, if it has a functionId", () => {
+  const synthesize = (functionId?: string): unknown => {
+    const stack = aStack();
+    const input = aCall(stack, 'Outer').getAttString('NextToken');
+    aCall(new NestedStack(stack, 'Api'), 'Inner', { input, functionId });
+    return getResources(stack);
+  };
+
+  expect(() => synthesize()).toThrow('dependency cycle');
+  expect(() => synthesize('Inner')).not.toThrow();
+});

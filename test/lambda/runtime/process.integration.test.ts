@@ -205,15 +205,10 @@ test('the code after a second process.exit does not run', async () => {
   expect(log).not.toContain('WENT ON');
 });
 
-test('exit is also intercepted if an ES module has imported it by name', async () => {
-  writeFileSync(
-    path.join(folder, 'script.mjs'),
-    'import { exit } from "node:process"; export const run = () => exit(3);',
-  );
+test('a crash ends the process even if the method has replaced process.exit', async () => {
+  const { status } = await invoke('async () => { process.exit = () => {}; Promise.reject(new Error("boom")) }');
 
-  await invoke('async () => run()', 'const { run } = require("./script.mjs");');
-
-  expect(server.response.Reason).toContain('exit status 3');
+  expect([server.response.Status, status]).toEqual(['FAILED', 1]);
 });
 
 test.each([

@@ -50,6 +50,8 @@ export class Outcome {
   #created: readonly CreatedThing[] = [];
   /** The physical ID in the response, if the request was interrupted. */
   #respondedId: string | undefined;
+  /** A crash aborts the request's signal at once, but a cleanup may go on until the response starts the rollback. */
+  readonly #cleanup = new AbortController();
   readonly #problems: string[] = [];
   #noEcho: boolean;
 
@@ -189,7 +191,7 @@ export class Outcome {
       }
 
       try {
-        const returned = await definition.handlers.delete(created.request);
+        const returned = await definition.handlers.delete({ ...created.request, signal: this.#cleanup.signal });
         if (isPending(returned)) {
           this.#problems.push(
             `"${getId(created)}" is still being deleted, and the runtime does not wait for that to finish.`,
@@ -214,6 +216,7 @@ export class Outcome {
     for (const created of orphans) this.#problems.push(`"${getId(created)}" may be orphaned.`);
     const response = this.#buildFailure(UNKNOWN);
     this.#respondedId = response.PhysicalResourceId;
+    this.#cleanup.abort(reason);
     return response;
   }
 
@@ -222,9 +225,6 @@ export class Outcome {
    */
   async deleteLateThings(): Promise<void> {
     const { definition, log } = this.#context;
-    // The request's signal has fired. That must not stop a cleanup that precedes the response, and so the rollback.
-    const signal = this.#respondedId === undefined ? new AbortController().signal : this.#context.signal;
-
     for (const created of this.#listUnreported(this.#respondedId ?? this.#findFailureId())) {
       if (!created.isNew) {
         log.warn(describeSparedThing(getId(created), this.#strategy.cleanupFix));
@@ -232,7 +232,7 @@ export class Outcome {
       }
 
       try {
-        const returned = await definition.handlers.delete({ ...created.request, signal });
+        const returned = await definition.handlers.delete({ ...created.request, signal: this.#cleanup.signal });
         if (!isPending(returned)) this.#created = this.#created.filter((other) => other !== created);
       } catch (error) {
         log.error(`"${getId(created)}" could not be deleted, and may be orphaned.`, {

@@ -50,7 +50,7 @@ async function invoke(create: string, client = '', event = aCreate({ ResponseURL
     `
     const { defineHandler } = require('./runtime.js');
     const sleep = require('timers/promises').setTimeout;
-    const remove = (r) => r.retryWhileDenied(() => sleep(1, 'DELETED ' + r.physicalResourceId, { signal: r.signal }).then(console.log));
+    let remove = (r) => r.retryWhileDenied(() => sleep(1, 'DELETED ' + r.physicalResourceId, { signal: r.signal }).then(console.log));
     let replaceOn;
     ${client}
     const handler = defineHandler({ create: ${create}, update() {}, delete: remove, replaceOn });
@@ -184,6 +184,16 @@ describe.each([
     expect(server.response.Reason).not.toContain('orphaned');
     expect(log.match(/DELETED \w+/g)).toEqual(['DELETED ann']);
   });
+});
+
+test('a cleanup that outlasts the grace time is aborted, and its thing is named', async () => {
+  const create = 'async (r) => { for (const id of ["ann", "bob"]) await r.checkpoint(id, String); process.exit(1) }';
+  const remove = 'remove = ({ signal }) => new Promise(() => { signal.onabort = () => console.log("ABORTED") });';
+
+  const { log } = await invoke(create, remove);
+
+  expect(server.response.Reason).toContain('"ann" may be orphaned');
+  expect(log).toContain('ABORTED');
 });
 
 test('a crash after the response is decided only warns, masked, and ends the process', async () => {

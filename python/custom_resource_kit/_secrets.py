@@ -12,7 +12,7 @@ _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable
 _MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
 _BIND_PARAMETER = re.compile(r"(?<![:\w\\]):(\w+)(?!:)|\\(?=:)")
-_EXCERPT = re.compile(r"^(LINE \d+: )(\.{3}.*|.*\.{3})$", re.MULTILINE)
+_EXCERPT = re.compile(r"(LINE \d+: )(\.{3}.*|.*\.{3}(?=$|\\n))", re.MULTILINE)
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
@@ -55,8 +55,10 @@ def _list_sql_forms(value: str) -> set[str]:
     literals = {value, standard, postgres, mysql}
 
     # SQLAlchemy's text() takes :name for a parameter even inside a literal, and its error quotes the pieces.
-    pieces = {piece for literal in literals for piece in _BIND_PARAMETER.split(literal) if piece}
-    literals |= {piece for piece in pieces if len(piece.strip()) >= _MIN_SECRET_LENGTH}
+    # Those of JSON would include words such as null, and its members are registered anyway.
+    if not value.startswith(('{"', '[{"')):
+        pieces = {piece for literal in literals for piece in _BIND_PARAMETER.split(literal) if piece}
+        literals |= {piece for piece in pieces if len(piece.strip()) >= _MIN_SECRET_LENGTH}
 
     # SQLAlchemy doubles each % for the drivers whose placeholders begin with one.
     return literals | {literal.replace("%", "%%") for literal in literals}

@@ -80,6 +80,13 @@ def test_a_statement_that_libpq_has_cut_inside_a_password_is_masked(excerpt: str
     register_secret("LaVaJjp9g8XuMbaN5fLM4wRd2xVb9TzL")
 
     assert mask_secrets(f"syntax error\nLINE 1: {excerpt}\n   ^") == f"syntax error\nLINE 1: {shown}\n   ^"
+    assert "XuMb" not in mask_secrets(repr(ValueError(f"syntax error\nLINE 1: {excerpt}\n   ^")))
+
+
+def test_the_keywords_in_a_secret_of_json_stay_readable() -> None:
+    register_secret('{"password":"Hq3vNw8s","ssl":true,"ca":null}')
+
+    assert mask_secrets("null value, true, Hq3vNw8s") == "null value, true, ***"
 
 
 def test_the_error_of_a_future_is_masked(caplog: pytest.LogCaptureFixture) -> None:

@@ -15,8 +15,7 @@ export class DependencyGraph {
     const found = new Set(resources);
     // The loop also visits the resources that it adds.
     for (const resource of found) {
-      const direct =
-        this.direct.get(resource) ?? this.listDirect(resource).flatMap((dependency) => widen(dependency, resource));
+      const direct = this.direct.get(resource) ?? widenAll(this.listDirect(resource), resource);
       this.direct.set(resource, direct);
       for (const dependency of direct) found.add(dependency);
     }
@@ -52,7 +51,17 @@ export function isKnownOnlyAfter(awaited: CfnResource, value: unknown, scope: IC
 }
 
 /** A resource outside a nested stack can only wait for all of that stack, and so for what the stack waits for. */
-export function widen(dependency: CfnResource, dependent: IConstruct): CfnResource[] {
+export function widenAll(dependencies: readonly CfnResource[], dependent: IConstruct): CfnResource[] {
+  const widened = new Set<CfnResource>();
+  for (const dependency of dependencies) {
+    // A dependency on a nested stack lists each of its resources, and each would list all of them again.
+    if (widened.has(dependency)) continue;
+    for (const resource of widen(dependency, dependent)) widened.add(resource);
+  }
+  return [...widened];
+}
+
+function widen(dependency: CfnResource, dependent: IConstruct): CfnResource[] {
   const isOtherNestedStack = (scope: IConstruct): scope is Stack =>
     Stack.isStack(scope) && scope.nested && !dependent.node.scopes.includes(scope);
   // `Stack.addDependency` orders two nested stacks by their resources in the parent.

@@ -3,7 +3,7 @@ import { CfnResource, CfnStack } from 'aws-cdk-lib';
 import { IConstruct } from 'constructs';
 import { listDeclaredDependencies, listDependencies } from './direct-dependencies';
 import { CustomResourceDependencies, isCustomResource } from './earlier-custom-resources';
-import { DependencyGraph, widen } from './earlier-resources';
+import { DependencyGraph, widenAll } from './earlier-resources';
 import { findReferencedResources } from '../template-graph';
 
 /** Of a resource that the aspects have not visited, it sees only the declared dependencies, and no reference. */
@@ -34,7 +34,7 @@ export class NestedStackDependencies {
   public findForValue(value: unknown, scope: IConstruct): CfnResource[] {
     if (this.graph === undefined) return [];
 
-    const direct = findReferencedResources(value, scope).flatMap((resource) => widen(resource, scope));
+    const direct = widenAll(findReferencedResources(value, scope), scope);
     const awaited = [...this.graph.collect(direct)].filter(isCustomResource);
     const known = this.named.findForValue(value, scope);
     return awaited.filter((resource) => !known.has(resource));

@@ -103,6 +103,7 @@ test("grants on nested stacks share policies if separate ones would exceed the r
   const stack = aStack();
   const provider = aProvider(stack);
   const outer = aUser(stack, 'Outer', provider);
+  aGrantedQueue(stack, aUser(stack, 'Second', provider));
   const stacks = Array.from({ length: 25 }, (_, index) => new NestedStack(stack, `Site${index}`));
   for (const nested of stacks) aUser(nested, 'Inner', provider);
 
@@ -114,6 +115,7 @@ test("grants on nested stacks share policies if separate ones would exceed the r
 test('a later nested stack keeps what an aspect adds to it', () => {
   const stack = aStack();
   const call = aCall(stack, 'Call');
+  aGrantedQueue(stack, aCall(stack, 'Second'));
   const nested = new NestedStack(stack, 'Web');
   aGrantedQueue(nested, call);
   const image = ecs.ContainerImage.fromRegistry('web:1');
@@ -126,12 +128,32 @@ test('a later nested stack keeps what an aspect adds to it', () => {
   expect(theOne(nested, 'AWS::ECS::TaskDefinition')[1].ContainerDefinitions).toHaveLength(2);
 });
 
+test.each([
+  ['only one resource has grants', { calls: ['Call'], isOtherRoot: false }],
+  ['it belongs to another root stack', { calls: ['First', 'Second'], isOtherRoot: true }],
+])('an earlier nested stack keeps what an aspect adds from a later construct, if %s', (_, { calls, isOtherRoot }) => {
+  const parent = aStack();
+  const nested = new NestedStack(parent, 'Web');
+  const queue = new sqs.Queue(nested, 'Queue');
+  const image = ecs.ContainerImage.fromRegistry('web:1');
+  const definition = new ecs.FargateTaskDefinition(nested, 'Definition');
+  definition.addContainer('web', { image });
+  const stack = isOtherRoot ? new Stack(parent.node.root, 'Other') : parent;
+  for (const id of calls) queue.grantPurge(aCall(stack, id));
+
+  const later = new sqs.Queue(stack, 'Later');
+  Aspects.of(later).add({ visit: (node) => node === later && definition.addContainer('sidecar', { image }) });
+
+  expect(theOne(nested, 'AWS::ECS::TaskDefinition')[1].ContainerDefinitions).toHaveLength(2);
+});
+
 test('the tag of a bucket that a nested stack reads has the condition that an aspect gives its later emptier', () => {
   const stack = aStack();
   const bucket = new s3.Bucket(stack, 'Bucket', { removalPolicy: RemovalPolicy.DESTROY });
   const nested = new NestedStack(stack, 'Web');
   aFunction(nested, 'Fn', { description: bucket.bucketName });
   aGrantedQueue(nested, aCall(stack, 'Call'));
+  aGrantedQueue(stack, aCall(stack, 'Second'));
   const condition = new CfnCondition(stack, 'Empties', { expression: Fn.conditionEquals(Aws.REGION, 'eu-west-1') });
 
   Aspects.of(new BucketEmptier(stack, 'Emptier', { bucket })).add({

@@ -9,7 +9,7 @@
  * | waits for the call, also through a nested stack       | does not wait, which would be a cycle       |
  * | otherwise                                             | depends on it                               |
  */
-import { CfnResource, Stack } from 'aws-cdk-lib';
+import { CfnResource } from 'aws-cdk-lib';
 import * as iam from 'aws-cdk-lib/aws-iam';
 import { listCalls } from './calls';
 import { addLateDependency, listResources, waitsInFinalOrder } from '../../private/dependencies';
@@ -18,14 +18,8 @@ import { AwsCallProps } from '../aws-call-props';
 
 const POLICY_TYPES = /^AWS::IAM::(?:Managed|Role)?Policy$/;
 
-interface AttachedPolicy {
-  readonly policy: CfnResource;
-  /** As JSON, because the name of an imported role is a literal, not a reference. */
-  readonly roleNames: readonly string[];
-}
-
 /** Rendering a policy is slow, and every call asks for those of its stack. */
-const policiesByStack = new WeakMap<Stack, readonly AttachedPolicy[]>();
+const roleNamesByPolicy = new WeakMap<CfnResource, readonly string[]>();
 
 export function waitForAssumedRoles(resource: CfnResource, props: AwsCallProps): void {
   const arns = listCalls(props).flatMap(([, call]) => call.assumedRoleArn ?? []);
@@ -55,22 +49,18 @@ function findPolicies(resource: CfnResource, arns: readonly string[]): CfnResour
   const importedNames = arns.map((arn) => arn.slice(arn.lastIndexOf('/') + 1));
   const names = new Set([...ownRoles.map(({ ref }) => ref), ...importedNames].map(toJson));
 
-  const attached = listPolicies(stack).filter(({ roleNames }) => roleNames.some((name) => names.has(name)));
-  return attached.map(({ policy }) => policy);
+  return listResources([stack])
+    .filter((candidate) => POLICY_TYPES.test(candidate.cfnResourceType) && candidate.stack === stack)
+    .filter((policy) => listRoleNames(policy).some((name) => names.has(name)));
 }
 
-function listPolicies(stack: Stack): readonly AttachedPolicy[] {
-  const known = policiesByStack.get(stack);
+/** Returns each as JSON, because the name of an imported role is a literal, not a reference. */
+function listRoleNames(policy: CfnResource): readonly string[] {
+  const known = roleNamesByPolicy.get(policy);
   if (known !== undefined) return known;
 
-  const policies = listResources([stack])
-    .filter((candidate) => POLICY_TYPES.test(candidate.cfnResourceType) && candidate.stack === stack)
-    .map((policy) => ({ policy, roleNames: listRoleNames(policy) }));
-  policiesByStack.set(stack, policies);
-  return policies;
-}
-
-function listRoleNames(policy: CfnResource): string[] {
   const { Roles = [], RoleName = [] } = resolveResource(policy).Properties ?? {};
-  return [Roles, RoleName].flat().map((name) => JSON.stringify(name));
+  const names = [Roles, RoleName].flat().map((name) => JSON.stringify(name));
+  roleNamesByPolicy.set(policy, names);
+  return names;
 }

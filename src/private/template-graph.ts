@@ -99,16 +99,15 @@ export function findReferencedResources(value: unknown, scope: IConstruct): CfnR
 }
 
 /**
- * Lists the paths of the other stacks that a value refers to. Until synthesis, such a reference resolves as it does in
- * its own stack, so equal logical IDs look the same, and so does each `AWS::StackId`.
+ * If a value refers to another stack, lists the path of each reference's stack. Until synthesis, a reference resolves
+ * as it does in its own stack, so equal logical IDs look the same, and so does each `AWS::StackId`.
  */
 export function listReferencedStacks(value: unknown, stack: Stack): string[] {
   const resolver = new ReferenceCollector([]);
   Tokenization.resolve(value, { scope: stack, resolver, preparing: true });
 
-  const stacks = new Set(resolver.targets.map((target) => Stack.of(target)));
-  stacks.delete(stack);
-  return [...stacks].map(({ node }) => node.path);
+  const stacks = resolver.targets.map((target) => Stack.of(target));
+  return stacks.every((other) => other === stack) ? [] : stacks.map(({ node }) => node.path);
 }
 
 /**

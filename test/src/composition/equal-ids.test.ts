@@ -50,3 +50,19 @@ test('a second policy with the same hash changes no other policy, even if the ma
   expect(after).toHaveLength(before.length + 1);
   expect(after).toEqual(expect.arrayContaining(before));
 });
+
+test('grants that name the same stacks, but for different parts, both exist', () => {
+  const stack = aStack();
+  const east = new sqs.Queue(new NestedStack(stack, 'East'), 'Queue').queueArn;
+  const west = new sqs.Queue(new NestedStack(stack, 'West'), 'Queue').queueArn;
+  const grantee = aCall(stack, 'Call');
+  const variants = [east, west].map((arn) => ({
+    ArnEquals: { 'aws:SourceArn': [east, west], 'aws:PrincipalArn': arn },
+  }));
+
+  for (const conditions of variants)
+    iam.Grant.addToPrincipal({ grantee, actions: [PURGE], resourceArns: ['*'], conditions });
+
+  const granted = listPermissions(grantee);
+  for (const conditions of variants) expect(granted).toContain(formatPermission(grantee, PURGE, '*', conditions));
+});

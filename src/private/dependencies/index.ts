@@ -11,9 +11,11 @@
  * | validation   | everything                                                            | `addLateDependency`   |
  *
  * The aspects visit the tree in order, and `whenComplete` is one of them. A walk that renders all that it reaches can
- * reach a later resource, so start it only from what your construct needs, and give it no further edges.
+ * reach a later resource, so start it only from what your construct needs, and give it no further edges. Even an earlier
+ * resource can change while an aspect visits a later one, so skip a walk whose result cannot matter. Across root stacks,
+ * `isDeployedAfter` renders what `collectEarlierStacks` does.
  *
- * | question                               | walk                         | renders           | in a nested stack |
+ * | question                               | walk                         | newly renders     | in a nested stack |
  * |----------------------------------------|------------------------------|-------------------|-------------------|
  * | What does a resource name or declare?  | `listDependencies`           | that resource     | what is named     |
  * | Which resources does it wait for?      | `DependencyGraph`            | all it reaches    | everything        |

@@ -112,6 +112,39 @@ test("grants on nested stacks share policies if separate ones would exceed the r
   for (const queue of queues) expectGrant(queue, outer);
 });
 
+test.each([[['West']], [['West', 'North']]])('no policy changes in place if only the grants on %j remain', (kept) => {
+  const ids = ['East', 'West', 'North'];
+  const synthesize = (granted: readonly string[]) => {
+    const stack = aStack();
+    const provider = aProvider(stack);
+    for (const id of ids) {
+      const nested = new NestedStack(stack, id);
+      aUser(nested, 'Inner', provider);
+      if (granted.includes(id)) aGrantedQueue(nested, aUser(stack, `${id}User`, provider));
+    }
+    return getResources(stack);
+  };
+
+  const before = synthesize(ids);
+  const policies = Object.entries(synthesize(kept)).filter(([id]) => id.includes('Rights'));
+
+  expect(policies).toHaveLength(kept.length);
+  for (const [id, policy] of policies) expect([undefined, policy]).toContainEqual(before[id]);
+});
+
+test('an earlier nested stack keeps what an aspect adds to the construct that it visits', () => {
+  const stack = aStack();
+  const nested = new NestedStack(stack, 'Web');
+  const image = ecs.ContainerImage.fromRegistry('web:1');
+  const definition = new ecs.FargateTaskDefinition(nested, 'Definition');
+  definition.addContainer('web', { image });
+  aGrantedQueue(nested, aCall(stack, 'First')).grantPurge(aCall(stack, 'Second'));
+
+  Aspects.of(stack).add({ visit: (node) => node === definition && definition.addContainer('sidecar', { image }) });
+
+  expect(theOne(nested, 'AWS::ECS::TaskDefinition')[1].ContainerDefinitions).toHaveLength(2);
+});
+
 test('a later nested stack keeps what an aspect adds to it', () => {
   const stack = aStack();
   const call = aCall(stack, 'Call');

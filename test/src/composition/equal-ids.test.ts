@@ -60,8 +60,9 @@ test('grants that name the same stacks, but for different parts, both exist', ()
     ArnEquals: { 'aws:SourceArn': [east, west], 'aws:PrincipalArn': arn },
   }));
 
-  for (const conditions of variants)
+  for (const conditions of variants) {
     iam.Grant.addToPrincipal({ grantee, actions: [PURGE], resourceArns: ['*'], conditions });
+  }
 
   const granted = listPermissions(grantee);
   for (const conditions of variants) expect(granted).toContain(formatPermission(grantee, PURGE, '*', conditions));

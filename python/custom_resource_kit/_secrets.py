@@ -12,7 +12,8 @@ _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable
 _MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
 _BIND_PARAMETER = re.compile(r"(?<![:\w\\]):(\w+)(?!:)|\\(?=:)")
-_EXCERPT = re.compile(r"(LINE \d+: )(\.{3}.*|.*\.{3}(?=$|\\n))", re.MULTILINE)
+# It ends before the line with the caret, whose line break a repr has escaped.
+_EXCERPT = re.compile(r"(LINE \d+: )(\.{3}.*?|.*?\.{3})(?=$|\\+n *\^)", re.MULTILINE)
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
@@ -56,7 +57,8 @@ def _list_sql_forms(value: str) -> set[str]:
 
     # SQLAlchemy's text() takes :name for a parameter even inside a literal, and its error quotes the pieces.
     # Those of JSON would include words such as null, and its members are registered anyway.
-    if not value.startswith(('{"', '[{"')):
+    is_json = value.startswith(('{"', '[{"')) and value.rstrip().endswith(("}", "]"))
+    if not is_json:
         pieces = {piece for literal in literals for piece in _BIND_PARAMETER.split(literal) if piece}
         literals |= {piece for piece in pieces if len(piece.strip()) >= _MIN_SECRET_LENGTH}
 

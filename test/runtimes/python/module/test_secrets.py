@@ -80,7 +80,7 @@ def test_a_statement_that_libpq_has_cut_inside_a_password_is_masked(excerpt: str
     register_secret("LaVaJjp9g8XuMbaN5fLM4wRd2xVb9TzL")
 
     assert mask_secrets(f"syntax error\nLINE 1: {excerpt}\n   ^") == f"syntax error\nLINE 1: {shown}\n   ^"
-    assert "XuMb" not in mask_secrets(repr(ValueError(f"syntax error\nLINE 1: {excerpt}\n   ^")))
+    assert mask_secrets(repr(f"LINE 1: {excerpt}\n ^\nHINT: none"))[1:-1] == rf"LINE 1: {shown}\n ^\nHINT: none"
 
 
 def test_the_keywords_in_a_secret_of_json_stay_readable() -> None:

@@ -18,10 +18,10 @@ const BUNDLE: BuildOptions = {
   logLevel: 'error',
 };
 
-/** The author's code, wrapped in `defineHandler`. */
+/** The author's code, wrapped in `defineHandler`. The secret is a getter, so that the benchmark's handler masks none. */
 const WITH_RUNTIME = `
   import { defineHandler } from ${JSON.stringify(join(ROOT, 'lambda', 'runtime'))};
-  const method = (requestType) => (request) => work({ ...request, requestType, secret: request.mask(${JSON.stringify(MASKED_SECRET)}) });
+  const method = (requestType) => (request) => work({ ...request, requestType, get secret() { return request.mask(${JSON.stringify(MASKED_SECRET)}); } });
   const poll = (request) => method(request.requestType)(request);
   export const handler = defineHandler({ create: method('Create'), update: method('Update'), delete: method('Delete'), poll });`;
 

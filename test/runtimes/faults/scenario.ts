@@ -111,7 +111,7 @@ export interface Scenario {
   readonly relayed?: Partial<Expectation> | string;
 }
 
-/** In every row, this package's handlers pass this to `mask`. */
+/** This package's handlers pass this to `mask`, and quote it in their errors. Every row is searched for it. */
 export const MASKED_SECRET = 'masked-k7Qm2xVb';
 
 export const DEFAULT_TIMEOUT_SECONDS = 10;

@@ -12,8 +12,8 @@ _MIN_SECRET_LENGTH = 4  # Masking shorter values would leave messages unreadable
 _MAX_FORMS = 8000  # A handler may generate a secret in every request, and masking takes longer with each.
 _URL_PASSWORD = re.compile(r"[\w+.:-]+://[^:/]*:(.+)@", re.DOTALL)
 _BIND_PARAMETER = re.compile(r"(?<![:\w\\]):(\w+)(?!:)|\\(?=:)")
-# It ends before the line with the caret, whose line break a repr has escaped.
-_EXCERPT = re.compile(r"(LINE \d+: )(\.{3}.*?|.*?\.{3})(?=$|\\+n *\^)", re.MULTILINE)
+# It ends before the line with the caret, whose line break a repr has escaped, or else before the next one.
+_EXCERPT = re.compile(r"(LINE \d+: )(.*?)(?=$|LINE \d+: |(?<!\\)\\+n +\^)", re.MULTILINE)
 _MYSQL_ESCAPES = str.maketrans({"'": r"\'", '"': r"\"", "\\": r"\\", "\n": r"\n", "\r": r"\r"})
 
 # They outlive an invocation, because a handler may fetch a secret once, and keep it in a variable of its module.
@@ -44,6 +44,9 @@ def mask_secrets(text: str) -> str:
 def _mask_excerpt(match: re.Match[str]) -> str:
     """libpq shortens the statement around a syntax error, so it may show only the start or the end of a secret."""
     label, excerpt = match.groups()
+    if "..." not in excerpt:
+        return match[0]
+
     has_secret = any(form[:_MIN_SECRET_LENGTH] in excerpt or form[-_MIN_SECRET_LENGTH:] in excerpt for form in _forms)
     return f"{label}***" if has_secret else match[0]
 

@@ -83,6 +83,29 @@ def test_a_statement_that_libpq_has_cut_inside_a_password_is_masked(excerpt: str
     assert mask_secrets(repr(f"LINE 1: {excerpt}\n ^\nHINT: none"))[1:-1] == rf"LINE 1: {shown}\n ^\nHINT: none"
 
 
+def test_masking_a_cut_statement_keeps_the_other_errors_of_a_list() -> None:
+    register_secret("LaVaJjp9g8XuMbaN5fLM4wRd2xVb9TzL")
+    whole = "no such function\nLINE 1: SELECT nofn(1)\n ^\nHINT: add casts"
+    cut = "syntax error\nLINE 1: CREATE USER my-app PASSWORD $$LaVaJjp9g8XuMbaN5f...\n ^"
+
+    assert mask_secrets(repr([whole, cut, whole])) == repr([whole, "syntax error\nLINE 1: ***\n ^", whole])
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        "syntax error LINE 1: CREATE USER my-app PASSWORD 'TDt0MJOk...   ^",
+        "LINE 1: SELECT nofn(1)   ^; syntax error LINE 1: ...WITH PASSWORD = 'TDt0MJOk...   ^",
+        "LINE 1: CREATE USER my-app PASSWORD 'TDt0MJOk\\n^oa...\n   ^",
+    ],
+    ids=["on one line", "after another error", "with a password that looks like the caret's line"],
+)
+def test_a_cut_statement_is_masked(message: str) -> None:
+    register_secret(r"TDt0MJOk\n^oaW5cYe8R")
+
+    assert "TDt0" not in mask_secrets(message)
+
+
 def test_the_keywords_in_a_secret_of_json_stay_readable() -> None:
     register_secret('{"password":"Hq3vNw8s","ssl":true,"ca":null}')
 

@@ -13,6 +13,7 @@ import {
 import * as ecs from 'aws-cdk-lib/aws-ecs';
 import * as s3 from 'aws-cdk-lib/aws-s3';
 import * as sqs from 'aws-cdk-lib/aws-sqs';
+import { Construct } from 'constructs';
 import { aCall, formatPermission, Grantee, listPermissions } from './support';
 import { BucketEmptier, DeployTask, Job, ResourceProvider, TypedCustomResource } from '../../../src';
 import { aFunction } from '../deploy-task/support';
@@ -33,8 +34,8 @@ function expectGrant({ queueArn }: sqs.Queue, grantee: Grantee): void {
   expect(listPermissions(grantee)).toContain(formatPermission(grantee, 'sqs:PurgeQueue', queueArn));
 }
 
-function addMigration(stack: Stack, later: Stack): void {
-  new DeployTask(stack, 'Migrate', { job: Job.lambdaFunction(aFunction(stack)), before: [aFunction(later)] });
+function addMigration(stack: Stack, later: Stack): DeployTask {
+  return new DeployTask(stack, 'Migrate', { job: Job.lambdaFunction(aFunction(stack)), before: [aFunction(later)] });
 }
 
 describe("a grant on a nested stack's queue forms no cycle", () => {
@@ -208,4 +209,33 @@ test("a call in a nested stack can read the output of its parent's call, if it h
 
   expect(() => synthesize()).toThrow('dependency cycle');
   expect(() => synthesize('Inner')).not.toThrow();
+});
+
+describe("a nested stack with a call of its own forms no cycle, if it declares that it waits for its parent's", () => {
+  const readCall = (stack: Stack, nested: Stack): Construct => {
+    const outer = aCall(stack, 'Outer');
+    aCall(nested, 'Reader', { input: outer.getAttString('NextToken') });
+    return outer;
+  };
+
+  test.each([
+    ['call', readCall, 'dependency cycle'],
+    ['task', addMigration, 'the job depends on it'],
+  ])('%s', (_, addEarlier, error) => {
+    const synthesize = (isDeclared: boolean): void => {
+      const stack = aStack();
+      const nested = new NestedStack(stack, 'Api');
+      const inner = aCall(nested, 'Inner');
+      const queue = aGrantedQueue(nested, inner);
+      aCall(stack, 'Unrelated');
+      const earlier = addEarlier(stack, nested);
+      if (isDeclared) nested.node.addDependency(earlier);
+
+      getResources(stack);
+      expectGrant(queue, inner);
+    };
+
+    expect(() => synthesize(false)).toThrow(error);
+    synthesize(true);
+  });
 });

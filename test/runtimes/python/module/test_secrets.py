@@ -89,6 +89,7 @@ def test_masking_a_cut_statement_keeps_the_other_errors_of_a_list() -> None:
     cut = "syntax error\nLINE 1: CREATE USER my-app PASSWORD $$LaVaJjp9g8XuMbaN5f...\n ^"
 
     assert mask_secrets(repr([whole, cut, whole])) == repr([whole, "syntax error\nLINE 1: ***\n ^", whole])
+    assert mask_secrets(f"{whole} {cut} {whole}".replace("\n", " ")).count("HINT: add casts") == 2
 
 
 @pytest.mark.parametrize(

@@ -23,14 +23,15 @@ import { toRecord } from '../shared/values';
 
 /** The request that calls are sent for, and the values that they can refer to. */
 export interface Run extends Clock, Known {
+  readonly requestType: string;
   readonly log: Logger;
   readonly signal: AbortSignal;
   readonly deadline: Date;
 }
 
 export function createRun(clock: Clock, request: ResourceRequest, id?: string): Run {
-  const { log, signal, deadline, idempotencyToken: token } = request;
-  return { ...clock, log, signal, deadline, token, id };
+  const { requestType, log, signal, deadline, idempotencyToken: token } = request;
+  return { ...clock, requestType, log, signal, deadline, token, id };
 }
 
 const CONNECTION_TIMEOUT_MS = 5_000;

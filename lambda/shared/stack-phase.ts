@@ -6,11 +6,18 @@
  * decides what is safe without the response.
  */
 import { createRequire } from 'node:module';
-import type { CloudFormation, StackEvent, StackResourceSummary, StackStatus } from '@aws-sdk/client-cloudformation';
+import type {
+  CloudFormation,
+  Stack,
+  StackEvent,
+  StackResourceSummary,
+  StackStatus,
+} from '@aws-sdk/client-cloudformation';
 import { LAST_ATTEMPT_MS, matches, readStatus, retryWhileDenied, type Retrying } from './denied';
 import { retry } from './retry';
+import { rereadWhileStale } from './stale-status';
 import { toRecord } from './values';
-import { LOCAL_STACKS_VARIABLE } from '../../src/wire/deploy-task';
+import { LOCAL_STACKS_VARIABLE, LOCAL_STATUS_REASON } from '../../src/wire/deploy-task';
 
 export type StackPhase =
   /** Resources are created or updated. */
@@ -71,6 +78,8 @@ export const isRollbackPhase = (phase: StackPhase): boolean =>
 /** The stack to ask about, and the request whose time and log the query uses. */
 export interface StackQuery extends Retrying {
   readonly stackId: string;
+  /** Shows which statuses may be stale. */
+  readonly requestType: string;
   /** @default - the SDK's endpoint for CloudFormation */
   readonly endpoint?: string;
   /** When to stop retrying a denial. @default - when a new permission must have propagated */
@@ -200,9 +209,20 @@ export async function readTemplateResources(query: StackQuery): Promise<Readonly
   }
 }
 
-async function describeStack(query: StackQuery, maxAttempts?: number) {
+async function describeStack(query: StackQuery, maxAttempts?: number): Promise<Stack | undefined> {
   const input = { StackName: query.stackId };
-  return (await ask(query, async (client, options) => client.describeStacks(input, options), maxAttempts)).Stacks?.[0];
+  const read = async (): Promise<Stack | undefined> =>
+    (await ask(query, async (client, options) => client.describeStacks(input, options), maxAttempts)).Stacks?.[0];
+  return rereadWhileStale(read, (stack) => mayBeStale(stack, query.requestType), query);
+}
+
+/** Whether CloudFormation usually sends no such request in this status. */
+function mayBeStale(stack: Stack | undefined, requestType: string): boolean {
+  if (stack?.StackStatusReason === LOCAL_STATUS_REASON) return false;
+
+  const phase = findPhase(stack?.StackStatus);
+  if (phase === 'deploying' || phase === 'rolling-back') return requestType === 'Delete';
+  return phase === 'stable' || phase === 'paused' || phase === 'stopped';
 }
 
 async function listSummaries(query: StackQuery): Promise<readonly StackResourceSummary[]> {
@@ -288,10 +308,10 @@ async function ask<T>(
 
 /** Takes what a query needs from a handler's request and clock. */
 export function createStackQuery(
-  { stackId, log, signal, deadline }: Pick<StackQuery, 'stackId' | 'log' | 'signal' | 'deadline'>,
+  { stackId, requestType, log, signal, deadline }: Omit<StackQuery, 'now' | 'sleep'>,
   clock: { now(): number; sleep(ms: number, signal?: AbortSignal): Promise<void> },
 ): StackQuery {
-  return { stackId, log, signal, deadline, now: clock.now, sleep: async (ms) => clock.sleep(ms, signal) };
+  return { stackId, requestType, log, signal, deadline, now: clock.now, sleep: async (ms) => clock.sleep(ms, signal) };
 }
 
 /** In a local deployment, queries the simulator, even if the function's other calls go elsewhere or the project lacks the client. */

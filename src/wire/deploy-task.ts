@@ -11,6 +11,12 @@ export const DEPLOY_TASK_TYPE = 'Custom::DeployTask';
 export const LOCAL_STACKS_VARIABLE = 'CUSTOM_RESOURCE_KIT_STACKS';
 
 /**
+ * The `StackStatusReason` of every local stack, whose status is never stale. The CLI's `check` and `invoke` send
+ * requests to a stable stack, and each would otherwise wait for a status that fits.
+ */
+export const LOCAL_STATUS_REASON = 'Simulated by cdk-custom-resource-kit';
+
+/**
  * How long CloudFormation waits beyond the job's timeout. The last poll is at most 30 seconds before CloudFormation
  * stops waiting (lambda/shared/protocol/poll.ts), so there is always a poll that finds the job overdue and stops it.
  */

@@ -20,7 +20,7 @@ export class StackView {
   private stableTime?: Promise<number | undefined>;
 
   constructor(
-    private readonly request: Pick<ResourceRequest, 'stackId' | 'log' | 'signal' | 'deadline'>,
+    private readonly request: Pick<ResourceRequest, 'stackId' | 'requestType' | 'log' | 'signal' | 'deadline'>,
     private readonly reader: StackReader,
   ) {}
 

@@ -5,6 +5,7 @@
  */
 import { StackState } from './stack-state';
 import { toRecord } from '../../../lambda/shared/values';
+import { LOCAL_STATUS_REASON } from '../../../src/wire/deploy-task';
 import { escapeXml } from '../../store/s3-error';
 
 /** @returns undefined for any other action, and for a stack that is not local */
@@ -43,7 +44,14 @@ function describeStack(stack: StackState, stacks: readonly StackState[]): string
   const RootId = ParentId && findRoot(ParentId);
 
   const outputs = [...stack.outputs].map(([OutputKey, { value }]) => ({ OutputKey, OutputValue: value }));
-  const elements = formatElements({ StackName, StackId, StackStatus, ParentId, RootId });
+  const elements = formatElements({
+    StackName,
+    StackId,
+    StackStatus,
+    StackStatusReason: LOCAL_STATUS_REASON,
+    ParentId,
+    RootId,
+  });
   const lists = formatList('Outputs', outputs) + formatList('Parameters', listParameters(stack));
   return `<Stacks><member>${elements}${lists}</member></Stacks>`;
 }

@@ -168,12 +168,13 @@ test.each(VARIANTS)('with runOnRollback, each kind of rollback runs the old vers
   expect([listRuns(), stack.leftRunning]).toEqual([['v1', 'v2', 'v1', 'v3', 'v1', 'v4', 'v1'], 0]);
 });
 
-describe('onDestroy', () => {
+describe.each([false, true])('onDestroy, with a stale status: %s', (isStale) => {
   const onDestroy = at('bye', { runs: 'destroy' });
   const task = at('v1');
+  const aStack = (): TaskStack => Object.assign(new TaskStack(world), { isStale });
 
   test('runs when the stack is deleted, in its last version, and not before', async () => {
-    const stack = new TaskStack(world);
+    const stack = aStack();
     succeeded(await stack.deploy({ onDestroy: at('v1', { runs: 'destroy' }) }));
     succeeded(await stack.deploy({ onDestroy }));
 
@@ -183,7 +184,7 @@ describe('onDestroy', () => {
   });
 
   test('does not run on a rename, a removal, or the rollback of its addition', async () => {
-    const stack = new TaskStack(world);
+    const stack = aStack();
     succeeded(await stack.deploy({ onDestroy }));
 
     succeeded(await stack.deploy({ onDestroy, id: 'Renamed' }));
@@ -195,14 +196,14 @@ describe('onDestroy', () => {
   });
 
   test('runs in the rollback of a creation whose job has succeeded', async () => {
-    await new TaskStack(world).deploy({ task, onDestroy, siblingFails: 'afterwards' });
+    await aStack().deploy({ task, onDestroy, siblingFails: 'afterwards' });
 
     expect(listRuns()).toEqual(['v1', 'bye']);
   });
 
   test.each([true, false])('does not run after the first job has failed, with rollback: %s', async (rollback) => {
     world.play(FAILING);
-    const stack = new TaskStack(world);
+    const stack = aStack();
 
     await stack.deploy({ task, onDestroy, rollback });
     succeeded(await stack.destroy());
@@ -211,7 +212,7 @@ describe('onDestroy', () => {
   });
 
   test.each([FAILING, ENDLESS])('fails the deletion, and runs again in the next one: %#', async (course) => {
-    const stack = new TaskStack(world);
+    const stack = aStack();
     await stack.deploy({ onDestroy: { ...onDestroy, timeoutSeconds: 30 } });
     world.play(course);
 
@@ -221,4 +222,23 @@ describe('onDestroy', () => {
 
     expect(listRuns()).toEqual(['bye', 'bye']);
   });
+});
+
+test('in ordinary deployments, each request reads the status at most once', async () => {
+  const stack = new TaskStack(world);
+  const onDestroy = at('bye', { runs: 'destroy' });
+  const listStatuses = jest.spyOn(world, 'readStackStatus');
+
+  await stack.deploy({ task: at('v1'), onDestroy });
+  await stack.deploy({ task: at('v2'), onDestroy });
+  await stack.deploy({ task: at('v2'), onDestroy, id: 'Renamed', siblingFails: 'afterwards' });
+  await stack.deploy({ task: at('v2'), onDestroy, id: 'Renamed' });
+  await stack.destroy();
+
+  expect(listStatuses.mock.results.map(({ value }) => value)).toEqual([
+    'UPDATE_IN_PROGRESS',
+    'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS',
+    'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS',
+    'DELETE_IN_PROGRESS',
+  ]);
 });

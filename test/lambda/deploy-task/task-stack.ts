@@ -16,6 +16,7 @@ import { InProcessFunction } from '../../../local/in-process/in-process-function
 import { SERVICE_TOKEN, toSentProperties } from '../../../local/in-process/raw-events';
 import { KEPT_OUTPUT_TYPE } from '../../../src/wire/aws-call';
 import { DEPLOY_TASK_TYPE, STOP_RESERVE_SECONDS, type SentTask } from '../../../src/wire/deploy-task';
+import { findStaleStatus } from '../../support/fakes/stale-status';
 
 const NAME = 'Shop';
 const SIBLING_TYPE = 'AWS::SNS::Topic';
@@ -34,11 +35,14 @@ export class TaskStack {
   readonly #simulator: StackSimulator;
   readonly #invocations: Promise<unknown>[] = [];
   #deployments = 0;
+  #statusReads = 0;
   #failSibling: Promise<unknown> | undefined;
   #onPoll: (() => unknown) | undefined;
   #onSettled: (() => void) | undefined;
   /** The number of jobs that were running when the last operation ended. */
   leftRunning = 0;
+  /** Whether the first status that the function reads after each request is the previous one. */
+  isStale = false;
 
   constructor(
     private readonly world: World,
@@ -55,6 +59,7 @@ export class TaskStack {
       ...shared,
       openResponse: async () => lambda.open(),
       send: async (_, request, { onGivenUp }) => {
+        this.#statusReads = 0;
         const invocation = lambda.invoke(request, onGivenUp);
         this.#invocations.push(invocation);
         return invocation;
@@ -66,7 +71,11 @@ export class TaskStack {
       ...shared,
       registry: (type) => (type === SIBLING_TYPE ? sibling : provider),
     });
-    world.readStackStatus = () => this.#simulator.describe(NAME).status;
+    world.readStackStatus = () => {
+      const { status } = this.#simulator.describe(NAME);
+      this.#statusReads += 1;
+      return this.isStale && this.#statusReads === 1 ? findStaleStatus(status) : status;
+    };
   }
 
   async deploy(deployment: Deployment): Promise<StackResult> {

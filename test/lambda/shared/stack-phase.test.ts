@@ -4,15 +4,17 @@ import { createServer, type ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { StackStatus } from '@aws-sdk/client-cloudformation';
 import { aStackQuery } from './stack-query';
-import { findPhase, readStackPhase } from '../../../lambda/shared/stack-phase';
+import { findPhase, readRootPhase, readStackPhase } from '../../../lambda/shared/stack-phase';
+import { respondToQuery } from '../../../local/cloudformation/stack/queries';
+import { ScriptedCloud } from '../../local/support/scripted-cloud';
 import { getPort } from '../../support/port';
 
 type Reply = (response: ServerResponse) => void;
 
 const report =
-  (status: string): Reply =>
+  (status: string, elements = ''): Reply =>
   (response) => {
-    const result = `<DescribeStacksResult><Stacks><member><StackStatus>${status}</StackStatus></member></Stacks></DescribeStacksResult>`;
+    const result = `<DescribeStacksResult><Stacks><member><StackStatus>${status}</StackStatus>${elements}</member></Stacks></DescribeStacksResult>`;
     response.end(`<DescribeStacksResponse>${result}</DescribeStacksResponse>`);
   };
 const fail =
@@ -84,6 +86,72 @@ describe('throttling that outlasts the retries of the SDK', () => {
 
     await expect(readStackPhase(query)).rejects.toThrow('Throttling');
     expect(time).toBe(15_000);
+  });
+});
+
+describe('a status that does not fit the request', () => {
+  const DELETING = [
+    'DELETE_IN_PROGRESS',
+    'ROLLBACK_IN_PROGRESS',
+    'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS',
+    'UPDATE_ROLLBACK_COMPLETE_CLEANUP_IN_PROGRESS',
+  ];
+  const IN_PROGRESS = Object.values(StackStatus).filter((status) => status.endsWith('_IN_PROGRESS'));
+
+  /** Its time passes only in the pauses. */
+  function aDelete(availableMs = 900_000) {
+    let time = 0;
+    const clock = { now: () => time, sleep: async (ms: number) => void (time += ms) };
+    return aStackQuery({ requestType: 'Delete', deadline: new Date(availableMs), ...clock });
+  }
+
+  test.each([
+    ['Create', IN_PROGRESS],
+    ['Update', IN_PROGRESS],
+    ['Delete', DELETING],
+  ])('is read again: a %s fits only %j', async (requestType, fitting) => {
+    const believed: string[] = [];
+    for (const status of Object.values(StackStatus)) {
+      replies = [report(status), report('DELETE_IN_PROGRESS')];
+      await readStackPhase(aStackQuery({ requestType }));
+      if (replies.length > 0) believed.push(status);
+    }
+
+    expect(believed.sort()).toEqual([...fitting].sort());
+  });
+
+  test("is read again for a nested stack's root", async () => {
+    const nested = report('DELETE_IN_PROGRESS', '<RootId>Root</RootId>');
+    replies = [nested, report('UPDATE_COMPLETE'), report('DELETE_IN_PROGRESS')];
+
+    expect(await readRootPhase(aDelete())).toBe('deleting');
+  });
+
+  test('counts after 15 seconds, which all queries of an invocation share', async () => {
+    replies = Array(20).fill(report('UPDATE_IN_PROGRESS', '<RootId>Root</RootId>'));
+    const [query, next] = [aDelete(), aDelete()];
+
+    expect([await readStackPhase(query), await readRootPhase(query)]).toEqual(['deploying', 'deploying']);
+    await readStackPhase(next);
+
+    expect([query.now(), next.now()]).toEqual([15_000, 15_000]);
+  });
+
+  test('leaves the caller half of its time', async () => {
+    replies = Array(20).fill(report('UPDATE_COMPLETE'));
+    const query = aDelete(10_000);
+
+    expect([await readStackPhase(query), query.now()]).toEqual(['stable', 3_000]);
+  });
+
+  test('counts at once if it comes from the simulator', async () => {
+    const cloud = new ScriptedCloud();
+    await cloud.deploy({ Resources: { Topic: { Type: 'AWS::SNS::Topic' } } });
+    const xml = respondToQuery(new URLSearchParams({ Action: 'DescribeStacks', StackName: 'Demo' }), cloud.stacks);
+    replies = [(response) => void response.end(xml)];
+    const query = aDelete();
+
+    expect([await readStackPhase(query), query.now()]).toEqual(['stable', 0]);
   });
 });
 

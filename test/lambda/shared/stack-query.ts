@@ -7,6 +7,7 @@ export function aStackQuery(overrides: Partial<StackQuery> = {}): StackQuery {
   let sleptMs = 0;
   return {
     stackId: 'Demo',
+    requestType: 'Update',
     log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
     signal: new AbortController().signal,
     deadline: new Date(Date.now() + 900_000),

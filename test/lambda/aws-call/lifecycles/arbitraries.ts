@@ -92,4 +92,5 @@ export const drawLifecycles = (first: fc.Arbitrary<Shape>): fc.Arbitrary<Lifecyc
     migratesAt: fc.constantFrom(undefined, undefined, undefined, 0, 1),
     access: fc.constantFrom<Lifecycle['access'][]>('granted', 'granted', 'granted', 'denied', 'unreachable'),
     isCold: fc.boolean(),
+    isStale: fc.boolean(),
   });

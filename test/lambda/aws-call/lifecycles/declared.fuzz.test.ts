@@ -79,6 +79,7 @@ const lifecycles: fc.Arbitrary<Lifecycle> = fc.record({
   ),
   access: fc.constantFrom<Lifecycle['access'][]>('granted', 'granted', 'denied', 'unreachable'),
   isCold: fc.boolean(),
+  isStale: fc.boolean(),
 });
 
 async function play(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Promise<void> {

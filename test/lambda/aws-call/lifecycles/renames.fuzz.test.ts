@@ -50,6 +50,7 @@ interface Lifecycle extends Readings {
   readonly shape: Shape;
   readonly steps: readonly Step[];
   readonly access: Account['access'];
+  readonly isStale: Account['isStale'];
 }
 
 const NAMES = ['blue', 'green', 'red', 'blue2'];
@@ -94,11 +95,12 @@ const lifecycles: fc.Arbitrary<Lifecycle> = fc.record({
   listedId: fc.constantFrom<Readings['listedId'][]>('remaining', 'remaining', 'leaving'),
   deletesBackwards: fc.boolean(),
   hasAttributes: fc.boolean(),
+  isStale: fc.boolean(),
 });
 
 async function play(lifecycle: Lifecycle, exceptions: Exceptions<Exception>): Promise<void> {
   const { shape, steps, access, isCold, listedId, hasAttributes } = lifecycle;
-  const account = (Account.current = new Account(access));
+  const account = (Account.current = new Account(access, lifecycle.isStale));
   const stack = new ListStack(lifecycle);
   const story = [JSON.stringify(lifecycle)];
   const expectThat = (isMet: boolean, rule: string): void => {

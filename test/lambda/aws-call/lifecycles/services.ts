@@ -3,8 +3,9 @@
  * use its commands and models.
  */
 import { BAD_SETTING } from './shapes';
-import { cloudFormation, toLogicalId } from './stack';
+import { cloudFormation, statusReads, toLogicalId } from './stack';
 import { toMembers } from '../../../../src/contract/values';
+import { findStaleStatus } from '../../../support/fakes/stale-status';
 
 export interface Thing {
   readonly setting: string;
@@ -24,7 +25,11 @@ export class Account {
   fault?: 'error' | 'lost response' | 'outage';
   private versions = 0;
 
-  constructor(public access: 'granted' | 'denied' | 'unreachable' = 'granted') {}
+  /** @param isStale whether the first status that each request reads is the previous one */
+  constructor(
+    public access: 'granted' | 'denied' | 'unreachable' = 'granted',
+    readonly isStale = false,
+  ) {}
 
   generateName(): string {
     return String(1000 + this.versions);
@@ -153,9 +158,11 @@ class FakeClient {
   }
 
   async describeStacks(): Promise<object> {
-    const { access } = Account.current;
+    const { access, isStale } = Account.current;
     if (access !== 'granted') fail(access === 'denied' ? 'AccessDenied' : 'TimeoutError');
-    return { Stacks: [{ StackStatus: cloudFormation.status }] };
+    const { status } = cloudFormation;
+    statusReads.count += 1;
+    return { Stacks: [{ StackStatus: isStale && statusReads.count === 1 ? findStaleStatus(status) : status }] };
   }
 
   async getTemplate(): Promise<object> {

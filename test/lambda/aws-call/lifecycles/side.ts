@@ -7,6 +7,7 @@ export interface Surroundings {
   /** Whether the function can ask CloudFormation. */
   readonly access?: Account['access'];
   readonly isCold?: boolean;
+  readonly isStale?: Account['isStale'];
 }
 
 /** What one deployment has done. */
@@ -24,8 +25,8 @@ export class Side {
   readonly account: Account;
   readonly stack: SmallStack;
 
-  constructor({ access, isCold }: Surroundings, start?: ConstructorParameters<typeof SmallStack>[1]) {
-    this.account = new Account(access);
+  constructor({ access, isCold, isStale }: Surroundings, start?: ConstructorParameters<typeof SmallStack>[1]) {
+    this.account = new Account(access, isStale);
     this.stack = new SmallStack(isCold, start);
   }
 

@@ -46,6 +46,9 @@ export const cloudFormation: { status: string; template: readonly Resource[]; li
   listed: [],
 };
 
+/** How often the function has read the stack's status for the current request. */
+export const statusReads = { count: 0 };
+
 export const toLogicalId = ({ shape }: Pick<Resource, 'shape'>): string => shape.constructId ?? 'Call';
 
 export const CLEANUP = 'UPDATE_COMPLETE_CLEANUP_IN_PROGRESS';
@@ -127,7 +130,7 @@ export class Provider {
       ...(old && { OldResourceProperties: toSent(old) }),
     };
     if (this.isCold) [this.handler, this.notes] = [this.start(CLOCK), new RuntimeNotes()];
-    [response, slept] = [undefined, 0];
+    [response, slept, statusReads.count] = [undefined, 0, 0];
     const context = aContext(900_000);
     if (code === 'AwsCustomResource') await theirHandler(event, context);
     // @ts-expect-error the compiler cannot tell that the members suit the request's type

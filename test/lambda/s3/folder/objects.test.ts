@@ -24,7 +24,7 @@ afterAll(async () => s3.close());
 beforeEach(() => s3.objects.clear());
 
 const stack = new StackView(
-  { stackId: 'stack', log, signal: new AbortController().signal, deadline: new Date() },
+  { stackId: 'stack', requestType: 'Update', log, signal: new AbortController().signal, deadline: new Date() },
   { now: Date.now, sleep: async () => {}, readStackPhase: async () => 'deploying', readLastStableTime: async () => 0 },
 );
 const aWriter = (turn: string): Writer => ({ id: 'Site-1', stack, turn, overwrite: false, isSameRelease: false });

@@ -8,9 +8,9 @@ exports.CloudFormation = class CloudFormation {
 
   async describeStacks(input) {
     const xml = await query(this, 'DescribeStacks', input);
-    const { StackStatus, RootId } = parseElements(xml);
+    const { StackStatus, StackStatusReason, RootId } = parseElements(xml);
     const [, parameters = ''] = /<Parameters>(.*)<\/Parameters>/s.exec(xml) ?? [];
-    return { Stacks: [{ StackStatus, RootId, Parameters: parseMembers(parameters) }] };
+    return { Stacks: [{ StackStatus, StackStatusReason, RootId, Parameters: parseMembers(parameters) }] };
   }
 
   async getTemplate(input) {

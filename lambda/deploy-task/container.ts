@@ -44,11 +44,11 @@ export function createContainerJob(job: SentContainer, essentialSidecars: readon
       const { tasks: [task] = [] } = await client.describeTasks({ cluster, tasks: [taskArn] });
       if (task === undefined) return { status: 'missing' };
 
-      const container = task.containers?.find(({ name }) => name === job.container);
+      const container = task.containers?.find(({ name }) => name === job.container) ?? {};
       // https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_LogConfiguration.html (awslogs-stream-prefix)
       const stream = `${log?.streamPrefix}/${job.container}/${readLastPart(taskArn)}`;
       const isStopped = task.lastStatus === 'STOPPED' || task.lastStatus === 'DELETED';
-      const hasLog = log !== undefined && (isStopped ? container?.exitCode : task.startedAt) !== undefined;
+      const hasLog = log !== undefined && mayHaveRun(container, task);
       const link = hasLog ? linkLog(log.region, log.group, stream) : linkTask(cluster, taskArn);
       if (!isStopped) return { status: 'running', link };
 
@@ -115,15 +115,21 @@ const ORDERLY_EXIT_CODES = [undefined, 0, 137, 143];
  */
 function findCause(task: Task, watched: string, essentialSidecars: readonly string[]): string | undefined {
   const { containers = [], stopCode, stoppedReason } = task;
-  const { exitCode } = containers.find(({ name }) => name === watched) ?? {};
+  const own = containers.find(({ name }) => name === watched) ?? {};
+  const { exitCode } = own;
+  const describe = (container: Container): string => describeContainer(container, task);
+
   // A program may handle SIGTERM and exit with 0, although it has not finished.
   const isInterrupted = isNonEmptyString(stopCode) && stopCode !== 'EssentialContainerExited';
   if (exitCode === 0 && !isInterrupted) {
+    // So may a shell whose child was killed: https://github.com/aws/amazon-ecs-agent/issues/2467
+    if (hasCrashed(own)) return joinSentences([describe(own), PROCESS_KILLED]);
+
     // ECS does not report which container has ended first.
     const crashed = containers.find(
       (container) => essentialSidecars.includes(container.name ?? '') && hasCrashed(container),
     );
-    return crashed && joinSentences([describeContainer(crashed), SIDECAR_CRASHED]);
+    return crashed && joinSentences([describe(crashed), SIDECAR_CRASHED]);
   }
 
   const isRelevant = ({ name, exitCode: code, reason }: Container): boolean =>
@@ -132,21 +138,31 @@ function findCause(task: Task, watched: string, essentialSidecars: readonly stri
     .filter(isRelevant)
     .sort((a, b) => Number(a.name === watched) - Number(b.name === watched));
 
-  const ending = `The task ${exitCode === undefined ? 'did not start' : 'was stopped'}: ${stoppedReason ?? stopCode}`;
+  const ending = `The task ${mayHaveRun(own, task) ? 'was stopped' : 'did not start'}: ${stoppedReason ?? stopCode}`;
   const hasEndedByItself = exitCode !== undefined && !isInterrupted;
-  return joinSentences([...(hasEndedByItself ? [] : [ending]), ...relevant.map(describeContainer)]);
+  return joinSentences([...(hasEndedByItself ? [] : [ending]), ...relevant.map(describe)]);
+}
+
+/** A container whose host is lost has no exit code, although it was running. */
+function mayHaveRun({ exitCode, runtimeId }: Container, { stopCode, startedAt }: Task): boolean {
+  if (exitCode !== undefined) return true;
+  return stopCode !== 'TaskFailedToStart' && (startedAt ?? runtimeId) !== undefined;
 }
 
 function hasCrashed({ exitCode, reason = '' }: Container): boolean {
   return !ORDERLY_EXIT_CODES.includes(exitCode) || reason.includes('OutOfMemory');
 }
 
+const PROCESS_KILLED = 'One of its processes was killed, so the job may be incomplete. Give the container more memory';
+
 const SIDECAR_CRASHED =
   'It is essential, so ECS may have stopped the job before it was done. If the container always ends like this, set ' +
   'essential to false';
 
-function describeContainer({ name, exitCode, reason }: Container): string {
-  const ending = exitCode === undefined ? 'did not start' : `exited with ${exitCode}`;
+function describeContainer(container: Container, task: Task): string {
+  const { name, exitCode, reason } = container;
+  const withoutExitCode = mayHaveRun(container, task) ? 'has no exit code' : 'did not start';
+  const ending = exitCode === undefined ? withoutExitCode : `exited with ${exitCode}`;
   return `Container "${name}" ${ending}${reason ? ` (${reason})` : ''}`;
 }
 

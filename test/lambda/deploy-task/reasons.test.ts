@@ -15,6 +15,7 @@ import {
 } from './support';
 import type { SentJob } from '../../../src/wire/deploy-task';
 import type { Course } from '../../support/fakes/jobs';
+import { LOST_HOST, OUT_OF_MEMORY } from '../../support/fakes/jobs/faults';
 
 const world = useWorld();
 
@@ -42,6 +43,27 @@ describe('a task', () => {
       'too little memory',
       { containers: [app(137, 'OutOfMemoryError: Container killed due to memory usage')] },
       'Container "app" exited with 137 (OutOfMemoryError: Container killed due to memory usage)',
+    ],
+    [
+      'too little memory, although the container exits with 0',
+      { ...OUT_OF_MEMORY.task },
+      'Container "app" exited with 0 (OutOfMemoryError: Container killed due to memory usage). One of its processes ' +
+        'was killed, so the job may be incomplete. Give the container more memory',
+    ],
+    ['a lost host', { ...LOST_HOST.task }, 'The task was stopped: Host EC2 (instance i-1) terminated'],
+    [
+      'a host that is lost before the task is reported as running',
+      { ...LOST_HOST.task, startedAt: undefined, containers: [{ ...app(undefined, 'Agent lost'), runtimeId: '1' }] },
+      'The task was stopped: Host EC2 (instance i-1) terminated. Container "app" has no exit code (Agent lost)',
+    ],
+    [
+      'a container that was created, but could not start',
+      {
+        stopCode: 'TaskFailedToStart',
+        stoppedReason: 'Task failed to start',
+        containers: [{ ...app(undefined, 'CannotStartContainerError'), runtimeId: '1' }],
+      },
+      'The task did not start: Task failed to start. Container "app" did not start (CannotStartContainerError)',
     ],
     [
       'an image that cannot be pulled',
@@ -260,6 +282,12 @@ describe('the link', () => {
 
   test.each<[string, SentJob, Course, string]>([
     ["a container's log", aContainer({ log: LOG }), FAILING, `${LOGS}/$252Fshop$252Fapp/log-events/web$252Fapp$252FID`],
+    [
+      'the log of a container whose host was lost',
+      aContainer({ log: LOG }),
+      LOST_HOST,
+      `${LOGS}/$252Fshop$252Fapp/log-events/web$252Fapp$252FID`,
+    ],
     ['a task without a log', aContainer(), FAILING, `${CONSOLE}/ecs/v2/clusters/shop/tasks/ID?region=eu-west-1`],
     [
       'a task that never started',

@@ -2,6 +2,7 @@
 import type { Build } from '@aws-sdk/client-codebuild';
 import { CLIENT_CONFIG, loadSdk, type Job, type JobState } from './job';
 import { findConsoleHost, linkLog, quoteJob, readRegion } from './reason';
+import { classifyFailedBuild } from './transient-failures';
 import type { SentBuild } from '../../src/wire/deploy-task';
 import { isNonEmptyString } from '../shared/values';
 
@@ -88,7 +89,8 @@ function toState(build: Build): JobState {
   const phase = phases.find(({ phaseStatus }) => phaseStatus !== undefined && phaseStatus !== 'SUCCEEDED');
   const ending = `The build ${ENDINGS[buildStatus] ?? 'failed'}${phase ? ` in phase ${phase.phaseType}` : ''}`;
   const details = (phase?.contexts ?? []).map(({ message, statusCode }) => message || statusCode);
-  return { status: 'failed', link, cause: [ending, ...details.filter(isNonEmptyString).map(quoteJob)].join(': ') };
+  const cause = [ending, ...details.filter(isNonEmptyString).map(quoteJob)].join(': ');
+  return { status: 'failed', link, cause, transientFailure: phase && classifyFailedBuild(build, phase) };
 }
 
 /** A build has no log stream before it is provisioned, or if it does not log to CloudWatch Logs. */

@@ -3,6 +3,7 @@
  *
  * A failure is *transient* if AWS says to retry it, and the job cannot have run. Every other failure is final.
  */
+import type { Build, BuildPhase } from '@aws-sdk/client-codebuild';
 import type { Task } from '@aws-sdk/client-ecs';
 import { isThrottled, isServerErrorOrReset } from '../shared/aws/errors';
 import { toRecord } from '../shared/values';
@@ -53,8 +54,12 @@ export function classifyStartError(error: unknown): TransientFailure | undefined
   // A quota of 0 never has room.
   if (name === 'AccountLimitExceededException') return /more than 0 /.test(String(message)) ? undefined : CAPACITY;
   if (name === 'ExecutionLimitExceeded' || NO_CAPACITY.test(String(message))) return CAPACITY;
+  if (FAULT_OF_EC2.test(String(message))) return SERVICE;
   return name === 'ServerException' || isThrottled(error) || isServerErrorOrReset(error) ? SERVICE : undefined;
 }
+
+/** ECS reports these as an invalid parameter: https://github.com/cdklabs/construct-hub/pull/415 */
+const FAULT_OF_EC2 = /ErrorCode: (?:RequestLimitExceeded|InternalError)/;
 
 /** @see https://repost.aws/knowledge-center/ecs-fargate-runtask-capacity */
 const NO_CAPACITY = /Capacity is unavailable|reached the limit on the number of|provisioning capacity limit exceeded/i;
@@ -74,7 +79,7 @@ const INTERRUPTIONS: readonly unknown[] = ['InfrastructureHealth', 'SpotInterrup
 
 /** Faults of AWS, and the rate limits of registries. */
 const START_FAULT =
-  /InternalError|Unexpected EC2 error|Timeout waiting for network interface|Throttling|Rate exceeded|too ?many ?requests/i;
+  /InternalError|Unexpected EC2 error|Timeout waiting for (?:network interface|EphemeralStorage)|Throttling|Rate (?:limit )?exceeded|too ?many ?requests/i;
 
 /** @see https://docs.aws.amazon.com/AmazonECS/latest/developerguide/stopped-task-error-codes.html */
 export function classifyStoppedTask(task: Task): TransientFailure | undefined {
@@ -88,6 +93,24 @@ export function classifyStoppedTask(task: Task): TransientFailure | undefined {
   const reasons = [stoppedReason, ...containers.map(({ reason }) => reason)].join(' ');
   if (isNewDenial(reasons)) return PERMISSION;
   return START_FAULT.test(reasons) ? CAPACITY : classifyPlacement(reasons);
+}
+
+/**
+ * A build that fails in one of these phases runs none of its commands, not even those of `post_build`.
+ *
+ * @see https://docs.aws.amazon.com/codebuild/latest/userguide/view-build-details.html#view-build-details-phases
+ */
+const BEFORE_COMMANDS: readonly unknown[] = ['SUBMITTED', 'QUEUED', 'PROVISIONING', 'DOWNLOAD_SOURCE'];
+
+/** @param failed the build's first phase that has not succeeded */
+export function classifyFailedBuild(build: Build, failed: BuildPhase): TransientFailure | undefined {
+  const { autoRetryLimit, autoRetryNumber } = build.autoRetryConfig ?? {};
+  // One of CodeBuild's own attempts may have run the commands, or may yet run them.
+  if (autoRetryLimit || autoRetryNumber) return undefined;
+  if (!BEFORE_COMMANDS.includes(failed.phaseType)) return undefined;
+
+  if (failed.phaseStatus === 'FAULT') return CAPACITY;
+  return isNewDenial(JSON.stringify(failed.contexts ?? [])) ? PERMISSION : undefined;
 }
 
 /**
@@ -135,5 +158,5 @@ export function classifyInvocation(error = '', cause = ''): TransientFailure | u
 }
 
 function isNewDenial(message: string): boolean {
-  return /AccessDenied|not authorized to perform|unable to assume/i.test(message) && !/explicit deny/i.test(message);
+  return /Access_?Denied|not authorized to perform|unable to assume/i.test(message) && !/explicit deny/i.test(message);
 }

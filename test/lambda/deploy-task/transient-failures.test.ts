@@ -14,6 +14,18 @@ import {
 } from '../../../lambda/deploy-task/transient-failures';
 import type { SentJob } from '../../../src/wire/deploy-task';
 import type { Course } from '../../support/fakes/jobs';
+import {
+  CLIENT_ERROR,
+  DENIED_IN_QUEUE,
+  failInPhase,
+  failToStart,
+  FAULT_OF_EC2,
+  LOST_HOST,
+  PROVISIONING_FAULT,
+  STORAGE_TIMEOUT,
+  THROTTLED_BY_EC2,
+  THROTTLED_INTERFACE,
+} from '../../support/fakes/jobs/faults';
 
 const world = useWorld();
 
@@ -142,8 +154,6 @@ const rejectInvocation = (error: string, cause: string): Course => ({ execution:
 const stopEarly = (task: ecs.Task): Course => ({
   task: { startedAt: undefined, containers: [{ name: 'app' }], ...task },
 });
-const failToStart = (stoppedReason: string, task: ecs.Task = {}): Course =>
-  stopEarly({ stopCode: 'TaskFailedToStart', stoppedReason, ...task });
 const ENI_TIMEOUT = 'Timeout waiting for network interface provisioning to complete.';
 
 const toVerdict = (transientFailure: TransientFailure | undefined): keyof Verdicts =>
@@ -211,6 +221,7 @@ test.each<[string, Course, keyof Verdicts]>([
   ['a new policy denies a secret', failToStart(`ResourceInitializationError: ${NOT_ALLOWED}`), 'retried'],
   ['a policy denies a secret explicitly', failToStart(`${NOT_ALLOWED} with an explicit deny`), 'final'],
   ['a registry limits its rate', failToStart('CannotPullContainerError: 429 Too Many Requests'), 'retried'],
+  ['its storage is not provisioned in time', STORAGE_TIMEOUT, 'retried'],
   ['an image is missing', failToStart('CannotPullContainerError: shop:2: not found'), 'final'],
   ['another container has run', failToStart(ENI_TIMEOUT, { containers: [{ name: 'init', exitCode: 0 }] }), 'final'],
   ['a running task is interrupted', stopEarly({ stopCode: 'SpotInterruption', startedAt: new Date(0) }), 'final'],
@@ -246,6 +257,8 @@ test.each<[string, SentJob, Course, keyof Verdicts]>([
   ['a task that is not placed', aContainer(), { failures: [{ reason: 'ATTRIBUTE' }] }, 'final'],
   ['a task that stops', aContainer(), failToStart(ENI_TIMEOUT), 'retried'],
   ['a task that stops', aContainer(), failToStart('CannotPullContainerError: shop:2: not found'), 'final'],
+  ['a task that Fargate throttles', aContainer(), THROTTLED_INTERFACE, 'retried'],
+  ['a task whose host is lost', aContainer(), LOST_HOST, 'final'],
   [
     'a function',
     anInvocation(),
@@ -255,6 +268,52 @@ test.each<[string, SentJob, Course, keyof Verdicts]>([
   ['a function', anInvocation(), rejectInvocation('Lambda.ServiceException', 'A message'), 'final'],
 ])('a deployment follows the verdict for %s (%#)', async (_, job, course, verdict) => {
   expect(await playFirst(job, course)).toBe(verdict);
+});
+
+test.each([
+  [THROTTLED_BY_EC2, 'retried'],
+  [FAULT_OF_EC2, 'retried'],
+  [{ ...FAULT_OF_EC2, message: 'The security group does not exist (ErrorCode: InvalidGroup.NotFound)' }, 'final'],
+])('RunTask, after %j, is %s', async (response, verdict) => {
+  expect(await rejectStart(aContainer(), 'RunTask', response)).toBe(verdict);
+});
+
+describe('a build', () => {
+  const reject = (phaseType: codebuild.BuildPhaseType, message: string): Course =>
+    failInPhase({ phaseType, phaseStatus: CLIENT_ERROR, contexts: [{ statusCode: 'CLIENT_ERROR', message }] });
+  const withRetries = (autoRetryNumber: number): Course =>
+    failInPhase(PROVISIONING_FAULT, { autoRetryConfig: { autoRetryLimit: 1, autoRetryNumber } });
+
+  test.each<[string, keyof Verdicts, Course]>([
+    ['is denied in its queue', 'retried', failInPhase(DENIED_IN_QUEUE)],
+    ['faults while it is provisioned', 'retried', failInPhase(PROVISIONING_FAULT)],
+    ['may not read its source yet', 'retried', reject('DOWNLOAD_SOURCE', 'AccessDenied: Access Denied')],
+    ['is denied explicitly', 'final', reject('QUEUED', `${NOT_ALLOWED} with an explicit deny`)],
+    ['lacks its image', 'final', reject('PROVISIONING', 'pull access denied for shop, repository does not exist')],
+    ['is denied in its first commands', 'final', reject('INSTALL', NOT_ALLOWED)],
+    ['faults in its commands', 'final', failInPhase({ phaseType: 'BUILD', phaseStatus: 'FAULT' })],
+    ['faults in no known phase', 'final', { build: { buildStatus: 'FAULT' } }],
+    ['CodeBuild may still retry', 'final', withRetries(0)],
+    ['CodeBuild has retried', 'final', withRetries(1)],
+  ])('that %s is %s', async (_, verdict, course) => {
+    expect(await playFirst(aBuild(), course)).toBe(verdict);
+  });
+
+  test('starts again only once if every request is delivered twice', async () => {
+    world.services.chooseCourse = () => (world.services.jobs.length === 0 ? failInPhase(DENIED_IN_QUEUE) : {});
+
+    const { status } = await aResource({ deliverTwice: true }).create(aTask(aBuild()));
+
+    expect([status, world.states]).toEqual(['SUCCESS', ['ended', 'ended']]);
+  });
+
+  test('whose permission never arrives fails with the denial', async () => {
+    world.play(failInPhase(DENIED_IN_QUEUE));
+
+    expect((await aResource().create(aTask(aBuild()))).reason).toContain(
+      'in phase QUEUED: Service role does not allow',
+    );
+  });
 });
 
 test("the app's state machine is not started again, because its earlier states have run", async () => {

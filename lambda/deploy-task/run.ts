@@ -63,6 +63,13 @@ const NEW_DEFINITION_MS = 5_000;
 /** After a longer wait, the deployment may have been cancelled. */
 const NOTICEABLE_WAIT_MS = 5_000;
 
+/**
+ * An older request has waited for more than a cold start. Lambda holds a throttled event for minutes at a time.
+ *
+ * @see https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html
+ */
+const LATE_MS = 30_000;
+
 /** ECS gives a container up to two minutes to exit, and then has to detach its network interface. */
 const MAX_STOP_MS = 180_000;
 const STOP_PAUSE_MS = 3_000;
@@ -102,7 +109,9 @@ export class Run {
     const { job } = this.task;
     const isNewDefinition = this.request.requestType === 'Update' && job.kind === 'execution' && !job.functionArn;
     if (isNewDefinition) await this.clock.sleep(NEW_DEFINITION_MS, this.request.signal);
-    return this.#tryStart(isNewDefinition, this.request.idempotencyToken);
+
+    const isDelayed = isNewDefinition || this.#elapsedMs > LATE_MS;
+    return this.#tryStart(isDelayed, this.request.idempotencyToken);
   }
 
   async #tryStart(isDelayed: boolean, token: string): Promise<PendingResult<Running>> {

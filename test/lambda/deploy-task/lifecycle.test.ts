@@ -4,6 +4,7 @@
 import {
   aBuild,
   aContainer,
+  aLateResource,
   anExecution,
   aResource,
   aTask,
@@ -148,6 +149,70 @@ describe('a job does not start if its deployment is cancelled while it waits', (
 
     expect(await resource.update(aTask(anExecution('v2')))).toMatchObject({ status: 'FAILED' });
     expect(listRuns()).toEqual(['v1']);
+  });
+});
+
+describe('a request that has waited in the queue of Lambda', () => {
+  const LATE_MS = 31_000;
+
+  describe.each(KINDS)('for $name', ({ job }) => {
+    test.each([
+      ['CREATE_IN_PROGRESS', 1],
+      ['CREATE_FAILED', 1],
+      ['ROLLBACK_IN_PROGRESS', 0],
+      ['UPDATE_ROLLBACK_COMPLETE', 0],
+    ])('in %s starts %d jobs', async (status, count) => {
+      world.readStackStatus = () => status;
+
+      const result = await aLateResource(LATE_MS).create(aTask(job()));
+
+      expect([result.status, listRuns().length]).toEqual([count === 0 ? 'FAILED' : 'SUCCESS', count]);
+    });
+  });
+
+  test('starts no job for an Update that has been rolled back', async () => {
+    const resource = aLateResource(LATE_MS);
+    succeeded(await resource.create(at('v1')));
+    world.readStackStatus = () => 'UPDATE_ROLLBACK_COMPLETE';
+
+    expect((await resource.update(at('v2'))).reason).toContain('Its deployment was cancelled');
+    expect(listRuns()).toEqual(['v1']);
+  });
+
+  test('starts its job after one stale status', async () => {
+    const stale = ['UPDATE_COMPLETE'];
+    world.readStackStatus = () => stale.pop() ?? 'UPDATE_IN_PROGRESS';
+
+    succeeded(await aLateResource(LATE_MS).create(at('v1')));
+
+    expect([stale, listRuns()]).toEqual([[], ['v1']]);
+  });
+
+  test('starts its job if the status cannot be read', async () => {
+    world.intercept = ({ action }) => (action === 'DescribeStacks' ? DENIED : undefined);
+
+    succeeded(await aLateResource(LATE_MS).create(at('v1')));
+
+    expect(listRuns()).toEqual(['v1']);
+  });
+
+  test('runs onDestroy, and the job of a rollback with runOnRollback', async () => {
+    const [task, onDestroy] = [aLateResource(LATE_MS), aLateResource(LATE_MS)];
+    succeeded(await task.create(at('v2', { runOnRollback: true })));
+    succeeded(await onDestroy.create(at('bye', { runs: 'destroy' })));
+
+    world.readStackStatus = () => 'UPDATE_ROLLBACK_IN_PROGRESS';
+    succeeded(await task.update(at('v1', { runOnRollback: true })));
+    world.readStackStatus = () => 'DELETE_IN_PROGRESS';
+    succeeded(await onDestroy.delete());
+
+    expect(listRuns()).toEqual(['v2', 'v1', 'bye']);
+  });
+
+  test('does not read the status after a mere cold start', async () => {
+    succeeded(await aLateResource(20_000).create(at('v1')));
+
+    expect(world.aws.actions).not.toContain('DescribeStacks');
   });
 });
 

@@ -67,6 +67,15 @@ export function aResource(options: LocalResourceOptions = {}): LocalResource {
   return new LocalResource(aHandler(), { timeout: TIMEOUT, ...options });
 }
 
+/**
+ * Each request arrives after this delay, as when Lambda is throttled:
+ * https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-error-handling.html
+ */
+export function aLateResource(delayMs: number): LocalResource {
+  const deps = { now: () => Date.now() + delayMs, sleep: async (ms: number) => void (delayMs += ms) };
+  return new LocalResource(createHandler(deps), { timeout: TIMEOUT });
+}
+
 export function aTask(job: SentJob, overrides: Partial<SentTask> = {}): SentTask {
   return { job, runs: 'change', timeoutSeconds: 3540, ...overrides };
 }

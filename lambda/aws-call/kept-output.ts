@@ -8,6 +8,7 @@
 import * as v from 'valibot';
 import { UNCHANGED, type SentKeptOutput } from '../../src/wire/aws-call';
 import { decodeKeptOutput, encodeKeptOutput } from '../../src/wire/aws-call-ids';
+import { DEPLOY_TASK_TYPE } from '../../src/wire/deploy-task';
 import type { ResourceRequest } from '../runtime';
 import type { ReadyMadeMethods } from '../runtime/ready-made';
 
@@ -30,7 +31,9 @@ function respond({ properties, oldProperties, log }: ResourceRequest, physicalId
 
   // This is no failure, because the template may not read the output. If it does, CloudFormation fails.
   log.warn(
-    `No call has returned ${keptOutput} since it became an output. If the stack reads it, check the path, or add an onRead that returns it.`,
+    source === DEPLOY_TASK_TYPE
+      ? `The job has not run since ${keptOutput} became an output. If the stack reads it, put a new value into rerunOn, which runs the job again.`
+      : `No call has returned ${keptOutput} since it became an output. If the stack reads it, check the path, or add an onRead that returns it.`,
   );
   return {};
 }

@@ -17,7 +17,8 @@ import {
 import { TaskStack } from './task-stack';
 import { succeeded } from '../../../local';
 import { VARIANTS } from '../../../local/cloudformation/protocol/variants';
-import type { SentTask } from '../../../src/wire/deploy-task';
+import { UNCHANGED } from '../../../src/wire/aws-call';
+import { DEPLOY_TASK_TYPE, type SentTask } from '../../../src/wire/deploy-task';
 
 const world = useWorld();
 
@@ -106,6 +107,19 @@ test('with once, a job runs again only for rerunOn', async () => {
   await deployEach(at('v1'), at('v2', once), at('v3', once), at('v4', { ...once, rerunOn: ['again'] }));
 
   expect(listRuns()).toEqual(['v1', 'v4']);
+});
+
+test('with once, a new output gets a value by the advice of its warning', async () => {
+  world.play({ build: { exportedEnvironmentVariables: [{ name: 'rows', value: '7' }] } });
+  const stack = await deployEach(at('v1', { runs: 'once' }));
+  const task = at('v1', { runs: 'once', outputTypes: { rows: 'number' } });
+  const { logs } = await aResource().create({ keptOutput: 'rows', value: UNCHANGED, source: DEPLOY_TASK_TYPE });
+
+  expect((await stack.deploy({ task })).status).toBe('UPDATE_ROLLBACK_COMPLETE');
+  expect(JSON.stringify(logs)).toContain('put a new value into rerunOn, which runs the job again');
+  const { outputs } = succeeded(await stack.deploy({ task: { ...task, rerunOn: ['rows'] } }));
+
+  expect([listRuns(), outputs]).toEqual([['v1', 'v1'], { rows: '7' }]);
 });
 
 describe.each(KINDS)('$name is stopped', ({ job }) => {

@@ -118,6 +118,9 @@ export interface BucketFolderProps extends SharedFunctionProps {
   /**
    * The paths to invalidate in `distribution`, such as `/index.html` or `/docs/*`.
    *
+   * CloudFront takes only a final `*` as a wildcard. So a path is cut after its first `*`, and duplicates are dropped:
+   * `/*.html` invalidates `/*`.
+   *
    * @default - `/PREFIX*`, without the origin's path. `/*` if an edge function may rewrite requests
    */
   readonly distributionPaths?: string[];

@@ -96,12 +96,19 @@ async function send(
     distributionPaths === undefined && prefix !== ''
       ? (await cloudFront.getDistributionConfig({ Id: DistributionId }, options)).DistributionConfig
       : undefined;
-  const Items = [...(distributionPaths ?? choosePaths(bucketName, prefix, config))];
+  const paths = distributionPaths ?? choosePaths(bucketName, prefix, config);
+  const Items = [...new Set(paths.map(cutAfterWildcard))];
 
   // With the same reference, a retry returns the first invalidation and is not billed again.
   const InvalidationBatch = { CallerReference: idempotencyToken, Paths: { Quantity: Items.length, Items } };
   const created = await cloudFront.createInvalidation({ DistributionId, InvalidationBatch }, options);
   return created.Invalidation ?? {};
+}
+
+/** CloudFront takes only a final `*` as a wildcard, so `/*.html` would match no page. A tag begins with `#`. */
+function cutAfterWildcard(path: string): string {
+  const index = path.indexOf('*');
+  return path.startsWith('/') && index >= 0 ? path.slice(0, index + 1) : path;
 }
 
 function classify(error: unknown): 'transient' | 'denied' | 'permanent' {

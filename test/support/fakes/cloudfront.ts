@@ -56,6 +56,16 @@ export class FakeCloudFront {
     return `http://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`;
   }
 
+  /**
+   * Whether a URL has left the caches. Only a final `*` is a wildcard:
+   * https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/invalidation-specifying-objects.html
+   */
+  hasInvalidated(url: string): boolean {
+    return this.invalidations
+      .flat()
+      .some((path) => (path.endsWith('*') ? url.startsWith(path.slice(0, -1)) : url === path));
+  }
+
   async close(): Promise<void> {
     this.server.close();
     this.server.closeAllConnections();

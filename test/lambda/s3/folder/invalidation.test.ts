@@ -70,6 +70,20 @@ test('distributionPaths replaces the wildcard', async () => {
 });
 
 test.each([
+  [['/*.html'], ['/*']],
+  [['/docs/*/index.html', '/docs/*.css', '/docs/*'], ['/docs/*']],
+  [
+    ['/docs/**', '/a', '/a', '#tag*s'],
+    ['/docs/*', '/a', '#tag*s'],
+  ],
+])('distributionPaths %j is sent as %j, because only a final * is a wildcard', async (distributionPaths, sent) => {
+  await (await aSite()).update(next({ distributionPaths }));
+
+  expect(cloudFront.invalidations).toEqual([sent]);
+  expect(cloudFront.hasInvalidated('/docs/v1/index.html')).toBe(true);
+});
+
+test.each([
   [503, 'ServiceUnavailable', 25],
   [400, 'Throttling', 3],
   [400, 'TooManyInvalidationsInProgress', 3],

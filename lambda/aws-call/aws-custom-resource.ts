@@ -8,6 +8,7 @@ import * as v from 'valibot';
 import { isSameTypedRequest } from './compare';
 import { parseOldCalls } from './properties';
 import { createRun, send } from './send';
+import { UNPROCESSED_ITEMS } from './unprocessed-items';
 import { normalizeAction, normalizeService } from '../../src/aws-call/model/names';
 import type { SentCalls, SentCreate } from '../../src/wire/aws-call';
 import type { Handlers, ResourceRequest } from '../runtime';
@@ -69,7 +70,9 @@ export function createAwsCustomResourceMethods(clock: Clock): Handlers {
     const id = call?.physicalResourceId ?? fallbackId;
     if (call === undefined) return { physicalResourceId: id };
 
-    const ignored = ['^FunctionError$', call.ignoreErrorCodesMatching].filter(Boolean).join('|');
+    const ignored = ['^FunctionError$', `^${UNPROCESSED_ITEMS}$`, call.ignoreErrorCodesMatching]
+      .filter(Boolean)
+      .join('|');
     const response = await send({ ...call, ignoreErrorCodesMatching: ignored }, createRun(clock, request, id));
 
     const { $metadata, ...fields } = toRecord(response);

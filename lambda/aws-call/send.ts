@@ -1,5 +1,6 @@
 /** Sends a call, and retries it while that may help. */
 import { createClient, expectFound, loadService, type Client } from './sdk';
+import { sendUnprocessedItems } from './unprocessed-items';
 import { convertValue } from '../../src/aws-call/model/parameters';
 import { readOperation } from '../../src/aws-call/model/schema';
 import type { ServicePackage } from '../../src/aws-call/model/service-package';
@@ -46,15 +47,19 @@ export const describeCall = ({ service, action }: SentCall): string => `${servic
 export async function send(call: SentCall, run: Run): Promise<unknown> {
   return withClient(call, run, async (client, service) => {
     const command = expectFound(service.findCommand(call.action), describeCall(call));
-    const input = prepareInput(command, call, run);
+    const sendInput = async (input: unknown): Promise<unknown> =>
+      readStreams(await client.send(Reflect.construct(command, [input]), { abortSignal: run.signal }));
 
-    const response = await readStreams(
-      await client.send(Reflect.construct(command, [input]), {
-        abortSignal: run.signal,
-      }),
-    );
+    const input = prepareInput(command, call, run);
+    const response = await sendInput(input);
     if (call.service === 'lambda') checkInvocation(call, response);
-    return response;
+    if (call.service !== 'dynamodb') return response;
+
+    return sendUnprocessedItems(response, {
+      call,
+      resend: async (RequestItems) => sendInput({ ...toRecord(input), RequestItems }),
+      retry: async (persistent, work) => retryCall(persistent, run, work),
+    });
   });
 }
 
@@ -107,7 +112,7 @@ export async function withClient<T>(
 }
 
 /** The SDK itself makes three attempts after an error of the network or the server. */
-async function retryCall<T>(call: SentCall, run: Run, work: () => Promise<T>): Promise<T> {
+async function retryCall<T>(call: SentCall, run: Run, work: (attempt: number) => Promise<T>): Promise<T> {
   const end = run.deadline.getTime() - LAST_ATTEMPT_MS;
   const propagated = Math.min(run.now() + PROPAGATION_MS, end);
 

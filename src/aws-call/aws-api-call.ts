@@ -51,7 +51,8 @@ export interface AwsApiCall {
    * A regular expression for the names of errors that count as success, such as `NotFound` in `onDelete`.
    *
    * In `onRead`, a match means that the thing does not exist. The error of an invoked function that throws has the
-   * name `FunctionError`.
+   * name `FunctionError`. DynamoDB's `UnprocessedItems` are always sent again, and any that remain fail with that name.
+   * If you ignore one of these two, `expect` and the outputs still get the last response.
    *
    * @default - every error fails the resource
    */

@@ -58,6 +58,14 @@ def _find_type(hint: Any) -> OutputType | None:
     return _SCALARS.get(hint)
 
 
+def _add_str(token: object) -> object:
+    """Lets `str()` and f-strings keep a boolean's token, which is an `IResolvable`, and would show its address."""
+    subclass = type("BooleanToken", (type(token),), {"__str__": lambda self: self.to_string()})
+    # The token must stay the same object for jsii, whose proxy forwards an ordinary assignment.
+    object.__setattr__(token, "__class__", subclass)
+    return token
+
+
 class OutputTokens:
     """Stands for an instance of the handler's class. Each required output is an attribute, and an item."""
 
@@ -66,7 +74,8 @@ class OutputTokens:
         self.__outputs = outputs
         for name, output in outputs.items():
             if not output.is_optional:
-                setattr(self, name, getattr(resource, _GETTERS[output.type])(name))
+                token = getattr(resource, _GETTERS[output.type])(name)
+                setattr(self, name, _add_str(token) if output.type is OutputType.BOOLEAN else token)
 
     def __getitem__(self, name: str) -> object:
         return getattr(self, name)

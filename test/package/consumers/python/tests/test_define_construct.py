@@ -9,7 +9,7 @@ from typing import Annotated, Literal, TypedDict
 
 import jsii
 import pytest
-from aws_cdk import App, CfnParameter, CfnTag, Duration, Fn, IResolvable, RemovalPolicy, Stack, Tags, Token
+from aws_cdk import App, CfnParameter, CfnTag, Duration, Fn, IResolvable, RemovalPolicy, Stack, Tags, Token, aws_sqs
 from aws_cdk.assertions import Annotations, Match, Template
 from cdk_custom_resource_kit import OutputType, ResourceProvider, TypedCustomResource
 from custom_resource_kit import Handler
@@ -377,8 +377,27 @@ def test_an_output_is_a_token_of_its_type(stack, form, hint, getter):
     resource = add(stack, Rule, outputs, port=80)
 
     token = resource.outputs["value"] if form == "TypedDict" else resource.outputs.value
-    assert type(token) is type(getattr(resource, getter)("value"))
+    assert isinstance(token, type(getattr(resource, getter)("value")))
     assert stack.resolve(token) == {"Fn::GetAtt": ["Acme", "value"]}
+
+
+@pytest.mark.parametrize("hint", [bool, int, str])
+@pytest.mark.parametrize("write", [str, lambda token: f"{token}", "{}".format])
+def test_an_output_stays_a_token_in_a_string(stack, hint, write):
+    resource = add(stack, Rule, make_dataclass("Outputs", [("value", hint)]), port=80)
+
+    assert stack.resolve(write(resource.outputs.value)) == {"Fn::GetAtt": ["Acme", "value"]}
+
+
+def test_a_bool_output_can_be_passed_to_a_construct_of_another_stack(stack):
+    resource = add(stack, Rule, make_dataclass("Outputs", [("value", bool)]), port=80)
+    other = Stack(stack.node.root, "Other")
+
+    aws_sqs.CfnQueue(other, "Queue", fifo_queue=resource.outputs.value, queue_name=f"{resource.outputs.value}")
+
+    properties = Template.from_stack(other).to_json()["Resources"]["Queue"]["Properties"]
+    assert list(properties["FifoQueue"]) == ["Fn::ImportValue"]
+    assert properties["QueueName"] == properties["FifoQueue"]
 
 
 class OmittableOutputs(TypedDict, total=False):

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 
 from ._event import MAX_SERVICE_TIMEOUT_SECONDS, Event
 from ._failure import RequestError, ResultError, log
+from ._fields import list_field_names
 from ._properties import convert_to_json
 from ._request import Result
 from ._wire import MAX_RESPONSE_BYTES, count_json_bytes, stringify_scalar
@@ -58,7 +59,8 @@ def build_success(event: Event, physical_id: str, result: Result, *, is_new: boo
             raise ResultError(f"no_echo must be True or False, but is {result.no_echo!r}.")
         data = flatten(result.outputs)
         # This is no failure, because the template may not read them. If it does, CloudFormation fails the stack.
-        if missing := [name for name in event.output_names if name not in data]:
+        omitted = [name for name in event.output_names if name not in data]
+        if missing := [name for name in omitted if not _is_optional(result.outputs, name)]:
             got = f"only {', '.join(data)}" if data else "no outputs"
             log.warning("The stack declares the outputs %s, but the handler returned %s.", ", ".join(missing), got)
         response |= {"NoEcho": result.no_echo, "Data": data}
@@ -69,6 +71,15 @@ def build_success(event: Event, physical_id: str, result: Result, *, is_new: boo
                 f"SSM, and return their location. The outputs and their sizes in bytes are: {sizes}."
             )
     return response
+
+
+def _is_optional(outputs: object, name: str) -> bool:
+    """Whether an output is a field of a dataclass or a model that is None, or is inside such a field."""
+    field, _, rest = name.partition(".")
+    if field not in (list_field_names(type(outputs)) or ()):
+        return False
+    value = getattr(outputs, field, None)
+    return value is None or _is_optional(value, rest)
 
 
 def _expect_time_to_poll(event: Event, pending: object) -> None:

@@ -8,18 +8,14 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from aws_cdk import Aws, Token
+from aws_cdk import Aws
 
+from ._cdk_tokens import contains_token, is_jsii_object, is_token
 from ._fields import Renamer, is_model, list_accepted_names, list_field_names, match_fields
 from ._properties import Parser, convert_to_json, describe_type, is_required
 
-_PLACEHOLDER = re.compile(r"-1\.\d{10,16}e\+289|\{\{resolve:|dummy-value-for-")
-"""What `Token.is_unresolved` misses in a string: a number token, a dynamic reference, and a lookup's first result."""
-
 _MANGLED_TOKEN = re.compile(r"\$\{(?:token|TOKEN)\[[\w.:-]+\.\d+\]\}")
 """A string token after `lower()` or `upper()`, which the CDK no longer recognizes."""
-
-_INTRINSIC = re.compile(r"Ref|Fn::.+")
 
 _VALIDATOR_ERRORS = ("value_error", "assertion_error")
 """What a validator's `ValueError` and `assert` become: https://docs.pydantic.dev/latest/errors/validation_errors/"""
@@ -61,7 +57,7 @@ class _Converter:
 
     def _convert(self, value: Any, path: str) -> object:
         kind = type(value)
-        if _is_jsii_object(value):
+        if is_jsii_object(value):
             return value
         if isinstance(value, enum.Enum):
             return self._convert(value.value, path)
@@ -84,7 +80,7 @@ class _Converter:
         kind = type(record)
         fields = {key: getattr(record, name) for name, key in list_property_names(kind).items()}
         converted = self.convert_record(kind, {**fields, **(getattr(record, "model_extra", None) or {})}, path)
-        if self.issues or _contains_token(converted):
+        if self.issues or contains_token(converted):
             return converted
 
         parser = Parser()
@@ -127,14 +123,14 @@ class _ParserOfTokens(Parser):
     """Accepts any token. The validators of a class that contains one wait for the deployment."""
 
     def parse(self, kind: Any, value: Any, path: str = "properties") -> Any:
-        return value if _is_token(value) else super().parse(kind, value, path)
+        return value if is_token(value) else super().parse(kind, value, path)
 
     def _construct(self, kind: Any, members: dict[str, object], path: str) -> object:
-        has_token = _contains_token(convert_to_json(members))
+        has_token = contains_token(convert_to_json(members))
         return members if has_token else super()._construct(kind, members, path)
 
     def _parse_model(self, kind: Any, given: dict[str, object], path: str) -> object:
-        if not _contains_token(given):
+        if not contains_token(given):
             return super()._parse_model(kind, given, path)
 
         for name, key in match_fields(kind, given).items():
@@ -142,7 +138,7 @@ class _ParserOfTokens(Parser):
                 self.issues.append(f"{path}.{name} is missing")
 
         renamed = Renamer(self.ignored).rename(kind, given, path)
-        literals = {key: member for key, member in renamed.items() if not _contains_token(member)}
+        literals = {key: member for key, member in renamed.items() if not contains_token(member)}
         for error in _list_type_errors(kind, literals):
             self.issues.append(f"{'.'.join(map(str, (path, *error['loc'])))}: {error['msg']}")
         return given
@@ -158,24 +154,3 @@ def _list_type_errors(kind: Any, literals: dict[str, object]) -> list[Any]:
         built_in = [error for error in errors if "url" in error and error["type"] not in _VALIDATOR_ERRORS]
         return [error for error in built_in if error["loc"] and error["loc"][0] in literals]
     return []
-
-
-def _is_token(value: object) -> bool:
-    if isinstance(value, dict):
-        return len(value) == 1 and _INTRINSIC.fullmatch(next(iter(value))) is not None
-    if isinstance(value, list):
-        # A list token is a list of one string.
-        return len(value) == 1 and isinstance(value[0], str) and Token.is_unresolved(value)
-    if isinstance(value, str) and _PLACEHOLDER.search(value):
-        return True
-    return (isinstance(value, (str, int, float)) or _is_jsii_object(value)) and Token.is_unresolved(value)
-
-
-def _contains_token(value: object) -> bool:
-    members = value.values() if isinstance(value, dict) else value if isinstance(value, (list, tuple)) else ()
-    return _is_token(value) or any(_contains_token(member) for member in members)
-
-
-def _is_jsii_object(value: object) -> bool:
-    """Whether a value comes from the CDK, or implements one of its interfaces, such as `IResolvable`."""
-    return any(hasattr(value, name) for name in ("__jsii_ref__", "__jsii_type__", "__jsii_ifaces__"))

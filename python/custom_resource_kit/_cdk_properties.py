@@ -5,11 +5,15 @@ from __future__ import annotations
 import dataclasses
 import enum
 import re
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any, NamedTuple
+from uuid import UUID
 
 from aws_cdk import Aws
 
+from ._cdk_arrival import Arrival, is_instance, list_arrivals, list_members
+from ._cdk_spelling import has_spelling, hides_token, sort_elements, spell_scalar
 from ._cdk_tokens import contains_token, is_jsii_object, is_token
 from ._fields import Renamer, is_model, list_accepted_names, list_field_names, match_fields
 from ._properties import Parser, convert_to_json, describe_type, is_required
@@ -20,21 +24,39 @@ _MANGLED_TOKEN = re.compile(r"\$\{(?:token|TOKEN)\[[\w.:-]+\.\d+\]\}")
 _VALIDATOR_ERRORS = ("value_error", "assertion_error")
 """What a validator's `ValueError` and `assert` become: https://docs.pydantic.dev/latest/errors/validation_errors/"""
 
+_PASS_JSON = "pass a string or a list, with typing.cast, and a dict in place of any instance around it"
 
-def prepare_properties(
-    kind: type, given: Mapping[str, object], tags_property: str | None
-) -> tuple[dict[str, object], list[str]]:
-    """Returns the properties for the template, and the issues that the handler would find or silently ignore."""
+
+class Prepared(NamedTuple):
+    properties: dict[str, object]
+    """The properties for the template."""
+    issues: list[str]
+    """What the handler would reject, or silently ignore or change."""
+    other_classes: Sequence[Arrival] = ()
+    """The instances that would reach the handler as another class."""
+
+
+def prepare_properties(kind: type, given: Mapping[str, object], tags_property: str | None) -> Prepared:
     converter = _Converter()
     properties = converter.convert_record(kind, given, "properties")
     if converter.issues:
-        return properties, converter.issues
+        return Prepared(properties, converter.issues)
 
     # Aspects add the tags later, so they are as unknown as a token.
-    tags = {} if tags_property is None else {tags_property: Aws.NO_VALUE}
+    tagged = properties if tags_property is None else {**properties, tags_property: Aws.NO_VALUE}
     parser = _ParserOfTokens()
-    parser.parse(kind, {**properties, **tags})
-    return properties, [*(f"{path} is not declared" for path in parser.ignored), *parser.issues]
+    parser.parse(kind, tagged)
+    if issues := [*(f"{path} is not declared" for path in parser.ignored), *parser.issues]:
+        return Prepared(properties, issues)
+
+    arrivals = list_arrivals(kind, given, tagged)
+    issues = [
+        f"{one.path} is {describe_type(one.given)}, but the handler would get another value "
+        f"(declare exactly that type in a pydantic model, or {_PASS_JSON})"
+        for one in arrivals
+        if one.is_unequal_value
+    ]
+    return Prepared(properties, issues, [one for one in arrivals if one.is_other_class])
 
 
 class _Converter:
@@ -68,18 +90,39 @@ class _Converter:
             return {key: self._convert(member, f"{path}.{key}") for key, member in members.items()}
         if getattr(kind, "__pydantic_root_model__", False):
             return self._convert(value.root, path)
-        if is_model(kind) or dataclasses.is_dataclass(kind):
+        if is_instance(value):
             return self._convert_instance(value, path)
+        if has_spelling(value):
+            return self._spell(value, path)
 
         if problem := _find_problem(value):
             self.issues.append(f"{path} {problem}")
         return value
+
+    def _spell(self, value: object, path: str) -> object:
+        spelled: object
+        if isinstance(value, (set, frozenset)):
+            spelled = sort_elements([self._convert(element, path) for element in value])
+        else:
+            spelled = spell_scalar(value)
+
+        if hides_token(spelled):
+            self.issues.append(
+                f"{path} is {describe_type(value)}, which cannot hold a token or a dynamic reference ({_PASS_JSON})"
+            )
+        return spelled
 
     def _convert_instance(self, record: Any, path: str) -> dict[str, object]:
         """The instance has run its validators, and the handler runs them again."""
         kind = type(record)
         fields = {key: getattr(record, name) for name, key in list_property_names(kind).items()}
         converted = self.convert_record(kind, {**fields, **(getattr(record, "model_extra", None) or {})}, path)
+        fix = "pass a constant" if is_model(kind) else "remove the default, and pass a constant"
+        self.issues += [
+            f"{path}.{name} has a default UUID or date, which can differ in each synthesis ({fix})"
+            for name in list_property_names(kind)
+            if _may_differ_in_each_run(record, name)
+        ]
         if self.issues or contains_token(converted):
             return converted
 
@@ -98,11 +141,36 @@ class _Converter:
 def _find_problem(scalar: object) -> str | None:
     if scalar is None:
         return "is None, which jsii cannot send (remove it)"
+    if hasattr(scalar, "get_secret_value") and not isinstance(scalar, str):
+        return "is a secret, which the template would show (declare a str, and pass the ARN of a secret instead)"
     if not isinstance(scalar, (str, int, float)):
-        return f"is {describe_type(scalar)}, which is not JSON (pass a string or a list)"
+        return f"is {describe_type(scalar)}, which is not JSON ({_PASS_JSON})"
     if isinstance(scalar, str) and _MANGLED_TOKEN.search(scalar):
         return "has a token whose case was changed (if a nested class does that, pass a dict)"
     return None
+
+
+def _may_differ_in_each_run(record: Any, name: str) -> bool:
+    """Whether a field may have got a value such as `uuid4()` or `date.today()` by default."""
+    value = getattr(record, name)
+    if not _holds_uuid_or_date(value):
+        return False
+    if is_model(type(record)):
+        return name not in record.model_fields_set
+
+    # A dataclass does not record which fields were passed. With pydantic, its default may be a `Field`.
+    field = record.__dataclass_fields__[name]
+    declared = field.default if hasattr(field.default, "default_factory") else field
+    if callable(declared.default_factory):
+        return declared.default_factory not in (list, tuple, dict, set, frozenset)
+    return value is declared.default
+
+
+def _holds_uuid_or_date(value: object) -> bool:
+    members = list_members(value) if is_instance(value) else value
+    if isinstance(members, (Mapping, list, tuple, set, frozenset)):
+        return any(map(_holds_uuid_or_date, members.values() if isinstance(members, Mapping) else members))
+    return isinstance(value, (UUID, date))
 
 
 def list_property_names(kind: Any) -> dict[str, str]:

@@ -63,7 +63,7 @@ class Resource(TypedCustomResource, Generic[P, Outputs]):
         if positional or not isinstance(removal_policy, (RemovalPolicy, types.NoneType)):
             raise TypeError(f"{path}: Pass each property by name, and a RemovalPolicy as removal_policy.")
 
-        properties, issues = prepare_properties(kind, given, tags_property)
+        properties, issues, _ = prepare_properties(kind, given, tags_property)
         if issues:
             raise TypeError(
                 f"{path}: The properties of {resource_type} are invalid: {'; '.join(issues)}. "

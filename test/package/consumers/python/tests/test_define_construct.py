@@ -11,10 +11,11 @@ import jsii
 import pytest
 from aws_cdk import App, CfnParameter, CfnTag, Duration, Fn, IResolvable, RemovalPolicy, Stack, Tags, Token, aws_sqs
 from aws_cdk.assertions import Annotations, Match, Template
-from cdk_custom_resource_kit import OutputType, ResourceProvider, TypedCustomResource
+from cdk_custom_resource_kit import OutputType, TypedCustomResource
 from custom_resource_kit import Handler
 from custom_resource_kit.cdk import define_construct
 from custom_resource_kit.testing import LocalResource
+from defined import Outputs, add, import_provider, read_properties, receive
 from pydantic import BaseModel, ConfigDict, Field, HttpUrl, RootModel, SecretStr, field_validator, model_validator
 from pydantic_core import PydanticCustomError
 
@@ -68,12 +69,6 @@ class TenantModel(BaseModel):
         return self
 
 
-@dataclass
-class Outputs:
-    tenant_id: str
-    note: str | None = None
-
-
 @jsii.implements(IResolvable)
 class OwnToken:
     @property
@@ -85,32 +80,6 @@ class OwnToken:
 
 
 each_kind = pytest.mark.parametrize("kind", [Tenant, TenantModel])
-
-
-def import_provider(stack):
-    return stack.node.try_find_child("Provider") or ResourceProvider.from_service_token(
-        stack, "Provider", "arn:aws:lambda:us-east-1:123456789012:function:provider"
-    )
-
-
-def add(stack, kind, outputs=Outputs, tags_property=None, **given):
-    construct = define_construct("Custom::Tenant", kind, outputs, tags_property=tags_property)
-    return construct(stack, "Acme", provider=import_provider(stack), **given)
-
-
-def read_properties(stack):
-    properties = Template.from_stack(stack).to_json()["Resources"]["Acme"]["Properties"]
-    return {
-        name: value for name, value in properties.items() if not re.match("Service|PropertyTypes|OutputNames", name)
-    }
-
-
-def receive(kind, properties):
-    """Returns what a handler gets for the properties of a template."""
-    handler, received = Handler(kind), []
-    handler.apply(lambda request: received.append(request.properties))
-    LocalResource(handler).create(properties)
-    return received[0]
 
 
 TOKENS = {
@@ -175,9 +144,9 @@ def test_the_template_equals_that_of_a_typed_custom_resource_and_no_validator_se
         ({"name": 5}, "properties.name.* string"),
         ({"name": "a", "hosts": "www"}, "properties.hosts.* list"),
         ({"name": Duration.days(1)}, "properties.name.* string"),
-        ({"name": date(2027, 1, 1)}, "properties.name is of type date, which is not JSON"),
-        ({"name": "a", "hosts": {"www"}}, "properties.hosts is of type set, which is not JSON"),
-        ({"name": SecretStr("hunter2")}, "properties.name is of type SecretStr, which is not JSON"),
+        ({"name": date(2027, 1, 1)}, "properties.name is of type date, but the handler would get another value"),
+        ({"name": "a", "hosts": {"www"}}, "properties.hosts is of type set, but the handler would get another value"),
+        ({"name": SecretStr("hunter2")}, "properties.name is a secret, which the template would show"),
     ],
 )
 def test_a_wrong_property_fails_with_the_path_of_the_construct(stack, kind, other, given, issue):

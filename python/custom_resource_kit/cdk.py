@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import types
 import typing
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, ClassVar, Generic, NamedTuple, ParamSpec, TypeVar, overload
 
 try:
-    from aws_cdk import Duration, RemovalPolicy
+    from aws_cdk import Annotations, Duration, RemovalPolicy
     from cdk_custom_resource_kit import IResourceProvider, TypedCustomResource
     from constructs import Construct
 except ModuleNotFoundError as error:
@@ -18,6 +18,7 @@ except ModuleNotFoundError as error:
         name=error.name,
     ) from error
 
+from ._cdk_arrival import Arrival
 from ._cdk_outputs import Output, OutputTokens, list_outputs
 from ._cdk_properties import list_property_names, prepare_properties
 from ._fields import list_field_names
@@ -63,7 +64,7 @@ class Resource(TypedCustomResource, Generic[P, Outputs]):
         if positional or not isinstance(removal_policy, (RemovalPolicy, types.NoneType)):
             raise TypeError(f"{path}: Pass each property by name, and a RemovalPolicy as removal_policy.")
 
-        properties, issues, _ = prepare_properties(kind, given, tags_property)
+        properties, issues, other_classes = prepare_properties(kind, given, tags_property)
         if issues:
             raise TypeError(
                 f"{path}: The properties of {resource_type} are invalid: {'; '.join(issues)}. "
@@ -82,6 +83,23 @@ class Resource(TypedCustomResource, Generic[P, Outputs]):
             service_timeout=service_timeout,
         )
         self.outputs = typing.cast("Outputs", OutputTokens(self, outputs))
+        _warn_of_other_classes(self, other_classes)
+
+
+def _warn_of_other_classes(resource: Construct, arrivals: Sequence[Arrival]) -> None:
+    """Adds one warning for each pair of classes. src/private/warnings.ts lists its ID."""
+    paths: dict[tuple[str, str], str] = {}
+    for path, given, received in arrivals:
+        paths.setdefault((type(given).__name__, type(received).__name__), path)
+
+    for (given, received), path in paths.items():
+        Annotations.of(resource).add_warning_v2(
+            "cdk-custom-resource-kit:arrivesAsOtherClass",
+            f"{path} is an instance of {given}, but the handler gets one of {received}, because a template has only "
+            f"the fields. Name {given} in the field's type, and give it a field that {received} lacks, such as "
+            f'kind: Literal["{given.lower()}"] = "{given.lower()}". Under replace_on, the new field can replace a '
+            "deployed thing, so first deploy the resource with removal_policy=RemovalPolicy.RETAIN.",
+        )
 
 
 @overload
@@ -114,7 +132,9 @@ def define_construct(
 
     It takes the fields of `properties` by name, plus `provider`, `removal_policy` and `service_timeout`. Any property
     may be a token. Synthesis fails for one that is misspelled, missing or mistyped. The template has only those that
-    you pass, because the handler applies the defaults.
+    you pass, because the handler applies the defaults. But an instance of a nested class adds all of its fields.
+
+    In a pydantic model, a field can also be a URL, `date`, `datetime`, `timedelta`, `UUID`, `Decimal` or `set`.
 
     :param properties: the class that you pass to `Handler`
     :param outputs: the class that the handler returns as `outputs`. A field can be a `str`, `int`, `float`, `bool` or

@@ -116,6 +116,16 @@ describe('installing', () => {
       expect(listPackages(run(() => bundle(files, { runtime: new lambda.Runtime('python3.14') })))).toHaveLength(1);
     });
 
+    test.each([
+      ['-r "my base.txt"', 'my base.txt'],
+      ["--requirement='my base.txt'", 'my base.txt'],
+      [`-r "ann's.txt"`, "ann's.txt"],
+    ])('after %s, an edit of that file is installed', (line, name) => {
+      const install = (pin: string): string[] => listPackages(bundle({ 'requirements.txt': line, [name]: pin }));
+
+      expect(run(() => [install('six==1.16.0'), install('six==1.17.0')])).toEqual([['six-1.16.0'], ['six-1.17.0']]);
+    });
+
     test("pyproject.toml's dependencies are installed, but not the project or its extras", () => {
       const project = '[project]\nname = "a"\nversion = "1"\ndependencies = ["six==1.17.0"]\n';
       const files = { 'pyproject.toml': `${project}[project.optional-dependencies]\ntest = ["idna"]` };

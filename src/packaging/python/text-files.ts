@@ -35,7 +35,7 @@ export function listFilesUpward(folder: string, ...names: string[]): string[] {
 }
 
 /** Lists a folder and those above it, from the inside out. */
-function listFoldersUpward(folder: string): string[] {
+export function listFoldersUpward(folder: string): string[] {
   const parent = path.dirname(folder);
   return parent === folder ? [folder] : [folder, ...listFoldersUpward(parent)];
 }

@@ -9,7 +9,11 @@ export type Table = Record<string, unknown>;
  * fail a synthesis that does not install from it, but the private indexes that it names still count.
  */
 export function readToml(file: string, ...keys: string[]): Table {
-  const text = isFile(file) ? readText(file) : '';
+  return parseToml(isFile(file) ? readText(file) : '', ...keys);
+}
+
+/** Like `readToml`, for the contents of a file. */
+export function parseToml(text: string, ...keys: string[]): Table {
   const result = tryParse(text);
   if (!(result instanceof TomlError)) return getTable(result, ...keys);
   // Table by table first, so that an unclosed bracket does not take the rest of the file with it.
